@@ -106,7 +106,7 @@ interface FixPart {
   readonly facts: FixFacts
 }
 
-/** The values from which the label of a fix is worded. */
+/** What a fix's label is made of: `does` selects a sentence, and `facts` fills its placeholders. */
 export interface FixLabel extends FixPart {
   /** The further parts of a change that has several. */
   readonly also?: readonly FixPart[] | undefined

@@ -1,6 +1,6 @@
 /**
  * Extracts evidence of why an app does not run from imported Marathon responses: declined offers and the last
- * failed task. The evidence goes into the app's document, under keys that Marathon ignores and `explain` reads.
+ * failed task. The evidence goes into the app's JSON, under keys that Marathon ignores and `derive/why` reads.
  */
 import type { Fields } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
@@ -14,7 +14,7 @@ import type { RecognisedFile } from './recognise.ts'
 
 type EvidenceById = ReadonlyMap<string, Fields>
 
-/** Adds the evidence of the imported documents to the scenario's apps. */
+/** Adds the evidence of the imported files to the scenario's apps. */
 export function withEvidence(
   document: ScenarioDocument,
   files: readonly RecognisedFile[],

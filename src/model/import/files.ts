@@ -1,6 +1,9 @@
 /**
- * Reads the files of an import within a size limit: unpacks zip and gzip, and skips files that hold no document. Every
- * file ends up in exactly one list of the result. `isInside` marks files from a folder or an archive.
+ * Reads the files that a user imports, within a size limit, and unpacks zip and gzip. We look for documents: JSON or
+ * YAML with a scenario, Marathon apps, or the saved state of a cluster.
+ *
+ * A file that the user picked is always read. A file from a folder or an archive (`isInside`) is skipped if it seems
+ * unrelated, as most files of a diagnostics bundle are. Every file ends up in exactly one list of the result.
  */
 import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
@@ -16,6 +19,7 @@ export interface UnreadFile {
 }
 
 export interface ReadFiles {
+  /** One entry for each file, or several if the file is a mail that quotes several documents. */
   readonly files: readonly ReadFile[]
   readonly unreadable: readonly UnreadFile[]
   /** Names of logs, pictures and other files in folders and archives that hold no document. */
@@ -30,7 +34,7 @@ const DOCUMENT_NAME = /\.(?:json[5c]?|ya?ml)(?:\.gz)?$/i
 const VAGUE_NAME = /\.(?:js|txt|template|tmpl|tpl|j2)$|(?:^|[/\\])[^./\\]+$/i
 const UNNEEDED_NAME = /\.(?:log|service|output|gz|tgz|xz|bz2|zip|jar|png|jpe?g|pdf|md|html)$/i
 
-/** `limitMb`: for the unpacked size of all files that are read. */
+/** `limitMb` limits the total unpacked size of the files that are read. */
 export async function readFiles(inputs: Iterable<Input>, limitMb: number): Promise<ReadFiles> {
   const collector = new FileCollector(limitMb)
   for (const input of inputs) await collector.catchUnreadable(input, () => collector.addFileOrArchive(input))
@@ -40,19 +44,26 @@ export async function readFiles(inputs: Iterable<Input>, limitMb: number): Promi
 /** Like `readFiles`, for pasted text. */
 export async function readPasted(name: string, text: string): Promise<ReadFiles> {
   const collector = new FileCollector(Infinity)
-  const read = async () => void collector.files.push(...(await readText(name, text)))
-  await collector.catchUnreadable({ name, isInside: false }, read)
+  await collector.catchUnreadable({ name, isInside: false }, async () => {
+    collector.files.push(...(await readText(name, text)))
+  })
   return collector
 }
 
-/** Whether a file in a folder or an archive is worth reading. A large or unknown one must begin like JSON. */
-async function isNeeded({ name, size, bytes }: Input): Promise<boolean> {
+/** The test before a file is read. If its name does not decide, the file must begin like JSON. */
+async function isWorthReading({ name, size, bytes }: Input): Promise<boolean> {
   if (DOCUMENT_NAME.test(name) || (VAGUE_NAME.test(name) && size <= MB)) return true
   if (UNNEEDED_NAME.test(name)) return false
   const head = await bytes(0, Math.min(size, SNIFF_BYTES)).catch(() => new Uint8Array())
   // Dropping zero and non-ASCII bytes removes a byte order mark, and makes UTF-16 readable.
   const ascii = String.fromCharCode(...head.filter((byte) => byte > 0 && byte < 128))
   return /^\s*(?:\[\s*)?\{\s*"/.test(ascii)
+}
+
+/** The test after a file is read. With an unexpected name, such as `state.bak`, it must have apps or cluster state. */
+function isWorthKeeping(name: string, documents: readonly ReadFile[]): boolean {
+  if (DOCUMENT_NAME.test(name) || VAGUE_NAME.test(name)) return true
+  return documents.some(({ found }) => ['apps', 'group', 'cluster'].includes(found.kind))
 }
 
 class FileCollector implements ReadFiles {
@@ -76,12 +87,13 @@ class FileCollector implements ReadFiles {
       await read()
     } catch (error) {
       if (!(error instanceof UnreadableFile)) throw error
-      if (isInside && error.reason.why === 'binary') this.unneeded.push(name)
+      if (isInside && error.reason.why === 'binary') this.#skip(name)
       else this.unreadable.push({ name, isInside, reason: error.reason })
     }
   }
 
   async addFileOrArchive(input: Input): Promise<void> {
+    // A picked file is unpacked whatever its name. In a folder only `.zip` is, and not a `.jar`, for example.
     const mayBeZip = !input.isInside || /\.zip$/i.test(input.name)
     if (!mayBeZip || !(await isZip(input))) return this.#addFile(input)
     const { filesInZip } = await import('./archives.ts')
@@ -97,18 +109,25 @@ class FileCollector implements ReadFiles {
   }
 
   async #addFile(input: Input): Promise<void> {
-    const { name, size, isInside } = input
-    if (isInside && !(await isNeeded(input))) return void this.unneeded.push(name)
+    const { name, isInside } = input
+    if (isInside && !(await isWorthReading(input))) return this.#skip(name)
     const bytes = await this.#unpackedBytes(input)
-    const exceedsLimitAlone = this.files.length === 0 || size > this.#limitMb * MB
-    if (!bytes) throw new UnreadableFile({ why: exceedsLimitAlone ? 'tooLarge' : 'noRoom', limit: this.#limitMb })
+    if (!bytes) throw this.#overLimitError(input)
     const text = textOfBytes(bytes)
     if (!text.ok) throw new UnreadableFile(text.error)
-    const files = await readText(name, text.value)
-    const hasUnlikelyName = isInside && !DOCUMENT_NAME.test(name) && !VAGUE_NAME.test(name)
-    if (hasUnlikelyName && !files.some(({ found }) => ['apps', 'group', 'cluster'].includes(found.kind)))
-      return void this.unneeded.push(name)
+    const documents = await readText(name, text.value)
+    if (isInside && !isWorthKeeping(name, documents)) return this.#skip(name)
     this.#bytesLeft -= bytes.length
-    for (const file of files) this.files.push(file)
+    for (const document of documents) this.files.push(document)
+  }
+
+  #skip(name: string): void {
+    this.unneeded.push(name)
+  }
+
+  /** `noRoom` if the file might fit without the files before it, and otherwise `tooLarge`. */
+  #overLimitError({ size }: Input): UnreadableFile {
+    const mightFitAlone = this.files.length > 0 && size <= this.#limitMb * MB
+    return new UnreadableFile({ why: mightFitAlone ? 'noRoom' : 'tooLarge', limit: this.#limitMb })
   }
 }

@@ -1,6 +1,6 @@
 /**
  * The result of reading real Mesos and Marathon logs, as plain data. A finding is a cause of failure, such as
- * `out-of-memory`, with the log line that shows it. A step is the number of a message in a launch (`STEP` in causes.ts):
+ * `out-of-memory`, with the log line that shows it. A step numbers a message of a launch (`STEP` in causes.ts):
  * 1 to 8 lead from SUBSCRIBE to the executor, and 9 to 12 carry a status update back to the client.
  */
 import type { LogCause } from './causes.ts'
@@ -53,7 +53,7 @@ export interface LoggedUpdate {
   readonly firstLine: LogLine
   /** Steps 9 to 12. */
   readonly steps: StepLines
-  /** Tells who created the update: the executor (9), the agent (10) or the master (11). */
+  /** The step at which the update begins: 9 if the executor created it, 10 if the agent did, 11 if the master did. */
   firstStep: 9 | 10 | 11
 }
 

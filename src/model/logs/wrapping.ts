@@ -1,13 +1,17 @@
 /**
  * Undoes the line breaks that a terminal or a mail program has put into a pasted log: "Launching ta" and "sk t" become
  * "Launching task t". An entry is one message of the logging program, which may now span several lines.
- * Two lines belong together if joining them completes a word or a pattern (a regular expression for a known message).
+ *
+ * `entries.ts` asks here whether each line continues the entry before it. It calls `joinAtFixedWidth` if the previous
+ * line filled the terminal's width, and `joinByWords` otherwise. The latter relies on the patterns: our regular
+ * expressions for the known messages of normal operation (steps) and of failures (causes).
  */
 import { matchLine } from './matchLine.ts'
 import { STEP_PATTERNS } from './patterns/steps.ts'
 import { CAUSE_PATTERNS } from './patterns/causes.ts'
 import { literalPrefixes } from './patterns/literalPrefixes.ts'
 
+/** How a file's lines are broken, as `detectWrapping.ts` guesses it. */
 export type Wrapping =
   | { readonly kind: 'none' }
   /** A terminal broke lines at `width` characters, of which the first `indent` are blank. */
@@ -25,11 +29,13 @@ const TIME_NEAR_START = /^.{0,60}?\d\d:\d\d:\d\d/
 const COMPOSE_PREFIX = /^[\w.-]+ +\| /
 /** A server-sent event, JSON, a code fence, "..." or a blank line, possibly quoted in a mail. */
 const NON_LOG_LINE = /^[\s>]*(?:event:|data:|\{"|```|~~~|\.\.\.|$)/
+/** A line that never continues the one before it. */
 export const ENTRY_START = new RegExp(`${TIME_NEAR_START.source}|${COMPOSE_PREFIX.source}|${NON_LOG_LINE.source}`)
 const MAIL_QUOTE = /^(?:> ?)+/
 export const TIME = /\d\d:\d\d:\d\d/
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/
-const UUID_LENGTH = 36
+/** Longest part of a split UUID or word. A whole UUID has 36 characters, so it cannot be mistaken for a part. */
+const MAX_FRAGMENT_LENGTH = 35
 export const CODE_FENCE = /^(?:```|~~~)/
 const INDENTED = /^(?:\t| {2})/
 /** Date and time at the very start: "I0101 10:00:", "[2020-01-01 10:00:" or "Jan  1 10:00:". */
@@ -54,53 +60,66 @@ export function joinAtFixedWidth(
   line: string,
   { width, indent }: { width: number; indent: number },
 ): string | null {
-  // A timestamp in an entry's second line may be the program's own, after a long prefix of syslog.
-  const isSecondLine = entry.length <= width
-  const isNewEntry = CODE_FENCE.test(line) || (LEADING_TIMESTAMP.test(line) && !isSecondLine)
-  return isNewEntry ? null : entry + line.slice(indent)
+  if (CODE_FENCE.test(line)) return null
+  // A timestamp normally begins a new entry. But an entry from syslog has two, and the first break may fall just before
+  // the program's own: "Jan  1 10:00:00 host mesos-master[7]: " is continued by "I0101 10:00:00 …".
+  const isFirstBreak = entry.length <= width
+  if (LEADING_TIMESTAMP.test(line) && !isFirstBreak) return null
+  return entry + line.slice(indent)
 }
 
 /**
- * Appends a line to the entry, or returns null if it does not continue the entry. It does so in three cases:
- * 1. The break splits a known word.
- * 2. Joining completes a pattern. This test is slow, so the caller sets `triesPatterns` only early in a file.
- * 3. A mail program has wrapped the log, and the entry has a time, so it is a log message and not the mail's prose.
+ * Appends a line to the entry, or returns null if it begins a new entry. Matching patterns is slow, so the caller sets
+ * `triesPatterns` only early in a file.
  */
 export function joinByWords(entry: string, line: string, wrapping: Wrapping, triesPatterns: boolean): string | null {
   if (ENTRY_START.test(line)) return null
-  const words = line.replace(MAIL_QUOTE, '').trim()
-  if (splitsWord(entry, words)) return entry + words
-  // Mail programs also break after a hyphen, where no space belongs.
-  const withSpace = /[-\s]/.test(entry.slice(-1)) ? entry + words : `${entry} ${words}`
-  // Indented lines belong to stack traces and printed messages. They are so many that the test would take too long.
+  const rest = line.replace(MAIL_QUOTE, '').trim()
+  if (splitsUuid(entry, rest) || splitsKnownWord(entry, rest)) return entry + rest
+  // Indented lines belong to stack traces and printed messages. They are too many to match against the patterns.
   if (triesPatterns && !INDENTED.test(line)) {
-    const separator = findSeparator(entry.slice(-SEARCHED_LENGTH).trimEnd(), words)
-    if (separator !== undefined) return separator === ' ' ? withSpace : entry.trimEnd() + words
+    const place = findBreakInPattern(entry.slice(-SEARCHED_LENGTH).trimEnd(), rest)
+    if (place === 'betweenWords') return appendWords(entry, rest)
+    if (place === 'insideWord') return entry.trimEnd() + rest
   }
-  return wrapping.kind === 'words' && TIME.test(entry) ? withSpace : null
+  // In a mail, any other line continues a log message. The time tells a log message from the mail's own prose.
+  return wrapping.kind === 'words' && TIME.test(entry) ? appendWords(entry, rest) : null
 }
 
-/** Whether a line break is in the middle of a known word or of a UUID. */
-function splitsWord(before: string, after: string): boolean {
-  // Each side is too short for a whole UUID, so a match must span the break.
-  const end = before.slice(-(UUID_LENGTH - 1))
-  if (UUID.test(end + after.slice(0, UUID_LENGTH - 1))) return true
-  const head = /[A-Za-z_]*$/.exec(end)?.[0] ?? ''
-  const tail = /^[A-Za-z_]*/.exec(after)?.[0] ?? ''
-  return head !== '' && tail !== '' && KNOWN_WORDS.has(head + tail) && !(KNOWN_WORDS.has(head) && KNOWN_WORDS.has(tail))
+/** Joins with a space, unless the entry ends in one or in a hyphen, after which mail programs also break lines. */
+function appendWords(entry: string, words: string): string {
+  return /[-\s]/.test(entry.slice(-1)) ? entry + words : `${entry} ${words}`
 }
 
-/** The separator (a space or nothing) with which two lines match a better pattern than either does alone, if any. */
-function findSeparator(before: string, after: string): string | undefined {
-  const first = patternRanks(before)
-  const second = patternRanks(after)
-  return [' ', ''].find((separator) => {
-    const joined = patternRanks(before + separator + after)
-    return joined.step < Math.min(first.step, second.step) || joined.cause < Math.min(first.cause, second.cause)
-  })
+function splitsUuid(before: string, after: string): boolean {
+  return UUID.test(before.slice(-MAX_FRAGMENT_LENGTH) + after.slice(0, MAX_FRAGMENT_LENGTH))
 }
 
-/** How well a text matches the patterns of normal operation (`step`) and of failures (`cause`). Lower is better. */
+/** True for "ta" and "sk". Two parts that are both words, such as "in" and "valid", do not count as a split word. */
+function splitsKnownWord(before: string, after: string): boolean {
+  const head = /[A-Za-z_]+$/.exec(before.slice(-MAX_FRAGMENT_LENGTH))?.[0]
+  const tail = /^[A-Za-z_]+/.exec(after)?.[0]
+  if (!head || !tail) return false
+  const areBothWords = KNOWN_WORDS.has(head) && KNOWN_WORDS.has(tail)
+  return KNOWN_WORDS.has(head + tail) && !areBothWords
+}
+
+/**
+ * Tells where a line break has split a known message, or null if it has split none. "Executor did not" and "register
+ * within" match nothing alone, but match a pattern when joined by a space, so that break is between words. If a line
+ * matches a pattern alone, the joined text must match one of higher priority.
+ */
+function findBreakInPattern(before: string, after: string): 'betweenWords' | 'insideWord' | null {
+  const ranksAlone = [patternRanks(before), patternRanks(after)]
+  const matchesBetter = (joined: string): boolean => {
+    const { step, cause } = patternRanks(joined)
+    return ranksAlone.every((alone) => step < alone.step) || ranksAlone.every((alone) => cause < alone.cause)
+  }
+  if (matchesBetter(`${before} ${after}`)) return 'betweenWords'
+  return matchesBetter(before + after) ? 'insideWord' : null
+}
+
+/** For steps and for causes, the position of the first matching pattern in their list, which is ordered by priority. */
 function patternRanks(text: string) {
   const match = matchLine(text)
   return { step: match?.step?.rank ?? Infinity, cause: match?.cause?.rank ?? Infinity }

@@ -56,7 +56,7 @@ export function refusal(status: StatusCode, message: string): MarathonError {
   return { status, body: { message } }
 }
 
-/** Ends the handling of a request at the first stage that fails, as Marathon's own exceptions do. */
+/** Thrown to end a request at the first stage that fails, as Marathon's own exceptions do. */
 export class Rejection {
   readonly error: MarathonError
 

@@ -50,7 +50,7 @@ function checkDvdi(volume: Dvdi, engine: EngineType, path: string, errors: Valid
   checkMount(volume, engine, path, errors)
 }
 
-/** Checks members that the container engine does not support for a mounted volume. */
+/** Rejects settings that the container engine does not support. Checked for each volume, and again for the app. */
 function checkMount(
   { containerPath, external, mode }: Dvdi,
   engine: EngineType,
@@ -115,11 +115,10 @@ export function checkDvdiApp(app: CanonicalApp, errors: ValidationErrors): void 
     `Number of instances is limited to 1 when declaring DVDI volumes in app [${app.id}]`,
   )
   volumes.forEach((volume, index) => {
-    const engine = app.container?.type ?? 'MESOS'
-    if (isDvdi(volume)) checkMount(volume, engine, `/container/volumes(${index})`, errors)
+    if (isDvdi(volume)) checkMount(volume, app.container?.type ?? 'MESOS', `/container/volumes(${index})`, errors)
   })
-  const extra = app.upgradeStrategy?.maximumOverCapacity ?? 0
-  errors.require(extra === 0, '/upgradeStrategy/maximumOverCapacity', `got ${javaDouble(extra)}, expected 0.0`)
+  const surplus = app.upgradeStrategy?.maximumOverCapacity ?? 0
+  errors.require(surplus === 0, '/upgradeStrategy/maximumOverCapacity', `got ${javaDouble(surplus)}, expected 0.0`)
 }
 
 function accessMode({ options }: CsiVolume): string {
@@ -133,7 +132,7 @@ function isMultiNode(volume: CsiVolume): boolean {
 /** Checks CSI access modes against the number of instances and mounts. */
 export function checkCsiApp(app: App, errors: ValidationErrors): void {
   const volumes = app.container?.volumes ?? []
-  const csi = volumes.flatMap((volume) => (volume.kind === 'csi' ? [volume] : []))
+  const csi = volumes.filter((volume) => volume.kind === 'csi')
   const requireOneInstance = (reason: string) =>
     errors.require(app.instances <= 1, '/instances', `got ${app.instances}, expected 1 or less ${reason}`)
   if (csi.some(({ external }) => !isMultiNode(external)))

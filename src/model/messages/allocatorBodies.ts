@@ -11,7 +11,7 @@ export interface UsedPart {
   readonly resources: string
 }
 
-/** Resources of a framework on one agent. */
+/** Resources of a framework on one agent. In all calls, `agent` is a name such as `agent-1`, and not a slave id. */
 type Allocated = UsedPart & { readonly agent: string }
 
 export interface AllocatorCalls {

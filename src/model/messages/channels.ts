@@ -33,10 +33,10 @@ import type { HttpAnswer, HttpRequest, MarathonEvent, Probe, ProbeAnswer, Status
 /** Statuses with which Mesos answers a call over HTTP. */
 type HttpStatuses = Readonly<Record<'200' | '202' | '307' | '400' | '403' | '503', { readonly message?: string }>>
 
-/** Calls of the v0 driver, or of the v1 API over HTTP. */
+/** Calls of the v0 driver, or of the v1 API, whose fields have other names (`Evolved`). */
 type Calls = { readonly [Name in keyof MessageBodies]: MessageBodies[Name] | Evolved<MessageBodies[Name]> }
 
-/** `A` extended by the members that only `B` has. */
+/** The messages of both `A` and `B`. If both have a name, the body of `A` counts. */
 type With<A, B> = A & Omit<B, keyof A>
 
 /** Bodies by `SENDER RECEIVER`. `execdriver`: an executor's driver; `updates`: an agent's status update manager. */
@@ -55,7 +55,7 @@ interface Bodies {
   'master observer': Record<string, Record<string, never>>
   'allocator master': { offerCallback: OfferCallback; inverseOfferCallback: InverseOfferCallback }
   'observer master': Record<string, { readonly agent: string; readonly slaveId: string }>
-  'observer agent': MessageBodies
+  'observer agent': MessageBodies // The master's SlaveObserver, which pings the agent.
   'agent master': MessageBodies
   'agent observer': MessageBodies
   'agent driver': MessageBodies
@@ -66,7 +66,7 @@ interface Bodies {
   'execdriver executor': ExecutorCallbacks
   'executor execdriver': ExecutorMethods
   'executor task': TaskSignals
-  'executor daemon': DaemonCalls
+  'executor daemon': DaemonCalls // `daemon`, `process` and `registry` are parts of the BCS framework.
   'executor process': ProcessCalls
   'task executor': { exit: TaskExit }
   'task scheduler': Record<string, ProbeAnswer>

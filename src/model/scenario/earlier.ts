@@ -35,10 +35,10 @@ export function withIdsForPreexistingState<S extends Pick<Scenario, 'agents' | '
 }
 
 /** Parses the resources under a key of unvalidated JSON. Null if they are invalid, which is reported elsewhere. */
-function resourcesAt(json: unknown, key: string, otherwise: string, parse = parseBoundedResources): Resources | null {
-  const text = isPlainObject(json) ? (json[key] ?? otherwise) : null
-  const read = typeof text === 'string' ? parse(text) : null
-  return read?.ok === true ? read.value : null
+function resourcesAt(json: unknown, key: string, fallback: string, parse = parseBoundedResources): Resources | null {
+  const text = isPlainObject(json) ? (json[key] ?? fallback) : null
+  const parsed = typeof text === 'string' ? parse(text) : null
+  return parsed?.ok ? parsed.value : null
 }
 
 const TERMINAL_STATES: readonly unknown[] = INITIAL_TASK_STATES.filter(isTerminal)

@@ -26,8 +26,8 @@ const ROLE = /^[^\s(){}[\];:]{1,255}$/
 export function readResources(errors: ParseErrors, list: unknown): string {
   const entries = asObjects(list).flatMap((entry) => readResource(errors, entry))
   // Ranges that overlap stay as they are, so that the master rejects them.
-  const given = formatResources(entries)
-  return overlappingEntry(given) === undefined ? formatResources(normalise(entries)) : given
+  const unmerged = formatResources(entries)
+  return overlappingEntry(unmerged) === undefined ? formatResources(normalise(entries)) : unmerged
 }
 
 const rangeOf = ({ begin, end }: Fields): Range => [Number(begin), Number(end)]
@@ -83,7 +83,7 @@ function volumeIn(entry: Fields): string | undefined {
 /** Disk information of a volume `ID:PATH`. */
 function diskJson({ volume, source }: Resource): object {
   if (volume === undefined) return source === undefined ? {} : { disk: diskSourceJson(source) }
-  const [id = '', path = ''] = volume.split(/:(.*)/s)
+  const [id = '', path = ''] = volume.split(/:(.*)/s) // At the first colon.
   return { disk: { persistence: { id }, volume: { mode: 'RW', container_path: path }, ...diskSourceJson(source) } }
 }
 

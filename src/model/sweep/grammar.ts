@@ -15,7 +15,7 @@ import { err, ok, type Result } from '#base/result.ts'
 const OPERATORS = ['<', '<=', '>', '>=', '=', '!='] as const
 export type Operator = (typeof OPERATORS)[number]
 
-/** A measure (a number computed from a run) with its arguments, `words`. `at` is its offset in the text. */
+/** A use of a measure: `name(a, b)` has the `words` a and b. `at` is its offset in the text. */
 export type Call = {
   readonly kind: 'call'
   readonly name: string

@@ -64,7 +64,7 @@ export interface EndNote extends Omit<EndStatus, 'state'> {
 
 export type Note =
   | WorkloadNote
-  /** Tasks of a batch framework became due; `unlaunched` includes earlier ones with the same id. */
+  /** Tasks of a batch framework became due; `unlaunched` counts all waiting tasks of the job, also older ones. */
   | { readonly note: 'job'; readonly id: string; readonly unlaunched: number }
   /** The scheduler starts without the state of an earlier one. */
   | { readonly note: 'fresh' }

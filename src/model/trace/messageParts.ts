@@ -1,6 +1,6 @@
 /**
  * Reads single members from the body of a message without parsing it: a list of offers may be megabytes long. The only
- * place that searches the JSON text of messages for keys. `sent` is the ordinal of the message's `sent` record.
+ * place that searches the JSON text of messages for keys. `sent` is the message's index in the run's trace.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { MessageBodies } from '../messages/bodies.ts'
@@ -10,7 +10,7 @@ import type { Offer, TaskStatus } from '../messages/objects.ts'
 import type { RecordColumns } from './readable.ts'
 import type { Grant } from './records.ts'
 
-/** Keys in the bodies of Mesos' messages and of Marathon's events. */
+/** The keys that may be searched for. They come from the bodies' types, so that a misspelt key does not compile. */
 type Key =
   | keyof (TaskStatus & Offer & Grant & MessageBodies['DECLINE'] & DriverCalls['declineOffer'])
   | keyof Pick<StatusUpdateEvent, 'taskStatus'>
@@ -18,7 +18,7 @@ type Key =
   | 'latestState'
   | 'type'
 
-/** Matches a text under one of the keys, at any depth; of a list, its first entry. */
+/** Captures the string value of any of the keys, at any depth: `a` in `"key":"a"` and in `"key":["a","b"]`. */
 function valuePattern(...keys: readonly Key[]): RegExp {
   return new RegExp(`"(?:${keys.join('|')})":\\[?"([^"]+)"`, 'g')
 }
@@ -62,7 +62,7 @@ export function answeredOffer(trace: RecordColumns, sent: number): string | unde
 
 const PATTERNS_BY_KEY = new Map<Key, RegExp>()
 
-/** The texts under a key, at any depth. */
+/** The string values of a key, at any depth. */
 export function textsIn(trace: RecordColumns, sent: number, key: Key): readonly string[] {
   const pattern = getOrAdd(PATTERNS_BY_KEY, key, () => valuePattern(key))
   return allCaptures(pattern, trace.bodyText(sent))

@@ -31,7 +31,8 @@ const PORT_MAPPING_PATHS = [
 
 /** Source: AppNormalization.scala, maybeDropPortMappings; PortsMatcher.scala, createPortsResources. */
 function* portWarnings(document: JsonDocument, app: App): Generator<Warning> {
-  const servicePort = servicePortOnly(app) // The app seems to listen there, but its health check goes elsewhere.
+  // The app seems to listen on its fixed service port, while its health check probes the random host port.
+  const servicePort = servicePortOnly(app)
   if (servicePort !== null) yield warning('servicePort', '', { port: String(servicePort) })
   const keys = PORT_MAPPING_PATHS.find((path) => asObjects(valueAt(document, path)).length > 0)
   if (!keys) return

@@ -57,7 +57,7 @@ function makeStepper(machine: AnyStateMachine): Stepper {
 
   const step = (state: ChartState, event: ChartEvent): ChartStep => {
     const leaf = leafOf(state)
-    const candidates = cachedCandidatesFor(leaf, event.type)
+    const candidates = cachedCandidatesFor(leaf, event.type) // Throws for a reserved event, even in a final state.
     if (leaf.isFinal) return ignoredStep(state)
     const chosen = firstEnabled(candidates, state.context, event)
     // XState tries the `always` transitions even after an event that no transition handles.

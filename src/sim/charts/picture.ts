@@ -20,7 +20,7 @@ export function exportChart(machine: AnyStateMachine): ChartPicture {
 /**
  * Transitions that can be taken from a state (dotted path), the state's own before its ancestors', in the order in
  * which they are tried. Omits transitions that an earlier unguarded one always precedes, and events that a state
- * forbids. Empty in a top-level final state.
+ * ignores. Empty in a top-level final state.
  */
 export function possibleTransitions(machine: AnyStateMachine, path: string): readonly PictureTransition[] {
   const leaf = allNodes(machine.root).find((node) => pathOf(node) === path)
@@ -31,9 +31,9 @@ export function possibleTransitions(machine: AnyStateMachine, path: string): rea
   return edges.flatMap((edge) => {
     const event = edge.eventType ?? ''
     const isShadowed = unguardedEvents.has(event) || (kindOf(edge) !== 'always' && unguardedEvents.has('*'))
-    const isForbidden = edge.target === undefined && edge.actions.length === 0
+    const isIgnored = edge.target === undefined && edge.actions.length === 0
     if (!edge.guard) unguardedEvents.add(event)
-    return isShadowed || isForbidden ? [] : [pictureTransition(machine, edge)]
+    return isShadowed || isIgnored ? [] : [pictureTransition(machine, edge)]
   })
 }
 

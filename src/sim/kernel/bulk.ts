@@ -1,10 +1,11 @@
 /**
- * Kernel API for state machines and timers that exist in tens of thousands, such as those of offers and offer filters.
- * The kernel normally keeps machines and timers in maps by id, which is too slow at that size. Those created here are
- * anonymous: they are in no such map, so the creating component must keep the reference that it gets.
+ * Lets a simulated component, such as the master, create state machines and timers by the ten thousand: one for each
+ * offer or offer filter. Hashing that many names would be slow, so this API avoids it in two ways:
  *
- * They still have names in the trace (the run's event log), which stores a name as a `nameId`, an index into its string
- * table. A numbered name such as `master/offer:O7` consists of a family (`master/offer:O`) and an index (7).
+ * 1. Its machines and timers are anonymous. The kernel cannot find them by name, as it does all others. Instead the
+ *    component gets a handle, keeps it in its data, and passes it back to use the machine or timer.
+ * 2. The trace (the run's event log) still needs their names, and refers to each by a `nameId`. That id is cached in an
+ *    array instead of a hash map. Each family of similar names has one array, in which the caller chooses the index.
  */
 import type { SimEvent } from './definition.ts'
 import { armAnonymous, cancelTimer, stepInstance } from './machines.ts'
@@ -14,7 +15,7 @@ import { spawnAnonymous } from './spawn.ts'
 import type { Instance, Timer } from './world.ts'
 import { addName, findNameId } from './numberedNames.ts'
 
-/** Reference to a machine of the same process. A component may store it in its data, which checkpoints copy. */
+/** Handle of a state machine. It is the kernel's own `Instance`, with a type that hides the internal fields. */
 export interface Machine {
   readonly id: string
   /** Dotted path of the active state. */
@@ -23,51 +24,51 @@ export interface Machine {
   readonly gone: boolean
 }
 
-/** Reference to a running timer. A component may store it in its data. */
+/** Handle of a running timer. Likewise, it is the kernel's own `Timer`. */
 export interface AnonymousTimer {
   readonly nameId: number
 }
 
 export class BulkApi {
   private readonly sim: Sim
-  private readonly self: Instance
+  /** The state machine whose action uses this API: a component, or one of its child machines. */
+  private readonly caller: Instance
 
-  constructor(sim: Sim, self: Instance) {
+  constructor(sim: Sim, caller: Instance) {
     this.sim = sim
-    this.self = self
+    this.caller = caller
   }
 
-  /** Starts a child machine with a numbered name. It shares the data of the caller's component. */
-  spawn(kind: string, family: string, index: number, input: unknown): Machine {
-    const component = this.self.ownerInstance ?? this.self
-    return spawnAnonymous(this.sim, kind, family, index, component, input)
+  /** Starts a child machine of the caller's component. `master/offer:O` and 7 give it the id `master/offer:O7`. */
+  spawn(kind: string, idPrefix: string, index: number, input: unknown): Machine {
+    const component = this.caller.ownerInstance ?? this.caller
+    return spawnAnonymous(this.sim, kind, idPrefix, index, component, input)
   }
 
   /** Makes a machine handle an event immediately. Returns false if it was removed or ignored the event. */
   step(machine: Machine, event: SimEvent): boolean {
-    const instance = machine as Instance
-    return instance.gone ? false : stepInstance(this.sim, instance, event)
+    return !machine.gone && stepInstance(this.sim, machine as Instance, event)
   }
 
   remove(machine: Machine): void {
-    const instance = machine as Instance
-    if (!instance.gone) removeInstance(this.sim, instance)
+    if (!machine.gone) removeInstance(this.sim, machine as Instance)
   }
 
+  /** Sends `event` to the caller after the delay. `nameId` comes from `findNameId` or `addName`. */
   startTimer(nameId: number, delayMs: number, event: SimEvent): AnonymousTimer {
-    return armAnonymous(this.sim, this.self, nameId, delayMs, event)
+    return armAnonymous(this.sim, this.caller, nameId, delayMs, event)
   }
 
   cancelTimer(timer: AnonymousTimer): void {
     cancelTimer(this.sim, timer as Timer)
   }
 
-  /** Null until `addName` has added the name. Numbered names cannot be found by their text, which saves hashing it. */
+  /** The `nameId` that `addName` has cached under this family and index, or null. */
   findNameId(family: string, index: number): number | null {
     return findNameId(this.sim, family, index)
   }
 
-  /** Adds a numbered name, spelled `text`, to the string table and returns its `nameId`. */
+  /** Adds the name `text` to the trace and returns its `nameId`. `family` and `index` are only the cache's key. */
   addName(family: string, index: number, text: string): number {
     return addName(this.sim, family, index, text)
   }

@@ -86,7 +86,7 @@ export class Run {
       roles: new Map(),
       catalogueCache: new Map(),
       apiOf,
-      cause: -1,
+      cause: -1, // Index of the record that caused the current event; -1 is none.
     }
     this.options = options
   }
@@ -257,7 +257,7 @@ const compiledKindsCache = new WeakMap<ClusterDefinition, Map<MakeStepper, Reado
 
 /** The compiled statechart of each kind of machine, cached per cluster definition and stepper. */
 function compiledKinds(cluster: ClusterDefinition, make: MakeStepper): ReadonlyMap<string, Kind> {
-  const known = getOrAdd(compiledKindsCache, cluster, () => new Map<MakeStepper, ReadonlyMap<string, Kind>>())
+  const byStepper = getOrAdd(compiledKindsCache, cluster, () => new Map<MakeStepper, ReadonlyMap<string, Kind>>())
   const kindOf = (definition: Definition): Kind => makeKind(definition, make(definition.machine))
-  return getOrAdd(known, make, () => new Map([...cluster.definitions].map(([name, one]) => [name, kindOf(one)])))
+  return getOrAdd(byStepper, make, () => new Map([...cluster.definitions].map(([name, one]) => [name, kindOf(one)])))
 }

@@ -1,12 +1,10 @@
 /**
- * After a user's action, plays the run and pauses at the outcome: the trace record at which the action's result is
- * visible, for example when the new instances of a scaled app run. An ordinal is the index of a trace record.
+ * After the user changes the simulated run, plays it and pauses at the outcome. For example, the user scales an app to
+ * three instances, and playback pauses once they all run.
  *
- * 1. `playToOutcome` starts playback at once, while the worker is still simulating.
- * 2. `pauseAtOutcome` searches the trace each time it grows, and tells playback where to pause.
- * 3. `explainPause` tells the user why playback has paused.
- *
- * The search works on the overview, the summary diagram of the run. Building that needs the translations (`words`).
+ * A web worker simulates the run and appends records to its trace; an ordinal is the index of a record. Playback starts
+ * at once, when the outcome may not be simulated yet. So we search the trace again each time it grows, and tell
+ * playback where to pause as soon as the outcome is found.
  */
 import { loadDictionary } from '#content/locales/index.ts'
 import { type Lang, makeWords } from '#content/locales/words.ts'
@@ -15,6 +13,7 @@ import type { App } from '../app.ts'
 import { isLive, liveStore } from '../live/live.ts'
 import { type Branch, currentBranch } from '../session/session.ts'
 
+/** The search reads the Overview (the run's summary diagram), which needs the translated `words` for its labels. */
 async function loadSearchModules(lang: Lang) {
   const [{ overviewOf }, { findOutcomeRecord }, dictionary] = await Promise.all([
     import('#derive/overview/overview.ts'),
@@ -29,7 +28,7 @@ type SearchModules = Awaited<ReturnType<typeof loadSearchModules>>
 /** Even a repeated `import()` is asynchronous, and playback could pass the outcome meanwhile. So we keep the result. */
 let cachedModules: SearchModules | null = null
 
-/** Starts playback. `change` tells when the action takes effect; by default 1 ms after the cursor. */
+/** `change` has the time of the user's change. By default that is 1 ms after the cursor, where new actions go. */
 export function playToOutcome(
   app: App,
   change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 },
@@ -39,47 +38,55 @@ export function playToOutcome(
   const { lesson, part } = panels.getState()
   if (lesson !== null && !lesson.parts[part]?.goal) return
   intents.setPlaying(true)
-  // A live cluster cannot pause at the outcome, so playback follows its present instead.
+  // A live cluster runs in real time and cannot pause, so playback keeps up with it instead.
   if (isLive(store.getState())) return liveStore.setState({ followsPresent: true })
-  const { epoch } = currentBranch(store.getState())
+  const changedRun = currentBranch(store.getState())
   const { lang } = store.getState()
-  if (cachedModules?.words.lang === lang) return pauseAtOutcome(app, cachedModules, change, epoch)
+  if (cachedModules?.words.lang === lang) return pauseAtOutcome(app, cachedModules, change, changedRun)
   void loadSearchModules(lang).then((modules) => {
     cachedModules = modules
-    pauseAtOutcome(app, modules, change, epoch)
+    pauseAtOutcome(app, modules, change, changedRun)
   })
 }
 
-/**
- * Watches the session until playback pauses or the user edits the scenario again. The branch is the shown run: its
- * `epoch` counts the edits, and its `revision` the changes of its trace.
- */
-function pauseAtOutcome(app: App, modules: SearchModules, change: Change, epoch: number): void {
+/** Watches the store until playback pauses or the user edits the scenario again. */
+function pauseAtOutcome(app: App, modules: SearchModules, change: Change, changedRun: Branch): void {
   let outcomeOrdinal: number | null = null
   let searchedRevision: number | null = null
-  const onSessionChange = (): void => {
+  const unsubscribe = app.store.subscribe(onStoreChange)
+  onStoreChange()
+
+  function onStoreChange(): void {
     const session = app.store.getState()
-    const branch = currentBranch(session)
-    const isEditedAgain = branch.epoch !== epoch
-    if (isEditedAgain) return unsubscribe()
-    if (!session.playing) {
-      // Playback may clear `playing` before its last move of the cursor. The microtask runs after both.
-      queueMicrotask(() => outcomeOrdinal !== null && explainPause(app, modules, outcomeOrdinal))
-      return unsubscribe()
-    }
-    const needsSearch = outcomeOrdinal === null && branch.revision !== searchedRevision
-    if (!needsSearch) return
-    searchedRevision = branch.revision
-    const found = searchOutcome(modules, branch, change)
+    const run = currentBranch(session)
+    const isEditedAgain = run.epoch !== changedRun.epoch
+    const hasNewRecords = run.revision !== searchedRevision
+    if (isEditedAgain) unsubscribe()
+    else if (!session.playing) onPause()
+    else if (outcomeOrdinal === null && hasNewRecords) search(run, session.cursor.ordinal)
+  }
+
+  function search({ trace, scenario, revision, halted, simulatedUntilMs }: Branch, cursorOrdinal: number): void {
+    searchedRevision = revision
+    const hasEnded = halted !== null
+    const knownUntilMs = hasEnded ? Infinity : simulatedUntilMs
+    const overview = modules.overviewOf(trace, scenario, modules.words)
+    const found = modules.findOutcomeRecord(overview, { trace, scenario, at: knownUntilMs }, change)
     if (found === null) return
-    outcomeOrdinal = Math.max(found, session.cursor.ordinal) // Playback may have passed the outcome already.
+    outcomeOrdinal = Math.max(found, cursorOrdinal) // Playback may have passed the outcome already.
     app.intents.playUntil(outcomeOrdinal)
   }
-  const unsubscribe = app.store.subscribe(onSessionChange)
-  onSessionChange()
+
+  function onPause(): void {
+    unsubscribe()
+    // Playback may clear `playing` first and move the cursor afterwards. The microtask sees the cursor's final place.
+    queueMicrotask(() => {
+      if (outcomeOrdinal !== null) explainPause(app, modules, outcomeOrdinal)
+    })
+  }
 }
 
-/** Has the diagram say why playback paused, if it paused at the outcome and not at the user's request. */
+/** Shows that playback has paused because of the outcome. Does nothing if the user has paused it somewhere else. */
 function explainPause({ store, playback }: App, { overviewOf, words }: SearchModules, outcomeOrdinal: number): void {
   const session = store.getState()
   const { cursor } = session
@@ -88,11 +95,4 @@ function explainPause({ store, playback }: App, { overviewOf, words }: SearchMod
   const nextRowOrdinal = overviewOf(trace, scenario, words).nextStop(outcomeOrdinal)?.ordinal
   if (cursor.ordinal === outcomeOrdinal || cursor.ordinal === nextRowOrdinal)
     playback.status.setState({ pause: { reason: 'outcome', cursor } })
-}
-
-/** Ordinal of the outcome's record, or null if it is not simulated yet. */
-function searchOutcome(modules: SearchModules, branch: Branch, change: Change): number | null {
-  const { trace, scenario, halted, simulatedUntilMs } = branch
-  const simulated = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
-  return modules.findOutcomeRecord(modules.overviewOf(trace, scenario, modules.words), simulated, change)
 }

@@ -1,7 +1,8 @@
 /**
- * The operations that the user interface performs on the session, such as editing the scenario or moving the cursor.
- * Operations that take a document return its validation issues, and change nothing if there are any. Their `name` is
- * used if the edit creates a new branch (see `userEdits.ts`).
+ * Intents are the operations by which the user interface changes the session, the page's central state.
+ *
+ * A session has branches. Each is a variant of the scenario: its JSON (the document) and the trace that a web worker
+ * simulates from it. The cursor is the user's position in that trace, and an ordinal is the index of a trace record.
  */
 import type { ViewOptions } from '#derive/view.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
@@ -20,18 +21,57 @@ export type Intents = ReturnType<typeof makeIntents>
 export const MIN_SPEED = 1 / 16
 export const MAX_SPEED = 16
 
+export function makeIntents(writer: SessionWriter) {
+  return {
+    openDocument: openDocument.bind(null, writer),
+
+    // These three edit the scenario, or return validation issues and change nothing. An edit that would overwrite what
+    // the user has watched goes into a new branch. `edit` takes effect at the cursor, `editFrom` at a given time.
+    act: act.bind(null, writer),
+    edit: edit.bind(null, writer),
+    editFrom: editFrom.bind(null, writer),
+
+    /** Copies the current branch at the cursor into a new one. */
+    branchHere: branchHere.bind(null, writer),
+    undo: () => undoOrRedoOneStep(writer, 'undo'),
+    redo: () => undoOrRedoOneStep(writer, 'redo'),
+    extendRun: () => extendEndedRun(writer),
+    switchBranch: (id: string) => switchBranch(writer, id),
+    /** Sets a name that the user typed (`isNamed`). */
+    renameBranch: (id: string, name: string) => writer.setBranch(id, { name, isNamed: true, made: undefined }),
+    translateBranches: translateBranches.bind(null, writer),
+    /** Closes a branch so that Undo reopens it. */
+    closeBranch: (id: string) => closeBranch(writer, id, 'undo'),
+    setMarkers: (markers: readonly Marker[]) => writer.setBranch(writer.session.current, { markers }),
+    setDraft: setDraft.bind(null, writer),
+
+    seek: (cursor: Cursor) => seek(writer, cursor),
+    stopReplaying: () => stopAwaitingLink(writer),
+    setPlaying: (playing: boolean) => writer.set({ playing, playUntil: null }),
+    /** Plays up to a record and stops there. */
+    playUntil: (ordinal: number) => writer.set({ playing: true, playUntil: ordinal }),
+    setSpeed: (speed: number) => writer.set({ speed: Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed)) }),
+    setView: setView.bind(null, writer),
+    select: (selection: Selection | null) => writer.set({ selection }),
+    setLang: (lang: Lang) => writer.set({ lang, settings: { ...writer.session.settings, lang } }),
+    setSettings: (change: Partial<Settings>) => writer.set({ settings: { ...writer.session.settings, ...change } }),
+    /** Shows a short message. It gets a serial number `n`, by which `dismiss` removes it. */
+    notify: (notice: Omit<Notice, 'n'>) => writer.notify(notice),
+    dismiss: (n: number) => writer.set({ notices: writer.session.notices.filter((notice) => notice.n !== n) }),
+  }
+}
+
 function seek(writer: SessionWriter, cursor: Cursor): void {
   const { branches } = writer.session
   const branch = currentBranch(writer.session)
-  // `seen` is the index of the furthest trace record that the user has viewed.
-  const isUnseen = cursor.ordinal > branch.seen
-  const updated = isUnseen ? { ...branches, [branch.id]: { ...branch, seen: cursor.ordinal } } : branches
+  const isFurthestSeen = cursor.ordinal > branch.seen
+  const updated = isFurthestSeen ? { ...branches, [branch.id]: { ...branch, seen: cursor.ordinal } } : branches
   writer.set({ cursor, branches: updated })
-  writer.lookAhead.update()
+  writer.lookAhead.update() // Keeps the worker simulating ahead of the cursor.
 }
 
-/** Gives up simulating towards the position in an opened link, and moves the cursor to the newest record instead. */
-function stopReplaying(writer: SessionWriter): void {
+/** A link may point at a record that takes long to simulate. This stops waiting for it, and shows the newest one. */
+function stopAwaitingLink(writer: SessionWriter): void {
   const { trace } = currentBranch(writer.session)
   writer.set({ awaitedLinkOrdinal: null })
   seek(writer, cursorAtRecord(trace, trace.count - 1))
@@ -44,22 +84,28 @@ function setView(writer: SessionWriter, change: Partial<ViewOptions>): void {
   writer.set({ view: { ...view, figure, ...change } })
 }
 
-/** Replaces generated branch names, given by branch id, after the language has changed. */
+/**
+ * Stores the branches' names, given by id, in a new language. A name that the user typed stays. Only a generated name
+ * has `made`, which tells from what and in which language it was generated.
+ */
 function translateBranches(writer: SessionWriter, names: Readonly<Record<string, string>>, lang: Lang): void {
   for (const [id, name] of Object.entries(names)) {
-    const generatedName = writer.session.branches[id]?.made
-    if (generatedName && name !== '') writer.setBranch(id, { name, made: { ...generatedName, lang } })
+    const made = writer.session.branches[id]?.made
+    if (made && name !== '') writer.setBranch(id, { name, made: { ...made, lang } })
   }
 }
 
 /** Stores the unsubmitted text of a form. Null removes it. */
 function setDraft(writer: SessionWriter, form: string, text: string | null): void {
-  const { [form]: before, ...others } = writer.session.drafts
-  if (before === (text ?? undefined)) return
+  const { [form]: before = null, ...others } = writer.session.drafts
+  if (before === text) return
   writer.set({ drafts: text === null ? others : { ...others, [form]: text } })
 }
 
-/** Adds an action 1 ms after the cursor. If the page follows a live cluster in real time, sends it there instead. */
+/**
+ * Adds an action, such as crashing an agent, to the scenario 1 ms after the cursor. If the page follows a live cluster
+ * in real time, sends the action to that cluster instead.
+ */
 function act(writer: SessionWriter, action: Omit<Action, 'atMs'>, name: BranchName): readonly ParseIssue[] {
   const { send } = liveStore.getState()
   if (send && isAtPresent(writer.session)) {
@@ -68,36 +114,4 @@ function act(writer: SessionWriter, action: Omit<Action, 'atMs'>, name: BranchNa
   }
   const { cursor } = writer.session
   return edit(writer, withActionAfter(currentBranch(writer.session).document, action, cursor.at), name)
-}
-
-export function makeIntents(writer: SessionWriter) {
-  return {
-    openDocument: openDocument.bind(null, writer),
-    act: act.bind(null, writer),
-    edit: edit.bind(null, writer),
-    editFrom: editFrom.bind(null, writer),
-    branchHere: branchHere.bind(null, writer),
-    undo: () => undoOrRedoOneStep(writer, 'undo'),
-    redo: () => undoOrRedoOneStep(writer, 'redo'),
-    extendRun: () => extendEndedRun(writer),
-    switchBranch: (id: string) => switchBranch(writer, id),
-    renameBranch: (id: string, name: string) => writer.setBranch(id, { name, isNamed: true, made: undefined }),
-    translateBranches: translateBranches.bind(null, writer),
-    closeBranch: (id: string) => closeBranch(writer, id, /* reopened by */ 'undo'),
-    setMarkers: (markers: readonly Marker[]) => writer.setBranch(writer.session.current, { markers }),
-    setDraft: setDraft.bind(null, writer),
-
-    seek: (cursor: Cursor) => seek(writer, cursor),
-    stopReplaying: () => stopReplaying(writer),
-    setPlaying: (playing: boolean) => writer.set({ playing, playUntil: null }),
-    /** Plays up to a record and stops there. */
-    playUntil: (ordinal: number) => writer.set({ playing: true, playUntil: ordinal }),
-    setSpeed: (speed: number) => writer.set({ speed: Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed)) }),
-    setView: setView.bind(null, writer),
-    select: (selection: Selection | null) => writer.set({ selection }),
-    setLang: (lang: Lang) => writer.set({ lang, settings: { ...writer.session.settings, lang } }),
-    setSettings: (change: Partial<Settings>) => writer.set({ settings: { ...writer.session.settings, ...change } }),
-    notify: (notice: Omit<Notice, 'n'>) => writer.notify(notice),
-    dismiss: (n: number) => writer.set({ notices: writer.session.notices.filter((notice) => notice.n !== n) }),
-  }
 }

@@ -10,7 +10,7 @@ import type { WorkerPool } from './workerPool.ts'
 
 export interface Sweep {
   readonly document: ScenarioDocument
-  /** The predicate and the varied values, in the syntax of the command. */
+  /** As the command's `--find` (the predicate) and `--vary` (the scenario's values that change with the seed). */
   readonly find: string
   readonly vary: string
   readonly from: number

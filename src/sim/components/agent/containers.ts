@@ -46,11 +46,10 @@ export function graceMs(api: AgentApi, { info }: ExecutorEntry): number {
   return api.data.spec.flags.executorShutdownGracePeriodMs
 }
 
-/**
- * Command of BCS' executor, which has its own client of the executor API. Source: docs/reference/bcs.md#ids, #executor.
- */
+/** The executor of the BCS framework has its own driver. Source: docs/reference/bcs.md#ids, #executor. */
 const PROCESS_EXECUTOR = './bcs-process-executor'
 
+/** The component through which the executor talks to the agent: BCS' own, the v1 library or the v0 driver. */
 function driverKind({ info }: ExecutorEntry): string {
   if (info.command?.value === PROCESS_EXECUTOR) return 'process-driver'
   return info.api === 'v1' ? 'exec-library' : 'execdriver'
@@ -58,8 +57,8 @@ function driverKind({ info }: ExecutorEntry): string {
 
 /** The simulated component to start. */
 function executorKind({ isForCommandTask, info }: ExecutorEntry): string {
-  if (!isForCommandTask && info.command?.value === PROCESS_EXECUTOR) return 'process-executor'
   if (isForCommandTask) return info.container?.type === 'DOCKER' ? 'docker-executor' : 'command-executor'
+  if (info.command?.value === PROCESS_EXECUTOR) return 'process-executor'
   return info.type === 'DEFAULT' ? 'default-executor' : 'custom-executor'
 }
 

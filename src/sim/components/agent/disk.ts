@@ -39,8 +39,8 @@ export function agentDisk(api: AgentApi): AgentDisk {
 }
 
 /**
- * Clears the disk of an agent that ends on purpose: the next agent on this host registers as a new one. Source:
- * slave.cpp, finalize.
+ * Clears the disk of an agent that ends on purpose: the next agent on this host registers as a new one. Images,
+ * reservations and sandboxes stay. Source: slave.cpp, finalize.
  */
 export function clearAgentDisk(api: AgentApi): void {
   const { images, reserved, sandboxes } = agentDisk(api)

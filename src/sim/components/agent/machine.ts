@@ -74,7 +74,7 @@ export const agentMachine = agent.createMachine({
   entry: 'watchDisk',
   on: {
     diskWatchInterval: { actions: 'watchDisk' },
-    sandboxLeft: { actions: 'startGcTimer' },
+    sandboxLeft: { actions: 'startGcTimer' }, // An executor has ended and left its sandbox behind.
     gcDelay: { actions: 'removeSandbox' },
     PingSlaveMessage: { actions: 'sendPong' },
     StatusUpdateMessage: { actions: 'executorUpdate' },

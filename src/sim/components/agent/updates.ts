@@ -21,10 +21,7 @@ import {
 } from './updatesData.ts'
 import { streamMachine, updatesMachine } from './updatesMachines.ts'
 
-/**
- * Id of a stream's machine. If two frameworks use the same task id on an agent, the later stream's id contains its
- * framework.
- */
+/** If two frameworks use the same task id on an agent, the later stream's id ends with its framework's name. */
 function streamMachineId(api: UpdatesApi, taskId: string, framework: string): string {
   const id = `updates:${api.data.agent}/task:${taskId}`
   return api.hasMachine(id) ? `${id}~${framework}` : id
@@ -40,7 +37,7 @@ function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamF
     checkpoint,
     pending: [],
     received: new Set(),
-    inFlight: new Set(),
+    inFlight: new Set(), // Only for checking the invariant that one update is sent at a time.
     retryMs: RETRY_MIN_MS,
   }
   api.data.streams.set(key, stream)
@@ -110,9 +107,8 @@ function sendToAllStreams(type: string) {
 
 /** Closes the streams of a framework that is removed from the agent. Unacknowledged updates are lost. */
 function closeStreams(api: UpdatesApi, event: Received<'updates', 'cleanup'>): void {
-  const { frameworkId } = event.body
   for (const stream of api.data.streams.values()) {
-    if (stream.frameworkId === frameworkId) api.sendEvent(stream.machine, { type: 'cleanup' })
+    if (stream.frameworkId === event.body.frameworkId) api.sendEvent(stream.machine, { type: 'cleanup' })
   }
 }
 

@@ -18,6 +18,7 @@ export const updatesMachine = setupMachine<typeof UPDATES_EFFECTS>().createMachi
   states: { paused: {}, forwarding: {} },
 })
 
+/** Guards cannot read the manager's data, so `updates.ts` adds the facts that they need to each event. */
 const stream = setupMachine<typeof STREAM_EFFECTS, StreamInput>().extend({
   guards: {
     hasPending: ({ context }) => context.hasPending, // The stream was restored with unacknowledged updates.

@@ -28,8 +28,8 @@ export interface Launch {
 }
 
 /**
- * Returns the launches that fit the offer, in the order of the document, without changing the batches. `picked`: the
- * batch ids that the user picked, one for each task to launch; absent: all tasks.
+ * Returns the launches that fit the offer, in the order of the batches, which it leaves unchanged. If the user chose
+ * the tasks by hand, `picked` has the batch id of each: `['a', 'a']` allows only two tasks of the batch `a`.
  */
 export function firstFit(
   batches: readonly Batch[],
@@ -40,13 +40,13 @@ export function firstFit(
   let rest = toResources(offered)
   const launches: Launch[] = []
   for (const batch of batches) {
-    const { spec, next } = batch
+    const { spec, next: launchedCount } = batch
     const pickedCount = picked?.filter((id) => id === spec.id).length ?? Infinity
-    const left = Math.min(pickedCount, batchSize(spec) - next)
+    const left = Math.min(pickedCount, batchSize(spec) - launchedCount)
     if (left === 0 || spec.atMs > now) continue
     const fitted = spec.group ? fitGroup(rest, spec, left) : fitSome(rest, spec, Math.min(left, spec.perOffer ?? left))
     rest = fitted.rest
-    if (fitted.resources.length > 0) launches.push({ batch, first: next, ...fitted })
+    if (fitted.resources.length > 0) launches.push({ batch, first: launchedCount, ...fitted })
   }
   return launches
 }
@@ -92,7 +92,7 @@ type Needs = Pick<TaskSpec, (typeof SCALARS)[number] | 'ports'>
 /** Takes a task's resources out of an offer. Returns null if they do not suffice. */
 export function takeResources(all: Resources, spec: Needs): Resources | null {
   // Reservation labels are ignored while fitting, and put back on the resources that were taken.
-  const labelled = undedicatedResources(all)
+  const labelled = undedicatedResources(all) // Without volumes and Marathon's reservations for its instances.
   const offered = withoutLabels(labelled)
   let taken: Resources = []
   for (const name of SCALARS) {

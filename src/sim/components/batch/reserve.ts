@@ -34,6 +34,7 @@ export function planReservations(launches: readonly Launch[], role: string): Res
   return { launches: planned, reserved }
 }
 
+/** RESERVE and UNRESERVE name the role once, and list the amounts without it. */
 export function reserveOperation(reserved: Resources, role: string): Operation {
   return { type: 'RESERVE', role, resources: formatResources(withRole(reserved, '*')) }
 }
@@ -61,7 +62,8 @@ export function unreserveOperation(store: BatchStore, offer: Offer): Operation |
   const ours = toResources(store.reserved.get(offer.slaveId) ?? '')
   if (ours.length === 0 || needsReservations(store)) return null
   const notOffered = subtractResources(ours, toResources(offer.resources))
-  const toUnreserve = subtractResources(ours, notOffered).filter((entry) => entry.role === role)
+  const oursInOffer = subtractResources(ours, notOffered)
+  const toUnreserve = oursInOffer.filter((entry) => entry.role === role)
   if (toUnreserve.length === 0) return null
   const left = subtractResources(ours, toUnreserve)
   if (left.length === 0) store.reserved.delete(offer.slaveId)

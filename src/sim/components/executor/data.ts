@@ -22,7 +22,7 @@ export class SupervisedTask {
   /** Whether no health check has succeeded yet. */
   awaitsFirstSuccess = true
   consecutiveFailures = 0
-  /** Peak number of parallel health check timers; a reconnect to the agent can add one (`health.ts`). */
+  /** How many health check timers to cancel at the end. Normally one, but each reconnect can start another. */
   checkSeriesCount = 0
   /** Virtual time of the first SIGTERM, ms. */
   sigtermAt = 0
@@ -84,13 +84,10 @@ export function defineExecutor(
   effects: Effects<ExecutorApi>,
   traits: Partial<ExecutorTraits> = {},
 ): Definition {
-  const all = { sendsTaskStarting: true, docker: false, runsTaskGroups: false, runsManyTasks: false, ...traits }
-  return defineComponent<ExecutorApi>({
-    kind,
-    machine,
-    effects,
-    data: (input) => dataOf(input as ExecutorInput, all),
-  })
+  const defaults = { sendsTaskStarting: true, docker: false, runsTaskGroups: false, runsManyTasks: false }
+  const allTraits = { ...defaults, ...traits }
+  const data = (input: unknown) => dataOf(input as ExecutorInput, allTraits)
+  return defineComponent<ExecutorApi>({ kind, machine, effects, data })
 }
 
 /** The task of an executor that runs only one. */

@@ -27,7 +27,7 @@ function noteWorkload(api: MarathonApi, id: string, definition?: DefinitionNote)
   const deploying = isInDeployment(data, id)
   const presence = presenceOf(api, id)
   const fingerprint = `${wanted} ${deploying} ${presence}`
-  if (!definition && data.writtenNotes.get(id) === fingerprint) return
+  if (!definition && data.writtenNotes.get(id) === fingerprint) return // Unchanged since the last note.
   data.writtenNotes.set(id, fingerprint)
   const about = { framework: data.framework, id, kind: app?.pod ? 'pod' : 'app' } as const
   recordCause(api, { note: 'workload', ...about, wanted, deploying, presence, ...(definition && { definition }) })

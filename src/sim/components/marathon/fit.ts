@@ -54,7 +54,7 @@ export function tryFit(
     asImplemented: data.spec.asImplemented,
     site: siteOf(round.placement),
     placed: placed.flatMap(({ task }) => (task ? [siteOf(task.placement)] : [])),
-    ...(app.constraints.length > 0 ? { hosts: hostnamesAt(api.scenario, api.now) } : {}),
+    ...(app.constraints.length > 0 ? { hosts: hostnamesAt(api.scenario, api.now) } : {}), // Names by agent id.
     mastersRegion: api.scenario.master.domain?.region ?? null,
     inMaintenance: isInMaintenance(round.offer, api.now, data.spec.flags),
     rng: api.rng,

@@ -26,8 +26,8 @@ export function statusUpdate(api: MarathonApi, event: Received<'scheduler', 'sta
 
 /** Finds an instance by the part of the task id that contains its id. */
 function instanceOf(api: MarathonApi, taskId: string): InstanceRecord | undefined {
-  const name = parseTaskId(taskId) ?? parsePodTaskId(taskId)
-  return name ? api.data.store.instances.get(name.instance) : undefined
+  const idParts = parseTaskId(taskId) ?? parsePodTaskId(taskId)
+  return idParts ? api.data.store.instances.get(idParts.instance) : undefined
 }
 
 const LOST_STATES: ReadonlySet<string> = new Set(['TASK_UNREACHABLE', 'TASK_LOST'])
@@ -42,16 +42,16 @@ function conditionOf({ state, reason }: TaskStatus): string {
 /** Handles the update of a task without an instance. Source: UnknownInstanceTerminated. */
 function updateOfUnknownTask(api: MarathonApi, status: TaskStatus): void {
   const { taskId, state } = status
-  const podTaskName = parsePodTaskId(taskId)
+  const podIdParts = parsePodTaskId(taskId)
   // Simplified: the pods of an imported cluster continue to run, although Marathon does not know them.
-  if (podTaskName && !api.data.store.podIds.has(podTaskName.app)) return
+  if (podIdParts && !api.data.store.podIds.has(podIdParts.app)) return
   if (isAliveState(state)) return killUnknown(api, taskId)
   if (state === 'TASK_KILLING') return
   if (isTerminal(state)) finishKill(api, taskId)
-  const name = podTaskName ?? parseTaskId(taskId)
+  const idParts = podIdParts ?? parseTaskId(taskId)
   publish(api, 'unknown_instance_terminated_event', {
-    instanceId: name?.instance ?? taskId,
-    runSpecId: name?.app ?? null,
+    instanceId: idParts?.instance ?? taskId,
+    runSpecId: idParts?.app ?? null,
     condition: conditionOf(status),
   })
 }

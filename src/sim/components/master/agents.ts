@@ -42,7 +42,7 @@ export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', '
   if (data.registering.has(name) || rejectIfDown(api, name) || !mayRegister(api, event.body)) return
   const known = data.agentsByName.get(name)
   if (known) {
-    // A connected agent only gets its id again. A disconnected one is removed, and the sender gets a new id.
+    // The known agent's state machine resends the id if it is connected. Otherwise it removes that agent.
     const isRetry = isAgentConnected(api, known)
     api.sendEvent(agentMachineId(known), event)
     if (isRetry) return
@@ -207,9 +207,8 @@ export function exited(api: MasterApi, event: SimEvent): void {
 }
 
 /**
- * Handles the agent's totals, which mostly have not changed: there are no oversubscribed resources and no resource
- * providers. The message follows each registration; only after it can a draining agent be known to be drained. Source:
- * updateSlave.
+ * Handles the total resources and pending operations that an agent reports after each registration. Only then can the
+ * master know that a draining agent is drained. Source: updateSlave.
  */
 export function UpdateSlaveMessage(api: MasterApi, event: Received<'master', 'UpdateSlaveMessage'>): void {
   const { slaveId, total, operations = [] } = event.body

@@ -49,7 +49,7 @@ function removeAgent(api: MasterApi, agent: AgentRecord, endTask: (task: TaskRec
   broadcastSlaveLost(api, agent.id)
 }
 
-/** The fields that identify the current agent in a write to the registry. */
+/** Identifies the current agent in a registry write. `key` names the state machine to notify when it is written. */
 const agentIds = (api: MasterApi) => ({ key: currentAgentKey(api), slaveId: currentSlaveId(api) })
 const agentName = (api: MasterApi): string => api.data.agentNames.get(currentSlaveId(api)) ?? ''
 
@@ -138,9 +138,7 @@ export const DEPARTURE_EFFECTS = {
     removeAgent(api, agent, (task) => endTaskAndNotify(api, task, outcome))
   },
   /** Shuts down an agent that was marked gone and registers again. */
-  shutDown: (api, event) => {
-    api.send(event.from ?? '', 'ShutdownMessage', MARKED_GONE)
-  },
+  shutDown: (api, event) => api.send(event.from ?? '', 'ShutdownMessage', MARKED_GONE),
   writeRemoval: (api) => writeRemoval(api, 'the agent unregistered'),
   writeRemovalOfReplaced: (api) => writeRemoval(api, 'a new agent registered at the same address'),
 } satisfies Effects<MasterApi>

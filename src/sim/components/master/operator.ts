@@ -73,15 +73,15 @@ export function slaveIdByName(data: MasterApi['data'], name: string): string | u
   return [...data.unreachable].findLast(([, lost]) => lost.name === name)?.[0]
 }
 
-/** The framework with the Mesos id `frameworkId`, or else all that the scenario's `framework` has registered. */
+/** The framework with the Mesos id `frameworkId`, or else all frameworks of the scheduler named `framework`. */
 export function teardownTargets(
   data: MasterApi['data'],
   { framework, frameworkId }: ActionOf<'teardown'>,
 ): readonly FrameworkRecord[] {
-  // The pid (`driver:ID` or `driver:ID~2`) has the id in the scenario. An external scheduler may use any `name`.
-  const ownerOf = ({ pid, name }: FrameworkRecord): string => /^driver:([^~]+)/.exec(pid)?.[1] ?? name
+  // An external scheduler may register under any `name`, so we prefer the one in its pid: `driver:NAME[~2]`.
+  const schedulerOf = ({ pid, name }: FrameworkRecord): string => /^driver:([^~]+)/.exec(pid)?.[1] ?? name
   return [...data.frameworks.values()].filter((record) =>
-    frameworkId === undefined ? ownerOf(record) === framework : record.id === frameworkId,
+    frameworkId === undefined ? schedulerOf(record) === framework : record.id === frameworkId,
   )
 }
 

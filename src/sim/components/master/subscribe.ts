@@ -13,7 +13,7 @@ import { roleError } from './roleNames.ts'
 import { sendFrameworkError, sendRegistered } from './frameworkMessages.ts'
 import { idError } from './validate.ts'
 
-/** Largest int64 in nanoseconds, in seconds. */
+/** Mesos stores a duration as int64 nanoseconds, so this is the longest one. */
 const LONGEST_TIMEOUT_S = 9_223_372_036.85
 
 type Subscribe = Received<'master', 'SUBSCRIBE'>

@@ -1,5 +1,5 @@
 /**
- * How BCS' per-host daemon fetches the package (archive) of a process. Only the process's first uri is used.
+ * How the per-host daemon of BCS (a Mesos framework) fetches a process's package, the archive at its first uri.
  * 1. The process queues for the package's lock, and gets the event `locked` when it is first.
  * 2. It asks the registry for the package's md5, and downloads the package unless the cached file matches.
  * 3. It releases the lock.
@@ -46,7 +46,7 @@ export function releasePackageLock(api: DaemonApi): void {
     queue.shift()
     const [nextId] = queue
     if (nextId === undefined) locks.delete(file)
-    const next = nextId && processes.get(nextId)
+    const next = nextId === undefined ? undefined : processes.get(nextId)
     if (next) grantLock(api, next.info)
   }
 }

@@ -1,6 +1,7 @@
 /**
  * The BCS scheduler's handlers for users' requests and Mesos' status updates. An application (a “process” in the HTTP
- * API) runs one taskgroup per instance. Source: docs/reference/bcs.md#scheduler-states, #reschedule.
+ * API) runs one taskgroup per instance. A transaction is a queued job, such as a launch that waits for offers.
+ * Source: docs/reference/bcs.md#scheduler-states, #reschedule.
  */
 import type { AnswerStatus } from '#model/messages/marathon.ts'
 import { parseProcess } from '#model/bcs/process.ts'
@@ -37,13 +38,7 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
   const { name, instance: instanceCount } = parsed.value
   if (api.data.store.apps.has(name)) return respond(api, event, '409', { message: `${name} is there already` })
   respond(api, event, '201', { name })
-  const newApp: App = {
-    spec: parsed.value,
-    status: 'staging',
-    stopping: false,
-    gaveUp: false,
-    unusableAgents: {},
-  }
+  const newApp: App = { spec: parsed.value, status: 'staging', stopping: false, gaveUp: false, unusableAgents: {} }
   api.data.store.apps.set(name, newApp)
   recordAppPresence(api, name, 'present')
   openTransaction(api, {
@@ -120,6 +115,7 @@ function updateGroupStatus(api: BcsApi, group: Taskgroup): void {
   else recordAppPoint(api, group.app)
 }
 
+/** Called when a taskgroup's state machine enters a state. Its states and events are named after the statuses. */
 export function storeGroupStatus(api: BcsApi): void {
   const group = ownGroup(api)
   group.status = api.stateOf(api.id) as Taskgroup['status']

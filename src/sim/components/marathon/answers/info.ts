@@ -3,7 +3,7 @@ import { hostAndPort } from '../../served.ts'
 import type { MarathonData } from '../data.ts'
 import type { MarathonView } from './view.ts'
 
-export function infoJson({ id, spec, store }: MarathonData): object {
+export function infoJson({ id, spec, store }: MarathonData) {
   const { flags } = spec
   return {
     name: 'marathon',
@@ -30,10 +30,10 @@ export function leaderOf({ data, served }: MarathonView): string {
   return served ? hostAndPort(served.ip, served.port) : `${data.id}:8080`
 }
 
-/** `GET /v2/info` over HTTP, with further members that simulated clients do not read. */
+/** The full response, for real HTTP clients. Simulated clients get only `infoJson`. */
 export function infoAnswer(view: MarathonView): object {
   const { data, served } = view
-  const { marathon_config: config, ...rest } = infoJson(data) as { readonly marathon_config: object }
+  const { marathon_config: config, ...rest } = infoJson(data)
   const { flags } = data.spec
   return {
     ...rest,

@@ -6,7 +6,7 @@ import type { ExecutorRecord, OfferRecord, TaskRecord } from '../data.ts'
 import { resourcesJson } from './values.ts'
 import type { MasterView } from './view.ts'
 
-/** `container_status`, only if the simulation is `served` over HTTP. Statuses created by the master have none. */
+/** `served` has extra task details, and exists only if real HTTP clients use the simulation (`mesoscope serve`). */
 export function containerStatusOf({ served }: MasterView, task: TaskRecord, { source }: StoredStatus): JsonObject {
   return served && source !== 'SOURCE_MASTER' ? containerStatus(served, task.frameworkId, task.taskId) : {}
 }
@@ -18,9 +18,9 @@ function statusJson(view: MasterView, task: TaskRecord, status: StoredStatus): J
 
 /** Fields of the launched TaskInfo, without the kill policy. The protobuf's `labels.labels` becomes a plain list. */
 function launchJson({ served }: MasterView, { frameworkId, taskId }: TaskRecord): JsonObject {
-  const { labels, kill_policy: _killPolicy, ...members } = served?.detailsOf(frameworkId, taskId).jsonFields ?? {}
-  const list = labels === undefined ? {} : { labels: (labels as JsonObject)['labels'] ?? [] }
-  return { ...list, ...(members as JsonObject) }
+  const { labels, kill_policy: _killPolicy, ...others } = served?.detailsOf(frameworkId, taskId).jsonFields ?? {}
+  const plainLabels = labels === undefined ? {} : { labels: (labels as JsonObject)['labels'] ?? [] }
+  return { ...plainLabels, ...(others as JsonObject) }
 }
 
 export function taskJson(view: MasterView, task: TaskRecord): JsonObject {
