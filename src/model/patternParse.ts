@@ -5,7 +5,7 @@ import { type CharSet, ESCAPED_SETS, caseInsensitive, isLineEnd, not, propertySe
 export type Syntax = 'java' | 're2'
 
 /** The zero-width assertions `^`, `\z`, `$` (which allows a final line break), `\b` and `\B`. */
-export type Anchor = 'start' | 'end' | 'lastLine' | 'word' | 'inside'
+export type Anchor = 'start' | 'end' | 'lastLine' | 'word' | 'notWord'
 
 export type Node =
   | { readonly kind: 'set'; readonly set: CharSet }
@@ -27,7 +27,7 @@ const MAX_NESTING = 100
 const MAX_TOKEN_LENGTH = 64
 
 const CONTROL_CODES: ReadonlyMap<string, number> = new Map(Object.entries({ t: 9, n: 10, r: 13, f: 12, a: 7, e: 27 }))
-const ANCHORS: Readonly<Record<string, Anchor>> = { b: 'word', B: 'inside', A: 'start', z: 'end', Z: 'lastLine' }
+const ANCHORS: Readonly<Record<string, Anchor>> = { b: 'word', B: 'notWord', A: 'start', z: 'end', Z: 'lastLine' }
 
 export function parsePattern(source: string, syntax: Syntax): Node {
   return new Parser([...expandQuotes(source)], syntax).parseAll()

@@ -116,7 +116,7 @@ const TABLE = {
   failLaunches: { keys: { step: required(choice(...LAUNCH_STEPS)), ...launchScope } },
   repairLaunches: { keys: launchScope },
   setHealth: { keys: { task, healthy: required(boolean()) } },
-  /** `launch`: ids of apps or tasks, one launch each; none declines. `refuseMs`: absent for the framework's own. */
+  /** Launches one task for each id in `launch`, or declines if it is empty. `refuseMs` defaults to the framework's. */
   answerOffer: frameworkAction(['marathon', 'batch'], {
     agent,
     launch: withDefault(list(nonEmptyText('appOrTaskId'), 100), []),

@@ -1,18 +1,18 @@
 /**
  * Validates the apps and pods in a JSON text by Marathon's rules, and reports each error with its line and advice.
- * `mesoscope app --check` and the page use it. `found` is the kind of document that the text was recognised as.
+ * `mesoscope app --check` and the page use it. `advice(key)` names a hint for the user, which is translated later.
  */
 import { asText } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
-import { describeJsonError, parseJson } from '../marathon/jsonText.ts'
+import { describeJsonError, parseJson as parseJsonLikeMarathon } from '../marathon/jsonText.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import type { App } from '../marathon/shape.ts'
 import { pointerParts, valueAt } from '../pointer.ts'
 import type { JsonDocument } from '../scenario/document.ts'
 import { type Advice, advice, adviceFor } from './advice.ts'
 import { withoutStatusFields } from './apps.ts'
-import { findJsonDeviations, blankOutDeviations } from './jsonDeviations.ts'
+import { findJsonDeviations, blankOutDeviations, type JsonDeviations } from './jsonDeviations.ts'
 import { type LocatedDefinition, listDefinitions } from './members.ts'
 import { settingsToAccept } from './neededSettings.ts'
 import { lineNumberAt, createOffsetFinder, pathParts } from './places.ts'
@@ -38,6 +38,7 @@ export interface ValidatedApp {
 }
 
 export interface ValidatedText {
+  /** The kind of document that the text is, such as a list of apps or a group. */
   readonly found: Recognised
   /** Errors of the text itself if it is not JSON. */
   readonly problems: readonly AppError[]
@@ -50,31 +51,35 @@ function hasAppsOrPods(found: Recognised): boolean {
 
 /** Checks all apps of a text. `cluster`: state of the cluster to which they are posted one after the other. */
 export function validateAppsText(given: string, cluster: ClusterView = EMPTY_CLUSTER): ValidatedText {
-  const text = given.startsWith('\uFEFF') ? given.slice(1) : given
+  const text = given.replace(/^\uFEFF/, '') // Removes a byte order mark.
   const found = recogniseText(text)
   if (found.kind !== 'notJson')
     return { found, problems: [], apps: hasAppsOrPods(found) ? validateApps(text, cluster) : [] }
-  // The text may be nearly JSON: its apps are checked without the comments and stray commas.
+  // The text may be nearly JSON. Replacing its comments and stray commas with spaces keeps the line numbers right.
   const repaired = blankOutDeviations(text)
   const apps = hasAppsOrPods(recogniseText(repaired)) ? validateApps(repaired, cluster) : []
-  return { found, problems: syntaxErrors(text, found), apps }
+  return { found, problems: syntaxErrors(text, found.deviations, found.fault), apps }
 }
 
-/** Reports Marathon's syntax error at each comment, stray comma and unquoted placeholder, or else at its own offset. */
-function syntaxErrors(text: string, found: Extract<Recognised, { kind: 'notJson' }>): readonly AppError[] {
-  const parsed = parseJson(text) // Marathon's parser. If it accepts the text, we report our own error.
-  const words = parsed.ok ? found.fault : `Invalid JSON: ${describeJsonError(parsed.error)}`
-  const offset = parsed.ok ? 0 : parsed.error.offset
-  const { commas, comments, placeholders } = found.deviations
-  const causes: { offset: number; advice: Advice | null }[] = [
-    ...comments.map(({ from }) => ({ offset: from, advice: advice('comment') })),
-    ...commas.map((at) => ({ offset: at, advice: advice('comma') })),
-    ...placeholders
-      .filter(({ isQuoted }) => !isQuoted)
-      .map(({ from, text: name }) => ({ offset: from, advice: advice('placeholder', { name }) })),
-  ].sort((a, b) => a.offset - b.offset)
-  if (causes.length === 0) causes.push({ offset, advice: text[offset] === '\u00A0' ? advice('noBreakSpace') : null })
-  return causes.map((cause) => ({ line: lineNumberAt(text, cause.offset), path: '', words, ...cause }))
+/**
+ * Marathon stops at the first syntax error. To let the user fix all of them at once, we repeat its message at each
+ * common deviation from JSON: a comment, a stray comma, or a template's placeholder outside quotes.
+ */
+function syntaxErrors(text: string, deviations: JsonDeviations, fallbackMessage: string): readonly AppError[] {
+  const parsed = parseJsonLikeMarathon(text)
+  const message = parsed.ok ? fallbackMessage : `Invalid JSON: ${describeJsonError(parsed.error)}`
+  const errorAt = (offset: number, hint: Advice | null): AppError => {
+    return { line: lineNumberAt(text, offset), path: '', words: message, offset, advice: hint }
+  }
+  const unquoted = deviations.placeholders.filter(({ isQuoted }) => !isQuoted)
+  const errors = [
+    ...deviations.comments.map(({ from }) => errorAt(from, advice('comment'))),
+    ...deviations.commas.map((offset) => errorAt(offset, advice('comma'))),
+    ...unquoted.map(({ from, text: name }) => errorAt(from, advice('placeholder', { name }))),
+  ]
+  if (errors.length > 0) return errors.sort((a, b) => a.offset - b.offset)
+  const stoppedAt = parsed.ok ? 0 : parsed.error.offset
+  return [errorAt(stoppedAt, text[stoppedAt] === '\u00A0' ? advice('noBreakSpace') : null)]
 }
 
 function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp[] {
@@ -83,7 +88,7 @@ function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp
   const offsetOf = createOffsetFinder(text)
   const definitions = listDefinitions(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
   return definitions.map((definition): ValidatedApp => {
-    const { document, path: pathInFile } = definition
+    const { document } = definition
     const clusterSoFar = { ...cluster, apps: acceptedApps, pods: podIds }
     const parsed = parseRunSpec(withoutStatusFields(document), clusterSoFar)
     if (parsed.ok) {
@@ -91,8 +96,10 @@ function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp
       else acceptedApps.push(parsed.value)
       return { id: parsed.value.id, app: parsed.value, problems: [], definition }
     }
-    const problems = appErrorsOf(parsed.error, document, clusterSoFar).map(({ parts: pathInApp, ...error }) => {
-      const offset = offsetOf([...(pointerParts(pathInFile) ?? []), ...pathInApp])
+    // The app at `/apps/2` with an error at `/ports(0)` has that error at the keys apps, 2, ports, 0 of the file.
+    const keysToApp = pointerParts(definition.path) ?? []
+    const problems = appErrorsOf(parsed.error, document, clusterSoFar).map(({ parts: keysInApp, ...error }) => {
+      const offset = offsetOf([...keysToApp, ...keysInApp])
       return { ...error, offset, line: lineNumberAt(text, offset) }
     })
     return { id: asText(document['id']) ?? '', app: null, problems, definition }
@@ -102,7 +109,10 @@ function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp
 /** `parts`: the keys and indexes of `path`. */
 type ErrorAtPath = Omit<AppError, 'line' | 'offset'> & { readonly parts: readonly string[] }
 
-/** Marathon quotes the whole object in which a key is missing, with any passwords in it, so we remove the quote. */
+/**
+ * Removes the user's JSON, which may contain passwords, from the two messages of Marathon that quote it:
+ * `'id' is undefined on object: {…}` and `[…] is not an object`.
+ */
 function withoutQuotedObject(error: string): string {
   return error.replace(/( is undefined on object): .*/s, '$1').replace(/^[["].* is not an object$/s, 'is not an object')
 }
@@ -110,19 +120,19 @@ function withoutQuotedObject(error: string): string {
 /** Marathon's errors about an app, with advice. If other Marathon settings would accept it, the advice says so. */
 export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: ClusterView): readonly ErrorAtPath[] {
   const { details, message } = error.body
-  const settingAdvice = settingsToAccept(app, cluster) === null ? null : advice('setting')
+  const wouldOtherSettingsHelp = settingsToAccept(app, cluster) !== null
+  const settingAdvice = wouldOtherSettingsHelp ? advice('setting') : null
   if (!Array.isArray(details)) {
-    const words = typeof details === 'string' ? details : message
-    return [{ path: '', parts: [], words, advice: settingAdvice }]
+    return [{ path: '', parts: [], words: typeof details === 'string' ? details : message, advice: settingAdvice }]
   }
   return details.flatMap(({ path, errors }: { readonly path: string; readonly errors: readonly string[] }) => {
     const parts = pathParts(path)
     const value = valueAt(app, parts)
-    return errors.map((words) => ({
+    return errors.map((text) => ({
       path,
       parts,
-      words: withoutQuotedObject(words),
-      advice: settingAdvice ?? adviceFor(path, words, value),
+      words: withoutQuotedObject(text),
+      advice: settingAdvice ?? adviceFor(path, text, value),
     }))
   })
 }
@@ -130,5 +140,5 @@ export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: Cl
 /** Whether the text is valid JSON without its comments and stray commas. */
 export function isRepairable(text: string): boolean {
   const { commas, comments } = findJsonDeviations(text)
-  return commas.length + comments.length > 0 && parseJson(blankOutDeviations(text)).ok
+  return commas.length + comments.length > 0 && parseJsonLikeMarathon(blankOutDeviations(text)).ok
 }

@@ -9,8 +9,8 @@ import { RECORD } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
 
 /**
- * The `link` column holds a number or a string's index, depending on the record's type. For these types the string is
- * hashed. Refused actions have a string there too, but adding them would change the checksums of existing URLs.
+ * Record types whose field `link` is an index into the string table, so that we hash the string and not the number.
+ * Refused actions have a string there too, but adding them would change the checksums of existing URLs.
  */
 const LINK_IS_TEXT = new Set<number>([RECORD.state, RECORD.task])
 

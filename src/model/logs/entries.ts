@@ -81,8 +81,7 @@ export class EntryReader {
     const lines = text.slice(0, text.length - heldReturn.length).split(text.includes('\r') ? /\r\n?|\n/ : '\n')
     this.unprocessed = truncateMiddle(lines.pop() ?? '') + heldReturn
     const hasColours = COLOUR_STARTS.some((start) => text.includes(start))
-    for (const line of lines)
-      this.readLine(hasColours ? truncateMiddle(line).replace(COLOUR, '') : truncateMiddle(line))
+    for (const line of lines.map(truncateMiddle)) this.readLine(hasColours ? line.replace(COLOUR, '') : line)
   }
 
   private readLine(line: string): void {

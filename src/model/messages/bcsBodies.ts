@@ -40,10 +40,7 @@ export interface ProcessInfo {
   /** User that runs the process; if empty, the daemon's own. BCS' code never sets it. */
   readonly user: string
   readonly executorId: string
-  /**
-   * Health checks as designed; in BCS' code the executor has only an empty interface for them. The scheduler
-   * performs checks of the REMOTE types.
-   */
+  /** The checks that the executor performs. BCS' design describes them, but its code has only an empty interface. */
   readonly healthChecks: readonly HealthCheck[]
   /** Simulated behaviour of the process; not part of BCS' messages. */
   readonly behaviour: Behaviour

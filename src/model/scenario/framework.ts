@@ -137,7 +137,7 @@ const MARATHON = object({
 /** Syntax that is valid but unsupported passes here; the master refuses it when the framework subscribes. */
 function isValidRegex(source: string): boolean {
   try {
-    return new RegExp(source, 'u').source !== ''
+    return Boolean(new RegExp(source, 'u'))
   } catch {
     return false
   }
@@ -225,6 +225,6 @@ export function frameworkSpec(parsed: ParsedFramework): FrameworkSpec {
   }
   const { role: _role, flags, ...rest } = parsed
   const { suppressOffers, disableSuppressOffers, mesosRole, ...otherFlags } = flags
-  const isDisabled = disableSuppressOffers ?? !(suppressOffers ?? true)
+  const isDisabled = disableSuppressOffers ?? suppressOffers === false
   return { ...rest, roles: rolesOf(parsed, mesosRole), flags: { ...otherFlags, disableSuppressOffers: isDisabled } }
 }

@@ -36,9 +36,9 @@ export function parseScenario(input: unknown): Result<Scenario, readonly ParseIs
 
 /** Like `parseScenario`, but also returns the document, for callers that edit it. */
 export function readScenario(input: unknown): Result<ScenarioWithDocument, readonly ParseIssue[]> {
-  const value = parseJson(input)
-  if (!value.ok) return err([issueAt('/', value.error)])
-  const given = value.value
+  const json = parseJson(input)
+  if (!json.ok) return err([issueAt('/', json.error)])
+  const given = json.value
   if (!isPlainObject(given)) return err([issueAt('/', coded('notScenario'))])
   const newer = newerVersionError(given['version'])
   if (newer !== null) return err([issueAt('/version', newer)])
@@ -85,13 +85,13 @@ function checkedValue(value: unknown): Result<unknown, CodedError> {
 }
 
 /** Creates the scenario. Actions keep the document's form, all other parts are the parsed values. */
-function scenarioOf(parsed: ScenarioRead, written: readonly Action[]): Scenario {
+function scenarioOf(parsed: ScenarioRead, documentActions: readonly Action[]): Scenario {
   const roles = Object.entries(parsed.roles).map(([role, { weight, quota }]): [string, RoleRules] => [
     role,
     // A quota without guarantees and limits counts as none.
     { weight, quota: quota && quota.guarantees.length + quota.limits.length > 0 ? quota : null },
   ])
-  const actions = written.flatMap((action) => expandAction(actionOf(action)))
+  const actions = documentActions.flatMap((action) => expandAction(actionOf(action)))
   return withIdsForPreexistingState({
     ...parsed,
     roles: Object.fromEntries(roles),

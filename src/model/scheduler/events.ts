@@ -81,7 +81,7 @@ export function masterInfoJson({ id, port, hostname }: MasterInfo, ip = IP): obj
   }
 }
 
-type Bodies = Omit<MessageBodies, 'MESSAGE'> & SchedulerEvents
+type Bodies = Omit<MessageBodies, 'MESSAGE'> & SchedulerEvents // `MESSAGE` names both a call and an event.
 
 /** Writes the payload of each event, which goes under the event's type in lower case. */
 const PAYLOADS: { readonly [K in keyof Bodies]?: (body: Bodies[K]) => object } = {

@@ -86,16 +86,33 @@ const ROOT: Position = { path: '', owner: '', name: '', key: '', parent: {} }
 type Rules = Readonly<Record<string, Rule | undefined>>
 
 /**
- * The rule for a value that has no rule, or does not have the form that its rule expects, such as a string in place of
- * a list. Such a value is always replaced entirely; this only chooses the kind under which it is reported.
+ * Replaces a value entirely, because it has no rule or the wrong type for its rule, such as a string for a list.
+ * The `expected` rule and the key only decide under which kind the value is reported.
  */
 function fallbackRule(expected: Rule, at: Position): TextRule {
   if (expected === CREDENTIAL || isSecretName(at.key)) return CREDENTIAL
   if (Array.isArray(expected)) return fallbackRule(expected[0], at)
   if (!(expected instanceof TextRule)) return REDACT
-  // The rules for ids and URIs have the kind `credential` only because they cut out passwords. A whole id or URI must
-  // not be reported as a credential.
-  return expected.kind === 'credential' ? REDACT : redactAs(expected.kind)
+  // A rule such as `URI` reports the password that it cuts out as a credential, but the value as a whole is none.
+  const cutsOutPasswords = expected.kind === 'credential'
+  return cutsOutPasswords ? REDACT : redactAs(expected.kind)
+}
+
+/** The rules for the members of an object, by key. */
+function memberRulesOf(rule: Rule, at: Position): Rules {
+  const expectsTextOrList = rule instanceof TextRule || Array.isArray(rule)
+  return expectsTextOrList ? { '*': fallbackRule(rule, at) } : (rule as Rules)
+}
+
+/**
+ * The placement constraints of all processes of the framework Tencent BCS, as JSON. The rule for BCS labels searches
+ * this text, because redacting a label that a constraint refers to would change where processes run.
+ */
+function bcsConstraintsText(documents: readonly ScenarioDocument[]): string {
+  const actions = documents.flatMap((document) => document.actions ?? [])
+  const processes = actions.flatMap((action) => (action.do === 'submitProcess' ? [action.process] : []))
+  const specs = processes.map((process) => process['spec']).filter(isPlainObject)
+  return JSON.stringify([...processes, ...specs].map((processOrSpec) => processOrSpec['constraint']))
 }
 
 /** A member is reported under its key, except that the value in `{ name: 'PIN', value: '1' }` is reported as `PIN`. */
@@ -108,16 +125,12 @@ class Redactor {
   readonly replaced: Replacement[] = []
   readonly remaining = { apps: new Set<string>(), images: new Set<string>(), uris: new Set<string>() }
   readonly placeholders: Placeholders
-  /** The placement constraints of the BCS framework's processes, as JSON. Rules keep the labels that they refer to. */
-  readonly #constraints: string
+  readonly #bcsConstraints: string
 
   constructor(documents: readonly ScenarioDocument[], publicValues: ReadonlySet<string>) {
     // The documents may contain placeholders already, whose numbers must not be used again.
     this.placeholders = new Placeholders(JSON.stringify(documents), publicValues)
-    const actions = documents.flatMap((document) => document.actions ?? [])
-    const processes = actions.flatMap((action) => (action.do === 'submitProcess' ? [action.process] : []))
-    const specs = processes.flatMap((process) => [process, process['spec']]).filter(isPlainObject)
-    this.#constraints = JSON.stringify(specs.map((spec) => spec['constraint']))
+    this.#bcsConstraints = bcsConstraintsText(documents)
   }
 
   redact(document: ScenarioDocument): ScenarioDocument {
@@ -125,8 +138,10 @@ class Redactor {
   }
 
   #walk(value: unknown, rule: Rule, at: Position): unknown {
-    if (typeof rule === 'function')
-      return this.#walk(value, rule(value, { key: at.key, parent: at.parent, constraints: this.#constraints }), at)
+    if (typeof rule === 'function') {
+      const pickedRule = rule(value, { key: at.key, parent: at.parent, constraints: this.#bcsConstraints })
+      return this.#walk(value, pickedRule, at)
+    }
     if (typeof value === 'string')
       return this.#redactText(value, rule instanceof TextRule ? rule : fallbackRule(rule, at), at)
     if (Array.isArray(value)) return this.#redactList(value, rule, at)
@@ -145,29 +160,30 @@ class Redactor {
     return list.map((value, i) => this.#walk(value, itemRule, { ...at, path: childPath(at.path, i) }))
   }
 
-  #redactObject(parent: Fields, rule: Rule, at: Position): Fields {
-    const expectsNoObject = rule instanceof TextRule || Array.isArray(rule)
-    const rules = (expectsNoObject ? { '*': fallbackRule(rule, at) } : rule) as Rules
-    const { id } = parent
+  #redactObject(object: Fields, rule: Rule, at: Position): Fields {
+    const rules = memberRulesOf(rule, at)
+    const { id } = object
     const isAppOrGroup = rules['id'] === APP_ID && typeof id === 'string'
-    const owner = isAppOrGroup ? this.placeholders.redactUrisInText(id) : at.owner // The report must not leak a password.
-    const members = Object.entries(parent).map(([originalKey, value]) => {
-      const ruleOfKey = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
-      const key = ruleOfKey ? originalKey : this.#redactUnknownKey(originalKey, value)
-      const memberAt = { path: childPath(at.path, key), owner, name: reportedName(parent, key, at.name), key, parent }
-      if (key !== originalKey) this.#addReplacement('credential', memberAt, originalKey)
-      const memberRule = ruleOfKey ?? rules['*'] ?? fallbackRule(REDACT, memberAt)
-      return [key, this.#walk(value, memberRule, memberAt)]
-    })
-    return Object.fromEntries(members)
+    // The report shows the owner's id, so even that is cleared of passwords.
+    const owner = isAppOrGroup ? this.placeholders.redactUrisInText(id) : at.owner
+    const inObject = { ...at, owner, parent: object }
+    return Object.fromEntries(Object.keys(object).map((key) => this.#redactMember(key, rules, inObject)))
   }
 
-  /** A key may itself hold a secret: YAML can turn `PASSWORD=x` into a key without a value. */
-  #redactUnknownKey(key: string, value: unknown): string {
+  #redactMember(originalKey: string, rules: Rules, inObject: Position): [key: string, value: unknown] {
+    const { parent, path, name } = inObject
+    const value = parent[originalKey]
+    const ownRule = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
+    // An unknown key may itself hold a secret: YAML can turn `PASSWORD=x` into a key without a value.
     const lacksValue = value === null || value === ''
-    return this.placeholders.redactKey(key, lacksValue)
+    const key = ownRule ? originalKey : this.placeholders.redactKey(originalKey, lacksValue)
+    const at = { ...inObject, key, path: childPath(path, key), name: reportedName(parent, key, name) }
+    if (key !== originalKey) this.#addReplacement('credential', at, originalKey)
+    const rule = ownRule ?? rules['*'] ?? fallbackRule(REDACT, at)
+    return [key, this.#walk(value, rule, at)]
   }
 
+  /** Cleans a string. If the rule has a `remainingKind`, the report lists the cleaned string under that kind. */
   #redactText(text: string, { clean, kind, remainingKind }: TextRule, at: Position): string {
     const cleaned = clean(text, this.placeholders)
     if (cleaned !== text) this.#addReplacement(kind, at, text)
@@ -181,7 +197,7 @@ class Redactor {
    * a placeholder, so that Marathon still rejects the app for the wrong type.
    */
   #redactNumber(value: number, rule: Rule, at: Position): number {
-    const expectsSecretText = rule instanceof TextRule && rule.kind !== 'other'
+    const expectsSecretText = rule instanceof TextRule && rule.kind !== REDACT.kind // `REDACT` is the default rule.
     if (!expectsSecretText || value === 0) return value
     if (rule.clean(String(value), this.placeholders) === String(value)) return value
     this.#addReplacement(rule.kind, at, '')

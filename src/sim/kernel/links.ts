@@ -1,7 +1,6 @@
 /**
- * Latency and faults of the links between components. A link is named by components or by their hosts. Each ordered
- * pair of components draws latencies from its own random stream, and its messages keep their order, as over one TCP
- * connection.
+ * Latency and faults of the network. A fault applies to a link, each end of which is a component or a whole host. A
+ * `Pair` of sender and receiver is like one TCP connection: it draws its own latencies, and keeps messages in order.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
@@ -26,8 +25,8 @@ export function isCut(sim: Sim, from: string, to: string): boolean {
 function latencyOf(sim: Sim, from: string, to: string): Span {
   const { faults } = sim.world
   if (faults.linkLatencies.length === 0) return faults.latency
-  const isEnd = (name: string, id: string): boolean => name === id || name === hostOf(sim, id)
-  const connects = (x: string, y: string): boolean => isEnd(x, from) && isEnd(y, to)
+  const covers = (name: string, id: string): boolean => name === id || name === hostOf(sim, id)
+  const connects = (x: string, y: string): boolean => covers(x, from) && covers(y, to)
   const rule = faults.linkLatencies.findLast(({ between: [x, y] }) => connects(x, y) || connects(y, x))
   return rule ? rule.latency : faults.latency
 }

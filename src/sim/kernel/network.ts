@@ -5,16 +5,18 @@
  * 2. `handleArrival` takes it when it is due. It waits in the inbox while the receiver is busy.
  * 3. The receiver's state machine gets it: at once, or in `finishService` if the receiver has a service time.
  *
- * An `Instance` is a running state machine, and `mail` its mailbox if it is a component. Each stage writes a record to
- * the trace; `cause` is the index (ordinal) of the record that led to it. A record's `step` and `depth` are only for
- * the diagram: the message's number in a task's launch (see `launchStepOf`), and the level of detail that shows it.
+ * Senders and receivers are running state machines (`Instance`). A component, such as the master, has a mailbox; its
+ * child machines have none. Sending, delivery and loss each add a record to the trace, the log of the run. Each record
+ * has a `cause`, which is the index (ordinal) of the record that led to it.
  */
-import type { MessageEntry } from '#model/messages/catalogue.ts'
+import { launchStepOf } from './launchStep.ts'
 import { stepInstance } from './machines.ts'
 import { enqueueJob, addToQueue, instanceOf, type Sim } from './sim.ts'
 import { flightId, sentCounterOf, type Flight, type Instance, type MessageFault, type Route } from './world.ts'
 import { consumeFault, drawArrivalTime, forcedArrival, isCut, pairOf } from './links.ts'
 import { routeOf } from './routes.ts'
+
+const NEVER_ARRIVES = Number.NaN
 
 export function sendMessage(sim: Sim, from: Instance, to: string, name: string, body: unknown): void {
   // A message is identified by its sender and a serial number. The mailbox caches the counter, to save a look-up.
@@ -28,12 +30,13 @@ export function sendMessage(sim: Sim, from: Instance, to: string, name: string, 
   } else sendOverNetwork(sim, route, serial, body)
 }
 
-/** Writes the `sent` record and returns the flight, which arrives at `at`. The queue fills in `seq` later. */
+/** Writes the `sent` record and returns the flight, which arrives at `at`. `addToQueue` sets its tie-breaker `seq`. */
 function recordSent(sim: Sim, route: Route, serial: number, at: number, body: unknown, isLost = false): Flight {
   const { world, recorder, cause } = sim
-  const step = route.step === undefined ? 0 : launchStepOf(sim, route.step, route.to, body)
-  const due = isLost ? Number.NaN : at
-  const sentOrdinal = recorder.sent(world.now, route, cause, serial, due, step, sim.recordsBodies ? body : undefined)
+  const step = launchStepOf(sim, route, body) // The number that labels the message's arrow in the diagram.
+  const recordedArrival = isLost ? NEVER_ARRIVES : at
+  const recordedBody = sim.recordsBodies ? body : undefined
+  const sentOrdinal = recorder.sent(world.now, route, cause, serial, recordedArrival, step, recordedBody)
   return { kind: 'flight', at, seq: 0, number: serial, route, body, sentOrdinal, step }
 }
 
@@ -42,9 +45,9 @@ function sendOverNetwork(sim: Sim, route: Route, serial: number, body: unknown):
   const { from, to, name } = route
   const fault = consumeFault(sim, from, to, name)
   const why = lossReason(sim, from, to, fault)
-  // A pair of sender and receiver has its own random latencies, and knows its last arrival, to keep messages in order.
-  route.pair ??= pairOf(sim, from, to)
+  route.pair ??= pairOf(sim, from, to) // The state of the connection, cached to save a look-up.
   const extraDelayMs = fault?.what === 'delay' ? fault.byMs : 0
+  // Drawn even for a lost or forced message, so that later messages get the same random latencies as without the fault.
   const randomArrival = drawArrivalTime(sim, from, to, extraDelayMs, route.pair)
   const at = forcedArrival(sim, from, serial) ?? randomArrival
   const flight = recordSent(sim, route, serial, at, body, /* isLost */ why !== null)
@@ -59,6 +62,7 @@ function lossReason(sim: Sim, from: string, to: string, fault: MessageFault | nu
   return null
 }
 
+/** Records the loss of a message. The diagram finds its `sent` record through `link`. */
 export function dropFlight(sim: Sim, flight: Flight, why: string): void {
   const { step, sentOrdinal: sent } = flight
   const { from, to, name, depth } = flight.route
@@ -96,7 +100,7 @@ function deliver(sim: Sim, receiver: Instance, flight: Flight): void {
 }
 
 function handleMessage(sim: Sim, receiver: Instance, flight: Flight, cause: number): void {
-  sim.cause = cause
+  sim.cause = cause // Whatever the receiver does now is recorded as caused by the delivery.
   stepInstance(sim, receiver, { type: flight.route.name, from: flight.route.from, body: flight.body })
 }
 
@@ -104,32 +108,9 @@ function handleMessage(sim: Sim, receiver: Instance, flight: Flight, cause: numb
 export function finishService(sim: Sim, receiverId: string, flight: Flight, cause: number): void {
   const receiver = instanceOf(sim, receiverId)
   const mail = receiver?.mail
-  if (!receiver || !mail || mail.busyWith !== flightId(flight)) return
+  if (!receiver || !mail || mail.busyWith !== flightId(flight)) return // The receiver has ended or restarted.
   mail.busyWith = null
   handleMessage(sim, receiver, flight, cause)
   const next = mail.inbox?.shift()
   if (next) deliver(sim, receiver, next)
-}
-
-const IDLE_OFFER_STEP = 2
-const WANTED_OFFER_STEP = 5
-const ACCEPT_STEP = 6
-
-/**
- * A message's number among the twelve steps of the DC/OS task launch figure, or 0 for none. An offer is step 2 while
- * the framework has nothing to launch, else step 5.
- */
-function launchStepOf(sim: Sim, step: NonNullable<MessageEntry['step']>, to: string, body: unknown): number {
-  if (step === ACCEPT_STEP) return isLaunch(body) ? step : 0
-  if (step !== 'offer') return step
-  const scheduler = to.startsWith('driver:') ? to.slice('driver:'.length) : to
-  // The kernel does not know the schedulers' types. By convention, they count their waiting tasks in `pending`.
-  const tasksToLaunch = (instanceOf(sim, scheduler)?.data as { pending?: number } | null | undefined)?.pending ?? 0
-  return tasksToLaunch > 0 ? WANTED_OFFER_STEP : IDLE_OFFER_STEP
-}
-
-/** Whether an ACCEPT launches tasks. It does, unless it lists only other operations, such as RESERVE. */
-function isLaunch(body: unknown): boolean {
-  const { operations } = body as { readonly operations?: readonly { readonly type: string }[] }
-  return operations?.some(({ type }) => type.startsWith('LAUNCH')) ?? true
 }

@@ -35,8 +35,8 @@ function directionsOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): re
 function deliverAtRefusal(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): ActionRefusal | null {
   if (deliverMs < sim.world.now) return refuse('arrivalInPast')
   const separatorAt = message.lastIndexOf('#') // The id `SENDER#n` names the sender's n-th message.
-  const wasSent =
-    Number(message.slice(separatorAt + 1)) <= (sim.world.sentBy.get(message.slice(0, separatorAt))?.count ?? 0)
+  const [sender, serial] = [message.slice(0, separatorAt), Number(message.slice(separatorAt + 1))]
+  const wasSent = serial <= (sim.world.sentBy.get(sender)?.count ?? 0)
   return wasSent && !hasEntry(sim.world.queue, isMessageWithId(message)) ? refuse('messageNotInFlight') : null
 }
 
@@ -46,8 +46,8 @@ function isMessageWithId(id: string): (queued: QueueEntry) => boolean {
 }
 
 /**
- * The connection to close, or null if there is none. The watcher has linked to the watched
- * component, as in libprocess. A framework's connection may belong to its scheduler driver, `driver:ID`.
+ * Finds the connection from the component `of` to its `peer`. As with `link` in libprocess, the first one watches the
+ * second, and is notified when the connection breaks. Either end may be a framework's scheduler driver, `driver:ID`.
  */
 function connectionOf({ world }: Sim, { of, peer }: ActionOf<'closeConnection'>) {
   const ends = (id: string): readonly string[] => [id, `driver:${id}`]

@@ -1,6 +1,9 @@
 /**
  * State of the lesson editor, with undo and redo. A lesson is a scenario and a list of parts (pages), each of which
  * pauses the simulated run at one event. A draft is a lesson being written. Every change is saved in the browser.
+ *
+ * Two tabs may edit the same draft, so a stored draft has a revision number, its `edition`. If both open edition 3 of
+ * draft A, the first to save writes edition 4. The other then finds 4 where it expects 3, and saves under a new id, B.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { Lesson, Subject } from '#model/lesson/document.ts'
@@ -14,11 +17,11 @@ const MAX_UNDO = 200
 
 interface Snapshot {
   readonly lesson: Lesson
-  readonly part: number | null
+  readonly partIndex: number | null
 }
 
 export interface EditorState {
-  /** Null while the editor is closed. */
+  /** Null while the editor is closed. Saving does not update its `id` and `edition`; see `Editor.lastSaved`. */
   readonly draft: Draft | null
   /** Index of the part whose form is open. */
   readonly part: number | null
@@ -27,11 +30,11 @@ export interface EditorState {
   /** The text field that was changed last, as `<part> <name>`. Consecutive edits of one field are one undo step. */
   readonly lastEditedField: string | null
   /**
-   * Which run is on the screen. This decides what it means if the author changes the run, say by crashing an agent:
-   * - `scenario`: the lesson's own run. The change becomes part of the lesson's scenario.
-   * - `solution`: the author is recording a sample solution for the open part. The change belongs to that solution.
-   * - `afterTask`: the run after the exercises ("tasks") of earlier parts are solved. The lesson's scenario stays.
-   * - `detached`: a preview plays, or the editor is switching runs. The lesson's scenario stays.
+   * Which run is on the screen. This decides where an action of the author, such as crashing an agent, is kept:
+   * - `scenario`: the lesson's own run. The action is added to the lesson's scenario.
+   * - `solution`: the author records how to solve the open part's exercise. The action is added to that solution.
+   * - `afterTask`: the run as it continues once the exercises of earlier parts are solved. The lesson does not change.
+   * - `detached`: a preview plays, or the editor is switching runs. The lesson does not change.
    */
   readonly run: 'scenario' | 'afterTask' | 'solution' | 'detached'
   /** Something that the author has clicked, such as a diagram row. The next part that is added will highlight it. */
@@ -56,34 +59,37 @@ export const CLOSED_EDITOR: EditorState = {
 interface Editor extends StoreApi<EditorState> {
   /** Resolves when all changes so far are stored. */
   allSaved: Promise<void>
-  /** What the last save wrote to storage, by `EditorState.draft.id`. See `withStoredEdition`. */
-  readonly stored: Map<string, Draft>
+  /** Each draft as it was last saved, by the id under which it was opened. In the example above, A maps to B. */
+  readonly lastSaved: Map<string, Draft>
   /** Ends the subscriptions of the draft that was opened last. */
   unsubscribe?: () => void
 }
 
 const EDITORS = new WeakMap<App['store'], Editor>()
 
+/** Returns the app's one editor, which is created on first use. */
 export function lessonEditorStore({ store }: Pick<App, 'store'>): Editor {
-  const create = (): Editor => ({ ...createStore(() => CLOSED_EDITOR), allSaved: Promise.resolve(), stored: new Map() })
+  const create = (): Editor => ({
+    ...createStore(() => CLOSED_EDITOR),
+    allSaved: Promise.resolve(),
+    lastSaved: new Map(),
+  })
   return getOrAdd(EDITORS, store, create)
 }
 
-/**
- * Each save raises the `edition` of the stored draft. If storage has another edition than we expect, another tab has
- * changed the draft, and ours is saved under a new id. The draft in the editor's state keeps the id and edition with
- * which it was opened, so this function returns a copy with those of the last save.
- */
+/** Gives a draft the id and edition of its last save, so that the next save is not mistaken for a conflict. */
 export function withStoredEdition(app: App, draft: Draft): Draft {
-  const saved = lessonEditorStore(app).stored.get(draft.id)
-  return saved && saved.edition > draft.edition ? { ...draft, id: saved.id, edition: saved.edition } : draft
+  const saved = lessonEditorStore(app).lastSaved.get(draft.id)
+  const wasSavedSinceOpening = saved !== undefined && saved.edition > draft.edition
+  return wasSavedSinceOpening ? { ...draft, id: saved.id, edition: saved.edition } : draft
 }
 
-/** Queues the open draft for storage. A newer change of the same draft replaces a waiting one. */
+/** Saves the open draft after all earlier saves. The save is skipped if the draft has changed again by then. */
 export function saveOpenDraft(app: App): void {
   const editor = lessonEditorStore(app)
   const { draft } = editor.getState()
   if (!draft) return
+  const { entries: openStorage, reportProblem } = app.opener.persistence
   const setSaveStatus = (saving: EditorState['saving']): void => {
     if (editor.getState().draft === draft) editor.setState({ saving })
   }
@@ -91,22 +97,23 @@ export function saveOpenDraft(app: App): void {
     const latest = editor.getState().draft
     const isSuperseded = latest !== draft && latest?.id === draft.id
     if (isSuperseded) return
-    const storage = await app.opener.persistence.entries()
+    const storage = await openStorage()
     const idOnConflict = randomWorkspaceId()
-    editor.stored.set(draft.id, await saveDraft(storage, withStoredEdition(app, draft), idOnConflict))
+    const saved = await saveDraft(storage, withStoredEdition(app, draft), idOnConflict)
+    editor.lastSaved.set(draft.id, saved)
     setSaveStatus('saved')
   }
   setSaveStatus('pending')
   editor.allSaved = editor.allSaved.then(save).catch((error: unknown) => {
     setSaveStatus('failed')
-    app.opener.persistence.reportProblem(failureOf(error))
+    reportProblem(failureOf(error))
   })
 }
 
 interface ChangeOptions {
   /** Name of the text field that is being typed in. */
   readonly field?: string | undefined
-  /** The part that is open afterwards. */
+  /** Index of the part to open. By default, the open part stays open. */
   readonly part?: number | null
 }
 
@@ -118,11 +125,12 @@ export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, optio
   if (lesson === draft.lesson) return
   const editedField = options.field === undefined ? null : `${part} ${options.field}`
   const continuesTyping = editedField !== null && editedField === lastEditedField
+  // A scenario imported from the user's cluster is private. The flag keeps a draft that uses one out of the page's URL.
+  const isImported = draft.isImported || app.store.getState().isImported === true
   editor.setState({
-    // Data from the user's own cluster must stay out of the URL, so the draft remembers that it has some.
-    draft: { ...draft, lesson, isImported: draft.isImported || app.store.getState().isImported === true },
+    draft: { ...draft, lesson, isImported },
     part: options.part === undefined ? part : options.part,
-    undo: continuesTyping ? undo : [...undo, { lesson: draft.lesson, part }].slice(-MAX_UNDO),
+    undo: continuesTyping ? undo : [...undo, { lesson: draft.lesson, partIndex: part }].slice(-MAX_UNDO),
     redo: [],
     lastEditedField: editedField,
   })
@@ -139,10 +147,10 @@ export function undoOrRedoLesson(app: App, direction: 'undo' | 'redo'): boolean 
   const opposite = direction === 'undo' ? 'redo' : 'undo'
   editor.setState({
     draft: { ...draft, lesson: target.lesson },
-    part: target.part,
+    part: target.partIndex,
     lastEditedField: null,
     [direction]: state[direction].slice(0, -1),
-    [opposite]: [...state[opposite], { lesson: draft.lesson, part: state.part }],
+    [opposite]: [...state[opposite], { lesson: draft.lesson, partIndex: state.part }],
   })
   saveOpenDraft(app)
   return true

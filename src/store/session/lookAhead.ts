@@ -1,9 +1,16 @@
 /**
- * Tells the worker how far to simulate the current branch (scenario variant). A goal has two limits, a virtual time and
- * a number of trace records, and the worker stops at the first that it reaches. An `ordinal` is a record's index.
+ * Tells the worker how far to simulate the current branch (scenario variant). The simulation produces a list of
+ * records, and the cursor is the user's position in it: a record's index (`ordinal`) and a virtual time (`at`).
+ *
+ * The worker has one goal, made of a time and a number of records, and stops at whichever it reaches first:
+ *
+ *     situation                                     time limit              record limit
+ *     normal playback                               ahead of the cursor     ahead of the cursor
+ *     the cursor jumped past the simulated time     just past the cursor    none
+ *     a caller needs a certain record               none                    at least that record
  */
 import type { SimClient } from '../simulator/simClient.ts'
-import type { Cursor, SessionStore } from './session.ts'
+import type { Cursor, Session, SessionStore } from './session.ts'
 
 /** The worker computes this far ahead of the cursor, so that playing and stepping never wait for it. */
 export const LOOK_AHEAD_MS = 60_000
@@ -13,7 +20,7 @@ const SLACK_MS = 2000
 const SLACK_RECORDS = 500
 const UNLIMITED = Number.MAX_SAFE_INTEGER
 
-/** What a goal was computed from. */
+/** The cursor and branch for which a goal was sent. */
 interface Position extends Cursor {
   readonly branchId: string
   /** Changes with each edit of the branch. */
@@ -22,12 +29,22 @@ interface Position extends Cursor {
   readonly isCatchingUp: boolean
 }
 
+function positionOf({ cursor, current: branchId, branches, awaitedLinkOrdinal }: Session): Position {
+  const branch = branches[branchId]
+  // While a shared link is being opened, we look ahead from the record that the link points to.
+  const ordinal = Math.max(cursor.ordinal, awaitedLinkOrdinal ?? cursor.ordinal)
+  const canContinue = branch !== undefined && branch.halted === null
+  const isCatchingUp = canContinue && branch.simulatedUntilMs < cursor.at
+  return { branchId, epoch: branch?.epoch, at: cursor.at, ordinal, isCatchingUp }
+}
+
 function isNear(a: Position, b: Position): boolean {
   const isSameState = a.branchId === b.branchId && a.epoch === b.epoch && a.isCatchingUp === b.isCatchingUp
   return isSameState && Math.abs(a.at - b.at) < SLACK_MS && Math.abs(a.ordinal - b.ordinal) < SLACK_RECORDS
 }
 
 export class LookAhead {
+  /** Null makes the next `update` send a goal even if the cursor has not moved. */
   private lastPosition: Position | null = null
   /** The open requests of `requireRecord`. */
   private readonly required = new Set<{ readonly branchId: string; readonly records: number }>()
@@ -39,18 +56,15 @@ export class LookAhead {
     this.client = client
   }
 
-  /** Sets a goal ahead of the cursor or, while a shared link is being opened, of the record that it points to. */
+  /** Moves the goal along with the cursor. */
   update(): void {
-    const { cursor, current, branches, awaitedLinkOrdinal } = this.store.getState()
-    const branch = branches[current]
-    const ordinal = Math.max(cursor.ordinal, awaitedLinkOrdinal ?? -1)
-    const isCatchingUp = branch !== undefined && branch.halted === null && branch.simulatedUntilMs < cursor.at
-    const position = { branchId: current, epoch: branch?.epoch, at: cursor.at, ordinal, isCatchingUp }
+    const position = positionOf(this.store.getState())
     if (this.lastPosition && isNear(this.lastPosition, position)) return
     this.lastPosition = position
-    // The number of records before the cursor's time is unknown, and may be very large in a big cluster.
-    if (isCatchingUp) this.client().setGoal(current, cursor.at + SLACK_MS, UNLIMITED)
-    else this.sendGoal(cursor.at + LOOK_AHEAD_MS, Math.max(0, ordinal) + LOOK_AHEAD_RECORDS)
+    const { branchId, at, ordinal, isCatchingUp } = position
+    // We cannot know how many records lie before the cursor's time, so catching up has no record limit.
+    if (isCatchingUp) this.client().setGoal(branchId, at + SLACK_MS, UNLIMITED)
+    else this.setGoalIncludingRequired(at + LOOK_AHEAD_MS, Math.max(0, ordinal) + LOOK_AHEAD_RECORDS)
   }
 
   /** Once the run has caught up with the cursor, restores the usual goal, including the required records. */
@@ -61,7 +75,8 @@ export class LookAhead {
   /** Simulates at least up to a record, regardless of its virtual time. The next `update` replaces this goal. */
   simulateUpTo(ordinal: number): void {
     this.lastPosition = null
-    this.sendGoal(UNLIMITED, Math.max(ordinal + 1, this.store.getState().cursor.ordinal + LOOK_AHEAD_RECORDS))
+    const usualRecords = this.store.getState().cursor.ordinal + LOOK_AHEAD_RECORDS
+    this.setGoalIncludingRequired(UNLIMITED, Math.max(ordinal + 1, usualRecords))
   }
 
   /** Like `simulateUpTo`, but the request outlasts updates until the returned function is called. */
@@ -72,7 +87,8 @@ export class LookAhead {
     return () => void this.required.delete(request)
   }
 
-  private sendGoal(untilMs: number, records: number): void {
+  /** A required record's time is unknown, so any open request of `requireRecord` lifts the time limit. */
+  private setGoalIncludingRequired(untilMs: number, records: number): void {
     const { current } = this.store.getState()
     const required = [...this.required].filter(({ branchId }) => branchId === current).map((request) => request.records)
     this.client().setGoal(current, required.length > 0 ? UNLIMITED : untilMs, Math.max(records, ...required))

@@ -45,7 +45,7 @@ function flagsAt({ kind, steps }: Component, ordinal: number) {
 /** State of the cluster at the end of the cursor's millisecond, where a new action would be inserted. */
 export function clusterStatusAt(moment: TraceMoment) {
   const { trace, scenario, at } = moment
-  const ordinal = Math.max(moment.ordinal, trace.ordinalAt(at))
+  const ordinal = Math.max(moment.ordinal, trace.ordinalAt(at)) // Several records may share that millisecond.
   const { components, links } = historyOf(moment)
   const flagged = components.map((component) => ({ id: component.id, flags: flagsAt(component, ordinal) }))
   const idsThatAre = (name: keyof ReturnType<typeof flagsAt>) =>

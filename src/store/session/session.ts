@@ -28,7 +28,7 @@ export interface Marker {
   readonly name: string
 }
 
-/** A moment of a storyboard with its stored picture. */
+/** A picture in a storyboard, the captioned slide show that earlier releases had instead of lessons. */
 export interface SavedFrame {
   readonly caption: string
   /** Record and virtual ms that the picture shows; the user can return there. */
@@ -133,7 +133,7 @@ export interface Session {
   readonly notices: readonly Notice[]
   /** Whether the page still waits for the scenario or its first records. */
   readonly opening: boolean
-  /** Ordinal of a link's record that the run has not reached yet; null or absent: none. */
+  /** The record that an opened share link points to, until the simulation has reached it. */
   readonly awaitedLinkOrdinal?: number | null
 }
 

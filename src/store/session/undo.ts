@@ -1,15 +1,16 @@
 /**
  * The Undo and Redo commands. A branch is a variant of the scenario, and there are two kinds of history:
  * - Each branch has its own `undo` and `redo` stacks for the edits of its document.
- * - `session.branchSteps` is for closing and reopening whole branches. Each `BranchStep` waits for one command:
- *   `{ to: 'undo', does: 'reopen', branch }` reads "to undo, reopen this branch".
- *
- * There are three kinds of branch step:
+ * - `session.branchSteps` lists the closings and reopenings of whole branches that Undo or Redo can perform:
  *
  *     what happened                                   the step that reverses it
- *     the user closed a branch                        to undo, reopen it
- *     Undo reopened that branch                       to redo, close it
- *     Undo closed a branch to revert its creation     to redo, reopen it
+ *     the user closed a branch                        { to: 'undo', does: 'reopen' }, read "to undo, reopen it"
+ *     Undo reopened that branch                       { to: 'redo', does: 'close' }
+ *     Undo closed a branch to revert its creation     { to: 'redo', does: 'reopen' }
+ *
+ * To merge the two histories, a step stores in `edits` how many edits each branch had when the step was made. Say the
+ * user edits A, closes B (`edits: { A: 1 }`), and edits A again. A now has 2 edits, so the first Undo reverts an edit.
+ * Then A is back at 1, so the step is due, and the second Undo reopens B.
  */
 import { TraceStore } from '#model/trace/store.ts'
 import { unusedBranchId, switchBranch, undoOrRedoEdit } from './branches.ts'
@@ -20,6 +21,7 @@ type Direction = 'undo' | 'redo'
 
 /** Limit of closed branches that can be brought back, in each direction. */
 const MAX_STEPS = 10
+const NOT_SENT_TO_WORKER = 0
 
 export function canUndoOrRedo(session: Session, direction: Direction): boolean {
   if (nextBranchStep(session, direction) || hasEditTo(direction, session)) return true
@@ -44,7 +46,6 @@ function performBranchStep(writer: SessionWriter, step: BranchStep): void {
   else closeBranch(writer, step.branch.id, /* reopenedBy */ 'undo')
 }
 
-/** The step remembers in `edits` how many edits each branch has now, for `nextBranchStep`. */
 function pushBranchStep(writer: SessionWriter, direction: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
   const { branchIds, branches, branchSteps = [] } = writer.session
   const editCounts = Object.fromEntries(branchIds.map((id) => [id, branches[id]?.undo.length ?? 0]))
@@ -66,7 +67,7 @@ export function closeBranch(writer: SessionWriter, id: string, reopenedBy: Direc
   writer.set({ branches: others, branchIds: otherIds })
   // The simulation worker and the page both drop the branch's run. It is simulated again if the branch is reopened.
   writer.close(id)
-  const withoutRun = { epoch: 0, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
+  const withoutRun = { epoch: NOT_SENT_TO_WORKER, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
   const closed = { ...branch, ...withoutRun, cursor: id === current ? cursor : branch.cursor }
   pushBranchStep(writer, reopenedBy, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
   writer.notify({ key: `notice.closed.${reopenedBy}`, params: { name: branch.name }, tone: 'info' })
@@ -74,7 +75,8 @@ export function closeBranch(writer: SessionWriter, id: string, reopenedBy: Direc
 
 function reopen(writer: SessionWriter, step: BranchStep): void {
   const { branches, branchIds } = writer.session
-  const id = branches[step.branch.id] ? unusedBranchId(writer) : step.branch.id
+  const isIdTaken = step.branch.id in branches
+  const id = isIdTaken ? unusedBranchId(writer) : step.branch.id
   const branch: Branch = { ...step.branch, id }
   writer.set({ branches: { ...branches, [id]: branch }, branchIds: branchIds.toSpliced(step.index, 0, id) })
   switchBranch(writer, id)
@@ -82,26 +84,24 @@ function reopen(writer: SessionWriter, step: BranchStep): void {
   if (step.to === 'undo') pushBranchStep(writer, 'redo', { does: 'close', branch, index: step.index })
 }
 
-/**
- * Returns the newest branch step for this command, unless an edit of the current branch comes first. Edit counts tell
- * the order. Say the user edits A, closes B (A has 1 edit), and edits A again (2 edits). The first Undo reverts that
- * edit. A is then back at 1 edit, so the second Undo reopens B.
- */
+/** The newest branch step for this command, unless the command must handle an edit of the current branch first. */
 function nextBranchStep(session: Session, direction: Direction): BranchStep | undefined {
   const step = session.branchSteps?.findLast(({ to }) => to === direction)
-  return step && comesBeforeEdits(step, currentBranch(session)) ? step : undefined
+  return step && isDue(step, currentBranch(session)) ? step : undefined
 }
 
-function comesBeforeEdits(step: BranchStep, current: Branch): boolean {
+/** Has one rule for each row of the table above. */
+function isDue(step: BranchStep, current: Branch): boolean {
   const editsNow = current.undo.length
   const editsThen = step.edits[current.id]
   const existedThen = editsThen !== undefined
-  // Undo reopens a branch once the edits made after its closing are undone.
+  // Undoing a closing: all later edits must be undone first, and so must the creation of a later branch.
   if (step.to === 'undo') return existedThen && editsNow <= editsThen
-  // Redo closes that branch again only while it is on the screen and unchanged.
+  // Redoing a closing: the branch must be on the screen, and have as many edits as when it was reopened.
   if (step.does === 'close') return step.branch.id === current.id && editsNow === editsThen
-  // Redo creates a branch again once the edits made before its creation are redone, or there is no edit to redo.
-  return (existedThen && editsNow >= editsThen) || current.redo.length === 0
+  // Redoing a creation: all earlier edits must be redone first, as far as they still can be.
+  const areEarlierEditsRedone = existedThen && editsNow >= editsThen
+  return areEarlierEditsRedone || current.redo.length === 0
 }
 
 function hasOpenParent(session: Session): boolean {

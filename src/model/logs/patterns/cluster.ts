@@ -6,14 +6,14 @@
  * - `guessedCause`: likewise, but as a guess. `guessedCauseAfter(n, …)` needs n such lines.
  *
  * `<SUBJECT>` captures the agent or framework that has failed. A later line then shows recovery only if it contains that
- * subject: "Re-registered agent S1" says nothing about agent S2.
+ * subject: "Re-registered agent S1" says nothing about agent S2. `<SUBJECT_PID>` captures an address instead.
  */
 import { guessedCause, guessedCauseAfter, provenCause, type CausePattern } from './pattern.ts'
 
 /** Each group names a cause and the program that logs it (null: unspecified). pattern.ts expands `<…>`. */
 export const CLUSTER_PATTERNS: readonly CausePattern[] = [
-  // These get the fixed subject "registrar", so that "Successfully recovered registrar" shows recovery, and the election
-  // of a new leader does not: masters without a quorum keep being elected and exiting.
+  // A master without a quorum is elected and exits again and again, so a later election does not show recovery. With
+  // "registrar" as their subject, these failures end only at a line such as "Successfully recovered registrar".
   ...provenCause('master-exited', 'master', [
     [
       'Recovery failed: ',

@@ -7,6 +7,7 @@
  *
  * Marathon must accept or reject the redacted document just as it did the original. `preserveInvalidity` and
  * `preserveTooLong` therefore give an invalid string an invalid placeholder.
+ * The type `Allowlist<T>` checks rules against the keys of `T`; `CompleteAllowlist<T>` also demands all keys with text.
  */
 import { isPlainObject } from '#base/json.ts'
 import { isValidExecutor, isName } from '../../marathon/ids.ts'
@@ -118,7 +119,7 @@ const CONTAINER: CompleteAllowlist<Marathon.RawContainer> = {
     portMappings: [PORT],
   },
   portMappings: [PORT],
-  volumes: [untyped(VOLUME)],
+  volumes: [untyped(VOLUME)], // `untyped` exempts a rule from the type check.
   linuxInfo: LINUX,
 }
 

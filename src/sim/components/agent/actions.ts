@@ -32,7 +32,7 @@ function machineOf(executor: string): string {
 }
 
 /** Mesos' names for our states of an executor whose container does not run yet. Source: mesos/containerizer.cpp. */
-const LAUNCHING: Readonly<Record<string, string>> = {
+const LAUNCH_PHASES: Readonly<Record<string, string>> = {
   'registering.pulling': 'provisioning',
   'registering.fetching': 'fetching',
   'registering.starting': 'preparing',
@@ -66,22 +66,22 @@ const unregisterAgent: ActionDefinition<ActionOf<'unregisterAgent'>> = {
 /** Kills an executor's process. If its container is not running yet, its launch fails. */
 const crashExecutor: ActionDefinition<ActionOf<'crashExecutor'>> = {
   whyNot: (api, { executor }) => {
-    const isLaunching = LAUNCHING[api.stateOf(machineOf(executor)) ?? ''] !== undefined
+    const isLaunching = LAUNCH_PHASES[api.stateOf(machineOf(executor)) ?? ''] !== undefined
     return api.processUp(containerOf(executor)) || isLaunching ? null : refuse('executorNotRunning', { executor })
   },
   perform: (api, { executor }) => {
     if (api.processUp(containerOf(executor))) return api.endProcess(containerOf(executor))
-    const during = LAUNCHING[api.stateOf(machineOf(executor)) ?? '']
+    const during = LAUNCH_PHASES[api.stateOf(machineOf(executor)) ?? '']
     api.sendEvent(machineOf(executor), { type: 'launchFailed', during })
   },
 }
 
-function notRunning(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
+function refuseUnlessTaskRuns(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
   return api.stateOf(`task:${task}`) === 'running' ? null : refuse('taskNotRunning', { task })
 }
 
 /** Actions that end the process of a task or set its health. `processOf` returns the id of that process. */
-export function processActions(processOf: (task: string) => string, whyNot: typeof notRunning) {
+export function processActions(processOf: (task: string) => string, whyNot: typeof refuseUnlessTaskRuns) {
   const endWithExitCode = (defaultCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> => ({
     whyNot,
     perform: (api, { task, exitCode = defaultCode }) => void api.sendEvent(processOf(task), { type: 'end', exitCode }),
@@ -93,10 +93,10 @@ export function processActions(processOf: (task: string) => string, whyNot: type
   return { finishTask: endWithExitCode(0), failTask: endWithExitCode(1), setHealth }
 }
 
-const ON_PROCESS = processActions((task) => `task:${task}`, notRunning)
+const PROCESS_ACTIONS = processActions((task) => `task:${task}`, refuseUnlessTaskRuns)
 
 /** Actions on tasks that are run by Mesos' own executors. `failTask` also works while the container is launched. */
-export const MESOS_TASK_ACTIONS = { ...ON_PROCESS, failTask: orFailLaunch(ON_PROCESS.failTask), exceedMemory }
+export const MESOS_TASK_ACTIONS = { ...PROCESS_ACTIONS, failTask: orFailLaunch(PROCESS_ACTIONS.failTask), exceedMemory }
 
 export const AGENT_ACTIONS = {
   addAgent: {

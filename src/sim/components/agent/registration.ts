@@ -45,8 +45,9 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
   for (const framework of frameworks.values()) {
     // Pending tasks have no executor yet; `isForCommandTask` makes `taskRecord` omit the executor id.
     const noExecutor = { frameworkId: framework.id, executorId: '', isForCommandTask: true }
-    for (const { tasks: pending } of new Set(framework.pending.values()))
-      for (const task of pending) tasks.push(taskRecord(noExecutor, task, 'TASK_STAGING'))
+    const launches = new Set(framework.pending.values()) // The tasks of a group share one launch.
+    for (const launch of launches)
+      tasks.push(...launch.tasks.map((task) => taskRecord(noExecutor, task, 'TASK_STAGING')))
   }
   for (const executor of executorsOf(api.data)) {
     tasks.push(...executor.launched.values(), ...executor.terminated.values())
@@ -80,7 +81,7 @@ export const REGISTRATION_EFFECTS = {
     resumeOperations(api)
   },
   linkMaster: (api) => {
-    api.cancelTimer('zkSessionTimeout')
+    api.cancelTimer('zkSessionTimeout') // That timer would report the loss of the previous leader.
     api.link(MASTER)
   },
   /** Waits randomly before registering, so that not all agents register at once. Source: slave.cpp, detected. */
@@ -91,12 +92,9 @@ export const REGISTRATION_EFFECTS = {
   },
   /** Registers, and retries with randomized exponential backoff. Source: slave.cpp, doReliableRegistration. */
   register: (api) => {
-    if (api.data.info.id === undefined)
-      api.send(MASTER, 'RegisterSlaveMessage', {
-        slave: api.data.info,
-        ...VERSION_FIELDS,
-        ...checkpointedResourcesField(api),
-      })
+    const { info } = api.data
+    if (info.id === undefined)
+      api.send(MASTER, 'RegisterSlaveMessage', { slave: info, ...VERSION_FIELDS, ...checkpointedResourcesField(api) })
     else api.send(MASTER, 'ReregisterSlaveMessage', reregistration(api))
     const bound = Math.min(api.data.backoffMs, BACKOFF_CAP_MS)
     api.startTimer('registrationBackoff', nextInt(api.rng, 0, bound))
@@ -127,10 +125,7 @@ export const REGISTRATION_EFFECTS = {
       }
     }
   }),
-  /**
-   * Restarts the ping watchdog. After this time without a ping the agent detects its master again. Source: slave.cpp,
-   * ping, pingTimeout.
-   */
+  /** If no ping arrives in time, the agent detects its master again. Source: slave.cpp, ping, pingTimeout. */
   restartPingWatchdog: (api) => {
     api.startTimer('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { isBackground: true })
   },

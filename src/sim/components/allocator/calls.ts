@@ -33,7 +33,7 @@ type Call<Name extends keyof AllocatorCalls> = (api: AllocatorApi, body: Allocat
 /** Wraps a handler, so that its changes are written to the trace. */
 function onCall<Name extends keyof AllocatorCalls>(name: Name, run: Call<Name>): Effect<AllocatorApi> {
   return on(name, (api: AllocatorApi, { body }: MessageEvent<Name, AllocatorCalls[Name]>) => {
-    api.data.callsHandled += 1 // Tells the checks of invariants whether a call is still in flight.
+    api.data.callsHandled += 1 // Invariant checks compare this with the number of calls that the master has sent.
     run(api, body)
     writeShares(api)
     // For speed, skip the quotas after the most frequent call: `recoverResources` for an offer that was not used.
@@ -141,13 +141,13 @@ export const MASTER_CALL_EFFECTS = {
       attributes: slaveInfo.attributes,
       domain: slaveInfo.domain ?? null,
       capabilities: AGENT_CAPABILITIES.filter((name) => capabilities.includes(name)),
-      used: used.map(({ frameworkId: framework, role, resources }) => ({
-        framework,
-        role,
-        resources: toResources(resources),
+      used: used.map((part) => ({
+        framework: part.frameworkId,
+        role: part.role,
+        resources: toResources(part.resources),
       })),
     })
-    if (used.length > 0) markAllSharesChanged(api)
+    if (used.length > 0) markAllSharesChanged(api) // Otherwise the next allocation run does it.
     resumeMachineIfRecovered(api)
     dispatchRunIf(api, needsRun)
   }),

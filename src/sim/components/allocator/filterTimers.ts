@@ -1,23 +1,25 @@
 /**
- * Runs the expiry timer of each offer filter. `#sim/allocator` keeps and applies the filters, but has no clock.
+ * Makes offer filters expire. When a framework declines an offer, the allocation algorithm (`#sim/allocator`) sets a
+ * filter. The algorithm has no clock, so this file runs a timer for each filter and tells it when the time is up.
  *
- * Each filter also has a time series in the trace (the simulation's recording), with two points: the time of expiry
- * when the filter is set, and 0 when it ends. Timer and series share a name such as `filter/marathon/web/agent-1/0`,
- * which a later filter may reuse. `nameId` is that name as an interned string.
+ * The UI draws each filter from a time series with a name such as `filter/marathon/web/agent-1/0`. For a filter that
+ * lasts from 1000 to 6000 ms, we record the value 6000 when it is set, and `NO_FILTER` when it ends.
  *
- * A framework's active filters are in a `SlidingWindow`, a list whose indexes stay valid when entries are removed.
+ * `api.data.filters` has each framework's active filters in a "window", a list whose indexes stay valid after removals.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { addToWindow, makeWindow, removeFromWindow, windowValues, type SlidingWindow } from '#base/window.ts'
+import { addToWindow, makeWindow, removeFromWindow, windowValues } from '#base/window.ts'
 import { expireFilter } from '../../allocator/filters.ts'
 import type { ArmedFilter } from '../../allocator/frameworks.ts'
 import type { AllocatorApi, FilterEntry } from './data.ts'
 import { scenarioFrameworkId } from './series.ts'
 import { releaseFilterName, reserveFilterName } from './filterNames.ts'
 
+const NO_FILTER = 0
+
 export function startFilterTimer(api: AllocatorApi, filter: ArmedFilter, resources: string): void {
   const { id, framework, role, agent, untilMs } = filter
-  const nameId = reserveFilterName(api, filter)
+  const nameId = reserveFilterName(api, filter) // The name of the series and the timer, as an interned string.
   const entry: FilterEntry = {
     type: 'filter',
     id,
@@ -26,7 +28,7 @@ export function startFilterTimer(api: AllocatorApi, filter: ArmedFilter, resourc
     role,
     agent,
     resources,
-    setAfterRun: api.data.state.runs, // Lets an invariant check that later allocation cycles respect the filter.
+    setAfterRun: api.data.state.runs, // The number of allocation cycles so far.
     timer: null,
     windowIndex: null,
   }
@@ -35,18 +37,18 @@ export function startFilterTimer(api: AllocatorApi, filter: ArmedFilter, resourc
     const details = { framework: scenarioFrameworkId(api, framework), role, agent, resources, untilMs }
     api.recordPoint(nameId, untilMs, details)
   }
-  // The entry is also the timer's event, of the type `filter`, and so comes back to `endFilter`.
+  // `bulk` timers are cheap enough for millions of filters. When this one fires, `endFilter` is called with `entry`.
   entry.timer = api.bulk.startTimer(nameId, untilMs - api.now, entry)
 }
 
-function filtersOf({ data: { filters } }: AllocatorApi, frameworkId: string): SlidingWindow<FilterEntry> {
+function filtersOf({ data: { filters } }: AllocatorApi, frameworkId: string) {
   return getOrAdd(filters, frameworkId, makeWindow<FilterEntry>)
 }
 
-/** Called when a filter's timer is due. */
+/** Expires a filter. This call can be put off until after an allocation cycle, so the filter may be gone already. */
 export function endFilter(api: AllocatorApi, entry: FilterEntry): void {
-  const hasEnded = entry.windowIndex === null
-  if (hasEnded) return
+  const isActive = entry.windowIndex !== null
+  if (!isActive) return
   expireFilter(api.data.state, entry.id)
   forgetFilter(api, entry)
 }
@@ -55,13 +57,10 @@ function forgetFilter(api: AllocatorApi, entry: FilterEntry): void {
   if (entry.windowIndex !== null) removeFromWindow(filtersOf(api, entry.framework), entry.windowIndex)
   entry.windowIndex = null
   releaseFilterName(api, entry.nameId)
-  api.recordPoint(entry.nameId, 0)
+  api.recordPoint(entry.nameId, NO_FILTER)
 }
 
-/**
- * Ends the timers and series of filters that the allocator dropped before they expired. Source: hierarchical.cpp,
- * ~RefusedOfferFilter.
- */
+/** For filters that the algorithm dropped early, as after a REVIVE. Source: hierarchical.cpp, ~RefusedOfferFilter. */
 export function cancelFilterTimers(
   api: AllocatorApi,
   frameworkId: string,

@@ -52,7 +52,7 @@ export function forgetInverseOffers(api: AllocatorApi, frameworkId: string): voi
   for (const { outstanding } of api.data.maintenance.values()) outstanding.delete(frameworkId)
 }
 
-/** Agents with maintenance that are a `candidate` of the next allocation run. Call this first: the run clears it. */
+/** Agents with maintenance that the next allocation run will visit. The run resets `candidate`, so ask before it. */
 export function agentsWithMaintenance({ data }: AllocatorApi): readonly string[] {
   const { state, maintenance } = data
   if (maintenance.size === 0 || state.paused) return []
@@ -75,11 +75,8 @@ export function generateInverseOffers(api: AllocatorApi, agents: readonly string
     }
   }
   for (const [frameworkId, list] of agentsByFramework) {
-    api.data.callbacksToMaster += 1
-    api.send('master', 'inverseOfferCallback', {
-      framework: scenarioFrameworkId(api, frameworkId),
-      frameworkId,
-      agents: list,
-    })
+    api.data.callbacksToMaster += 1 // Lets invariant checks wait until the master has handled all callbacks.
+    const framework = scenarioFrameworkId(api, frameworkId)
+    api.send('master', 'inverseOfferCallback', { framework, frameworkId, agents: list })
   }
 }

@@ -78,7 +78,7 @@ export function writeQuotas(api: AllocatorApi): void {
   const { state, writtenQuotas } = api.data
   for (const { name, quota, reserved, plainHeld, launchedInSubtree } of state.roles) {
     if (quota === null && !writtenQuotas.has(name)) continue
-    // Unreserved resources, with those of sub-roles: `plainHeld` are offered or in use, `launchedInSubtree` in use.
+    // Both sums are reservations plus unreserved resources. `consumed` includes open offers, and `allocated` does not.
     const consumed = state.names.map((_, column) => (reserved[column] ?? 0) + (plainHeld[column] ?? 0))
     const allocated = state.names.map((_, column) => (reserved[column] ?? 0) + (launchedInSubtree[column] ?? 0))
     const headroom = state.names.map((_, column) =>

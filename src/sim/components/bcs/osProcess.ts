@@ -26,7 +26,7 @@ interface OsContext extends OsProcessInput {
   readonly exitCode: number | null
 }
 
-// Timers and events. Their values are the names that traces contain.
+// Timers and events, by their names in traces. The message `StartCmd` starts a script; the timer `startCmd` ends it.
 const START_SCRIPT_ENDED = 'startCmd'
 const STOP_SCRIPT_ENDED = 'stopCmd'
 const RELOAD_SCRIPT_ENDED = 'reloadCmd'

@@ -27,7 +27,7 @@ export function reportEnd(api: ExecutorApi, task: SupervisedTask, end: TaskExit)
   return state
 }
 
-/** The effect of the end of an executor's only task. */
+/** Handles the event `exit` for an executor with a single task, which `withTask` looks up. */
 export const onExit = on(
   'exit',
   withTask((api, task, { body }: Received<'executor', 'exit'>) => reportEnd(api, task, body)),
@@ -77,7 +77,7 @@ export function waitToExit(api: ExecutorApi): void {
   if (api.data.unacknowledged === 0) api.sendEvent(api.id, { type: 'settled' })
 }
 
-/** Notifies the machine when all updates are acknowledged: a v1 executor then exits. */
+/** Sends the executor's state machine `settled` when all updates are acknowledged. A v1 executor then exits. */
 export function countAcknowledged(api: ExecutorApi): void {
   const { data } = api
   data.unacknowledged = Math.max(0, data.unacknowledged - 1)

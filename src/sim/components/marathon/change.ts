@@ -28,7 +28,7 @@ export interface AppsChange {
   readonly force?: boolean
   /** Whether the change restores earlier definitions of the apps. */
   readonly isRollback?: boolean
-  /** New dependencies of groups; absent: unchanged. */
+  /** Each group's new dependencies, by group id. If absent, they stay as they are. */
   readonly groups?: ReadonlyMap<string, readonly string[]>
   /** Ids of instances that are killed first. */
   readonly requestedVictims?: readonly string[]
@@ -53,17 +53,17 @@ export function deploy(
   const refusal = limitRefusal(data) ?? lockRefusal(change, conflicting)
   if (refusal) return refuseChange(api, change, refusal)
   for (const id of conflicting) cancelDeployment(api, id)
-  const record = makePlan(api.uuid(), version, planInput)
+  const plan = makePlan(api.uuid(), version, planInput)
   storeChange(data, change)
-  addDeployment(store, record)
+  addDeployment(store, plan)
   for (const id of affected) {
     recordAppChangeCause(api, id, original.get(id), change.isRollback === true)
     storeAppVersion(data, id)
     markAppChanged(data, id)
   }
   publishGroupChange(api, change.group, version)
-  reply(record)
-  startDeployment(api, record)
+  reply(plan)
+  startDeployment(api, plan)
 }
 
 function currentAppsInScope({ store }: MarathonData, { onlyApp }: AppsChange): Apps {
@@ -87,7 +87,7 @@ interface Refusal {
   readonly deployments?: readonly object[]
 }
 
-/** Answers and publishes a refusal. Marathon checks the limit of deployments first, so that refusal has precedence. */
+/** Answers and publishes a refusal. If too many deployments run, Marathon reports that instead of the given reason. */
 export function refuseChange(
   api: MarathonApi,
   { request, group, version }: Pick<AppsChange, 'request' | 'group' | 'version'>,
@@ -118,15 +118,15 @@ function lockRefusal({ request, force }: AppsChange, conflicting: readonly strin
   return { status: 409, message: LOCKED, deployments: conflicting.map((id) => ({ id })) }
 }
 
-type OfOneApp = Pick<AppsChange, 'group' | 'target' | 'onlyApp'>
+type ChangeScope = Pick<AppsChange, 'group' | 'target' | 'onlyApp'>
 
 /** The members of a change that creates or replaces one app. */
-export function singleAppChange(spec: RunSpec): OfOneApp {
+export function singleAppChange(spec: RunSpec): ChangeScope {
   const { id } = spec.app
   return { group: parentGroup(id), target: new Map([[id, spec]]), onlyApp: id }
 }
 
-export function appRemovalChange(id: string): OfOneApp {
+export function appRemovalChange(id: string): ChangeScope {
   return { group: parentGroup(id), target: new Map(), onlyApp: id }
 }
 

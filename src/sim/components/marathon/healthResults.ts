@@ -18,7 +18,7 @@ export function isAlive({ lastSuccess, lastFailure }: CheckHealth): boolean {
 
 /** Combined result of all health checks, or null while one of them has no result. */
 function combinedHealth(data: MarathonData, { spec, task }: InstanceRecord): boolean | null {
-  const results = data.healthByTask.get(task?.id ?? '')
+  const results = task && data.healthByTask.get(task.id)
   const all = spec.app.healthChecks.map((_, index) => results?.get(index))
   if (all.length === 0 || all.some((health) => health === undefined)) return null
   return all.every((health) => health !== undefined && isAlive(health))
@@ -26,7 +26,7 @@ function combinedHealth(data: MarathonData, { spec, task }: InstanceRecord): boo
 
 export type HealthResult = { readonly passed: true } | { readonly passed: false; readonly cause: string }
 
-/** A task has failed a check too often. Marathon's event about the kill names the failure before the fatal one. */
+/** Tells the caller to kill an unhealthy task. It has the second-last failure, which Marathon's kill event reports. */
 export interface KillOrder {
   readonly previousCause: string | null
   readonly previousFailureAt: number | null

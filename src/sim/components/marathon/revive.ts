@@ -8,11 +8,11 @@
  *   7 → 8      REVIVE clears the filters, because offers that were declined earlier may fit the new instance
  *   8 → null   UPDATE_FRAMEWORK suppresses the role
  *
- * A change goes through three stages:
- * 1. Rate limiter: `updateOfferDemand` queues the demand in `toAnnounce`. While the limiter is closed, it only sets
- *    `isThrottled`, and the demand is computed anew when the limiter opens.
- * 2. Announcement: `sendReviveOrSuppress` sends the calls for the queued demands.
- * 3. Repetition: `reviveRepeat` repeats each revive once, on the second tick of a periodic timer.
+ * A change goes through three stages, in the order of this file:
+ * 1. A rate limiter passes one change per interval (`--min_revive_offers_interval`). Changes that arrive while it is
+ *    closed are merged: we only note that one is waiting, and compute the demand anew when the limiter opens.
+ * 2. When Marathon has handled the current event, it announces the demands that have passed.
+ * 3. Each revive is repeated once, one to two intervals later.
  *
  * Source: ReviveOffersStreamLogic.scala, RateLimiterFlow.scala; docs/reference/marathon.md#revive-and-suppress,
  * #timelines.
@@ -48,16 +48,22 @@ export function frameworkInfo(data: MarathonData, roles = data.spec.roles): Fram
   return marathonInfo(data.spec, data.store.frameworkId, [...roles].sort())
 }
 
-/**
- * Called when an instance or a backoff has changed. An unchanged demand is ignored, unless the scenario reproduces
- * Marathon's bugs (`asImplemented`): it then uses up a turn of the limiter, which can delay the next real change.
- */
+/** Called `SNAPSHOT_MS` after Marathon's start. Queues the first demand, and closes the limiter for one interval. */
+export function snapshotLoaded({ data, now }: MarathonApi): void {
+  data.revive.snapshotLoadedAt = now
+  data.revive.toAnnounce.push(currentDemand(data))
+  data.revive.limiterOpensAt = now + data.spec.flags.minReviveOffersIntervalMs
+}
+
+/** Stage 1. Called when an instance or a backoff has changed. */
 export function updateOfferDemand(api: MarathonApi): void {
   const { data } = api
   const { revive } = data
   if (revive.snapshotLoadedAt === null || revive.isThrottled) return
   const demand = currentDemand(data)
   const previous = revive.toAnnounce.at(-1) ?? revive.announced
+  // Real Marathon sends even an unchanged demand through the limiter, which can delay the next change. We copy that
+  // flaw only if the scenario sets `asImplemented`.
   if (!data.spec.asImplemented && isSameDemand(demand, previous)) return
   if (api.now >= revive.limiterOpensAt) passLimiter(api, demand)
   else revive.isThrottled = true
@@ -83,8 +89,9 @@ function currentDemand({ launchers, reservationsToFree, revive }: MarathonData):
 }
 
 /**
- * Queues a demand for its announcement, and closes the limiter. As in Marathon, the interval counts from when the
- * limiter last opened, not from now. So after a long pause it stays open, and a second change passes at once.
+ * Queues a demand for its announcement. As in Marathon, the next interval counts from when the limiter last opened.
+ * With an interval of 5 s and a limiter that opened at 10 s, a change at 12 s closes it until 15 s. A change at 60 s
+ * only moves the opening time to 60 s, so that one more change can pass at once.
  */
 function passLimiter({ data, now }: MarathonApi, demand: OfferDemand): void {
   const { revive, spec } = data
@@ -97,7 +104,7 @@ function isSameDemand(a: OfferDemand, b: OfferDemand): boolean {
   return a.size === b.size && [...a].every(([role, requestNumber]) => b.get(role) === requestNumber)
 }
 
-/** Called after every event: announces the changes that passed the limiter, and arms a timer for a throttled one. */
+/** Stage 2. Called after every event. The timer `reviveInterval` only causes an event when the limiter opens. */
 export function sendReviveOrSuppress(api: MarathonApi): void {
   const { revive } = api.data
   if (revive.isThrottled && api.now >= revive.limiterOpensAt) passLimiter(api, currentDemand(api.data))
@@ -115,19 +122,20 @@ function announce(api: MarathonApi, demand: OfferDemand): void {
   const roles = [...demand.keys()].sort()
   const addedRoles = roles.filter((role) => !previous.has(role))
   const haveRolesChanged = addedRoles.length > 0 || roles.length !== previous.size
-  const hasNewRequest = (role: string) => wantsOffers(demand, role) && demand.get(role) !== previous.get(role)
+  const requestingRoles = roles.filter((role) => wantsOffers(demand, role) && demand.get(role) !== previous.get(role))
 
   if (data.spec.flags.disableSuppressOffers) {
+    // No role is ever suppressed, so every new request needs a REVIVE.
     if (haveRolesChanged) sendUpdateFramework(api, roles)
-    sendRevive(api, roles.filter(hasNewRequest))
-    return repeatLater(data, [...roles.filter(hasNewRequest), ...addedRoles])
+    sendRevive(api, requestingRoles)
+    return repeatLater(data, [...requestingRoles, ...addedRoles])
   }
 
-  const isToggled = (role: string) => wantsOffers(demand, role) !== wantsOffers(previous, role)
-  if (haveRolesChanged || roles.some(isToggled)) sendUpdateFramework(api, roles)
+  const hasSuppressionChanged = roles.some((role) => wantsOffers(demand, role) !== wantsOffers(previous, role))
+  if (haveRolesChanged || hasSuppressionChanged) sendUpdateFramework(api, roles)
   // UPDATE_FRAMEWORK has revived the roles whose suppression it ended, so those get only the repeated REVIVE.
-  const unsuppressedRoles = roles.filter((role) => hasNewRequest(role) && isToggled(role))
-  const rolesToRevive = roles.filter((role) => hasNewRequest(role) && !isToggled(role))
+  const unsuppressedRoles = requestingRoles.filter((role) => !wantsOffers(previous, role))
+  const rolesToRevive = requestingRoles.filter((role) => wantsOffers(previous, role))
   sendRevive(api, rolesToRevive)
   repeatLater(data, [...unsuppressedRoles, ...rolesToRevive])
 }
@@ -141,6 +149,7 @@ function sendRevive(api: MarathonApi, roles: readonly string[]): void {
   if (roles.length > 0) api.send(api.data.driver, 'reviveOffers', { roles })
 }
 
+/** Stage 3. Starts a countdown for each role, which a timer that ticks once per interval counts down. */
 function repeatLater({ revive }: MarathonData, roles: readonly string[]): void {
   for (const role of roles) revive.ticksUntilRepeat.set(role, REPEAT_TICKS)
 }
@@ -148,8 +157,8 @@ function repeatLater({ revive }: MarathonData, roles: readonly string[]): void {
 /** Arms the next tick while a revive is to be repeated. Ticks are whole intervals after the snapshot was loaded. */
 function armRepeat(api: MarathonApi): void {
   const { revive } = api.data
-  if (revive.ticksUntilRepeat.size === 0 || revive.snapshotLoadedAt === null || api.timerDueAt('reviveRepeat') !== null)
-    return
+  const needsTimer = revive.ticksUntilRepeat.size > 0 && api.timerDueAt('reviveRepeat') === null
+  if (!needsTimer || revive.snapshotLoadedAt === null) return
   const due = nextPeriodicTick(api.now, revive.snapshotLoadedAt, tickMs(api.data))
   api.startTimer('reviveRepeat', due - api.now)
 }
@@ -166,12 +175,4 @@ export function reviveRepeat(api: MarathonApi): void {
   }
   for (const role of due) ticksUntilRepeat.delete(role)
   sendRevive(api, due)
-}
-
-/** Queues the first demand, and closes the limiter for one interval. */
-export function snapshotLoaded(api: MarathonApi): void {
-  const { revive } = api.data
-  revive.snapshotLoadedAt = api.now
-  revive.toAnnounce.push(currentDemand(api.data))
-  revive.limiterOpensAt = api.now + api.data.spec.flags.minReviveOffersIntervalMs
 }

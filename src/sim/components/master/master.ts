@@ -1,6 +1,7 @@
 /**
  * Defines the components of the master's process. Each is a state machine (`machines/`) plus a table of effects, which
- * maps the machine's action names to functions. Source: master.cpp.
+ * maps the machine's action names to functions. `on(event, handler)` declares which event a handler expects; the event
+ * `written` reports a finished write to the registry. Source: master.cpp.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Effects, Definition, ProcessPlan } from '../../kernel/definition.ts'

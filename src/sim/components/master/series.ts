@@ -36,7 +36,7 @@ export function recordRemovedAgent(api: MasterApi, agent: AgentRecord): void {
   api.recordPoint(agentSeries(agent.name), 0, body)
 }
 
-/** Adds a point to the task's series. If its state or reason has changed, also logs that in the run's trace. */
+/** Adds a point to the task's series, and logs a new state or reason. `live` is false once the task has ended. */
 export function recordTaskChange(api: MasterApi, task: TaskRecord, live: boolean): void {
   const framework = frameworkName(api, task.frameworkId)
   const agent = api.data.agentNames.get(task.slaveId) ?? task.slaveId
@@ -47,8 +47,8 @@ export function recordTaskChange(api: MasterApi, task: TaskRecord, live: boolean
   task.lastTracedState = stateAndReason
   const resources = resourceText(task.resources)
   const body: TaskPoint = { task: task.taskId, framework, agent, state, reason, resources }
-  const key = api.data.frameworks.get(task.frameworkId)?.key ?? framework
-  api.recordPoint(taskSeries(key, task.taskId), live ? 1 : 0, body)
+  const uniqueFrameworkName = api.data.frameworks.get(task.frameworkId)?.key ?? framework
+  api.recordPoint(taskSeries(uniqueFrameworkName, task.taskId), live ? 1 : 0, body)
 }
 
 function agentPoint(api: MasterApi, agent: AgentRecord): AgentPoint {

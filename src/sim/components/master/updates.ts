@@ -25,7 +25,7 @@ export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'S
   const task = agent.tasks.get(taskKey(framework.id, status.taskId))
   if (isConnected(api, framework)) {
     if (task) noteForwarded(task, update)
-    forwardUpdate(api, framework, update, agent.name)
+    forwardUpdate(api, framework, update, /* agent pid */ agent.name)
   }
   if (!task) return
   task.statuses = appendFullStatus(task.statuses, status)
@@ -103,8 +103,7 @@ export function ACKNOWLEDGE(api: MasterApi, _caller: FrameworkRecord, body: Mess
  * Handles the end of an executor. If the master does not know it, the framework is not notified: it belongs to a
  * command task, or was removed already.
  */
-export function ExitedExecutorMessage(api: MasterApi, event: Received<'master', 'ExitedExecutorMessage'>): void {
-  const body = event.body
+export function ExitedExecutorMessage(api: MasterApi, { body }: Received<'master', 'ExitedExecutorMessage'>): void {
   const agent = api.data.agents.get(body.slaveId)
   if (!agent?.executors.get(body.frameworkId)?.has(body.executorId)) return
   removeExecutor(api, agent, body.frameworkId, body.executorId)
@@ -117,9 +116,8 @@ export function ExitedExecutorMessage(api: MasterApi, event: Received<'master', 
 
 export function ExecutorToFrameworkMessage(
   api: MasterApi,
-  event: Received<'master', 'ExecutorToFrameworkMessage'>,
+  { body }: Received<'master', 'ExecutorToFrameworkMessage'>,
 ): void {
-  const body = event.body
   const framework = api.data.frameworks.get(body.frameworkId)
   if (!api.data.agents.has(body.slaveId) || !framework || !isConnected(api, framework)) return
   const { slaveId, executorId, data } = body

@@ -62,7 +62,7 @@ export function cachedPackages({ disk }: DaemonApi): Record<string, string> {
   return (disk['packages'] ??= {}) as Record<string, string>
 }
 
-/** The process of the machine whose effect runs. */
+/** Each process has a state machine. Returns the process of the machine that `api` belongs to. */
 export function ownProcess(api: DaemonApi): ProcessEntry {
   const id = (api.context as { readonly id: string }).id
   return must(api.data.processes.get(id), `${api.id} is in its daemon's data`)

@@ -13,7 +13,7 @@ import { fromBase64, toBase64 } from '#model/scheduler/bytes.ts'
 import type { Api } from '../../../kernel/definition.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
 
-/** The executor's three loops. Each sends one request to the daemon at a time. */
+/** The loops that start, poll and stop the tasks' processes. Each sends one request to the daemon at a time. */
 export const LOOPS = ['launch', 'inspect', 'shutdown'] as const
 export type LoopName = (typeof LOOPS)[number]
 
@@ -91,7 +91,7 @@ export function encodeData(process: ProcessInfo): string {
 export function decodeData({ data = '' }: TaskInfo): ProcessInfo | null {
   const bytes = fromBase64(data)
   const info = bytes && fieldOf(parseOrUndefined(readUtf8(bytes, 0, bytes.length)), 'procInfo')
-  return isPlainObject(info) ? (info as unknown as ProcessInfo) : null // -- only `encodeData` writes this key
+  return isPlainObject(info) ? (info as unknown as ProcessInfo) : null // -- the cast is safe: `encodeData` wrote it
 }
 
 function idleLoop(): Loop {

@@ -16,7 +16,7 @@ export interface App {
   stopping: boolean
   /** Whether a launch found no fitting offer in time. */
   gaveUp: boolean
-  /** Why the last attempt to launch passed over agents. */
+  /** Agents that the last launch attempt skipped: `excluded` by a constraint, or `avoided` as recently lost. */
   unusableAgents: Pick<AppPoint, 'excluded' | 'avoided'>
 }
 
@@ -108,6 +108,7 @@ export function schedulerComponentId({ id }: BcsApi): string {
   return slash < 0 ? id : id.slice(0, slash)
 }
 
+/** The transaction whose state machine `api` belongs to. `ownGroup` does the same for a taskgroup. */
 export function ownTransaction(api: BcsApi): Transaction {
   const { id } = api.context as { readonly id: string }
   return must(api.data.store.transactions.get(id), `${api.id} is in its scheduler's data`)

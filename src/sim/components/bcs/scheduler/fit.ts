@@ -18,7 +18,7 @@ import { takeResources } from '../../batch/fit.ts'
 import { toResources } from '../../resourceText.ts'
 import type { BcsApi, Offer } from './data.ts'
 
-const MAX_PORTS_PER_RANGE = 2000
+const MAX_PORTS_PER_RANGE = 2000 // Bounds the list of single ports that `portsIn` builds.
 export const EXECUTOR_RESOURCES = 'cpus:0.01;mem:64;disk:64'
 /** `takeResources` picks only a process's cpus and memory from an offer; `choosePorts` picks its ports. */
 const NO_OTHER_NEEDS = { disk: 0, gpus: 0, ports: 0 }
@@ -56,6 +56,7 @@ export function fits(spec: ProcessSpec, offer: Offer): boolean {
   return randomPortCount(spec) <= portsIn(rest).length
 }
 
+/** The caller must have checked that the taskgroup `fits` the offer. */
 export function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: Offer): readonly AssignedProcess[] {
   let rest = subtractResources(toResources(offer.resources), resourcesOf(EXECUTOR_RESOURCES))
   const freePorts = portsIn(rest)
