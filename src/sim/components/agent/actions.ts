@@ -12,15 +12,16 @@ import { orFailLaunch } from './launchActions.ts'
 import { exceedMemory } from './memory.ts'
 import { refuseNotRunning } from '../parts/notRunning.ts'
 
+const mayChangeResources = ({ rebooted, newId }: ActionOf<'restartAgent'>) => rebooted === true || newId === true
+
 /** Spec of an agent from the scenario, or of one added later, with the resources of its last restart. */
 function specOf({ scenario, now }: ActionApi, agent: string): AgentSpec | undefined {
   const added = scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [addedAgent(action)] : []))
   const spec = [...scenario.agents, ...added].find(({ id }) => id === agent)
-  const changed = scenario.actions.findLast(
-    (action) =>
-      action.do === 'restartAgent' && action.agent === agent && action.resources !== undefined && action.atMs <= now,
-  )
-  return spec && changed?.do === 'restartAgent' ? { ...spec, resources: toResources(changed.resources ?? '') } : spec
+  const resources = scenario.actions
+    .flatMap((action) => (action.do === 'restartAgent' && action.agent === agent && action.atMs <= now ? [action] : []))
+    .findLast((restart) => restart.resources !== undefined && mayChangeResources(restart))?.resources
+  return spec && resources !== undefined ? { ...spec, resources: toResources(resources) } : spec
 }
 
 const containerOf = (executor: string): string => `container:${executor}`
@@ -39,11 +40,11 @@ const LAUNCH_PHASES: Readonly<Record<string, string>> = {
 }
 
 const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
-  whyNot: (api, { agent, resources, rebooted, newId }) => {
+  whyNot: (api, action) => {
+    const { agent, resources } = action
     if (!specOf(api, agent)) return refuse('noAgent', { agent })
     if (api.processUp(agent)) return refuse('alreadyRunning', { id: agent })
-    const mayChangeResources = rebooted === true || newId === true
-    return resources === undefined || mayChangeResources ? null : refuse('agentResourcesChanged', { agent })
+    return resources === undefined || mayChangeResources(action) ? null : refuse('agentResourcesChanged', { agent })
   },
   /** Starts the agent again. Other resources after a reboot make it a new agent. Source: slave.cpp, recover. */
   perform: (api, { agent, resources, rebooted, newId }) => {

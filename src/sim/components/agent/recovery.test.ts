@@ -13,6 +13,12 @@ const reregistration = (records: readonly TraceRecord[]): TraceRecord | undefine
 describe('a restarted agent', () => {
   const long = runTask(3000, aTask('t0', 'sleep 100'))
 
+  it('ignores the resources of a restart that was refused for lack of a reboot', () => {
+    const refused = { ...restart, atMs: 5500, resources: 'cpus:1;mem:64' }
+    const { records } = tell(anAgent({ actions: [crash, refused, restart] }))
+    expect(reregistration(records)).toMatchObject({ body: { slave: { resources: expect.stringContaining('4096') } } })
+  })
+
   it('reconnects to its executors, and the task continues', () => {
     const result = tell(anAgent({ actions: [crash, restart] }), { cues: [long] })
     const story = messages(result, (line) =>
