@@ -96,7 +96,7 @@ const REPOSITORIES = [
     MARATHON,
   ],
   ['BCS', 'TencentBlueKing/bk-bcs/blob/29cb73542950dda6feb4e2f41c2d9f98ef0ec4e9/bcs-runtime/bcs-mesos/', BCS],
-] as const satisfies readonly (readonly [project: string, blob: string, files: Readonly<Record<string, string>>])[]
+] as const satisfies readonly (readonly [project: string, basePath: string, files: Readonly<Record<string, string>>])[]
 
 export type SourceFile = keyof typeof MESOS | keyof typeof MARATHON | keyof typeof BCS
 export type Source = SourceFile | `${SourceFile}: ${string}`
@@ -112,11 +112,11 @@ export interface SourcePlace {
 
 export function sourceOf(source: Source): SourcePlace {
   const [name = '', functions] = source.split(': ')
-  for (const [project, blob, files] of REPOSITORIES) {
+  for (const [project, basePath, files] of REPOSITORIES) {
     const path = (files as Readonly<Record<string, string>>)[name]
     if (path === undefined) continue
     const line = SOURCE_LINES[name]?.[functions?.split(', ')[0] ?? '']
-    const url = `https://github.com/${blob}${path}${line === undefined ? '' : `#L${line}`}`
+    const url = `https://github.com/${basePath}${path}${line === undefined ? '' : `#L${line}`}`
     return { file: `${project} · ${name}`, place: functions ?? name, url }
   }
   return { file: '', place: source, url: '' }

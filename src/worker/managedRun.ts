@@ -1,6 +1,9 @@
 /**
- * One simulation in the worker, which runs in time slices and posts its trace records to the page in chunks. Example:
- * after an edit, the page's first 900 records are still valid, and the run resumes from a checkpoint at record 500.
+ * Drives one simulation (`Run`) in the worker, in slices of wall time, and posts its trace records to the page in
+ * chunks. `run.now` is the virtual time that it has reached, and `run.records` is its number of records.
+ *
+ * After the user edits the scenario, the run resumes from a checkpoint (a copy of an earlier state). Suppose that the
+ * checkpoint is at record 500, and that the edit leaves the page's first 900 records valid:
  * 1. We replay records 500 to 900 without sending them.
  * 2. We post `reset`, and the page drops its records from 900 on.
  * 3. We post new records until the run reaches its `goal`.
@@ -9,7 +12,7 @@ import type { FromWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { transferables } from '#model/trace/chunk.ts'
-import type { Run } from '#sim/kernel/run.ts'
+import type { Limits, Run } from '#sim/kernel/run.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
 export interface RunHost {
@@ -47,7 +50,7 @@ const EVENTS_AFTER_EDIT = 16
 const EARLY_CHUNK_INTERVAL_MS = 32
 const CHUNK_INTERVAL_MS = 160
 const EARLY_CHUNKS = 20
-/** Virtual time that one call of `run.advance` may always cover, even beyond the goal. */
+/** If the goal is nearer than this in virtual time, the run overshoots it instead of taking a tiny step. */
 const MIN_ADVANCE_MS = 1000
 
 export function hasWork({ run, goal, isReplaying }: ManagedRun): boolean {
@@ -56,14 +59,17 @@ export function hasWork({ run, goal, isReplaying }: ManagedRun): boolean {
 
 export function runSlice(managed: ManagedRun, host: RunHost): void {
   const { run, checkpoints } = managed
-  const startedAt = host.nowMs()
-  for (let now = startedAt; hasWork(managed) && now - startedAt < SLICE_MS; now = host.nowMs()) {
+  let stepStartMs = host.nowMs()
+  const sliceEndMs = stepStartMs + SLICE_MS
+  while (hasWork(managed) && stepStartMs < sliceEndMs) {
     if (managed.isReplaying) replay(managed, host)
     else advance(managed, host)
-    checkpoints.simulatingMs += host.nowMs() - now
-    if (!checkpoints.isDue(run)) continue
-    if (!managed.isReplaying) postChunk(managed, host)
-    checkpoints.take(run, host.nowMs)
+    checkpoints.simulatingMs += host.nowMs() - stepStartMs // Checkpoints may cost only a share of this time.
+    if (checkpoints.isDue(run)) {
+      if (!managed.isReplaying) postChunk(managed, host) // The page then need not wait while the state is copied.
+      checkpoints.take(run, host.nowMs)
+    }
+    stepStartMs = host.nowMs()
   }
   if (managed.isReplaying) return
   if (!hasWork(managed) || isChunkDue(managed, host.nowMs())) postChunk(managed, host)
@@ -76,8 +82,8 @@ function replay(managed: ManagedRun, host: RunHost): void {
   const { run, recordsOnPage } = managed
   const sizeBefore = traceSize(run)
   const canContinue = run.advance({ events: EVENTS_PER_CLOCK_READ, records: recordsOnPage })
-  // After an edit removes the last action, the run may end before the page's last record. The page then keeps only
-  // what came before this call, and gets the run's final records as new ones.
+  // The run can end early if the edit removed the last action. The page lacks the record of this end, so
+  // we cut its trace back to before this step, and keep this step's records for the next chunk.
   if (!canContinue) return endReplay(managed, host, sizeBefore)
   run.takeChunk() // Discards the records.
 }
@@ -94,28 +100,27 @@ export function endReplay(managed: ManagedRun, host: RunHost, size = traceSize(m
   host.post({ type: 'reset', run: managed.id, epoch: managed.epoch, ...size }, [])
 }
 
-/**
- * The user waits for the first records after an edit and when the page loads. In these two cases, returns a limit that
- * stops `run.advance` early, so that those records can be posted at once. Otherwise returns null.
- */
-function urgentLimit({ run, chunksSent, epoch }: ManagedRun, untilMs: number) {
-  const isFirstAfterEdit = chunksSent === 0 && run.records > 0 // Its records so far came from before the edit.
-  if (isFirstAfterEdit) return { events: EVENTS_AFTER_EDIT, untilMs }
-  const isPageLoad = run.records === 0 && epoch === 1
-  if (!isPageLoad) return null
-  // The page can draw the part before the first action while the rest of its code is still loading.
-  const beforeActionMs = idleUntilMs(run.scenario) - 1
-  return beforeActionMs > 0 ? { events: EVENTS_PER_CLOCK_READ, untilMs: Math.min(beforeActionMs, untilMs) } : null
+/** Simulates some events whose records are new to the page. If the user is waiting, the step is kept short. */
+function advance(managed: ManagedRun, host: RunHost): void {
+  const { run, goal, chunksSent, epoch } = managed
+  const limits = { events: EVENTS_PER_CLOCK_READ, untilMs: Math.max(goal.untilMs, run.now + MIN_ADVANCE_MS) }
+
+  const isFirstAfterEdit = chunksSent === 0 && run.records > 0 // Only a resumed run starts out with records.
+  if (isFirstAfterEdit) return advanceAndPost(managed, host, { ...limits, events: EVENTS_AFTER_EDIT })
+
+  const isPageLoad = epoch === 1 && run.records === 0
+  if (isPageLoad) {
+    // The page can draw the part before the scenario's first action while the rest of its code is still loading.
+    const lastIdleMs = Math.min(idleUntilMs(run.scenario) - 1, limits.untilMs)
+    if (lastIdleMs > 0) return advanceAndPost(managed, host, { ...limits, untilMs: lastIdleMs })
+  }
+  run.advance(limits)
 }
 
-/** Simulates some events whose records are new to the page. Urgent records are posted at once. */
-function advance(managed: ManagedRun, host: RunHost): void {
-  const { run, goal } = managed
-  const recordsBefore = run.records
-  const untilMs = Math.max(goal.untilMs, run.now + MIN_ADVANCE_MS)
-  const urgent = urgentLimit(managed, untilMs)
-  run.advance(urgent ?? { events: EVENTS_PER_CLOCK_READ, untilMs })
-  if (urgent && run.records > recordsBefore) postChunk(managed, host)
+function advanceAndPost(managed: ManagedRun, host: RunHost, limits: Limits): void {
+  const recordsBefore = managed.run.records
+  managed.run.advance(limits)
+  if (managed.run.records > recordsBefore) postChunk(managed, host)
 }
 
 function isChunkDue({ chunksSent, reportedAt }: ManagedRun, now: number): boolean {

@@ -1,5 +1,5 @@
 /**
- * Generates random arguments for each kind of scenario action, for the fuzzer (`verification/fuzz`).
+ * Generates random arguments (`Keys`) for each kind of scenario action, for the fuzzer (`verification/fuzz`).
  * `random.chance` takes a percentage.
  * `random.agent()` and `random.framework()` return keys of an action, such as `{ agent: 'agent-1' }`.
  */

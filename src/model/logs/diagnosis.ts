@@ -1,9 +1,11 @@
 /**
- * Picks the main cause of failure once all Mesos and Marathon logs are read.
+ * Picks the main cause of failure once all of the user's Mesos and Marathon logs are read.
  *
  * A finding is a cause, such as `agent-lost`, with the log line that shows it. It is a guess if the line only suggests
- * the cause. Each task has at most one finding. A finding without a task is unattributed, and its `subject` is the id
- * that its line names, if any. It is reported unless it is disproved, follows from another cause, or repeats one.
+ * the cause. `CAUSES` describes each cause, and `STEP` names the steps of a task launch. There are three sorts:
+ * - The finding of a task. Each task has at most one.
+ * - Unattributed findings, which belong to no task. Their `subject` is the id that their line names, if any.
+ * - Resolved findings, whose problem has ended according to a later line.
  */
 import type { Findings } from './findings.ts'
 import type { Unattributed } from './unattributed.ts'
@@ -24,35 +26,41 @@ const CONSEQUENCE_OF: Partial<Record<LogCause, readonly LogCause[]>> = {
 
 type Diagnosis = Pick<LogReport, 'findings' | 'cause' | 'evidence' | 'ended'>
 
-/** `steps`: the logged messages that name no task, such as SUBSCRIBE. Also removes harmless findings from `tasks`. */
-export function diagnose(findings: Findings, tasks: readonly LoggedTask[], steps: StepLines): Diagnosis {
-  for (const task of tasks) if (task.finding && isHarmlessAfterAll(task.finding, task)) task.finding = null
+/** `steps` has the logged launch steps that name no task, such as SUBSCRIBE. Changes the findings of `tasks`. */
+export function diagnose(collected: Findings, tasks: readonly LoggedTask[], steps: StepLines): Diagnosis {
+  for (const task of tasks) clearFindingIfHarmless(task)
   const taskFindings = tasks.flatMap(({ finding }) => finding ?? [])
-  const plausible = withoutDisproved(findings.unattributed.reportable(), tasks, steps)
-  const unattributed = withoutConsequences(plausible).sort(byPriority)
-  const all = [...taskFindings, ...unattributed].sort(byPriority)
-  const cause = all[0]?.cause ?? null
-  const evidence = all.filter((finding) => finding.cause === cause)
-  const openCauses = new Set(all.map((finding) => finding.cause))
+
+  const seenOftenEnough = collected.unattributed.reportable() // Some lines only count if they are repeated.
+  const unattributed = withoutConsequences(withoutDisproved(seenOftenEnough, tasks, steps)).sort(byPriority)
+
+  const unresolved = [...taskFindings, ...unattributed].sort(byPriority)
+  const unresolvedCauses = new Set(unresolved.map(({ cause }) => cause))
+  const mainCause = unresolved[0]?.cause ?? null
+  const evidence = unresolved.filter(({ cause }) => cause === mainCause)
   return {
-    findings: withoutRedundant(unattributed, taskFindings),
-    cause,
+    findings: withoutRedundant(unattributed, taskFindings), // The tasks' own findings are reported with the tasks.
+    cause: mainCause,
     evidence: uniqueBy(evidence, ({ line }) => `${line.file} ${line.line}`).slice(0, MAX_EVIDENCE),
-    ended: [...findings.resolved.values()].filter((finding) => !openCauses.has(finding.cause)),
+    ended: [...collected.resolved.values()].filter(({ cause }) => !unresolvedCauses.has(cause)),
   }
 }
 
 const endedWithoutFailure = ({ updates }: LoggedTask): boolean =>
   updates.some(({ state }) => isTerminal(state) && !FAILED_STATES.has(state))
 
-/** Whether a finding says why a task failed, or why the master rejected it. */
-const explainsFailure = ({ cause }: Finding): boolean =>
-  CAUSES[cause].failsTask || CAUSES[cause].step === STEP.taskToAgent
+/** Killing a task on purpose leaves lines that look like faults, such as its exit code. Its final state clears them. */
+function clearFindingIfHarmless(task: LoggedTask): void {
+  const { finding } = task
+  if (!finding || !endedWithoutFailure(task)) return
+  // This cause is guessed if a kill is sent several times. Since the task has ended, it was only slow to stop.
+  const wasSlowToStop = finding.cause === 'kill-unanswered' && finding.isGuess
+  if (wasSlowToStop || canResultFromKill(finding)) task.finding = null
+}
 
-/** If a task has ended without failure, its exit code and the repetitions of its kill were harmless. */
-function isHarmlessAfterAll(finding: Finding, task: LoggedTask): boolean {
-  const isRepeatedKill = finding.cause === 'kill-unanswered' && finding.isGuess
-  return (isRepeatedKill || canResultFromKill(finding)) && endedWithoutFailure(task)
+function explainsTaskFailure({ finding: { cause } }: Unattributed): boolean {
+  const isRejectedByMaster = CAUSES[cause].step === STEP.taskToAgent // The launch fails before it reaches an agent.
+  return CAUSES[cause].failsTask || isRejectedByMaster
 }
 
 /** Drops the unattributed findings that the rest of the logs disproves or makes irrelevant. */
@@ -64,12 +72,12 @@ function withoutDisproved(all: readonly Unattributed[], tasks: readonly LoggedTa
       case 'scheduler-not-registered':
       case 'agent-not-registered':
         return subject !== null || !hasTasks
-      // Missing agents matter only to a scheduler.
+      // Missing agents are a problem only if a scheduler has subscribed and then launched nothing.
       case 'no-agents':
         return steps[STEP.subscribe] !== undefined && !hasTasks
       // A line that has only a failed state adds nothing if another line gives the reason.
       case 'task-failed':
-        return !tasks.some((task) => task.finding) && !all.some((other) => explainsFailure(other.finding))
+        return !tasks.some((task) => task.finding) && !all.some(explainsTaskFailure)
       // Schedulers and executors leave when their work is done.
       case 'scheduler-gone':
       case 'scheduler-disconnected':
@@ -86,11 +94,13 @@ function withoutConsequences(findings: readonly Finding[]): Finding[] {
   return findings.filter((effect) => !findings.some(({ cause }) => CONSEQUENCE_OF[effect.cause]?.includes(cause)))
 }
 
+/** Whether a finding would tell the user nothing new beside one that is shown already. */
 function isCoveredBy(finding: Finding, shown: Finding): boolean {
   if (finding.app !== null && shown.app !== null && finding.app !== shown.app) return false
   if (finding.cause === shown.cause) return true
-  // One reason for declining offers makes a guessed one needless, and any failure explains Marathon's backoff.
+  // If one reason for declined offers is shown, a mere guess at another such reason is not needed.
   if (CAUSES[shown.cause].isDecline) return finding.isGuess && CAUSES[finding.cause].isDecline === true
+  // Otherwise `shown` is a failure, and Marathon's backoff is just its reaction to that.
   return finding.cause === 'backoff'
 }
 

@@ -121,17 +121,17 @@ export function portRanges(resources: Resources): readonly Range[] {
 
 /** The same amounts in another role and without labels, as RESERVE and UNRESERVE create them. */
 export function withRole(resources: Resources, role: string): Resources {
-  return normalise(resources.map((entry) => withoutLabelsAndVolume(entry, role)))
+  return normalise(resources.map((entry) => bareAmountInRole(entry, role)))
 }
 
-function withoutLabelsAndVolume({ name, revocable, milli, ranges, source }: Resource, role: string): Resource {
+function bareAmountInRole({ name, revocable, milli, ranges, source }: Resource, role: string): Resource {
   const entry = { name, role, revocable, milli, ranges }
   return source === undefined ? entry : { ...entry, source }
 }
 
 /** The same amounts reserved for a role, with labels. */
 export function withLabels(resources: Resources, role: string, labels: string): Resources {
-  return normalise(resources.map((entry) => ({ ...withoutLabelsAndVolume(entry, role), labels })))
+  return normalise(resources.map((entry) => ({ ...bareAmountInRole(entry, role), labels })))
 }
 
 /** Replaces volumes by the plain disk below them, as CREATE consumes it and DESTROY returns it. */

@@ -99,7 +99,7 @@ export const AGENT = object({
   imagePullMs: withDefault(span(), [2000, 8000]),
   fetchMs: withDefault(span(), [100, 500]),
   flags: withDefault(AGENT_FLAGS, {}),
-  agentId: withDefault(earlierId(), null),
+  agentId: withDefault(earlierId(), null), // Mesos' id, if already registered. `id` is its name in the scenario.
   hostname: withDefault(nullable(nonEmptyText('hostname')), null),
   /** Dynamic reservations, written like `resources` and taken from their unreserved part. */
   reserved: withDefault(resources(), ''),

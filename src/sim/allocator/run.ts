@@ -1,7 +1,14 @@
 /**
- * One run of the allocator: two stages over the queued agents. Stage 1 serves quota guarantees, stage 2 fair shares.
- * A client is a framework in one role. Agents, roles and clients are row numbers in the tables of `state`.
- * Source: hierarchical.cpp, __generateOffers.
+ * One run (allocation cycle) of the Mesos allocator. Source: hierarchical.cpp, __generateOffers.
+ *
+ *     for stage 1 (quota guarantees), then stage 2 (fair shares)      runAllocation
+ *       for each queued agent, in random order
+ *         for each role, in DRF order                                 serveAgent
+ *           for each client (framework in that role), in DRF order    serveRole
+ *             grant an offer, or note why it gets none                serveClient
+ *
+ * Agents, roles and clients are row numbers in the tables of `state`. To avoid garbage, the loops share one scratch
+ * object, the `Visit`. It has the current stage, agent and role, and the candidate offer that was built for them.
  */
 import { type RngState, shuffle } from '#base/rng.ts'
 import type { Resources } from '#model/resources.ts'
@@ -17,17 +24,13 @@ import { liveOrder, sortedRows, sortIfNeeded } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import { type RoleState, HAS_OWN_OFFER_RULES } from './tables.ts'
-import { candidateOfferFor, buildAndCheckOffer, beginVisit, cachedVerdict, Visit } from './visit.ts'
+import { candidateOfferFor, beginVisit, cachedVerdict, uncachedVerdict, Visit } from './visit.ts'
 import { clientFramework, sorterOfRole } from './clients.ts'
 
 interface Run {
   readonly state: AllocatorState
   /** The grants and refusals so far, from which the returned plan is built. */
   readonly decisions: RunDecisions
-  /**
-   * The stage, agent and role being served, and what the agent can offer to that role. The run has a single such
-   * object, to avoid garbage: `beginVisit` overwrites it for each agent and role, and again after each grant.
-   */
   readonly visit: Visit
   readonly filters: FilterLookup
 }
@@ -37,7 +40,7 @@ interface Run {
  * stay queued). A grant is a future offer; its resources are no longer free when the function returns.
  */
 export function runAllocation(state: AllocatorState, rng: RngState): AllocationPlan | null {
-  const triggers = state.triggers.splice(0)
+  const triggers = state.triggers.splice(0) // Takes the calls that asked for a run, such as `reviveOffers`.
   if (triggers.length === 0 || state.paused) return null
   state.runs += 1
   const agents = takeOfferableAgents(state)
@@ -87,8 +90,9 @@ function serveAgent(run: Run, agent: number, stage: 1 | 2): void {
     const roleState = roleAt(state, role)
     const { quota } = roleState
     if (stage === 1) {
-      const lacksResources = quota?.hasGuarantees && computeUnmetGuarantee(visit, role, quota) // Sets `visit.unmet`.
-      if (!lacksResources) continue
+      if (!quota?.hasGuarantees) continue
+      const isGuaranteeUnmet = computeUnmetGuarantee(visit, role, quota) // Stores the missing amounts in the visit.
+      if (!isGuaranteeUnmet) continue
     }
     beginVisit(state, visit, agent, role)
     if (stage === 2) noteSkippedFrameworks(state, run.decisions, visit, roleState)
@@ -130,31 +134,26 @@ function serveClient(run: Run, client: number, indexInOrder: number): 'roleIsDon
   return 'nextClient'
 }
 
-/**
- * Returns `Granted`, or the name of the check that refuses the client. The checks leave the client's offer in the
- * visit, where `candidateOfferFor` finds it.
- */
+/** Builds the client's candidate offer in the visit. Returns `Granted`, or the name of the check that refuses it. */
 function verdictForClient(run: Run, client: number): Verdict {
   const { state, visit, filters } = run
-  // A bit set of the framework's capabilities, and the flag `HAS_OWN_OFFER_RULES`.
+  // `abilities` is a bit set of capabilities. Clients with equal ones share a verdict, unless they have own rules.
   const abilities = state.clients.abilities[client] as number
-  const verdict =
-    abilities & HAS_OWN_OFFER_RULES ? verdictByOwnRules(run, client, abilities) : cachedVerdict(state, visit, abilities)
+  const hasOwnRules = (abilities & HAS_OWN_OFFER_RULES) !== 0
+  const verdict = hasOwnRules ? verdictByOwnRules(run, client, abilities) : cachedVerdict(state, visit, abilities)
   if (verdict !== 'Granted') return verdict
   return filters.isFiltered(client, candidateOfferFor(visit, abilities)) ? 'Filtered' : 'Granted'
 }
 
-/** Checks a client with its own offer constraints or minimum offers, to which cached verdicts do not apply. */
+/** Checks a client with its own offer constraints or minimum offers. */
 function verdictByOwnRules({ state, visit }: Run, client: number, abilities: number): Verdict {
   const framework = clientFramework(state, client)
   if (isAgentExcluded(state, visit.agent, framework.constraints.get(visit.role))) return 'OfferConstraints'
   const minima = framework.minAllocatable.get(visit.role) ?? state.options.minAllocatable
-  // The candidate offer is about to be overwritten, and the cached verdicts of other clients rely on it.
-  visit.verdicts.fill(null)
-  return buildAndCheckOffer(state, visit, abilities, minima)
+  return uncachedVerdict(state, visit, abilities, minima)
 }
 
-/** Records the client's offer and takes its resources. `CHARGED` makes them count in the client's DRF share. */
+/** Records the client's offer and takes its resources. */
 function grant({ state, visit, decisions }: Run, client: number, indexInOrder: number): void {
   const candidate = candidateOfferFor(visit, state.clients.abilities[client] as number)
   const framework = clientFramework(state, client)
@@ -165,5 +164,6 @@ function grant({ state, visit, decisions }: Run, client: number, indexInOrder: n
   decisions.frameworkRowByGrant.push(framework.row)
   decisions.agentRowByGrant.push(visit.agent)
   countGrantTowardsQuota(visit, candidate)
+  // `CHARGED` raises the client's DRF share. `indexInOrder` saves the sorter from searching for the client.
   holdResources(state, visit.agent, client, candidate, CHARGED, indexInOrder)
 }

@@ -126,7 +126,8 @@ export function addClient(sorter: Sorter, client: string, row: number): void {
     const child = childNamed(node, name)
     const isLastName = i === names.length - 1
     if (child === undefined) node = attach(node, name, /* leaf */ isLastName, row)
-    else node = isLastName ? attach(child, '.', /* leaf */ true, row) : child
+    else if (isLastName) node = attach(child, '.', /* leaf */ true, row) // As when `eng` is added after `eng/web`.
+    else node = child
   }
   sorter.leaves.set(client, node)
   sorter.needsSort = true

@@ -1,24 +1,24 @@
 /**
- * The tables of the allocator's state. For speed, most are parallel arrays: the agent in row 3 has `id[3]`,
- * `hostname[3]` and so on. Tables refer to agents, roles and clients (a framework in one role) by row.
+ * The tables in which the Mesos allocator keeps its state. For speed, most are parallel arrays: the agent in row 3 has
+ * `id[3]`, `hostname[3]` and so on. Agents, roles and clients (a framework in one role) are always referred to by their
+ * row number, in sets and maps too. A `Uint8Array` holds booleans as 0 or 1.
  *
- * Resources are stored in two parts. A `plain` member is a matrix of the unreserved scalars in thousandths, with one
- * column per resource name: an amount is at `row * AllocatorState.width + column`. A `rest` member holds all others.
- *
- * An offer filter spans three tables. An allocation run checks all filters of one agent together, so their entries lie
- * side by side in `FilterEntryTable`, in a range that is called the agent's block:
- *
- *     FilterTable (agent, expiry)  ⇄  FilterEntryTable (client)  →  ShapeTable (the refused resources)
+ * A client "holds" resources from the moment they are offered until they are declined or its tasks end.
  */
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Resources } from '#model/resources.ts'
 import type { Quantities } from './quantities.ts'
 import type { Sorter } from './sorterTree.ts'
 
+/**
+ * Resources in two parts. `plain` has the unreserved, non-revocable scalars in thousandths, with one column for each
+ * resource name, and `rest` has all others. With the columns cpus, gpus, mem and disk, `cpus:1;mem:2;ports:[80-80]` has
+ * the plain part [1000, 0, 2000, 0], and the port is its rest.
+ *
+ * A table concatenates the plain parts of its rows, so an amount is at `row * AllocatorState.width + column`.
+ */
 export interface Amounts {
-  /** Unreserved scalars that are not revocable, thousandths by column. */
   readonly plain: ArrayLike<number>
-  /** Everything else. */
   readonly rest: Resources
 }
 
@@ -34,6 +34,7 @@ export interface AgentDomain {
 export class AgentTable {
   rowCount = 0
   freeRows: number[] = []
+  /** Row by agent id. */
   readonly index = new Map<string, number>()
   id: string[] = []
   hostname: string[] = []
@@ -49,22 +50,22 @@ export class AgentTable {
   multiRole: Uint8Array = new Uint8Array(0)
   hierarchicalRole: Uint8Array = new Uint8Array(0)
   total: Resources[] = []
+  /** The two parts (see `Amounts`) of the agent's total, of what clients hold there (`used`), and of what is free. */
   totalPlain: Float64Array = new Float64Array(0)
-  usedPlain: Float64Array = new Float64Array(0)
-  freePlain: Float64Array = new Float64Array(0)
-  /** All other resources: reserved, revocable, ranges. */
   totalRest: Resources[] = []
+  usedPlain: Float64Array = new Float64Array(0)
   usedRest: Resources[] = []
+  freePlain: Float64Array = new Float64Array(0)
   freeRest: Resources[] = []
   /** First row of the agent's list in `HoldingTable`, or -1. */
   firstHolding: Int32Array = new Int32Array(0)
-  /** The agent's block in `FilterEntryTable`: its start, the entries in use, and its size (0: no block). */
+  /** The agent's block (range of rows) in `FilterEntryTable`: its start, the rows in use, and its size. */
   filterBlockStart: Int32Array = new Int32Array(0)
   filterCount: Int32Array = new Int32Array(0)
   filterCapacity: Int32Array = new Int32Array(0)
   /**
-   * A cache in front of `index`. Agents are mostly looked up in the same order as the last time, so
-   * `nextLookedUp[lastLookedUpRow]` predicts the row of the next look-up.
+   * Agents are mostly looked up in a recurring order. If row 7 was last looked up right after row 3, then
+   * `nextLookedUp[3]` is 7, and `findAgentRow` tries that row before the slower `index`.
    */
   nextLookedUp: Int32Array = new Int32Array(0)
   lastLookedUpRow = 0
@@ -76,7 +77,7 @@ export class AgentTable {
 /** An ability is a framework capability that matters to the allocator, stored as a bit. */
 export const ABILITY = { GPU_RESOURCES: 1, REVOCABLE_RESOURCES: 2, REGION_AWARE: 4, MULTI_ROLE: 8 } as const
 
-/** A further bit: the client has its own constraints or minima, so it cannot share cached offer checks with others. */
+/** A fifth bit beside the abilities: the framework has set `minAllocatable` or `constraints` for the role. */
 export const HAS_OWN_OFFER_RULES = 16
 
 export class FrameworkState {
@@ -90,7 +91,7 @@ export class FrameworkState {
   suppressed = new Set<number>()
   /** Bits of `ABILITY`. */
   abilities = 0
-  /** Minimum offers by role; they replace the allocator's own list. */
+  /** Minimum offers by role; they override `--min_allocatable_resources`. */
   minAllocatable: ReadonlyMap<number, readonly Quantities[]> = new Map()
   /** Constraints by role: the agent must satisfy all constraints of one group. */
   constraints: ReadonlyMap<number, OfferConstraints[string]> = new Map()
@@ -117,11 +118,13 @@ export interface RoleState {
   /** Row of the role's top-level ancestor, or of the role itself. */
   readonly topLevelRow: number
   quota: Quota | null
-  /** Sorter of the role's frameworks, or null if it has none. */
+  /** The DRF sorter of the role's frameworks, or null if it has none. */
   sorter: Sorter | null
-  /** Reserved scalars of all agents, held or not, over the subtree; top-level roles only. */
+
+  // Sums for quota, in thousandths by column. Only top-level roles have them: `eng` includes `eng/web`.
+  /** The scalars that are reserved for the role, whether held or free. */
   reserved: number[]
-  /** Held unreserved scalars that are not revocable, over the subtree; top-level roles only. */
+  /** The plain resources that the role's clients hold. */
   plainHeld: number[]
   /** The part of `plainHeld` that runs tasks. */
   launchedInSubtree: number[]
@@ -133,7 +136,7 @@ export class ClientTable {
   role: number[] = []
   /** Whether the client is in the sorters: it is subscribed, or still holds resources. */
   tracked: boolean[] = []
-  /** Number of the client's rows in `HoldingTable` that count in the sorters. */
+  /** Number of the client's `charged` rows in `HoldingTable`. */
   holdingCount: number[] = []
   /** Copy of the framework's abilities, plus `HAS_OWN_OFFER_RULES` where that applies to this role. */
   abilities: number[] = []
@@ -149,7 +152,7 @@ export class HoldingTable {
   firstFreeRow = -1
   next: Int32Array = new Int32Array(0)
   client: Int32Array = new Int32Array(0)
-  /** 0 if the framework was unknown, so that the row does not count in the sorters. */
+  /** Whether the row counts in DRF shares. It does not if an agent reported it before the framework subscribed. */
   charged: Uint8Array = new Uint8Array(0)
   plain: Float64Array = new Float64Array(0)
   rest: Resources[] = []
@@ -158,21 +161,13 @@ export class HoldingTable {
   launchedRest: Resources[] = []
 }
 
-/** A shape is a distinct set of refused resources. Filters share shapes; `uses` is the reference count. */
-export class ShapeTable {
-  rowCount = 0
-  freeRows: number[] = []
-  readonly index = new Map<string, number>()
-  text: string[] = []
-  uses: number[] = []
-  plain: Float64Array = new Float64Array(0)
-  rest: Resources[] = []
-  /** Cache of the last call of `retainShape`: the refused resources and their shape. */
-  lastResources: Resources | null = null
-  lastShape = -1
-}
-
-/** Offer filters by row. A row never moves. */
+/**
+ * An offer filter says that a client has refused some resources of an agent until some time. It spans three tables:
+ *
+ *     FilterTable (agent, expiry)  ⇄  FilterEntryTable (client)  →  ShapeTable (the refused resources)
+ *
+ * A filter keeps its row in this table, whereas its entry may move.
+ */
 export class FilterTable {
   rowCount = 0
   /** First unused row; unused rows are linked by `nextOfClient`. -1: none. */
@@ -190,7 +185,7 @@ export class FilterTable {
   untilMs: Float64Array = new Float64Array(0)
 }
 
-/** What an allocation run reads of each filter. */
+/** An allocation run checks all filters of an agent together, so their entries lie side by side, in one block. */
 export class FilterEntryTable {
   /** End of the last block. */
   end = 0
@@ -199,4 +194,20 @@ export class FilterEntryTable {
   filterRow: Int32Array = new Int32Array(0)
   /** Starts of unused blocks, by their capacity. */
   readonly freeBlocks: Record<number, number[]> = {}
+}
+
+/** A shape is a distinct set of refused resources, such as `cpus:1;mem:64`. Filters with equal sets share one row. */
+export class ShapeTable {
+  rowCount = 0
+  freeRows: number[] = []
+  /** Row by `text`, which is the formatted resources. */
+  readonly index = new Map<string, number>()
+  text: string[] = []
+  /** Number of filters with this shape. At 0 the row is freed. */
+  uses: number[] = []
+  plain: Float64Array = new Float64Array(0)
+  rest: Resources[] = []
+  /** Cache of the last call of `retainShape`: the refused resources and their shape. */
+  lastResources: Resources | null = null
+  lastShape = -1
 }

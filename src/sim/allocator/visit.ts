@@ -1,6 +1,6 @@
 /**
  * Decides what one agent can offer to the frameworks of one role. We call this a visit. For each agent and role,
- * `run.ts` calls `beginVisit`, then asks for each framework's verdict: `Granted`, or the name of the failed check.
+ * `run.ts` calls `beginVisit`, then asks for each framework's verdict: `Granted`, or a reason from `plan.ts`.
  * If granted, `candidateOfferFor` returns the resources. Filters and offer constraints are checked by `run.ts`.
  *
  * This is hot code, so it avoids objects and repeated work:
@@ -36,7 +36,7 @@ export class CandidateOffer {
   /** Stage 1: the part of `plain` that is for the guarantee. */
   readonly guaranteed: Float64Array
   rest: Resources = []
-  /** A cache for `FilterLookup`: the id of the declined resources that it last compared with this offer, or -1. */
+  /** `FilterLookup` caches here which refused resources (by id; -1: none) it last compared, and with what result. */
   lastFilterShape = -1
   isHiddenByLastFilter = false
 
@@ -58,7 +58,7 @@ export class Visit {
   /** The agent's free resources that the role may use. */
   readonly free: { readonly plain: Float64Array; rest: Resources }
   readonly runQuota: RunQuotaState
-  /** By set of abilities; null if not computed yet. */
+  /** The cache of `cachedVerdict`, indexed by `abilities`. `Granted` implies that the offer below is filled in. */
   readonly verdicts: (Verdict | null)[] = Array(ABILITY_COMBINATIONS).fill(null)
   readonly offerWithRevocable: CandidateOffer
   readonly offerWithoutRevocable: CandidateOffer
@@ -89,32 +89,31 @@ export function candidateOfferFor(visit: Visit, abilities: number): CandidateOff
   return abilities & ABILITY.REVOCABLE_RESOURCES ? visit.offerWithRevocable : visit.offerWithoutRevocable
 }
 
-/** Verdict for frameworks with these abilities, without filters and constraints. */
+/** The verdict for all frameworks with these abilities that use the master's `--min_allocatable_resources`. */
 export function cachedVerdict(state: AllocatorState, visit: Visit, abilities: number): Verdict {
   return (visit.verdicts[abilities] ??= buildAndCheckOffer(state, visit, abilities, state.options.minAllocatable))
 }
 
-/**
- * Fills the visit's candidate offer for these abilities, and checks it. `minima` is `--min_allocatable_resources`:
- * an offer is allocatable if it is at least as large as one of them.
- */
-export function buildAndCheckOffer(
-  state: AllocatorState,
-  visit: Visit,
-  abilities: number,
-  minima: readonly Quantities[],
-): Verdict {
-  const { agents, width, options } = state
+/** An offer is allocatable if it is at least as large as one of these. */
+type Minima = readonly Quantities[]
+
+/** The verdict for a framework with its own minima. It overwrites the shared offer, so cached verdicts are dropped. */
+export function uncachedVerdict(state: AllocatorState, visit: Visit, abilities: number, minima: Minima): Verdict {
+  visit.verdicts.fill(null)
+  return buildAndCheckOffer(state, visit, abilities, minima)
+}
+
+/** Starts with all free resources, and takes away what the framework may not get. Refuses once too little is left. */
+function buildAndCheckOffer(state: AllocatorState, visit: Visit, abilities: number, minima: Minima): Verdict {
+  const { agents, options } = state
   if (isEmpty(state, visit.free)) return 'NothingAllocatable'
   if (!isAllocatable(state, visit.free, minima)) return 'MinAllocatable'
   if (options.filterGpuResources && agents.gpu[visit.agent] === 1 && !(abilities & ABILITY.GPU_RESOURCES)) return 'Gpus'
   if (agents.remote[visit.agent] === 1 && !(abilities & ABILITY.REGION_AWARE)) return 'Region'
 
   const candidate = candidateOfferFor(visit, abilities)
-  candidate.lastFilterShape = -1 // The offer changes, so the cached comparison is void.
-  candidate.rest = abilities & ABILITY.REVOCABLE_RESOURCES ? visit.free.rest : withoutRevocable(visit.free.rest)
-  for (let col = 0; col < width; col += 1) candidate.plain[col] = visit.free.plain[col] as number
-  const wereRevocableRemoved = candidate.rest !== visit.free.rest
+  fillWithFreeResources(visit, candidate, abilities)
+  const wereRevocableRemoved = candidate.rest.length < visit.free.rest.length
   if (wereRevocableRemoved && !isAllocatable(state, candidate, minima)) return 'Incapable'
 
   const quotaVerdict = applyQuota(state, visit, candidate, minima)
@@ -124,43 +123,53 @@ export function buildAndCheckOffer(
   return isNestedRole && agents.hierarchicalRole[visit.agent] === 0 ? 'AgentCapability' : 'Granted'
 }
 
+function fillWithFreeResources({ free }: Visit, candidate: CandidateOffer, abilities: number): void {
+  for (let col = 0; col < free.plain.length; col += 1) candidate.plain[col] = free.plain[col] as number
+  candidate.rest = abilities & ABILITY.REVOCABLE_RESOURCES ? free.rest : withoutRevocable(free.rest)
+  candidate.lastFilterShape = -1 // The offer has changed, so filters must be compared with it again.
+}
+
 /** Reduces the candidate as quota requires. Returns the name of the reduction that left too little, or `Granted`. */
-function applyQuota(
-  state: AllocatorState,
-  visit: Visit,
-  candidate: CandidateOffer,
-  minima: readonly Quantities[],
-): Verdict {
-  const { runQuota, quota } = visit
-  const { plain } = candidate
-  if (visit.stage === 1 && !computeGuaranteed(visit, candidate)) return 'GuaranteeUnserved'
-  if (quota?.hasLimits) {
-    const consumed = runQuota.consumed.get(visit.role) ?? []
-    for (let col = 0; col < plain.length; col += 1) {
-      const roomBelowLimit = (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0)
-      plain[col] = Math.min(plain[col] as number, Math.max(guaranteedPart(visit, candidate, col), roomBelowLimit))
-    }
+function applyQuota(state: AllocatorState, visit: Visit, candidate: CandidateOffer, minima: Minima): Verdict {
+  if (visit.stage === 1) {
+    fillGuaranteedPart(visit, candidate)
+    if (!candidate.guaranteed.some(isPositive)) return 'GuaranteeUnserved'
+  }
+  if (visit.quota?.hasLimits) {
+    shrinkToLimits(visit, candidate, visit.quota)
     if (!isAllocatable(state, candidate, minima)) return 'QuotaLimit'
   }
-  if (runQuota.needsHeadroom) {
-    for (let col = 0; col < plain.length; col += 1) {
-      const surplus = Math.max(0, (runQuota.availableHeadroom[col] ?? 0) - (runQuota.requiredHeadroom[col] ?? 0))
-      plain[col] = Math.min(plain[col] as number, guaranteedPart(visit, candidate, col) + surplus)
-    }
+  if (visit.runQuota.needsHeadroom) {
+    shrinkToKeepHeadroom(visit, candidate)
     if (!isAllocatable(state, candidate, minima)) return 'Headroom'
   }
   return 'Granted'
 }
 
-/** Stage 1: fills `candidate.guaranteed`. Returns false if the agent has nothing that the guarantee lacks. */
-function computeGuaranteed(visit: Visit, candidate: CandidateOffer): boolean {
-  let servesGuarantee = false
+const isPositive = (milli: number): boolean => milli > 0
+
+function fillGuaranteedPart({ unmet }: Visit, { plain, guaranteed }: CandidateOffer): void {
+  for (let col = 0; col < plain.length; col += 1) guaranteed[col] = Math.min(plain[col] as number, unmet[col] as number)
+}
+
+/** A role that is limited to 10 CPUs and consumes 7 is offered at most 3. */
+function shrinkToLimits(visit: Visit, candidate: CandidateOffer, { limits }: Quota): void {
+  const consumed = visit.runQuota.consumed.get(visit.role) ?? []
   for (let col = 0; col < candidate.plain.length; col += 1) {
-    const part = Math.min(candidate.plain[col] as number, visit.unmet[col] as number)
-    candidate.guaranteed[col] = part
-    if (part > 0) servesGuarantee = true
+    const roomBelowLimit = (limits[col] ?? Infinity) - (consumed[col] ?? 0)
+    const allowed = Math.max(guaranteedPart(visit, candidate, col), roomBelowLimit)
+    candidate.plain[col] = Math.min(candidate.plain[col] as number, allowed)
   }
-  return servesGuarantee
+}
+
+/** If the cluster has 8 free CPUs and all guarantees still lack 6, a role gets at most 2 beyond its own guarantee. */
+function shrinkToKeepHeadroom(visit: Visit, candidate: CandidateOffer): void {
+  const { availableHeadroom, requiredHeadroom } = visit.runQuota
+  for (let col = 0; col < candidate.plain.length; col += 1) {
+    const surplus = Math.max(0, (availableHeadroom[col] ?? 0) - (requiredHeadroom[col] ?? 0))
+    const allowed = guaranteedPart(visit, candidate, col) + surplus
+    candidate.plain[col] = Math.min(candidate.plain[col] as number, allowed)
+  }
 }
 
 /** The amount of one resource that neither a limit nor the headroom may take away. */

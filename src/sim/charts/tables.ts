@@ -9,13 +9,11 @@ import { allNodes, type Edge, exitsAndEntries, initialDescendants, selfAndAncest
 /** A transition that can be taken from a leaf, precomputed. */
 export interface Candidate {
   readonly guard: Guard | null
-  readonly program: Program
+  readonly program: Program // Its exit, transition and entry actions, compiled.
   readonly next: Leaf
   /** False for a forbidden event: no target, no actions. */
   readonly hasTargetOrActions: boolean
-  /**
-   * The last result of this transition. `compile.ts` reuses it if the effects are constant and the context is equal.
-   */
+  /** The last result, which `compile.ts` reuses if the effects are constant and the context is equal. */
   cachedStep: ChartStep | null
 }
 
@@ -56,7 +54,7 @@ export function compileTables(machine: AnyStateMachine) {
     }
   }
 
-  // This throws for unsupported actions in unreachable states too.
+  // The results are discarded: compiling throws for an unsupported action, and so checks unreachable states too.
   nodes.forEach(onEntry)
   nodes.forEach(onExit)
 

@@ -1,6 +1,11 @@
 /**
- * Sends events to the components' state machines, and performs the effects and timers that the transitions return. An
- * effect is an action of the statechart. `sim.recorder` logs records; `sim.cause` is the one that led to this event.
+ * Runs the simulation's state machines and their timers.
+ *
+ * An `Instance` is one running machine, such as `agent-1`. Its `Kind` has what all agents share: a `stepper`, which
+ * computes the next state and the effects (statechart actions) for an event, and the `handlers` that perform effects.
+ *
+ * `sim.recorder` appends records to the trace, the log of the run. It takes names as numbers (a `nameId` is an interned
+ * string). Each record has a `cause`, the index of the record that led to it; `sim.cause` is that of the current event.
  */
 import { assert } from '#base/assert.ts'
 import type { ChartArm, ChartCancel, ChartEffect, ChartStep, Stepper } from '../charts/stepper.ts'
@@ -25,13 +30,13 @@ export function recordState(sim: Sim, instance: Instance, before: string, event:
   sim.recorder.state(sim.world.now, instance.nameId, before, instance.state.value, name, sim.cause)
 }
 
-/** Name of an event or timer in the trace. For XState's delayed transitions, `xstate.after.DELAY.NODE`, it is DELAY. */
+/** Shortens XState's name of a delayed transition, `xstate.after.DELAY.MACHINE.STATE`, to DELAY. Other names stay. */
 function traceNameOf(sim: Sim, instance: Instance, id: string): string {
   if (!id.startsWith('xstate.after.')) return id
   const machine = kindOf(sim, instance).definition.machine.id
   const rest = id.slice('xstate.after.'.length)
-  const nodeStart = rest.indexOf(`.${machine}`)
-  return nodeStart < 0 ? rest : rest.slice(0, nodeStart)
+  const delayEnd = rest.indexOf(`.${machine}`)
+  return delayEnd < 0 ? rest : rest.slice(0, delayEnd)
 }
 
 export function performEffects(sim: Sim, instance: Instance, step: ChartStep, event: SimEvent): void {
@@ -48,7 +53,7 @@ export function performEffects(sim: Sim, instance: Instance, step: ChartStep, ev
   }
 }
 
-/** The component's function for an effect, or null. Caches the last look-up: consecutive effects are usually equal. */
+/** Null for the kernel's own timer effects. Caches the last look-up, because consecutive effects are usually equal. */
 function handlerOf(kind: Kind, effect: ChartEffect): Handler | null {
   if (effect !== kind.lastEffect) {
     kind.lastEffect = effect
@@ -58,8 +63,7 @@ function handlerOf(kind: Kind, effect: ChartEffect): Handler | null {
 }
 
 export function makeKind(definition: Definition, stepper: Stepper): Kind {
-  // Each component types its `Api` with its own data and messages, which the kernel cannot name. The cast holds because
-  // a machine's `Api` returns the data that its own definition, or its owner's, has created.
+  // The cast forgets the type of the component's data. This is safe because a handler only gets its own component's.
   const effects = definition.effects as Readonly<Record<string, Handler>>
   return { definition, stepper, handlers: new Map(Object.entries(effects)), lastEffect: null, lastHandler: null }
 }
@@ -74,7 +78,10 @@ function performTimerEffect(sim: Sim, instance: Instance, effect: ChartEffect): 
   else assert(false, `${instance.kind} must implement the effect '${effect.type}'`)
 }
 
-/** Starts a timer that fires once. A background timer, such as a heartbeat's, does not keep the run from ending. */
+/**
+ * Starts a timer that sends `event` once, and replaces the instance's timer of the same name. The run goes on while
+ * `world.foregroundEntries` is above 0. That counts queued messages and timers, except background ones like heartbeats.
+ */
 export function armTimer(
   sim: Sim,
   instance: Instance,
@@ -93,13 +100,16 @@ export function armTimer(
   instance.timers.set(name, timer)
 }
 
-/** Starts a timer that cannot be looked up by name: the caller keeps the reference. */
+/**
+ * Starts a timer that is not listed in `instance.timers`; the caller keeps the result to cancel it. Such timers are
+ * only counted, so that they can be subtracted from `world.foregroundEntries` if the instance is removed.
+ */
 export function armAnonymous(sim: Sim, instance: Instance, nameId: number, delayMs: number, event: SimEvent): Timer {
   instance.anonymousTimers += 1
   return enqueueTimer(sim, instance, nameId, delayMs, event)
 }
 
-/** Records the start of a timer and queues it. `nameId` is its label in the trace's table of strings. */
+/** Records the start of a timer and queues it. `nameId` is its label in the trace, which anonymous timers have too. */
 function enqueueTimer(
   sim: Sim,
   instance: Instance,
@@ -111,7 +121,7 @@ function enqueueTimer(
   const { world, recorder } = sim
   const at = world.now + delayMs
   const cause = recorder.timer(world.now, instance.nameId, nameId, 'armed', at, sim.cause)
-  const seq = 0 // `addToQueue` sets it.
+  const seq = 0 // Orders the entries of one instant; `addToQueue` sets it.
   const timer: Timer = { kind: 'timer', instance, name: null, nameId, event, cause, isBackground, live: true, at, seq }
   addToQueue(world, timer)
   return timer
@@ -119,10 +129,10 @@ function enqueueTimer(
 
 /** Stops a running timer, and returns the index of the record that says so. */
 function endTimer({ world, recorder }: Sim, timer: Timer, how: 'cancelled' | 'fired', cause: number): number {
-  timer.live = false
+  timer.live = false // A cancelled timer stays in the queue, and `fireTimer` ignores it.
   if (timer.name === null) timer.instance.anonymousTimers -= 1
   else timer.instance.timers?.delete(timer.name)
-  if (!timer.isBackground) world.foregroundEntries -= 1
+  if (!timer.isBackground) world.foregroundEntries -= 1 // `addToQueue` has counted it.
   return recorder.timer(world.now, timer.instance.nameId, timer.nameId, how, timer.at, cause)
 }
 
@@ -132,6 +142,7 @@ export function cancelTimer(sim: Sim, timer: Timer | undefined): void {
 
 export function fireTimer(sim: Sim, timer: Timer): void {
   if (!timer.live || timer.instance.gone) return
+  // The `armed` record causes the `fired` record, which in turn causes all that the machine does now.
   sim.cause = endTimer(sim, timer, 'fired', timer.cause)
   stepInstance(sim, timer.instance, timer.event)
 }

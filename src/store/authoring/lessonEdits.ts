@@ -34,7 +34,7 @@ export function partFieldsFor(subjects: readonly Subject[]): HasSubjects {
 /** The parts with their inherited views and moments written out, so that they keep them in another order. */
 function explicitParts({ view: initialView, parts }: Lesson): readonly Part[] {
   let view = initialView
-  let moment: Part['moment'] = { ordinal: -1 } // The start of the run.
+  let moment: Part['moment'] = { ordinal: -1 } // That of the previous part; at first, the start of the run.
   const explicit: Part[] = []
   for (const part of parts) {
     view = part.view ? { ...view, ...part.view } : view

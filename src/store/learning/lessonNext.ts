@@ -1,11 +1,14 @@
 /**
  * The Next button of the open lesson. A lesson is a list of parts (pages). Each part pauses the simulated run at one
- * playback position, its "stop". An `ordinal` is the index of a record in the run's trace. A part may set the user an
- * exercise, which lessons call `task`. Next does this:
- * - normally, it plays the run to the next part;
+ * playback position, its "stop", and may set the user an exercise (its `task`). Next does this:
+ * - normally, it plays the run to the next part's stop;
  * - while the run is playing there, it skips the rest of the way;
  * - at an unsolved (`open`) exercise, it performs the solution;
  * - during a jump to a part (`isSeekingPart`), it waits for the jump first.
+ *
+ * `app.panels` has the open lesson and part. `app.store` has the run, whose trace is a list of records, and the cursor,
+ * whose `ordinal` is the index of a record. A worker simulates the run on demand, so the user can press Next again or
+ * go elsewhere during any `await` below.
  */
 import { lessonProgress, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -18,13 +21,13 @@ import { failedNextCount } from './lessonStores.ts'
 import { performSolution, simulateToPart } from './reachPart.ts'
 import { closePanelsOverSubjects } from './uncover.ts'
 
-/** `task`: Next has met an unsolved exercise. `missing`: the run never reaches the next part. Otherwise `handled`. */
-export type NextResult = 'handled' | 'task' | 'missing'
+/** `missing` means that the run never reaches the next part. */
+export type NextResult = 'handled' | 'openExercise' | 'missing'
 
 export async function pressNext(app: App): Promise<NextResult> {
   const result = await playToNextPart(app)
   const { lesson } = app.panels.getState()
-  if (lesson && result === 'task') await solveExercise(app, lesson)
+  if (lesson && result === 'openExercise') await solveExercise(app, lesson)
   return result
 }
 
@@ -34,8 +37,8 @@ export async function playToNextPart(app: App): Promise<NextResult> {
   const { playing, playUntil } = app.store.getState()
   if (!lesson) return 'handled'
   if (isSeekingPart) {
-    const shouldContinue = await waitForJump(app, lesson)
-    return shouldContinue ? playToNextPart(app) : 'handled'
+    const outcome = await waitForJump(app, lesson)
+    return outcome === 'arrived' ? playToNextPart(app) : 'handled'
   }
   const isPlayingToStop = playing && playUntil !== null
   if (isPlayingToStop) {
@@ -43,12 +46,12 @@ export async function playToNextPart(app: App): Promise<NextResult> {
     return 'handled'
   }
   const { part, task: exercise } = currentLessonProgress(app, lesson)
-  if (exercise === 'open') return 'task'
+  if (exercise === 'open') return 'openExercise'
   return part === lesson.parts.length - 1 ? 'handled' : playOnFrom(app, lesson, part)
 }
 
-/** Resolves when the running jump ends: to false if the user went elsewhere, or now has a new exercise to read. */
-async function waitForJump(app: App, lesson: Lesson): Promise<boolean> {
+/** If the jump reveals an exercise, Next must not go on, because the user has had no chance to read it. */
+async function waitForJump(app: App, lesson: Lesson): Promise<'arrived' | 'userLeft' | 'revealedExercise'> {
   const { part, task: exerciseBefore } = currentLessonProgress(app, lesson)
   const hasArrived = await new Promise<boolean>((resolve) => {
     const unsubscribe = app.panels.subscribe((panels) => {
@@ -58,9 +61,9 @@ async function waitForJump(app: App, lesson: Lesson): Promise<boolean> {
       resolve(isSamePart)
     })
   })
-  if (!hasArrived) return false
+  if (!hasArrived) return 'userLeft'
   const hasRevealedExercise = exerciseBefore !== 'open' && currentLessonProgress(app, lesson).task === 'open'
-  return !hasRevealedExercise
+  return hasRevealedExercise ? 'revealedExercise' : 'arrived'
 }
 
 /** Finds where the part after `part` pauses the run, simulating further if necessary, and plays to there. */
@@ -73,11 +76,15 @@ async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextR
   const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, part + 1))
   if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return playToStrayAction(app, lesson)
-  const wasPressedAgain = app.store.getState().playing // We paused above, so another press has started playback.
-  if (!wouldShowNextPart(app, lesson, part, stop)) await goToPart(app, part + 1)
-  else if (wasPressedAgain) app.playback.pauseAt(stop) // Skips the rest of the way.
-  else playTo(app, stop)
+  if (wouldShowNextPart(app, lesson, part, stop)) playOrSkipTo(app, stop)
+  else await goToPart(app, part + 1)
   return 'handled'
+}
+
+/** If Next is pressed twice while the worker simulates, both presses end here: the first plays, the second skips. */
+function playOrSkipTo(app: App, stop: Cursor): void {
+  if (app.store.getState().playing) app.playback.pauseAt(stop)
+  else playTo(app, stop)
 }
 
 /**
@@ -114,11 +121,14 @@ export function isSimulatedPastCursor({ store }: App): boolean {
   return halted !== null || simulatedUntilMs - session.cursor.at > TASK_EFFECT_MS
 }
 
-/** The user may have just solved the exercise themselves, so we first simulate past the cursor to find out. */
+/**
+ * Performs the solution, unless the user has just done so. Their action only counts once its effect is in the trace, so
+ * we first simulate a little beyond the cursor.
+ */
 async function solveExercise(app: App, lesson: Lesson): Promise<void> {
   const { cursor } = app.store.getState()
-  // `simulateUntil` goes on until its callback returns a position. Which one does not matter here.
-  const reached = await simulateUntil(app, () => (isSimulatedPastCursor(app) ? cursor : null))
+  const cursorOnceSimulated = () => (isSimulatedPastCursor(app) ? cursor : null)
+  const reached = await simulateUntil(app, cursorOnceSimulated)
   if (reached === 'cancelled' || reached === 'missing') return
   const { part, task: exercise } = currentLessonProgress(app, lesson)
   // Another press of Next may have performed the solution meanwhile, which restarts the simulation.

@@ -30,8 +30,10 @@ export async function loadLesson(id: string): Promise<Lesson | null> {
 
 /**
  * Makes a lesson document playable. It either contains its scenario or names a built-in one; the result is null if
- * that name is unknown. The lesson's own `id` is removed unless the document is an exact copy of that built-in lesson,
- * because progress is stored by this id.
+ * that name is unknown.
+ *
+ * Progress is stored by lesson id, and playing an edited copy of a built-in lesson must not count for the original.
+ * Therefore only an exact copy keeps its id. The originals contain their scenario, so one that names it is not exact.
  */
 export async function resolveLesson(document: LessonDocument): Promise<Lesson | null> {
   const { id, scenario: scenarioOrId, ...withoutId } = document
@@ -45,11 +47,11 @@ export async function resolveLesson(document: LessonDocument): Promise<Lesson | 
 }
 
 /** Whether the lesson's scenario is open. Only titles are compared, because the user may have edited it. */
-function isLessonRunOpen(app: App, lesson: Lesson): boolean {
+function isLessonScenarioOpen(app: App, lesson: Lesson): boolean {
   return sameJson(currentBranch(app.store.getState()).document.title, lesson.scenario.title)
 }
 
-/** Shows the card beside the current run. `isSeekingPart` says that the cursor has yet to reach the part's moment. */
+/** Shows a part, and remembers the lesson for a reload. `isSeekingPart`: playback is not yet at the part's moment. */
 function showLessonCard(app: App, lesson: Lesson, part: number, { isSeekingPart = false } = {}): void {
   const { panels, store } = app
   const { workspace } = store.getState()
@@ -64,7 +66,13 @@ function showLessonCard(app: App, lesson: Lesson, part: number, { isSeekingPart 
     sheet: { ...sheet, size: 'closed' }, // A phone's bottom sheet would cover the card.
     dialog: dialog?.name === 'learn' ? null : dialog,
   }))
-  const unsubscribe = store.subscribe((session) => (session.workspace === workspace ? undefined : endLesson(app)))
+  endLessonOnLeaving(app, workspace)
+}
+
+function endLessonOnLeaving(app: App, workspace: string): void {
+  const unsubscribe = app.store.subscribe((session) => {
+    if (session.workspace !== workspace) endLesson(app)
+  })
   UNSUBSCRIBE_BY_APP.get(app)?.()
   UNSUBSCRIBE_BY_APP.set(app, unsubscribe)
 }
@@ -72,7 +80,7 @@ function showLessonCard(app: App, lesson: Lesson, part: number, { isSeekingPart 
 export interface PlayOptions {
   /** Index of the part (page) to open; the exercises before it are solved automatically. */
   readonly part?: number
-  /** Plays on the open run instead of opening the lesson's scenario. */
+  /** Stays in the open workspace, instead of opening the lesson's scenario in a new one. */
   readonly keepRun?: boolean
 }
 
@@ -80,30 +88,30 @@ export interface PlayOptions {
 export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {}): readonly ParseIssue[] {
   const { intents, store } = app
   const part = Math.max(0, Math.min(options.part ?? 0, lesson.parts.length - 1))
-  const { lang, view, settings } = store.getState()
+  const { lang, view: viewBefore, settings } = store.getState()
   intents.setPlaying(false)
   if (!options.keepRun) {
     const name = documentText(lesson.title, lang)
-    const issues = intents.openDocument(lesson.scenario, { name, base: null })
+    const issues = intents.openDocument(lesson.scenario, { name, base: null }) // Based on no built-in scenario.
     if (issues.length > 0) return issues
     // Resets the diagram: the lowest level of detail (`depth`), and nothing folded, hidden, expanded or filtered.
     intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [], follow: null })
   }
-  // Setting a `depth` can switch the kind of diagram (`figure`). The user's choice stays unless the part names one.
-  intents.setView({ figure: view.figure, ...viewOfPart(lesson, part) })
+  // The reset may have switched the kind of diagram (`figure`). We restore it, then apply the part's own settings.
+  intents.setView({ figure: viewBefore.figure, ...viewOfPart(lesson, part) })
   intents.select(null)
   showLessonCard(app, lesson, part, { isSeekingPart: true })
   void goToPart(app, part)
   return []
 }
 
-/** Shows the lesson that was open before a reload, if its run is open. The card then finds its part from the cursor. */
+/** Shows the lesson from before a reload. Part 0 is only a start: the card then follows the playback position. */
 export async function restoreLessonAfterReload(app: App): Promise<void> {
   const { current: lessonId } = learnerProgressStore(app).getState()
   if (lessonId === null) return
   const lesson = await loadLesson(lessonId)
   if (app.panels.getState().lesson) return // A lesson has been opened meanwhile.
-  if (lesson && isLessonRunOpen(app, lesson)) showLessonCard(app, lesson, 0)
+  if (lesson && isLessonScenarioOpen(app, lesson)) showLessonCard(app, lesson, 0)
   else endLesson(app)
 }
 
@@ -111,9 +119,8 @@ export async function restoreLessonAfterReload(app: App): Promise<void> {
 export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
   const { lessons } = learnerProgressStore(app).getState()
   const { run: workspace, reached: partsReached = 1 } = lessons[lesson.id ?? ''] ?? {}
-  const keepRun =
-    workspace !== undefined && (await openStoredWorkspace(app.opener, workspace)) && isLessonRunOpen(app, lesson)
-  beginLesson(app, lesson, { part: partsReached - 1, keepRun })
+  const wasReopened = workspace !== undefined && (await openStoredWorkspace(app.opener, workspace))
+  beginLesson(app, lesson, { part: partsReached - 1, keepRun: wasReopened && isLessonScenarioOpen(app, lesson) })
 }
 
 export function endLesson(app: App): void {

@@ -38,8 +38,7 @@ function openDefaultScenario(opener: Opener): Promise<void> {
 }
 
 async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<void> {
-  // The decoder and the built-in scenarios are downloaded on demand. A link that contains its whole scenario can do
-  // without the latter, unless we must search stored workspaces, which may be based on built-in scenarios.
+  // Built-in scenarios are downloaded only if the link may name one, or a stored workspace may be based on one.
   const containsScenario = fragment.startsWith('#/d/')
   const needsBuiltIn = !containsScenario || opener.persistence.mayHaveWorkspaces()
   const [{ decodeFragment }] = await Promise.all([loadCodec(), needsBuiltIn && loadAllBuiltIns()])
@@ -54,7 +53,7 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
 async function openWorkspace(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
   const [{ parseWorkspaceQuery }] = await Promise.all([loadCodec(), loadAllBuiltIns()])
   const workspaces = await opener.persistence.workspaceStore()
-  // If two tabs edit one workspace, this tab may have saved its version under a new id. Older URLs still have the old.
+  // If two tabs edit one workspace, this tab may have saved its version under a new id. The URL may have the old id.
   const isInThisBrowser = await openStoredWorkspace(opener, workspaces.currentIdOf(id))
   if (!isInThisBrowser) return opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
   const query = parseWorkspaceQuery(fragment)

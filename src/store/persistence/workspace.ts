@@ -107,22 +107,10 @@ export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace)
 
 function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
   const { id, name, isNamed = false, made, parent, forkedAtMs, document, markers, frames, seen, undo, redo } = branch
-  const position = { ordinal, at: Math.floor(at) }
+  const cursor = { ordinal, at: Math.floor(at) }
   const stacks = { undo: undo.slice(-MAX_UNDO_EDITS), redo: redo.slice(-MAX_UNDO_EDITS) }
   const optionalFields = { ...(frames ? { frames } : {}), ...(made ? { made } : {}) }
-  return {
-    id,
-    name,
-    isNamed,
-    parent,
-    forkedAtMs,
-    document,
-    cursor: position,
-    seen,
-    markers,
-    ...optionalFields,
-    ...stacks,
-  }
+  return { id, name, isNamed, parent, forkedAtMs, document, cursor, seen, markers, ...optionalFields, ...stacks }
 }
 
 /** The parts of a workspace that come from the session, in their stored form. */
@@ -158,7 +146,7 @@ export function parseSavedFrame({ caption, ordinal, at, width, height, z }: Fiel
 }
 
 function parseUndoStack(value: unknown): readonly ScenarioDocument[] {
-  return asObjects(value) as unknown as ScenarioDocument[] // -- validated when they are used
+  return asObjects(value) as unknown as ScenarioDocument[] // -- Each is validated when Undo or Redo reaches it.
 }
 
 function parseBranch(value: unknown): SavedBranch | null {

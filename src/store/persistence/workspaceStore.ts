@@ -1,25 +1,26 @@
 /**
- * Stores workspaces (a scenario with the user's branches and markers) under the keys `workspace/ID` and `summary/ID`.
+ * Stores workspaces (a scenario with the user's branches and markers) in IndexedDB, under the keys `workspace/ID` and
+ * `summary/ID`. A `Session` is the page's live state; `session.workspace` is the id of the workspace that it shows.
  *
- * Tabs never overwrite each other's work, because each edit raises the `edition`: if two tabs open edition 3 and the
- * first saves edition 4, then the second finds 4 instead of 3, and saves its version under a new id (a fork).
- * A save is an edit if its `snapshot`, the list of all values that the user can edit, differs from the previous one.
- * Other saves only update the playback position.
+ * Three things could lose the user's work:
+ * - Another tab. Each edit raises the workspace's `edition`. If two tabs open edition 3 and the first saves edition 4,
+ *   then the second finds 4 instead of 3, and saves its version under a new id (a fork).
+ * - A failed write. The workspace then stays in `failedWrites`, where reads find it, until a retry succeeds.
+ * - Closing the page during a write. We then leave a backup in `localStorage`, which the next read recovers.
  *
- * If the browser denies storage, workspaces stay in `failedWrites` for as long as the page lives.
+ * A save that only moves the playback position is no edit. To tell the two apart, we compare snapshots: lists of all
+ * values that the user can edit.
  */
-import { parseOrUndefined } from '#base/json.ts'
-import { hashText } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { sameDocument } from '../links/opening.ts'
 import type { Session } from '../session/session.ts'
-import { HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY } from './persistence.ts'
+import { HAS_WORKSPACES_KEY } from './persistence.ts'
 import type { KeyValueStorage } from './storage.ts'
 import { isSameWork, isWorthKeeping, type UserWork, userWork } from './userWork.ts'
 import { type StorageFailure, failureOf, tryStorage } from './failure.ts'
-import { withLegacyStoryboards } from './legacyStoryboards.ts'
+import { migrateLegacyWorkspace, tombstoneIfMigrated } from './legacyWorkspace.ts'
 import { UnloadBackups } from './unloadBackups.ts'
-import { backUpUnreadable, type LocalStorage } from './versioned.ts'
+import type { LocalStorage } from './versioned.ts'
 import {
   documentHash,
   editionOf,
@@ -31,11 +32,6 @@ import {
   summaryOf,
   type Workspace,
 } from './workspace.ts'
-
-/** Id prefix of a workspace migrated from an earlier release. A hash follows, so a changed entry is imported again. */
-const LEGACY_ID_PREFIX = 'v1-'
-/** Differs from the snapshot of every session, so that the next save counts as an edit. */
-const EMPTY_SNAPSHOT: UserWork = []
 
 /** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was set aside under a backup key. */
 export type StorageProblem = StorageFailure | 'unread' | 'aside'
@@ -65,7 +61,7 @@ export interface WorkspaceStoreOptions {
 }
 
 export class WorkspaceStore {
-  /** The autosave delays its writes. It sets this hook, so that we can have it write at once before we read. */
+  /** Set by `autosave.ts`, which debounces its calls of `save`. Makes it save now, so that a read sees all edits. */
   flushBeforeRead: () => Promise<void> = async () => undefined
   private readonly lastSeen = new Map<string, LastSeen>()
   /** New ids of workspaces that were stored separately because another tab had changed them, by former id. */
@@ -83,7 +79,10 @@ export class WorkspaceStore {
     this.options = options
     this.tabId = options.freshId()
     this.unloadBackups = new UnloadBackups(options.storage, this.tabId)
-    this.migration = this.migrateLegacyWorkspace()
+    this.migration = migrateLegacyWorkspace(options, (workspace) => {
+      // No session has an empty snapshot, so the next save of this workspace counts as an edit.
+      this.failedWrites.set(workspace.id, { workspace, snapshot: [] })
+    })
   }
 
   /** Whether all saved workspaces were written successfully. */
@@ -124,7 +123,7 @@ export class WorkspaceStore {
     const snapshot = this.lastSeen.get(id)?.snapshot
     const isSaved = snapshot && isSameWork(snapshot, userWork(session))
     if (isSaved || !isWorthKeeping(session)) return
-    // If it is too large for `localStorage`, the pending write stores it, provided that the browser lets that finish.
+    // The backup may be too large for `localStorage`. All that we can do then is hope that the normal write finishes.
     tryStorage(() => {
       this.unloadBackups.add(this.workspaceOf(id, session))
       this.markHasWorkspaces()
@@ -173,9 +172,7 @@ export class WorkspaceStore {
     return this.enqueue(async () => {
       this.failedWrites.delete(id)
       const deletions = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
-      // A migrated workspace gets a tombstone, or the next page load would migrate it again.
-      const tombstone = id.startsWith(LEGACY_ID_PREFIX) ? { [`forgotten/${id}`]: true } : {}
-      await this.options.entryStorage.change([], () => ({ ...deletions, ...tombstone }))
+      await this.options.entryStorage.change([], () => ({ ...deletions, ...tombstoneIfMigrated(id) }))
     })
   }
 
@@ -191,13 +188,17 @@ export class WorkspaceStore {
     await this.migration
     await this.flushBeforeRead()
     const { entryStorage, freshId } = this.options
-    return this.enqueue(() =>
-      this.unloadBackups.recoverInto(entryStorage, freshId).then(read, /* also on failure */ read),
-    )
+    return this.enqueue(() => {
+      const recovery = this.unloadBackups.recoverInto(entryStorage, freshId)
+      return recovery.then(read, read) // A failed recovery must not prevent the read.
+    })
   }
 
   private readEntry(key: string): Promise<unknown> {
-    return this.options.entryStorage.get(key).catch((error: unknown) => this.options.reportProblem(failureOf(error)))
+    return this.options.entryStorage.get(key).catch((error: unknown) => {
+      this.options.reportProblem(failureOf(error))
+      return undefined
+    })
   }
 
   private async commitOrKeepForRetry(write: PendingWrite): Promise<void> {
@@ -216,7 +217,7 @@ export class WorkspaceStore {
     for (const [failedId, failed] of this.failedWrites) {
       await this.commit(failed).then(
         () => this.failedWrites.delete(failedId),
-        () => undefined,
+        () => undefined, // It stays in `failedWrites` for the next retry.
       )
     }
   }
@@ -247,26 +248,5 @@ export class WorkspaceStore {
     if (!saved) return
     this.lastSeen.set(saved.id, { edition: saved.edition, unread: saved.unread, snapshot: write.snapshot })
     if (saved.id !== formerId) this.forkedIds.set(formerId, saved.id)
-  }
-
-  /** Migrates an earlier release's workspace once. Its entry stays, in case the site is rolled back to that release. */
-  private async migrateLegacyWorkspace(): Promise<void> {
-    const { storage, entryStorage, nowMs, reportProblem } = this.options
-    const text = tryStorage(() => storage.getItem(LEGACY_WORKSPACE_KEY)) ?? null
-    if (text === null) return
-    const id = `${LEGACY_ID_PREFIX}${hashText(text).toString(36)}`
-    const value = parseOrUndefined(text)
-    const parsed = parseWorkspace(value, id)
-    if (!parsed) {
-      if (isFromNewerVersion(value)) return
-      const isBackedUp = tryStorage(() => backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text))
-      if (isBackedUp) reportProblem('aside', 1)
-      return
-    }
-    const workspace = withLegacyStoryboards(parsed, storage)
-    const entries = entriesOf({ ...workspace, savedAtMs: nowMs() })
-    await entryStorage
-      .change([`workspace/${id}`, `forgotten/${id}`], ([stored, tombstone]) => (stored || tombstone ? {} : entries))
-      .catch(() => void this.failedWrites.set(id, { workspace, snapshot: EMPTY_SNAPSHOT }))
   }
 }

@@ -29,16 +29,12 @@ export type Move =
   | { readonly kind: 'animateRow'; readonly stop: PlaybackStop; readonly speedUp: number }
   | { readonly kind: 'pauseAtTarget'; readonly ordinal: number }
   | { readonly kind: 'jumpToPresent'; readonly cursor: Cursor }
+  /** Jumps to the last simulated record, to search for a row from there. */
   | { readonly kind: 'skipRecordsWithoutRows' }
   | { readonly kind: 'pauseInQuietRun' }
   | { readonly kind: 'pauseAtEnd' }
 
 const WAIT: Move = { kind: 'wait' }
-
-/** After an edit, the trace still holds records of the former run beyond `simulatedUntilMs`. They do not count. */
-function isSimulated({ trace, halted, simulatedUntilMs }: Branch, ordinal: number): boolean {
-  return ordinal < trace.count && (halted !== null || (trace.at[ordinal] ?? Infinity) <= simulatedUntilMs)
-}
 
 export function nextMove(session: Session, stopsIn: (session: Session) => DiagramStops): Move {
   const { playing, playUntil, cursor, view } = session
@@ -48,14 +44,9 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   const candidate = stops.nextStop(cursor.ordinal)
   const stop = candidate && isSimulated(branch, candidate.ordinal) ? candidate : null
 
-  const target = playing ? playUntil : null
-  const isTargetBeforeStop = target !== null && (stop === null || target < stop.ordinal)
-  if (isTargetBeforeStop) {
-    if (stop && isInsideNextRow(session, stop, target))
-      return { kind: 'animateRow', stop: { ...stop, ordinal: target }, speedUp: 1 }
-    // If the cursor has passed the target already, it stays where it is.
-    if (isSimulated(branch, target)) return { kind: 'pauseAtTarget', ordinal: Math.max(target, cursor.ordinal) }
-  }
+  const target = playing ? playUntil : null // If not `playing`, the user has asked for a single step.
+  const finalMove = target === null ? null : moveOntoTarget(session, stop, target)
+  if (finalMove) return finalMove
 
   const followsLiveCluster = playing && liveStore.getState().followsPresent && isLive(session)
   if (followsLiveCluster) return moveInLiveRun(branch, cursor, backlogOf(stops, stop, Infinity))
@@ -65,18 +56,35 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   return hurryThrough(stop, backlogOf(stops, stop, target))
 }
 
-/** The worker may be ahead by records only: in a large cluster, it can pause within the cursor's millisecond. */
+/** After an edit, the trace still holds records of the former run beyond `simulatedUntilMs`. They do not count. */
+function isSimulated({ trace, halted, simulatedUntilMs }: Branch, ordinal: number): boolean {
+  return ordinal < trace.count && (halted !== null || (trace.at[ordinal] ?? Infinity) <= simulatedUntilMs)
+}
+
+/** Comparing times is not enough, because the worker may have sent further records of the cursor's own millisecond. */
 function isWorkerAhead(branch: Branch, cursor: Cursor): boolean {
   return branch.halted !== null || branch.simulatedUntilMs > cursor.at || isSimulated(branch, cursor.ordinal + 1)
 }
 
-/** Whether the target is one of the next row's records. In the detailed diagrams, these all have the same time. */
+/** The move that ends playback at the target. Null if a whole row comes first, or the target is not simulated yet. */
+function moveOntoTarget(session: Session, stop: PlaybackStop | null, target: number): Move | null {
+  if (stop && stop.ordinal <= target) return null
+  // If the next row covers records 10 to 14 and the target is 12, we animate that row, but land on 12.
+  if (stop && isInsideNextRow(session, stop, target))
+    return { kind: 'animateRow', stop: { ...stop, ordinal: target }, speedUp: 1 }
+  if (!isSimulated(currentBranch(session), target)) return null
+  // If the cursor has passed the target already, it stays where it is.
+  return { kind: 'pauseAtTarget', ordinal: Math.max(target, session.cursor.ordinal) }
+}
+
+/** All records of a row have the same time, except in the Overview, where we therefore cannot tell. */
 function isInsideNextRow(session: Session, stop: PlaybackStop, target: number): boolean {
   if (session.view.figure === 'overview') return false
   const { trace } = currentBranch(session)
   return session.cursor.ordinal < target && trace.at[target] === trace.at[stop.ordinal]
 }
 
+/** A backlog of 30 rows plays at double speed. Of one with `SKIP_ROWS` rows, only the last row is played. */
 function hurryThrough(next: PlaybackStop, backlog: readonly PlaybackStop[]): Move {
   const stop = backlog.length < SKIP_ROWS ? next : (backlog.at(-1) as PlaybackStop)
   return { kind: 'animateRow', stop, speedUp: Math.max(1, backlog.length / HURRY_ROWS) }
@@ -96,12 +104,13 @@ function backlogOf(stops: DiagramStops, first: PlaybackStop | null, target: numb
 function moveInLiveRun({ trace, halted }: Branch, cursor: Cursor, backlog: readonly PlaybackStop[]): Move {
   const [stop] = backlog
   if (stop && backlog.length < SKIP_ROWS) return hurryThrough(stop, backlog)
-  // With no rows to play, or too many, we jump to the present. That is the last record but one, because the last
-  // only marks the run's end, and is replaced when the run grows.
+  if (halted === null) return WAIT // The worker has not reached the present yet.
+  // With no rows to play, or too many, we jump to the present. The last record, which marks the run's end, has that
+  // time. It will be replaced when the run grows, so the cursor must stay on the record before it.
   const end = cursorAtRecord(trace, trace.count - 1)
   const present = { ordinal: end.ordinal - 1, at: end.at }
   const isCursorBehind = cursor.ordinal < present.ordinal || cursor.at < present.at
-  return halted !== null && isCursorBehind ? { kind: 'jumpToPresent', cursor: present } : WAIT
+  return isCursorBehind ? { kind: 'jumpToPresent', cursor: present } : WAIT
 }
 
 /** No row follows the cursor in the simulated part of the run. */

@@ -1,7 +1,12 @@
 /**
- * Searches the messages shown at the diagram's depth (zoom level, 1 to 3), or all if none of those matches. A query has
- * words, found in names, labels, components and bodies; filters; and presets, which are named patterns of faults.
- * A long run is searched in slices from its start, and the search continues as the run grows.
+ * Finds messages in the trace (the list of a run's records) for the diagram's search field. A message must match all
+ * terms of the search text. `web lane:master is:unanswered` has one of each sort:
+ * - a word, which may occur anywhere in the message;
+ * - a filter, which tests one property of the message;
+ * - a preset, which depends on other records too: here, on whether the offer was answered.
+ *
+ * We first search the messages that the diagram shows at its depth (level of detail). If none matches, we search all.
+ * The caller calls `scan` repeatedly, so that a long trace does not block the page, and again when the trace grows.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type MessageType, type RunIndex, runIndex } from '#derive/diagram/runIndex.ts'
@@ -16,8 +21,9 @@ import { currentBranch, type Session } from '../session/session.ts'
 const FULL_DEPTH = 3
 
 type RecordTest = (ordinal: number) => boolean
+/** Returns the label of a message in the diagram. */
+type Labeller = (type: MessageType) => string
 
-/** A message matches if it contains all words, ignoring case, and satisfies all filters. */
 export class Search {
   readonly isEmpty: boolean
   /** Ordinals (indexes in the trace) of the matching records: in order, and as a set for fast lookup. */
@@ -26,7 +32,7 @@ export class Search {
   private readonly run: RunIndex
   /** One test for the filters and one for the words, if the query has any. */
   private readonly tests: RecordTest[] = []
-  /** Computes the matches of each preset, which a later record can change: a message may be lost after it was sent. */
+  /** Returns one set of ordinals for each preset in the search text. */
   private readonly computePresetMatches: () => readonly ReadonlySet<number>[]
   private presetMatches: readonly ReadonlySet<number>[] = []
   /** Length of the trace for which `presetMatches` was computed. */
@@ -34,15 +40,14 @@ export class Search {
   private scannedCount = 0
   private depth: number
 
-  /** `label`: returns the label of a message in the diagram. */
-  constructor(session: Session, text: string, label: (messageType: MessageType) => string) {
+  constructor(session: Session, text: string, label: Labeller) {
     const { trace, scenario } = currentBranch(session)
     this.run = runIndex(trace, scenario)
     this.depth = session.view.depth
-    const { words, query, presets } = parseSearchText(text)
+    const { words, query: filters, presets } = parseSearchText(text)
     this.computePresetMatches = () =>
       presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
-    if (Object.keys(query).length > 0) this.tests.push(queryMatcher({ trace, scenario }, query))
+    if (Object.keys(filters).length > 0) this.tests.push(queryMatcher({ trace, scenario }, filters))
     if (words.length > 0) this.tests.push(wordTest(this.run, words, label))
     this.isEmpty = this.tests.length === 0 && presets.length === 0
   }
@@ -53,12 +58,16 @@ export class Search {
     return isShownMessage && presetMatches.every((set) => set.has(ordinal)) && tests.every((test) => test(ordinal))
   }
 
-  /** If the run has grown, computes the presets again and restarts the scan. */
+  /** New records can make an old message match a preset, as when it gets lost. The scan must then start over. */
   private restartIfPresetsOutdated(): void {
     if (this.presetsTraceLength === this.run.trace.count) return
     this.presetsTraceLength = this.run.trace.count
     this.presetMatches = this.computePresetMatches()
-    if (this.presetMatches.length === 0) return // The query has no presets.
+    const hasPresets = this.presetMatches.length > 0
+    if (hasPresets) this.restart()
+  }
+
+  private restart(): void {
     this.matches = []
     this.matchSet = new Set()
     this.scannedCount = 0
@@ -76,9 +85,9 @@ export class Search {
     }
     if (this.scannedCount < trace.count) return false
     if (this.matches.length > 0 || this.depth === FULL_DEPTH) return true
-    // Nothing matches at the shown depth. Search all messages from now on, so that later matches do not hide these.
+    // None of the shown messages matches, so the rest of this search includes the hidden ones.
     this.depth = FULL_DEPTH
-    this.scannedCount = 0
+    this.restart()
     return this.scan(limit)
   }
 
@@ -88,27 +97,37 @@ export class Search {
   }
 }
 
-/**
- * A message passes if each word occurs in its name, sender, receiver, label or body. Other names count too: those in
- * the v0 driver and the HTTP API, a component's name in the real source code, and the method that the message calls in
- * the BCS framework. For speed, names are cached, and a body is read only for words that no name contains.
- */
-function wordTest(run: RunIndex, words: readonly string[], label: (messageType: MessageType) => string): RecordTest {
-  const { trace } = run
-  const namesById: string[] = []
-  const namesOf = (stringId: number): string =>
-    (namesById[stringId] ??= `${trace.text(stringId)} ${sourceNameOf(trace.text(stringId))}`.toLowerCase())
-  const labelCache = new Map<MessageType, string>()
-  const labelOf = (messageType: MessageType): string =>
-    getOrAdd(labelCache, messageType, () =>
-      [label(messageType), messageType.entry?.driver, messageType.entry?.http].join(' ').toLowerCase(),
-    )
+/** A message passes if each word (in lower case) occurs in one of its names or in its body. */
+function wordTest(run: RunIndex, words: readonly string[], label: Labeller): RecordTest {
+  const namesOf = messageNameReader(run, label)
   return (ordinal) => {
-    const names = [trace.name, trace.from, trace.to].map((column) => namesOf(column[ordinal] as number))
-    const shown = `${labelOf(run.messageTypeOf(ordinal))} ${bcsMethodNameOf(trace, ordinal)?.toLowerCase() ?? ''}`
-    const unmatched = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
-    if (unmatched.length === 0) return true
-    const body = trace.bodyText(ordinal).toLowerCase()
+    const names = namesOf(ordinal)
+    const unmatched = words.filter((word) => !names.some((name) => name.includes(word)))
+    if (unmatched.length === 0) return true // Saves decoding the body.
+    const body = run.trace.bodyText(ordinal).toLowerCase()
     return unmatched.every((word) => body.includes(word))
   }
+}
+
+/** Returns a function that lists all names of a message, its sender and its receiver, in lower case. */
+function messageNameReader(run: RunIndex, label: Labeller): (ordinal: number) => readonly string[] {
+  const { trace } = run
+
+  // The trace's columns hold ids of strings. For a component, we add the name that it has in the real source code.
+  const textCache: string[] = []
+  const textOf = (id: number): string =>
+    (textCache[id] ??= `${trace.text(id)} ${sourceNameOf(trace.text(id))}`.toLowerCase())
+
+  // A message's `entry` in the catalogue has its names in the v0 driver and in the v1 HTTP API.
+  const labelCache = new Map<MessageType, string>()
+  const labelsOf = (type: MessageType): string =>
+    getOrAdd(labelCache, type, () => [label(type), type.entry?.driver, type.entry?.http].join(' ').toLowerCase())
+
+  return (ordinal) => [
+    labelsOf(run.messageTypeOf(ordinal)),
+    textOf(trace.name[ordinal] as number),
+    textOf(trace.from[ordinal] as number),
+    textOf(trace.to[ordinal] as number),
+    bcsMethodNameOf(trace, ordinal)?.toLowerCase() ?? '', // The method that it calls in the BCS framework, if any.
+  ]
 }

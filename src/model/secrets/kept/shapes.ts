@@ -1,12 +1,17 @@
 /**
- * Builds the rules that replace a document's strings by placeholders before it is shared. A `Rule` mirrors the
- * document: a `TextRule` such as `KEEP` or `REDACT` for a string, `[itemRule]` for a list, an object of rules (`*` for
- * any key), or a function that picks a rule by the value.
+ * Before a document is shared, strings that may be secret are replaced by placeholders. This file builds the `Rule` for
+ * a whole document. A rule has the structure of the value that it applies to:
  *
- * The allowlist is a hand-written rule that names only some strings. The document's schema (`Spec`) fills in the rest:
- *   schema     { id: text, user: text, mode: choice('RO', 'RW') }
- *   allowlist  { id: KEEP }
- *   result     { id: KEEP, user: REDACT, mode: oneOf('RO', 'RW') }
+ *     for a string     a `TextRule`: KEEP, REDACT, or `oneOf(...words)`, which keeps only these words
+ *     for a list       [ruleForEachItem]
+ *     for an object    { key: rule, '*': ruleForOtherKeys }
+ *     for anything     a function that looks at the value and returns its rule
+ *
+ * We start from an allowlist, which is an incomplete rule, and complete it from the document's schema (`Spec`):
+ *
+ *     schema       { id: text, user: text, mode: choice('RO', 'RW') }
+ *     allowlist    { id: KEEP }
+ *     result       { id: KEEP, user: REDACT, mode: oneOf('RO', 'RW') }
  */
 import { isPlainObject } from '#base/json.ts'
 import type { Spec, SpecOfKind } from '../../scenario/shape.ts'
@@ -15,31 +20,19 @@ import { preserveTooLong, KEEP, oneOf, REDACT, type Rule, TextRule, preserveInva
 /** Rule for a string that the allowlist does not name. */
 type DefaultRule = (spec: SpecOfKind<'text' | 'parsedText'>) => TextRule
 
-/** The allowlist for one member of a list or an object. A `TextRule` on the whole is inherited by every member. */
-function childRule(allowlist: Rule | undefined, key: string | number): Rule | undefined {
-  return allowlist instanceof TextRule ? allowlist : (allowlist as Readonly<Record<string, Rule>> | undefined)?.[key]
-}
-
-function mapValues<T>(members: Readonly<Record<string, T>>, rule: (member: T, key: string) => Rule) {
-  return Object.fromEntries(Object.entries(members).map(([key, member]) => [key, rule(member, key)]))
-}
-
-/** Walks the schema and the allowlist together. */
+/** Walks the schema and the allowlist together. `spec.of` is a schema's content, as in "a list of", "a choice of". */
 export function rulesFromSchema(
   spec: Spec,
   allowlist: Rule | undefined,
   defaultRule: DefaultRule = () => REDACT,
 ): Rule {
   const recurse = (child: Spec, childAllowlist?: Rule): Rule => rulesFromSchema(child, childAllowlist, defaultRule)
+  // An allowlist that depends on the value can only be completed later, when that value is known.
   if (typeof allowlist === 'function') return (value, context) => recurse(spec, allowlist(value, context))
   switch (spec.kind) {
-    case 'text': {
-      const rule = allowlist instanceof TextRule ? allowlist : defaultRule(spec)
-      // A rejected document must stay rejected, so an invalid or overlong string gets a placeholder with that fault.
-      const isValid = (text: string): boolean => spec.validate(text) === null
-      return preserveTooLong(spec.max, rule === KEEP ? rule : preserveInvalidity(isValid, rule))
-    }
-    case 'parsedText': // Such as `cpus:1;mem:64`. Its grammar decides the rule, wherever the string stands.
+    case 'text':
+      return preserveRejection(spec, allowlist instanceof TextRule ? allowlist : defaultRule(spec))
+    case 'parsedText': // A string with its own grammar, such as `cpus:1;mem:64`. Allowlists do not apply to it.
       return defaultRule(spec)
     case 'choice':
       return oneOf(...spec.of)
@@ -48,22 +41,23 @@ export function rulesFromSchema(
     case 'nullable':
       return recurse(spec.of, allowlist)
     case 'list': // The allowlist of a list is `[itemRule]`.
-      return [recurse(spec.of, childRule(allowlist, 0))]
+      return [recurse(spec.of, allowlistAt(allowlist, 0))]
     case 'map':
-      return { '*': recurse(spec.of, childRule(allowlist, '*')) }
+      return { '*': recurse(spec.of, allowlistAt(allowlist, '*')) }
     case 'object':
-      return mapValues(spec.keys, ({ shape }, key) => recurse(shape, childRule(allowlist, key)))
+      return mapValues(spec.keys, ({ shape }, key) => recurse(shape, allowlistAt(allowlist, key)))
     case 'variants': {
       // A tagged union: the value's key `spec.by` names its variant, and the allowlist has an entry per variant.
-      const variants = mapValues(spec.of, (variant, name) => recurse(variant, childRule(allowlist, name)))
+      const variants = mapValues(spec.of, (variant, name) => recurse(variant, allowlistAt(allowlist, name)))
       return (value) => (isPlainObject(value) ? variants[String(value[spec.by])] : undefined) ?? REDACT
     }
     case 'textOr': {
+      // Either a string, or a value with the schema `spec.other`.
       const textRule = recurse(spec.text, allowlist)
       const otherRule = recurse(spec.other, allowlist)
       return (value) => (typeof value === 'string' ? textRule : otherRule)
     }
-    case 'anyObject':
+    case 'anyObject': // Free-form JSON, about which the schema has nothing to add.
       return allowlist ?? REDACT
     case 'integer':
     case 'number':
@@ -71,4 +65,22 @@ export function rulesFromSchema(
     case 'span':
       return REDACT // Rules change only strings, so this redacts a string that was written here by mistake.
   }
+}
+
+/**
+ * Redaction must not repair a document, or the receiver would not see the error that the sender saw. So if the schema
+ * rejects a string as invalid or too long, its placeholder is made invalid or too long as well.
+ */
+function preserveRejection(spec: SpecOfKind<'text'>, rule: TextRule): TextRule {
+  const isValid = (text: string): boolean => spec.validate(text) === null
+  return preserveTooLong(spec.max, rule === KEEP ? rule : preserveInvalidity(isValid, rule))
+}
+
+/** The allowlist for one member of a list or an object. A `TextRule` on the whole is inherited by every member. */
+function allowlistAt(allowlist: Rule | undefined, key: string | number): Rule | undefined {
+  return allowlist instanceof TextRule ? allowlist : (allowlist as Readonly<Record<string, Rule>> | undefined)?.[key]
+}
+
+function mapValues<T>(members: Readonly<Record<string, T>>, rule: (member: T, key: string) => Rule) {
+  return Object.fromEntries(Object.entries(members).map(([key, member]) => [key, rule(member, key)]))
 }

@@ -68,7 +68,7 @@ function ensureExecutor(api: AgentApi, executor: RunningExecutor): ExecutorEntry
   )
 }
 
-/** Adds an executor as if it had registered and received tasks. `startExecutor` handles those that still start. */
+/** Adds an executor as if it had registered and received tasks. `startExecutor` unregisters it if it is staging. */
 function addRegisteredExecutor(
   api: AgentApi,
   framework: FrameworkEntry,

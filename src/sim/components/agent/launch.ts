@@ -1,6 +1,6 @@
 /**
  * Launches tasks: a launch is pending until it is authorized, then checked, then queued on its executor.
- * `launchExecutor`: whether the master expects a new executor. Source: slave.cpp, run, _run, __run.
+ * `launchExecutor`: whether the master expects a new executor; null if unsaid. Source: slave.cpp, run, _run, __run.
  */
 import type { FrameworkInfo, ExecutorInfo } from '#model/messages/objects.ts'
 import type { Received } from '../../kernel/handlers.ts'

@@ -51,7 +51,7 @@ function startPull(api: AgentApi, container: ContainerInfo | undefined, failing:
   return duration
 }
 
-/** The cache helps if the agent cannot pull, but not if the scenario declares the image itself broken. */
+/** A cached image needs no pull, so it works on an agent whose pulls fail. A broken image never counts as cached. */
 function usesCachedImage({ data }: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): boolean {
   return data.images.has(container?.image ?? '') && container?.forcePullImage !== true && !failing.isImageBroken
 }

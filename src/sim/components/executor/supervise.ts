@@ -68,7 +68,7 @@ export function forkTask(api: ExecutorApi, info: TaskInfo, group: readonly strin
   const process = processId(api, info.taskId)
   const task = new SupervisedTask(info, process, group)
   api.data.tasks.set(info.taskId, task)
-  const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...injectedEnds(api, info) }
+  const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...injectedFailures(api, info) }
   api.spawn('task', process, input)
   const environment = behaviourVariablesIn(info.command?.environment)
   api.send(process, 'fork', { command: commandOf(info), ...(environment === undefined ? {} : { environment }) })
@@ -76,7 +76,7 @@ export function forkTask(api: ExecutorApi, info: TaskInfo, group: readonly strin
 }
 
 /** How the scenario's faults end a process early: with an exit code, or at the memory limit of its own cgroup. */
-function injectedEnds(api: ExecutorApi, info: TaskInfo): Pick<TaskProcessInput, 'exit' | 'memoryKillMs'> {
+function injectedFailures(api: ExecutorApi, info: TaskInfo): Pick<TaskProcessInput, 'exit' | 'memoryKillMs'> {
   const { input, traits } = api.data
   const exit = forcedExit(api, input.agent, info, traits.docker)
   const outOfMemoryAfterMs = hasOwnCgroup(info.container) ? msUntilOutOfMemory(api, input.agent, info) : null

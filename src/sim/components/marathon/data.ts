@@ -1,10 +1,6 @@
 /**
- * The in-memory state of the simulated Marathon (`MarathonData`); its persistent part is in `store.ts`. An app's
- * version is the time of its change, as in Marathon. The trace is the simulation's recording, and a point is one sample
- * of an app's state in it.
- *
- * Whenever Marathon has a new reason to want offers, such as a new instance or an expired backoff, it takes the next
- * "request number" from a counter. A role is revived when its newest request number changes.
+ * The in-memory state of the simulated Marathon: first `MarathonData`, then the types of its members, then accessors.
+ * What survives a restart is in `store.ts`. As in Marathon, an app's version is the time at which it was changed.
  * Source: docs/reference/marathon.md#launch-path, #deployments.
  */
 import type { HealthCheck } from '#model/marathon/shape.ts'
@@ -17,6 +13,90 @@ import type { OfferAnswers } from '../offerAnswers.ts'
 import { emptyFunnel } from './funnel.ts'
 import type { ActionEntry } from './progress.ts'
 import type { RunSpec, InstanceRecord, MarathonStore } from './store.ts'
+
+export class MarathonData {
+  /** Id of the component: the framework's id, with the suffix `~2` for a second Marathon that takes over. */
+  id = ''
+  readonly framework: string
+  readonly spec: MarathonSpec
+  /** Address of the scheduler driver. */
+  driver = ''
+  store: MarathonStore
+  startedAt: SimTime = 0
+  /** Clients with an open event stream. */
+  readonly streams = new Set<string>()
+
+  // The launch queue and offers.
+  /** Launchers by app. */
+  readonly launchers = new Map<string, LauncherEntry>()
+  launchersCreated = 0
+  /** Number of launchable instances: those that wait for an offer and have no backoff. The kernel reads it by name. */
+  pending = 0
+  /** Ids of the apps with a launchable instance, so that an offer need not look at all apps. */
+  readonly launchableApps = new Set<string>()
+  /** The user's decisions on the next offer (action `answerOffer`), by agent. */
+  readonly manualAnswers: OfferAnswers = new Map()
+  /** Backoffs by app and version of its configuration. */
+  readonly delays = new Map<string, Delay>()
+  readonly revive: ReviveState
+  /** Launch tokens left (`--launch_tokens`). */
+  launchTokens: number
+
+  // Instances.
+  /** Instances by app and id, in order of creation. */
+  readonly instancesByApp = new Map<string, Map<string, InstanceRecord>>()
+  /** Ids of launched instances that do not run yet. */
+  readonly launchingInstances = new Set<string>()
+  /** Ids of instances in the condition UnreachableInactive. */
+  readonly inactiveInstances = new Set<string>()
+  /** Ids of instances whose reservation has not led to a launch. */
+  readonly unusedReservations = new Set<string>()
+  /** Role of each reservation that is still to be released, by the id of its ended instance. */
+  readonly reservationsToFree = new Map<string, string>()
+  /** Ids of tasks whose kill was sent, and of those whose kill waits because too many are in flight. */
+  readonly killsInFlight = new Set<string>()
+  readonly queuedKills = new Set<string>()
+
+  // Health and readiness.
+  /** Health checks by the id of their state machine. */
+  readonly healthChecks = new Map<string, CheckEntry>()
+  /** Results by task and index of the check. */
+  readonly healthByTask = new Map<string, Map<number, CheckHealth>>()
+  readonly readyTasks = new Set<string>()
+  readonly readinessByTask = new Map<string, ReadinessResult>()
+
+  // Deployments.
+  /** Progress by deployment. */
+  readonly progress = new Map<string, Progress>()
+  /** Running actions, by the id of their state machine. */
+  readonly deploymentActions = new Map<string, ActionEntry>()
+
+  // Work that `settle.ts` does once the current event is fully handled.
+  /** How many event handlers (effects) are on the call stack. At 0, the event is fully handled. */
+  effectDepth = 0
+  readonly appsToScale = new Set<string>()
+  /** Apps whose new state is yet to be recorded. */
+  readonly changedApps = new Set<string>()
+
+  // The trace (the simulation's recording) gets only changes, so we remember what was last written to it.
+  /** By app: the last point (sample) of its time series. */
+  readonly writtenPoints = new Map<string, WrittenPoint>()
+  /** By app: its target count and deployment status, joined into one string for comparison. */
+  readonly writtenNotes = new Map<string, string>()
+  /** Whether the trace last said that the launch tokens are used up. */
+  wereTokensExhausted = false
+
+  constructor(spec: MarathonSpec, store: MarathonStore) {
+    this.framework = spec.id
+    this.spec = spec
+    this.store = store
+    this.revive = new ReviveState(spec.roles)
+    this.launchTokens = spec.flags.launchTokens
+  }
+}
+
+/** What Marathon's code gets from the simulator: its `data`, the clock, timers and the sending of messages. */
+export type MarathonApi = Api<MarathonData, SentBy['scheduler']>
 
 /** Backoff of one configuration of an app. Source: RateLimiter.scala; docs/reference/marathon.md#backoff. */
 export interface Delay {
@@ -41,7 +121,7 @@ export interface WaitingVersion {
   count: number
   /** False while a backoff delays this version. Kept up to date by `launcher.ts`. */
   isLaunchable: boolean
-  /** The newest request number that was taken for these instances. */
+  /** Number of the newest request for offers on behalf of these instances (see `OfferDemand`). */
   requestNumber: number
 }
 
@@ -69,7 +149,11 @@ export class LauncherEntry {
   }
 }
 
-/** Newest request number by role; null if it needs no offers. Source: ReviveOffersState.scala, roleReviveVersions. */
+/**
+ * Marathon numbers its requests for offers: each new reason to want them, such as a new instance or an expired backoff,
+ * takes the next number. This map has each role's newest number, or null if the role needs no offers. A role is revived
+ * when its number changes. Source: ReviveOffersState.scala, roleReviveVersions.
+ */
 export type OfferDemand = ReadonlyMap<string, number | null>
 
 /**
@@ -133,7 +217,6 @@ export interface ReadinessResult {
   readonly status: number | null
 }
 
-/** The newest point of an app's series. */
 interface WrittenPoint {
   /** The point as JSON. */
   readonly text: string
@@ -148,87 +231,6 @@ export interface Progress {
   /** Apps whose action in the current step is not done. */
   readonly unfinishedApps: Set<string>
 }
-
-export class MarathonData {
-  /** Id of the component: the framework's id, with the suffix `~2` for a second Marathon that takes over. */
-  id = ''
-  readonly framework: string
-  readonly spec: MarathonSpec
-  /** Address of the scheduler driver. */
-  driver = ''
-  store: MarathonStore
-  startedAt: SimTime = 0
-  /** Clients with an open event stream. */
-  readonly streams = new Set<string>()
-
-  // The launch queue and offers.
-  /** Launchers by app. */
-  readonly launchers = new Map<string, LauncherEntry>()
-  launchersCreated = 0
-  /** Number of launchable instances. The trace uses it to tell whether an offer was needed for a launch. */
-  pending = 0
-  /** Ids of the apps with a launchable instance, so that an offer need not look at all apps. */
-  readonly launchableApps = new Set<string>()
-  /** The user's decisions on the next offer (action `answerOffer`), by agent. */
-  readonly manualAnswers: OfferAnswers = new Map()
-  /** Backoffs by app and version of its configuration. */
-  readonly delays = new Map<string, Delay>()
-  readonly revive: ReviveState
-  /** Launch tokens left (`--launch_tokens`). */
-  launchTokens: number
-
-  // Instances.
-  /** Instances by app and id, in order of creation. */
-  readonly instancesByApp = new Map<string, Map<string, InstanceRecord>>()
-  /** Ids of launched instances that do not run yet. */
-  readonly launchingInstances = new Set<string>()
-  /** Ids of instances in the condition UnreachableInactive. */
-  readonly inactiveInstances = new Set<string>()
-  /** Ids of instances whose reservation has not led to a launch. */
-  readonly unusedReservations = new Set<string>()
-  /** Role of each reservation that is still to be released, by the id of its ended instance. */
-  readonly reservationsToFree = new Map<string, string>()
-  /** Ids of tasks whose kill was sent, and of those whose kill waits because too many are in flight. */
-  readonly killsInFlight = new Set<string>()
-  readonly queuedKills = new Set<string>()
-
-  // Health and readiness.
-  /** Health checks by the id of their state machine. */
-  readonly healthChecks = new Map<string, CheckEntry>()
-  /** Results by task and index of the check. */
-  readonly healthByTask = new Map<string, Map<number, CheckHealth>>()
-  readonly readyTasks = new Set<string>()
-  readonly readinessByTask = new Map<string, ReadinessResult>()
-
-  // Deployments.
-  /** Progress by deployment. */
-  readonly progress = new Map<string, Progress>()
-  /** Running actions, by the id of their state machine. */
-  readonly deploymentActions = new Map<string, ActionEntry>()
-
-  // Work that `settle.ts` does once the current event is fully handled.
-  /** How many event handlers (effects) are on the call stack. At 0, the event is fully handled. */
-  effectDepth = 0
-  readonly appsToScale = new Set<string>()
-  /** Apps that get a new point in their time series. */
-  readonly changedApps = new Set<string>()
-
-  // What was last written to the trace, to write only changes. The maps are by app.
-  readonly writtenPoints = new Map<string, WrittenPoint>()
-  /** A fingerprint of the app's target count and deployment status (`causes.ts`). */
-  readonly writtenNotes = new Map<string, string>()
-  wereTokensExhausted = false
-
-  constructor(spec: MarathonSpec, store: MarathonStore) {
-    this.framework = spec.id
-    this.spec = spec
-    this.store = store
-    this.revive = new ReviveState(spec.roles)
-    this.launchTokens = spec.flags.launchTokens
-  }
-}
-
-export type MarathonApi = Api<MarathonData, SentBy['scheduler']>
 
 export function instanceMachineId(data: MarathonData, instance: string): string {
   return `${data.id}/instance:${instance}`
@@ -248,7 +250,7 @@ export function endMachine(api: MarathonApi, id: string, event: string): void {
   api.removeMachine(id)
 }
 
-/** The part after the colon of an id such as `marathon/instance:ID`. */
+/** The inverse of the `…MachineId` functions above: returns `/web` for `marathon/launcher:/web`. */
 export function subjectIdOf(id: string): string {
   return id.slice(id.indexOf(':', id.indexOf('/')) + 1)
 }
@@ -269,7 +271,10 @@ const MAX_VERSIONS = 50
 export function storeAppVersion({ store }: MarathonData, app: string): void {
   const spec = store.apps.get(app)
   if (spec) store.versions.set(app, [...(store.versions.get(app) ?? []), spec].slice(-MAX_VERSIONS))
-  else for (const known of [store.versions, store.failures]) known.delete(app)
+  else {
+    store.versions.delete(app)
+    store.failures.delete(app)
+  }
 }
 
 export function deploymentsOf(data: MarathonData, app: string): readonly string[] {

@@ -65,7 +65,7 @@ class Spread {
 
   /** Difference between the largest and the smallest group, optionally as if the instance `without` were killed. */
   difference(without?: InstanceRecord): number {
-    const shrunkGroup = without && this.#groupOf.get(without)
+    const shrunkGroup = without && this.#groupOf.get(without) // Undefined matches no group, not even null.
     const sizes = [...this.#sizes].map(([group, size]) => (group === shrunkGroup ? size - 1 : size))
     return Math.max(...sizes) - Math.min(...sizes)
   }

@@ -1,7 +1,8 @@
 /**
- * Updates and removes the applications of BCS (Tencent's Mesos framework), and records each change in the trace, the
- * log of the run. The UI reads two kinds of entries: an `AppPoint` is a snapshot of an application, and a
- * `WorkloadNote` says that it was created or deleted.
+ * Keeps the status of BCS applications up to date (BCS is Tencent's Mesos framework), and reports it to the UI through
+ * the trace, the log of the run. It writes to two time series:
+ * - The application's own series. A point's value is the wanted number of instances, and its body is an `AppPoint`.
+ * - The series of causes (`recordCause`), from which the UI explains events. It gets a note on creation and deletion.
  *
  * In BCS' terms, a taskgroup is one instance, `spec.instance` is the wanted number of them, and a transaction is a
  * launch, reschedule or delete that is still being retried. Source: docs/reference/bcs.md#scheduler-states.
@@ -17,7 +18,7 @@ export function updateAppStatus(api: BcsApi, name: string): void {
   const { store } = api.data
   const app = store.apps.get(name)
   if (!app || !api.hasMachine(appMachineId(api, name))) return
-  const ongoing = [...store.transactions.values()].filter((transaction) => transaction.app === name)
+  const ongoing = transactionsOf(api, name)
   const status = appStatus({
     stopping: app.stopping,
     launching: ongoing.some(({ kind }) => kind === 'launch'),
@@ -31,6 +32,10 @@ export function updateAppStatus(api: BcsApi, name: string): void {
   api.sendEvent(appMachineId(api, name), { type: status })
 }
 
+function transactionsOf({ data }: BcsApi, name: string) {
+  return [...data.store.transactions.values()].filter(({ app }) => app === name)
+}
+
 export function forgetGroup(api: BcsApi, id: string): void {
   api.data.store.groups.delete(id)
   api.removeMachine(groupMachineId(api, id))
@@ -41,28 +46,23 @@ export function forgetApp(api: BcsApi, name: string): void {
   for (const { id } of taskgroupsOfApp(api.data, name)) forgetGroup(api, id)
   store.apps.delete(name)
   api.removeMachine(appMachineId(api, name))
-  api.recordPoint(appSeries(framework, name), 0)
+  api.recordPoint(appSeries(framework, name), 0) // A last point, with no instances and no body.
   recordAppPresence(api, name, 'gone')
 }
 
 /** Records in the trace that an application was created (`present`), is being stopped (`deleted`) or is `gone`. */
-export function recordAppPresence(api: BcsApi, id: string, presence: WorkloadNote['presence']): void {
+export function recordAppPresence(api: BcsApi, name: string, presence: WorkloadNote['presence']): void {
   const { framework, store } = api.data
-  const wanted = presence === 'present' ? (store.apps.get(id)?.spec.instance ?? 0) : 0
-  const firstVersion = { key: api.now, cause: 'created', changes: [] } as const // `key` is the version number.
-  const created = presence === 'present' ? { definition: firstVersion } : {}
-  recordCause(api, { note: 'workload', framework, id, kind: 'process', wanted, deploying: false, presence, ...created })
+  const note = { note: 'workload', framework, id: name, kind: 'process', wanted: 0, deploying: false } as const
+  if (presence !== 'present') return recordCause(api, { ...note, presence })
+  const wanted = store.apps.get(name)?.spec.instance ?? 0
+  // A new application also announces the first version of its definition. The current time identifies that version.
+  recordCause(api, { ...note, wanted, presence, definition: { key: api.now, cause: 'created', changes: [] } })
 }
 
 /** Entry action of every state of an application's state machine, whose context holds the application's name. */
 export function recordOnStatusEntry(api: BcsApi): void {
   recordAppPoint(api, (api.context as { readonly id: string }).id)
-}
-
-/** Why an ended or lost taskgroup is not replaced: its restarts are used up (`maxtimes`), or its `policy` has none. */
-function whyNotReplaced({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask, 'hold'> {
-  if (replaced || (!isFinalStatus(status) && status !== 'lost')) return {}
-  return { hold: isOutOfRestarts ? 'maxtimes' : 'policy' }
 }
 
 /** Writes an application's current state to the trace, in the format of Marathon's apps. */
@@ -72,11 +72,9 @@ export function recordAppPoint(api: BcsApi, name: string): void {
   if (!app) return
   const groups = taskgroupsOfApp(api.data, name)
   const tasks = groups.flatMap((group) => [...group.tasks].map(([id, state]) => ({ id, group, state })))
-  const ongoing = [...store.transactions.values()].filter((transaction) => transaction.app === name)
-  const waiting = ongoing.filter(({ indexesToLaunch }) => indexesToLaunch.length > 0)
-  const rescheduleTimes = ongoing
-    .filter(({ kind }) => kind === 'reschedule')
-    .map(({ createdAt, delayMs }) => createdAt + delayMs)
+  const ongoing = transactionsOf(api, name)
+  const waitingForOffers = ongoing.filter(({ indexesToLaunch }) => indexesToLaunch.length > 0)
+  const reschedules = ongoing.filter(({ kind }) => kind === 'reschedule')
   const count = (...states: readonly string[]): number => groups.filter(({ status }) => states.includes(status)).length
   const { policy, maxtimes } = app.spec.restartPolicy
   const point: AppPoint = {
@@ -87,25 +85,27 @@ export function recordAppPoint(api: BcsApi, name: string): void {
     healthy: 0,
     unhealthy: 0,
     status: app.status.charAt(0).toUpperCase() + app.status.slice(1),
-    queued: ongoing.reduce((sum, { indexesToLaunch }) => sum + indexesToLaunch.length, 0),
-    since: waiting.length === 0 ? null : Math.min(...waiting.map(({ createdAt }) => createdAt)),
+    queued: waitingForOffers.reduce((sum, { indexesToLaunch }) => sum + indexesToLaunch.length, 0),
+    since: earliest(waitingForOffers.map(({ createdAt }) => createdAt)),
     tokens: 0, // Only Marathon has launch tokens and deployments.
     deployments: [],
-    needs: needsOf(app.spec),
+    needs: needsOf(app.spec), // The resources of one taskgroup.
     restartPolicy: { policy, maxtimes },
     ...(app.gaveUp ? { gaveUp: true } : {}),
     ...app.unusableAgents, // The fields `excluded` (by a constraint) and `avoided` (recently lost).
-    delayUntilMs: rescheduleTimes.length === 0 ? null : Math.min(...rescheduleTimes),
-    tasks: tasks.slice(0, MAX_TASKS_SHOWN).map(({ id, group, state }) => ({
-      instance: group.id,
-      id,
-      agent: group.agent,
-      condition: state,
-      healthy: null,
-      ports: [],
-      ...whyNotReplaced(group),
-    })),
+    delayUntilMs: earliest(reschedules.map(({ createdAt, delayMs }) => createdAt + delayMs)),
+    tasks: tasks.slice(0, MAX_TASKS_SHOWN).map(({ id, group, state }) => describeTask(id, group, state)),
     tasksOmitted: Math.max(0, tasks.length - MAX_TASKS_SHOWN),
   }
   api.recordPoint(appSeries(framework, name), point.wanted, point)
+}
+
+const earliest = (times: readonly number[]): number | null => (times.length === 0 ? null : Math.min(...times))
+
+function describeTask(id: string, group: Taskgroup, condition: AppTask['condition']): AppTask {
+  const task = { instance: group.id, id, agent: group.agent, condition, healthy: null, ports: [] }
+  const isDown = isFinalStatus(group.status) || group.status === 'lost'
+  if (!isDown || group.replaced) return task
+  // `hold` says what holds back a replacement: the restarts are used up, or the restart policy allows none.
+  return { ...task, hold: group.isOutOfRestarts ? 'maxtimes' : 'policy' }
 }

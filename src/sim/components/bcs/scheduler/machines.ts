@@ -11,8 +11,8 @@ export interface RecordRef {
   readonly id: string
 }
 
-const OPEN_STATUSES = ['staging', 'starting', 'running', 'killing', 'lost', 'restarting']
-const GROUP_STATUSES = [...OPEN_STATUSES, 'finish', 'fail', 'error', 'killed']
+const UNFINISHED_STATUSES = ['staging', 'starting', 'running', 'killing', 'lost', 'restarting']
+const GROUP_STATUSES = [...UNFINISHED_STATUSES, 'finish', 'fail', 'error', 'killed']
 const APP_STATUSES = ['staging', 'deploying', 'running', 'abnormal', 'finish', 'error', 'operating']
 
 /** Transitions in which each event leads to the state of the same name. */

@@ -19,7 +19,7 @@ import { appTaskCounts } from '../appStatus.ts'
 const PLAIN_EMBEDS = ['deployments', 'readiness', 'counts', 'lastTaskFailure', 'taskStats'] as const
 export type Embed = 'tasks' | (typeof PLAIN_EMBEDS)[number]
 
-const PREFIX = /^(?:group\.apps|apps|app)\./
+const EMBED_PREFIX = /^(?:group\.apps|apps|app)\./
 /** `embed` values and the members that they add. Deprecated values add more than their name suggests. */
 const EMBEDS: ReadonlyMap<string, readonly Embed[]> = new Map<string, readonly Embed[]>([
   ['tasks', ['tasks', 'deployments']],
@@ -29,7 +29,7 @@ const EMBEDS: ReadonlyMap<string, readonly Embed[]> = new Map<string, readonly E
 
 /** Parses the values of the query parameter `embed`, such as `apps.tasks` or `tasks`. */
 export function parseEmbeds(values: readonly string[]): ReadonlySet<Embed> {
-  return new Set(values.flatMap((value) => EMBEDS.get(value.replace(PREFIX, '')) ?? []))
+  return new Set(values.flatMap((value) => EMBEDS.get(value.replace(EMBED_PREFIX, '')) ?? []))
 }
 
 const jsonCache = new WeakMap<RunSpec, object>()
