@@ -60,10 +60,7 @@ const BY_PHRASE: readonly (readonly [string, AdviceKey])[] = [
   ['discovery is not allowed for Docker containers', 'discovery'],
 ]
 
-/**
- * Advice for an error, or null if Marathon's own text is clear enough. `value`: value at the path, undefined if
- * there is none.
- */
+/** Advice for an error, or null if Marathon's own text is clear enough. `value` is what the app has at `path`. */
 export function adviceFor(path: string, error: string, value: unknown): Advice | null {
   const stringAdvice = typeof value === 'string' ? adviceForString(value, path, error) : null
   if (stringAdvice) return stringAdvice
@@ -73,7 +70,8 @@ export function adviceFor(path: string, error: string, value: unknown): Advice |
   const phraseKey = BY_PHRASE.find(([part]) => error.includes(part))?.[1]
   if (phraseKey === 'command' && isPlainObject(value) && 'cmd' in value && 'args' in value) return advice('oneCommand')
   if (phraseKey !== undefined) return advice(phraseKey)
-  if (path.endsWith('/timeoutSeconds') && error.startsWith('got ')) return advice('checkTimeout')
+  const isOutOfRange = error.startsWith('got ')
+  if (path.endsWith('/timeoutSeconds') && isOutOfRange) return advice('checkTimeout')
   const isUnquoted = typeof value === 'number' || typeof value === 'boolean'
   // An env value is a text or an object with the name of a secret. Marathon's parser only mentions the second form.
   const isBadEnvValue = error === 'error.expected.jsobject' && path.startsWith('/env/')

@@ -1,6 +1,6 @@
 /**
- * Recognises the type of a document by its content alone. Page, command and editor all use this function, so that a
- * file means the same everywhere. Validity is not checked here: apps and scenarios have their own parsers.
+ * Recognises the type of a document by its content alone, so that a file means the same to the web page, the CLI and
+ * the editor. Validity is not checked here: apps and scenarios have their own parsers.
  */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { jsonError } from '#base/jsonSyntax.ts'

@@ -9,7 +9,7 @@ import { childPath, type Issues, issueAt, read } from '../scenario/read.ts'
 import type { LessonAction, LessonDocument, Moment, Part, HasSubjects, Question } from './document.ts'
 import { LESSON_LIMITS } from './limits.ts'
 
-/** The forms of a moment: the key that marks each, then the others that it may have. */
+/** The keys that a moment may combine. Its form is the first of these lists whose first key it has. */
 const MOMENT_FORMS = [['type', 'where', 'fromMs', 'nth'], ['ordinal', 'atMs', 'name'], ['atMs'], ['afterMs']] as const
 
 function checkMoment(moment: Moment, path: string, issues: Issues): void {

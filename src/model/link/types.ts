@@ -35,7 +35,7 @@ export interface LinkView {
   readonly timeScale?: string
   /** `all`: the diagram shows all messages, not only those of one app instance. */
   readonly follow?: string
-  /** A record (`ev:37`) or a component (`of:master`). */
+  /** The selected record (`ev:37`) or component (`of:master`). */
   readonly selection?: string
   /** Hidden lanes of the sequence diagram. */
   readonly hidden?: readonly string[]
@@ -50,7 +50,7 @@ export interface LinkCompared {
   readonly names: readonly [own: string | null, other: string | null]
 }
 
-/** The author's texts for whoever opens the link; all may be empty. `encodeLink` does not write them. */
+/** The author's texts for whoever opens the link; all may be empty. We read them from links, but never write them. */
 export interface LinkBriefing {
   readonly title: string
   readonly note: string

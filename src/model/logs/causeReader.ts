@@ -1,10 +1,10 @@
 /**
- * Reads the lines of one log file that state a cause of failure, such as "Memory limit exceeded". Each becomes a
- * `Finding`, which is stored with the tasks that the line is about, or as `unattributed` if it names no known task.
+ * Turns the entries (messages) of one log file that state a cause of failure into findings. For example, "Memory limit
+ * exceeded" becomes a `Finding` with the cause `out-of-memory`, the line, and the `offset` of those words in the line.
+ * A finding is stored with the tasks that the entry is about, or as `unattributed` if it is about no known task.
  *
- * The caller matches each entry (log message) against our patterns. It passes entries of normal operation to
- * `StepReader`, which gives us the context, and entries with a cause to `read`. Old versions of Marathon print a
- * declined offer over many lines, so unmatched lines go to `continueOffer`, and the next match calls `endOffer`.
+ * `collector.ts` matches each entry against the patterns of causes, and passes the matches to `read`. It passes the
+ * entries of normal operation to `StepReader`, which we ask what has happened earlier in the file.
  *
  * Substrings that are kept go through `copyOutOfChunk`, so that the rest of the file's text can be freed.
  */
@@ -27,7 +27,10 @@ import type { CausePattern } from './patterns/pattern.ts'
 
 /** The master prints at most this many lines about a subscription and its first offers. */
 const SUBSCRIPTION_LINES = 12
-/** A status message that says nothing: at most these two stock phrases, then a closing `)` or `'` or the line's end. */
+/**
+ * Matches the rest of a status line if it gives no reason for the failure: nothing but the two optional stock phrases
+ * comes before the `)` or `'` that closes the message, or before the line's end.
+ */
 const NO_MESSAGE = /^(?:Reconciliation: Latest task state)?(?:, healthy: \w*)?(?:[)']|\s*$)/
 /** A line of a printed protocol buffer, such as `resources {` or `name: "cpus"`, after any prefix. */
 const OFFER_LINE = /(?:[{}]|(?:^|\s)[a-z_]+: (?:".*"|[\w.]+))\s*$/
@@ -41,15 +44,17 @@ interface CauseEntry {
   readonly state: string | undefined
 }
 
-/** Marathon kills a task after its last allowed health check failure, or if its launch is overdue ("Should kill"). */
+/** Whether the finding's line says that Marathon is about to kill the task. */
 function announcesKill({ cause, isFinal, line, offset }: Finding): boolean {
-  return (cause === 'health-check-failed' && isFinal === true) || line.text.startsWith('Should kill', offset)
+  const isLastAllowedHealthFailure = cause === 'health-check-failed' && isFinal === true
+  const isLaunchOverdue = line.text.startsWith('Should kill', offset)
+  return isLastAllowedHealthFailure || isLaunchOverdue
 }
 
 export class CauseReader {
   /** A decline whose offer is still being read. */
   private pendingDecline: { readonly decline: CauseEntry; offerText: string } | null = null
-  /** Some patterns count only after `minLines` matches. These are the counts, by pattern index and task id. */
+  /** How often each pattern has matched for each task. */
   private readonly matchCounts = new Map<string, number>()
   private readonly shared: SharedState
   private readonly stepReader: StepReader
@@ -59,6 +64,10 @@ export class CauseReader {
     this.stepReader = stepReader
   }
 
+  /**
+   * Adds the entry's finding. One kind has to wait: Marathon up to 0.9 gives no reason for a decline, but prints the
+   * offer on the following lines. `continueOffer` collects these lines, and `endOffer` then adds the finding.
+   */
   read(causeEntry: CauseEntry): void {
     const { match, entry } = causeEntry
     const offerFollows = match.pattern.cause === 'insufficient-resources' && quotesOffer(entry.text)
@@ -66,20 +75,7 @@ export class CauseReader {
     else this.addFinding(causeEntry)
   }
 
-  /** Reads a status update with a failed state, whose message matches no known cause. */
-  readFailedStatus(task: LoggedTask, state: string, message: string, { text, toLine }: LogEntry): void {
-    const hasMessage = !NO_MESSAGE.test(message)
-    if (!statusImprovesFinding(task, hasMessage)) return
-    const line = toLine()
-    const offset = hasMessage ? text.lastIndexOf(message) : text.indexOf(state)
-    const cause = causeOfFailedState(state, hasMessage)
-    // If the status gives no reason, a failure that was logged just before it, for no known task, may explain it.
-    const { unattributed } = this.shared.findings
-    const earlierFailure = cause === 'reason-not-logged' ? unattributed.bestFindingBefore(line, task) : null
-    task.finding = earlierFailure ?? { cause, line, offset, app: task.app, isGuess: false }
-  }
-
-  /** Collects a line of a declined offer. Returns false if the line belongs to none. */
+  /** Called for each line that matches no pattern. Returns whether it was collected as a part of a declined offer. */
   continueOffer(text: string): boolean {
     const pending = this.pendingDecline
     if (!pending || pending.offerText.length >= MAX_ENTRY_LENGTH || !OFFER_LINE.test(text)) return false
@@ -87,45 +83,75 @@ export class CauseReader {
     return true
   }
 
-  /** Reports the pending decline. If the offer's amounts show a shortage, the cause is no longer a guess. */
+  /** Called before each line that matches a pattern, and at the end of the file. */
   endOffer(): void {
     if (!this.pendingDecline) return
     const { decline, offerText } = this.pendingDecline
     this.pendingDecline = null
-    this.addFinding(decline, findOfferShortage(offerText) ? { isGuess: false, context: copyOutOfChunk(offerText) } : {})
+    // The decline alone only suggests a lack of resources. An offer that has less than the app needs proves it.
+    if (findOfferShortage(offerText)) this.addFinding(decline, { isGuess: false, context: copyOutOfChunk(offerText) })
+    else this.addFinding(decline)
   }
 
-  private findingOf({ match, entry }: CauseEntry, defaultApp: Finding['app']): Finding {
+  /** Called instead of `read` for a status update with a failed state, if its message matches no known cause. */
+  readFailedStatus(task: LoggedTask, state: string, message: string, entry: LogEntry): void {
+    const hasMessage = !NO_MESSAGE.test(message)
+    if (!statusImprovesFinding(task, hasMessage)) return
+    const line = entry.toLine()
+    const offset = hasMessage ? entry.text.lastIndexOf(message) : entry.text.indexOf(state)
+    const cause = causeOfFailedState(state, hasMessage)
+    // If the status gives no reason, a failure that was logged just before it, for no known task, may explain it.
+    const { unattributed } = this.shared.findings
+    const earlierFailure = cause === 'reason-not-logged' ? unattributed.bestFindingBefore(line, task) : null
+    task.finding = earlierFailure ?? { cause, line, offset, app: task.app, isGuess: false }
+  }
+
+  private addFinding(causeEntry: CauseEntry, proof?: Pick<Finding, 'isGuess' | 'context'>): void {
+    const { id, tasks } = this.findTasks(causeEntry)
+    const app = tasks[0]?.app ?? appOfMarathonId(id ?? '')
+    const finding = { ...this.createFinding(causeEntry, app), ...proof }
+    if (canResultFromKill(finding) && this.isDeliberateEnd(causeEntry, tasks)) return
+    // For speed, `StepReader` ignores acknowledgements until this flag tells it that an agent is waiting for one.
+    if (finding.cause === 'update-unacknowledged') this.shared.hasResentUpdate = true
+    if (tasks.length === 0) this.addUnattributed(finding, causeEntry, id)
+    for (const task of tasks) this.addToTask(finding, causeEntry, task)
+  }
+
+  private createFinding({ match, entry }: CauseEntry, defaultApp: Finding['app']): Finding {
     const { pattern, groups } = match
+    // While Marathon has no master, a finding quotes the line that said so, because it explains why Marathon exits.
     const { disconnectedLine } = this.stepReader
     return {
       cause: pattern.cause,
       isGuess: pattern.isGuess === true,
-      isFinal: pattern.isFinal === true,
+      isFinal: pattern.isFinal === true, // A final finding stays even if a later line shows a recovery.
       app: groups['app'] ? copyOutOfChunk(groups['app']) : defaultApp,
       offset: match.index,
       line: entry.toLine(),
-      ...(disconnectedLine && { context: disconnectedLine }), // A lost master explains Marathon's later exit.
+      ...(disconnectedLine && { context: disconnectedLine }),
     }
   }
 
-  /** Gives a finding to the entry's tasks. Without any, stores it under its subject, such as an agent. */
-  private addFinding(causeEntry: CauseEntry, overrides?: Partial<Finding>): void {
-    const { pattern, groups } = causeEntry.match
-    const { id, tasks } = this.findTasks(causeEntry)
-    const app = tasks[0]?.app ?? appOfMarathonId(id ?? '')
-    const finding = { ...this.findingOf(causeEntry, app), ...overrides }
-    if (canResultFromKill(finding) && this.isDeliberateEnd(causeEntry, tasks)) return
-    // For speed, `StepReader` skips acknowledgements until this flag tells it that one is missing.
-    this.shared.hasResentUpdate ||= pattern.cause === 'update-unacknowledged'
-    for (const task of tasks) {
-      if (this.countTowardsMinLines(causeEntry.match, task)) keepBetterFinding(task, finding)
-      task.isKilled ||= announcesKill(finding)
-    }
-    if (tasks.length > 0) return
-    const subject = pattern.subject ?? groups['subject'] ?? id
+  private addToTask(finding: Finding, { match }: CauseEntry, task: LoggedTask): void {
+    // Healthy clusters also print some of the lines now and then. Their patterns must match `minLines` times.
+    const { minLines = 1 } = match.pattern
+    if (minLines === 1 || this.incrementMatchCount(match, task) >= minLines) keepBetterFinding(task, finding)
+    task.isKilled ||= announcesKill(finding)
+  }
+
+  private incrementMatchCount({ rank: patternIndex }: LineMatch<CausePattern>, task: LoggedTask): number {
+    const key = `${patternIndex} ${task.id}`
+    const count = (this.matchCounts.get(key) ?? 0) + 1
+    this.matchCounts.set(key, count)
+    return count
+  }
+
+  /** Stores a finding under its subject, such as an agent, so that a later recovery of that subject can resolve it. */
+  private addUnattributed(finding: Finding, { match }: CauseEntry, idInText: string | undefined): void {
+    const { subject: fixedSubject, minLines } = match.pattern
+    const subject = fixedSubject ?? match.groups['subject'] ?? idInText
     const reclassified = this.reclassifyEarlyDisconnect(finding)
-    this.shared.findings.unattributed.add(reclassified, subject ? copyOutOfChunk(subject) : null, pattern.minLines)
+    this.shared.findings.unattributed.add(reclassified, subject ? copyOutOfChunk(subject) : null, minLines)
   }
 
   /** The known tasks that an entry is about, and the id in its text by which they were looked up. */
@@ -145,16 +171,6 @@ export class CauseReader {
     if (state !== undefined) return !FAILED_STATES.has(state)
     // The entry is no status update. In an executor's log, it is harmless if a kill request came before it.
     return this.stepReader.isExecutorKilling && !entry.text.includes('TASK_FAILED')
-  }
-
-  /** Counts a match of the pattern for this task, and returns whether the pattern's `minLines` is reached. */
-  private countTowardsMinLines({ pattern, rank: patternIndex }: LineMatch<CausePattern>, { id }: LoggedTask): boolean {
-    const { minLines = 1 } = pattern
-    if (minLines === 1) return true
-    const key = `${patternIndex} ${id}`
-    const count = (this.matchCounts.get(key) ?? 0) + 1
-    this.matchCounts.set(key, count)
-    return count >= minLines
   }
 
   /** A scheduler that is disconnected right after it subscribed, without any call, did not get the master's answer. */

@@ -1,7 +1,7 @@
 /**
- * The messages of BCS (Tencent's Mesos framework) that do not pass through Mesos. Rows: name, kind, the diagram's
- * lowest level of detail (1-3) that shows the message, upstream source, options. `step` is its number in DC/OS' task
- * launch figure; `figure` is its arrow label. `simplified` is the key of a note in `simplifications.ts`.
+ * The messages of BCS (Tencent's Mesos framework) that do not pass through Mesos, by sender and receiver. A row is
+ * [name, kind, the diagram's lowest level of detail (1-3) that shows it, source in BCS, options]. The options are the
+ * arrow's label (`figure`), its number in a task launch (`step`), and a key of `simplifications.ts` (`simplified`).
  * Facts: docs/reference/bcs.md#daemon, #executor, #design-and-code.
  */
 import { defineMessages } from './defineMessages.ts'

@@ -33,7 +33,7 @@ export interface ExecutorCalls {
   HEARTBEAT: { readonly frameworkId: string; readonly executorId: string }
 }
 
-/** Events from agent to executor, v1. */
+/** Events from agent to executor, v1. LAUNCH, LAUNCH_GROUP and ACKNOWLEDGED are in `bodies.ts`. */
 export interface ExecutorEvents {
   SUBSCRIBED: {
     readonly executorInfo: ExecutorInfo

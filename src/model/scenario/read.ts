@@ -1,6 +1,6 @@
 /**
  * Parses JSON against a schema (`shape.ts`). Each error is added to `issues` with its path, and parsing goes on, so
- * that the user sees all errors at once. `coded` creates a translatable error. `+ 0` turns -0 into 0.
+ * that the user sees all errors at once. `coded` creates a translatable error.
  * A `Spec` is a `Shape` without its static type. Its `of` holds what it is made of: items, choices or variants.
  */
 import { assertNever } from '#base/assert.ts'
@@ -23,6 +23,8 @@ const MAX_PARSED_TEXT_LENGTH = 4000
 /** Limits of what an error message quotes. More choices are listed only if there is no close one to suggest. */
 const MAX_QUOTED = { characters: 40, choices: 8, items: 4 }
 
+const withoutNegativeZero = (value: number): number => value + 0
+
 /** Parses `value`. The result is complete only if no issue was added. */
 export function read<T>(shape: Shape<T>, value: unknown, path: string, issues: Issues): T {
   return readValue(shape, value, path, issues) as T
@@ -33,7 +35,7 @@ function readValue(spec: Spec, value: unknown, path: string, issues: Issues): un
   switch (spec.kind) {
     case 'integer':
     case 'number':
-      return isNumberInRange(spec, value) ? value + 0 : reportExpected(describeRange(spec))
+      return isNumberInRange(spec, value) ? withoutNegativeZero(value) : reportExpected(describeRange(spec))
     case 'boolean':
       return typeof value === 'boolean' ? value : reportExpected(noun('boolean'))
     case 'constant':
@@ -92,7 +94,7 @@ function reportWrongType(what: ErrorParam, value: unknown, path: string, issues:
   report(issues, path, coded('expected', { what, found: describeValue(value) }))
 }
 
-/** Parses a value that is a text or has another form. A non-object in place of an object is reported as a bad text. */
+/** Parses a text or the `other` form. If that form is an object, a value such as 5 gets the error for a bad text. */
 function readTextOr(spec: SpecOfKind<'textOr'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value === 'string') return readValue(spec.text, value, path, issues)
   const mayBeOtherForm = spec.other.kind !== 'object' || (typeof value === 'object' && value !== null)
@@ -165,7 +167,7 @@ function readSpan(max: number, value: unknown, path: string, issues: Issues): un
   }
   const [low, high] = ends as [number, number]
   if (low > high) report(issues, path, coded('invertedSpan', { low, high }))
-  return [low + 0, high + 0]
+  return [low, high].map(withoutNegativeZero)
 }
 
 function readMap(spec: SpecOfKind<'map'>, value: unknown, path: string, issues: Issues): unknown {
@@ -221,9 +223,9 @@ function readParsedText(spec: SpecOfKind<'parsedText'>, value: unknown, path: st
   return parsed.ok ? parsed.value : report(issues, path, parsed.error)
 }
 
-function readAnyObject(requiredKeys: readonly string[], value: unknown, path: string, issues: Issues): unknown {
+function readAnyObject(requiredTextKeys: readonly string[], value: unknown, path: string, issues: Issues): unknown {
   if (!isPlainObject(value)) return reportWrongType(noun('object'), value, path, issues)
-  for (const key of requiredKeys) {
+  for (const key of requiredTextKeys) {
     const part = fieldOf(value, key)
     if (part === undefined) report(issues, childPath(path, key), coded('missingKey'))
     else if (typeof part !== 'string' || part === '') reportWrongType(noun('text'), part, childPath(path, key), issues)

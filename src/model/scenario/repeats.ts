@@ -49,7 +49,7 @@ export function splitCall(call: Fields): CallPattern | null {
   const ids = listOf(call[payloadKeyOf(call)], 'offer_ids').map(splitOfferId)
   const prefix = ids[0]?.prefix ?? ''
   if (ids.some((id) => id.prefix !== prefix)) return null
-  const withoutOfferNumbers = prefix === '' ? call : withOfferIds(call, prefix)
+  const withoutOfferNumbers = prefix === '' ? call : withOfferIds(call, prefix) // The prefix replaces the ids.
   const key = JSON.stringify(withoutOfferNumbers)
   return key.length > MAX_REPEATED_CALL ? null : { key, prefix, offers: ids.map((id) => id.number) }
 }
@@ -66,7 +66,10 @@ export function repetitions<A extends Repeated>(first: A, repeats: readonly Repe
   let offerNumber = offers.at(-1) ?? 0
   const later = repeats.map(([afterMs = 0, ...steps]) => {
     atMs += afterMs
-    const ids = steps.map((step) => ({ value: `${prefix}${(offerNumber += step)}` }))
+    const ids = steps.map((step) => {
+      offerNumber += step
+      return { value: `${prefix}${offerNumber}` }
+    })
     return { ...first, atMs, call: prefix === '' ? first.call : withOfferIds(first.call, ids) }
   })
   return [first, ...later]

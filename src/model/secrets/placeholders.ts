@@ -32,7 +32,7 @@ function userInfoOf(address: string): string {
   const beforeLastAt = (text: string): string => text.slice(0, Math.max(0, text.lastIndexOf('@')))
   const [beforeQuery = ''] = address.split(/[?#]/, 1)
   const [authority = ''] = beforeQuery.split('/', 1)
-  if (authority.includes('@')) return beforeLastAt(beforeQuery)
+  if (authority.includes('@')) return beforeLastAt(beforeQuery) // The password may go on, as in `ann:a@b/c@host`.
   // In the second example the authority seems to be `ann:se`. As `se` is no port, it must be the start of a password.
   const endsWithinPassword = COLON_WITHOUT_PORT.test(authority.replace(IPV6_ADDRESS, ''))
   return endsWithinPassword ? beforeLastAt(address) : ''

@@ -42,7 +42,7 @@ export interface ValueContext {
   readonly key: string
   /** The innermost object around the value. */
   readonly parent: Fields
-  /** The BCS framework's placement constraints as JSON, in which a rule can look for a label's `"name:value"`. */
+  /** The placement constraints of Tencent's BCS framework, as JSON text. Labels that occur in them must be kept. */
   readonly constraints: string
 }
 
@@ -89,7 +89,7 @@ export function oneOf(...words: readonly string[]): TextRule {
 export const NUMBER = keepIf((text) => Number.isFinite(Number(text)))
 export const BOOLEAN = oneOf('true', 'false')
 
-/** Marathon refuses both a name and an executor's path that end like this. */
+/** Appending this makes a text invalid for Marathon, whether the text is a name or an executor's path. */
 const INVALID_SUFFIX = '// '
 
 /** Makes the replacement of an invalid string invalid too, so that a rejected document stays rejected. */

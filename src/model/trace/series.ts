@@ -10,7 +10,7 @@
  * | `sorters` | number of the allocation run | `SortersPoint`: after each run with grants, if frameworks compete |
  * | `sorters/changed` | 1 | `Sorters`: after a change of the frameworks, the agents or a weight |
  * | `offer/OFFER` | 1 outstanding, 0 ended | `OfferPoint` |
- * | `filter/FRAMEWORK/ROLE/AGENT/N` | until, virtual ms; 0 once it is gone | `FilterPoint` |
+ * | `filter/FRAMEWORK/ROLE/AGENT/N` | time at which the decline filter expires; 0 once it is gone | `FilterPoint` |
  * | `agent/AGENT` | 1 registered and active, 0 not | `AgentPoint` |
  * | `task/FRAMEWORK/TASK` | 1 live, 0 ended | `TaskPoint`: the master's view |
  * | `app/FRAMEWORK/APP` | instances wanted | `AppPoint`: the scheduler's view |
@@ -154,7 +154,6 @@ export interface NoMatch {
 export interface UnusedOffer {
   readonly offer: string
   readonly agent: string
-  /** Virtual ms. */
   readonly at: number
   readonly resources: string
   /** Reasons in the funnel's order; empty if Marathon records none (an agent of a foreign region). */
@@ -227,7 +226,6 @@ export interface AppFailures {
   readonly message: string
   readonly kind: FailureKind
   readonly agent: string
-  /** Virtual ms. */
   readonly atMs: number
   /** Time for which the task had been running; 0 if it never ran. */
   readonly ranMs: number

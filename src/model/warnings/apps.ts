@@ -79,7 +79,7 @@ function actionWarnings(action: Action, marathon: Marathon): Warnings {
   return pod ? prefixPaths('/body', podWarnings(pod, marathon)) : []
 }
 
-/** Validates a new app or pod by Marathon's rules, and stores a valid app. */
+/** Validates a new app or pod by Marathon's rules. A valid app is added to `apps`, for the check of its updates. */
 function validationWarnings(definition: JsonDocument, { settings, apps }: Marathon): Warnings {
   const parsed = parseRunSpec(definition, settings)
   if (parsed.ok) {

@@ -139,7 +139,8 @@ function* actionWarnings(action: Action, path: string, context: Context): Genera
     case 'reconcile':
       return yield* notSimulatedWarnings(action, NOT_SIMULATED[action.do], path)
     case 'killTask':
-      for (const key of framework?.kind === 'marathon' ? [] : keysWithValue(action, ['scale', 'wipe']))
+      if (framework?.kind === 'marathon') return
+      for (const key of keysWithValue(action, ['scale', 'wipe']))
         yield warning('notWith', `${path}/${key}`, { key: `kind: ${framework?.kind}` })
       return
     case 'reloadProcess':
@@ -159,10 +160,8 @@ function* actionWarnings(action: Action, path: string, context: Context): Genera
 
 function* whitelistWarnings({ document, scenario }: Context): Generator<Warning> {
   const added = (document.actions ?? []).flatMap((action) => (action.do === 'addAgent' ? [action.agent] : []))
-  const ids = new Set([
-    ...scenario.agents.map(({ id }) => id),
-    ...added.flatMap(({ id, count }) => expandedIds(id, count)),
-  ])
+  const addedIds = added.flatMap(({ id, count }) => expandedIds(id, count))
+  const ids = new Set([...scenario.agents.map(({ id }) => id), ...addedIds])
   for (const [n, id] of (scenario.master.whitelist ?? []).entries())
     if (!ids.has(id)) yield warning('unknownAgent', `/master/whitelist/${n}`, { id })
 }

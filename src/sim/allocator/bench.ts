@@ -65,7 +65,7 @@ function timeRuns({ state }: BenchCluster, nowMs: () => number, repeats: number)
   const rng = makeRng(/* seed */ 1, 'allocator')
   const times: number[] = []
   for (let i = 0; i < repeats; i += 1) {
-    queueBatch(state)
+    queueBatch(state) // Requests the periodic run over all agents.
     const began = nowMs()
     const plan = runAllocation(state, rng)
     times.push(nowMs() - began)

@@ -26,7 +26,7 @@ export interface HeldRow {
   readonly counted: boolean
 }
 
-/** Held resources of one agent by framework and role, newest first. */
+/** Held resources of one agent by framework and role. Its holdings form a linked list, newest first. */
 export function heldOn(state: AllocatorState, agent: string): HeldRow[] {
   const { holdings } = state
   const rows: HeldRow[] = []
@@ -46,12 +46,10 @@ export function heldOn(state: AllocatorState, agent: string): HeldRow[] {
   return rows
 }
 
-/** Held resources of all agents. */
 export function heldRows(state: AllocatorState): HeldRow[] {
   return [...state.agents.index.keys()].flatMap((agent) => heldOn(state, agent))
 }
 
-/** Sum of the resources of all agents. */
 export function totalResources(state: AllocatorState): Resources {
   return [...state.agents.index.values()].map((row) => state.agents.total[row] as Resources).reduce(addResources, [])
 }
@@ -115,6 +113,7 @@ export function filterCount(state: AllocatorState, role: string): number {
 
 /** Returns the thousandths of a resource that could serve quota guarantees if all outstanding offers came back. */
 export function headroomWithoutOffers({ totals, reserved, roles }: AllocatorState, column: number): number {
+  // Only top-level roles have amounts in `launchedInSubtree`, so nothing is counted twice.
   const launched = roles.reduce((sum, { launchedInSubtree }) => sum + (launchedInSubtree[column] ?? 0), 0)
   return (totals.milli[column] ?? 0) - (reserved[column] ?? 0) - launched
 }

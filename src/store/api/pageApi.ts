@@ -53,7 +53,7 @@ declare global {
   }
 }
 
-/** A caller may pass `Infinity` for the last record. The number of records up to this one is still a safe integer. */
+/** Replaces a caller's `Infinity`. It leaves room to add 1, which turns an ordinal into a number of records. */
 const MAX_ORDINAL = Number.MAX_SAFE_INTEGER - 1
 const STARTS_LIKE_JSON = /^\s*[[{]/
 
@@ -124,7 +124,7 @@ async function loadText(opener: Opener, text: string): Promise<void> {
 /** `openLink` does not throw, but shows its errors as notices. Their serial numbers (`n`) tell which ones are new. */
 async function loadLink(opener: Opener, fragment: string): Promise<void> {
   const lastNumber = opener.writer.session.notices.at(-1)?.n ?? 0
-  await openLink(opener, fragment, { restore: false })
+  await openLink(opener, fragment, { restore: false }) // Ignores the user's saved work on this scenario.
   const errors = opener.writer.session.notices.filter(({ n, key }) => n > lastNumber && key.startsWith('notice.link.'))
   if (errors.length > 0) throw new Error(errors.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
 }

@@ -5,7 +5,8 @@
  * - Smaller changes, such as the playback position or the page of a lesson, rewrite the current entry.
  * - Changes that come from the URL itself, at page load or through Back and Forward, are not written.
  *
- * `session.opening` is true from the opening of a workspace until the simulator delivers its first events.
+ * A newly opened workspace is loading (`session.opening`) until the simulator delivers its first events. We schedule
+ * nothing for the changes in that time, so that the workspace gets only one entry, when it has loaded.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { App } from '../app.ts'
@@ -29,11 +30,13 @@ function screenOf(session: Session): Screen {
     // The document of a live cluster grows every second, which must not add entries.
     document: isLive(session) ? null : currentBranch(session).document,
     comparedBranch: branchInComparison(session)?.id,
-    depth,
-    figure,
+    levelOfDetail: depth,
+    diagramKind: figure,
     hiddenLanes: hidden.join(),
   }
 }
+
+const isSameScreen = (a: Screen, b: Screen): boolean => Object.keys(a).every((key) => a[key] === b[key])
 
 const SMALL_CHANGE_KEYS = ['workspace', 'cursor', 'lang', 'selection', 'isImported'] as const
 
@@ -46,30 +49,45 @@ function hasSmallChange(session: Session, before: Session): boolean {
 type OnNavigate = (fragment: string, workspace: string | null) => void
 
 export class AddressBar {
-  /** The workspace and screen at the last change that was handled. The next change is compared with them. */
-  private last: { readonly workspace: string; readonly screen: Screen }
+  /** The workspace and screen that need no further history entry, because they have one or it is scheduled. */
+  private recordedWorkspace: string
+  private recordedScreen: Screen
   /** True from a press of Back or Forward until `finishNavigation`. */
   private isNavigating = false
   /** Whether the user has opened a workspace that has no history entry yet. It gets one once it has loaded. */
   private workspaceNeedsEntry = false
-  /** The lesson to put into the URL. We keep a copy because the writer may ask for it after its workspace was left. */
-  private addressLesson: { readonly workspace: string; readonly lesson: PlayingLesson }
+  /** The playing lesson, which is part of the URL. It is kept here for a write that is pending when the user leaves. */
+  private playing: { readonly workspace: string; readonly lesson: PlayingLesson }
   private readonly writer: HistoryWriter
   private readonly unsubscribe: () => void
   private readonly store: SessionStore
   private readonly page: Window
 
-  /** `sessionInUrl`: the state that the URL describes now. */
-  constructor({ store, panels }: App, page: Window, onNavigate: OnNavigate, sessionInUrl = store.getState()) {
-    this.store = store
+  /** This class is loaded lazily, so the session may have changed since `sessionInUrl`, which the URL describes. */
+  constructor(app: App, page: Window, onNavigate: OnNavigate, sessionInUrl = app.store.getState()) {
+    const session = app.store.getState()
+    this.store = app.store
     this.page = page
-    this.writer = new HistoryWriter(store, page, (workspace) => this.lessonOf(workspace))
-    this.last = { workspace: sessionInUrl.workspace, screen: screenOf(store.getState()) }
-    this.addressLesson = { workspace: store.getState().workspace, lesson: lessonForAddressBar(panels.getState()) }
+    this.writer = new HistoryWriter(app.store, page, (workspace) => this.lessonOf(workspace))
+    this.playing = { workspace: session.workspace, lesson: lessonForAddressBar(app.panels.getState()) }
+    this.unsubscribe = this.subscribe(app, onNavigate)
+
+    // The workspace id is stored at once, so that a reload finds the workspace.
+    page.history.replaceState({ workspace: sessionInUrl.workspace }, '')
+    this.recordedWorkspace = sessionInUrl.workspace
+    // Catch up on the changes that we have missed. Another workspace gets an entry as usual, but another screen only
+    // rewrites the current entry.
+    this.recordedScreen = screenOf(session)
+    this.onSessionChange(session, sessionInUrl)
+    if (!isSameScreen(screenOf(session), screenOf(sessionInUrl))) this.scheduleUrlWrite()
+    this.hideSecretsInAddress()
+  }
+
+  private subscribe({ store, panels }: App, onNavigate: OnNavigate): () => void {
     const listening = new AbortController()
-    const { signal } = listening
-    for (const name of ['popstate', 'hashchange']) page.addEventListener(name, () => this.onPop(onNavigate), { signal })
-    this.unsubscribe = combineCallbacks(
+    for (const name of ['popstate', 'hashchange'])
+      this.page.addEventListener(name, () => this.onBrowserNavigation(onNavigate), { signal: listening.signal })
+    return combineCallbacks(
       store.subscribe((session, before) => this.onSessionChange(session, before)),
       // The compared branch has a store of its own, so the screen can change while the session stays the same.
       comparisonStore.subscribe(() => this.onSessionChange(store.getState(), store.getState())),
@@ -78,12 +96,6 @@ export class AddressBar {
       }),
       () => listening.abort(),
     )
-    // The workspace id is stored at once, so that a reload finds the workspace.
-    page.history.replaceState({ workspace: sessionInUrl.workspace }, '')
-    // This module is loaded lazily, so the user may already have made changes that the URL lacks.
-    this.onSessionChange(store.getState(), sessionInUrl)
-    if (this.differsFromLastScreen(sessionInUrl)) this.scheduleUrlWrite()
-    this.hideSecretsInAddress()
   }
 
   stop(): void {
@@ -99,7 +111,7 @@ export class AddressBar {
   finishNavigation(): void {
     const session = this.store.getState()
     this.isNavigating = false
-    this.markHandled(session)
+    this.markRecorded(session)
     this.writer.setEntryWorkspace(session.workspace)
     this.hideSecretsInAddress()
   }
@@ -113,43 +125,48 @@ export class AddressBar {
   private onLessonChange(lesson: PlayingLesson): void {
     const { workspace } = this.store.getState()
     if (lesson === null && this.lessonOf(workspace) === null) return
-    this.addressLesson = { workspace, lesson }
+    this.playing = { workspace, lesson }
     if (!this.isNavigating) this.scheduleUrlWrite()
   }
 
   private lessonOf(workspace: string): PlayingLesson {
-    return this.addressLesson.workspace === workspace ? this.addressLesson.lesson : null
+    return this.playing.workspace === workspace ? this.playing.lesson : null
   }
 
   private onSessionChange(session: Session, before: Session): void {
-    if (session.branchIds.length === 0 || this.isNavigating) return
+    const isScenarioOpen = session.branchIds.length > 0
+    if (!isScenarioOpen || this.isNavigating) return
     if (session.workspace !== before.workspace) this.writer.onWorkspaceLeft(before)
     // A new id alone is not enough: with the same branches, the workspace was only saved under another id.
-    if (session.workspace !== this.last.workspace && session.branches !== before.branches)
-      this.workspaceNeedsEntry = true
-    if (session.opening && this.workspaceNeedsEntry) return // We are called again when it has opened.
-    if (!session.opening) this.scheduleIfChanged(session, before)
-    this.markHandled(session)
+    const isNewWorkspace = session.workspace !== this.recordedWorkspace && session.branches !== before.branches
+    if (isNewWorkspace) this.workspaceNeedsEntry = true
+
+    if (this.workspaceNeedsEntry) {
+      if (session.opening) return // We are called again when it has loaded.
+      this.scheduleNewEntry()
+    } else if (!session.opening) this.onChangeWithinWorkspace(session, before)
+    this.markRecorded(session)
   }
 
-  private scheduleIfChanged(session: Session, before: Session): void {
-    const isNewScreen = this.differsFromLastScreen(session)
-    // A screen that appears just as the opening ends was not chosen by the user, so it gets no entry of its own.
-    const addsEntry = this.workspaceNeedsEntry || (isNewScreen && !before.opening)
-    if (addsEntry) this.writer.addsEntry = true // Applies to the next write only.
-    if (addsEntry || isNewScreen || hasSmallChange(session, before)) this.scheduleUrlWrite()
+  private onChangeWithinWorkspace(session: Session, before: Session): void {
+    const isNewScreen = !isSameScreen(screenOf(session), this.recordedScreen)
+    const isChosenByUser = !before.opening // Otherwise the screen has changed because the loading has just ended.
+    if (isNewScreen && isChosenByUser) this.scheduleNewEntry()
+    else if (isNewScreen || hasSmallChange(session, before)) this.scheduleUrlWrite()
   }
 
-  private differsFromLastScreen(session: Session): boolean {
-    return Object.entries(screenOf(session)).some(([key, value]) => value !== this.last.screen[key])
+  private scheduleNewEntry(): void {
+    this.writer.addsEntry = true // The writer resets this after its next write.
+    this.writer.schedule()
   }
 
-  private markHandled(session: Session): void {
-    this.last = { workspace: session.workspace, screen: screenOf(session) }
+  private markRecorded(session: Session): void {
+    this.recordedWorkspace = session.workspace
+    this.recordedScreen = screenOf(session)
     this.workspaceNeedsEntry = false
   }
 
-  private onPop(onNavigate: OnNavigate): void {
+  private onBrowserNavigation(onNavigate: OnNavigate): void {
     const isAnotherEntry = this.writer.adoptBrowserEntry()
     if (!isAnotherEntry) return // One navigation can fire both `popstate` and `hashchange`.
     this.isNavigating = true

@@ -3,7 +3,7 @@
  * actions such as a submitted app. We append them to a local copy of the scenario document and move its end time to the
  * present. The simulation is deterministic, so the page's worker then produces the same trace as the server.
  *
- * `DocumentMirror` keeps the copy, and the run extender hands it to the worker. This file connects both to the server's
+ * `DocumentMirror` keeps the copy, and `runExtender.ts` hands it to the worker. This file connects both to the server's
  * events, and decides when the page shows the live cluster in place of another scenario.
  */
 import type { Action } from '#model/scenario/document.ts'
@@ -94,13 +94,13 @@ export class LiveLink {
     })
   }
 
-  private onConnected({ edits, talks, ...clock }: ServerState): void {
+  private onConnected({ edits: editCount, talks: requests, ...clock }: ServerState): void {
     this.setClock(clock)
-    liveStore.setState({ requests: talks.slice(-MAX_REQUESTS) })
+    liveStore.setState({ requests: requests.slice(-MAX_REQUESTS) })
     // The document may have grown during a reload or a lost connection.
     this.mirror.invalidate()
     if (this.isClusterShown) this.mirror.loadInBackground()
-    else if (edits > 0 || serverAsksToShowCluster()) this.announce()
+    else if (editCount > 0 || serverAsksToShowCluster()) this.announce()
   }
 
   private setClock(clock: Clock): void {

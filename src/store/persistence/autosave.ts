@@ -84,7 +84,7 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   if (store.getState().branchIds.length > 0) schedule(0)
   if (store.getState().isImported) preventEviction(store.getState())
   const unsubscribe = store.subscribe(onChange)
-  workspaceStore.flushBeforeRead = flush
+  workspaceStore.flushBeforeRead = flush // So that a read never misses a write that we have delayed.
   const onLeave = (): void => {
     workspaceStore.backUpOnUnload(store.getState())
     void flush()

@@ -1,7 +1,10 @@
 /**
- * Creates, changes and switches branches, and keeps the simulation worker in step. A branch is one variant of the
- * scenario with its own trace. Each document sent to the worker gets a new `epoch` (0: not sent yet), by
- * which outdated results are dropped. With `resumeFrom`, the worker reuses another run instead of starting from 0 ms.
+ * Creates, edits and switches branches. A branch is one variant of the user's scenario: a JSON document, and the trace
+ * (one record per event) that a Web Worker simulates from it. The open branches are saved together as a workspace.
+ *
+ * Whenever a branch's document is sent to the worker, the branch gets a new `epoch`, so that late results for its
+ * previous document can be dropped. The epoch is 0 until the first time. To save work, the worker can resume an
+ * existing run that begins alike (`resumeFrom`), and skip the records that the page already has (`validRecords`).
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
@@ -54,59 +57,72 @@ export interface OpenDocumentOptions {
   readonly at?: Cursor
 }
 
-/** Closes all branches, and starts simulating `current`. By default it is the only branch of a new workspace. */
-export function replaceBranches(writer: SessionWriter, current: Branch, overrides: Partial<Session>): void {
+/** Opens a document as the only branch of a new workspace. An invalid document changes nothing. Returns its issues. */
+export function openDocument(writer: SessionWriter, document: ScenarioDocument, options: OpenDocumentOptions) {
+  const { name, base, at: cursor = START_CURSOR } = options
+  return ifValid(document, (parsed) => {
+    const branch = createBranch('b0', name, parsed)
+    replaceBranches(writer, branch, {
+      workspace: randomWorkspaceId(),
+      branchIds: [branch.id],
+      view: viewForNewScenario(writer.session),
+      cursor,
+      base,
+      isImported: false,
+      branchSteps: [], // The undo history of closed branches.
+      drafts: {}, // Unsubmitted text in forms.
+    })
+  })
+}
+
+/** Keeps the diagram's settings, but not its expanded rows (`open`) or a filter for an app or instance (`follow`). */
+function viewForNewScenario({ view }: Session): Session['view'] {
+  const showsAllApps = view.follow?.kind === 'all'
+  return { ...view, follow: showsAllApps ? view.follow : null, open: [] }
+}
+
+/** Closes all branches, loads the state of a new or saved workspace, and starts to simulate its branch `shown`. */
+export function replaceBranches(writer: SessionWriter, shown: Branch, workspaceState: Partial<Session>): void {
   for (const id of writer.session.branchIds) writer.close(id)
-  const branch = { ...current, epoch: writer.nextEpoch() }
+  const branch = { ...shown, epoch: writer.nextEpoch() }
   writer.set({
     ...PAUSED_AND_DESELECTED,
-    branchIds: [branch.id],
-    workspace: randomWorkspaceId(),
-    isImported: false,
-    branchSteps: [],
-    drafts: {},
-    ...overrides,
-    branches: { ...overrides.branches, [branch.id]: branch },
+    ...workspaceState,
+    branches: { ...workspaceState.branches, [branch.id]: branch },
     current: branch.id,
-    opening: true,
+    opening: true, // Until the worker's first records arrive.
   })
   writer.sendToWorker(branch)
 }
 
-/** Closes all branches and opens a document. An invalid document changes nothing; its issues are returned. */
-export function openDocument(writer: SessionWriter, document: ScenarioDocument, options: OpenDocumentOptions) {
-  const { name, base, at: cursor = START_CURSOR } = options
-  const before = writer.session.view
-  // Reset the diagram's app or instance filter (`follow`) and its expanded rows (`open`): they refer to the old run.
-  const view = { ...before, follow: before.follow?.kind === 'all' ? before.follow : null, open: [] }
-  return ifValid(document, (parsed) =>
-    replaceBranches(writer, createBranch('b0', name, parsed), { view, cursor, base }),
-  )
-}
-
-/** Number of records that an edit at `ms` (Infinity: no edit) keeps. An edit may move the end marker, so that goes. */
-export function countUnchangedRecords(trace: TraceStore, ms: number): number {
-  const count = trace.ordinalAt(ms - 1) + 1
-  const includesEndMarker = count > 0 && trace.typeOf(count - 1) === 'halted'
-  return includesEndMarker && ms < Infinity ? count - 1 : count
+/**
+ * Counts the records before the virtual time at which an edit takes effect. That time is Infinity if the edit does not
+ * affect the run, like a new title. A run's final record, `halted`, does not count, because the edited run may go on.
+ */
+export function countUnchangedRecords(trace: TraceStore, editAtMs: number): number {
+  if (editAtMs === Infinity) return trace.count
+  const lastIndexBeforeEdit = trace.ordinalAt(editAtMs - 1)
+  const count = lastIndexBeforeEdit + 1
+  const includesHalted = count > 0 && trace.typeOf(lastIndexBeforeEdit) === 'halted'
+  return includesHalted ? count - 1 : count
 }
 
 /** Gives a branch an edited document, and has the worker simulate it again from the first difference. */
 export function replaceDocument(writer: SessionWriter, branch: Branch, document: ScenarioDocument) {
   return ifValid(document, (parsed) => {
     const sameUntilMs = identicalUntilMs(branch.document, document)
-    // The new run is unknown after this time, so playing waits for it.
+    // The old records from the first difference on are outdated, so playback must wait there for the new ones.
     const simulatedUntilMs = Math.min(branch.simulatedUntilMs, Math.max(0, sameUntilMs - 1))
     const changed = { ...branch, ...parsed, epoch: writer.nextEpoch(), halted: null, simulatedUntilMs }
     writer.setBranch(branch.id, changed)
     writer.sendToWorker(changed, {
-      resumeFrom: branch.id,
+      resumeFrom: branch.id, // The worker still has this branch's run from before the edit.
       validRecords: countUnchangedRecords(branch.trace, sameUntilMs),
     })
   })
 }
 
-/** A workspace is the stored set of a scenario's branches. Its id is random, to be unique across browser tabs. */
+/** The id is random, so that it is unique across browser tabs. */
 export function randomWorkspaceId(): string {
   return [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join('')
 }
@@ -139,8 +155,8 @@ export function switchToNewChild(
 }
 
 /**
- * Adds a branch that is simulated only once the user opens it. Returns its id, or null for an invalid document. With a
- * name it is a child of the current branch. Without one it has no parent, and so is shown as the main branch.
+ * Adds a branch without showing or simulating it. Returns its id, or null if the document is invalid. A named branch
+ * becomes a child of the current one. Pass null as the name for a scenario's main branch, which has no parent.
  */
 export function addBranch(writer: SessionWriter, document: ScenarioDocument, name: string | null): string | null {
   const parsed = parseScenario(document)
@@ -163,7 +179,10 @@ export function undoOrRedoEdit(writer: SessionWriter, from: 'undo' | 'redo'): vo
   replaceDocument(writer, moved, document)
 }
 
-/** Undoes or redoes edits of any branch until its document satisfies `matches`; returns false if no document does. */
+/**
+ * Searches the undo and redo stacks of all branches for a document, beginning with the current branch. If it finds one,
+ * it switches to that branch, undoes or redoes edits until the branch has that document, and returns true.
+ */
 export function undoOrRedoTo(writer: SessionWriter, matches: (document: ScenarioDocument) => boolean): boolean {
   const { session } = writer
   for (const id of [session.current, ...session.branchIds]) {
@@ -172,14 +191,18 @@ export function undoOrRedoTo(writer: SessionWriter, matches: (document: Scenario
       const index = branch[direction].findLastIndex(matches)
       if (index < 0) continue
       switchBranch(writer, id)
-      for (let step = branch[direction].length; step > index; step -= 1) undoOrRedoEdit(writer, direction)
+      const steps = branch[direction].length - index
+      for (let step = 0; step < steps; step += 1) undoOrRedoEdit(writer, direction)
       return true
     }
   }
   return false
 }
 
-/** Imported data may be private, so this mark keeps it out of the URL. Call it synchronously with the edit or opening. */
+/**
+ * Keeps the scenario out of the page's URL, because imported data may be private. Do not await anything between the
+ * import and this call, or the URL could be written in between.
+ */
 export function markImported(writer: SessionWriter): void {
   if (writer.session.isImported !== true) writer.set({ isImported: true })
 }
@@ -208,7 +231,7 @@ export function switchBranch(writer: SessionWriter, id: string): void {
     ...PAUSED_AND_DESELECTED,
   })
   const isKnownToWorker = target.epoch > 0
-  if (isKnownToWorker) return writer.lookAhead.update()
+  if (isKnownToWorker) return writer.lookAhead.update() // Only tell the worker how far to simulate.
   const sent = { ...target, epoch: writer.nextEpoch() }
   writer.setBranch(id, sent)
   writer.sendToWorker(sent, { resumeFrom: previous.id })

@@ -1,9 +1,12 @@
 /**
- * Tells the player, commands and menus what the diagram shows; loaded lazily through `diagramCode.ts`.
+ * Answers the questions that playback, commands and menus have about the diagram on the screen, such as "where does the
+ * Next button go?". Each function takes the run and the view settings from the session, and asks `#derive/diagram`.
  *
- * The diagram draws the records of a run's trace as rows; an `ordinal` is a record's index. It is either a summary (the
- * Overview) or a sequence diagram with a level of detail (`depth`) from 1 to 3. Its rows are grouped into chapters,
- * such as "launch /web", of which one is open. `Sections` finds the rows of each chapter in the sequence diagram.
+ * - A run's trace is a list of records, one per simulated event. An `ordinal` is an index into that list.
+ * - The cursor is the ordinal up to which the user has played the run.
+ * - The diagram draws records as rows, and groups them into chapters, such as "launch /web". One chapter is open.
+ * - `view.figure` is the kind of diagram: the Overview is a summary, and the sequence diagram shows the messages.
+ * - `view.depth` is the sequence diagram's level of detail, from 1 (least) to 3.
  */
 import { sameJson } from '#base/json.ts'
 import { en } from '#content/locales/en/index.ts'
@@ -14,15 +17,16 @@ import { Sections } from '#derive/diagram/sections.ts'
 import type { DiagramBody, DiagramStops } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { Intents } from './intents.ts'
-import { currentBranch, type Session, shownMoment } from './session.ts'
+import { currentBranch, type Session } from './session.ts'
 
 /** Building a diagram needs a dictionary. No caller shows the labels, so English, which is always loaded, will do. */
 const WORDS = makeWords('en', en)
 
-/** Rows and lanes of the chapter with the selected record, or else with the cursor. Null before the first record. */
+/** The open chapter is the one with the selected record, or else with the cursor. Null before the first record. */
 export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
-  const { trace, scenario, ordinal: cursor } = shownMoment(session) // Limits the cursor to the simulated records.
+  const { trace, scenario } = currentBranch(session)
   const { view, selection } = session
+  const cursor = Math.min(session.cursor.ordinal, trace.count - 1) // The user may be ahead of the simulation.
   const selected = selection?.kind === 'record' && selection.ordinal <= cursor ? selection.ordinal : null
   const revealed = selected === null ? [] : [selected] // These records get a row even if the view would hide them.
   const diagram = diagramModelOf(trace, scenario, { ...view, revealed, ...viewOverrides }, WORDS)
@@ -31,44 +35,53 @@ export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewO
 }
 
 /**
- * Returns a test of whether the record of a sent message or of an action has a row in the sequence diagram. Only
- * messages can lack one, if their chapter filters them out. While the Overview is shown, the test is made for depth 1.
+ * Returns a test with which the jumps to a record's cause or effect skip the messages that the sequence diagram hides.
+ * All other records pass. While the Overview is shown, the test uses the least detailed sequence diagram.
  */
 export function makeHasRowPredicate(session: Session): (ordinal: number) => boolean {
   const { trace, scenario } = currentBranch(session)
   const view = session.view.figure === 'overview' ? { ...session.view, depth: 1 as const } : session.view
   return (ordinal) => {
     if (trace.typeOf(ordinal) !== 'sent') return true
-    const rowsOfChapter = new Sections(trace, scenario, view).rowListAt(ordinal)
+    const chapters = new Sections(trace, scenario, view)
+    const rowsOfChapter = chapters.rowListAt(ordinal)
     return rowsOfChapter?.visibility.showsMessage(ordinal) ?? true // Outside any chapter, no filter applies.
   }
 }
 
-/** The records on which the Next and Back buttons land. */
+/** A stop is a record on which the Next and Back buttons land. */
 export function stopsIn(session: Session): DiagramStops {
   const { trace, scenario } = currentBranch(session)
   return diagramStopsOf(trace, scenario, session.view)
 }
 
-/** The next (1) or previous (-1) of a task launch's twelve numbered steps. In the Overview: the adjacent row. */
-export function findLaunchStep(session: Session, by: 1 | -1): { ordinal: number; step?: number } | null {
-  const { trace, scenario } = currentBranch(session)
+/**
+ * The sequence diagram numbers the messages of a task's launch as steps, from 1 (SUBSCRIBE) to 12. Finds the next (1)
+ * or previous (-1) such message from the cursor. In the Overview, it finds the next or previous stop instead.
+ */
+export function findLaunchStep(session: Session, direction: 1 | -1): { ordinal: number; step?: number } | null {
   const { view, cursor } = session
-  if (view.figure !== 'overview') return launchStop(new Sections(trace, scenario, view), cursor.ordinal, by)
-  return by === 1 ? stopsIn(session).nextStop(cursor.ordinal) : stopsIn(session).previousStop(cursor.ordinal)
+  if (view.figure === 'overview') {
+    const stops = stopsIn(session)
+    return direction === 1 ? stops.nextStop(cursor.ordinal) : stops.previousStop(cursor.ordinal)
+  }
+  const { trace, scenario } = currentBranch(session)
+  return launchStop(new Sections(trace, scenario, view), cursor.ordinal, direction)
 }
 
 /**
- * At depths 2 and 3, the diagram shows the rows of only one app instance, which it "follows". After a jump or a change
- * of depth, the cursor's record may be about another instance and have no row; this function then follows that one.
- * Next and Back must not call it, so that they stay with their instance on a row that several instances share.
+ * Keeps the cursor's record visible after a jump or a change of depth. At depths 2 and 3, the filter `view.follow`
+ * limits the diagram to one app instance. If it shows instance A and the user jumps to a message of instance B, this
+ * function sets the filter to B. A filter that the user has chosen is never changed.
+ * Next and Back must not call this function, so that they stay with their instance.
  */
 export function followInstanceAtCursor(session: Session, intents: Intents): void {
   const { view, cursor, branchIds } = session
   const isScenarioOpen = branchIds.length > 0
-  // An automatic choice is limited to one `chapter`. A choice without that limit is the user's, and is kept.
-  const isAutomatic = !view.follow || (view.follow.kind === 'instance' && view.follow.chapter !== undefined)
-  if (!isScenarioOpen || !isAutomatic) return
+  // The filters that we set here name the chapter for which they hold. The user's filters name none.
+  const isOurFilter = view.follow?.kind === 'instance' && view.follow.chapter !== undefined
+  const isUsersFilter = Boolean(view.follow) && !isOurFilter
+  if (!isScenarioOpen || isUsersFilter) return
   const { trace, scenario } = currentBranch(session)
   const follow = instanceToFollowAt(trace, scenario, view, cursor.ordinal)
   if (!sameJson(follow, view.follow ?? null)) intents.setView({ follow })

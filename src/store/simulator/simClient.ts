@@ -1,13 +1,13 @@
 /**
- * The page's client of the Web Worker that simulates. A run is the simulation of one scenario; parameters named `run`
- * are its id. The page calls `open` with the scenario's text, and `setGoal` to say how far to simulate. The worker
- * answers with chunks of records (one record per simulated event), which `SimHandlers` append to the run's trace.
+ * The page's client of the Web Worker that simulates. A run is the simulation of one scenario, and its trace is a list
+ * with one record per simulated event. Parameters named `run` are a run's id. A typical exchange:
  *
- * Three situations need more than forwarding messages:
- * - Edits: each edit opens the run again with a higher `epoch`, and late messages of an older epoch are dropped.
- * - Crashes: `restart` replaces a dead or hung worker, and reopens each run after the records that the page has.
- * - Page load: `startWith` supplies records before the worker exists, and `holdRecords` delays records until the code
- *   that draws them has loaded.
+ *     open('b0', 1, text, null)    sends the scenario's text
+ *     setGoal('b0', 5000, 600)     asks to simulate 5000 virtual ms, but at most 600 records
+ *     onChunk, onProgress, …       the worker sends the records in chunks, which the handlers append to the trace
+ *     open('b0', 2, edited, 'b0')  an edit raises the run's `epoch` to 2, so late messages of epoch 1 are dropped
+ *
+ * The client remembers each run's text and goal, so that it can replace a worker that has died or hangs.
  */
 import type { Question, QuestionKind, Reply } from '#model/questions.ts'
 import type { FromWorker, Halt, ToWorker } from '#model/protocol.ts'
@@ -38,31 +38,21 @@ const MAX_RESTARTS_PER_RECORD = 2
 interface OpenRun {
   readonly epoch: number
   readonly text: string
+  /** How many of the run's records the page has. The worker need not send these again. */
+  receivedRecords: number
+  goalMessage: ToWorker | null
   /** The worker hangs at the run's next event, so the run gets no further goals. */
   isStuck?: boolean
-  /** Number of leading records in the page's trace that are valid for this run. */
-  records: number
-  goal: { readonly untilMs: number; readonly records: number; readonly beside?: boolean } | null
 }
 
 const endOfChunk = ({ first, count }: TraceChunk): number => first + count
 
 export class SimClient {
   private worker: Worker | null = null
-  private readonly runs = new Map<string, OpenRun>()
-  private readonly pendingQuestions = new Map<number, (reply: Reply) => void>()
-  /** A scenario's first records, simulated at build time. Cleared when the first run is opened. */
-  private prebuiltRecords: FirstRecords | null = null
   /** Messages that wait for the worker's start. */
   private readonly unsent: ToWorker[] = []
-  private shouldHold: ((run: string, chunk: TraceChunk) => boolean) | null = null
-  /** The first chunk that must wait, and all messages about runs since. */
-  private readonly heldMessages: RunMessage[] = []
-  private lastRequestId = 0
-  /** Id of the run on the screen, which the worker advances first. */
+  private readonly runs = new Map<string, OpenRun>()
   private shownRunId: string | null = null
-  /** Where the worker hung last, and how often in a row. */
-  private lastHang: { readonly openRun: OpenRun; readonly records: number; readonly count: number } | null = null
   private readonly makeWorker: () => Worker
   private readonly handlers: SimHandlers
   private readonly watchdog: ReturnType<typeof createWatchdog>
@@ -70,7 +60,7 @@ export class SimClient {
   constructor(makeWorker: () => Worker, handlers: SimHandlers, nowMs = () => performance.now()) {
     this.makeWorker = makeWorker
     this.handlers = handlers
-    const ping = (): void => this.post({ type: 'ping', n: 0 })
+    const ping = (): void => this.post({ type: 'ping', n: 0 }) // Any reply will do, so pings are not numbered.
     this.watchdog = createWatchdog({ nowMs, ping, onHang: () => this.restart() })
   }
 
@@ -83,25 +73,6 @@ export class SimClient {
     worker.onmessageerror = () => this.restart()
     this.watchdog.watchNewWorker()
     for (const message of this.unsent.splice(0)) this.post(message)
-  }
-
-  /** Starts the worker only after `ready`. If the first run has the same document, it gets these records at once. */
-  startWith(prebuilt: FirstRecords, ready: Promise<unknown>): void {
-    this.prebuiltRecords = prebuilt
-    const start = (): void => {
-      if (!this.worker) this.start()
-    }
-    ready.then(start, start)
-  }
-
-  /** Once `shouldHold` returns true for a chunk, buffers it and all later run messages until `releaseRecords`. */
-  holdRecords(shouldHold: (run: string, chunk: TraceChunk) => boolean): void {
-    this.shouldHold = shouldHold
-  }
-
-  releaseRecords(): void {
-    this.shouldHold = null
-    for (const message of this.heldMessages.splice(0)) this.onRunMessage(message)
   }
 
   stop(): void {
@@ -119,79 +90,31 @@ export class SimClient {
     return worker
   }
 
-  /** Restarts the worker as after a crash. Also called by tests and the command palette. */
-  restart(): void {
-    if (!this.giveUpIfStuck()) this.handlers.onRestart()
-    for (const resolve of this.pendingQuestions.values()) resolve({ ok: false, answer: 'the worker was restarted' })
-    this.pendingQuestions.clear()
-    // The new worker sends these records again.
-    this.heldMessages.length = 0
-    this.start()
-    for (const [run, { epoch, text, records }] of this.runs)
-      this.post({ type: 'open', run, epoch, text, from: null, have: records })
-    for (const run of this.runs.keys()) this.sendGoal(run)
-    this.prioritizeShownRun()
-  }
-
-  /** Stops the shown run if the worker hangs at the same record after each restart; returns whether it did. */
-  private giveUpIfStuck(): boolean {
-    const { shownRunId, lastHang } = this
-    const openRun = shownRunId === null ? undefined : this.runs.get(shownRunId)
-    if (shownRunId === null || !openRun || openRun.isStuck) return false
-    const isSamePlace = lastHang?.openRun === openRun && lastHang.records === openRun.records
-    this.lastHang = { openRun, records: openRun.records, count: isSamePlace ? lastHang.count + 1 : 1 }
-    if (this.lastHang.count <= MAX_RESTARTS_PER_RECORD) return false
-    openRun.isStuck = true
-    this.handlers.onStuck?.(shownRunId, openRun.records)
-    return true
-  }
-
-  /** The worker gives priority to the run that was last opened or given a goal, so the shown run's goal is repeated. */
-  private prioritizeShownRun(): void {
-    if (this.shownRunId !== null) this.sendGoal(this.shownRunId)
-  }
-
-  private sendGoal(run: string): void {
-    const { goal, isStuck } = this.runs.get(run) ?? {}
-    if (goal && !isStuck) this.post({ type: 'goal', run, ...goal })
-  }
-
   /**
-   * Opens a run. `from` is a run that begins alike, such as the same run before an edit: the worker resumes it instead
-   * of starting at 0 ms, and does not send the first `sharedRecords` again if the page has received them.
+   * Opens a run. `resumeFrom` names a run that begins alike, such as the same run before an edit, so that the worker
+   * need not start at 0 ms. `sharedRecords` says how many records are the same in both runs.
    */
-  open(run: string, epoch: number, text: string, from: string | null, sharedRecords = 0): void {
-    const receivedRecords = from === null ? 0 : (this.runs.get(from)?.records ?? 0)
-    const records = Math.min(sharedRecords, receivedRecords)
-    this.runs.set(run, { epoch, text, records, goal: null })
-    const prebuilt = from === null && this.prebuiltRecords?.text === text ? this.prebuiltRecords : null
-    this.prebuiltRecords = null
-    const lastChunk = prebuilt?.parts.at(-1)?.chunk
-    const recordsToSkip = lastChunk ? endOfChunk(lastChunk) : records
-    this.post({ type: 'open', run, epoch, text, from, have: recordsToSkip })
-    if (prebuilt) queueMicrotask(() => this.deliverPrebuilt(run, epoch, prebuilt))
+  open(run: string, epoch: number, text: string, resumeFrom: string | null, sharedRecords = 0): void {
+    const resumedRun = resumeFrom === null ? undefined : this.runs.get(resumeFrom)
+    const receivedRecords = Math.min(sharedRecords, resumedRun?.receivedRecords ?? 0)
+    this.runs.set(run, { epoch, text, receivedRecords, goalMessage: null })
+    if (resumeFrom === null && this.prebuilt?.text === text) this.openWithPrebuilt(run, epoch, this.prebuilt)
+    else this.post({ type: 'open', run, epoch, text, from: resumeFrom, have: receivedRecords })
+    this.prebuilt = null // Only the first run may use it.
   }
 
-  /** Passes the prebuilt records on as if the worker had sent them. `aheadMs` is the virtual time after a chunk. */
-  private deliverPrebuilt(run: string, epoch: number, { parts }: FirstRecords): void {
-    for (const { chunk, aheadMs } of parts) {
-      this.onRunMessage({ type: 'chunk', run, epoch, chunk })
-      this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: endOfChunk(chunk), halted: null })
-    }
-  }
-
-  /** Opens a run in the background, to compare it with the shown run. */
-  openInBackground(run: string, epoch: number, text: string, from: string | null): void {
-    this.open(run, epoch, text, from)
+  /** Opens a run that is only compared with the shown run. */
+  openInBackground(run: string, epoch: number, text: string, resumeFrom: string | null): void {
+    this.open(run, epoch, text, resumeFrom)
     this.prioritizeShownRun()
   }
 
-  /** Simulates until either limit is reached. The run becomes the shown run, unless `beside` is set. */
-  setGoal(run: string, untilMs: number, records: number, beside = false): void {
+  /** Simulates until either limit is reached. A background run advances only while the shown run is idle. */
+  setGoal(run: string, untilMs: number, maxRecords: number, isBackground = false): void {
     const openRun = this.runs.get(run)
     if (!openRun) return
-    openRun.goal = { untilMs, records, ...(beside ? { beside } : {}) }
-    if (!beside) this.shownRunId = run
+    openRun.goalMessage = { type: 'goal', run, untilMs, records: maxRecords, ...(isBackground && { beside: true }) }
+    if (!isBackground) this.shownRunId = run
     this.sendGoal(run)
   }
 
@@ -206,14 +129,14 @@ export class SimClient {
     this.post({ type: 'close', run })
   }
 
-  /** Has the worker answer a question that needs simulations of its own. The reply is matched by the number `n`. */
-  ask<Kind extends QuestionKind>(question: Question<Kind>): Promise<Reply<Kind>> {
-    this.lastRequestId += 1
-    const n = this.lastRequestId
-    return new Promise((resolve) => {
-      this.pendingQuestions.set(n, resolve as (reply: Reply) => void)
-      this.post({ type: 'ask', n, question: question as Question })
-    })
+  /** The worker gives priority to the run that was last opened or given a goal, so the shown run's goal is repeated. */
+  private prioritizeShownRun(): void {
+    if (this.shownRunId !== null) this.sendGoal(this.shownRunId)
+  }
+
+  private sendGoal(run: string): void {
+    const { goalMessage, isStuck } = this.runs.get(run) ?? {}
+    if (goalMessage && !isStuck) this.post(goalMessage)
   }
 
   private post(message: ToWorker): void {
@@ -232,14 +155,13 @@ export class SimClient {
   private onRunMessage(message: RunMessage): void {
     const openRun = this.runs.get(message.run)
     if (openRun?.epoch !== message.epoch) return
-    const startsHold = message.type === 'chunk' && this.shouldHold?.(message.run, message.chunk)
-    if (startsHold || this.heldMessages.length > 0) return void this.heldMessages.push(message)
+    if (this.mustHold(message)) return void this.heldMessages.push(message)
     switch (message.type) {
       case 'reset':
-        openRun.records = message.records
+        openRun.receivedRecords = message.records
         return this.handlers.onReset(message.run, message.records, message.strings)
       case 'chunk':
-        openRun.records = endOfChunk(message.chunk)
+        openRun.receivedRecords = endOfChunk(message.chunk)
         return this.handlers.onChunk(message.run, message.chunk)
       case 'progress':
         return this.handlers.onProgress(message.run, message.aheadMs, message.halted)
@@ -248,5 +170,96 @@ export class SimClient {
       case 'crashed':
         return this.handlers.onCrash(message.run, message.message)
     }
+  }
+
+  // Questions: the worker answers these by simulations of its own. An answer repeats its question's number, `n`.
+
+  private readonly pendingQuestions = new Map<number, (reply: Reply) => void>()
+  private questionCount = 0
+
+  ask<Kind extends QuestionKind>(question: Question<Kind>): Promise<Reply<Kind>> {
+    this.questionCount += 1
+    const n = this.questionCount
+    return new Promise((resolve) => {
+      this.pendingQuestions.set(n, resolve as (reply: Reply) => void)
+      this.post({ type: 'ask', n, question: question as Question })
+    })
+  }
+
+  // Recovery: a new worker takes over all runs. If the shown run makes each new worker hang too, we give up that run.
+
+  private lastHang: { readonly openRun: OpenRun; readonly atRecord: number; readonly timesInRow: number } | null = null
+
+  restart(): void {
+    const hasGivenUpRun = this.giveUpShownRunIfStuck()
+    if (!hasGivenUpRun) this.handlers.onRestart()
+    for (const resolve of this.pendingQuestions.values()) resolve({ ok: false, answer: 'the worker was restarted' })
+    this.pendingQuestions.clear()
+    this.heldMessages.length = 0 // The new worker sends these records again.
+    this.start()
+    for (const [run, { epoch, text, receivedRecords }] of this.runs)
+      this.post({ type: 'open', run, epoch, text, from: null, have: receivedRecords })
+    for (const run of this.runs.keys()) this.sendGoal(run)
+    this.prioritizeShownRun()
+  }
+
+  private giveUpShownRunIfStuck(): boolean {
+    const { shownRunId, lastHang } = this
+    if (shownRunId === null) return false
+    const openRun = this.runs.get(shownRunId)
+    if (!openRun || openRun.isStuck) return false
+    const atRecord = openRun.receivedRecords
+    const isSamePlace = lastHang?.openRun === openRun && lastHang.atRecord === atRecord
+    const timesInRow = isSamePlace ? lastHang.timesInRow + 1 : 1
+    this.lastHang = { openRun, atRecord, timesInRow }
+    if (timesInRow <= MAX_RESTARTS_PER_RECORD) return false
+    openRun.isStuck = true
+    this.handlers.onStuck?.(shownRunId, atRecord)
+    return true
+  }
+
+  // Prebuilt records: a scenario's beginning can be simulated at build time, so the page draws it without a worker.
+
+  private prebuilt: FirstRecords | null = null
+
+  /** Keeps the prebuilt records for the first run, and delays the worker's start until `ready`. */
+  startWith(prebuilt: FirstRecords, ready: Promise<unknown>): void {
+    this.prebuilt = prebuilt
+    const start = (): void => {
+      if (!this.worker) this.start()
+    }
+    ready.then(start, start)
+  }
+
+  /** Tells the worker to skip the prebuilt records, and passes them to the handlers as if it had sent them. */
+  private openWithPrebuilt(run: string, epoch: number, { text, parts }: FirstRecords): void {
+    const lastChunk = parts.at(-1)?.chunk
+    this.post({ type: 'open', run, epoch, text, from: null, have: lastChunk ? endOfChunk(lastChunk) : 0 })
+    queueMicrotask(() => {
+      for (const { chunk, aheadMs } of parts) {
+        this.onRunMessage({ type: 'chunk', run, epoch, chunk })
+        this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: endOfChunk(chunk), halted: null })
+      }
+    })
+  }
+
+  // Holding records: while the page loads, records can arrive before the code that draws them, and must then wait.
+
+  private shouldHold: ((run: string, chunk: TraceChunk) => boolean) | null = null
+  private readonly heldMessages: RunMessage[] = []
+
+  /** Once `shouldHold` returns true for a chunk, buffers it and all later run messages until `releaseRecords`. */
+  holdRecords(shouldHold: (run: string, chunk: TraceChunk) => boolean): void {
+    this.shouldHold = shouldHold
+  }
+
+  releaseRecords(): void {
+    this.shouldHold = null
+    for (const message of this.heldMessages.splice(0)) this.onRunMessage(message)
+  }
+
+  private mustHold(message: RunMessage): boolean {
+    const startsHold = message.type === 'chunk' && this.shouldHold?.(message.run, message.chunk)
+    return startsHold || this.heldMessages.length > 0
   }
 }

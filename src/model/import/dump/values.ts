@@ -1,4 +1,4 @@
-/** Reads values from answers of any Mesos version: amounts in summary or protobuf form, ids plain or wrapped. */
+/** Reads values from the saved HTTP responses of any Mesos version, in which ids and resources have several forms. */
 import { asObject, asObjects, asTexts, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
 import { DURATION_UNITS_MS } from '#base/units.ts'
 import { mergeRanges, normalise, type Range, type Resource, type Resources, toMilli } from '../../resources.ts'
@@ -34,7 +34,7 @@ export function numberOf(value: unknown): number | null {
 /** A boolean, also in quotes. */
 export function booleanAt(value: Fields, key: string, otherwise: boolean): boolean {
   const text = String(value[key]).toLowerCase()
-  return text === 'true' || (text !== 'false' && otherwise)
+  return text === 'true' || text === 'false' ? text === 'true' : otherwise
 }
 
 const RANGE = /(\d+)\s*-\s*(\d+)/g

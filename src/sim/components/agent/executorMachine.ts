@@ -66,10 +66,10 @@ export const executorMachine = executor.createMachine({
       on: {
         shutdown: 'terminating.asked',
         containerEnded: 'terminated',
-        // Faults that the user injects. In this order: the executor crashes, its current step fails, later steps will.
+        // Faults that the user injects during the launch.
         launchFailed: { target: 'terminated', actions: 'noteCrashDuringLaunch' },
         stepFailed: { target: 'terminated', actions: 'noteStepFailed' },
-        faults: { actions: 'setFailingSteps' },
+        faults: { actions: 'setFailingSteps' }, // Changes which of the later steps will fail.
       },
       states: {
         preparing: {

@@ -36,7 +36,7 @@ const GROUP_UNDELIVERED = 'A task within the task group was killed before delive
 const on = receiver<AgentApi, 'agent'>()
 
 export const KILL_EFFECTS = {
-  /** Kills a task, depending on the progress of its launch. Source: slave.cpp, killTask. */
+  /** Kills a task, depending on the progress of its launch. */
   killTask: on('KillTaskMessage', (api, event) => {
     const { frameworkId, taskId, killPolicy } = event.body
     const framework = liveFramework(api, frameworkId)
@@ -59,10 +59,7 @@ export const KILL_EFFECTS = {
     const framework = api.data.frameworks.get(frameworkId)
     if (framework) shutDownFramework(api, framework)
   }),
-  /**
-   * Kills every task and rejects new ones. The master repeats the message at each re-registration. Source: slave.cpp,
-   * drain.
-   */
+  /** Kills every task and rejects new ones. The master repeats the message at each re-registration. */
   drain: on('DrainSlaveMessage', (api, { body: { config } }) => {
     const disk = agentDisk(api)
     const isAlreadyDrained = api.data.frameworks.size === 0 && Object.keys(disk.operations).length === 0
@@ -75,10 +72,7 @@ export const KILL_EFFECTS = {
     for (const framework of api.data.frameworks.values()) shutDownFramework(api, framework)
     if (api.data.frameworks.size === 0) api.sendEvent(agentId(api), { type: 'lastFrameworkRemoved' })
   },
-  /**
-   * Ends the process and clears its disk: a restarted agent on this host registers as a new one. Source: slave.cpp,
-   * finalize.
-   */
+  /** Clears the disk, so that a restarted agent on this host registers as a new one. Source: slave.cpp, finalize. */
   endAgent: (api) => {
     clearAgentDisk(api)
     api.endProcess(agentId(api))

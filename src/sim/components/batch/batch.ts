@@ -90,10 +90,7 @@ function subscribe(api: BatchApi): void {
   sendSubscribe(api, subscription(api.data))
 }
 
-/**
- * Handles the events of the v1 library in sequence. They are converted to the field names of the v0 driver, so that the
- * same code handles both.
- */
+/** Handles the v1 library's events. `devolve` gives them the v0 field names, so that the same code serves both APIs. */
 function dispatchEvents(api: BatchApi, event: Received<'scheduler', 'received'>): void {
   for (const { type, body } of event.body.events) api.sendEvent(api.id, { type, body: devolve(body) })
 }
@@ -136,7 +133,7 @@ function launchOrDecline(api: BatchApi, offer: Offer, manualAnswer: OfferAnswer 
   const reserveOperations = reserved.length === 0 ? [] : [reserveOperation(reserved, role)]
   calls.accept(api, offer.id, [...reserveOperations, ...operationsOf(data, launches, offer.slaveId)])
   storeReservation(data.store, offer.slaveId, reserved)
-  for (const { batch, resources } of launches) addLaunchedTasks(data.store, batch, resources.length, offer)
+  for (const { batch, resources: perTask } of launches) addLaunchedTasks(data.store, batch, perTask.length, offer)
 }
 
 /** Declines an offer without a launch, or accepts it to unreserve resources that are not needed any more. */

@@ -52,10 +52,8 @@ function ownCheck(api: MarathonApi): CheckEntry {
 
 /** Whether the check is of an older version without instances: such a version never runs again. */
 function isObsolete({ data }: MarathonApi, { app, version }: CheckEntry): boolean {
-  return (
-    data.store.apps.get(app)?.version !== version &&
-    !instancesOf(data, app).some(({ spec }) => spec.version === version)
-  )
+  const isCurrent = data.store.apps.get(app)?.version === version
+  return !isCurrent && !instancesOf(data, app).some(({ spec }) => spec.version === version)
 }
 
 function scheduleNextRound(api: MarathonApi): void {
@@ -110,7 +108,7 @@ function recordProbeResult(api: MarathonApi, task: string, result: HealthResult)
 }
 
 function killUnhealthy(api: MarathonApi, instance: InstanceRecord, order: KillOrder): void {
-  const reason = order.previousCause ?? 'unknown'
+  const reason = order.previousCause ?? 'unknown' // Marathon's event names the failure before the fatal one.
   const { id, spec, task } = instance
   publish(api, 'unhealthy_instance_kill_event', {
     appId: spec.app.id,

@@ -4,8 +4,8 @@
  * - `versions`: for each of these versions, how many instances wait, and whether it is free of backoff.
  * - `launchable`: the scheduled instances that are not in backoff. Only these are matched with offers.
  *
- * To ask Mesos for offers, a waiting version takes a new `requestNumber`; `updateOfferDemand` then sees the new number
- * and revives offers. Source: LaunchQueueActor.scala, TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
+ * A version that needs offers takes the next `requestNumber` from a counter. `updateOfferDemand` sends a REVIVE when it
+ * sees a new number. Source: LaunchQueueActor.scala, TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
  */
 import { must } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'

@@ -63,7 +63,7 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
   const { suppressedRoles, stopAtMs } = data.spec
   // Marathon acknowledges updates itself, once they are stored.
   const options = { implicitAcknowledgements: false, stopsWhenDisconnected: true }
-  startDriver(api, 'driver', { frameworkInfo: frameworkInfo(data), suppressedRoles, ...options })
+  startDriver(api, /* kind */ 'driver', { frameworkInfo: frameworkInfo(data), suppressedRoles, ...options })
   resumeKills(api)
   timers.armStandingTimers(api)
   // Loading the snapshot of instances takes a while. Marathon suppresses and revives offers only afterwards.
@@ -118,7 +118,7 @@ const LEADER_EFFECTS = {
   frameworkMessage: onDriverCallback('frameworkMessage', (api, { body: { executorId, slaveId, data } }) => {
     publish(api, 'framework_message_event', { executorId, slaveId, message: data })
   }),
-  routeProbeResult: on(['200', '503', 'connected', 'refused'], routeProbeResult),
+  routeProbeResult: on(['200', '503', 'connected', 'refused'], routeProbeResult), // Replies to HTTP and TCP checks.
   streamEnded,
   snapshotLoaded,
   reviveRepeat,
@@ -137,7 +137,8 @@ export type EffectName = keyof typeof LEADER_EFFECTS | keyof typeof EFFECTS_WITH
  */
 export function defineMarathon(podCode: PodCode | null): Definition {
   const requirePodCode = () => must(podCode, 'the code for pods is loaded')
-  const effectsNeedingPodCode = {
+  const effects = {
+    ...LEADER_EFFECTS,
     resourceOffers: onDriverCallback('resourceOffers', (api, { body }) =>
       resourceOffers(api, body.offers, requirePodCode),
     ),
@@ -151,7 +152,7 @@ export function defineMarathon(podCode: PodCode | null): Definition {
       const { store } = input as MarathonInput // Set if this Marathon takes over from an earlier leader.
       return new MarathonData(spec, store ?? initialMarathonStore(spec, scenario, requirePodCode))
     },
-    effects: { ...followedBySettle({ ...LEADER_EFFECTS, ...effectsNeedingPodCode }), ...EFFECTS_WITHOUT_SETTLE },
+    effects: { ...followedBySettle(effects), ...EFFECTS_WITHOUT_SETTLE },
   })
 }
 

@@ -29,9 +29,10 @@ export type MatchResult =
 /** Picks scalars and disks from an offer that is known to fit. One amount may be taken from several roles. */
 function takeScalars({ scalars, disks }: Demand, accepted: Resources): readonly Resource[] {
   const taken: Resource[] = []
+  const plain = accepted.filter(({ source }) => source === undefined) // Without MOUNT and PATH disks.
   for (const name of SCALARS) {
     let left = scalars[name]
-    for (const { role, milli } of accepted.filter((entry) => entry.name === name && entry.source === undefined)) {
+    for (const { role, milli } of plain.filter((entry) => entry.name === name)) {
       const part = Math.min(left, milli)
       if (part > 0) taken.push(scalar(name, part, role))
       left -= part
@@ -56,7 +57,7 @@ export function matchOffer(request: MatchRequest, offered: Resources): MatchResu
   const misfits = misfitsOf(demand, offered, request)
   // Marathon looks at ports only if everything else fits.
   const nonPortMisfits = misfits.filter(({ reason }) => reason !== 'InsufficientPorts')
-  // An offer that earlier launches have used up has no role at all.
+  // If earlier launches have used up the offer, it has no resource of any role, so the role counts as unfulfilled.
   if (offered.length === 0)
     nonPortMisfits.push({ reason: 'UnfulfilledRole', needed: demand.acceptedRoles?.join(', ') ?? '', offered: '' })
   // Maintenance counts as a constraint too. Source: ResourceMatcher.scala, checkAvailability.
@@ -65,7 +66,7 @@ export function matchOffer(request: MatchRequest, offered: Resources): MatchResu
   const accepted = acceptedResources(demand, offered).filter(({ revocable }) => !revocable)
   const offeredPorts = accepted.filter(({ name }) => name === 'ports')
   const matched = matchPorts(rng, ports, offeredPorts)
-  if (!matched) return noMatch(misfits)
+  if (!matched) return noMatch(misfits) // Here, `misfits` can only be about ports.
   const taken = normalise([...takeScalars(demand, accepted), ...matched.taken])
   return { fits: true, taken, hostPorts: matched.hostPorts }
 }

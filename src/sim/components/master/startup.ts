@@ -25,11 +25,11 @@ function sessionLeftMs({ data, scenario, now }: MasterApi): number {
 }
 
 /**
- * The first action of the master's state machine. If the last leader's session still exists, the event `outranked`
- * makes the machine run `awaitSessionExpiry`; the event `elected` then runs this action again.
+ * Starts the timer that stands for reading the registry. While the last leader's session still exists, the master must
+ * wait instead: `outranked` makes its state machine run `awaitSessionExpiry`, and `elected` then brings it back here.
  */
 export function readRegistry(api: MasterApi): void {
-  // The simulated disk stands in for ZooKeeper: it carries the last leader's session over a restart.
+  // The disk stands in for ZooKeeper: all masters share the session object on it, and so see when the last one died.
   api.disk['session'] ??= api.data.session
   api.data.session = api.disk['session'] as Session
   if (sessionLeftMs(api) > 0) return void api.sendEvent(api.id, { type: 'outranked' })

@@ -1,6 +1,6 @@
 /**
  * Handles executors' requests to BCS' per-host daemon. The response is always an HTTP 200 with the result in its body.
- * `asImplemented`: follow BCS' code, not its design. Source: docs/reference/bcs.md#daemon.
+ * With `asImplemented`, we follow BCS' code where it differs from its design. Source: docs/reference/bcs.md#daemon.
  */
 import type { DaemonAnswer, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import { type Effects } from '../../../kernel/definition.ts'
@@ -89,7 +89,7 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
     info: withLocalPaths(api, process),
     message: '',
     pid: 0,
-    exitCode: api.data.asImplemented ? 0 : null,
+    exitCode: api.data.asImplemented ? 0 : null, // BCS' code never reads the exit code, and always sends 0.
     registerTime: now,
     lastStartTime: 0,
     executorHeartBeatTime: now,
@@ -141,7 +141,7 @@ export const ANSWER_EFFECTS = {
     api.sendEvent(processMachineId(api, id), { type: 'delete' })
     respond(api, replyToOf(request), { result: true })
   }),
-  /** The route is ours: the design names only the function, and the code of BCS has no handler. */
+  /** We made up this route, because BCS' design names only the function, and its code has no handler for it. */
   heartBeat: on('POST /heartbeat', (api, request) => {
     const entry = api.data.processes.get(request.body.id)
     if (entry) entry.executorHeartBeatTime = unixSeconds(api)

@@ -6,7 +6,7 @@
 import { setupMachine } from '../../define.ts'
 import type { PROCESS_EFFECTS } from './daemon.ts'
 
-// Events. Stored traces contain their values, which therefore stay as they are; the constants say what they mean.
+// Events whose names are misleading, but cannot change because saved traces contain them.
 export const START_SCRIPT_ENDED = 'startCmd'
 export const STOP_SCRIPT_ENDED = 'stopCmdExit'
 /** The stop script has ended or was skipped, so the daemon now waits for the process to end. */
@@ -111,7 +111,7 @@ export const processMachine = process.createMachine({
         command: {
           entry: 'runStopScript',
           on: {
-            [STOP_SCRIPT_ENDED]: { actions: 'awaitProcessEnd' },
+            [STOP_SCRIPT_ENDED]: { actions: 'awaitProcessEnd' }, // This action sends AWAIT_PROCESS_END.
             [AWAIT_PROCESS_END]: [{ guard: 'timerPanics', target: 'hung' }, { target: 'polling' }],
           },
         },

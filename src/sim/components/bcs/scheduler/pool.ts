@@ -11,7 +11,7 @@ import { toResources } from '../../resourceText.ts'
 import type { BcsApi, Offer, PooledOffer } from './data.ts'
 import * as calls from './calls.ts'
 
-/** Time in which an offer may be used; it is declined a little later. */
+/** An offer may be used for `OFFER_VALID_MS`, and is declined after `OFFER_LIFE_MS`. */
 export const OFFER_VALID_MS = 240_000
 export const OFFER_LIFE_MS = 245_000
 /** Time in which a host is not used after its agent was lost. */

@@ -101,7 +101,7 @@ function unmetConstraintsByAgent(api: BcsApi, { spec }: App) {
   })
 }
 
-/** Records which agents the application cannot use, however much they offer. */
+/** Records for the UI which agents the application cannot use: they fail a constraint, or were lost recently. */
 export function recordUnusableAgents(api: BcsApi, app: App): void {
   const unmet = unmetConstraintsByAgent(api, app)
   const avoided = [...api.data.lostAt.keys()].filter((host) => isAvoided(api, host))
@@ -131,7 +131,7 @@ function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
   transaction.failedAttempts = hasLaunchedAny ? 0 : transaction.failedAttempts + 1
   transaction.indexesToLaunch = unplaced
   updatePendingCount(api)
-  // Recently lost agents are avoided only for a while: refresh that list also after a success, for other transactions.
+  // A list of avoided agents is refreshed even after a success, because lost agents are avoided only for a while.
   if (unplaced.length > 0 || app.unusableAgents.avoided) recordUnusableAgents(api, app)
   const givesUp = transaction.kind === 'launch' && transaction.failedAttempts >= MAX_FAILED_ATTEMPTS
   api.sendEvent(api.id, { type: ATTEMPT_ENDED, done: unplaced.length === 0, givesUp })

@@ -26,9 +26,8 @@ export function podStatus({ data, now }: MarathonView, { app, version }: RunSpec
   const records = instancesOf(data, app.id).filter(({ task, reservation }) => task !== null || reservation !== null)
   const instances = records.map(instanceStatus)
   const isStable = instances.filter(({ status }) => status === 'STABLE').length >= app.instances
-  const since = formatIso(
-    records.length === 0 ? now : records.reduce((last, record) => Math.max(last, record.since), 0),
-  )
+  const lastChangeAt = records.reduce((last, record) => Math.max(last, record.since), 0)
+  const since = formatIso(records.length === 0 ? now : lastChangeAt)
   return {
     id: app.id,
     spec: podJson(app, version),
@@ -47,7 +46,7 @@ function instanceStatus(instance: InstanceRecord) {
     const record = task?.containers?.[index]
     return task && record ? [containerStatus(instance, task, record, container)] : []
   })
-  const isUnhealthy = containers.some(({ conditions }) => conditions.some(({ value }) => value === 'false'))
+  const isUnhealthy = containers.some(({ conditions }) => conditions.some((healthy) => healthy.value === 'false'))
   const since = formatIso(instance.since)
   return {
     id,
@@ -85,7 +84,8 @@ function containerStatus(instance: InstanceRecord, task: TaskRecord, record: Con
   const isActive = !hasEnded(record)
   const isReserved = instance.reservation !== null
   const hasStarted = state !== 'TASK_STAGING' && state !== 'TASK_STARTING'
-  const showsHealth = spec.healthCheck !== null && hasStarted && (isActive || !isReserved)
+  const isOnlyReservation = isReserved && !isActive
+  const showsHealth = spec.healthCheck !== null && hasStarted && !isOnlyReservation
   // An ended container keeps only the result of a command check, not that of an HTTP or TCP check.
   const result = isActive || spec.healthCheck?.exec ? healthy : undefined
   const reason = result === undefined ? 'health-unreported-by-mesos' : 'health-reported-by-mesos'

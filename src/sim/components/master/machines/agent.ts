@@ -1,5 +1,5 @@
 /**
- * The master's state machine of an agent. The registry is written before the data change, so `registering`,
+ * The master's state machine of an agent. Each change is written to the registry first, so `registering`,
  * `reregistering`, `marking…` and `removing` wait for the registrar's event `written`. Deactivated, draining and
  * drained are states of a connected agent; when it re-registers, the event's `operatorState` names the one to restore.
  * Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
@@ -79,7 +79,7 @@ export const agentMachine = agent.createMachine({
         disconnected: {
           after: { agentReregisterTimeout: { actions: 'removeWhenPermitted' } },
           on: {
-            // Sent by `removeWhenPermitted`, as soon as the removal rate limit allows.
+            // The agent did not return in time. `removeWhenPermitted` sends this once the removal rate limit allows.
             notBack: { target: '#agent.markingUnreachable', actions: 'writeUnreachable' },
             RegisterSlaveMessage: { target: '#agent.removing', actions: 'writeRemovalOfReplaced' },
             ReregisterSlaveMessage: [
