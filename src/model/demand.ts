@@ -36,7 +36,7 @@ export interface Demand {
   readonly avoidsGpuAgents: boolean
   /** Whether Marathon uses only agents in the master's region. */
   readonly staysInRegion: boolean
-  /** Number of tasks in this demand; more than one if they are launched together. */
+  /** More than one for a task group, whose tasks are launched together. */
   readonly taskCount: number
 }
 
@@ -81,7 +81,7 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
   const rootDisk = volumes.reduce((sum, volume) => (disks.includes(volume) ? sum : sum + volume.size), app.disk ?? 0)
   const ports = portsOf(app)
   const gpuLabel = app.labels?.['GPU_SCHEDULING_BEHAVIOR']
-  const behavior = gpuLabel === 'restricted' || gpuLabel === 'unrestricted' ? gpuLabel : flags?.gpuSchedulingBehavior
+  const gpuPolicy = gpuLabel === 'restricted' || gpuLabel === 'unrestricted' ? gpuLabel : flags?.gpuSchedulingBehavior
   return {
     scalars: {
       cpus: toMilli(app.cpus ?? 0),
@@ -96,7 +96,7 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
     instances: app.instances ?? 1,
     // An app with volumes reserves only unreserved resources, whatever roles it accepts.
     acceptedRoles: volumes.length > 0 ? ['*'] : acceptedRolesOf(app, flags),
-    avoidsGpuAgents: behavior === 'restricted' && (app.gpus ?? 0) === 0,
+    avoidsGpuAgents: gpuPolicy === 'restricted' && (app.gpus ?? 0) === 0,
     staysInRegion: flags !== null, // This is Marathon's rule, so it applies only together with Marathon's flags.
     taskCount: 1,
   }
@@ -172,7 +172,6 @@ export function acceptedResources({ acceptedRoles }: Demand, free: Resources): R
   return acceptedRoles === null ? free : free.filter(({ role }) => acceptedRoles.includes(role))
 }
 
-/** Insufficient scalars, as Marathon's reasons. */
 export function insufficientScalars({ scalars, disks }: Demand, offered: Resources): readonly Misfit[] {
   const diskMatch = disks.length === 0 ? null : matchDisks(disks, offered)
   const misfits: Misfit[] = []

@@ -8,6 +8,7 @@ export type ContainerStep = (typeof CONTAINER_STEPS)[number]
 export const LAUNCH_STEPS = [...CONTAINER_STEPS, 'exit', 'memory'] as const
 export type LaunchStep = (typeof LAUNCH_STEPS)[number]
 
+/** Examples: `MESOSCOPE_PULL=fail`, `MESOSCOPE_EXIT=3`, `MESOSCOPE_MEMORY=512` (MB) or `MESOSCOPE_MEMORY=leak`. */
 export const FAILURE_VARIABLES = {
   pull: 'MESOSCOPE_PULL',
   fetch: 'MESOSCOPE_FETCH',

@@ -31,9 +31,9 @@ export async function startApp(
   { window, storage }: BrowserEnvironment,
   continueFromStory: (() => Promise<void>) | null = null,
 ): Promise<void> {
-  const { store, client } = app
+  const { store, client: workerClient } = app
   if (!store.getState().embed) recordVisits(store, storage)
-  reportCursorStops(store, client) // The worker prepares a checkpoint wherever playback pauses.
+  reportCursorStops(store, workerClient) // The worker prepares a checkpoint wherever playback pauses.
   const { hash } = window.location // Read before any `await`, during which the user may navigate.
   const isFromStory = continueFromStory !== null
   await openInitialLink(app, window, isFromStory)
@@ -44,7 +44,7 @@ export async function startApp(
   await startAutosaveAndAddressBar(app, window, firstStage)
 }
 
-/** Remembers which pages the user has seen, which decides what an empty address opens next time. */
+/** Remembers that the user has seen the lab and its playground scenario. That decides what a bare URL opens later. */
 function recordVisits(store: SessionStore, storage: LocalStorage): void {
   saveLabVisit(storage)
   store.subscribe(({ base: builtInId }, before) => {
@@ -75,11 +75,6 @@ function saveSettingsOnChange({ store, opener }: App): void {
   })
 }
 
-/** Opens what the user navigated to. Only a history entry (Back, Forward) has a `workspace`; it opens paused. */
-function openNavigatedLink(app: App, fragment: string, workspace: string | null): Promise<void> {
-  return openLink(app.opener, fragment, { restore: true, workspace, autoplay: workspace === null && mayAutoplay(app) })
-}
-
 /** The second stage. `AddressBar` writes the session to the URL, and calls `onNavigate` if the user changes the URL. */
 async function startAutosaveAndAddressBar(app: App, window: Window, firstStage: FirstStage): Promise<void> {
   const { store, opener } = app
@@ -93,22 +88,24 @@ async function startAutosaveAndAddressBar(app: App, window: Window, firstStage: 
   startAutosave(store, workspaceStore, window)
   keepLessonThroughReload(app, window)
 
-  const onNavigate = (fragment: string, workspace: string | null): void => {
-    if (isStoryAddress(fragment)) return location.reload() // The user went back to the story, a separate page.
-    // A workspace gets a new id when its changes conflict with another tab's; the history still has the old id.
-    const currentId = workspace && workspaceStore.currentIdOf(workspace)
-    void openNavigatedLink(app, fragment, currentId).finally(() => addressBar.finishNavigation())
-  }
-  // Read first, because `AddressBar` overwrites the state of the history entry.
-  const entryWorkspace = workspaceIdInHistory(history.state)
-  // `AddressBar` adds a history entry if the user has left the scenario of `sessionInUrl`. A URL with only `?lesson=ID`
-  // opens the default scenario first and then the lesson's. That needs no entry, so we pass the newer session.
+  // With `?lesson=ID` and no hash, the first stage opens the default scenario, and then the lesson opens its own. Back
+  // should not return to the default scenario, so `AddressBar` is told that the URL stands for the lesson's.
   const startsInLesson = firstStage.hash === '' && app.panels.getState().lesson !== null
   const sessionInUrl = startsInLesson ? store.getState() : firstStage.session
+  const workspaceInHistory = workspaceIdInHistory(history.state) // The next line overwrites `history.state`.
   const addressBar = new AddressBar(app, window, onNavigate, sessionInUrl)
 
-  const urlLacksScenario = firstStage.isFromStory || startsInLesson
   const hasNavigatedWhileLoading = location.hash !== firstStage.hash
-  if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
+  const urlLacksScenario = firstStage.isFromStory || startsInLesson
+  if (hasNavigatedWhileLoading) onNavigate(location.hash, workspaceInHistory)
   else if (urlLacksScenario) addressBar.scheduleUrlWrite()
+
+  /** After Back or Forward, `workspaceId` is that of the history entry. It is null for a newly entered URL. */
+  function onNavigate(hash: string, workspaceId: string | null): void {
+    if (isStoryAddress(hash)) return location.reload() // The user went back to the story, a separate page.
+    // A workspace gets a new id when its changes conflict with another tab's; the history still has the old id.
+    const workspace = workspaceId && workspaceStore.currentIdOf(workspaceId)
+    const autoplay = workspace === null && mayAutoplay(app)
+    void openLink(opener, hash, { restore: true, workspace, autoplay }).finally(() => addressBar.finishNavigation())
+  }
 }

@@ -1,29 +1,26 @@
 /**
  * Keeps the worker's simulations (runs), one for each variant of the scenario, and decides which advances next.
  *
- * A run sends trace records to the page, and takes checkpoints, which are copies of its state. They make edits fast.
- * If the user adds an action at 60 s:
- * 1. The page sends `open` with the new scenario. `have` is the number of its records that are still valid. `from` is
- *    the run that produced them, or null for the opened run itself.
- * 2. The new run resumes from the last checkpoint before 60 s.
- * 3. It "replays": it simulates up to record `have` without sending anything.
- * 4. It sends new records until it reaches the goal that the page sets.
+ * The page opens a run and sets its goal. Each call of `work` then simulates a little, and posts the new trace records
+ * to the page in a chunk. A run that is opened again, as after an edit, resumes from a checkpoint (a copy of its
+ * state). It first "replays": it simulates the records that the page already has, without posting them.
  */
 import type { ClusterDefinition } from '#sim/kernel/definition.ts'
-import { Run, type Checkpoint } from '#sim/kernel/run.ts'
+import { Run } from '#sim/kernel/run.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import { identicalUntilMs } from '#model/scenario/edit.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { Scenario } from '#model/scenario/types.ts'
 import type { ToWorker } from '#model/protocol.ts'
-import { Checkpoints } from './checkpoints.ts'
+import { createRun, lastCheckpoint } from './createRun.ts'
 import { CursorCheckpoint } from './cursorCheckpoint.ts'
 import { endReplay, hasMoreToReplay, hasWork, postChunk, runSlice } from './managedRun.ts'
 import type { ManagedRun, RunHost } from './managedRun.ts'
 
+/**
+ * Asks to simulate the scenario `text` under the id `run`. `epoch` counts the edits of that scenario. `have` is the
+ * number of valid records that the page has. `from` is the id of the run that this one is forked from, or null.
+ */
 export type Open = Extract<ToWorker, { type: 'open' }>
 
-/** A run with more state machines (a checkpoint's `weight`) is too large to copy whenever playback pauses. */
+/** A run with more state machines than this is too large to copy whenever playback pauses. */
 const MAX_MACHINES_AT_CURSOR = 5000
 export const MAX_RUNS = 12
 
@@ -47,11 +44,12 @@ export class RunManager {
     this.host = host
   }
 
-  /** Starts a run, or replaces it after an edit. `epoch` counts the edits. */
+  /** Starts a run, or replaces it after an edit. It becomes the shown run, unless it `isCompared`. */
   open(request: Open, parsed = parseScenario(request.text), isCompared = false): void {
     const { run: id, epoch } = request
     if (!parsed.ok) return this.host.post({ type: 'issues', run: id, epoch, issues: parsed.error }, /* transfer */ [])
-    const managed = this.createRun(request, parsed.value)
+    const earlier = this.runs.get(request.from ?? id)
+    const managed = createRun(request, parsed.value, this.cluster, earlier, this.cursorCheckpoint)
     this.cursorCheckpoint = null
     this.runs.delete(id) // Moves the run to the end of the map, which is ordered by age.
     this.evicted.delete(id)
@@ -62,51 +60,13 @@ export class RunManager {
     if (!hasMoreToReplay(managed)) endReplay(managed, this.host)
   }
 
-  /**
-   * Creates the run: resumed from the last checkpoint that precedes the first difference and lies within the page's
-   * records, or started from the beginning.
-   */
-  private createRun(request: Open, scenario: Scenario): ManagedRun {
-    const { run: id, epoch } = request
-    const document: ScenarioDocument = JSON.parse(request.text)
-    const base = this.runs.get(request.from ?? id)
-    const sameUntilMs = base ? identicalUntilMs(base.document, document) : 0
-    // Records from another run count only if we can confirm that both runs begin alike. That run may be evicted.
-    const areOwnRecords = request.from === null
-    const recordsOnPage = areOwnRecords || sameUntilMs > 0 ? request.have : 0
-    const isUsable = (checkpoint: Checkpoint): boolean =>
-      checkpoint.at < sameUntilMs && checkpoint.records <= recordsOnPage
-    const latest = base && this.lastCheckpoint(base, isUsable)
-    // A resumed run takes over the interned `strings` and the usable checkpoints of its base.
-    const run =
-      base && latest ? Run.resume(scenario, this.cluster, latest, base.run.strings) : Run.start(scenario, this.cluster)
-    return {
-      id,
-      epoch,
-      document,
-      run,
-      checkpoints: base?.checkpoints.inherit(isUsable, latest) ?? new Checkpoints(),
-      recordsOnPage,
-      isReplaying: true,
-      reportedAt: null,
-      chunksSent: 0,
-      goal: { untilMs: 0, records: 0 },
-    }
-  }
-
-  /** The latest usable one among the checkpoints of a run and the one prepared where playback paused. */
-  private lastCheckpoint(managed: ManagedRun, isUsable: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
-    const latest = managed.checkpoints.list.findLast(isUsable)
-    const atCursor = this.cursorCheckpoint?.ownerRun === managed.run ? this.cursorCheckpoint.checkpoint : null
-    return atCursor && isUsable(atCursor) && atCursor.records > (latest?.records ?? 0) ? atCursor : latest
-  }
-
   /** Speeds up an edit where playback has paused: a copy of the run simulates up to there and makes a checkpoint. */
   prepareCheckpointAt(id: string, atMs: number): void {
     const managed = this.runs.get(id)
     if (!managed || managed.run.now <= atMs) return
-    const latest = this.lastCheckpoint(managed, ({ at }) => at <= atMs)
-    if (!latest || managed.checkpoints.list.some(({ weight }) => weight > MAX_MACHINES_AT_CURSOR)) return
+    const latest = lastCheckpoint(managed, this.cursorCheckpoint, ({ at }) => at <= atMs)
+    const isTooLarge = managed.checkpoints.list.some(({ weight: machines }) => machines > MAX_MACHINES_AT_CURSOR)
+    if (!latest || isTooLarge) return
     const { run } = managed
     this.cursorCheckpoint = new CursorCheckpoint(run, Run.resume(run.scenario, this.cluster, latest, run.strings), atMs)
   }
@@ -136,13 +96,12 @@ export class RunManager {
     if (evicted) this.open(evicted, parseScenario(evicted.text), isCompared)
     const managed = this.runs.get(id)
     if (!managed) return
-    const hadWork = hasWork(managed)
-    const hasNeverReported = managed.reportedAt === null
+    const pageAwaitsReport = hasWork(managed) || managed.reportedAt === null
     managed.goal = { untilMs, records }
     if (isCompared) this.comparedId = id
     else this.shownId = id
-    // A run reports to the page on reaching its goal. If it is past the new goal already, we must report for it.
-    if (!hasWork(managed) && (hadWork || hasNeverReported)) postChunk(managed, this.host)
+    // `work` reports to the page when a run reaches its goal, but it skips a run that is past the new goal already.
+    if (pageAwaitsReport && !hasWork(managed)) postChunk(managed, this.host)
   }
 
   close(id: string): void {

@@ -53,7 +53,7 @@ export function parseProcess(input: unknown): Result<ProcessSpec, readonly Parse
   const spec = asObject(fieldOf(input, 'spec')) ?? {}
   if (fieldOf(fieldOf(spec['template'], 'spec'), 'containers') !== undefined)
     return err([issueAt('/spec/template/spec/containers', coded('processWithContainers'))])
-  // The short form has the keys of a single process directly in `spec`.
+  // The short form has the keys of a single process directly in `spec`. Policies there override the outer ones.
   if (spec['template'] === undefined && spec['procName'] !== undefined) {
     const short = read<ParsedShortDocument>(SHORT_DOCUMENT, input, '', issues)
     if (issues.length > 0) return err(issues)

@@ -20,17 +20,17 @@ export function textOfBytes(bytes: Uint8Array): Result<string, DecodeError> {
   if (startsWith(bytes, BOM.utf32le)) return err({ why: 'encoding', encoding: 'UTF-32', line: 1 })
   const utf16 = detectUtf16(bytes)
   if (utf16) return ok(decoderOf(utf16).decode(bytes.subarray(0, bytes.length - (bytes.length % 2))))
-  const known = SIGNATURES.find(({ first }) => startsWith(bytes, first))
+  const known = SIGNATURES.find(({ magic }) => startsWith(bytes, magic))
   if (known) return err({ why: 'binary', what: known.what })
   return bytes.subarray(0, SNIFF_BYTES).includes(0) ? err({ why: 'binary', what: 'no text' }) : decodeUtf8(bytes)
 }
 
 const SIGNATURES = [
-  { first: [0x50, 0x4b, 3, 4], what: 'a zip archive' },
-  { first: [0x1f, 0x8b], what: 'a gzip archive' },
-  { first: [0x89, 0x50, 0x4e, 0x47], what: 'a picture' },
-  { first: [0xff, 0xd8, 0xff], what: 'a picture' },
-  { first: [0x25, 0x50, 0x44, 0x46], what: 'a PDF' },
+  { magic: [0x50, 0x4b, 3, 4], what: 'a zip archive' },
+  { magic: [0x1f, 0x8b], what: 'a gzip archive' },
+  { magic: [0x89, 0x50, 0x4e, 0x47], what: 'a picture' },
+  { magic: [0xff, 0xd8, 0xff], what: 'a picture' },
+  { magic: [0x25, 0x50, 0x44, 0x46], what: 'a PDF' },
 ] as const
 
 /** Number of bytes inspected to distinguish text from binary data. */

@@ -1,10 +1,10 @@
 /**
- * Removes findings, while logs are read, when a later line shows that their problem is over.
+ * Part of the diagnosis of real Mesos and Marathon logs: removes a problem when a later line shows that it is over.
  *
- * - A finding is a cause, such as `agent-lost`, with the log line that shows it. Each task keeps its best finding.
- * - A finding is unattributed if it belongs to no known task. Its subject is the id that its line names.
- * - A guess is a finding that its line only suggests. A final finding is one that no later line can resolve.
- * - A recovery is a later line that resolves a finding: "Re-registered agent S1" resolves "Agent S1 disconnected".
+ * The line "Agent S1 disconnected" gives a *finding* with the cause `agent-lost` and the *subject* `S1`. The later line
+ * "Re-registered agent S1" is a *recovery*, which resolves that finding. A finding that `isFinal` outlasts recoveries.
+ *
+ * A finding about a known task is stored in `task.finding`. All others are stored in `unattributed`.
  */
 import { causesEndedBy, type Recovery } from './patterns/recoveries.ts'
 import { CAUSES, LOG_CAUSES, type LogCause } from './causes.ts'
@@ -16,17 +16,19 @@ const TASK_FAILURES = LOG_CAUSES.filter((cause) => CAUSES[cause].failsTask)
 
 /** A line that shows findings to be over. */
 interface RecoveryLine {
+  /** Index of the log file. */
   readonly file: number
-  /** The line or id in which a finding's subject must occur; null if the line ends the findings of all subjects. */
+  /** Says who has recovered, and is searched for each finding's subject. Null if the recovery holds for everyone. */
   readonly text: string | null
 }
 
-const API_PREFIX_OR_RESTART_SUFFIX = /^.*?\/v2\/\w+\/*(?=\/)|\/restart$/g
+/** Everything up to `/v2/apps`, `/v2/pods` or the like, without the slash that begins the app's id. */
+const API_PREFIX = /^.*?\/v2\/\w+\/*(?=\/)/
 
 /** The paths in a line, without the parts that Marathon's API adds: `/v2/apps/shop/restart` gives `/shop`. */
 function appIdsIn(text: string): readonly string[] {
   const paths = text.match(/\/[\w./-]*\w/g) ?? []
-  return paths.map((path) => path.replace(API_PREFIX_OR_RESTART_SUFFIX, ''))
+  return paths.map((path) => path.replace(API_PREFIX, '').replace(/\/restart$/, ''))
 }
 
 /**
@@ -36,8 +38,10 @@ function appIdsIn(text: string): readonly string[] {
 function mentions(text: string, subject: string): boolean {
   if (subject.startsWith('/')) return appIdsIn(text).includes(subject)
   const id = uuidOfMarathonId(subject) ?? subject
-  for (let at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1))
-    if (!/\w/.test(text.charAt(at + id.length))) return true
+  for (let at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1)) {
+    const isPartOfLongerId = /\w/.test(text.charAt(at + id.length))
+    if (!isPartOfLongerId) return true
+  }
   return false
 }
 
@@ -49,11 +53,14 @@ function canResolveForTask(recovery: Recovery, file: number, { finding, isKilled
 }
 
 export class Findings {
-  /** The first resolved finding of each cause, except for guesses. */
+  /** Problems that are over, for the report: the first of each cause. Findings that were mere guesses are left out. */
   readonly resolved = new Map<LogCause, Finding>()
   readonly unattributed = new UnattributedFindings()
 
-  /** Removes the findings that a recovery resolves in its own log. Another log may be older, or of another host. */
+  /**
+   * Removes the findings that a recovery resolves, from `unattributed` and from the `tasks` that its line is about.
+   * As a rule it resolves only findings of its own file, because another log may be newer, or of another host.
+   */
   applyRecovery(recovery: Recovery, { file, text }: RecoveryLine, tasks: readonly LoggedTask[]): void {
     const isResolved = ({ finding, subject, isFinal }: Unattributed): boolean =>
       !isFinal && finding.line.file === file && (subject === null || text === null || mentions(text, subject))
@@ -84,14 +91,17 @@ export class Findings {
     if (!finding.isGuess && !this.resolved.has(finding.cause)) this.resolved.set(finding.cause, finding)
   }
 
-  /** A new task takes over the findings of earlier lines that named only its executor. */
+  /** Gives a new task the earlier findings about its id. Its command executor has that id too, and may appear first. */
   attachEarlierFindings(task: LoggedTask): void {
     for (const cause of TASK_FAILURES)
       for (const finding of this.unattributed.remove(cause, ({ subject }) => subject === task.id))
         keepBetterFinding(task, finding)
   }
 
-  /** Removes an app's findings in all logs, such as its declined offers once it has a task. An unknown app matches any. */
+  /**
+   * Drops an app's findings in all logs, such as its declined offers once it has a task. They are not kept in
+   * `resolved`. If `app` or the finding's app is unknown (null), we assume that they are the same.
+   */
   resolveForApp(recovery: Recovery, app: string | null): void {
     for (const cause of causesEndedBy(recovery))
       this.unattributed.remove(cause, ({ finding }) => app === null || finding.app === null || finding.app === app)

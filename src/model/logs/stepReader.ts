@@ -1,10 +1,14 @@
 /**
- * Reads the lines of normal operation in one log file, such as "Launching task t", and stores them with their tasks.
- * A step is the number of one of the twelve messages of a launch (`STEP`), and decides where its line is stored:
- * - 1 to 6, from SUBSCRIBE to ACCEPT, name no task: in `recentSteps`, until the next launched task inherits them;
- * - 7 and 8, the task's way to its agent and executor: in the task's `steps`;
- * - 9 to 12, a status update's way back: in the `steps` of that update.
- * A finding is a problem that an earlier line has shown, and a recovery is a sign that such a problem is over.
+ * Reconstructs the launches of tasks from the normal lines of one log file, such as "Launching task t".
+ *
+ * A launch consists of twelve numbered messages, its steps (`STEP`). We keep the line that proves each step:
+ * - Steps 1 to 6 lead from SUBSCRIBE to ACCEPT. Their lines name no task, so they wait in `recentSteps` and are copied
+ *   to the tasks that are launched next.
+ * - Steps 7 and 8 take the task to its agent and executor. Their lines go to `task.steps`.
+ * - Steps 9 to 12 take a status update back. They repeat for each update, so their lines go to `update.steps`.
+ *
+ * A normal line may also be a recovery: a sign that a problem which an earlier line has shown (a finding) is over.
+ * A `LogEntry` is the line that is being read, and `toLine()` gives the form in which it is stored.
  */
 import type { Findings } from './findings.ts'
 import type { LineMatch } from './matchLine.ts'
@@ -29,6 +33,7 @@ export interface SharedState {
   readonly findings: Findings
   /** The latest line of any file for each of the steps 1 to 6. */
   readonly steps: StepLines
+  /** Set by `causeReader.ts` once an agent has resent a status update for lack of an acknowledgement. */
   hasResentUpdate?: boolean
 }
 
@@ -44,11 +49,15 @@ const isCreatedByMaster = ({ text }: LogEntry): boolean => text.includes('Sendin
 const saysHealthy = ({ text }: LogEntry): boolean =>
   text.includes('health state healthy') || text.includes('healthy: true')
 
-/** Stores the line of a status update under its step. An update that no executor sent begins at a later `firstStep`. */
+/**
+ * Stores the line of a status update under its step. An update normally travels from the executor through the agent and
+ * the master to the scheduler. If the agent or the master has created it, `firstStep` records where its way begins.
+ */
 function addUpdateStep(update: LoggedUpdate, step: number, entry: LogEntry): void {
-  const { [STEP.updateToAgent]: fromExecutor, [STEP.updateToMaster]: fromAgent } = update.steps
-  const beginsAtAgent = step === STEP.updateToAgent && !fromExecutor && isCreatedByAgent(entry)
-  const beginsAtMaster = step === STEP.updateToScheduler && !fromExecutor && !fromAgent && isCreatedByMaster(entry)
+  const cameFromExecutor = update.steps[STEP.updateToAgent] !== undefined
+  const cameFromAgent = cameFromExecutor || update.steps[STEP.updateToMaster] !== undefined
+  const beginsAtAgent = step === STEP.updateToAgent && !cameFromExecutor && isCreatedByAgent(entry)
+  const beginsAtMaster = step === STEP.updateToScheduler && !cameFromAgent && isCreatedByMaster(entry)
   if (beginsAtAgent) {
     // An agent logs its own update as if an executor had sent it. No such message exists, so the line is not stored.
     update.firstStep = STEP.updateToMaster
@@ -58,10 +67,13 @@ function addUpdateStep(update: LoggedUpdate, step: number, entry: LogEntry): voi
   update.steps[step] ??= entry.toLine()
 }
 
+const hasFailed = (task: LoggedTask): boolean => task.updates.some(({ state }) => FAILED_STATES.has(state))
+
+/** The public fields give context to `causeReader.ts`, which reads the error lines of the same file. */
 export class StepReader {
   /** This file's latest line for each of the steps 1 to 6. */
   readonly recentSteps: StepLines = {}
-  /** In an executor's log: the single task that it has started, if any. Its later lines often omit the id. */
+  /** In an executor's log: the task that lines without an id are about. Empty unless it has started exactly one. */
   sandboxTasks: readonly LoggedTask[] = []
   /** In an executor's log: whether it was asked to kill its task. */
   isExecutorKilling = false
@@ -82,18 +94,18 @@ export class StepReader {
       case 'progress':
         return this.readProgress(pattern, groups, entry)
       case 'taskRecovery':
-        // For speed, acknowledgements are skipped until an agent has resent an update.
+        // Acknowledgements are frequent, and have nothing to resolve until an agent has resent an update.
         if (pattern.recovery === 'acknowledged' && !this.shared.hasResentUpdate) return []
-        return this.applyToKnownTasks(groups, entry, pattern.recovery)
+        return this.readRecovery(groups, entry, pattern.recovery)
       case 'kill': {
-        const tasks = this.applyToKnownTasks(groups, entry, pattern.recovery)
+        const tasks = this.readRecovery(groups, entry, pattern.recovery)
         // A kill after a failure is only a clean-up, so the task does not count as killed.
-        for (const task of tasks) task.isKilled ||= !task.updates.some(({ state }) => FAILED_STATES.has(state))
-        this.isExecutorKilling ||= pattern.program === 'executor'
+        for (const task of tasks) if (!hasFailed(task)) task.isKilled = true
+        if (pattern.program === 'executor') this.isExecutorKilling = true
         return tasks
       }
       case 'killSkipped': {
-        const tasks = this.applyToKnownTasks(groups, entry)
+        const tasks = this.knownTasks(idNamedBy(entry.text, groups))
         findings.noteKillSkipped(entry.text, tasks)
         return tasks
       }
@@ -112,32 +124,39 @@ export class StepReader {
       if (stateRank(state) >= stateRank(task.lastState)) task.lastState = state
   }
 
-  /** Finds the known tasks that an entry is about, and applies its recovery to them. */
-  private applyToKnownTasks(groups: Groups, { file, text }: LogEntry, recovery?: Recovery): readonly LoggedTask[] {
+  private knownTasks(id: string | undefined): readonly LoggedTask[] {
+    return id === undefined ? this.sandboxTasks : this.shared.tasks.resolve(id)
+  }
+
+  /** Applies the recovery, if there is one, to the known tasks that the entry is about, and returns them. */
+  private readRecovery(groups: Groups, { file, text }: LogEntry, recovery?: Recovery): readonly LoggedTask[] {
     const id = idNamedBy(text, groups)
-    const tasks = id === undefined ? this.sandboxTasks : this.shared.tasks.resolve(id)
+    const tasks = this.knownTasks(id)
     if (recovery) this.shared.findings.applyRecovery(recovery, { file, text: id ?? null }, tasks)
     return tasks
   }
 
   private readProgress(pattern: ProgressPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
     const { step, recovery, program } = pattern
-    const { state, executor } = groups
     if (recovery) this.shared.findings.applyRecovery(recovery, entry, /* tasks */ [])
     if (recovery === 'schedulerSubscribed') this.disconnectedLine = undefined
     if (step !== undefined && step <= STEP.accept) this.addStepWithoutTask(step, entry.toLine())
-    const tasks = taskIdsIn(groups).flatMap((id) => this.shared.tasks.byId.get(id) ?? this.addTask(id, entry) ?? [])
-    for (const task of tasks) {
-      this.inheritRecentSteps(task, pattern, entry)
-      if (state !== undefined) this.addUpdate(task, state, step, entry)
-      else if (step !== undefined) task.steps[step] ??= entry.toLine()
-      if (executor !== undefined) this.shared.tasks.setExecutor(task, executor)
-    }
+    const tasks = taskIdsIn(groups).flatMap((id) => this.findOrAddTask(id, entry) ?? [])
+    for (const task of tasks) this.addLineToTask(task, pattern, groups, entry)
+    // An executor's progress line means that it has just registered or started tasks.
     if (program === 'executor') {
       this.sandboxTasks = tasks.length === 1 ? tasks : []
       this.isExecutorKilling = false
     }
     return tasks
+  }
+
+  private addLineToTask(task: LoggedTask, pattern: ProgressPattern, groups: Groups, entry: LogEntry): void {
+    const { state, executor } = groups
+    this.inheritRecentSteps(task, pattern, entry)
+    if (state !== undefined) this.addUpdate(task, state, pattern.step, entry)
+    else if (pattern.step !== undefined) task.steps[pattern.step] ??= entry.toLine()
+    if (executor !== undefined) this.shared.tasks.setExecutor(task, executor)
   }
 
   private addStepWithoutTask(step: number, line: LogLine): void {
@@ -149,7 +168,10 @@ export class StepReader {
     if (step === STEP.decline && offer) this.addStepWithoutTask(STEP.firstOffer, offer)
   }
 
-  private addTask(id: string, entry: LogEntry): LoggedTask | null {
+  /** Returns null if the table of tasks is full. */
+  private findOrAddTask(id: string, entry: LogEntry): LoggedTask | null {
+    const known = this.shared.tasks.byId.get(id)
+    if (known) return known
     const task = this.shared.tasks.add(id, entry)
     if (!task) return null
     this.shared.findings.attachEarlierFindings(task)
@@ -157,7 +179,7 @@ export class StepReader {
     return task
   }
 
-  /** Lines up to `STEP.accept` name no task, so a task gets the last ones before its launch in the same file. */
+  /** Copies steps 1 to 6 to a task at its launch. A scheduler's log shows a launch only by the task's first update. */
   private inheritRecentSteps(task: LoggedTask, { program, step }: ProgressPattern, entry: LogEntry): void {
     const isLaunch = program === 'master' && step === STEP.taskToAgent
     const isFirstUpdate = program === 'scheduler' && !this.lastStates.has(task) && !isReconciliation(entry)
@@ -168,6 +190,7 @@ export class StepReader {
   private addUpdate(task: LoggedTask, state: string, step: number | undefined, entry: LogEntry): void {
     let update = task.updates.find((known) => known.state === state)
     if (!update) {
+      // The state is copied because a substring would keep the whole chunk of log text in memory.
       update = { state: copyOutOfChunk(state), firstLine: entry.toLine(), steps: {}, firstStep: STEP.updateToAgent }
       task.updates.push(update)
     }

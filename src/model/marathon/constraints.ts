@@ -177,16 +177,16 @@ export function dividesByZero({ operator, value }: PreparedConstraint): boolean 
 }
 
 /**
- * Whether GROUP_BY allows another instance. With a number of groups, each takes `instances / groups`, the first few
+ * Whether GROUP_BY allows another instance. Each of the `wanted` groups takes `instances / groups`, the first few
  * one more. Without a number, this follows Marathon's documentation, not the bug of `dividesByZero`: a value may be
  * reused once no other value has fewer instances.
  */
-function isBalanced(agentValue: string, others: readonly string[], instances: number, value: string | null): boolean {
+function isBalanced(agentValue: string, others: readonly string[], instances: number, wanted: string | null): boolean {
   const counts = new Map<string, number>()
   for (const other of others) counts.set(other, (counts.get(other) ?? 0) + 1)
   const ownCount = counts.get(agentValue)
-  if (value === null) return ownCount === undefined || [...counts.values()].every((count) => count >= ownCount)
-  const groups = Number(value)
+  if (wanted === null) return ownCount === undefined || [...counts.values()].every((count) => count >= ownCount)
+  const groups = Number(wanted)
   if (groups <= 0) return false
   if (ownCount === undefined) return counts.size < groups
   const perGroup = Math.floor(instances / groups)

@@ -1,6 +1,7 @@
 /**
- * Marathon's validation rules for an app, with its own messages and paths. `answer.ts` runs them in stages. Source:
- * AppValidation.scala, SchedulingValidation.scala, PathId.scala; docs/reference/marathon.md#rules-over-several-fields.
+ * Marathon's validation rules for an app, with its own messages and paths. They are stages 4 and 5 of `answer.ts`.
+ * Source: AppValidation.scala, SchedulingValidation.scala, PathId.scala;
+ * docs/reference/marathon.md#rules-over-several-fields.
  * `errors.require(condition, path, message)` adds an error unless the condition holds.
  */
 import { constraintError } from './constraints.ts'
@@ -53,7 +54,7 @@ function checkCommand(app: CanonicalApp, errors: ValidationErrors): void {
   const hasArgs = app.args.length > 0
   const hasImage = Boolean(app.container?.docker)
   errors.require(
-    hasCmd !== hasArgs || (!hasCmd && !hasArgs && hasImage),
+    (hasCmd || hasArgs || hasImage) && !(hasCmd && hasArgs),
     '/',
     "AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.",
   )
@@ -71,6 +72,8 @@ function checkDockerRestrictions(app: CanonicalApp, errors: ValidationErrors): v
     'may only specify a single container network when using the Docker container engine',
   )
 }
+
+const portsOf = (app: App | CanonicalApp) => app.container?.portMappings ?? app.portDefinitions ?? []
 
 const NO_SUCH_PORT = 'Health check port indices must address an element of the ports array or container port mappings.'
 
@@ -90,7 +93,7 @@ function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
 }
 
 function hasValidPort(check: HealthCheck, app: App | CanonicalApp): boolean {
-  const portCount = (app.container?.portMappings ?? app.portDefinitions ?? []).length
+  const portCount = portsOf(app).length
   if (check.command !== null) return true
   return check.portIndex === null ? check.port !== null || portCount === 1 : check.portIndex < portCount
 }
@@ -163,10 +166,9 @@ function checkDcosMigrationLabels({ labels }: CanonicalApp, errors: ValidationEr
 function checkReadiness(app: CanonicalApp, errors: ValidationErrors): void {
   const count = app.readinessChecks.length
   errors.require(count <= 1, '/readinessChecks/size', `got ${count}, expected 1 or less`)
-  const ports = app.container?.portMappings ?? app.portDefinitions ?? []
   app.readinessChecks.forEach((check, index) => {
     const path = `/readinessChecks(${index})`
-    const known = ports.some(({ name }) => name === check.portName)
+    const known = portsOf(app).some(({ name }) => name === check.portName)
     errors.require(known, `${path}/portName`, `No port definition reference for portName ${check.portName}`)
     errors.require(
       check.timeoutSeconds < check.intervalSeconds,

@@ -1,6 +1,6 @@
 /**
  * Messages from the master, its observers and its allocator. Rows: name, kind, the diagram's lowest level of detail
- * (1-3) that shows the message, upstream source, options. `step` is its number in DC/OS' task launch figure; `driver`
+ * (1-3) that shows the message, upstream source, options. `step` is its place in DC/OS' task launch figure; `driver`
  * and `http` are its names in the v0 and v1 APIs. An observer is Mesos' `SlaveObserver`, which pings one agent.
  */
 import { defineMessages } from './defineMessages.ts'

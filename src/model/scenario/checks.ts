@@ -23,9 +23,14 @@ interface KnownIds {
 
 /** Adds all issues that involve several entries. The single entries have been checked before. */
 export function checkAcrossEntries(document: Fields, issues: Issues): void {
-  const known = collectIds(document, issues)
+  const agents = agentEntries(document)
+  const pathsById: PathsById = new Map()
+  const known = {
+    ...collectAgents(agents, pathsById, issues),
+    ...collectFrameworks(asList(document['frameworks']), pathsById, issues),
+  }
   const seenTasks = new Set<string>()
-  for (const agent of agentEntries(document)) checkInitialTasks(agent, known, seenTasks, issues)
+  for (const agent of agents) checkInitialTasks(agent, known, seenTasks, issues)
   listOf(document['network'], 'links').forEach((link, i) =>
     checkLinkEnds(fieldOf(link, 'between'), `/network/links/${i}/between`, known, issues),
   )
@@ -42,7 +47,8 @@ function timeOf(action: unknown): number {
 /** Kind of a framework; null if it is absent or invalid, which is reported elsewhere. */
 function kindOf(entry: unknown): string | null {
   const kind = textOf(entry, 'kind')
-  return kind !== undefined && Object.hasOwn(FRAMEWORK.of, kind) ? kind : null
+  const schemasByKind = FRAMEWORK.of
+  return kind !== undefined && Object.hasOwn(schemasByKind, kind) ? kind : null
 }
 
 /** An agent from `agents` or `addAgent`, with its path in the document. */
@@ -62,53 +68,55 @@ function agentEntries(document: Fields): readonly AgentEntry[] {
   return [...initial, ...added]
 }
 
+/** An entry with a valid `count` stands for that many agents, named `ID-1`, `ID-2` and so on. */
 function countOf(entry: unknown): number | undefined {
   const count = fieldOf(entry, 'count')
   return typeof count === 'number' && Number.isInteger(count) && count >= 1 && count <= MAX_AGENTS ? count : undefined
 }
 
-/** The entries up to the one that exceeds `MAX_AGENTS`, which is reported. */
-function* withinAgentLimit(entries: readonly AgentEntry[], issues: Issues): Generator<AgentEntry> {
-  let total = 0
-  for (const agent of entries) {
-    total += countOf(agent.entry) ?? 1
-    if (total > MAX_AGENTS) return report(issues, agent.path, coded('tooManyAgents', { total, max: MAX_AGENTS }))
-    yield agent
-  }
+/** For each id, the path of the first entry that has it. Agents and frameworks share one namespace. */
+type PathsById = Map<string, string>
+
+/** Registers the ids of the entry at `path`, and reports the first that is taken already. */
+function claimIds(ids: readonly string[], path: string, pathsById: PathsById, issues: Issues): void {
+  const taken = ids.find((id) => pathsById.has(id))
+  if (taken !== undefined)
+    report(issues, `${path}/id`, coded('duplicateId', { id: taken, owner: pathsById.get(taken) ?? '' }))
+  for (const id of ids) if (!pathsById.has(id)) pathsById.set(id, path)
 }
 
-/** Collects the ids of agents and frameworks, and reports the first duplicate of each entry. */
-function collectIds(document: Fields, issues: Issues): KnownIds {
-  const pathsById = new Map<string, string>()
-  const registerIds = (ids: readonly string[], path: string): void => {
-    const id = ids.find((newId) => pathsById.has(newId))
-    if (id !== undefined) report(issues, `${path}/id`, coded('duplicateId', { id, owner: pathsById.get(id) ?? '' }))
-    for (const newId of ids) if (!pathsById.has(newId)) pathsById.set(newId, path)
-  }
+const hasId = (entry: unknown): boolean => textOf(entry, 'id') !== undefined
+
+function collectAgents(entries: readonly AgentEntry[], pathsById: PathsById, issues: Issues) {
   const agents = new Map<string, number>()
-  const listedAgents = agentEntries(document)
-  let agentEntriesWithId = 0
-  for (const { entry, path, fromMs } of withinAgentLimit(listedAgents, issues)) {
-    const id = textOf(entry, 'id')
-    if (id === undefined) continue
-    agentEntriesWithId += 1
-    const ids = expandedIds(id, countOf(entry)) // With a count: `id-1`, `id-2`, …
-    registerIds(ids, path)
-    for (const newId of ids) if (!agents.has(newId)) agents.set(newId, fromMs)
+  let total = 0
+  for (const { entry, path, fromMs } of entries) {
+    total += countOf(entry) ?? 1
+    if (total > MAX_AGENTS) {
+      report(issues, path, coded('tooManyAgents', { total, max: MAX_AGENTS }))
+      return { agents, hasAllAgents: false }
+    }
+    const entryId = textOf(entry, 'id')
+    if (entryId === undefined) continue
+    const ids = expandedIds(entryId, countOf(entry))
+    claimIds(ids, path, pathsById, issues)
+    for (const id of ids) if (!agents.has(id)) agents.set(id, fromMs)
   }
+  return { agents, hasAllAgents: entries.every(({ entry }) => hasId(entry)) }
+}
+
+function collectFrameworks(entries: readonly unknown[], pathsById: PathsById, issues: Issues) {
   const frameworks = new Map<string, string | null>()
-  const entries = asList(document['frameworks'])
   entries.forEach((entry, i) => {
     const id = textOf(entry, 'id')
     if (id === undefined) return
-    registerIds([id], `/frameworks/${i}`)
+    claimIds([id], `/frameworks/${i}`, pathsById, issues)
     if (!frameworks.has(id)) frameworks.set(id, kindOf(entry))
   })
-  const hasAllFrameworks = entries.every((entry) => textOf(entry, 'id') !== undefined)
-  return { agents, frameworks, hasAllAgents: agentEntriesWithId === listedAgents.length, hasAllFrameworks }
+  return { frameworks, hasAllFrameworks: entries.every(hasId) }
 }
 
-/** Without `atMs`, the agent may be added at any time. */
+/** The agent must exist by the time `atMs`, or else at any time if none is given. */
 function agentError(id: string, known: KnownIds, atMs = Infinity): CodedError | null {
   const from = known.agents.get(id)
   if (from === undefined) return known.hasAllAgents ? coded('unknownAgent', { id }) : null
@@ -134,6 +142,7 @@ function componentError(id: string, known: KnownIds): CodedError | null {
   switch (prefix) {
     case 'driver':
       return frameworkError(rest, known)
+    // Each agent has these: the master's pinger, the status-update manager, and the process daemon.
     case 'observer':
     case 'updates':
     case 'daemon':
@@ -160,11 +169,13 @@ function checkLinkEnds(value: unknown, path: string, known: KnownIds, issues: Is
   if (typeof ends[0] === 'string' && ends[0] !== '' && ends[0] === ends[1]) report(issues, path, coded('sameEnds'))
 }
 
+/** An action's framework must exist, and be of a kind that supports the action: `scaleApp` needs a Marathon. */
 function actionFrameworkError(id: string, action: string, known: KnownIds): CodedError | null {
   const kind = known.frameworks.get(id)
-  const kinds = (Object.hasOwn(ACTIONS, action) ? ACTIONS[action as ActionName] : null)?.frameworks
-  if (!kind || !kinds || kinds.some((accepted) => accepted === kind)) return frameworkError(id, known)
-  return coded('wrongFrameworkKind', { action, kinds: kinds.join(', '), id, kind })
+  if (!kind) return frameworkError(id, known)
+  const supportedKinds = Object.hasOwn(ACTIONS, action) ? ACTIONS[action as ActionName].frameworks : null
+  if (!supportedKinds || supportedKinds.some((supported) => supported === kind)) return null
+  return coded('wrongFrameworkKind', { action, kinds: supportedKinds.join(', '), id, kind })
 }
 
 function checkAction(action: unknown, path: string, known: KnownIds, issues: Issues): void {
@@ -189,23 +200,26 @@ function checkAction(action: unknown, path: string, known: KnownIds, issues: Iss
 /** Kinds of frameworks that can have tasks from before the scenario. */
 const KINDS_WITH_INITIAL_TASKS: readonly string[] = ['marathon', 'batch']
 
-/**
- * Checks the initial executors and tasks of an agent: their framework must exist, and a framework must not have two
- * tasks with the same id.
- */
+/** The framework of an initial task or executor must exist, and be of a kind that can have them. */
+function ownerError(taskOrExecutor: unknown, known: KnownIds): CodedError | null {
+  const id = textOf(taskOrExecutor, 'framework')
+  if (!id) return null
+  const kind = known.frameworks.get(id)
+  if (!kind) return frameworkError(id, known)
+  return KINDS_WITH_INITIAL_TASKS.includes(kind) ? null : coded('startsWithoutTasks', { id, kind })
+}
+
+/** Checks what already runs on an agent when the scenario begins. Task ids must be unique within their framework. */
 function checkInitialTasks({ entry, path }: AgentEntry, known: KnownIds, seenTasks: Set<string>, issues: Issues): void {
-  for (const key of ['executors', 'tasks'] as const)
-    listOf(entry, key).forEach((taskOrExecutor, i) => {
-      const id = textOf(taskOrExecutor, 'framework')
-      if (id === undefined || id === '') return
-      const at = `${path}/${key}/${i}`
-      const kind = known.frameworks.get(id)
-      report(issues, `${at}/framework`, frameworkError(id, known))
-      if (kind && !KINDS_WITH_INITIAL_TASKS.includes(kind))
-        report(issues, `${at}/framework`, coded('startsWithoutTasks', { id, kind }))
-      const taskId = textOf(taskOrExecutor, 'id')
-      if (key !== 'tasks' || !taskId) return
-      if (seenTasks.has(`${id} ${taskId}`)) report(issues, `${at}/id`, coded('duplicateRunningTask', { id }))
-      seenTasks.add(`${id} ${taskId}`)
-    })
+  for (const [i, executor] of listOf(entry, 'executors').entries())
+    report(issues, `${path}/executors/${i}/framework`, ownerError(executor, known))
+  for (const [i, task] of listOf(entry, 'tasks').entries()) {
+    report(issues, `${path}/tasks/${i}/framework`, ownerError(task, known))
+    const framework = textOf(task, 'framework')
+    const taskId = textOf(task, 'id')
+    if (!framework || !taskId) continue
+    const key = `${framework} ${taskId}`
+    if (seenTasks.has(key)) report(issues, `${path}/tasks/${i}/id`, coded('duplicateRunningTask', { id: framework }))
+    seenTasks.add(key)
+  }
 }

@@ -2,11 +2,11 @@
  * A small schema library, similar to Zod. The parser (`read.ts`), the canonical form (`canonical.ts`), the JSON Schema
  * (`schema.ts`) and the TypeScript types of a scenario all come from one description, so they cannot disagree.
  *
- * A value has two types. The user writes `object({ cpus: withDefault(number(), 1) })` as `{ cpus?: number }`, and the
- * parser returns `{ cpus: number }`. Throughout this file, `In` is the written type and `T` is the parsed type.
+ * A value has two types: `In` as the user writes it, and `T` after parsing, when the defaults are filled in. For
+ * `object({ cpus: withDefault(number(), 1) })`, `In` is `{ cpus?: number }` and `T` is `{ cpus: number }`.
  * - A `Spec` is the plain data that describes a JSON value at run time.
- * - A `Shape<T, In>` is a `Spec` that also carries the two types.
- * - A `Key` is a member of an object: its shape, whether it is required, and its default.
+ * - A `Shape<T, In>` is a `Spec` that also carries the two types. The functions in this file build shapes.
+ * - A `Key` describes one property of an object: its shape, whether it is required, and its default.
  */
 import { fieldOf } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
@@ -35,7 +35,7 @@ export type Spec =
 
 export type SpecOfKind<K extends Spec['kind']> = Extract<Spec, { readonly kind: K }>
 
-/** Objects distinguished by the text under the key `by`. */
+/** A discriminated union. `by` names the discriminating key, and `of` has an object for each value of that key. */
 export interface VariantsSpec {
   readonly kind: 'variants'
   readonly by: string
@@ -47,7 +47,7 @@ export interface ObjectSpec {
   readonly keys: Readonly<Record<string, Key<unknown>>>
 }
 
-/** A text with its own grammar, such as resources. `write` returns its canonical text. */
+/** A text with its own grammar, such as resources. `read` parses it, and `write` normalises its spelling. */
 export interface ParsedTextSpec {
   readonly kind: 'parsedText'
   readonly what: Noun
@@ -64,7 +64,7 @@ export type Shape<T, In = unknown> = Spec & { readonly out?: T; readonly in?: In
 /** A shape whose values are the same in the document and after parsing. */
 export type Plain<T> = Shape<T, T>
 
-/** A key of an object: required, optional with a default (in the document's form), or optional without one. */
+/** Built by `required`, `optional` or `withDefault`. */
 export interface Key<T, In = unknown, Need = 'required' | 'optional'> {
   readonly shape: Shape<T, In>
   readonly need: Need
@@ -73,19 +73,19 @@ export interface Key<T, In = unknown, Need = 'required' | 'optional'> {
 
 type Keys = Readonly<Record<string, Key<unknown>>>
 
-export type ParsedKeys<K> = { readonly [P in keyof K]: K[P] extends Key<infer T> ? T : never }
+/** The type of an object with the keys `K` after parsing. Every key is present. */
+export type ParsedKeys<K> = { readonly [Name in keyof K]: K[Name] extends Key<infer T> ? T : never }
 
-type WrittenKey<K> = K extends Key<unknown, infer In> ? In : never
+/** The type of an object with the keys `K` as the user writes it. Only the required keys must be present. */
+export type WrittenKeys<K> = RequiredPart<K> & OptionalPart<K>
 
 type RequiredKey = { readonly need: 'required' }
-type RequiredMembers<K> = { readonly [P in keyof K as K[P] extends RequiredKey ? P : never]: WrittenKey<K[P]> }
-type OptionalMembers<K> = { readonly [P in keyof K as K[P] extends RequiredKey ? never : P]?: WrittenKey<K[P]> }
-export type WrittenKeys<K> = RequiredMembers<K> & OptionalMembers<K>
+type WrittenValue<OneKey> = OneKey extends Key<unknown, infer In> ? In : never
+type RequiredPart<K> = { readonly [P in keyof K as K[P] extends RequiredKey ? P : never]: WrittenValue<K[P]> }
+type OptionalPart<K> = { readonly [P in keyof K as K[P] extends RequiredKey ? never : P]?: WrittenValue<K[P]> }
 
-/** Type of an object after parsing, with its defaults. `S extends unknown` applies it to each member of a union. */
+// The same two types for a whole shape, as in `Parsed<typeof SHAPE>`. `S extends unknown` distributes over a union.
 export type Parsed<S extends ObjectSpec> = S extends unknown ? ParsedKeys<S['keys']> : never
-
-/** Type of an object as the user writes it. */
 export type Written<S extends ObjectSpec> = S extends unknown ? WrittenKeys<S['keys']> : never
 
 export function required<T, In>(shape: Shape<T, In>): Key<T, In, 'required'> {
@@ -96,18 +96,19 @@ export function optional<T, In>(shape: Shape<T, In>): Key<T | undefined, In, 'op
   return { shape, need: 'optional' }
 }
 
-/** An optional key with a default. `value` has the document's form and is parsed like the user's own. */
+/** An optional key with a default. `value` is parsed as if the user had written it. */
 export function withDefault<T, In>(shape: Shape<T, In>, value: unknown): Key<T, In, 'optional'> {
   return { shape, need: 'optional', default: value }
 }
 
-export const integer = (min = 0, max = 1_000_000_000): Plain<number> => ({ kind: 'integer', min, max })
+const MAX_NUMBER = 1_000_000_000
 /** Maximum time in a scenario: about 31 years, far above the 365 days to which Mesos limits a filter. */
 export const MAX_MS = 1_000_000_000_000
 
+export const integer = (min = 0, max = MAX_NUMBER): Plain<number> => ({ kind: 'integer', min, max })
 export const ms = (min = 0): Plain<number> => integer(min, MAX_MS)
-export const number = (min = 0, max = 1_000_000_000): Plain<number> => ({ kind: 'number', min, max, aboveMin: false })
-export const positiveNumber = (): Plain<number> => ({ kind: 'number', min: 0, max: 1_000_000_000, aboveMin: true })
+export const number = (min = 0, max = MAX_NUMBER): Plain<number> => ({ kind: 'number', min, max, aboveMin: false })
+export const positiveNumber = (): Plain<number> => ({ kind: 'number', min: 0, max: MAX_NUMBER, aboveMin: true })
 export const boolean = (): Plain<boolean> => ({ kind: 'boolean' })
 export const constant = <T extends number | string>(value: T): Plain<T> => ({ kind: 'constant', value })
 export const choice = <T extends string>(...of: readonly T[]): Plain<T> => ({ kind: 'choice', of })
@@ -152,7 +153,7 @@ export function parsedText<T>(
   return { kind: 'parsedText', what, read, write }
 }
 
-/** Any JSON object, copied unchanged. It `requires` a text under each of these keys. */
+/** Any JSON object, copied unchanged. The keys listed in `requires` must be present and hold strings. */
 export function anyObject({ requires = [] }: { requires?: readonly string[] } = {}): Plain<ByName<unknown>> {
   return { kind: 'anyObject', required: requires }
 }
@@ -162,15 +163,18 @@ export function textOr<A, B, InA, InB>(ofText: Shape<A, InA>, other: Shape<B, In
   return { kind: 'textOr', text: ofText, other }
 }
 
+/** A discriminated union of objects. Its types are not inferred, so the caller states them. */
 export function variants<T, In = T>(by: string, of: ByName<ObjectSpec>): VariantsSpec & Shape<T, In> {
   return { kind: 'variants', by, of }
 }
 
+/** A union with one member for each entry of `Of`: the keys of that entry, plus its name under the key `Tag`. */
 type Tagged<Tag extends string, Of> = { [Name in keyof Of]: Record<Tag, Name> & WrittenKeys<Of[Name]> }[keyof Of]
 
 /**
- * A shorthand for `variants` that adds the tag to each variant. `tagged('kind', { all: {}, one: { id } })` describes `{
- * kind: 'all' } | { kind: 'one', id }`. Its keys must have no defaults, because it has only the written type.
+ * Like `variants`, but adds the discriminating key to each object and infers the type. For example,
+ * `tagged('kind', { all: {}, one: { id } })` describes `{ kind: 'all' } | { kind: 'one', id }`.
+ * Do not use `withDefault` in it: the parsed type would still show that key as optional.
  */
 export function tagged<Tag extends string, Of extends ByName<Keys>>(tag: Tag, of: Of): Plain<Tagged<Tag, Of>> {
   const specs = Object.entries(of).map(([name, keys]) => [name, object({ [tag]: required(constant(name)), ...keys })])

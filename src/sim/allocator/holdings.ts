@@ -1,18 +1,21 @@
 /**
  * Accounts for the resources that frameworks hold on agents, from the offer until their release.
  *
- * A client is a framework in one role, and a holding is what one client holds on one agent. Its "launched" part runs
- * tasks; the remainder is on offer. For speed, all are rows in parallel arrays: the parameters `agent`, `client` and
- * `holding` are indexes. An agent's holdings are linked through `next` (-1: the end), and so are unused rows.
+ * A client is a framework in one role, and a holding is what one client holds on one agent. For example:
+ * 1. 4 cpus are offered: `holdResources` adds them to the holding.
+ * 2. A task starts with 1 cpu: `changeLaunched` marks that part of the holding as launched.
+ * 3. The other 3 cpus are declined: `releaseHolding` makes them free again.
  *
- * Resources are split into `plain` (unreserved, non-revocable scalars: `width` numbers per row, one column per resource
- * name) and `rest` (a list of all others, such as ports). Source: hierarchical.cpp, trackAllocatedResources,
- * untrackAllocatedResources, trackFrameworkUnderRole, tryUntrackFrameworkUnderRole.
+ * For speed, the parameters `agent`, `client` and `holding` are indexes into parallel arrays (see `holdingRows.ts`).
+ * Resources are kept in two parts. `plain` has the unreserved, non-revocable scalars, as a flat matrix with `width`
+ * columns (cpus, mem, …). `rest` is a list of all others, such as ports.
+ *
+ * Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources, trackFrameworkUnderRole,
+ * tryUntrackFrameworkUnderRole.
  */
 import { assert } from '#base/assert.ts'
-import { growColumns } from '#base/collections.ts'
-import { NO_RESOURCES, type Resources, addResources, subtractResources } from '#model/resources.ts'
-import { containsRest, isEmptyRow } from './amounts.ts'
+import { type Resources, addResources, subtractResources } from '#model/resources.ts'
+import { addHoldingRow, heldAmounts, holdingContains, isEmptyHolding, removeHoldingRow } from './holdingRows.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import type { Amounts } from './tables.ts'
 import { charge, clientFramework, clientRole, replaceCharge, uncharge, untrackIfUnused } from './clients.ts'
@@ -25,18 +28,18 @@ export const CHARGED = 1
 export const UNCHARGED = 0
 type Charging = typeof CHARGED | typeof UNCHARGED
 
-/** Adds resources to a client's holding. `indexHint` only speeds up finding the client in the DRF order. */
+/** Adds resources to a client's holding. `likelySorterIndex` saves searching for the client in its DRF sorter. */
 export function holdResources(
   state: AllocatorState,
   agent: number,
   client: number,
   amounts: Amounts,
   charging: Charging,
-  indexHint = 0,
+  likelySorterIndex = 0,
 ): void {
   changeHolding(state, agent, findOrAddHolding(state, agent, client, charging), amounts, 1)
   refreshFree(state, agent)
-  if (charging === CHARGED) charge(state, client, amounts, indexHint)
+  if (charging === CHARGED) charge(state, client, amounts, likelySorterIndex)
 }
 
 /** Holds resources that run tasks already. */
@@ -51,7 +54,7 @@ export function holdLaunched(
   changeLaunched(state, findHolding(state, agent, client, charging), amounts, 1)
 }
 
-/** Releases resources of a holding, by default all. */
+/** Returns resources of a holding, by default all, to the agent's free resources. */
 export function releaseHolding(
   state: AllocatorState,
   agent: number,
@@ -67,16 +70,23 @@ export function releaseHolding(
   if (isCharged && !framework.roles.has(state.clients.role[client] as number)) untrackIfUnused(state, client)
 }
 
-/** Subtracts resources from a holding, and drops it once it is empty. The caller must call `refreshFree`. */
+/** The first half of a release: the resources are not free yet, so that the caller may move them to another holding. */
 export function subtractFromHolding(state: AllocatorState, agent: number, holding: number, amounts: Amounts): void {
   const { holdings } = state
   assert(holdingContains(state, holding, amounts), 'what is given back was held')
   changeHolding(state, agent, holding, amounts, -1)
   if (holdings.charged[holding] === CHARGED) uncharge(state, holdings.client[holding] as number, amounts)
-  const isEmpty = (holdings.rest[holding] as Resources).length === 0 && isEmptyRow(state, holdings.plain, holding)
-  if (!isEmpty) return
-  unlinkFromAgent(state, agent, holding)
-  recycleRow(state, holding)
+  if (isEmptyHolding(state, holding)) removeHolding(state, agent, holding)
+}
+
+function removeHolding(state: AllocatorState, agent: number, holding: number): void {
+  const { clients, holdings, width } = state
+  // Whatever is still marked as launched must also leave the role's sum.
+  for (let col = 0; col < width; col += 1)
+    addLaunched(state, holding, col, -(holdings.launchedPlain[holding * width + col] as number))
+  const client = holdings.client[holding] as number
+  if (holdings.charged[holding] === CHARGED) clients.holdingCount[client] = (clients.holdingCount[client] as number) - 1
+  removeHoldingRow(state, agent, holding)
 }
 
 /** Marks a part of the held resources as running tasks (`factor` 1) or as on offer again (-1). */
@@ -101,7 +111,7 @@ export function convertHeldResources(
   replaceCharge(state, client, from, to)
 }
 
-/** Row of the resources that a client holds on an agent, or -1. */
+/** Searches the linked list of an agent's holdings. Returns -1 if the client has none there. */
 export function findHolding(state: AllocatorState, agent: number, client: number, charging: Charging): number {
   const { holdings } = state
   for (let row = state.agents.firstHolding[agent] as number; row >= 0; row = holdings.next[row] as number)
@@ -137,33 +147,11 @@ function changeRest(rest: Resources, by: Resources, factor: 1 | -1): Resources {
   return factor === 1 ? addResources(rest, by) : subtractResources(rest, by)
 }
 
-function newRow(state: AllocatorState): number {
-  const { holdings, width } = state
-  if (holdings.firstFreeRow >= 0) {
-    const reused = holdings.firstFreeRow
-    holdings.firstFreeRow = holdings.next[reused] as number
-    return reused
-  }
-  if (holdings.rowCount === holdings.next.length) {
-    const capacity = Math.max(64, 2 * holdings.rowCount)
-    growColumns(holdings, ['next', 'client', 'charged'], capacity)
-    growColumns(holdings, ['plain', 'launchedPlain'], capacity * width)
-  }
-  holdings.rowCount += 1
-  return holdings.rowCount - 1
-}
-
 function findOrAddHolding(state: AllocatorState, agent: number, client: number, charging: Charging): number {
   const known = findHolding(state, agent, client, charging)
   if (known >= 0) return known
-  const { agents, holdings } = state
-  const holding = newRow(state)
-  holdings.next[holding] = agents.firstHolding[agent] as number
-  holdings.client[holding] = client
-  holdings.charged[holding] = charging
-  holdings.rest[holding] = NO_RESOURCES
-  holdings.launchedRest[holding] = NO_RESOURCES
-  agents.firstHolding[agent] = holding
+  const holding = addHoldingRow(state, agent, client)
+  state.holdings.charged[holding] = charging
   if (charging === CHARGED) state.clients.holdingCount[client] = (state.clients.holdingCount[client] as number) + 1
   return holding
 }
@@ -177,40 +165,4 @@ function addLaunched(state: AllocatorState, holding: number, column: number, mil
   if (charged[holding] === UNCHARGED) return
   const { launchedInSubtree } = roleAt(state, clientRole(state, client[holding] as number).topLevelRow)
   launchedInSubtree[column] = (launchedInSubtree[column] ?? 0) + milli
-}
-
-function unlinkFromAgent({ agents, holdings }: AllocatorState, agent: number, holding: number): void {
-  const next = holdings.next[holding] as number
-  let previous = agents.firstHolding[agent] as number
-  if (previous === holding) agents.firstHolding[agent] = next
-  else {
-    while (holdings.next[previous] !== holding) previous = holdings.next[previous] as number
-    holdings.next[previous] = next
-  }
-}
-
-/** Resets the numbers of an empty holding, and adds its row to the unused ones. */
-function recycleRow(state: AllocatorState, holding: number): void {
-  const { clients, holdings, width } = state
-  holdings.plain.fill(0, holding * width, (holding + 1) * width)
-  for (let col = 0; col < width; col += 1)
-    addLaunched(state, holding, col, -(holdings.launchedPlain[holding * width + col] as number))
-  holdings.next[holding] = holdings.firstFreeRow
-  holdings.firstFreeRow = holding
-  const client = holdings.client[holding] as number
-  if (holdings.charged[holding] === CHARGED) clients.holdingCount[client] = (clients.holdingCount[client] as number) - 1
-}
-
-function holdingContains({ holdings, width }: AllocatorState, holding: number, amounts: Amounts): boolean {
-  for (let col = 0; col < width; col += 1) {
-    if ((holdings.plain[holding * width + col] as number) < (amounts.plain[col] ?? 0)) return false
-  }
-  return containsRest(holdings.rest[holding] as Resources, amounts.rest)
-}
-
-function heldAmounts({ holdings, width }: AllocatorState, holding: number): Amounts {
-  return {
-    plain: Array.from(holdings.plain.subarray(holding * width, (holding + 1) * width)),
-    rest: holdings.rest[holding] as Resources,
-  }
 }

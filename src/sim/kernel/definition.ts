@@ -1,10 +1,15 @@
 /**
  * The interface between the kernel of the discrete-event simulator and its components, such as the master or an agent.
- * A component is an XState machine plus its effects: the functions that implement the machine's named actions
- * (ADR 0002). The kernel imports no component; it gets them in a `ClusterDefinition`.
+ * The kernel imports no component; it gets them all in a `ClusterDefinition`.
  *
- * A host runs processes, and the components in a process are its "members". A component may own child machines, as the
- * master has one for each offer. "Machine" means either kind, but only components have data and exchange messages.
+ * What is simulated, from large to small:
+ * - A host runs processes, and a process contains components, which start and end with it.
+ * - A component is an XState state machine with mutable data. It exchanges messages with other components.
+ * - A child machine is a further state machine of a component, and shares that component's data and address. The
+ *   master has one for each offer. "Machine" means a component or a child machine, never a host.
+ *
+ * An effect is the function that implements a named XState action. It changes the simulation through `Api`. The types
+ * named `Action…` are about something else: what the user does in a scenario, such as crashing an agent.
  * The trace is the recording of a simulation: a list of records, and time series.
  */
 import type { ActionRefusal } from '#model/errors/refusal.ts'
@@ -17,7 +22,7 @@ import type { TaskRecord } from '#model/trace/records.ts'
 import type { AnyStateMachine } from 'xstate'
 import type { BulkApi, Machine } from './bulk.ts'
 
-/** Input of a machine: a delivered message (`type` is its name), a timer, the end of a linked process, or an action. */
+/** What a machine receives: a message (`type` is its name), a timer, the end of a process, or a user's action. */
 export interface SimEvent {
   readonly type: string
   /** Id of the message's sender. */
@@ -29,18 +34,19 @@ export interface SimEvent {
   readonly [key: string]: unknown
 }
 
-/** Performs one named action of a machine. `A` is the component's `Api`. */
+/** `A` is the component's `Api`. */
 export type Effect<A> = (api: A, event: SimEvent) => void
 
-/** Effects by the names of a machine's actions. */
+/** Effects by the names of their XState actions. */
 export type Effects<A> = Readonly<Record<string, Effect<A>>>
 
+/** A kind of machine. With the default for `A`, the type accepts a definition whatever `Api` its effects need. */
 export interface Definition<A extends Api<unknown> = never> {
-  /** Unique name. Machines that work on another machine's data have the owner's kind as prefix: `master/offer`. */
+  /** Unique name. That of a child machine begins with its component's kind, as in `master/offer`. */
   readonly kind: string
   readonly machine: AnyStateMachine
   readonly effects: Effects<A>
-  /** Initial state of the component, as plain data. Absent: the machine works on its owner's data. */
+  /** Creates the data of a component. Absent for a child machine. */
   readonly data?: (input: unknown, scenario: Scenario) => A['data']
 }
 
@@ -54,18 +60,19 @@ export interface MachinePlan {
   readonly serviceMs?: number
   /** Initial state of a component that ran before the scenario began: it performs no entry actions. */
   readonly state?: string
-  /** Components whose end the member is notified of from the start (`Api.link`). */
+  /** Ids of the components that this one watches from its start, as if it had called `Api.link`. */
   readonly links?: readonly string[]
 }
 
-/** A process of the simulated operating system: its members start and end together. */
+/** How to start a process. */
 export interface ProcessPlan {
-  /** Deletes the disk that earlier processes of this name left. */
-  readonly wiped?: boolean
+  /** The name of the process. */
   readonly process: string
-  /** The host that the process runs on; `cutLink` separates hosts. */
   readonly host: string
+  /** The components in the process. */
   readonly members: readonly MachinePlan[]
+  /** Whether to delete the disk that earlier processes of this name left. */
+  readonly wiped?: boolean
 }
 
 export interface TimerOptions {
@@ -83,9 +90,10 @@ export interface AllocationEntry {
   readonly json: readonly string[]
 }
 
+/** A change of a task's state, without the fields that the kernel adds to each record, such as its index `i`. */
 export type TaskEntry = Omit<TaskRecord, 'i' | 'at' | 'type' | 'cause'>
 
-/** Bodies by message name. `SentBy[ROLE]` types the messages of a component; the default accepts every message. */
+/** Maps the name of each message that a component may send to the type of its body. This widest form allows all. */
 export type Bodies = Readonly<Record<string, unknown>>
 
 /**
@@ -95,8 +103,8 @@ export type Bodies = Readonly<Record<string, unknown>>
 export interface Focus {
   readonly app: string
   /**
-   * How many of the app's instances serve without the fix. Details are recorded only once the fix works, that is, when
-   * more instances serve than this, or all do. It is -1 for a rerun without a fix, which always records details.
+   * The number of running, healthy and ready instances that the fix must beat. If it is 2, details are recorded only
+   * once 3 instances serve, or all that the app wants. A rerun without a fix has -1, and so always records details.
    */
   readonly serving: number
 }
@@ -110,7 +118,7 @@ export interface Api<Data, Sent = Bodies> {
   /** Id of the machine whose effect runs. */
   readonly id: string
   readonly scenario: Scenario
-  /** The mutable data of the component; a child machine gets its owner's. */
+  /** The mutable data of the component; its child machines share it. */
   readonly data: Data
   /** The machine's XState context. */
   readonly context: object
@@ -121,12 +129,9 @@ export interface Api<Data, Sent = Bodies> {
   /** Cheaper machines and timers for things as numerous as offers. They are held by reference, not found by id. */
   readonly bulk: BulkApi
 
-  /**
-   * Sends a message: over the network to another process, or into the mailbox of the same process in the same instant.
-   * A machine on its owner's data sends under the owner's id.
-   */
+  /** Sends a message to a component: over the network, or without delay if both are in the same process. */
   send<Name extends keyof Sent & string>(to: string, name: Name, body: Sent[Name]): void
-  /** Steps another machine of this process immediately. Returns false if it does not exist or ignored the event. */
+  /** Makes a machine of this process handle an event now. Returns false if it does not exist or ignores the event. */
   sendEvent(id: string, event: SimEvent): boolean
   /** Starts a machine in this process. With `state` it starts there and performs no entry actions. */
   spawn(kind: string, id: string, input: unknown, state?: string): void
@@ -135,7 +140,7 @@ export interface Api<Data, Sent = Bodies> {
   hasMachine(id: string): boolean
   /** A reference to a machine of this process, to read its state without a look-up by id. */
   machine(id: string): Machine | null
-  /** Dotted state of a machine of this process, or null if there is none. */
+  /** The state of a machine of this process, such as `connected.active`; null if there is no such machine. */
   stateOf(id: string): string | null
   contextOf(id: string): object | null
 
@@ -151,14 +156,14 @@ export interface Api<Data, Sent = Bodies> {
   intern(text: string): number
   uuid(): string
 
-  /** Subscribes this component to the end of the process of `to`: it receives `exited`. */
+  /** Watches another component, as in libprocess: when the process of `to` ends, this component receives `exited`. */
   link(to: string): void
   /** As `link`, but `exited` may arrive before the peer's last messages: an HTTP stream has a connection of its own. */
   linkStream(to: string): void
   unlink(to: string): void
   /** Closes the connection of a component that linked to this one; the component receives `exited`. */
   hangUp(watcher: string): void
-  /** Whether the component's process runs. Only for facts that an operating system knows about its own host. */
+  /** Whether the component's process runs. This bypasses the network, so it is meant for the caller's own host. */
   isUp(id: string): boolean
 
   startProcess(plan: ProcessPlan): void
@@ -184,7 +189,7 @@ export interface Api<Data, Sent = Bodies> {
 /** The kernel's functions for performing a user's action. */
 export interface ActionApi extends WorldView {
   hasMachine(id: string): boolean
-  /** Steps a component with an event. Returns false if it ignored the event. */
+  /** Makes a component handle an event now. Returns false if it ignored the event. */
   sendEvent(id: string, event: SimEvent): boolean
   startProcess(plan: ProcessPlan): void
   endProcess(process: string): void

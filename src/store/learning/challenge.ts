@@ -1,6 +1,6 @@
 /**
  * A challenge is a lesson in which the learner must reach a goal by changing the scenario. These are its commands: show
- * the sample solution, retry, and open the next challenge.
+ * the sample solution, play to a time, retry, and open the next challenge.
  *
  * A branch is a variant of the scenario with its own simulated run. The first (root) branch starts with the lesson's
  * scenario. The cursor is the moment of the run on the screen.
@@ -51,14 +51,10 @@ export function openSampleSolution(app: App, { scenario }: Lesson, solution: Goa
   if (!document) return false
   const { lang, cursor } = app.store.getState()
   const changeAtMs = identicalUntilMs(scenario, document)
-  // If the cursor is past the solution's first change, it moves back, so that the learner sees the change happen.
+  // If the cursor is past the solution's first change, it goes back to 1 ms before, so that the learner sees it.
   const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
-  openBranch(
-    app,
-    document,
-    { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_NAME_TEMPLATE },
-    { atMs },
-  )
+  const name = { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_NAME_TEMPLATE }
+  openBranch(app, document, name, { atMs })
   return true
 }
 

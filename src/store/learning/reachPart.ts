@@ -6,48 +6,48 @@
  */
 import { findPartPositions, isScripted, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson, Task } from '#model/lesson/document.ts'
-import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
 import { branchNameFromText, performAction } from './lessonAnswer.ts'
 import { type SearchResult, simulateUntil } from './lessonSearch.ts'
 
-/** Solves the open exercises before a part, and returns the part's stop. */
-export async function solveExercisesUpToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
-  const branch = () => currentBranch(app.store.getState())
-  const isBuiltIn = lesson.id !== undefined
-  for (const [earlierPart, { task: exercise }] of lesson.parts.slice(0, part).entries()) {
+/**
+ * Solves the open exercises before a part, and returns the part's stop. Returns `cancelled` if the user does something
+ * else meanwhile, and `missing` if the run never reaches a stop.
+ */
+export async function solveExercisesUpToPart(app: App, lesson: Lesson, targetPart: number): Promise<SearchResult> {
+  for (const [part, { task: exercise }] of lesson.parts.slice(0, targetPart).entries()) {
     if (!exercise) continue
-    const stop = await simulateToPart(app, lesson, earlierPart)
+    const stop = await simulateToPart(app, lesson, part)
     if (stop === 'cancelled' || stop === 'missing') return stop
-    const isSolved = () => findPartPositions(lesson, branch().trace)[earlierPart]?.done !== null
-    if (isSolved()) continue
+    if (isSolved(app, lesson, part)) continue
 
-    // The user may have made an attempt whose effect is not simulated yet. Normally we assume that it works. But a
-    // built-in lesson can have changed since an earlier release stored the attempt, so there we simulate to find out.
-    const { document } = branch()
+    const { document } = branchOf(app)
     const attempt = findAttempt(document, exercise, stop)
-    if (attempt && !isBuiltIn) continue
-    if (attempt) {
-      const isOutcomeKnown = () => isSolved() || branch().simulatedUntilMs > attempt.atMs + TASK_EFFECT_MS
-      // `simulateUntil` goes on until its callback returns a position. Which one does not matter here.
-      const search = await simulateUntil(app, () => (isOutcomeKnown() ? stop : null))
-      if (search === 'cancelled') return search
-      // While we waited, a second jump may have added the solution to the scenario document.
-      if (isSolved() || branch().document !== document) continue
+    if (!attempt) {
+      app.playback.pauseAt(stop)
+      performSolution(app, lesson, part)
+    } else if (mustVerifyAttempts(lesson)) {
+      if ((await simulateAttempt(app, lesson, part, attempt)) === 'cancelled') return 'cancelled'
+      const wasEditedMeanwhile = branchOf(app).document !== document // A second jump may have added the solution.
+      if (!isSolved(app, lesson, part) && !wasEditedMeanwhile) solveOnNewBranch(app, lesson, part, attempt)
     }
-
-    app.playback.pauseAt(stop)
-    if (attempt) branchBeforeAttempt(app, lesson, exercise, stop)
-    performSolution(app, lesson, earlierPart)
   }
-  return simulateToPart(app, lesson, part)
+  return simulateToPart(app, lesson, targetPart)
+}
+
+const branchOf = (app: App) => currentBranch(app.store.getState())
+
+/** Whether the run, as far as it is simulated, has the record (`done`) that completes the part's exercise. */
+function isSolved(app: App, lesson: Lesson, part: number): boolean {
+  return findPartPositions(lesson, branchOf(app).trace)[part]?.done !== null
 }
 
 /** Simulates until the run contains the part's stop, without solving any exercise. */
 export function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
-  const findStop = () => findPartPositions(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
-  return simulateUntil(app, findStop, lesson.parts[part]?.moment)
+  const findStop = () => findPartPositions(lesson, branchOf(app).trace)[part]?.stop ?? null
+  return simulateUntil(app, findStop, /* limits the search */ lesson.parts[part]?.moment)
 }
 
 /** Performs the solution of a part's exercise at the playback position. */
@@ -61,17 +61,38 @@ export function performSolution(app: App, lesson: Lesson, part: number): void {
 /** A branch is named by the exercise's instruction, without its final period. */
 const branchNameFor = (app: App, exercise: Task) => branchNameFromText(app, exercise.text, /* omit */ /[.。]$/)
 
-/** The user's attempt at an exercise: the first action after its stop, if it is of the solution's kind. */
-function findAttempt({ actions }: ScenarioDocument, exercise: Task, stop: Cursor): Action | null {
-  const nextAction = actions?.find(({ atMs }) => atMs > stop.at)
-  return nextAction?.do === exercise.solution.do ? nextAction : null
+/** An action at `atMs` with which the user has tried to solve the exercise that was set at `stop`. */
+interface Attempt {
+  readonly exercise: Task
+  readonly stop: Cursor
+  readonly atMs: number
 }
 
-/** Leaves the user's run as it is, and continues on a copy that has only the lesson's own actions after `stop`. */
-function branchBeforeAttempt(app: App, lesson: Lesson, exercise: Task, stop: Cursor): void {
-  const { document } = currentBranch(app.store.getState())
+/** The first action after the stop counts as an attempt if it is of the same kind as the solution. */
+function findAttempt({ actions }: ScenarioDocument, exercise: Task, stop: Cursor): Attempt | null {
+  const nextAction = actions?.find(({ atMs }) => atMs > stop.at)
+  return nextAction?.do === exercise.solution.do ? { exercise, stop, atMs: nextAction.atMs } : null
+}
+
+/**
+ * We normally assume that an attempt will work once it is simulated. But a built-in lesson, which is one with an id,
+ * can have changed since an earlier release stored the attempt.
+ */
+const mustVerifyAttempts = (lesson: Lesson): boolean => lesson.id !== undefined
+
+/** Simulates until the attempt has solved the exercise, or has had enough time to. Then returns the exercise's stop. */
+function simulateAttempt(app: App, lesson: Lesson, part: number, { atMs, stop }: Attempt): Promise<SearchResult> {
+  const isOutcomeKnown = () => isSolved(app, lesson, part) || branchOf(app).simulatedUntilMs > atMs + TASK_EFFECT_MS
+  return simulateUntil(app, () => (isOutcomeKnown() ? stop : null))
+}
+
+/** Keeps the user's failed attempt, and solves the exercise on a copy without the user's actions after `stop`. */
+function solveOnNewBranch(app: App, lesson: Lesson, part: number, { exercise, stop }: Attempt): void {
+  app.playback.pauseAt(stop)
+  const { document } = branchOf(app)
   const actions = (document.actions ?? []).filter((action) => action.atMs <= stop.at || isScripted(lesson, action))
   const name = branchNameFor(app, exercise)
   app.intents.branchHere(name)
   app.intents.edit({ ...document, actions }, name)
+  performSolution(app, lesson, part)
 }

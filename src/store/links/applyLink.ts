@@ -1,7 +1,9 @@
 /**
- * Shows a decoded link: its scenario, view, markers, comparison, lesson and position. The user may already have work on
- * that scenario in a workspace, which holds a scenario's variants (branches). So the link's document is shown in the
- * first of these that has it:
+ * Makes the page show what a link describes: a scenario document, a position in its run, and view settings. `Opener`
+ * gives access to the page: `writer.session` is its state, and `intents` are the commands that change it.
+ *
+ * A workspace holds the user's variants (branches) of a scenario, and is stored in the browser. So that the user finds
+ * their earlier work again, the link's document is shown in the first of these that contains it:
  * 1. the open workspace;
  * 2. the workspace that the browser's history entry names, after Back, Forward or a reload;
  * 3. the newest stored workspace;
@@ -21,9 +23,9 @@ import { seekToLinkPosition } from './linkPosition.ts'
 import { findBranchByDocument, findWorkspace, type Opener, playFromStart, sameDocument } from './opening.ts'
 
 export interface OpenLinkOptions {
-  /** Whether to search the stored workspaces for the scenario. */
+  /** Whether to search the stored workspaces for the document (step 3). */
   readonly restore: boolean
-  /** Id of the workspace in the state of the history entry. */
+  /** Id of the workspace that the history entry names (step 2). */
   readonly workspace?: string | null
   /** The page has just been loaded or reloaded, so the stored workspace may be newer than the address. */
   readonly isPageLoad?: boolean
@@ -37,7 +39,7 @@ export interface OpenLinkOptions {
 type LinkedScenario = NonNullable<DecodedLink['scenario']>
 
 interface Destination extends LinkedScenario {
-  /** Where the cursor waits until `seekToLinkPosition` has found the exact record. Null if the link names none. */
+  /** The playback position to start with; null if the link has none. */
   readonly cursor: Cursor | null
 }
 
@@ -46,20 +48,15 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
   const { scenario, view } = link
   if (!scenario) return
   const position = options.savedPosition ?? link.position
-  // A hand-written link may omit the time, which is then negative.
-  const cursor = position ? { ordinal: position.ordinal, at: Math.max(0, position.at) } : null
-  const destination = { ...scenario, cursor }
-  // The view comes first, so that only the code of the link's view is downloaded.
-  intents.setView(viewFromLink(link, preferredFigure(opener.storage, writer.session.embed)))
+  const destination = { ...scenario, cursor: position ? provisionalCursor(position) : null }
+  // The view is set before the scenario opens, so that the page does not download the code of another diagram.
+  const defaultDiagram = preferredFigure(opener.storage, writer.session.embed)
+  intents.setView(viewFromLink(link, defaultDiagram))
   const isShown = fitsOpenWorkspace(writer.session, scenario, options) && tryShowInOpenWorkspace(opener, destination)
   if (!isShown) await showInOtherWorkspace(opener, destination, options)
 
-  if (view.markers !== undefined)
-    intents.setMarkers(mergeMarkers(currentBranch(writer.session).markers, parseMarkers(view.markers)))
-  const lang = LANGS.find((known) => known === view.lang)
-  if (lang) intents.setLang(lang)
-  intents.select(parseSelection(view.selection))
-  compareWith(link.compared ? prepareComparison(opener, link.compared) : null)
+  applyViewDetails(opener, link)
+  // The seek may need a long simulation, so we do not await it. Only the link's lesson, if any, waits for it.
   const positionReached = position ? seekToLinkPosition(opener, position) : null
   opener.openLesson(link, positionReached)
   // Playing would distract from what the link's author wants to show, such as a note (`briefing`).
@@ -67,6 +64,23 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
   if (options.autoplay && !pointsAtSomething) playFromStart(opener)
 }
 
+/** Where playback waits until `seekToLinkPosition` has found the exact record. */
+function provisionalCursor({ ordinal, at }: LinkPosition): Cursor {
+  return { ordinal, at: Math.max(0, at) } // `at` is -1 if the link gives only the index of the record.
+}
+
+/** Applies the link's timeline markers, language, selection and comparison to the scenario that is now open. */
+function applyViewDetails(opener: Opener, { view, compared }: DecodedLink): void {
+  const { writer, intents } = opener
+  if (view.markers !== undefined)
+    intents.setMarkers(mergeMarkers(currentBranch(writer.session).markers, parseMarkers(view.markers)))
+  const lang = LANGS.find((known) => known === view.lang)
+  if (lang) intents.setLang(lang)
+  intents.select(parseSelection(view.selection))
+  compareWith(compared ? prepareComparison(opener, compared) : null)
+}
+
+/** Whether a workspace is open that stems from the same built-in scenario, and the history entry names no other. */
 function fitsOpenWorkspace(session: Session, { base }: LinkedScenario, { workspace }: OpenLinkOptions): boolean {
   const namesOtherWorkspace = Boolean(workspace) && workspace !== session.workspace
   return session.branchIds.length > 0 && session.base === base && !namesOtherWorkspace
@@ -90,11 +104,10 @@ async function showInOtherWorkspace(opener: Opener, destination: Destination, op
   if (options.workspace) {
     const workspaces = await persistence.workspaceStore()
     const fromHistory = await workspaces.open(options.workspace)
-    if (fromHistory && restoreWorkspace(writer, fromHistory)) {
-      // After a reload, a different document has edits that had not reached the URL yet. They must not be undone.
-      const hasNewerEdits = options.isPageLoad && !sameDocument(currentBranch(writer.session).document, document)
-      if (hasNewerEdits || tryShowInOpenWorkspace(opener, destination)) return
-    }
+    const isRestored = fromHistory && restoreWorkspace(writer, fromHistory)
+    // The URL lags behind edits. So if the documents differ after a reload, the stored one is newer and stays.
+    if (isRestored && options.isPageLoad && !sameDocument(currentBranch(writer.session).document, document)) return
+    if (isRestored && tryShowInOpenWorkspace(opener, destination)) return
   }
   const newest = options.restore ? await findWorkspace(opener, document, base) : null
   if (newest && restoreWorkspace(writer, newest, cursor)) return
@@ -109,8 +122,8 @@ async function showInOtherWorkspace(opener: Opener, destination: Destination, op
 function prepareComparison({ writer, intents }: Opener, { document, names }: LinkCompared): string | null {
   const [currentName, comparedName] = names
   const current = currentBranch(writer.session)
-  const hasDefaultName = current.parent === null && current.isNamed !== true
-  if (currentName !== null && hasDefaultName) intents.renameBranch(current.id, currentName)
+  const isUnnamedRoot = current.parent === null && current.isNamed !== true
+  if (currentName !== null && isUnnamedRoot) intents.renameBranch(current.id, currentName)
   const existingId = findBranchByDocument(writer.session, document)
   return existingId === current.id ? null : (existingId ?? addBranch(writer, document, comparedName))
 }

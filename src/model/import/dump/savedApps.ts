@@ -46,8 +46,8 @@ function sourceOf(apps: SavedApps, marathons: readonly Marathon[], saved: SavedB
     const identityScore = Number(saved.frameworkIds.includes(framework.id)) * 2 + Number(framework.name === 'marathon')
     return { marathon, shared, coverage: shared / (running.size || 1), identityScore }
   })
-  return scored.sort((a, b) => b.shared - a.shared || b.coverage - a.coverage || b.identityScore - a.identityScore)[0]
-    ?.marathon
+  scored.sort((a, b) => b.shared - a.shared || b.coverage - a.coverage || b.identityScore - a.identityScore)
+  return scored[0]?.marathon
 }
 
 /** The saved apps of each Marathon. Other frameworks have no entry. */

@@ -1,9 +1,9 @@
 /**
  * Log patterns for failures of a task after its launch.
  *
- * A row is [pattern, source file, example line]. Its group says how a matching line is reported:
+ * A row is [pattern, upstream file (and release), example line]. Its group says how a match is reported:
  * - `provenCause`: as certain, unless a later line shows recovery (recoveries.ts).
- * - `irreversibleCause`: as certain, whatever follows. A disconnected agent can return, but one that is marked gone cannot.
+ * - `irreversibleCause`: as certain, whatever follows. For example, an agent that is marked gone cannot return.
  * - `guessedCause`: as a guess. `guessedCauseAfter(n, …)` needs n such lines.
  *
  * A pattern must begin with literal text, by which it is indexed. A condition on the text before that, such as the name

@@ -12,12 +12,13 @@ import { type StepPattern, stepPattern } from './pattern.ts'
 import type { Recovery } from './recoveries.ts'
 
 /** Without a `meaning`, the line only tells which program wrote the log, and which tasks and executors exist. */
-function progress(program: Program | null, source: string, meaning: { step?: number; recovery?: Recovery } = {}) {
-  return stepPattern(program, source, { kind: 'progress', ...meaning })
+function progress(program: Program | null, regex: string, meaning: { step?: number; recovery?: Recovery } = {}) {
+  return stepPattern(program, regex, { kind: 'progress', ...meaning })
 }
 
-const taskRecovery = (program: Program | null, source: string, recovery: Recovery) =>
-  stepPattern(program, source, { kind: 'taskRecovery', recovery })
+/** A line that resolves the problems of the one task that it is about. */
+const taskRecovery = (program: Program | null, regex: string, recovery: Recovery) =>
+  stepPattern(program, regex, { kind: 'taskRecovery', recovery })
 
 /** The first pattern that matches counts. */
 export const STEP_PATTERNS: readonly StepPattern[] = [

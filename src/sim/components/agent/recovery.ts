@@ -1,4 +1,12 @@
-/** Recovers a restarted agent from its disk, and reconnects its executors. Source: slave.cpp, recover, _recover. */
+/**
+ * The actions of the agent's state `recovering` (`machine.ts`), through which it passes at every start:
+ * 1. `recover` rebuilds the frameworks, executors and tasks from the disk. If there are none, recovery is over.
+ * 2. `reconnectExecutors` asks the surviving executors to re-register, and `reconnectAgain` repeats that request.
+ * 3. `killUnregisteredExecutors` ends the recovery when the time for re-registering is up.
+ *
+ * `executor.machine` is the id of the agent's state machine for an executor, and `executor.driver` is the address of
+ * the executor itself. Source: slave.cpp, recover, _recover.
+ */
 import type { SeenStatus, Task, TaskInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Effects } from '../../kernel/definition.ts'
@@ -24,37 +32,26 @@ const UNKNOWN_CONTAINER = {
   status: -1,
 }
 
+/** The state of a recovered executor that has not re-registered yet. */
+const AWAITING_REREGISTRATION = 'registering.returning'
+
 export const RECOVERY_EFFECTS = {
-  /** Reads the disk. Without frameworks to recover, the agent continues at once. */
   recover: (api) => {
-    applyRebootOrNewId(api)
-    const isFirstStart = api.disk['begun'] === undefined
-    api.disk['begun'] = true
-    const ranBeforeScenario = api.data.spec.agentId !== null
-    if (isFirstStart && ranBeforeScenario) {
-      restoreInitialTasks(api)
-      api.sendEvent(api.id, { type: 'recovered', slaveId: api.data.info.id })
-      return
-    }
-    const { slaveId, frameworks, images } = agentDisk(api)
-    const { data } = api
-    for (const [image, pullEndsAt] of Object.entries(images)) data.images.set(image, Math.min(pullEndsAt, api.now))
-    if (slaveId !== null) data.info = { ...data.info, id: slaveId }
-    for (const file of Object.values(frameworks)) recoverFramework(api, file)
-    destroyOrphans(api)
-    recoverSandboxes(api)
-    if (data.frameworks.size === 0) api.sendEvent(api.id, { type: 'recovered', slaveId })
-    else api.startTimer('containerRecovery', CONTAINER_RECOVERY_MS, { type: 'containersRecovered', slaveId })
+    const { isNew, rebooted, agentId: idFromBeforeScenario } = api.data.spec
+    if (isNew) forgetIdentity(api)
+    if (rebooted) endAllContainers(api)
+    const isFirstStart = !api.disk['hasStarted']
+    api.disk['hasStarted'] = true
+    if (isFirstStart && idFromBeforeScenario !== null) recoverFromScenario(api)
+    else recoverFromDisk(api)
   },
   /** Asks v0 executors to re-register; v1 executors subscribe by themselves. Ended executors are detected at once. */
   reconnectExecutors: (api) => {
-    const { executorReregistrationTimeoutMs: timeoutMs, executorReregistrationRetryIntervalMs: retryMs } =
-      api.data.spec.flags
-    api.startTimer('executorReregistrationTimeout', timeoutMs)
-    if (retryMs !== null) api.startTimer('executorReregistrationRetry', retryMs)
+    api.startTimer('executorReregistrationTimeout', api.data.spec.flags.executorReregistrationTimeoutMs)
+    startRetryTimer(api)
     for (const executor of executorsOf(api.data)) {
       if (api.isUp(executor.driver)) {
-        api.link(executor.driver)
+        api.link(executor.driver) // `executorExited` runs when this link breaks.
         askToReregister(api, executor)
       } else {
         if (api.data.spec.rebooted === true) executor.termination = UNKNOWN_CONTAINER
@@ -63,23 +60,45 @@ export const RECOVERY_EFFECTS = {
     }
   },
   reconnectAgain: (api) => {
-    const retryMs = api.data.spec.flags.executorReregistrationRetryIntervalMs
-    if (retryMs !== null) api.startTimer('executorReregistrationRetry', retryMs)
+    startRetryTimer(api)
     for (const executor of executorsOf(api.data))
-      if (api.stateOf(executor.machine) === 'registering.returning') askToReregister(api, executor)
+      if (api.stateOf(executor.machine) === AWAITING_REREGISTRATION) askToReregister(api, executor)
   },
-  /** Kills executors that have not re-registered in time. Source: slave.cpp, reregisterExecutorTimeout. */
+  /** Executors that have re-registered ignore `notReturned`. Source: slave.cpp, reregisterExecutorTimeout. */
   killUnregisteredExecutors: (api) => {
     for (const executor of executorsOf(api.data)) api.sendEvent(executor.machine, { type: 'notReturned' })
-    if (agentDisk(api).draining) drainAll(api)
+    if (agentDisk(api).draining) drainAll(api) // Continues a drain that the restart interrupted.
   },
-  /** Called when the link to an executor's driver breaks. The end of its container is detected a moment later. */
+  /** Also runs outside recovery. `event.peer` is the address of the executor that has ended. */
   executorExited: (api, event) => {
     for (const executor of executorsOf(api.data))
       if (executor.driver === event.peer) api.sendEvent(executor.machine, { type: 'exited' })
   },
   stopRecovering: (api) => api.cancelTimer('executorReregistrationRetry'),
 } satisfies Effects<AgentApi>
+
+function endAllContainers(api: AgentApi): void {
+  for (const key of Object.keys(agentDisk(api).containers)) api.endProcess(containerProcessId(key, agentId(api)))
+}
+
+/** For an agent that was already running when the scenario began: the scenario lists its tasks. */
+function recoverFromScenario(api: AgentApi): void {
+  restoreInitialTasks(api)
+  api.sendEvent(api.id, { type: 'recovered', slaveId: api.data.info.id })
+}
+
+function recoverFromDisk(api: AgentApi): void {
+  const { slaveId, frameworks, images } = agentDisk(api)
+  const { data } = api
+  // An image whose pull was interrupted by the restart counts as pulled from now on.
+  for (const [image, pullEndsAt] of Object.entries(images)) data.images.set(image, Math.min(pullEndsAt, api.now))
+  if (slaveId !== null) data.info = { ...data.info, id: slaveId }
+  for (const file of Object.values(frameworks)) recoverFramework(api, file)
+  destroyOrphans(api)
+  recoverSandboxes(api)
+  if (data.frameworks.size === 0) api.sendEvent(api.id, { type: 'recovered', slaveId })
+  else api.startTimer('containerRecovery', CONTAINER_RECOVERY_MS, { type: 'containersRecovered', slaveId })
+}
 
 function recoverFramework(api: AgentApi, file: FrameworkFile): void {
   const { id, info, pid } = file
@@ -106,7 +125,7 @@ function recoveredExecutor(api: AgentApi, framework: FrameworkEntry, file: Execu
   const executor = new ExecutorEntry(agentId(api), framework, file)
   executor.pid = file.pid
   executor.hasSentUpdate = file.hasSentUpdate
-  executor.everSentTask = file.hasSentUpdate
+  executor.everSentTask = file.hasSentUpdate // Not stored, but an update proves that the executor was sent a task.
   for (const taskInfo of Object.values(file.tasks)) {
     const task = recoveredTask(api, executor, taskInfo)
     const bucket = isTerminal(task.state) ? executor.terminated : executor.launched
@@ -137,13 +156,9 @@ function destroyOrphans(api: AgentApi): void {
   }
 }
 
-/** Ends the containers of a rebooted host, and removes the old identity of a new agent. */
-function applyRebootOrNewId(api: AgentApi): void {
-  const { rebooted, isNew } = api.data.spec
-  const disk = agentDisk(api)
-  if (isNew === true) forgetIdentity(api)
-  if (rebooted !== true) return
-  for (const key of Object.keys(disk.containers)) api.endProcess(containerProcessId(key, agentId(api)))
+function startRetryTimer(api: AgentApi): void {
+  const retryMs = api.data.spec.flags.executorReregistrationRetryIntervalMs
+  if (retryMs !== null) api.startTimer('executorReregistrationRetry', retryMs)
 }
 
 function askToReregister(api: AgentApi, executor: ExecutorEntry): void {

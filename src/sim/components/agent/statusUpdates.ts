@@ -48,17 +48,8 @@ export function makeUpdate(api: AgentApi, fields: AgentStatusFields): StatusUpda
   const timestamp = secondsAt(api.now)
   const uuid = api.uuid()
   const executorField = fields.executorId === undefined ? {} : { executorId: fields.executorId }
-  const status = {
-    taskId,
-    state,
-    message,
-    source: 'SOURCE_SLAVE',
-    reason,
-    slaveId,
-    ...executorField,
-    timestamp,
-    uuid,
-  } as const
+  const source = 'SOURCE_SLAVE'
+  const status = { taskId, state, message, source, reason, slaveId, ...executorField, timestamp, uuid } as const
   return { frameworkId, ...executorField, slaveId, status, timestamp, uuid }
 }
 
@@ -146,7 +137,7 @@ export function executorUpdate(api: AgentApi, event: Received<'agent', 'StatusUp
 /** Handles an update over HTTP. A refused one is answered with an error status. Source: slave/http.cpp, executor. */
 export function executorCallUpdate(api: AgentApi, event: Received<'agent', 'UPDATE'>): void {
   const { frameworkId, executorId } = event.body
-  const status = devolve<TaskStatus>(event.body.status)
+  const status = devolve<TaskStatus>(event.body.status) // From the v1 form to the v0 form.
   const from = event.from ?? ''
   const executor = executorOf(api.data, frameworkId, executorId)
   if (!executor || status.uuid === undefined || status.state === 'TASK_STAGING') return api.send(from, '400', {})

@@ -58,7 +58,7 @@ export function updateTaskState(executor: ExecutorEntry, status: TaskStatus): bo
   return true
 }
 
-/** Records the last forwarded status. Returns the task's newest state, which each update also contains. */
+/** Records the last forwarded status. Returns the task's newest state, for the update's `latest_state`. */
 export function markForwarded(executor: ExecutorEntry, status: TaskStatus): string | null {
   const bucket = executor.launched.has(status.taskId) ? executor.launched : executor.terminated
   const task = bucket.get(status.taskId)

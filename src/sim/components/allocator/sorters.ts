@@ -18,7 +18,7 @@ import { scenarioFrameworkId } from './series.ts'
 
 const QUOTA_STAGE = 1
 
-/** Writes the snapshot after an allocation run, unless the run offered nothing or had only one candidate. */
+/** Writes the snapshot after an allocation run, unless it offered nothing or there was nobody to compete with. */
 export function writeSortersOfRun(api: AllocatorApi, plan: AllocationPlan): void {
   if (!api.recordsSeries || plan.grants.length === 0) return
   const candidateCount = api.data.state.roles.reduce((sum, role) => sum + (role.sorter?.leaves.size ?? 0), 0)

@@ -25,7 +25,7 @@ function sendToMaster(api: LibraryApi, event: Received<'driver', 'send'>): void 
   api.send(MASTER, type, body)
 }
 
-function toScheduler(api: LibraryApi, type: string, body: unknown): void {
+function sendToScheduler(api: LibraryApi, type: string, body: unknown): void {
   api.send(api.data.scheduler, 'received', { events: [{ type, body }] })
 }
 
@@ -37,7 +37,7 @@ const STATUS_LINES = { 400: '400 Bad Request', 401: '401 Unauthorized', 403: '40
 /** Turns a response that a retry cannot change into an ERROR event. Source: scheduler.cpp, __send. */
 function reportRefusal(api: LibraryApi, { type, body }: Refusal, call: string): void {
   const message = `Received unexpected '${STATUS_LINES[type]}' (${body.message ?? ''}) for ${call}`
-  toScheduler(api, 'ERROR', { message })
+  sendToScheduler(api, 'ERROR', { message })
 }
 
 export const LIBRARY_EFFECTS = {
@@ -47,12 +47,12 @@ export const LIBRARY_EFFECTS = {
   connect: (api) => api.sendEvent(api.id, { type: api.isUp(MASTER) ? 'bothUp' : 'connectFailed' }),
   linkMaster: (api) => {
     api.data.unansweredCalls = []
-    api.link(MASTER)
+    api.link(MASTER) // The library gets the event `exited` if the master ends.
   },
   notifyConnected: (api) => api.send(api.data.scheduler, 'connected', {}),
   notifyDisconnected: (api) => api.send(api.data.scheduler, 'disconnected', {}),
   sendToMaster: on('send', sendToMaster),
-  passToScheduler: (api, event) => toScheduler(api, event.type, event.body),
+  passToScheduler: (api, event) => sendToScheduler(api, event.type, event.body),
   forgetAnsweredCall: (api) => void api.data.unansweredCalls.shift(),
   reportRefusedSubscribe: on(['400', '401', '403'], (api: LibraryApi, event: Refusal) =>
     reportRefusal(api, event, 'SUBSCRIBE'),

@@ -45,10 +45,7 @@ export const libraryMachine = library.createMachine({
         delayed: {
           entry: 'startConnectDelay',
           exit: cancel('connectDelay'),
-          on: {
-            connectDelay: { target: 'connecting' },
-            leaderLost: { target: 'disconnected' },
-          },
+          on: { connectDelay: { target: 'connecting' }, leaderLost: { target: 'disconnected' } },
         },
         connecting: {
           entry: ['linkMaster', 'connect'],
@@ -57,6 +54,7 @@ export const libraryMachine = library.createMachine({
             connectFailed: { target: 'disconnected', actions: 'findLeader' },
           },
         },
+        // Both connections are open.
         linked: {
           initial: 'connected',
           states: {

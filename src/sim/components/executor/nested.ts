@@ -1,6 +1,8 @@
 /**
- * The launch of a nested container, which the agent performs for the default executor: pull, fetch, start. Source:
- * default_executor.cpp, __launchGroup.
+ * Simulates the launch of a nested container, which holds one task of the default executor: the agent pulls the image,
+ * fetches the URIs and starts the container. `beginNestedLaunch` computes the duration and the outcome in advance. The
+ * state machine decides nothing; it shows the user how far the downloads are.
+ * Source: default_executor.cpp, __launchGroup.
  */
 import { setup } from 'xstate'
 import { nextInt } from '#base/rng.ts'
@@ -11,8 +13,9 @@ import { defineComponent } from '../define.ts'
 import type { ExecutorApi } from './data.ts'
 
 interface Downloads {
-  /** Null without a pull; likewise `fetchMs`. */
+  /** Time until the image is pulled; null if there is no pull to wait for. */
   readonly pullMs: number | null
+  /** Time to fetch all URIs; null if nothing is fetched. */
   readonly fetchMs: number | null
   readonly failing: 'pull' | 'fetch' | null
 }
@@ -68,23 +71,32 @@ function containerMachineId(api: ExecutorApi, taskId: string): string {
   return `${api.id}/container:${taskId}`
 }
 
-function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo): Downloads {
-  const { agent, fetchMs: fetchRangeMs, pulls = [] } = api.data.input
-  // `pulls` covers the tasks that the executor started with. A later task reuses the pull of the same image.
+/**
+ * The image pull that a task waits for, if any. The agent lists in `pulls` what it pulls for the executor's first
+ * tasks. A task that arrives later shares the pull of the same image, unless that has succeeded already.
+ */
+function awaitedPull({ data, now }: ExecutorApi, { taskId, container }: TaskInfo) {
+  const { pulls = [] } = data.input
   const ownPull = pulls.find((pull) => pull.taskId === taskId)
-  const pull = ownPull ?? pulls.find(({ image }) => image === container?.image)
-  const pullLeftMs = Math.max(0, (pull?.endsAt ?? 0) - api.now)
-  if (pull?.fails === true) return { pullMs: pullLeftMs, fetchMs: null, failing: 'pull' }
-  const waitsForPull = ownPull !== undefined || pullLeftMs > 0
-  const pullMs = waitsForPull ? pullLeftMs : null
-  const uris = command?.uris ?? []
-  if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
-  const { steps: failingSteps } = failuresOfCommand(api, agent, command)
-  const totalFetchMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchRangeMs), 0)
-  return { pullMs, fetchMs: totalFetchMs, failing: failingSteps.includes('fetch') ? 'fetch' : null }
+  if (ownPull) return ownPull
+  const sharedPull = pulls.find(({ image }) => image === container?.image)
+  return sharedPull && (sharedPull.fails || sharedPull.endsAt > now) ? sharedPull : null
 }
 
-/** Decides the launch's duration and outcome at once. The spawned machine only shows the downloads' progress. */
+function downloadsOf(api: ExecutorApi, task: TaskInfo): Downloads {
+  const pull = awaitedPull(api, task)
+  const pullMs = pull ? Math.max(0, pull.endsAt - api.now) : null
+  if (pull?.fails) return { pullMs, fetchMs: null, failing: 'pull' }
+
+  const uriCount = task.command?.uris?.length ?? 0
+  if (uriCount === 0) return { pullMs, fetchMs: null, failing: null }
+  const fetchFails = failuresOfCommand(api, api.data.input.agent, task.command).steps.includes('fetch')
+  const [minMsPerUri, maxMsPerUri] = api.data.input.fetchMs
+  let fetchMs = 0
+  for (let i = 0; i < uriCount; i += 1) fetchMs += nextInt(api.rng, minMsPerUri, maxMsPerUri)
+  return { pullMs, fetchMs, failing: fetchFails ? 'fetch' : null }
+}
+
 export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunch {
   const launchMs = nextInt(api.rng, ...api.data.input.containerLaunchMs)
   const downloads = downloadsOf(api, task)

@@ -1,13 +1,12 @@
 /**
- * Defines the scenario's actions on a Marathon. `whyNot` returns the reason why an action cannot be done now, or
- * null. `perform` does it, mostly by making the simulated client send a request.
+ * Defines what the user can do to a Marathon in a scenario, such as `{ do: 'scaleApp', app: '/web', instances: 3 }`.
+ * `whyNot` returns the reason why an action cannot be done now, or null. `perform` does it, mostly by passing it to the
+ * simulated HTTP client, which turns it into a request to Marathon's REST API.
  */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { canonicalPath, isBelow, parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import type { Action, ActionName, ActionOf } from '#model/scenario/types.ts'
-import { isTerminal } from '#model/taskState.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import type { MasterData } from '../master/data.ts'
 import {
   currentScheduler,
   type OnFramework,
@@ -16,25 +15,25 @@ import {
   passToClient,
   passToScheduler,
 } from '../schedulerInstances.ts'
-import { isActive } from './conditions.ts'
-import { type MarathonData, deploymentsOf, instancesOf } from './data.ts'
+import { type MarathonData, deploymentsOf } from './data.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 import { podSpec } from './store.ts'
+import { taskNamed } from './taskNamed.ts'
 
-function notLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
+function refuseUnlessLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
   const state = api.stateOf(currentScheduler(api, framework))
   if (state?.startsWith('leading')) return null
   const isRestarting = state === 'abdicating' || restartingInstance(api, framework) !== undefined
   return isRestarting ? refuse('schedulerRestarting', { framework }) : refuse('schedulerDown', { framework })
 }
 
-const SEND_AS_REQUEST: ActionDefinition<OnFramework> = { whyNot: notLeading, perform: passToClient }
+const SEND_AS_REQUEST: ActionDefinition<OnFramework> = { whyNot: refuseUnlessLeading, perform: passToClient }
 
 /** Scales or deletes an app. If the id is a pod's, sends the equivalent request to `/v2/pods`. */
 const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyApp'>> = {
-  whyNot: notLeading,
+  whyNot: refuseUnlessLeading,
   perform: (api, action) => {
-    const { framework, force = action.do === 'destroyApp' } = action
+    const { framework } = action
     const store = schedulerData<MarathonData>(api, framework)?.store
     const pod = store && podSpec(store, canonicalPath(action.app))?.app
     if (!pod) return passToClient(api, action)
@@ -42,20 +41,21 @@ const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyAp
       action.do === 'scaleApp'
         ? { method: 'PUT', body: podJson({ ...pod, instances: action.instances }) }
         : { method: 'DELETE' }
-    const query = { force: String(force) }
+    const isForcedByDefault = action.do === 'destroyApp'
+    const query = { force: String(action.force ?? isForcedByDefault) }
     api.sendEvent('client', { type: 'request', framework, path: `/v2/pods${pod.id}`, query, ...change })
   },
 }
 
 /** Changes an existing group or creates a new one. The root group always exists. */
 const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
-  whyNot: notLeading,
+  whyNot: refuseUnlessLeading,
   perform: (api, action) => {
     const id = canonicalPath(typeof action.group['id'] === 'string' ? action.group['id'] : '/')
     const store = schedulerData<MarathonData>(api, action.framework)?.store
     const exists =
       id === '/' || store?.groups.has(id) || [...(store?.apps.keys() ?? [])].some((app) => isBelow(app, id))
-    passToClient(api, action, { isThere: exists }) // The client then sends a PUT instead of a POST.
+    passToClient(api, action, { isThere: exists }) // The client sends a PUT if the group exists, else a POST.
   },
 }
 
@@ -66,56 +66,9 @@ function deploymentOf(api: ActionApi, { framework, app }: ActionOf<'cancelDeploy
 
 const cancelDeployment: ActionDefinition<ActionOf<'cancelDeployment'>> = {
   whyNot: (api, action) =>
-    notLeading(api, action) ??
+    refuseUnlessLeading(api, action) ??
     (deploymentOf(api, action) === undefined ? refuse('noDeployment', { app: canonicalPath(action.app) }) : null),
   perform: (api, action) => passToClient(api, action, { deployment: deploymentOf(api, action) }),
-}
-
-/** The live tasks of an app as the master knows them: they outlast a crash of their scheduler. */
-function tasksAtMaster(api: ActionApi, app: string): readonly string[] {
-  const frameworks = (api.dataOf('master') as MasterData | null)?.frameworks.values() ?? []
-  const tasks = [...frameworks].flatMap((framework) => [...framework.tasks.values()])
-  return tasks.flatMap(({ taskId, state }) => (!isTerminal(state) && parseTaskId(taskId)?.app === app ? [taskId] : []))
-}
-
-/**
- * Finds the task that an action names: by its id or, if the name begins with a slash, by the id of an app that has
- * exactly one task. Without `framework`, the app is looked up in every Marathon.
- */
-export function taskNamed(
-  api: ActionApi,
-  name: string,
-  framework?: string,
-): { task: string } | { problem: ActionRefusal } {
-  if (!name.startsWith('/')) return { task: name }
-  const app = canonicalPath(name)
-  const marathons = api.scenario.frameworks.filter(({ kind }) => kind === 'marathon')
-  const found = marathons.flatMap(({ id }) => {
-    if (framework !== undefined && id !== framework) return []
-    const data = schedulerData<MarathonData>(api, id)
-    if (!data) return tasksAtMaster(api, app)
-    const active = instancesOf(data, app).filter(isActive)
-    return active.flatMap(({ task }) => task?.id ?? [])
-  })
-  const tasks = [...new Set(found)] // The master also lists the tasks of other Marathons.
-  const [task] = tasks
-  if (task === undefined) return { problem: refuse('appHasNoTask', { app }) }
-  return tasks.length === 1 ? { task } : { problem: refuse('appHasManyTasks', { app, count: String(tasks.length) }) }
-}
-
-/** Wraps an action's definition so that it gets a task id, also if the action names the task by its app. */
-export function acceptingAppIdAsTask<A extends Action & { readonly task: string; readonly framework?: unknown }>(
-  definition: ActionDefinition<A>,
-): ActionDefinition<A> {
-  const resolveTask = (api: ActionApi, { task, framework }: A) =>
-    taskNamed(api, task, typeof framework === 'string' ? framework : undefined)
-  return {
-    whyNot: (api, action) => {
-      const found = resolveTask(api, action)
-      return 'problem' in found ? found.problem : definition.whyNot(api, { ...action, ...found })
-    },
-    perform: (api, action) => definition.perform(api, { ...action, ...resolveTask(api, action) }),
-  }
 }
 
 /** The actions that only Marathon has. */
@@ -132,8 +85,8 @@ export const MARATHON_ACTIONS = {
 } satisfies Partial<ActionTable<ActionName>>
 
 function killRefusal(api: ActionApi, { framework, task, scale }: ActionOf<'killTask'>): ActionRefusal | null {
-  const name = parseTaskId(task) ?? parsePodTaskId(task)
-  const instance = name ? schedulerData<MarathonData>(api, framework)?.store.instances.get(name.instance) : undefined
+  const idParts = parseTaskId(task) ?? parsePodTaskId(task)
+  const instance = idParts && schedulerData<MarathonData>(api, framework)?.store.instances.get(idParts.instance)
   const isPodContainer = instance?.task?.containers?.some(({ id }) => id === task)
   if (isPodContainer) return scale === true ? refuse('killAndScalePod', { task }) : null
   return instance?.task?.id === task ? null : refuse('noTask', { framework, task })
@@ -147,7 +100,7 @@ const ALWAYS_REFUSED: ActionDefinition<OnFramework> = {
 /** Marathon's variants of the actions that other kinds of schedulers have too. */
 export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
   killTask: {
-    whyNot: (api, action) => notLeading(api, action) ?? killRefusal(api, action),
+    whyNot: (api, action) => refuseUnlessLeading(api, action) ?? killRefusal(api, action),
     perform: passToClient,
   },
   suppress: ALWAYS_REFUSED,
@@ -155,8 +108,29 @@ export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'r
   reconcile: {
     whyNot: (api, action) => {
       const isRegistered = api.stateOf(currentScheduler(api, action.framework)) === 'leading.registered'
-      return notLeading(api, action) ?? (isRegistered ? null : refuse('notRegistered', { framework: action.framework }))
+      return (
+        refuseUnlessLeading(api, action) ??
+        (isRegistered ? null : refuse('notRegistered', { framework: action.framework }))
+      )
     },
     perform: passToScheduler,
   },
+}
+
+/** Wraps an action on a task, so that the user may write an app's id, such as `/web`, for that app's only task. */
+export function acceptingAppIdAsTask<A extends Action & { readonly task: string; readonly framework?: unknown }>(
+  definition: ActionDefinition<A>,
+): ActionDefinition<A> {
+  const findTask = (api: ActionApi, { task, framework }: A) =>
+    taskNamed(api, task, typeof framework === 'string' ? framework : undefined)
+  return {
+    whyNot: (api, action) => {
+      const found = findTask(api, action)
+      return 'task' in found ? definition.whyNot(api, { ...action, task: found.task }) : found.problem
+    },
+    perform: (api, action) => {
+      const found = findTask(api, action)
+      if ('task' in found) definition.perform(api, { ...action, task: found.task })
+    },
+  }
 }

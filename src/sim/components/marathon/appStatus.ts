@@ -54,8 +54,8 @@ export function unpassedCheck(api: MarathonApi, instance: InstanceRecord): AppTa
 /** Whether an app's deletion is complete. Once its deployment is over, ended and unreachable instances may remain. */
 export function isGone(data: MarathonData, id: string): boolean {
   if (data.store.apps.has(id)) return false
-  const isStopping = isInDeployment(data, id)
-  for (const instance of eachInstanceOf(data, id)) if (isStopping || !isEndedOrUnreachable(instance)) return false
+  const isBeingDeleted = isInDeployment(data, id)
+  for (const instance of eachInstanceOf(data, id)) if (isBeingDeleted || !isEndedOrUnreachable(instance)) return false
   return true
 }
 
@@ -63,8 +63,6 @@ export function isGone(data: MarathonData, id: string): boolean {
 export function awaitsStop(data: MarathonData, app: string): boolean {
   if (!isInDeployment(data, app)) return false
   const stopping = instancesOf(data, app).filter((instance) => instance.goal !== 'Running' && isLive(instance))
-  return (
-    stopping.length > 0 &&
-    [...data.deploymentActions.values()].some(({ awaitingEnd }) => stopping.some(({ id }) => awaitingEnd.has(id)))
-  )
+  if (stopping.length === 0) return false
+  return [...data.deploymentActions.values()].some(({ awaitingEnd }) => stopping.some(({ id }) => awaitingEnd.has(id)))
 }

@@ -46,7 +46,7 @@ export function planSteps(change: Change): readonly (readonly DeploymentAction[]
   return [
     stops.map((app): DeploymentAction => ({ action: 'StopApplication', app })),
     starts.map((app): DeploymentAction => ({ action: 'StartApplication', app })),
-    ...byLevel.filter(Boolean), // Levels without an action are holes.
+    ...byLevel.filter(Boolean), // The array has holes for levels without an action.
   ].filter((step) => step.length > 0)
 }
 
@@ -63,12 +63,12 @@ function actionFor({ original, target }: Change, app: string): DeploymentAction 
  * needs db, then db has level 0 and web level 2. Source: DeploymentPlan.scala, runSpecsGroupedByLongestPath.
  */
 function levelsOf({ target, groups }: Change, affected: readonly string[]): ReadonlyMap<string, number> {
-  const isDependent = makeDependencyTest(groups)
+  const hasDependencies = makeDependencyTest(groups)
   const levels = new Map<string, number>()
   const levelOf = (id: string): number =>
     getOrAdd(levels, id, () => {
       const app = target.get(id)?.app
-      if (!app || !isDependent(app)) return 0
+      if (!app || !hasDependencies(app)) return 0
       levels.set(id, 0) // Provisional, so that a cycle cannot recurse forever.
       const dependencies = [...target.keys()].filter((other) => other !== id && dependsOn(app, other, groups))
       return Math.max(0, ...dependencies.map((other) => levelOf(other) + 1))
@@ -87,7 +87,6 @@ export function isPodIn({ targets, originals }: DeploymentRecord, id: string): b
   return (targets.get(id) ?? originals.get(id))?.app.pod !== undefined
 }
 
-/** Source: DeploymentPlanConversion.scala. */
 export function actionBody(plan: DeploymentRecord, { action, app }: DeploymentAction): object {
   return isPodIn(plan, app) ? { action: action.replace('Application', 'Pod'), pod: app } : { action, app }
 }

@@ -29,14 +29,13 @@ export function ACCEPT(api: MasterApi, framework: FrameworkRecord, body: Message
   if (error !== null) return refuseOffers(api, framework, body, error)
   const offers = body.offerIds.flatMap((id) => findOffer(api.data, id) ?? [])
   const [first] = offers
-  const agent = first?.agent
-  if (!first || !agent?.registered) return
+  if (!first?.agent.registered) return
   if (launchesNothing(body.operations)) {
     for (const offer of offers) endOffer(api, offer, 'decline', body.filters)
     return
   }
   const offered = offers.reduce((sum, { resources }) => addResources(sum, resources), NO_RESOURCES)
-  const { role } = first
+  const { agent, role } = first
   const accept: AcceptState = { framework, agent, role, offered, remaining: offered, launched: NO_RESOURCES }
   for (const offer of offers) endOffer(api, offer, 'accept')
   for (const operation of body.operations) performOperation(api, accept, operation)

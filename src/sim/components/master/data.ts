@@ -1,6 +1,9 @@
 /**
- * The master's data. A crash deletes everything except what the registrar wrote to disk (`registrar.ts`).
- * A record's `machine` is its state machine. The trace is the run's recording, with time series of samples (points).
+ * What the master keeps in memory. A crash deletes it; only the registry (`registry.ts`) is stored on disk.
+ *
+ * Each framework, agent, task and offer has a record here, and also a state machine that follows its life cycle. A
+ * record's `id` is the id that Mesos assigns, and its `key` is the suffix of its state machine's id.
+ * All times are simulated milliseconds. The trace is the recording of the simulation, which the UI shows.
  * Source: src/master/master.hpp.
  */
 import type { SentBy } from '#model/messages/channels.ts'
@@ -24,7 +27,7 @@ import type {
 export type MasterApi = Api<MasterData, SentBy['master']>
 
 export class FrameworkRecord {
-  /** Suffix of the state machine's id: its `name`, made unique if another framework has it too. */
+  /** The `name`, made unique if another framework has it too. */
   readonly key: string
   /** The framework's id in the scenario, which is also `FrameworkInfo.name`. */
   readonly name: string
@@ -34,6 +37,7 @@ export class FrameworkRecord {
   pid = ''
   /** Whether the scheduler uses the v1 HTTP API instead of the v0 driver. */
   v1 = false
+  /** Roles for which the scheduler wants no offers. */
   suppressed: readonly string[] = []
   constraints: OfferConstraints | null = null
   /** Active tasks: live ones, and those with an unacknowledged terminal update. */
@@ -44,11 +48,12 @@ export class FrameworkRecord {
   readonly completed = new Map<string, TaskRecord>()
   /** Number of outstanding offers; the offers themselves are in `MasterData.offers`. */
   offerCount = 0
-  /** Virtual ms at which this master first knew the framework, at which it last subscribed, and of its removal. */
+  /** When this master first learned of the framework. */
   readonly registeredAt: number
+  /** When the scheduler last subscribed. */
   reregisteredAt: number
   unregisteredAt: number | null = null
-  /** Cached reference to its machine. */
+  /** Cached reference to the state machine. */
   machine: Machine | null = null
 
   constructor(key: string, id: string, info: FrameworkInfo, now: number) {
@@ -62,7 +67,6 @@ export class FrameworkRecord {
 }
 
 export interface AgentRecord {
-  /** Suffix of the state machine's id, `master/agent:KEY`. */
   readonly key: string
   /** The agent's id in the scenario, which is also its address. */
   readonly name: string
@@ -79,14 +83,11 @@ export interface AgentRecord {
   readonly tasks: Map<string, TaskRecord>
   /** Executors by framework id and executor id. */
   readonly executors: Map<string, Map<string, ExecutorRecord>>
-  /** The oldest offer, which mostly is the only one. */
+  /** The oldest outstanding offer. It is kept apart so that an agent with a single offer needs no array. */
   offer: OfferRecord | null
-  /** All later offers, oldest first, or null. */
+  /** The other outstanding offers, oldest first; null if there are none. */
   furtherOffers: OfferRecord[] | null
-  /**
-   * Ids of killed tasks by framework id, until the agent confirms the kill. Sent again without the kill policy when the
-   * agent re-registers.
-   */
+  /** Ids of the tasks that are being killed, by framework id. The kills are repeated if the agent re-registers. */
   readonly killed: Map<string, Set<string>>
   /** Uuids of operations whose result the agent has not reported. */
   operations: Set<string>
@@ -94,12 +95,11 @@ export interface AgentRecord {
   readonly used: Map<string, Resources>
   /** False once the agent is removed; offers may still refer to the record. */
   registered: boolean
-  /** Virtual times in ms at which the agent registered with this master, and last re-registered (null: never). */
   readonly registeredAt: number
   reregisteredAt: number | null
   /** Cached id of the agent's time series in the trace. */
   seriesId: number | null
-  /** Cached reference to its machine. */
+  /** Cached reference to the state machine. */
   machine: Machine | null
 }
 
@@ -110,7 +110,6 @@ export interface ExecutorRecord {
 }
 
 export interface TaskRecord {
-  /** Suffix of the state machine's id, `master/task:KEY`. */
   readonly key: string
   readonly taskId: string
   readonly name: string
@@ -128,7 +127,7 @@ export interface TaskRecord {
   reason: string | null
   /** State and reason last written to the trace, to skip repeats; empty before the first. */
   lastTracedState: string
-  /** State and uuid of the last forwarded update. */
+  /** State and uuid of the last update that was forwarded to the scheduler. */
   forwardedState?: string | undefined
   forwardedUuid?: string | undefined
   /** Statuses seen by this master or the agent, oldest first. A repeat of the last state replaces the last status. */
@@ -136,11 +135,10 @@ export interface TaskRecord {
 }
 
 export interface OfferRecord {
-  /** `MASTER-O0` */
+  /** The master's id followed by `key`. */
   readonly id: string
-  /** `O0`: suffix of the state machine's id. */
+  /** The letter O followed by `number`, such as `O7`. */
   readonly key: string
-  /** The number in `id` and `key`. */
   readonly number: number
   readonly framework: FrameworkRecord
   readonly agent: AgentRecord
@@ -148,67 +146,8 @@ export interface OfferRecord {
   readonly resources: Resources
   /** `resources` in the text form that messages carry. */
   readonly resourcesText: string
-  /** Null until its machine has started. */
+  /** Null until the state machine has started. */
   machine: Machine | null
-}
-
-/** ZooKeeper considers a leader that died as leading until its session expires. */
-export interface Session {
-  /** Virtual time in ms at which the last leader died, or null. */
-  diedAt: number | null
-}
-
-export class MasterData {
-  session: Session = { diedAt: null }
-  /** Set when the master begins to lead, like all fields below. */
-  info: MasterInfo = { id: '', hostname: 'master', port: 5050 }
-  /** Virtual time in ms at which this master was elected. */
-  startedAt = 0
-  nextFramework = 0
-  nextAgent = 0
-  readonly frameworks = new Map<string, FrameworkRecord>()
-  /** Framework id by the address of its registered driver. */
-  readonly frameworkIdsByPid = new Map<string, string>()
-  /** Removed frameworks by id, newest last. The number is limited. */
-  readonly completedFrameworks = new Map<string, FrameworkRecord>()
-  /** Registered agents by slave id, connected or not. */
-  readonly agents = new Map<string, AgentRecord>()
-  /** Registered agents by name. */
-  readonly agentsByName = new Map<string, AgentRecord>()
-  /** Agents in the order of the allocator's last call, as a cache: the next call mostly has the same order. */
-  readonly lastOfferedAgents: AgentRecord[] = []
-  /** Names of agents whose registration is being written. */
-  readonly registering = new Set<string>()
-  /** Agents of the registry that have not re-registered since the failover, by slave id. */
-  readonly recovered = new Map<string, RegistryAgent>()
-  readonly unreachable = new Map<string, RegistryLost>()
-  readonly gone = new Set<string>()
-  /** Names of all agents ever known, by slave id. */
-  readonly agentNames = new Map<string, string>()
-  /** Slave ids of agents that an operator deactivated. Kept over a failover. */
-  readonly deactivated = new Set<string>()
-  readonly draining = new Map<string, RegistryDrain>()
-  /** Offers by number: looking up ids is slow, and there may be millions of offers. */
-  readonly offers: SlidingWindow<OfferRecord> = makeWindow()
-  /** Number of the offer looked up last: the next look-up is mostly for the following one. */
-  lastFoundOfferNumber = -1
-  /** Inverse offers by id. */
-  readonly inverseOffers = new Map<string, InverseOfferRecord>()
-  /** Maintenance schedule of physical machines, by the name of their agent. */
-  readonly maintenanceByHost = new Map<string, MachineRecord>()
-  /** Operations that are being written, and those that wait for that write. */
-  readonly registrar: Record<'storing' | 'queue', RegistryOperation[]> = { storing: [], queue: [] }
-  /** Registry in memory, set on first use; only with `--registry=in_memory`. */
-  registry: Registry | null = null
-  readonly weights = new Map<string, number>()
-  readonly quotas = new Map<string, QuotaRecord>()
-  /** Virtual ms at which the rate limit next permits to mark an agent unreachable (agent_removal_rate_limit). */
-  nextPermitMs = 0
-  /** Slave ids of agents whose series must be written at the end of the event. */
-  readonly changedAgents = new Set<string>()
-  /** Number of calls to the allocator, and of handled callbacks; for the invariants. */
-  callsToAllocator = 0
-  callbacksHandled = 0
 }
 
 /** An unanswered request to a framework to leave an agent. */
@@ -217,4 +156,70 @@ export interface InverseOfferRecord {
   readonly key: string
   readonly framework: FrameworkRecord
   readonly agent: AgentRecord
+}
+
+/** The ZooKeeper session of the previous leader. A new master cannot lead until that session has expired. */
+export interface Session {
+  /** When the previous leader died; null if none has. */
+  diedAt: number | null
+}
+
+export class MasterData {
+  /** Also kept on the simulated disk, which stands in for ZooKeeper. */
+  session: Session = { diedAt: null }
+  /** Its `id` is empty until this master leads. */
+  info: MasterInfo = { id: '', hostname: 'master', port: 5050 }
+  /** When this master was elected. */
+  startedAt = 0
+  /** Serial numbers for the next framework id and the next slave id. */
+  nextFramework = 0
+  nextAgent = 0
+
+  readonly frameworks = new Map<string, FrameworkRecord>()
+  /** Framework id by the address of its registered driver. */
+  readonly frameworkIdsByPid = new Map<string, string>()
+  /** Removed frameworks by id, newest last. The number is limited. */
+  readonly completedFrameworks = new Map<string, FrameworkRecord>()
+
+  /** Registered agents by slave id, connected or not. */
+  readonly agents = new Map<string, AgentRecord>()
+  readonly agentsByName = new Map<string, AgentRecord>()
+  /** Names of agents whose registration is being written to the registry. */
+  readonly registering = new Set<string>()
+  /** Agents of the registry that have not re-registered since the failover, by slave id. */
+  readonly recovered = new Map<string, RegistryAgent>()
+  readonly unreachable = new Map<string, RegistryLost>()
+  readonly gone = new Set<string>()
+  /** Names of all agents ever known, by slave id. */
+  readonly agentNames = new Map<string, string>()
+  /** Slave ids of agents that an operator deactivated. Restored from the registry after a failover. */
+  readonly deactivated = new Set<string>()
+  readonly draining = new Map<string, RegistryDrain>()
+
+  /** Outstanding offers in a list indexed by their `number`, because a map is too slow for millions of offers. */
+  readonly offers: SlidingWindow<OfferRecord> = makeWindow()
+  /** Inverse offers by id. */
+  readonly inverseOffers = new Map<string, InverseOfferRecord>()
+  /** Maintenance schedule of physical machines, by the name of their agent. */
+  readonly maintenanceByHost = new Map<string, MachineRecord>()
+
+  /** Changes of the registry: those that are being written (`storing`), and those that wait for the next write. */
+  readonly registrar: Record<'storing' | 'queue', RegistryOperation[]> = { storing: [], queue: [] }
+  /** Registry in memory, set on first use; only with `--registry=in_memory`. */
+  registry: Registry | null = null
+  readonly weights = new Map<string, number>()
+  readonly quotas = new Map<string, QuotaRecord>()
+  /** The earliest time at which `--agent_removal_rate_limit` lets another agent be marked unreachable. */
+  nextPermitMs = 0
+
+  // The remaining fields serve the simulator, and have no counterpart in Mesos.
+  /** Speeds up `offers.ts`: the agents that the allocator last offered, in order. It mostly repeats that order. */
+  readonly lastOfferedAgents: AgentRecord[] = []
+  /** Speeds up `findOffer`, which is mostly asked for consecutive offers. */
+  lastFoundOfferNumber = -1
+  /** Slave ids of the agents whose resource usage must be written to the trace after the current event. */
+  readonly changedAgents = new Set<string>()
+  /** These counts tell `invariants.ts` whether messages between the master and the allocator are still under way. */
+  callsToAllocator = 0
+  callbacksHandled = 0
 }

@@ -4,44 +4,39 @@
  * 2. `endOffer` or the offer's timeout sends that machine an event, such as `decline`.
  * 3. The machine runs one of `OFFER_EFFECTS`, which calls `removeOffer`.
  *
- * For the UI, each offer has a time series in the trace (the run's recording): 1 while it is outstanding, then 0.
- *
- * A run may make millions of offers. So this file avoids temporary objects, and uses `api.bulk`, which identifies a
- * machine or a series by a prefix and a number instead of hashing its name.
- *
+ * A run may make millions of offers, so this file avoids temporary objects and look-ups by name.
  * Source: master.cpp, offer, decline, rescindOffer, discardOffer, offerTimeout.
  */
-import { addToWindow, nextNumber, removeFromWindow } from '#base/window.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Filters, Offer } from '#model/messages/objects.ts'
-import { offerSeries, type OfferEnd, type OfferPoint } from '#model/trace/series.ts'
+import type { OfferEnd } from '#model/trace/series.ts'
 import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { toResources } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
 import { isActive, isAgentActive } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
-import { unavailabilityOf } from './schedule.ts'
 import { sendOffers } from './frameworkMessages.ts'
-import { removeOfferFromAgent, findOffer, addOfferToAgent } from './offerIndex.ts'
+import { findOffer } from './offerIndex.ts'
+import { addOfferRecord, offerMessage, type OfferOutcome, removeOfferRecord, traceOffer } from './offerRecords.ts'
 import { recordChangedAgents } from './series.ts'
 
-/** Sends the allocator's grants for one framework in one message, with one offer for each role and agent. */
+/** Offers the allocator's grants to their framework. A grant is given back if its framework or agent is inactive. */
 export function offerCallback(api: MasterApi, event: Received<'master', 'offerCallback'>): void {
   const { data } = api
   data.callbacksHandled += 1 // Tells `invariants.ts` whether the master has caught up with the allocator.
-  const { frameworkId, offers } = event.body
+  const { frameworkId, offers: grants } = event.body
   const framework = data.frameworks.get(frameworkId)
   const activeFramework = framework && isActive(api, framework) ? framework : null
   const offersToSend: Offer[] = []
-  let allocationInfo = { role: '' }
+  let allocationInfo = { role: '' } // Consecutive offers of a role share this object.
   let index = 0
-  for (const { agent: name, role, resources } of offers) {
+  for (const { agent: name, role, resources } of grants) {
     const agent = findOfferedAgent(api, index, name)
     index += 1
     if (activeFramework && agent && isAgentActive(api, agent)) {
-      if (allocationInfo.role !== role) allocationInfo = { role } // Consecutive offers of a role share one object.
-      offersToSend.push(makeOffer(api, activeFramework, agent, allocationInfo, resources))
+      if (allocationInfo.role !== role) allocationInfo = { role }
+      const offer = addOfferRecord(api, activeFramework, agent, role, resources)
+      offersToSend.push(offerMessage(api, offer, allocationInfo))
     } else callAllocator(api, 'recoverResources', { frameworkId, agent: name, role, resources, isAllocated: false })
   }
   if (activeFramework && offersToSend.length > 0) sendOffers(api, activeFramework, offersToSend)
@@ -55,70 +50,57 @@ function findOfferedAgent({ data }: MasterApi, index: number, name: string): Age
   const cached = data.lastOfferedAgents[index]
   if (cached?.registered && cached.name === name) return cached
   const agent = data.agentsByName.get(name)
-  const keepsArrayDense = index <= data.lastOfferedAgents.length
-  if (agent && keepsArrayDense) data.lastOfferedAgents[index] = agent
+  const wouldLeaveHole = index > data.lastOfferedAgents.length // Arrays with holes are slower.
+  if (agent && !wouldLeaveHole) data.lastOfferedAgents[index] = agent
   return agent
 }
 
-function makeOffer(
-  api: MasterApi,
-  framework: FrameworkRecord,
-  agent: AgentRecord,
-  allocationInfo: Offer['allocationInfo'],
-  resourcesText: string,
-): Offer {
-  const { data } = api
-  const { role } = allocationInfo
-  // `data.offers` is a sliding window: a list indexed by offer number, which drops ended offers from its front.
-  const number = nextNumber(data.offers)
-  const key = `O${number}`
-  const id = `${data.info.id}-${key}`
-  const resources = toResources(resourcesText)
-  const record: OfferRecord = { id, key, number, framework, agent, role, resources, resourcesText, machine: null }
-  addToWindow(data.offers, record)
-  framework.offerCount += 1
-  addOfferToAgent(agent, record)
-  if (api.recordsSeries) data.changedAgents.add(agent.id)
-  record.machine = api.bulk.spawn('master/offer', /* id prefix */ 'master/offer:O', number, /* input */ id)
-  if (api.recordsSeries) api.recordPoint(seriesIdOf(api, record), 1, pointOf(record))
-  return messageOf(api, record, allocationInfo)
+/** Handles a scheduler's DECLINE call. */
+export function DECLINE(api: MasterApi, _caller: FrameworkRecord, body: MessageBodies['DECLINE']): void {
+  const { offerIds, filters } = body
+  for (const id of offerIds) {
+    const offer = findOffer(api.data, id)
+    if (offer) endOffer(api, offer, 'decline', filters)
+  }
 }
 
-/** Interns the name of an offer's series, such as `offer/O7`. A master before a failover may have interned it. */
-function seriesIdOf({ bulk }: MasterApi, { number, key }: OfferRecord): number {
-  return bulk.findNameId('offer/O', number) ?? bulk.addName('offer/O', number, offerSeries(key))
+type EndEvent = 'accept' | 'decline' | 'discard' | 'rescind'
+
+/** Sends the event `type` to the offer's state machine, which at once runs the matching one of `OFFER_EFFECTS`. */
+export function endOffer(api: MasterApi, offer: OfferRecord, type: EndEvent, filters?: Filters): void {
+  if (offer.machine) api.bulk.step(offer.machine, { type, filters, offer })
 }
 
-const NO_EXECUTORS: readonly string[] = []
-
-/** The offer as it is sent to the framework, with its unavailability if maintenance is planned. */
-function messageOf(api: MasterApi, offer: OfferRecord, allocationInfo: Offer['allocationInfo']): Offer {
-  const { id, framework, agent, resourcesText: resources } = offer
-  const { attributes, domain, name: hostname, id: slaveId, executors } = agent
-  const frameworkId = framework.id
-  const frameworkExecutors = executors.size === 0 ? undefined : executors.get(frameworkId)
-  const executorIds = frameworkExecutors === undefined ? NO_EXECUTORS : [...frameworkExecutors.keys()]
-  const message = domain
-    ? { id, frameworkId, slaveId, hostname, resources, attributes, domain, executorIds, allocationInfo }
-    : { id, frameworkId, slaveId, hostname, resources, attributes, executorIds, allocationInfo }
-  const isMaintenancePlanned = api.data.maintenanceByHost.size > 0
-  return isMaintenancePlanned ? { ...message, ...unavailabilityOf(api, hostname) } : message
+/** The actions of the offer's state machine. */
+export const OFFER_EFFECTS = {
+  endAccepted: removingAs('accepted'),
+  endDeclined: removingAs('declined'),
+  endDiscarded: removingAs('discarded'),
+  endRescinded: removingAs('rescinded'),
+  /** Applies `--offer_timeout`. Runs when the machine starts, with the machine's input as the event's body. */
+  armOfferTimeout: (api: MasterApi, { body: offerId }: SimEvent): void => {
+    const { offerTimeoutMs } = api.scenario.master
+    if (offerTimeoutMs !== null) api.startTimer('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: offerId })
+  },
+  endAtTimeout: (api: MasterApi, event: SimEvent): void => {
+    const offer = findOffer(api.data, event['id'] as string)
+    if (offer) removeOffer(api, offer, 'rescinded')
+    recordChangedAgents(api) // In the other cases, the master does this after the handler that called `endOffer`.
+  },
 }
 
-function pointOf({ key, framework, role, agent, resourcesText }: OfferRecord): OfferPoint {
-  return { offer: key, framework: framework.name, role, agent: agent.name, resources: resourcesText }
+/** Builds the action for an event that `endOffer` sends. */
+function removingAs(end: OfferEnd): Effect<MasterApi> {
+  return (api, event) => removeOffer(api, event['offer'] as OfferRecord, end, event['filters'] as Filters | undefined)
 }
 
-/** Entry action of OUTSTANDING; `event.body` is the machine's input, the offer's id. Applies `--offer_timeout`. */
-function armOfferTimeout(api: MasterApi, event: SimEvent): void {
-  const { offerTimeoutMs } = api.scenario.master
-  if (offerTimeoutMs !== null) api.startTimer('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: event.body })
-}
-
-/** Writes the last point of an offer's series. `used` is the total of the ACCEPT, even if that has several offers. */
-export function recordOfferEnd(api: MasterApi, offer: OfferRecord, how: Pick<OfferPoint, 'end' | 'used'>): void {
-  if (!api.recordsSeries || !api.data.frameworks.has(offer.framework.id)) return
-  api.recordPoint(seriesIdOf(api, offer), 0, { ...pointOf(offer), ...how })
+/** For an accepted offer, `accept.ts` releases the resources and records the end, because it knows what was used. */
+function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd, filters?: Filters): void {
+  if (end !== 'accepted') recoverResources(api, offer, filters)
+  if (end === 'rescinded') sendRescind(api, offer)
+  removeOfferRecord(api, offer)
+  if (end !== 'accepted') recordOfferEnd(api, offer, { end })
+  if (offer.machine) api.bulk.remove(offer.machine)
 }
 
 /** Releases an offer's resources in the allocator, unless its agent was removed. */
@@ -132,58 +114,13 @@ function recoverResources(api: MasterApi, offer: OfferRecord, filters: Filters |
   callAllocator(api, 'recoverResources', body)
 }
 
-type EndEvent = 'accept' | 'decline' | 'discard' | 'rescind'
-
-/** Sends the event `type` to the offer's state machine, which at once runs the matching one of `OFFER_EFFECTS`. */
-export function endOffer(api: MasterApi, offer: OfferRecord, type: EndEvent, filters?: Filters): void {
-  if (offer.machine) api.bulk.step(offer.machine, { type, filters, offer })
-}
-
-/** Builds the machine's action for an event that `endOffer` sends. */
-function endEffect(end: OfferEnd): Effect<MasterApi> {
-  return (api, event) => removeOffer(api, event['offer'] as OfferRecord, end, event['filters'] as Filters | undefined)
-}
-
-/** The machine's action for the timer of `armOfferTimeout`. */
-function endAtTimeout(api: MasterApi, event: SimEvent): void {
-  const offer = findOffer(api.data, event['id'] as string)
-  if (offer) removeOffer(api, offer, 'rescinded')
-  recordChangedAgents(api)
-}
-
-/**
- * Removes an offer from the master's data. For an accepted offer, releasing resources and recording the end are left to
- * the handler of ACCEPT, because only that handler knows which resources were used.
- */
-function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd, filters?: Filters): void {
-  const { data } = api
-  const { framework, agent, machine } = offer
-  if (end !== 'accepted') recoverResources(api, offer, filters)
+function sendRescind(api: MasterApi, { id: offerId, framework }: OfferRecord): void {
   const hasScheduler = framework.pid !== '' // After a master failover, the pid is empty until the scheduler subscribes.
-  if (end === 'rescinded' && hasScheduler && data.frameworks.has(framework.id))
-    api.send(framework.pid, framework.v1 ? 'RESCIND' : 'RescindResourceOfferMessage', { offerId: offer.id })
-  removeFromWindow(data.offers, offer.number)
-  framework.offerCount -= 1
-  removeOfferFromAgent(agent, offer)
-  if (api.recordsSeries) data.changedAgents.add(agent.id)
-  if (end !== 'accepted') recordOfferEnd(api, offer, { end })
-  if (machine) api.bulk.remove(machine)
+  if (hasScheduler && api.data.frameworks.has(framework.id))
+    api.send(framework.pid, framework.v1 ? 'RESCIND' : 'RescindResourceOfferMessage', { offerId })
 }
 
-export const OFFER_EFFECTS = {
-  armOfferTimeout,
-  endAccepted: endEffect('accepted'),
-  endDeclined: endEffect('declined'),
-  endDiscarded: endEffect('discarded'),
-  endRescinded: endEffect('rescinded'),
-  endAtTimeout,
-}
-
-/** Handles a scheduler's DECLINE call. */
-export function DECLINE(api: MasterApi, _caller: FrameworkRecord, body: MessageBodies['DECLINE']): void {
-  const { offerIds, filters } = body
-  for (const id of offerIds) {
-    const offer = findOffer(api.data, id)
-    if (offer) endOffer(api, offer, 'decline', filters)
-  }
+/** Records for the UI how an offer ended, unless its framework has been removed. */
+export function recordOfferEnd(api: MasterApi, offer: OfferRecord, outcome: OfferOutcome): void {
+  if (api.recordsSeries && api.data.frameworks.has(offer.framework.id)) traceOffer(api, offer, outcome)
 }

@@ -49,13 +49,13 @@ export interface Registry {
 }
 
 /**
- * Fields of every operation. `key` names the agent's state machine, which gets the event `written` after the write.
- * Without a key, the master gets the event `settled` instead.
+ * Fields of every operation. Once it is stored, the state machine of the agent with this `key` gets the event
+ * `written`. An operation without a `key`, such as a new quota, is reported to the master itself.
  */
 interface OfKind<K extends string> {
   readonly kind: K
   readonly key?: string
-  /** Additional properties of the event `written`. */
+  /** Further properties of the event `written`. */
   readonly eventFields?: Readonly<Record<string, unknown>>
 }
 

@@ -79,7 +79,7 @@ function healthError(check: HealthCheckInfo): string | null {
     interval_seconds: check.intervalSeconds,
     timeout_seconds: check.timeoutSeconds,
   }
-  const negative = Object.entries(times).find(([, seconds]) => !(seconds >= 0))
+  const negative = Object.entries(times).find(([, seconds]) => !(seconds >= 0)) // Also finds NaN.
   return negative ? `Expecting '${negative[0]}' to be non-negative` : null
 }
 
@@ -105,7 +105,6 @@ function commandOrExecutorError(task: TaskInfo): string | null {
   return both || none ? 'Task should have at least one (but not both) of CommandInfo or ExecutorInfo present' : null
 }
 
-/** Returns the error in the executor of a task, or null. */
 function customExecutorError(accept: AcceptContext, executor: ExecutorInfo): string | null {
   const error = executorError(accept, executor)
   if (error !== null) return error

@@ -14,7 +14,7 @@ import { reservedByRole, resourcesJson } from './values.ts'
 import { type MasterView, allFrameworks, allTasks } from './view.ts'
 
 /** Mesos' ResourceQuantities: sums by name regardless of role, without ports and without amounts of 0. */
-function quantities(resources: Resources): JsonObject {
+function scalarSumsJson(resources: Resources): JsonObject {
   const scalars = resources.filter(({ ranges }) => ranges === null).map((entry) => ({ ...entry, role: '*' }))
   const all = resourcesJson(scalars)
   return Object.fromEntries(Object.entries(all).filter(([, amount]) => amount !== 0))
@@ -57,11 +57,8 @@ function roleJson({ data }: MasterView, usages: readonly UsedPart[], name: strin
       info.roles.includes(name) || usages.some((usage) => usage.frameworkId === id && usage.role === name),
   )
   const allocated = sumResources(usages.filter(isInside).map(({ resources }) => toResources(resources)))
-  const offered = sumResources(
-    windowValues(data.offers)
-      .filter(isInside)
-      .map(({ resources }) => resources),
-  )
+  const offers = windowValues(data.offers).filter(isInside)
+  const offered = sumResources(offers.map(({ resources }) => resources))
   const reserved = sumResources([...data.agents.values()].map(({ total }) => reservationsIn(total)))
   const usedReserved = sumResources(usages.map(({ resources }) => reservationsIn(toResources(resources))))
   const quota = data.quotas.get(name)
@@ -73,12 +70,12 @@ function roleJson({ data }: MasterView, usages: readonly UsedPart[], name: strin
       guarantee: amountsJson(quota?.guarantees ?? ''),
       limit: amountsJson(quota?.limits ?? ''),
       // A reservation consumes quota whether used or not; its used part must not count twice.
-      consumed: quantities(subtractResources(addResources(allocated, reserved), usedReserved)),
+      consumed: scalarSumsJson(subtractResources(addResources(allocated, reserved), usedReserved)),
     },
-    resources: quantities(addResources(allocated, offered)),
-    allocated: quantities(allocated),
-    offered: quantities(offered),
-    reserved: quantities(reserved),
+    resources: scalarSumsJson(addResources(allocated, offered)),
+    allocated: scalarSumsJson(allocated),
+    offered: scalarSumsJson(offered),
+    reserved: scalarSumsJson(reserved),
     frameworks: frameworks.map(({ id }) => id),
   }
 }

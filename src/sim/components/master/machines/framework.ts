@@ -13,7 +13,7 @@ interface FrameworkContext {
   readonly failoverTimeoutMs: number
 }
 
-/** Both store the failover timeout and the FrameworkInfo. An update also passes the info to the allocator. */
+/** A first SUBSCRIBE stores the FrameworkInfo. A later one updates it, which also informs the allocator. */
 const STORE_INFO = ['storeFailoverTimeout', 'storeSubscription'] as const
 const UPDATE_INFO = ['storeFailoverTimeout', 'updateSubscription'] as const
 /** Actions when another scheduler takes over. */
@@ -92,7 +92,7 @@ export const frameworkMachine = framework.createMachine({
           { guard: 'isSameAddress', target: 'connected', actions: [...RESUBSCRIBE, 'activate', ...REREGISTERED] },
           { actions: 'refuseNewcomer' },
         ],
-        call: { actions: 'refuseDisconnected' },
+        call: { actions: 'refuseDisconnected' }, // Any other call of the scheduler.
         remove: REMOVE,
       },
     },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ActionApi } from '../../kernel/definition.ts'
-import { taskNamed } from './actions.ts'
+import { taskNamed } from './taskNamed.ts'
 
 it('finds the only task of an app while two Marathons are down', () => {
   const taskId = 'web.instance-00000000-0000-1000-8000-000000000000._app.1'

@@ -1,0 +1,41 @@
+/** Finds the task that a user's action means. Marathon's task ids are random, so the user may name the app instead. */
+import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
+import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
+import { isTerminal } from '#model/taskState.ts'
+import type { ActionApi } from '../../kernel/definition.ts'
+import type { MasterData } from '../master/data.ts'
+import { schedulerData } from '../schedulerInstances.ts'
+import { isActive } from './conditions.ts'
+import { type MarathonData, instancesOf } from './data.ts'
+
+type TaskOrProblem = { task: string } | { problem: ActionRefusal }
+
+/**
+ * `name` is a task's id or, if it begins with a slash, the id of an app that must have exactly one task. Without
+ * `framework`, the app is looked up in every Marathon.
+ */
+export function taskNamed(api: ActionApi, name: string, framework?: string): TaskOrProblem {
+  if (!name.startsWith('/')) return { task: name }
+  const app = canonicalPath(name)
+  const marathons = api.scenario.frameworks.filter(
+    ({ kind, id }) => kind === 'marathon' && (framework === undefined || id === framework),
+  )
+  const tasks = new Set(marathons.flatMap(({ id }) => liveTasks(api, id, app)))
+  const [task] = tasks
+  if (task === undefined) return { problem: refuse('appHasNoTask', { app }) }
+  return tasks.size === 1 ? { task } : { problem: refuse('appHasManyTasks', { app, count: String(tasks.size) }) }
+}
+
+function liveTasks(api: ActionApi, framework: string, app: string): readonly string[] {
+  const marathon = schedulerData<MarathonData>(api, framework)
+  if (!marathon) return liveTasksAtMaster(api, app) // Marathon is down, but its tasks run on.
+  const active = instancesOf(marathon, app).filter(isActive)
+  return active.flatMap(({ task }) => task?.id ?? [])
+}
+
+/** The tasks of all frameworks whose task id names the app. */
+function liveTasksAtMaster(api: ActionApi, app: string): readonly string[] {
+  const frameworks = (api.dataOf('master') as MasterData | null)?.frameworks.values() ?? []
+  const tasks = [...frameworks].flatMap((framework) => [...framework.tasks.values()])
+  return tasks.flatMap(({ taskId, state }) => (!isTerminal(state) && parseTaskId(taskId)?.app === app ? [taskId] : []))
+}
