@@ -58,11 +58,9 @@ async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): P
   const settings = { ...(briefing && { briefing }), ...(position && { position }), view }
   const scenario = await scenarioOrReport(link, inflate, builtIn, problems)
   if (!scenario) return { ...settings, problems }
-  const packedBranch = params['c'] // A second packedBranch of the scenario, to compare with.
-  const compared = valueOrReport(
-    packedBranch ? await readCompared(scenario.document, packedBranch, inflate) : null,
-    problems,
-  )
+  const packedVariant = params['c'] // A variant of the scenario, to compare it with.
+  const variant = packedVariant ? await readCompared(scenario.document, packedVariant, inflate) : null
+  const compared = valueOrReport(variant, problems)
   const lesson = valueOrReport(await readLesson(scenario.document, params, inflate), problems)
   return { scenario, ...(lesson && { lesson }), ...(compared && { compared }), ...settings, problems }
 }
@@ -96,16 +94,16 @@ async function scenarioOrReport(link: RawLink, inflate: Inflate, builtIn: BuiltI
 
 /** Applies the parameters `seed` and `x` (a compressed JSON Patch) to the built-in scenario. */
 async function withChanges(document: unknown, params: Params, inflate: Inflate): Promise<Result<unknown, LinkProblem>> {
-  const { seed, x } = params
+  const { seed, x: packedPatch } = params
   // A malformed seed stays a string, so that the scenario's parser reports it.
   const seedValue = /^\d{1,10}$/.test(seed ?? '') ? Number(seed) : seed
   const seeded = seed === undefined ? document : { ...(document as object), seed: seedValue }
-  if (x === undefined) return ok(seeded)
-  const patch = await unpack(x, 'changes', inflate)
+  if (packedPatch === undefined) return ok(seeded)
+  const patch = await unpack(packedPatch, 'changes', inflate)
   if (!patch.ok) return patch
   const patched = withPackedChanges(seeded as ScenarioDocument, patch.value)
   if (patched.ok) return patched
-  const { message: about, cause } = patched.error
-  const message = `the changes in this link do not fit the scenario any more: ${about}`
-  return err({ ...linkProblem('operations', about, message), cause })
+  const { message: reason, cause } = patched.error
+  const message = `the changes in this link do not fit the scenario any more: ${reason}`
+  return err({ ...linkProblem('operations', reason, message), cause })
 }

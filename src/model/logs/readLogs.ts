@@ -68,7 +68,8 @@ class LimitedReader {
   private unpackedSize = 0
 
   async read(input: Input, onBytes: (count: number) => void): Promise<void> {
-    const tooLarge = new UnreadableFile({ why: this.unpackedSize === 0 ? 'tooLarge' : 'noRoom', limit: MAX_LOGS_MB })
+    const why = this.unpackedSize === 0 ? 'tooLarge' : 'noRoom' // `noRoom`: earlier files have used up the limit.
+    const tooLarge = new UnreadableFile({ why, limit: MAX_LOGS_MB })
     if (this.unpackedSize + input.size > MAX_LOGS_MB * MB) throw tooLarge
     const file = this.collector.addFile(input.name)
     const mayBePost = !input.isInside && input.size <= MAX_POST_LENGTH

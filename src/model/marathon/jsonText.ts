@@ -31,8 +31,8 @@ export function parseJson(text: string): Result<Json, JsonParseError> {
 }
 
 /** `Unexpected character ('}' (code 125)): expected … (line 3, column 9)`. */
-export function describeJsonError(fault: JsonParseError): string {
-  return `${fault.what} (line ${fault.line}, column ${fault.column})`
+export function describeJsonError({ what, line, column }: JsonParseError): string {
+  return `${what} (line ${line}, column ${column})`
 }
 
 function failure(text: string, { offset, what }: ErrorAtOffset): Result<never, JsonParseError> {
@@ -96,7 +96,8 @@ function locateError(text: string): ErrorAtOffset {
   const literal = /(?:true|false|null)$/.exec(text.slice(Math.max(0, offset - 5), offset))?.[0] ?? ''
   const start = offset - literal.length
   const word = /^[A-Za-z_$][\w$]*/.exec(text.slice(start))?.[0] ?? ''
-  if (word !== literal && (literal !== '' || expected === 'value'))
+  const isAtValue = literal !== '' || expected === 'value'
+  if (isAtValue && word !== literal)
     return { offset: start, what: `Unrecognized token '${word}': was expecting 'null', 'true' or 'false'` }
   return unexpected(text, offset, EXPECTED[expected])
 }

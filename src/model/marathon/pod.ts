@@ -30,6 +30,7 @@ export function parsePod(
   old: App | null = null,
   mayChangeRole = true,
 ): Result<App, MarathonError> {
+  // Each step throws if it finds errors, and `catchRejection` turns them into the result.
   return catchRejection(() => {
     const given = readBody(document, podDocument)
     validate((errors) => checkPod(given.pod, cluster, errors))

@@ -50,7 +50,7 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     maxLaunchDelaySeconds: app.maxLaunchDelaySeconds,
     mem: app.mem,
     networks: app.networks.map(({ name, mode, labels }) => ({ name, mode, labels: nullIfEmpty(labels) })),
-    portDefinitions: usesHostNetwork ? app.portDefinitions.map(writeDefinition) : null,
+    portDefinitions: usesHostNetwork ? app.portDefinitions.map(writePortDefinition) : null,
     readinessChecks: nullIfEmpty(app.readinessChecks),
     requirePorts: app.requirePorts,
     resourceLimits: app.resourceLimits,
@@ -82,17 +82,17 @@ function writeVersion({ version, lastScalingAt, lastConfigChangeAt }: VersionInf
   }
 }
 
-function writeMapping(mapping: PortMapping): Fields {
+function writePortMapping(mapping: PortMapping): Fields {
   const { containerPort, hostPort, labels, name, protocol, servicePort, networkNames } = mapping
   return { containerPort, hostPort, labels, name, protocol, servicePort, networkNames: nullIfEmpty(networkNames) }
 }
 
 function writeContainer({ type, docker, portMappings, volumes, linuxInfo }: Container, isHostNetwork: boolean): Fields {
-  const mappings = isHostNetwork ? null : (portMappings ?? []).map(writeMapping)
+  const mappings = isHostNetwork ? null : (portMappings ?? []).map(writePortMapping)
   return { type, docker, volumes: volumes.map(writeVolume), portMappings: mappings, linuxInfo }
 }
 
-function writeDefinition({ port, name, protocol, labels }: PortDefinition): Fields {
+function writePortDefinition({ port, name, protocol, labels }: PortDefinition): Fields {
   return { port, labels: nullIfEmpty(labels), name, protocol }
 }
 

@@ -28,7 +28,7 @@ export function withMarathonSettings(
     const allFeatures = [...new Set([...oldFeatures.map((name) => name.trim()).filter(Boolean), ...features])]
     const flags = { ...framework.flags, ...(allFeatures.length > 0 && { enableFeatures: allFeatures }) }
     if (role === undefined) return { ...framework, flags }
-    // A role can be written in three places, of which only one may be used.
+    // Only one of `role`, `roles` and `flags.mesosRole` may be set, so we remove the old ones.
     const { mesosRole: _mesosRole, ...flagsWithoutRole } = flags
     const { role: _role, roles: _roles, ...withoutRoles } = framework
     return { ...withoutRoles, role, flags: flagsWithoutRole }
@@ -60,7 +60,7 @@ export function identicalUntilMs(a: ScenarioDocument, b: ScenarioDocument): numb
 /** A `call` action is sent again for each entry of `repeats`, whose first number is the ms since the previous call. */
 const delayOf = (repeat: readonly number[] | undefined): number => repeat?.[0] ?? Infinity
 
-/** Time from which two actions have different effects. Calls that differ only in `repeats` begin alike. */
+/** Time from which two actions have different effects. For the same call, that of the first repeat that differs. */
 function actionsDifferFromMs(a: Action, b: Action): number {
   const isSameCall = a.do === 'call' && b.do === 'call' && sameJson({ ...a, repeats: [] }, { ...b, repeats: [] })
   if (!isSameCall) return Math.min(timeOf(a), timeOf(b))

@@ -1,4 +1,4 @@
-/** Validates related keys within one agent, framework, role or action of a scenario; `checks.ts` compares entries. */
+/** Checks that the keys of each agent, framework, role or action of a scenario are consistent with each other. */
 import { asList, asObject, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'
 import { checkInitialResources } from './earlier.ts'
@@ -109,7 +109,7 @@ function checkAction(action: unknown, path: string, issues: Issues): void {
   if (isPlainObject(action['app'])) checkInstances(action['app'], `${path}/app`, issues)
   const { call, repeats, role, guarantees, limits } = action
   if (action['do'] === 'call' && isPlainObject(call) && Array.isArray(repeats))
-    report(issues, `${path}/repeats`, repeatsError(call, repeats))
+    report(issues, `${path}/repeats`, repeatsError(call, repeats)) // Reports nothing if there is no error.
   if (action['do'] === 'scaleApp') checkInstances(action, path, issues)
   if (action['do'] === 'setQuota' && typeof role === 'string') checkQuota(role, guarantees, limits, path, issues)
 }

@@ -45,18 +45,17 @@ export function readCall(json: unknown): Result<SchedulerCall | null, string> {
   if (!Object.hasOwn(BODY_READERS, type))
     return err(`Failed to convert JSON into Call protobuf: Failed to parse enum value '${type}'`)
   const errors: ParseErrors = []
-  const name = type as CallName
-  const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODY_READERS[name](payload ?? {}, errors) }
+  const body = BODY_READERS[type as CallName](payload ?? {}, errors)
   const [firstError] = errors
   if (firstError !== undefined) return err(firstError)
-  // SUBSCRIBE has the framework's id in two places, which must agree.
-  const idInFrameworkInfo = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
-  if ((idInFrameworkInfo ?? '') !== (frameworkId ?? ''))
+  if (type !== 'SUBSCRIBE') return ok({ type, body: { frameworkId, ...body } } as SchedulerCall)
+  const { frameworkInfo } = body as MessageBodies['SUBSCRIBE']
+  if ((frameworkInfo.id ?? '') !== (frameworkId ?? ''))
     return err(`${INVALID}'framework_id' differs from 'subscribe.framework_info.id'`)
-  return ok({ type: name, body } as SchedulerCall)
+  return ok({ type, body } as SchedulerCall)
 }
 
-function frameworkInfo(errors: ParseErrors, given: unknown): FrameworkInfo {
+function readFrameworkInfo(errors: ParseErrors, given: unknown): FrameworkInfo {
   const fields = asObject(given) ?? {}
   const [user, name] = [asText(fields['user']), asText(fields['name'])]
   if (user === undefined || name === undefined)
@@ -83,25 +82,25 @@ function frameworkInfo(errors: ParseErrors, given: unknown): FrameworkInfo {
 
 const unwrapIds = (list: unknown) => asObjects(list).flatMap((item) => unwrapId(item) ?? [])
 
-function uuidIn(errors: ParseErrors, fields: Fields): string {
+function readUuid(errors: ParseErrors, fields: Fields): string {
   const uuid = uuidFromBytes(asText(fields['uuid']) ?? '')
   if (uuid === null) errors.push(`${INVALID}Not a valid UUID`)
   return uuid ?? ''
 }
 
-const filters = (payload: Fields) =>
+const readFilters = (payload: Fields) =>
   omitUndefined({ refuseSeconds: numberOf(asObject(payload['filters'])?.['refuse_seconds']) })
 
-const inverseAnswer = (payload: Fields) => ({
+const readInverseOfferAnswer = (payload: Fields) => ({
   inverseOfferIds: unwrapIds(payload['inverse_offer_ids']),
-  filters: filters(payload),
+  filters: readFilters(payload),
 })
 
 const taskAndAgentIds = (fields: Fields) =>
   omitUndefined({ taskId: unwrapId(fields['task_id']) ?? '', agentId: unwrapId(fields['agent_id']) })
 
-const subscription = (payload: Fields, errors: ParseErrors) => ({
-  frameworkInfo: frameworkInfo(errors, payload['framework_info']),
+const readSubscription = (payload: Fields, errors: ParseErrors) => ({
+  frameworkInfo: readFrameworkInfo(errors, payload['framework_info']),
   suppressedRoles: asTexts(payload['suppressed_roles']),
 })
 
@@ -112,17 +111,17 @@ type ReadBody<K extends CallName> = (
 ) => Omit<Evolved<MessageBodies[K]>, 'frameworkId'>
 
 const BODY_READERS: { readonly [K in CallName]: ReadBody<K> } = {
-  SUBSCRIBE: subscription,
-  UPDATE_FRAMEWORK: subscription,
+  SUBSCRIBE: readSubscription,
+  UPDATE_FRAMEWORK: readSubscription,
   TEARDOWN: () => ({}),
   ACCEPT: (payload, errors) => ({
     offerIds: unwrapIds(payload['offer_ids']),
     operations: readOperations(errors, payload['operations']),
-    filters: filters(payload),
+    filters: readFilters(payload),
   }),
-  DECLINE: (payload) => ({ offerIds: unwrapIds(payload['offer_ids']), filters: filters(payload) }),
-  ACCEPT_INVERSE_OFFERS: inverseAnswer,
-  DECLINE_INVERSE_OFFERS: inverseAnswer,
+  DECLINE: (payload) => ({ offerIds: unwrapIds(payload['offer_ids']), filters: readFilters(payload) }),
+  ACCEPT_INVERSE_OFFERS: readInverseOfferAnswer,
+  DECLINE_INVERSE_OFFERS: readInverseOfferAnswer,
   REVIVE: (payload) => ({ roles: asTexts(payload['roles']) }),
   SUPPRESS: (payload) => ({ roles: asTexts(payload['roles']) }),
   KILL: (payload) => omitUndefined({ ...taskAndAgentIds(payload), killPolicy: killPolicyOf(payload) }),
@@ -133,7 +132,7 @@ const BODY_READERS: { readonly [K in CallName]: ReadBody<K> } = {
   ACKNOWLEDGE: (payload, errors) => ({
     agentId: unwrapId(payload['agent_id']) ?? '',
     taskId: unwrapId(payload['task_id']) ?? '',
-    uuid: uuidIn(errors, payload),
+    uuid: readUuid(errors, payload),
   }),
   RECONCILE: (payload) => ({ tasks: asObjects(payload['tasks']).map(taskAndAgentIds) }),
   MESSAGE: (payload) => ({

@@ -1,26 +1,14 @@
 /**
  * The master's calls to the allocator about agents. Source: hierarchical.cpp, addSlave, removeSlave, updateSlave.
  *
- * For speed, an agent is an index (`row`) into the parallel arrays of `state.agents`, which `tables.ts` describes. Its
- * resources are split in two. `cpus:4;mem:512;ports:[80-90]` is stored as:
- *
- *     plain   [4000, 512000]   unreserved, non-revocable scalars in thousandths; `state.width` numbers for each agent
- *     rest    ports:[80-90]    a list of all other resources
- *
- * A holding is what one client (a framework in one role) has been offered or uses on one agent.
+ * For speed, agents, roles and clients (a framework in one role) are row numbers in the parallel arrays of `state`.
+ * A holding is what one client has been offered or uses on one agent.
  */
 import { assert } from '#base/assert.ts'
-import { growColumns } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
-import {
-  NO_RESOURCES,
-  type Resources,
-  addResources,
-  containsResources,
-  equalResources,
-  subtractResources,
-} from '#model/resources.ts'
-import { ensureColumnsFor, joinResources, allScalars, toAmounts } from './amounts.ts'
+import { type Resources, addResources, containsResources, equalResources, subtractResources } from '#model/resources.ts'
+import { addAgentRow, changeClusterTotals, NO_HOLDING, removeAgentRow, setTotal } from './agentRows.ts'
+import { ensureColumnsFor, joinResources, toAmounts } from './amounts.ts'
 import { dropAgentFilters } from './filters.ts'
 import { CHARGED, UNCHARGED, convertHeldResources, refreshFree, releaseHolding, holdLaunched } from './holdings.ts'
 import { dropCandidate, queueAgent } from './queue.ts'
@@ -28,16 +16,11 @@ import {
   type AllocatorState,
   requireAgentRow,
   ensureClientRow,
-  ensureResourceColumn,
   ensureFramework,
   requireFramework,
   ensureRoleRow,
-  roleAt,
 } from './state.ts'
 import { type AgentCapability, type AgentDomain, AGENT_CAPABILITIES } from './tables.ts'
-
-/** An agent's holdings are a linked list that starts at `firstHolding`. This value means that the list is empty. */
-const NO_HOLDING = -1
 
 export interface AgentUse {
   readonly framework: string
@@ -65,77 +48,17 @@ export type AgentUpdate = Partial<Omit<AgentSpec, 'agent' | 'used'>>
  * cycle, and false if one is scheduled already or the allocator is paused.
  */
 export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
-  const { agents } = state
-  assert(!agents.index.has(spec.agent), `the agent ${spec.agent} must not be added twice`)
-  ensureColumnsFor(state, spec.resources)
-  const row = agents.freeRows.pop() ?? appendRow(state)
-  agents.index.set(spec.agent, row)
-  agents.id[row] = spec.agent
-  resetAgentRow(state, row)
-  agents.areRanksValid = false // The ranks cache the alphabetical order of the ids.
+  assert(!state.agents.index.has(spec.agent), `the agent ${spec.agent} must not be added twice`)
+  ensureColumnsFor(state, spec.resources) // The tables need a column for each resource name, such as `gpus`.
+  const row = addAgentRow(state, spec.agent)
   const { hostname = spec.agent, attributes = {}, domain = null, capabilities = AGENT_CAPABILITIES } = spec
   setInfo(state, row, { hostname, attributes, domain, capabilities })
   setTotal(state, row, spec.resources)
-  changeClusterTotals(state, row, 1)
+  changeClusterTotals(state, row, /* factor */ 1)
   for (const use of spec.used ?? []) holdReportedUse(state, row, use)
   refreshFree(state, row)
   resumeIfRecovered(state)
   return queueAgent(state, row, 'addSlave')
-}
-
-/** Adds a row to the table, and enlarges all its typed arrays if they are full. */
-function appendRow(state: AllocatorState): number {
-  const { agents, width } = state
-  if (agents.rowCount === agents.active.length) {
-    const capacity = Math.max(16, 2 * agents.rowCount)
-    growColumns(agents, ['active', 'candidate', 'gpu', 'remote', 'multiRole', 'hierarchicalRole'], capacity)
-    growColumns(agents, ['totalPlain', 'usedPlain', 'freePlain'], capacity * width)
-    growColumns(agents, ['filterBlockStart', 'filterCount', 'filterCapacity'], capacity)
-    growColumns(agents, ['firstHolding', 'rank', 'nextLookedUp'], capacity)
-  }
-  agents.rowCount += 1
-  return agents.rowCount - 1
-}
-
-/** Makes a new or reused row that of an active agent without holdings and offer filters. */
-function resetAgentRow(state: AllocatorState, row: number): void {
-  const { agents } = state
-  agents.active[row] = 1
-  agents.candidate[row] = 0 // Not queued for an allocation cycle.
-  agents.usedPlain.fill(0, row * state.width, (row + 1) * state.width)
-  agents.usedRest[row] = NO_RESOURCES
-  agents.firstHolding[row] = NO_HOLDING
-  agents.filterCount[row] = 0
-  agents.filterCapacity[row] = 0
-}
-
-/** Adds (1) or subtracts (-1) an agent's scalars in the cluster's totals, and in the sums of reservations. */
-function changeClusterTotals(state: AllocatorState, row: number, factor: 1 | -1): void {
-  const { agents, totals } = state
-  const total = toAmounts(state, agents.total[row] as Resources)
-  const sums = allScalars(state, total)
-  for (let col = 0; col < totals.milli.length; col += 1) {
-    totals.milli[col] = (totals.milli[col] as number) + factor * (sums[col] ?? 0)
-  }
-  totals.version += 1 // Makes the DRF sorters compute their shares again.
-  for (const entry of total.rest) {
-    const isReservedScalar = entry.ranges === null && entry.role !== '*'
-    if (!isReservedScalar) continue
-    const column = ensureResourceColumn(state, entry.name)
-    const role = roleAt(state, ensureRoleRow(state, entry.role))
-    const topLevelRole = roleAt(state, role.topLevelRow) // A reservation of `eng/web` counts for `eng`.
-    topLevelRole.reserved[column] = (topLevelRole.reserved[column] ?? 0) + factor * entry.milli
-    state.reserved[column] = (state.reserved[column] ?? 0) + factor * entry.milli
-  }
-}
-
-function setTotal(state: AllocatorState, row: number, total: Resources): void {
-  const { agents } = state
-  const { plain, rest } = toAmounts(state, total)
-  agents.total[row] = total
-  agents.totalPlain.set(plain, row * state.width)
-  agents.totalRest[row] = rest
-  agents.gpu[row] = Number(total.some((entry) => entry.name === 'gpus' && entry.milli > 0))
 }
 
 function setInfo(state: AllocatorState, row: number, spec: Omit<AgentUpdate, 'resources'>): void {
@@ -173,17 +96,9 @@ export function removeAgent(state: AllocatorState, agentId: string): void {
   const row = requireAgentRow(state, agentId)
   while (agents.firstHolding[row] !== NO_HOLDING) releaseHolding(state, row, agents.firstHolding[row] as number)
   dropAgentFilters(state, row)
-  changeClusterTotals(state, row, -1)
-  agents.index.delete(agentId)
-  agents.id[row] = ''
-  agents.areRanksValid = false
-  dropCandidate(state, row)
-  // Sums over all rows must find nothing in an unused one.
-  agents.total[row] = NO_RESOURCES
-  agents.totalRest[row] = NO_RESOURCES
-  agents.totalPlain.fill(0, row * state.width, (row + 1) * state.width)
-  refreshFree(state, row)
-  agents.freeRows.push(row)
+  changeClusterTotals(state, row, /* factor */ -1)
+  dropCandidate(state, row) // Takes the agent out of the queued allocation cycle.
+  removeAgentRow(state, row, agentId)
 }
 
 function isInfoChanged({ agents }: AllocatorState, row: number, update: AgentUpdate): boolean {
@@ -205,8 +120,8 @@ export function updateAgent(state: AllocatorState, agentId: string, update: Agen
   const hasNewAttributes = update.attributes !== undefined && !sameJson(agents.attributes[row], update.attributes)
   if (hasNewAttributes) dropAgentFilters(state, row)
   setInfo(state, row, update)
-  const hasNewTotal = update.resources !== undefined && replaceTotal(state, row, update.resources)
-  if (!hasNewInfo && !hasNewAttributes && !hasNewTotal) return false
+  const wasTotalReplaced = update.resources !== undefined && replaceTotal(state, row, update.resources)
+  if (!hasNewInfo && !hasNewAttributes && !wasTotalReplaced) return false
   return queueAgent(state, row, 'updateSlave')
 }
 
@@ -214,9 +129,9 @@ export function updateAgent(state: AllocatorState, agentId: string, update: Agen
 function replaceTotal(state: AllocatorState, row: number, total: Resources): boolean {
   if (equalResources(total, state.agents.total[row] as Resources)) return false
   ensureColumnsFor(state, total)
-  changeClusterTotals(state, row, -1)
+  changeClusterTotals(state, row, /* factor */ -1)
   setTotal(state, row, total)
-  changeClusterTotals(state, row, 1)
+  changeClusterTotals(state, row, /* factor */ 1)
   refreshFree(state, row)
   return true
 }
@@ -254,7 +169,7 @@ export function updateAvailable(state: AllocatorState, agentId: string, from: Re
   return true
 }
 
-/** Free resources of an agent, given its row. */
+/** Free resources of an agent. The tables store its unreserved scalars (`plain`) apart from the `rest`. */
 export function freeResources(state: AllocatorState, row: number): Resources {
   const { agents } = state
   return joinResources(state, agents.freePlain, row, agents.freeRest[row] as Resources)

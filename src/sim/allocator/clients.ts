@@ -4,12 +4,18 @@
  * their rows too.
  *
  * As in Mesos, there are two levels of sorters: `state.roleSorter` orders the roles, and each role has a sorter for its
- * frameworks. `addClient` and `removeClient` are a sorter's operations on either level.
+ * frameworks. The latter is flat, because framework ids form no hierarchy.
  */
 import { must } from '#base/assert.ts'
 import { allScalars } from './amounts.ts'
 import { addAllocation, replaceAllocation, subtractAllocation } from './sorter.ts'
-import { activate, addClient, deactivate, removeClient, Sorter } from './sorterTree.ts'
+import {
+  activate,
+  addClient as addToSorter,
+  deactivate,
+  removeClient as removeFromSorter,
+  Sorter,
+} from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import type { Amounts, FrameworkState, RoleState } from './tables.ts'
 
@@ -31,10 +37,10 @@ export function trackInSorters(state: AllocatorState, client: number): void {
   const role = clientRole(state, client)
   if (role.sorter === null) {
     role.sorter = new Sorter(state.totals, /* flat */ true)
-    addClient(state.roleSorter, role.name, state.clients.role[client] as number)
+    addToSorter(state.roleSorter, role.name, state.clients.role[client] as number)
     activate(state.roleSorter, role.name)
   }
-  addClient(role.sorter, clientFramework(state, client).id, client)
+  addToSorter(role.sorter, clientFramework(state, client).id, client)
   state.clients.tracked[client] = true
 }
 
@@ -43,10 +49,10 @@ export function untrackIfUnused(state: AllocatorState, client: number): void {
   if (!state.clients.tracked[client] || (state.clients.holdingCount[client] as number) > 0) return
   const role = clientRole(state, client)
   const sorter = sorterOfRole(role)
-  removeClient(sorter, clientFramework(state, client).id)
+  removeFromSorter(sorter, clientFramework(state, client).id)
   state.clients.tracked[client] = false
   if (sorter.leaves.size > 0) return
-  removeClient(state.roleSorter, role.name)
+  removeFromSorter(state.roleSorter, role.name)
   role.sorter = null
 }
 

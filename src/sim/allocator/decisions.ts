@@ -77,7 +77,7 @@ export function offeredResources(state: AllocatorState, agent: number, candidate
   return joinResources(state, /* a matrix of one row */ candidate.plain, /* row */ 0, candidate.rest)
 }
 
-/** The plan lists the grants by framework id and agent id. Its `turns` tell in which order they were made. */
+/** The plan lists the grants by framework id and agent id. `turns[i]` is 0 if `grants[i]` was made first, and so on. */
 export function finishPlan(
   state: AllocatorState,
   decisions: RunDecisions,

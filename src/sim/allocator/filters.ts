@@ -105,7 +105,7 @@ function dropRow(state: AllocatorState, row: number): void {
   filters.count -= 1
 }
 
-/** Prepends a filter to the doubly linked list of its client, which is a framework in one role. */
+/** Prepends a filter to the doubly linked list of its client. -1 marks both ends of the list. */
 function linkToClient(state: AllocatorState, row: number, client: number): void {
   const { clients, filters } = state
   const next = clients.firstFilter[client] as number

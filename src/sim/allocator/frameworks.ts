@@ -4,25 +4,16 @@
  * For speed, agents, roles, clients and holdings are row numbers in the tables of `state`; -1 means none.
  * - A client is a framework in one of its roles, as in Mesos' DRF sorters.
  * - A holding is all that one client has on one agent. Its "launched" part runs tasks, and the rest is on offer.
- * - A holding is normally `CHARGED`: it counts in DRF shares and quotas. After a master failover, an agent may report
- *   tasks of a framework that is not added yet. Their holding is `UNCHARGED` until `addFramework`.
+ *   The holdings of an added framework are `CHARGED`: they count in DRF shares and quotas.
  *
  * A function that queues an allocation run returns true if none was queued yet. The caller must then dispatch the run.
  */
 import { assert } from '#base/assert.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
-import type { Resources } from '#model/resources.ts'
 import { toAmounts } from './amounts.ts'
 import { dropClientFilters, filterLifeMs, setFilter } from './filters.ts'
-import {
-  CHARGED,
-  UNCHARGED,
-  findHolding,
-  changeLaunched,
-  releaseHolding,
-  subtractFromHolding,
-  holdLaunched,
-} from './holdings.ts'
+import { chargeReportedUse, releaseAllOnAgent, type ResourcesOnAgent } from './frameworkHoldings.ts'
+import { CHARGED, findHolding, changeLaunched, releaseHolding } from './holdings.ts'
 import type { Quantities } from './quantities.ts'
 import { queueAll } from './queue.ts'
 import {
@@ -55,7 +46,7 @@ export interface FrameworkSpec extends FrameworkInfo {
   /** Default: true. */
   readonly active?: boolean
   /** Resources that known agents report as used by the framework; unknown agents are skipped. */
-  readonly used?: readonly { readonly agent: string; readonly role: string; readonly resources: Resources }[]
+  readonly used?: readonly ResourcesOnAgent[]
 }
 
 /** Adds a framework. An active one queues a run for all agents. */
@@ -84,7 +75,7 @@ function setInfo(state: AllocatorState, framework: FrameworkState, info: Framewo
   for (const [role, client] of framework.clients) updateClientAbilities(state, framework, role, client)
 }
 
-/** Copies the capability bits to the client's row, plus a bit that says whether it has minima or constraints. */
+/** An allocation run reads one number per client: its capabilities, and a bit for own minima or offer constraints. */
 function updateClientAbilities(state: AllocatorState, framework: FrameworkState, role: number, client: number): void {
   const hasOwnRules = framework.minAllocatable.has(role) || framework.constraints.has(role)
   state.clients.abilities[client] = framework.abilities | (hasOwnRules ? HAS_OWN_OFFER_RULES : 0)
@@ -97,22 +88,16 @@ function subscribe(state: AllocatorState, framework: FrameworkState, role: numbe
   trackInSorters(state, client)
 }
 
-function updateActivations(state: AllocatorState, framework: FrameworkState): void {
-  for (const client of framework.clients.values()) updateSorterActivation(state, client)
+function unsubscribe(state: AllocatorState, framework: FrameworkState, role: number): void {
+  const client = ensureClientRow(state, framework, role)
+  framework.roles.delete(role)
+  dropClientFilters(state, client)
+  untrackIfUnused(state, client) // It stays in the sorters while it holds resources.
 }
 
-type Use = NonNullable<FrameworkSpec['used']>[number]
-
-/** Moves the resources of running tasks from the framework's uncharged holding to its charged one. */
-function chargeReportedUse(state: AllocatorState, framework: FrameworkState, use: Use): void {
-  const agent = state.agents.index.get(use.agent)
-  if (agent === undefined) return
-  const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
-  const holding = findHolding(state, agent, client, UNCHARGED)
-  assert(holding >= 0, 'what a framework is said to use is in use on its agent')
-  const amounts = toAmounts(state, use.resources)
-  subtractFromHolding(state, agent, holding, amounts)
-  holdLaunched(state, agent, client, amounts, CHARGED)
+/** Tells the sorters in which roles the framework wants offers. */
+function updateActivations(state: AllocatorState, framework: FrameworkState): void {
+  for (const client of framework.clients.values()) updateSorterActivation(state, client)
 }
 
 /** Removes a framework and frees all its resources. Queues nothing. */
@@ -128,18 +113,6 @@ export function removeFramework(state: AllocatorState, id: string): void {
   for (const client of framework.clients.values()) {
     dropClientFilters(state, client)
     untrackIfUnused(state, client)
-  }
-}
-
-/** Walks the linked list of the agent's holdings, and frees those of the framework. */
-function releaseAllOnAgent(state: AllocatorState, framework: FrameworkState, agent: number): void {
-  const { agents, holdings, clients } = state
-  let holding = agents.firstHolding[agent] as number
-  while (holding >= 0) {
-    const next = holdings.next[holding] as number // Read first, because a release unlinks the holding.
-    const client = holdings.client[holding] as number
-    if (clients.framework[client] === framework.row) releaseHolding(state, agent, holding)
-    holding = next
   }
 }
 
@@ -166,20 +139,13 @@ export function deactivateFramework(state: AllocatorState, id: string): void {
 export function updateFramework(state: AllocatorState, id: string, info: FrameworkInfo): void {
   const framework = requireFramework(state, id)
   const suppressed = new Set((info.suppressedRoles ?? []).map((role) => ensureRoleRow(state, role)))
-  const removedRoles = new Set(framework.roles)
-  for (const name of info.roles) {
-    const role = ensureRoleRow(state, name)
-    const wasSubscribed = removedRoles.delete(role) // Only the roles that `info` lacks will remain.
+  const roles = new Set(info.roles.map((role) => ensureRoleRow(state, role)))
+  for (const role of roles) {
     const isRevived = framework.suppressed.has(role) && !suppressed.has(role)
-    if (!wasSubscribed) subscribe(state, framework, role)
+    if (!framework.roles.has(role)) subscribe(state, framework, role)
     else if (isRevived) dropClientFilters(state, ensureClientRow(state, framework, role))
   }
-  for (const role of removedRoles) {
-    const client = ensureClientRow(state, framework, role)
-    framework.roles.delete(role)
-    dropClientFilters(state, client)
-    untrackIfUnused(state, client)
-  }
+  for (const role of framework.roles) if (!roles.has(role)) unsubscribe(state, framework, role)
   framework.suppressed = suppressed
   setInfo(state, framework, info)
   updateActivations(state, framework)
@@ -215,12 +181,12 @@ export function reviveOffers(state: AllocatorState, id: string, roles: readonly 
   return queueAll(state, 'reviveOffers')
 }
 
-/** Resources that a framework gives back: an unused offer, or those of an ended task. */
-export interface Recovery {
+interface HeldResources extends ResourcesOnAgent {
   readonly framework: string
-  readonly role: string
-  readonly agent: string
-  readonly resources: Resources
+}
+
+/** Resources that a framework gives back: an unused offer, or those of an ended task. */
+export interface Recovery extends HeldResources {
   /** `Filters.refuse_seconds` of the DECLINE or ACCEPT, in ms. If absent, no filter is set. */
   readonly refuseMs?: number | undefined
   /** Whether the resources ran a task, instead of being on offer. */
@@ -261,7 +227,7 @@ export function recoverResources(state: AllocatorState, nowMs: number, held: Rec
 }
 
 /** Marks offered resources as running a task. Shares do not change. */
-export function transitionOfferedToAllocated(state: AllocatorState, held: Use & { readonly framework: string }): void {
+export function transitionOfferedToAllocated(state: AllocatorState, held: HeldResources): void {
   const agent = requireAgentRow(state, held.agent)
   const client = ensureClientRow(state, requireFramework(state, held.framework), ensureRoleRow(state, held.role))
   const holding = findHolding(state, agent, client, CHARGED)

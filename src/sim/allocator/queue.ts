@@ -25,7 +25,6 @@ export function takeCandidates(state: AllocatorState): readonly number[] {
   return taken
 }
 
-/** Removes an agent from the candidates. */
 export function dropCandidate(state: AllocatorState, agent: number): void {
   if (state.agents.candidate[agent] === 0) return
   state.agents.candidate[agent] = 0

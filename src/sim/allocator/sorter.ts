@@ -46,7 +46,7 @@ function fractionOf({ milli }: ClusterTotals, held: readonly number[], column: n
   return (held[column] ?? 0) / 1000 / ((milli[column] as number) / 1000)
 }
 
-/** The column of the dominant share, or -1 if the share is 0. */
+/** The column of the dominant share, or -1 if the share is 0. Resources excluded from fairness are not `counted`. */
 export function dominantColumn(totals: ClusterTotals, held: readonly number[]): number {
   let best = -1
   let share = 0
@@ -74,8 +74,8 @@ function sortTree(sorter: Sorter, node: SorterNode): void {
   for (const child of node.children) if (!child.leaf) sortTree(sorter, child)
 }
 
-function isUnsorted(sorter: Sorter): boolean {
-  return sorter.needsSort || sorter.sortedTotalsVersion !== sorter.totals.version
+function isSorted(sorter: Sorter): boolean {
+  return !sorter.needsSort && sorter.sortedTotalsVersion === sorter.totals.version
 }
 
 /** Writes the rows of a subtree's leaves into `order`, from the index `start` on. Returns the index after the last. */
@@ -90,7 +90,7 @@ function writeLeafRows(node: SorterNode, order: number[], start: number): number
 
 /** Sorts the tree if something changed. O(n log n) in that case, else O(1). */
 export function sortIfNeeded(sorter: Sorter): void {
-  if (!isUnsorted(sorter)) return
+  if (isSorted(sorter)) return
   sortTree(sorter, sorter.root)
   sorter.needsSort = false
   sorter.sortedTotalsVersion = sorter.totals.version
@@ -150,11 +150,11 @@ function countAndReposition(children: SorterNode[], node: SorterNode, share: num
  * Source: sorter.cpp, allocated.
  */
 export function addAllocation(sorter: Sorter, client: string, amounts: ArrayLike<number>, indexHint = 0): void {
-  const isSorted = !isUnsorted(sorter)
+  const wasSorted = isSorted(sorter)
   for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) {
     changeHeld(node, amounts, 1)
     const isInactiveLeaf: boolean = node.leaf && !node.active
-    if (!isSorted || isInactiveLeaf || node.parent === null) node.count += 1
+    if (!wasSorted || isInactiveLeaf || node.parent === null) node.count += 1
     else countAndReposition(node.parent.children, node, weightedShareOfNode(sorter, node), indexHint)
   }
   sorter.isOrderListOutdated = true

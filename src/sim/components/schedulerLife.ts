@@ -9,7 +9,7 @@ import type { DriverInput } from './driver/data.ts'
 export interface SchedulerInput<Store = never> {
   /** The framework's id in the scenario. */
   readonly framework: string
-  /** Store of a first instance, which this second instance takes over. */
+  /** Set in a failover: the store of the scheduler that this one replaces. */
   readonly store?: Store
 }
 
@@ -23,7 +23,7 @@ export function frameworkSpec<Kind extends FrameworkSpec['kind']>(kind: Kind, in
   return spec as Extract<FrameworkSpec, { readonly kind: Kind }> // -- the kind was checked
 }
 
-/** Loads the persistent state, from the instance taken over or else from disk. Returns true if there was none. */
+/** Loads the persistent state, from the replaced scheduler or else from disk. Returns true if there was none. */
 export function openStore<Store>(api: SchedulerApi<{ store: Store }>, event: Started<SchedulerInput<Store>>): boolean {
   const stored = event.body.store ?? (api.disk['store'] as Store | undefined) // -- written below
   api.data.store = stored ?? api.data.store

@@ -66,8 +66,10 @@ export const TEXTS: Readonly<Record<string, Readonly<Record<string, string>>>> =
     'The checkpointed resources being used by the task or task group are unknown to the agent': 'slave.cpp: __run',
     'The checkpointed resources being used by the executor are unknown to the agent': 'slave.cpp: __run',
   },
-  'agent/executorEffects.ts': {
+  'agent/executorHandshake.ts': {
     'Task launched during agent restart': 'slave.cpp: subscribe',
+  },
+  'agent/executorTermination.ts': {
     'Executor terminated': 'slave.cpp: sendExecutorTerminatedStatusUpdate',
     'Executor did not register within': 'slave.cpp: registerExecutorTimeout',
     'Executor did not reregister within': 'slave.cpp: reregisterExecutorTimeout',

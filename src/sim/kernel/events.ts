@@ -27,7 +27,7 @@ function nextAction({ world, scenario }: Sim): Action | null {
 
 export function handleNextEvent(sim: Sim, at: number, firstEntry: QueueEntry | undefined): void {
   const { world } = sim
-  if (at > world.now && world.foregroundEntries > 0) world.busyUntil = at // For `isQuiet`.
+  if (at > world.now && world.foregroundEntries > 0) world.busyUntil = at // `isQuiet` counts idle time from here.
   world.now = at
   world.events += 1
   sim.cause = -1
@@ -76,6 +76,7 @@ export function isQuiet(sim: Sim, at: number): boolean {
 
 /** Pings are periodic, but they are how master and agent learn that their link was cut or repaired. */
 function awaitsPings({ actions, master }: Scenario, at: number): boolean {
-  const change = actions.findLast((action) => TRAITS[action.do].fault === 'cut' || action.do === 'healLink')
-  return change !== undefined && at - change.atMs <= master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1)
+  const linkChange = actions.findLast((action) => TRAITS[action.do].fault === 'cut' || action.do === 'healLink')
+  const detectionMs = master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1)
+  return linkChange !== undefined && at - linkChange.atMs <= detectionMs
 }

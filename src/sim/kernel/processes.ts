@@ -16,7 +16,7 @@ export function startProcess(sim: Sim, plan: ProcessPlan): void {
   const { world } = sim
   if (world.processes.has(plan.process)) return
   world.restarts.delete(plan.process)
-  if (plan.wiped === true) world.disks.delete(plan.process)
+  if (plan.wiped === true) world.disks.delete(plan.process) // It starts without the files of its earlier runs.
   world.processes.set(plan.process, { name: plan.process, host: plan.host, components: new Set(), childMachines: [] })
   for (const member of plan.members) {
     for (const to of member.links ?? []) addLink(world, member.id, to)
@@ -70,7 +70,7 @@ function abandonTimers(world: World, instance: Instance): void {
   instance.timers = null
 }
 
-/** Removes a machine from its process. The last machine of the list takes its place. */
+/** Removes a machine from its process. For a child, the last child fills the gap, so that the list need not shift. */
 function removeFromProcess(process: Process | undefined, instance: Instance): void {
   if (!process) return
   if (isComponent(instance)) return void process.components.delete(instance.id)
@@ -105,11 +105,10 @@ function drawExitedTime(sim: Sim, peer: string, watcher: string): number {
 
 /** Ends a process. Watchers of its components in other processes are notified after a latency. */
 export function endProcess(sim: Sim, name: string): void {
-  const { world } = sim
+  const { world, cause } = sim
   world.restarts.delete(name)
   const process = world.processes.get(name)
   if (!process) return
-  const cause = sim.cause
   const components = new Set(process.components)
   // Collected first, because the loop below removes the links.
   const exitNotices = [...components].flatMap((peer) =>

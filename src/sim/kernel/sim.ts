@@ -50,7 +50,7 @@ export function enqueueJob({ world }: Sim, at: number, job: KernelJob): void {
   addToQueue(world, { kind: 'job', at, seq: world.seq, job })
 }
 
-/** Queues an entry after all that are due at the same instant. */
+/** Queues an entry. It gets the next sequence number (`seq`), which orders entries that are due together. */
 export function addToQueue(world: World, entry: QueueEntry): void {
   entry.seq = world.seq
   world.seq += 1

@@ -1,11 +1,10 @@
 /**
  * Starts state machines. An `Instance` is one running machine, and its `Kind` is the definition that it shares with
  * others. A simulated process contains two sorts of machines:
- * - A component, such as `master`, receives messages. It is its own `owner`.
- * - A child machine, such as `master/offer:O7`, has a component as its `owner`, and shares its random numbers.
- *
- * An instance's `nameId` is the index of its id in the trace's table of strings. Its members with symbol keys are
- * caches, which are left out when the simulation is copied.
+ * - A component, such as `master`, has a mailbox and receives messages.
+ * - A child machine, such as `master/offer:O7`, belongs to a component, its owner, and shares its random numbers.
+ * A component counts as its own owner. `world.ts` describes the fields of an instance; those with symbol keys are
+ * caches. `nameId` is the number that stands for the machine's id in the run's recording.
  */
 import { assert } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
@@ -17,27 +16,31 @@ import { kindNamed, componentRole, type Sim } from './sim.ts'
 import { API, KIND, LAST_ROUTE, ROUTE_BY_NAME, sentCounterOf, type Instance, isComponent, type Kind } from './world.ts'
 import { addName, findNameId } from './numberedNames.ts'
 
+/** The event that the recording gives as the reason for a machine's first state. */
 const START = { type: 'start' } as const
 
 /** Starts a machine that others can find by its id. For a component, `ownerId` is the machine's own id. */
 export function spawnMachine(sim: Sim, plan: MachinePlan, process: string, ownerId: string): void {
   const { world } = sim
   const { id, input, state, serviceMs = 0 } = plan
-  // The `if` saves building the message for every machine.
+  // A plain `assert` would build its message for every machine, which is slow.
   if (world.instances.has(id)) assert(false, `${id} must not be started twice`)
   const kind = kindNamed(sim, plan.kind)
   const initial = initialStep(kind, input, state)
-  const ownerInstance = world.instances.get(ownerId) ?? null // A component does not exist yet; see below.
+  const ownerInstance = world.instances.get(ownerId) ?? null
   const instance = newInstance(sim, kind, id, input, initial.state, { process, owner: ownerId, ownerInstance })
   instance.nameId = sim.recorder.intern(id)
-  if (isComponent(instance)) {
-    instance.ownerInstance = instance
-    const sent = sentCounterOf(world, id)
-    const role = componentRole(sim, id)
-    instance.mail = { role, sent, serviceMs, busyWith: null, inbox: null, [LAST_ROUTE]: null, [ROUTE_BY_NAME]: null }
-  }
+  if (isComponent(instance)) setUpComponent(sim, instance, serviceMs)
   world.instances.set(id, instance)
   registerAndEnter(sim, instance, initial, input)
+}
+
+/** Makes a component its own owner, and gives it an empty mailbox. `serviceMs` is its time to handle a message. */
+function setUpComponent(sim: Sim, instance: Instance, serviceMs: number): void {
+  instance.ownerInstance = instance
+  const sent = sentCounterOf(sim.world, instance.id) // The count of sent messages continues after a restart.
+  const role = componentRole(sim, instance.id) // Its part in the protocol, such as `agent`; not a Mesos role.
+  instance.mail = { role, sent, serviceMs, busyWith: null, inbox: null, [LAST_ROUTE]: null, [ROUTE_BY_NAME]: null }
 }
 
 /**
@@ -47,7 +50,7 @@ export function spawnMachine(sim: Sim, plan: MachinePlan, process: string, owner
 function initialStep({ stepper }: Kind, input: unknown, resumedState: string | undefined): ChartStep {
   const initial = stepper.initial(input)
   if (resumedState === undefined) return initial
-  return { state: { value: resumedState, context: initial.state.context }, effects: [], taken: true }
+  return { ...initial, state: { value: resumedState, context: initial.state.context }, effects: [] }
 }
 
 /**
@@ -73,7 +76,7 @@ export function spawnAnonymous(
   return instance
 }
 
-/** The process and the component to which a machine belongs. A child machine copies these from its component. */
+/** A machine's process, and its owner both as an id and as an object. A child has the same as its component. */
 type Placement = Pick<Instance, 'process' | 'owner' | 'ownerInstance'>
 
 function newInstance(
@@ -91,7 +94,7 @@ function newInstance(
   return {
     state,
     gone: false,
-    nameId: -1,
+    nameId: -1, // Set by the caller.
     ownerInstance,
     [KIND]: kind,
     [API]: null,
@@ -103,7 +106,7 @@ function newInstance(
     owner,
     rng: ownerInstance?.rng ?? getOrAdd(world.rngs, owner, () => makeRng(scenario.seed, owner)),
     timers: null,
-    indexInProcess: -1,
+    indexInProcess: -1, // Set by `registerAndEnter`, for a child machine.
     isAnonymous: false,
     anonymousTimers: 0,
   }

@@ -6,7 +6,7 @@ export class StringTable {
   /** Id of the first string that `takeNew` has not returned yet. */
   private firstNewId = 0
   private readonly ids = new Map<string, number>()
-  /** The index of the table that this one was forked from. */
+  /** The `ids` of the table that this one was forked from. */
   private parentIds: ReadonlyMap<string, number> | null = null
   private readonly keepsAll: boolean
 
@@ -23,9 +23,9 @@ export class StringTable {
     return table
   }
 
-  /** As `continuing`, but shares this table's index. This table needs `keepsAll`, and must not grow meanwhile. */
+  /** As `continuing`, but shares `ids`. This table needs `keepsAll`, and must not grow while the fork is used. */
   fork(): StringTable {
-    // `intern` searches only one parent, so the fork of a fork builds its own index.
+    // `intern` searches only one parent, so the fork of a fork builds its own `ids`.
     if (this.parentIds) return StringTable.continuing(this.texts)
     const table = new StringTable()
     table.texts = [...this.texts]
@@ -48,7 +48,7 @@ export class StringTable {
     return id
   }
 
-  /** Adds a string without indexing it. The caller must keep the returned id: `intern` cannot find it. */
+  /** Adds a string without entering it in `ids`. The caller must keep the returned id: `intern` cannot find it. */
   append(text: string): number {
     return this.firstKeptId + this.texts.push(text) - 1
   }
@@ -64,7 +64,7 @@ export class StringTable {
     return taken
   }
 
-  /** Frees the index once nothing is added any more. */
+  /** Frees memory once nothing is added any more. */
   close(): void {
     this.ids.clear()
   }

@@ -2,8 +2,9 @@
  * Plays and steps through a simulated run, one row of the sequence diagram at a time. `nextMove.ts` decides where to
  * go, and this class carries that out.
  *
- * The trace is the run's list of records, which a worker keeps extending. The cursor is the playback position: a
- * record's index (`ordinal`) and a virtual time (`at`). A row's "stop" is the record on which the cursor lands.
+ * The `Session` is the page's state, which `intents` change. It holds one or more runs, called branches. A run's trace
+ * is its list of records, which a worker keeps extending. The cursor is the playback position: a record's index
+ * (`ordinal`) and a virtual time (`at`). A row's "stop" is the record on which the cursor lands.
  * Playing repeats these phases:
  *
  *     idle -> flying (the row's arrow is animated) -> the cursor moves to the stop -> resting -> idle
@@ -20,7 +21,7 @@ export const FLIGHT_MS = 700
 export const REST_MS = 350
 /** Speed factor by level of detail (`depth`), relative to the Overview: a detailed row has less to read. */
 const SPEED_BY_DEPTH = { 1: 1.25, 2: 2, 3: 2 } as const
-/** Virtual ms that each press of Play skips in a run in which nothing happens any more. */
+/** Virtual ms that each press of Play skips in a quiet run, which is one in which nothing happens any more. */
 const QUIET_SKIP_MS = 120_000
 /** The cursor's ordinal before the first record. */
 const START = -1
@@ -36,13 +37,16 @@ type Phase =
   | { readonly name: 'flying'; readonly timer: Timer; readonly stop: PlaybackStop }
   | { readonly name: 'resting'; readonly timer: Timer }
 
+const hasRun = (session: Session): boolean => session.branchIds.length > 0
+
 /** Whether the cursor has moved, or the run was switched or edited. */
 function isInterrupted(session: Session, before: Session): boolean {
-  // A branch is a run, and `epoch` rises when its scenario changes. That of a live cluster changes without any edit.
+  // `epoch` counts the changes of a run's scenario. In a run that mirrors a live cluster, they are not user edits.
   const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
   return session.cursor !== before.cursor || session.current !== before.current || isEdited
 }
 
+/** Whether a scenario has just finished opening, or the wait for a shared link's record has begun or ended. */
 function hasLoadingProgressed(session: Session, before: Session): boolean {
   const hasOpened = before.opening && !session.opening
   // A shared link can point at a record. `awaitedLinkOrdinal` is set until the worker has simulated that far.
@@ -57,7 +61,6 @@ export class RowPlayer {
   private phase: Phase = { name: 'idle' }
   /** Set while the player itself moves the cursor, which is no interruption. */
   private isOwnSeek = false
-  /** The cursor for which more records were last requested, so that the worker is asked only once. */
   private lastRequestCursor: Cursor | null = null
   private readonly app: Host
   private readonly diagram: DiagramModule
@@ -100,16 +103,17 @@ export class RowPlayer {
   }
 
   private onChange(session: Session, before: Session): void {
-    if (this.isOwnSeek || session.branchIds.length === 0) return
+    if (this.isOwnSeek || !hasRun(session)) return
     const isViewChanged = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
     const hasPaused = before.playing && !session.playing
     // An interruption abandons the row that is being animated. A pause or another view completes it at once.
     if (isInterrupted(session, before)) this.setPhase({ name: 'idle' })
     else if (hasPaused || isViewChanged) this.finishFlight()
     if (isViewChanged || hasLoadingProgressed(session, before)) this.showInstanceAtCursor()
-    // A change that leaves the cursor alone may bring new records. We then let the store's other subscribers run
-    // first, because an open lesson may want to pause playback at one of those records.
-    if (session.playing && session.cursor === before.cursor) queueMicrotask(() => this.makeNextMove())
+    // An open lesson also subscribes to the store, and may want to pause at a record that has just arrived. The
+    // microtask lets it do so before we play past that record.
+    const mayHaveNewRecords = session.cursor === before.cursor
+    if (session.playing && mayHaveNewRecords) queueMicrotask(() => this.makeNextMove())
     else this.makeNextMove()
   }
 
@@ -172,7 +176,7 @@ export class RowPlayer {
   private makeNextMove(): void {
     const session = this.app.store.getState()
     const wantsMove = this.phase.name === 'stepRequested' || (this.phase.name === 'idle' && session.playing)
-    if (!wantsMove || session.branchIds.length === 0) return
+    if (!wantsMove || !hasRun(session)) return
     const move = nextMove(session, this.diagram.stopsIn)
     const awaitsRecords = move.kind === 'wait' || move.kind === 'simulateUpTo'
     // The phase `stepRequested` stays while we wait, so that the step is tried again when records arrive.
@@ -181,34 +185,38 @@ export class RowPlayer {
   }
 
   private perform(move: Move, session: Session): void {
-    const { intents, playback, opener } = this.app
+    const { intents, playback } = this.app
     const { cursor } = session
-    const { trace, halted } = currentBranch(session)
+    const { trace, halted: endReason } = currentBranch(session)
     switch (move.kind) {
       case 'wait':
         return
       case 'simulateUpTo':
-        if (this.lastRequestCursor !== cursor) opener.writer.lookAhead.simulateUpTo(move.ordinal)
-        this.lastRequestCursor = cursor
-        return
+        return this.requestRecords(move.ordinal, cursor)
       case 'animateRow':
         return this.animateRow(move.stop, speedFactor(session) * move.speedUp)
       case 'pauseAtTarget':
-        return playback.jumpToRecord(move.ordinal)
-      case 'jumpToPresent':
+        return playback.jumpToRecord(move.ordinal) // This also pauses.
+      case 'jumpToPresent': // Catches up with a live cluster.
         return this.seek(move.cursor.ordinal, move.cursor.at)
       case 'skipRecordsWithoutRows':
         this.seek(trace.count - 1)
         if (session.playing) this.rest(REST_MS)
         return
       case 'pauseInQuietRun':
-        // If we have paused here before, the user has pressed Play again, so we let some time pass.
+        // `isAutoPaused`: we have paused at this cursor before. The user has pressed Play again, so we skip ahead.
         if (playback.isAutoPaused) this.seek(trace.ordinalAt(cursor.at + QUIET_SKIP_MS), cursor.at + QUIET_SKIP_MS)
         return this.pauseAsQuiet()
       case 'pauseAtEnd':
         this.seek(trace.count - 1, cursor.at)
-        return halted === 'quiet' ? this.pauseAsQuiet() : intents.setPlaying(false)
+        return endReason === 'quiet' ? this.pauseAsQuiet() : intents.setPlaying(false)
     }
+  }
+
+  /** Asks the worker to simulate up to a record, but only once for each position of the cursor. */
+  private requestRecords(ordinal: number, cursor: Cursor): void {
+    if (this.lastRequestCursor !== cursor) this.app.opener.writer.lookAhead.simulateUpTo(ordinal)
+    this.lastRequestCursor = cursor
   }
 
   /** Pauses, and has the diagram say that nothing happens any more. */

@@ -1,7 +1,9 @@
 /**
- * Types and constructors for the tables of log patterns in this folder. A pattern is searched anywhere in a line, so
- * prefixes such as syslog's do not matter. `matchLine` needs it to begin with at least four literal characters, or with
- * alternatives that each do. A finding is a cause of failure together with the line that shows it.
+ * Types and constructors for the patterns that recognise lines in real Mesos and Marathon logs. A `StepPattern` matches
+ * a line of normal operation. A `CausePattern` matches a failure, and yields a finding: the cause and its line.
+ *
+ * A pattern, or each of its alternatives, must begin with at least four literal characters. `matchLine` searches the
+ * whole line for those, and tries the regex only where they occur. That is why the regexes are sticky (flag `y`).
  */
 import type { LogCause } from '../causes.ts'
 import type { Program } from '../report.ts'
@@ -11,12 +13,13 @@ export interface LinePattern {
   readonly regex: RegExp
   /** Without named groups, a match is only tested, which is faster. */
   readonly hasGroups: boolean
+  /** The program that prints the line; null if the line does not tell. */
   readonly program: Program | null
 }
 
 /** What a line of normal operation says. A `recovery`, such as `agentRegistered`, resolves earlier findings. */
 type Meaning =
-  /** A launch or the cluster makes progress. `step`: the line's place in a launch (`STEP`). */
+  /** A launch or the cluster makes progress. `step`: how far the launch has come (`STEP` in `../causes.ts`). */
   | { readonly kind: 'progress'; readonly step?: number; readonly recovery?: Recovery }
   /** A known task has passed a health check, has ended, or had its update acknowledged. */
   | { readonly kind: 'taskRecovery'; readonly recovery: Recovery }
@@ -39,7 +42,7 @@ export interface CausePattern extends LinePattern {
   readonly isGuess?: true
   /** Whether the finding stays even if a later line shows recovery. */
   readonly isFinal?: true
-  /** Number of matching or confirming lines from which the guess is reported: healthy clusters print fewer. */
+  /** A guess is reported only once so many lines match or confirm it, because healthy clusters print a few too. */
   readonly minLines?: number
   /** The source file that prints the line; with a version, if the last release no longer has the text. */
   readonly source: string
@@ -51,14 +54,18 @@ export interface CausePattern extends LinePattern {
  * that names it resolves the finding.
  */
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
+  // web.1 or 'web.1'
   '<TASK>': `'?(?<task>[^\\s',]+?)'?(?=[\\s,]|$)`,
+  // task 'web.1', or: task group containing tasks [ web.1, web.2 ]
   '<TASK_OR_GROUP>': `task(?: group containing tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]| '?(?<task>[^\\s']+)'?)`,
+  // Task web.1, or: instance [web.1]
   '<TASK_OR_INSTANCE>': `(?:[Tt]ask |[Ii]nstance )?[['"]?(?<task>[^\\s\\]'",]+)`,
   '<EXECUTOR>': `'{0,2}(?<executor>[^\\s']+)'?`,
+  // TASK_FAILED (UUID: 1f3a) for task web.1
   '<UPDATE>': `(?<state>TASK_[A-Z_]+) (?:\\([^)]{0,80}\\) )?for task '?(?<task>[^\\s']+)['\\s]`,
   '<APP>': `\\[?(?<app>/?[^\\s\\]]+)`,
   '<SUBJECT>': `(?<subject>[^\\s']+)`,
-  '<SUBJECT_PID>': `(?<subject>\\S+@\\S*\\w)`,
+  '<SUBJECT_PID>': `(?<subject>\\S+@\\S*\\w)`, // slave(1)@10.0.0.1:5051
   '<AGENT_WORD>': `(?:agent|slave)`,
   '<NONZERO>': `[1-9]\\d*`,
 }
@@ -72,21 +79,23 @@ export function stepPattern(program: Program | null, pattern: string, meaning: M
   return { ...linePattern(program, pattern), ...meaning }
 }
 
-type PatternRow = readonly [pattern: string, source: string, example: string]
+type PatternRows = readonly (readonly [pattern: string, source: string, example: string])[]
 
 /** Patterns whose lines prove their cause. */
-export function provenCause(cause: LogCause, program: Program | null, rows: readonly PatternRow[]): CausePattern[] {
+export function provenCause(cause: LogCause, program: Program | null, rows: PatternRows): CausePattern[] {
   return rows.map(([pattern, source, example]) => ({ ...linePattern(program, pattern), cause, source, example }))
 }
 
-export const guessedCause = (...table: Parameters<typeof provenCause>) => guessedCauseAfter(1, ...table)
-
-/** Like `provenCause`, for lines after which the task is killed or the agent is removed. */
-export function irreversibleCause(...table: Parameters<typeof provenCause>): readonly CausePattern[] {
-  return provenCause(...table).map((row) => ({ ...row, isFinal: true }))
+/** Like `provenCause`, but no later line resolves the finding, because the task is killed or the agent is removed. */
+export function irreversibleCause(cause: LogCause, program: Program | null, rows: PatternRows): CausePattern[] {
+  return provenCause(cause, program, rows).map((pattern) => ({ ...pattern, isFinal: true }))
 }
 
-/** Patterns that only suggest their cause, which is reported after `minLines` matching or confirming lines. */
-export function guessedCauseAfter(minLines: number, ...table: Parameters<typeof provenCause>): readonly CausePattern[] {
-  return provenCause(...table).map((row) => ({ ...row, isGuess: true, minLines }))
+/** Patterns whose lines only suggest their cause. */
+export function guessedCause(cause: LogCause, program: Program | null, rows: PatternRows): CausePattern[] {
+  return guessedCauseAfter(/* minLines */ 1, cause, program, rows)
+}
+
+export function guessedCauseAfter(minLines: number, cause: LogCause, program: Program | null, rows: PatternRows) {
+  return provenCause(cause, program, rows).map((pattern): CausePattern => ({ ...pattern, isGuess: true, minLines }))
 }

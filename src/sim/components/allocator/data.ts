@@ -2,8 +2,7 @@
  * Data of the allocator component, which wraps the allocation algorithm (`AllocatorState`) with timers, and writes its
  * results to the trace, the simulation's recording. A "run" is one allocation cycle.
  *
- * Each offer filter has a name in the trace: `filter/FRAMEWORK/ROLE/AGENT/SUFFIX`. A large simulation sets millions of
- * filters, so each name is built only once, and is then known by its id in the trace's table of strings.
+ * The trace stores each string once, in a table. A `nameId` is the index of a name in that table.
  */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { SlidingWindow } from '#base/window.ts'
@@ -20,9 +19,9 @@ export interface FilterEntry extends SimEvent {
   readonly type: 'filter'
   /** Id of the filter in the allocator's state. */
   readonly id: number
-  /** Framework id. */
+  /** The framework id that the master assigned. */
   readonly framework: string
-  /** String id of the filter's name. */
+  /** The filter's name in the trace. */
   readonly nameId: number
   readonly role: string
   readonly agent: string
@@ -35,16 +34,19 @@ export interface FilterEntry extends SimEvent {
   windowIndex: number | null
 }
 
-/** The parts of a filter's name other than the agent. A name's string id is looked up by family and agent. */
+/**
+ * In the trace, a filter has a name such as `filter/marathon/web/agent-1/0`. Names that differ only in the agent form a
+ * family. Building millions of names would be slow, so `filterNames.ts` looks them up by family and agent instead.
+ */
 export interface FilterFamily {
-  /** Framework id. */
+  /** The framework id that the master assigned. */
   readonly framework: string
-  /** The framework's id in the scenario. */
+  /** `marathon` in the example: what the scenario calls that framework. */
   readonly scenarioId: string
   readonly role: string
-  /** Distinguishes simultaneous filters for the same agent: 0 for the first. */
+  /** The final number, which tells apart simultaneous filters that would otherwise have the same name. */
   readonly suffix: number
-  /** The key for that look-up: the name with an empty agent. */
+  /** `filter/marathon/web//0` in the example. */
   readonly key: string
 }
 
@@ -66,14 +68,15 @@ export class AllocatorData {
   /** Maintenance by agent. */
   readonly maintenance = new Map<string, Maintenance>()
 
-  // Offer filters (`filterTimers.ts`, `filterNames.ts`).
   /** Active filters by framework id. A `SlidingWindow` is a list whose indexes stay valid when entries are removed. */
   readonly filters = new Map<string, SlidingWindow<FilterEntry>>()
   /** Filters whose timers fired while a run was queued. They still apply to that run. */
   readonly filtersExpiringAfterRun: FilterEntry[] = []
-  /** Indexed by `FilterEntry.nameId`: 1 while an active filter uses that name. */
+
+  // For naming filters quickly; see `FilterFamily`.
+  /** Indexed by `nameId`: 1 while an active filter has that name, so that the next one must take a higher suffix. */
   filterNamesInUse: Uint8Array = new Uint8Array(0)
-  /** Cache of each agent's name and its string id, by the agent's row in the allocator's tables. */
+  /** Each agent's name and its `nameId`, cached under the agent's index in `state.agents`. */
   readonly agentNames: string[] = []
   readonly agentNameIds: number[] = []
   /** The newest filter's family, cached because the next filter mostly has the same one. */
@@ -91,6 +94,7 @@ export class AllocatorData {
 
   // For the checks of invariants.
   lastRun = { run: 0, at: 0, grants: [] as readonly Grant[] }
+  /** The master counts the same calls and callbacks. If its counts equal these, none is in flight. */
   callsHandled = 0
   callbacksToMaster = 0
 

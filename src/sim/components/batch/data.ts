@@ -27,7 +27,7 @@ export interface BatchStore {
   readonly batches: Batch[]
   /** Launched tasks by id. */
   readonly tasks: Map<string, LaunchedTask>
-  /** Reserved resources that are not released, by agent id. */
+  /** The framework's current reservations as resource text, by `slaveId`. */
   readonly reserved: Map<string, string>
   /** Number of tasks that have not ended, launched or not. */
   unfinished: number
@@ -40,7 +40,7 @@ export interface BatchData {
   store: BatchStore
   /** Filters of every answer to an offer. */
   readonly filters: Filters
-  /** Answers to offers that actions have set, by agent. */
+  /** By agent, how the user has chosen to answer its next offer. */
   readonly answers: OfferAnswers
   /** Number of tasks that are due and not launched. */
   pending: number
@@ -56,7 +56,6 @@ export function taskIdOf(spec: TaskSpec, index: number): string {
   return spec.count === null ? spec.id : `${spec.id}-${index}`
 }
 
-/** Whether there is a task to launch now. */
 export function hasDueTask({ batches }: BatchStore, now: number): boolean {
   return batches.some(({ spec, next }) => next < batchSize(spec) && spec.atMs <= now)
 }

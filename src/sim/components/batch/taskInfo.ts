@@ -23,10 +23,10 @@ export function plainFrameworkInfo(spec: Pick<BatchSpec, 'id' | 'roles' | 'capab
 }
 
 export function frameworkInfo(spec: BatchSpec, frameworkId: string | null): FrameworkInfo {
+  const registeredBeforeScenario = spec.frameworkId !== null // Then it keeps exactly the capabilities that it had.
   return {
     ...plainFrameworkInfo(spec),
-    // `spec.frameworkId` marks a framework that registered before the scenario. It keeps exactly its capabilities.
-    ...(spec.frameworkId === null || spec.capabilities === null ? {} : { capabilities: spec.capabilities }),
+    ...(registeredBeforeScenario && spec.capabilities !== null ? { capabilities: spec.capabilities } : {}),
     ...(frameworkId === null ? {} : { id: frameworkId }),
     failoverTimeout: spec.failoverTimeoutMs / 1000,
     checkpoint: spec.checkpoint,

@@ -105,7 +105,7 @@ const EFFECTS = {
   },
   noteOverdue: withTask(({ data }, task) => {
     const hasExited = data.postponed.some(({ type }) => type === 'exit')
-    task.overdue = !hasExited
+    task.overdue = !hasExited // A task that has exited already did not exceed its `max_completion_time`.
   }),
   /**
    * Sends TASK_RUNNING, unless the task has exceeded its `max_completion_time`, then handles the events that arrived

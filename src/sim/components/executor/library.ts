@@ -4,7 +4,7 @@
  */
 import { and } from 'xstate'
 import { nextInt } from '#base/rng.ts'
-import { devolve, evolve } from '#model/dialects.ts'
+import { devolve as fromV1, evolve as toV1 } from '#model/dialects.ts'
 import type { TaskGroupInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { Definition, Effects } from '../../kernel/definition.ts'
 import { receiver, type Received } from '../../kernel/handlers.ts'
@@ -21,6 +21,7 @@ export const libraryMachine = common.execDriverSetup<typeof EFFECTS>().createMac
   id: 'execlibrary',
   context: common.execDriverContext,
   initial: 'connecting',
+  // Without a subscription, a status update is only kept. The next SUBSCRIBE carries it.
   on: { sendStatusUpdate: { actions: 'keepUpdate' }, SHUTDOWN: '.shuttingDown', stop: '.stopped' },
   states: {
     connecting: { entry: 'connect', on: { connected: 'subscribing', refused: 'shuttingDown' } },
@@ -69,7 +70,7 @@ export const libraryMachine = common.execDriverSetup<typeof EFFECTS>().createMac
     },
     // Acknowledgements are still handled: the executor ends when its last updates are stored.
     shuttingDown: {
-      entry: 'callShutdown',
+      entry: 'callShutdown', // Also starts the timer `executorShutdownGrace`.
       on: {
         sendStatusUpdate: { actions: 'sendUpdate' },
         ACKNOWLEDGED: { actions: 'callAcknowledged' },
@@ -94,8 +95,8 @@ function subscribe(api: ExecDriverApi): void {
   api.send(agent, 'SUBSCRIBE', {
     frameworkId,
     executorId,
-    unacknowledgedTasks: [...tasks.values()].map((task) => evolve(task)),
-    unacknowledgedUpdates: [...updates.values()].map(({ status }) => ({ status: evolve(status) })),
+    unacknowledgedTasks: [...tasks.values()].map((task) => toV1(task)),
+    unacknowledgedUpdates: [...updates.values()].map(({ status }) => ({ status: toV1(status) })),
   })
   api.startTimer('subscribeRetry', SUBSCRIBE_RETRY_MS)
 }
@@ -118,20 +119,18 @@ const on = receiver<ExecDriverApi, 'execdriver'>()
 
 const EFFECTS = {
   connect,
-  startConnectDelay: (api) => {
-    api.startTimer('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs))
-  },
+  startConnectDelay: (api) => api.startTimer('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs)),
   cancelConnectDelay: (api) => api.cancelTimer('connectDelay'),
   subscribe,
   cancelSubscribeRetry: (api) => api.cancelTimer('subscribeRetry'),
   callRegistered: on('SUBSCRIBED', callRegistered),
   callLaunch: on('LAUNCH', (api, event) => {
-    const task = devolve<TaskInfo>(event.body.task)
+    const task = fromV1<TaskInfo>(event.body.task)
     api.data.tasks.set(task.taskId, task)
     common.callExecutor(api, 'launchTask', { task })
   }),
   callLaunchGroup: on('LAUNCH_GROUP', (api, event) => {
-    const taskGroup = devolve<TaskGroupInfo>(event.body.taskGroup)
+    const taskGroup = fromV1<TaskGroupInfo>(event.body.taskGroup)
     for (const task of taskGroup.tasks) api.data.tasks.set(task.taskId, task)
     common.callExecutor(api, 'launchTaskGroup', { taskGroup })
   }),
@@ -143,7 +142,7 @@ const EFFECTS = {
   sendUpdate: on('sendStatusUpdate', (api, event) => {
     const { agent, frameworkId, executorId } = api.data.input
     const { status } = common.keepUpdate(api, event)
-    api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(status) })
+    api.send(agent, 'UPDATE', { frameworkId, executorId, status: toV1(status) })
   }),
   sendMessage: on('sendFrameworkMessage', (api, { body: { data } }) => {
     const { agent, frameworkId, executorId } = api.data.input

@@ -22,7 +22,7 @@ const FAILED_STATES: ReadonlySet<string> = new Set([
 /** Run time below which a task that exits with code 0 counts as a failure: Marathon expects it to keep running. */
 const SHORT_RUN_MS = 30_000
 
-export function noteFailure(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
+export function noteIfFailed(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
   const { state, healthy } = status
   if (FAILED_STATES.has(state)) storeLastFailure(api, instance, status)
   const isShortRun = state === 'TASK_FINISHED' && api.now - (instance.task?.startedAt ?? api.now) < SHORT_RUN_MS

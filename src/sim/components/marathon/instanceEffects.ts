@@ -12,7 +12,8 @@ import type { InstanceRecord, TaskRecord } from './store.ts'
 import { isActive, isLive, isTerminalCondition } from './conditions.ts'
 import { publishStatusUpdate } from './events.ts'
 import { applyReportedHealth } from './healthResults.ts'
-import { noteFailure } from './failures.ts'
+import { noteIfFailed } from './failures.ts'
+import { updateIndexes } from './instanceIndexes.ts'
 import { killTask } from './kills.ts'
 import { requestOffersAgain, syncLaunchQueue } from './launcher.ts'
 import { notifyDeployment } from './progress.ts'
@@ -21,8 +22,8 @@ import {
   forgetTask,
   isReadyToExpunge,
   isUnreachableTooLong,
-  publishChangeAndRefundToken,
-  trackForPeriodicChecks,
+  publishAndRefundLaunchToken,
+  updateUnreachableSince,
 } from './instances.ts'
 
 /** Action of the instance's machine: stores the task that is about to be launched. */
@@ -38,7 +39,7 @@ export function provision(api: MarathonApi, event: SimEvent): void {
 export function applyChange(api: MarathonApi, event: SimEvent): void {
   const instance = ownInstance(api)
   const condition = api.stateOf(api.id)
-  if (condition === null) return
+  if (condition === null) return // The machine has been removed.
   const status = event['status'] as TaskStatus | undefined
   const isNewCondition = condition !== instance.condition
   instance.condition = condition
@@ -46,7 +47,8 @@ export function applyChange(api: MarathonApi, event: SimEvent): void {
   instance.activeSince = isActive(instance) ? (instance.activeSince ?? api.now) : null
   if (status) storeTaskStatus(api, instance, status)
   if (status?.state === 'TASK_GONE_BY_OPERATOR') instance.reservation = null
-  trackForPeriodicChecks(api, instance, status)
+  updateUnreachableSince(instance, api.now, status)
+  updateIndexes(api.data, instance)
   announceChange(api, instance, isNewCondition, status)
   cleanUpEndedTask(api, instance, status)
   pursueGoal(api, instance)
@@ -77,8 +79,8 @@ function announceChange(
   if (isNewCondition && PROGRESS_CONDITIONS.has(instance.condition)) requestOffersAgain(api, instance)
   // A pod's updates are published per container, where they arrive.
   if (status && !instance.spec.app.pod) publishStatusUpdate(api, instance, status)
-  if (isNewCondition) publishChangeAndRefundToken(api, instance)
-  if (status) noteFailure(api, instance, status)
+  if (isNewCondition) publishAndRefundLaunchToken(api, instance)
+  if (status) noteIfFailed(api, instance, status)
 }
 
 function cleanUpEndedTask(api: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {

@@ -1,29 +1,18 @@
 /**
  * Creates and ends Marathon's instances. Each has a stored record, and a state machine for its condition.
- * - `killForReplacement` kills the task, but Marathon still wants the instance.
- * - `setGoal` and `retire` kill the task of an instance that is no longer wanted.
- * - `expunge` and `forceExpunge` remove the record, and kill nothing.
- * - `killAndExpunge` kills the task, and removes the record without waiting for the task's end.
  *
- * An instance is live while Mesos has a task of it that can be killed, and active if it is live or Unreachable. It is
- * lost if it is Unreachable, UnreachableInactive, Gone, Dropped or Unknown. Source: InstanceTracker.
+ * An instance normally ends in two steps: `setGoal` decommissions it and kills its task, and once Mesos has reported
+ * the task's end, `expunge` removes the record. An instance is "live" while Mesos has a task of it that can be killed.
+ * `noteKillReason` kills nothing: it only records a reason, to be shown to the user. Source: InstanceTracker.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { instanceId, asTimeBasedUuid } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
-import {
-  type MarathonApi,
-  type MarathonData,
-  endMachine,
-  instanceMachineId,
-  instancesOf,
-  isInDeployment,
-  markAppChanged,
-  nextOfferRequestNumber,
-} from './data.ts'
+import { type MarathonApi, endMachine, instanceMachineId, instancesOf, isInDeployment, markAppChanged } from './data.ts'
 import { type Goal, type InstanceRecord, newInstance, type RunSpec, type TaskRecord } from './store.ts'
-import { isActive, isLive, isLost, isTerminalCondition, unreachableSince } from './conditions.ts'
+import { isLive, isLost, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publishInstanceChanged } from './events.ts'
+import { removeFromIndexes, updateIndexes, updateReservationIndexes } from './instanceIndexes.ts'
 import { killTask, finishKill, noteKillReason } from './kills.ts'
 import { dropLauncher, syncLaunchQueue } from './launcher.ts'
 import { notifyDeployment } from './progress.ts'
@@ -39,7 +28,8 @@ function registerInstance(api: MarathonApi, instance: InstanceRecord): void {
 /** Restores an instance from the store with its condition. */
 export function restoreInstance(api: MarathonApi, instance: InstanceRecord): void {
   registerInstance(api, instance)
-  trackForPeriodicChecks(api, instance)
+  updateUnreachableSince(instance, api.now)
+  updateIndexes(api.data, instance)
   syncLaunchQueue(api, instance)
 }
 
@@ -72,36 +62,11 @@ function createInstance(api: MarathonApi, spec: RunSpec): void {
   publishInstanceChanged(api, instance)
 }
 
-const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
-
-/** Updates what Marathon's periodic checks read to find overdue launches, unreachable instances and reservations. */
-export function trackForPeriodicChecks(
-  { data, now }: MarathonApi,
-  instance: InstanceRecord,
-  status?: TaskStatus,
-): void {
-  const { id, condition } = instance
-  if (LAUNCHING.has(condition)) data.launchingInstances.add(id)
-  else data.launchingInstances.delete(id)
-  const isUnreachable = condition === 'Unreachable' || condition === 'UnreachableInactive'
-  instance.unreachableSinceMs = isUnreachable ? (instance.unreachableSinceMs ?? unreachableSince(status, now)) : null
-  if (condition === 'UnreachableInactive') data.inactiveInstances.add(id)
-  else data.inactiveInstances.delete(id)
-  trackReservation(data, instance)
-}
-
-/** Tracks reservations that may expire, and those of ended instances, which are to be released. */
-function trackReservation(data: MarathonData, instance: InstanceRecord): void {
-  const { id, reservation, spec } = instance
-  if (reservation !== null && reservation.timeoutAt !== null) data.unusedReservations.add(id)
-  else data.unusedReservations.delete(id)
-  const mustBeReleased = reservation !== null && instance.goal === 'Decommissioned' && !isActive(instance)
-  if (!mustBeReleased) data.reservationsToFree.delete(id)
-  else if (!data.reservationsToFree.has(id)) {
-    data.reservationsToFree.set(id, spec.app.role)
-    // UNRESERVE needs an offer. A new request number for the role makes `revive.ts` ask Mesos for offers again.
-    data.revive.releaseRequests.set(spec.app.role, nextOfferRequestNumber(data))
-  }
+/** Sets or clears `unreachableSinceMs`. Mesos' `status` may say when the agent became unreachable. */
+export function updateUnreachableSince(instance: InstanceRecord, now: number, status?: TaskStatus): void {
+  const isUnreachable = instance.condition === 'Unreachable' || instance.condition === 'UnreachableInactive'
+  if (isUnreachable) instance.unreachableSinceMs ??= unreachableSince(status, now)
+  else instance.unreachableSinceMs = null
 }
 
 /** Forgets the pending kill and the check results of an ended task. */
@@ -115,11 +80,11 @@ export function forgetTask(api: MarathonApi, { id: task, containers = [] }: Task
 }
 
 /**
- * Publishes a change of an instance. A launch costs a token, which Marathon refunds when it sees the instance running
- * and not unhealthy. Like the real one, we refund at every such change, even one of the goal, and so may exceed
- * `launch_tokens`. Source: OfferMatcherLaunchTokensActor.scala; docs/reference/marathon.md#launch-tokens.
+ * Marathon limits its launch rate with tokens: a launch costs one, and each published change of a running instance
+ * that is not unhealthy gives one back. As in the real Marathon, one launch may thus be refunded several times.
+ * Source: OfferMatcherLaunchTokensActor.scala; docs/reference/marathon.md#launch-tokens.
  */
-export function publishChangeAndRefundToken(api: MarathonApi, instance: InstanceRecord): void {
+export function publishAndRefundLaunchToken(api: MarathonApi, instance: InstanceRecord): void {
   if (instance.condition === 'Running' && instance.task?.mesosHealthy !== false) api.data.launchTokens += 1
   publishInstanceChanged(api, instance)
 }
@@ -143,21 +108,24 @@ export function isReadyToExpunge(instance: InstanceRecord): boolean {
   return goal === 'Decommissioned' && !isLive(instance) && unreachableSinceMs === null && reservation === null
 }
 
-/** Removes the instance's record. The scale check decides whether another instance replaces it. */
+/** Removes the instance's record and state machine, without killing its task. */
 export function expunge(api: MarathonApi, instance: InstanceRecord): void {
   const { data } = api
-  const app = instance.spec.app.id
   if (!data.store.instances.has(instance.id)) return
   if (instance.unreachableSinceMs !== null) noteKillReason(api, instance, 'givenUp')
-  data.reservationsToFree.delete(instance.id)
+  removeFromIndexes(data, instance) // First, so that the launch queue asks for no offers to release its reservation.
   syncLaunchQueue(api, instance, /* isExpunged */ true)
   data.store.instances.delete(instance.id)
-  data.instancesByApp.get(app)?.delete(instance.id)
-  data.launchingInstances.delete(instance.id)
-  data.inactiveInstances.delete(instance.id)
-  data.unusedReservations.delete(instance.id)
+  data.instancesByApp.get(instance.spec.app.id)?.delete(instance.id)
   endMachine(api, instanceMachineId(data, instance.id), 'expunge')
   if (instance.task) forgetTask(api, instance.task)
+  updateAppAfterExpunge(api, instance)
+}
+
+/** Requests a scale check, which may replace the instance. A deleted app leaves the launch queue with its last one. */
+function updateAppAfterExpunge(api: MarathonApi, instance: InstanceRecord): void {
+  const { data } = api
+  const app = instance.spec.app.id
   data.appsToScale.add(app)
   markAppChanged(data, app)
   notifyDeployment(api, instance)
@@ -196,9 +164,9 @@ export function setGoal(
   if (instance.goal === goal || instance.goal === 'Decommissioned') return
   noteKillReason(api, instance, reason)
   instance.goal = goal
-  publishChangeAndRefundToken(api, instance)
+  publishAndRefundLaunchToken(api, instance)
   // In this order, so that the launch queue sees a reservation that now needs an offer to be released.
-  trackReservation(api.data, instance)
+  updateReservationIndexes(api.data, instance)
   syncLaunchQueue(api, instance)
   markAppChanged(api.data, instance.spec.app.id)
   if (isLive(instance)) killTask(api, instance)
@@ -215,8 +183,9 @@ export function retire(api: MarathonApi, instance: InstanceRecord, reason: KillR
 
 /**
  * Ends the task of an instance whose goal stays Running: by request, by failed health checks or by overdue launches. A
- * lost task cannot be killed: its instance is decommissioned and the scale check replaces it, unless it has a
- * reservation. Source: KillAction.scala; docs/reference/marathon.md#killing.
+ * lost task (unreachable, gone, dropped or unknown) cannot be killed. Unless its instance has a reservation, that
+ * instance is decommissioned, and the scale check replaces it. Source: KillAction.scala;
+ * docs/reference/marathon.md#killing.
  */
 export function killForReplacement(api: MarathonApi, instance: InstanceRecord, reason: KillReason): void {
   if (isLive(instance)) {

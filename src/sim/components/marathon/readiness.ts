@@ -34,7 +34,7 @@ export const readinessMachine = setupMachine<typeof READINESS_EFFECTS>().createM
         readinessCheck: { actions: 'probe' },
         probed: { actions: 'onProbeResponse' }, // The task's response, passed on by `health.ts`.
         readinessTimeout: { actions: 'onProbeTimeout' },
-        ready: { target: 'ready' },
+        ready: 'ready',
       },
     },
     ready: { type: 'final', entry: 'cancelTimers' },
@@ -79,8 +79,8 @@ export function startReadinessCheck(api: MarathonApi, { condition, task, spec }:
 }
 
 /**
- * Returns true if the instance has just become ready, and counts it in `action.ready`. `action.seenReady` also holds
- * the instances that were ready before the action began, so that they do not count as new.
+ * Called when an instance changes during a deployment action. Starts its readiness check if due, and returns whether it
+ * has just become ready. `action.seenReady` has all ready instances, `action.ready` only the newly ready ones.
  */
 export function trackReadiness(api: MarathonApi, action: ActionEntry, instance: InstanceRecord, hasEnded: boolean) {
   const isNewlyReady = !hasEnded && !action.seenReady.has(instance.id) && isHealthyAndReady(api.data, instance)
@@ -120,7 +120,7 @@ function probe(api: MarathonApi): void {
   api.send(`task:${ownTaskId(api)}`, 'GET {path}', {
     path: check.path,
     port: instance.task?.hostPorts[Math.max(0, portIndex)] ?? null,
-    check: api.id,
+    check: api.id, // Leads the response back to this state machine.
   })
   api.startTimer('readinessTimeout', check.timeoutSeconds * 1000, { type: 'readinessTimeout' }, { isBackground: true })
 }

@@ -113,7 +113,7 @@ function tryReserve(api: MarathonApi, round: OfferRound, instance: InstanceRecor
   return { kind: 'reserve', instance, taken: result.taken }
 }
 
-/** Places the app's volumes on the disks of an offer that fits. A volume on a mount disk takes the whole disk. */
+/** Matches the disks of a fitting offer again, to learn which one each volume gets. A mount disk is taken whole. */
 function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly LocalVolume[] {
   const unreserved = offered.filter(({ role }) => role === '*')
   const match = matchDisks(prepareRequirements(app, api.data).demand.disks, unreserved)
@@ -150,13 +150,9 @@ export function reserve(api: MarathonApi, round: OfferRound, instance: InstanceR
 }
 
 function volumeResource(role: string, labels: Readonly<Record<string, string>>, volume: LocalVolume): Resource {
+  const disk = scalar('disk', volume.sizeMilli, role)
   const source = volume.source === undefined ? {} : { source: volume.source }
-  return {
-    ...scalar('disk', volume.sizeMilli, role),
-    ...source,
-    labels: labelsText(labels),
-    volume: volumeText(volume),
-  }
+  return { ...disk, ...source, labels: labelsText(labels), volume: volumeText(volume) }
 }
 
 /** Whether the reservation led to no launch in time. Source: OverdueInstancesActor.scala, overdueReservations. */

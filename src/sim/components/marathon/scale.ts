@@ -111,7 +111,7 @@ export const SCALE_EFFECTS = {
   startMissing: (api) => {
     const action = runningAction(api)
     const existing = activeOrScheduledInstances(api.data, action.spec.app.id)
-    // The action waits for instances that become ready from now on, so it notes which ones are ready already.
+    // `action.ready` collects the instances that become ready from now on. Those in `seenReady` are not added to it.
     for (const instance of existing) if (isHealthyAndReady(api.data, instance)) action.seenReady.add(instance.id)
     action.missingAtStart = Math.max(0, action.spec.app.instances - existing.length)
     scheduleMissingInstances(api, action.spec)

@@ -59,7 +59,7 @@ export interface LocalVolume {
   /** `APP#CONTAINER_PATH#UUID`, with an app id such as `/shop/db` written as `shop_db`. */
   readonly id: string
   readonly containerPath: string
-  readonly sizeMilli: number
+  readonly sizeMilli: number // Thousandths of a MB.
   /** The path or mount disk that it is on. */
   readonly source?: string
 }
@@ -81,7 +81,7 @@ export interface InstanceRecord {
   spec: RunSpec
   goal: Goal
   condition: string
-  incarnation: number
+  incarnation: number // Number of launches so far.
   task: TaskRecord | null
   /** Reservation of a resident app's instance; null if it has none. */
   reservation: ReservationRecord | null
@@ -149,7 +149,7 @@ export class MarathonStore {
   frameworkId: string | null = null
   /** Apps and pods. */
   readonly apps = new Map<string, RunSpec>()
-  /** Ids of all pods ever submitted, to tell their tasks from those of an imported cluster's pods. */
+  /** Ids of all pods, also deleted ones. Tasks of any other pod come from an imported cluster, and are not killed. */
   readonly podIds = new Set<string>()
   /** Submitted groups, with the ids that each depends on. */
   readonly groups = new Map<string, readonly string[]>()

@@ -85,9 +85,9 @@ export function killPolicyAndLimits(
   graceSeconds: number | null,
   limits: App['resourceLimits'],
 ): Pick<TaskInfo, 'killPolicy' | 'limits'> {
-  const limit = limits?.mem ?? null
+  const memLimit = limits?.mem ?? null
   return {
     ...(graceSeconds === null ? {} : { killPolicy: { gracePeriod: graceSeconds * NANOS_PER_SECOND } }),
-    ...(limit === null ? {} : { limits: { mem: typeof limit === 'number' ? limit : ('Infinity' as const) } }),
+    ...(memLimit === null ? {} : { limits: { mem: typeof memLimit === 'number' ? memLimit : ('Infinity' as const) } }),
   }
 }

@@ -33,8 +33,7 @@ export const CALL_EFFECTS = {
     callAllocator(api, 'suppressOffers', { frameworkId: framework.id, roles })
   }),
   /** Kills a task. The kill is stored until the agent confirms it. An unknown task is answered by reconciliation. */
-  KILL: onCall('KILL', (api, framework, message) => {
-    const { taskId, slaveId, killPolicy } = message
+  KILL: onCall('KILL', (api, framework, { taskId, slaveId, killPolicy }) => {
     const task = framework.tasks.get(taskId)
     if (!task) return reconcileOne(api, framework, taskId, slaveId)
     if (slaveId !== undefined && slaveId !== task.slaveId) return
@@ -46,8 +45,7 @@ export const CALL_EFFECTS = {
     const body = { frameworkId: framework.id, taskId }
     api.send(agent.name, 'KillTaskMessage', killPolicy ? { ...body, killPolicy } : body)
   }),
-  SHUTDOWN: onCall('SHUTDOWN', (api, framework, body) => {
-    const { slaveId, executorId } = body
+  SHUTDOWN: onCall('SHUTDOWN', (api, framework, { slaveId, executorId }) => {
     const agent = api.data.agents.get(slaveId)
     if (!agent) return
     // A command task's executor has the task's id.
@@ -61,8 +59,7 @@ export const CALL_EFFECTS = {
     const asked = tasks.length > 0 ? tasks : framework.tasks.values()
     for (const { taskId, slaveId } of asked) reconcileOne(api, framework, taskId, slaveId)
   }),
-  MESSAGE: onCall('MESSAGE', (api, framework, message) => {
-    const { slaveId, executorId, data } = message
+  MESSAGE: onCall('MESSAGE', (api, framework, { slaveId, executorId, data }) => {
     const agent = api.data.agents.get(slaveId)
     if (!agent || !isAgentConnected(api, agent)) return
     const body = { slaveId, frameworkId: framework.id, executorId, data }
@@ -85,7 +82,7 @@ export const CALL_EFFECTS = {
     framework.constraints = offerConstraints
     updateInAllocator(api, framework)
     if (changed) updateOnAgents(api, framework)
-    if (framework.v1) api.send(framework.pid, '200', {})
+    if (framework.v1) api.send(framework.pid, '200', {}) // Only the v1 API has HTTP responses.
   }),
 } satisfies Effects<MasterApi>
 
@@ -106,7 +103,8 @@ function reconcileOne(api: MasterApi, framework: FrameworkRecord, taskId: string
   const task = framework.tasks.get(taskId)
   if (task) {
     const details = { slaveId: task.slaveId, executorId: task.executorId, ...latestHealthField(task.statuses) }
-    return answer(task.forwardedState ?? task.state, 'Reconciliation: Latest task state', details)
+    const stateLastSentToScheduler = task.forwardedState ?? task.state
+    return answer(stateLastSentToScheduler, 'Reconciliation: Latest task state', details)
   }
   const agentMayReregister = slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)
   if (agentMayReregister) return // No answer: the scheduler must ask again.

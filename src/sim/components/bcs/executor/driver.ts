@@ -1,10 +1,10 @@
 /**
- * The client of Mesos' v1 executor API in the process-executor, with which the framework Tencent BCS runs plain OS
- * processes. Unlike Mesos' libraries it stores no state: it tries to subscribe again without a limit and without
- * unacknowledged updates, and has neither a heartbeat nor a grace period. `call…` passes an event on to the executor.
+ * Connects the executor of BCS (Tencent's Mesos framework) to its agent, through the v1 executor API. Unlike Mesos'
+ * libraries, it retries its subscription forever, never resends unacknowledged updates, and has neither a heartbeat nor
+ * a grace period. Actions named `call…` pass an event on to the executor.
  * Source: docs/reference/bcs.md#connections, #executor.
  */
-import { devolve, evolve } from '#model/dialects.ts'
+import { devolve as fromV1, evolve as toV1 } from '#model/dialects.ts'
 import type { TaskGroupInfo } from '#model/messages/objects.ts'
 import type { Effects } from '../../../kernel/definition.ts'
 import { receiver } from '../../../kernel/handlers.ts'
@@ -68,7 +68,7 @@ const EFFECTS = {
   waitToSubscribe: (api) => api.startTimer('subscribeAgain', SUBSCRIBE_AGAIN_MS),
   callRegistered: on('SUBSCRIBED', callRegistered),
   callLaunchGroup: on('LAUNCH_GROUP', (api, { body }) => {
-    callExecutor(api, 'launchTaskGroup', { taskGroup: devolve<TaskGroupInfo>(body.taskGroup) })
+    callExecutor(api, 'launchTaskGroup', { taskGroup: fromV1<TaskGroupInfo>(body.taskGroup) })
   }),
   callAcknowledged: on('ACKNOWLEDGED', callAcknowledged),
   callShutdown: (api) => callExecutor(api, 'shutdown', {}),
@@ -80,7 +80,7 @@ const EFFECTS = {
   /** Sends an update once. A lost one is covered by the next report, every 30 s. */
   sendUpdate: on('sendStatusUpdate', (api, { body }) => {
     const { agent, frameworkId, executorId } = api.data.input
-    api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(body.status) })
+    api.send(agent, 'UPDATE', { frameworkId, executorId, status: toV1(body.status) })
   }),
   endProcess,
 } satisfies Effects<ExecDriverApi>

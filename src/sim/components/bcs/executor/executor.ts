@@ -10,8 +10,12 @@ import { defineComponent } from '../../define.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
 import { type ExecutorApi, ExecutorData, ownTask } from './data.ts'
 import * as health from './health.ts'
-import * as loops from './loops.ts'
+import { inspectRound, sendHeartbeats, startInspecting } from './inspectLoop.ts'
+import { launch } from './launchLoop.ts'
+import { daemonGone, onDaemonAnswer, requestTimedOut } from './loops.ts'
 import { executorMachine } from './machine.ts'
+import { sendToDaemon } from './requests.ts'
+import { armShutdownRound, shutdownRound } from './shutdownLoop.ts'
 import { taskMachine } from './taskMachine.ts'
 
 /** Maximum wait for acknowledgements, and interval of the check whether the executor has finished. */
@@ -62,24 +66,32 @@ function forgetUpdate(api: ExecutorApi, event: Received<'executor', 'acknowledge
   if (pendingUpdates.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
 }
 
+/** Passes the scheduler's RELOAD and RESTART on to the daemon. */
+function reloadOrRestart(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>): void {
+  const command = event.body.data
+  if (command !== 'RELOAD' && command !== 'RESTART') return
+  const name = command === 'RELOAD' ? 'PUT /process/{id}/reload' : 'PUT /process/{id}/restart'
+  for (const id of api.data.tasks.keys()) sendToDaemon(api, name, { id })
+}
+
 export const EXECUTOR_EFFECTS = {
   storeStartTime: (api) => {
     api.data.startedAt = api.now
   },
-  launch: on('launchTaskGroup', loops.launch),
-  startInspecting: loops.startInspecting,
-  inspectRound: loops.inspectRound,
-  armShutdownRound: loops.armShutdownRound,
-  shutdownRound: loops.shutdownRound,
-  onDaemonAnswer: on('200', loops.onDaemonAnswer),
-  requestTimedOut: loops.requestTimedOut,
-  daemonGone: loops.daemonGone,
+  launch: on('launchTaskGroup', launch),
+  startInspecting,
+  inspectRound,
+  armShutdownRound,
+  shutdownRound,
+  onDaemonAnswer: on('200', onDaemonAnswer),
+  requestTimedOut,
+  daemonGone,
   markShutdownRequested: (api) => {
     api.data.isShutdownRequested = true
   },
   forgetUpdate: on('acknowledged', forgetUpdate),
-  reloadOrRestart: on('frameworkMessage', loops.onFrameworkMessage),
-  sendHeartbeats: loops.sendHeartbeats,
+  reloadOrRestart: on('frameworkMessage', reloadOrRestart),
+  sendHeartbeats,
   scheduleHealthCheck: health.scheduleFirstCheck,
   runHealthCheck: health.check,
   onHealthResult: on('checked', health.checked),
@@ -103,9 +115,10 @@ export const PROCESS_EXECUTOR = defineComponent<ExecutorApi>({
   effects: EXECUTOR_EFFECTS,
 })
 
+/** The actions of the state machine that each task has. */
 export const TASK_EFFECTS = {
   sendUpdate,
-  shutDownGroup: loops.taskEnded,
+  shutDownGroup: (api) => void api.sendEvent(api.data.input.executorComponent, { type: 'taskEnded' }),
   startHealthChecks: health.startChecking,
 } satisfies Effects<ExecutorApi>
 

@@ -16,10 +16,9 @@ const STATE_OF: Readonly<Record<string, TaskState>> = {
   TASK_LOST: 'lost',
   TASK_UNREACHABLE: 'lost',
   TASK_GONE_BY_OPERATOR: 'lost',
-  TASK_DROPPED: 'lost',
+  TASK_DROPPED: 'lost', // Unknown to BCS. Mesos reports it as TASK_LOST to frameworks without PARTITION_AWARE.
 }
 
-/** BCS does not know TASK_DROPPED. It counts as lost, as Mesos reports it to frameworks without PARTITION_AWARE. */
 export function taskState(state: string): TaskState | null {
   return STATE_OF[state] ?? null
 }
