@@ -12,7 +12,7 @@ import { plainFrameworkInfo } from './taskInfo.ts'
 
 interface HoarderData {
   readonly spec: HoarderSpec
-  /** Number of tasks that wait for an offer, which `kernel/network.ts` reads from every scheduler. */
+  /** Number of tasks that wait for an offer, which `kernel/launchStep.ts` reads from every scheduler. */
   readonly pending: 0
   /** Ids of the offers that it keeps. */
   readonly held: Set<string>

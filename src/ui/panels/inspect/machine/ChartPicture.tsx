@@ -59,7 +59,7 @@ interface BoxProps extends Pick<PictureProps, 'chart' | 'steps' | 'onOpen'> {
 function Footnote({ box: { states, note }, chart, steps }: BoxProps): ReactNode {
   const { t, seconds, number } = useWords(MACHINE_TEXTS)
   const lastVisit = steps.findLast(({ state }) => states.includes(state))
-  if (!lastVisit && note) return t(`machine.${note}`)
+  if (!lastVisit && note) return t(note === 'restores' ? 'machine.restores' : 'machine.fromAny')
   if (!lastVisit) return states.includes(initialLeafState(chart, ROOT_STATE)) ? t('machine.start') : null
   const s = lastVisit.atMs < PRECISE_UNTIL_MS ? seconds(lastVisit.atMs) : number(lastVisit.atMs / 1000, 1)
   if (lastVisit === steps.at(-1)) return t('machine.since', { s })
