@@ -22,11 +22,11 @@ export const WAIT_CAUSES = [
   'OtherRole', // The free resources are reserved for another role.
   'ClusterFull',
   'QuotaLimit',
-  'Headroom', // They are held back for the quota guarantees of other roles.
-  'Gpus', // They are on an agent with GPUs, which the framework is not offered.
-  'Region', // They are in a remote region.
+  'Headroom', // The free resources are held back for the quota guarantees of other roles.
+  'Gpus', // The agent has GPUs, so it is not offered to this framework.
+  'Region', // The agent is in a remote region.
   'OfferConstraints',
-  'MinAllocatable', // They are less than `min_allocatable_resources`.
+  'MinAllocatable', // The free resources are less than `min_allocatable_resources`.
   'AgentCapability', // The agent is too old for the framework's role.
   'Incapable', // The resources are revocable, and the framework lacks that capability.
   'Pulling',

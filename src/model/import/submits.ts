@@ -28,7 +28,7 @@ export function appsOfSubmit(submit: Submit): readonly JsonDocument[] {
   return submit.do === 'submitApp' ? [submit.app] : appsInGroup(submit.group)
 }
 
-/** The pods of a group, or of a file of pods, which is recognised as a `foreign` format with `pods`. */
+/** The pods of a group, or of a file of pods. Such a file has the kind `foreign`. */
 export function podsOf(found: Recognised): readonly JsonDocument[] {
   if (found.kind === 'group') return podsInGroup(found.group).map(withoutStatusFields)
   return found.kind === 'foreign' && found.pods ? found.pods.map(withoutStatusFields) : []

@@ -69,7 +69,7 @@ const OPERATION = typedAs<PatchOperation>(anyObject({ requires: ['op', 'path'] }
 export const GOAL_KEYS = {
   conditions: required(nonEmptyList(CONDITION, GOAL_LIMITS.items)),
   rules: optional(list(RULE, GOAL_LIMITS.items)),
-  allow: optional(list(choice(...SHORTCUTS), SHORTCUTS.length)), // Otherwise forbidden, such as deleting an app.
+  allow: optional(list(choice(...SHORTCUTS), SHORTCUTS.length)), // Permitted cheats, such as deleting an app.
   /** Revealed one at a time, then `cause`, then `solution`. */
   hints: optional(list(TEXT, GOAL_LIMITS.hints)),
   /** The root cause. */

@@ -5,7 +5,7 @@ const MAX_WORDINGS = 200
 /** Characters of a message that are compared. */
 const WORDING_LENGTH = 48
 const codeOf = (character: string): number => character.charCodeAt(0)
-const [SPACE, QUOTE, BRACKET, SLASH, NINE] = [codeOf(' '), codeOf("'"), codeOf('['), codeOf('/'), codeOf('9')]
+const [QUOTE, BRACKET, SLASH, ZERO, NINE] = [codeOf("'"), codeOf('['), codeOf('/'), codeOf('0'), codeOf('9')]
 
 /** "E0101 10:00:00.000000  4711 master.cpp:100] ". Captures the letter of the level. */
 const GLOG_HEADER = /\b([IWEF])\d{4}(?:\d{4})? \d\d:[\d:.]+(?: +\d+)?(?: \S+:\d+\])? */
@@ -15,26 +15,34 @@ const FATAL = /^(?:EXIT with status|ABORT: |Check failed|\*\*\* Aborted|terminat
 /** Matches prose around a pasted log, such as "I get an ERROR". */
 const PROSE = /^(?:[A-Za-z',.]+ ){2,}(?:ERROR|FATAL|SEVERE|WARN)/
 
+type Level = 'info' | 'warning' | 'error' | 'fatal'
+/** By glog's letter, or the first letter of a `LEVEL_WORD`. All other levels count as `info`. */
+const LEVEL_BY_INITIAL: Readonly<Record<string, Level>> = { W: 'warning', E: 'error', S: 'error', F: 'fatal' }
+
 export class UnexplainedErrors {
+  /** The first line of each wording, by `hashOfWording`. An `offset` is where the message starts, after the header. */
   private readonly byWording = new Map<number, UnexplainedError>()
   private lineCount = 0
-  /** The latest warning. Only the last warning is quoted, so its line is not copied until `report`. */
+  /** The report counts all warnings but quotes only the last, so the copy of its line (`toLine`) is put off. */
   private warning: { toLine: () => LogLine; offset: number; count: number } | null = null
 
   /** Adds an entry in which an error pattern has matched at `errorOffset`. */
   add(entry: LogEntry, errorOffset: number): void {
     const { text } = entry
-    const { levelInitial, offset } = readHeader(text, errorOffset)
-    if ('TDI'.includes(levelInitial)) return // TRACE, DEBUG or INFO
-    if (levelInitial === 'W') {
+    const { level, offset } = readHeader(text, errorOffset)
+    if (level === 'info') return
+    if (level === 'warning') {
       this.warning = { toLine: entry.toLine, offset, count: (this.warning?.count ?? 0) + 1 }
       return
     }
     const wording = hashOfWording(text, offset)
     const known = this.byWording.get(wording)
     this.lineCount += 1
-    if (known) return void (known.count += 1)
-    const isFatal = levelInitial === 'F' || FATAL.test(text.slice(offset))
+    if (known) {
+      known.count += 1
+      return
+    }
+    const isFatal = level === 'fatal' || FATAL.test(text.slice(offset))
     // A fatal line is often the last of a long log, so it gets extra room.
     if (this.byWording.size < MAX_WORDINGS * (isFatal ? 2 : 1))
       this.byWording.set(wording, { line: entry.toLine(), offset, isFatal, count: 1 })
@@ -47,47 +55,46 @@ export class UnexplainedErrors {
   }
 }
 
-/**
- * The initial of a line's level, and the offset of its message. A level counts only if it precedes the error: an INFO line
- * may quote an error. A line without a level counts as ERROR, and prose as INFO.
- */
-function readHeader(text: string, errorOffset: number): { levelInitial: string; offset: number } {
+/** A line's level, and the offset of its message. A line that names no level before the error counts as an error. */
+function readHeader(text: string, errorOffset: number): { level: Level; offset: number } {
   const match = LOG_LEVEL.exec(text)
-  if (!match || match.index > errorOffset) return { levelInitial: 'E', offset: 0 }
+  if (!match || match.index > errorOffset) return { level: 'error', offset: 0 }
   const [header, glogLetter, levelWord = ''] = match
-  return {
-    levelInitial: glogLetter ?? (PROSE.test(text) ? 'I' : levelWord.charAt(0)),
-    offset: match.index + header.length,
-  }
+  const offset = match.index + header.length
+  if (glogLetter === undefined && PROSE.test(text)) return { level: 'info', offset }
+  return { level: LEVEL_BY_INITIAL[glogLetter ?? levelWord.charAt(0)] ?? 'info', offset }
 }
 
 /**
- * A hash of the first words from an offset on, without texts in quotes or brackets and words with a digit or a slash:
- * "Cannot open 'a b' on agent S1" counts as "Cannot open on agent". It runs for every error line, so it makes no strings.
+ * Hashes the first words of a message, without those that vary between lines: "Cannot open 'a b' on agent S1" counts as
+ * "Cannot open on agent". It runs for every error line, so it works on offsets and makes no strings.
  */
 function hashOfWording(text: string, offset: number): number {
   let hash = 0
   let hashedLength = 0
-  let wordStart = offset
-  while (wordStart < text.length && hashedLength < WORDING_LENGTH) {
-    // A variable word, such as an id or a path, differs between lines of the same wording, so its hash is dropped.
-    let wordEnd = skipQuoted(text, wordStart)
-    let isVariable = wordEnd > wordStart // It begins with a quoted part.
-    let hashWithWord = hash
-    for (; wordEnd < text.length; wordEnd += 1) {
-      const code = text.charCodeAt(wordEnd)
-      if (code === SPACE) break
-      if (code >= SLASH && code <= NINE) isVariable = true // In ASCII, the digits follow the slash.
-      hashWithWord = (Math.imul(hashWithWord, 31) + code) | 0
+  let start = offset
+  while (start < text.length && hashedLength < WORDING_LENGTH) {
+    const nextSpace = text.indexOf(' ', skipQuoted(text, start)) // A quoted text is one word, even if it has spaces.
+    const end = nextSpace < 0 ? text.length : nextSpace
+    if (!isVariableWord(text, start, end)) {
+      for (let i = start; i < end; i += 1) hash = (Math.imul(hash, 31) + text.charCodeAt(i)) | 0
+      hashedLength += end + 1 - start
     }
-    if (!isVariable) {
-      hash = hashWithWord
-      hashedLength += wordEnd + 1 - wordStart
-    }
-    wordStart = wordEnd + 1
+    start = end + 1
   }
   // Keep 30 bits: V8 looks up small integers faster in a Map.
   return hash >>> 2
+}
+
+/** Whether a word looks like a name, an id or a path: it is in quotes or brackets, or has a digit or a slash. */
+function isVariableWord(text: string, start: number, end: number): boolean {
+  const first = text.charCodeAt(start)
+  if (first === QUOTE || first === BRACKET) return true
+  for (let i = start; i < end; i += 1) {
+    const code = text.charCodeAt(i)
+    if (code === SLASH || (code >= ZERO && code <= NINE)) return true
+  }
+  return false
 }
 
 /** If a quote or a bracket opens at `start`, the offset at which it closes; else `start`. */

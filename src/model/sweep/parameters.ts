@@ -41,7 +41,7 @@ const hasApp: ParameterKind['existsIn'] = ({ actions = [] }, target) =>
   actions.some((action) => isSubmitOf(action, target))
 
 const KINDS = new Map<string, ParameterKind>([
-  ['latencyMs', { max: 600_000, existsIn: hasNoTarget, apply: withLatency }],
+  ['latencyMs', { max: 600_000, existsIn: hasNoTarget, apply: withMaxLatency }],
   ['losses', { max: 100, existsIn: hasNoTarget, apply: withLosses }],
   ['agents', { max: 1000, existsIn: hasNoTarget, apply: withAgents }],
   ['refuseMs', { max: 31_536_000_000, existsIn: hasRefusingFramework, apply: withRefuseMs }], // 365 days
@@ -149,7 +149,7 @@ function withInstances(document: ScenarioDocument, instances: number, app: strin
   return { ...document, actions }
 }
 
-function withLatency(document: ScenarioDocument, highest: number): ScenarioDocument {
+function withMaxLatency(document: ScenarioDocument, highest: number): ScenarioDocument {
   const current = document.network?.latencyMs ?? 1
   const lowest = typeof current === 'number' ? current : current[0]
   return { ...document, network: { ...document.network, latencyMs: [Math.min(lowest, highest), highest] } }
@@ -182,9 +182,9 @@ function readParameter(text: string, at: number, document: ScenarioDocument): Re
   if (!name.startsWith('/') && !kind?.existsIn(document, target))
     return issue(offset, 'parameter', name, `this scenario has no parameter '${name}'`)
   const isWhole = Number.isInteger(parameter.from) && Number.isInteger(parameter.to)
-  const isOutside = kind && (parameter.from < 0 || parameter.to > kind.max || !isWhole)
+  const breaksLimits = kind && (parameter.from < 0 || parameter.to > kind.max || !isWhole)
   const rule = kind ? `whole numbers from 0 to ${kind.max}, upwards` : 'upwards'
-  if (parameter.from > parameter.to || isOutside) return issue(offset, 'range', name, `${name}: ${rule}`)
+  if (parameter.from > parameter.to || breaksLimits) return issue(offset, 'range', name, `${name}: ${rule}`)
   // A trial with any seed shows whether a JSON pointer can be set.
   const tried = withParameter(document, name, parameter.from, makeRng(0, name))
   return tried.ok ? ok(parameter) : issue(offset, 'parameter', name, `${name}: ${tried.error}`)

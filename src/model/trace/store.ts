@@ -1,19 +1,19 @@
 /**
- * Stores a trace, the log of a simulated run, as one typed array per field (`chunk.ts` explains these columns). An
- * ordinal (`i`) is a record's index, a body its lazily decoded JSON payload. A series is a named value over time, made
- * of points. Both arrive in batches (chunks) from `sim/kernel/recorder.ts`.
+ * Stores a trace, the log of a simulated run, which arrives from the simulator in batches (chunks). A trace has:
+ * - Records, such as "message sent". A record's index is its ordinal (`i`). Each field is a typed array, a column, so
+ *   record `i` is `at[i]`, `type[i]` and so on. `chunk.ts` has a table of what the columns mean for each type.
+ * - Strings. The columns hold texts as indexes into `strings`.
+ * - Series, which are named values that change over time. Each change is a point.
+ * - Bodies, the JSON payloads of records and points, which are decoded only when they are read.
  */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
-import { partitionPoint, lastAtMost } from '#base/search.ts'
-import { readUtf8 } from '#base/utf8.ts'
+import { lastAtMost } from '#base/search.ts'
+import { BodyStore } from './bodyStore.ts'
 import { RECORD, type SeenBy, TASK_OBSERVERS } from './records.ts'
 import { RECORD_COLUMNS, type TraceChunk } from './chunk.ts'
 import { type FlagKey, memberAmong, memberFlag, memberText, type TextKey } from './memberText.ts'
 import { RecordColumns } from './readable.ts'
-
-/** The JSON bodies of one chunk: their UTF-8 bytes (`arena`), and the offset of each body. */
-type BodyChunk = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
 
 /** Points of one series, ascending by ordinal, as parallel arrays: each point's record, virtual time and value. */
 export interface Series {
@@ -47,18 +47,18 @@ export class TraceStore extends RecordColumns {
   override link = new Int32Array(INITIAL_CAPACITY)
   override due = new Float64Array(INITIAL_CAPACITY)
   override flags = new Uint16Array(INITIAL_CAPACITY)
+  /** For a `sent` record, the ordinal of its `delivered` or `lost` record; -1 while it is in flight. */
+  outcomeOrdinal = new Int32Array(INITIAL_CAPACITY)
   override readonly strings: string[] = []
   /** Series by name, in order of first appearance. */
   readonly series = new Map<string, Series>()
   /** Index of the first `indexedStringCount` strings, extended on demand: most readers never look a string up. */
   private readonly stringIndexes = new Map<string, number>()
   private indexedStringCount = 0
-  private bodyChunks: BodyChunk[] = []
-  private forgottenChunkCount = 0
-  private pointBodyChunks: BodyChunk[] = []
+  private recordBodies = new BodyStore()
+  private pointBodies = new BodyStore()
+  /** Number of points ever appended. `truncate` leaves it and `pointBodies` alone: no point's index is reused. */
   pointCount = 0
-  /** For a `sent` record, the ordinal of its `delivered` or `lost` record; -1 while it is in flight. */
-  outcomeOrdinal = new Int32Array(INITIAL_CAPACITY)
 
   append(chunk: TraceChunk): void {
     assert(chunk.first === this.count, `chunk starts at ${chunk.first}, the trace ends at ${this.count}`)
@@ -68,7 +68,7 @@ export class TraceStore extends RecordColumns {
     const first = this.count
     for (const key of RECORD_COLUMNS) this[key].set(chunk[key], first)
     this.outcomeOrdinal.fill(IN_FLIGHT, first, first + chunk.count)
-    this.bodyChunks.push({ first, count: chunk.count, bodyStart: chunk.bodyStart, arena: chunk.arena })
+    this.recordBodies.append(first, chunk)
     this.count += chunk.count
     for (let i = first; i < this.count; i += 1) if (this.isOutcome(i)) this.outcomeOrdinal[this.link[i] as number] = i
     this.appendPoints(chunk)
@@ -94,8 +94,7 @@ export class TraceStore extends RecordColumns {
       series.values = appendCompact(series.values, value)
       series.points = appendCompact(series.points, point)
     }
-    const { count, bodyStart, arena } = points
-    this.pointBodyChunks.push({ first: this.pointCount, count, bodyStart, arena })
+    this.pointBodies.append(this.pointCount, points)
     this.pointCount += points.count
   }
 
@@ -106,15 +105,18 @@ export class TraceStore extends RecordColumns {
   /** Keeps the first `count` records and the first `stringCount` interned strings, to simulate the rest anew. */
   truncate(count: number, stringCount = this.strings.length): void {
     const removedStrings = this.strings.splice(stringCount)
-    if (this.indexedStringCount > stringCount) for (const text of removedStrings) this.stringIndexes.delete(text)
-    this.indexedStringCount = Math.min(this.indexedStringCount, stringCount)
+    if (this.indexedStringCount > stringCount) {
+      for (const text of removedStrings) this.stringIndexes.delete(text)
+      this.indexedStringCount = stringCount
+    }
     if (count >= this.count) return
     this.truncationCount += 1
+    // A message whose delivery or loss is removed is in flight again.
     for (let i = count; i < this.count; i += 1)
       if (this.isOutcome(i)) this.outcomeOrdinal[this.link[i] as number] = IN_FLIGHT
     this.outcomeOrdinal.fill(IN_FLIGHT, count, this.count)
     this.count = count
-    this.bodyChunks = this.bodyChunks.filter(({ first }) => first < count)
+    this.recordBodies.truncate(count)
     for (const series of this.series.values()) {
       const kept = this.pointIndexAt(series, count - 1) + 1
       for (const column of [series.ordinals, series.timesMs, series.values, series.points]) column.length = kept
@@ -129,8 +131,8 @@ export class TraceStore extends RecordColumns {
     copy.ensureCapacity(this.count)
     for (const key of COLUMNS) copy[key].set(this[key].subarray(0, this.count))
     copy.count = this.count
-    copy.bodyChunks = [...this.bodyChunks]
-    copy.pointBodyChunks = [...this.pointBodyChunks]
+    copy.recordBodies = this.recordBodies.copy()
+    copy.pointBodies = this.pointBodies.copy()
     copy.pointCount = this.pointCount
     for (const { name, ordinals, timesMs, values, points } of this.series.values())
       copy.series.set(name, {
@@ -151,7 +153,12 @@ export class TraceStore extends RecordColumns {
     return this.stringIndexes.get(text) ?? NO_STRING
   }
 
-  /** `SENDER#n` of a message. `link` holds n in a `sent` record, and that record's ordinal in its outcome. */
+  /** For a `delivered` or `lost` record, the `sent` record of its message. Any other record is returned itself. */
+  sentRecordOf(i: number): number {
+    return this.isOutcome(i) ? (this.link[i] as number) : i
+  }
+
+  /** For example `master#7` for the master's message number 7. A `sent` record has this number in `link`. */
   messageId(i: number): string {
     const sent = this.sentRecordOf(i)
     return `${this.fromAt(sent)}#${this.link[sent] as number}`
@@ -159,7 +166,7 @@ export class TraceStore extends RecordColumns {
 
   /** JSON text of the body; empty if the record has none. */
   bodyText(i: number): string {
-    return bodyTextAt(this.bodyChunks, i)
+    return this.recordBodies.textAt(i)
   }
 
   body(i: number): unknown {
@@ -169,34 +176,30 @@ export class TraceStore extends RecordColumns {
 
   /** The first string value under `key` in a record's body, read without decoding the rest of the body. */
   bodyString(i: number, key: TextKey): string | undefined {
-    const { arena, from, to } = bodyBytesAt(this.bodyChunks, i)
+    const { arena, from, to } = this.recordBodies.bytesAt(i)
     return memberText(arena, from, to, key)
   }
 
   /** As `bodyString`, for a boolean. */
   bodyBoolean(i: number, key: FlagKey): boolean | undefined {
-    const { arena, from, to } = bodyBytesAt(this.bodyChunks, i)
+    const { arena, from, to } = this.recordBodies.bytesAt(i)
     return memberFlag(arena, from, to, key)
   }
 
   /** Which component, such as the master or the scheduler, saw the task state in a `task` record. */
   seenBy(i: number): SeenBy | undefined {
-    const { arena, from, to } = bodyBytesAt(this.bodyChunks, i)
+    const { arena, from, to } = this.recordBodies.bytesAt(i)
     return memberAmong(arena, from, to, 'seenBy', TASK_OBSERVERS)
   }
 
   /** Frees the bodies of all records so far; they read as null from now on. Saves memory after printing them. */
   forgetBodies(): void {
-    for (; this.forgottenChunkCount < this.bodyChunks.length; this.forgottenChunkCount += 1) {
-      const { first, count } = this.bodyChunks[this.forgottenChunkCount] as BodyChunk
-      const none = { bodyStart: new Uint32Array(count + 1), arena: new Uint8Array(0) }
-      this.bodyChunks[this.forgottenChunkCount] = { first, count, ...none }
-    }
+    this.recordBodies.forget()
   }
 
   /** JSON text of the body of the k-th point of a series; empty if the point has none. */
   pointText(series: Series, k: number, maxBytes = Infinity): string {
-    return bodyTextAt(this.pointBodyChunks, series.points[k] as number, maxBytes)
+    return this.pointBodies.textAt(series.points[k] as number, maxBytes)
   }
 
   /** Body of the k-th point of a series. */
@@ -207,13 +210,8 @@ export class TraceStore extends RecordColumns {
 
   /** The first string value under `key` in a point's body, read without decoding the rest of the body. */
   pointMember(series: Series, k: number, key: TextKey): string | undefined {
-    const { arena, from, to } = bodyBytesAt(this.pointBodyChunks, series.points[k] as number)
+    const { arena, from, to } = this.pointBodies.bytesAt(series.points[k] as number)
     return memberText(arena, from, to, key)
-  }
-
-  /** For a `delivered` or `lost` record, the `sent` record of its message. Any other record is returned itself. */
-  sentRecordOf(i: number): number {
-    return this.isOutcome(i) ? (this.link[i] as number) : i
   }
 
   /** Index of the point whose value is valid at the record `ordinal`, or -1. Binary search. */
@@ -234,17 +232,4 @@ function appendCompact(list: number[], value: number): number[] {
   if (list.length === 1) return [list[0] as number, value]
   list.push(value)
   return list
-}
-
-/** The range of bytes that holds the body of the i-th record or point. */
-function bodyBytesAt(bodyChunks: readonly BodyChunk[], i: number): { arena: Uint8Array; from: number; to: number } {
-  const chunk = bodyChunks[partitionPoint(0, bodyChunks.length, (k) => (bodyChunks[k] as BodyChunk).first <= i) - 1]
-  assert(chunk !== undefined && i - chunk.first < chunk.count, `record ${i} has an arena`)
-  const k = i - chunk.first
-  return { arena: chunk.arena, from: chunk.bodyStart[k] as number, to: chunk.bodyStart[k + 1] as number }
-}
-
-function bodyTextAt(bodyChunks: readonly BodyChunk[], i: number, maxBytes = Infinity): string {
-  const { arena, from, to: end } = bodyBytesAt(bodyChunks, i)
-  return readUtf8(arena, from, Math.min(end, from + maxBytes))
 }

@@ -170,9 +170,9 @@ class MachineApi implements Api<object> {
     recorder.add({ at: world.now, type: 'task', from: framework, to: task, name: state, link, cause, body })
   }
 
-  recordAllocation({ run: link, trigger: name, json }: AllocationEntry): void {
+  recordAllocation({ run, trigger, json }: AllocationEntry): void {
     const { world, recorder, cause } = this.sim
-    recorder.add({ at: world.now, type: 'allocation', name, link, cause, json })
+    recorder.add({ at: world.now, type: 'allocation', name: trigger, link: run, cause, json })
   }
 
   recordPoint(series: string | number, value: number, body?: unknown): void {

@@ -1,4 +1,8 @@
-/** Keyboard and palette commands for playback and selection. An ordinal is a trace record's index, or -1. */
+/**
+ * Keyboard and palette commands for playback, and for selecting rows of the sequence diagram. The rows show records of
+ * the trace, the log of the simulated run. An ordinal is a record's index, or -1 for none. The cursor is the position
+ * of playback. The diagram is divided into chapters, of which one is open.
+ */
 import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands } from './command.ts'
@@ -22,11 +26,11 @@ function selectNeighbour(app: App, by: 1 | -1): void {
   const shownRows = diagramModuleIfLoaded()?.rowsOfOpenChapter(app.store.getState())
   if (!shownRows) return
   const selectedRow = shownRows.indexOf(selectedOrdinal(app)) // -1 if no row shows the record.
-  const startRow = selectedRow < 0 ? shownRows.newest : selectedRow + by
-  const direction = selectedRow < 0 ? -1 : by
-  for (let index = startRow; index >= 0 && index < shownRows.count; index += direction) {
+  const { start, direction } =
+    selectedRow < 0 ? { start: shownRows.newest, direction: -1 } : { start: selectedRow + by, direction: by }
+  for (let index = start; index >= 0 && index < shownRows.count; index += direction) {
     const [row] = shownRows.slice(index, index + 1)
-    // Folds (collapsed repetitions) and rows without a record cannot be selected.
+    // Folds (collapsed repetitions) and rows without a record are skipped.
     const record = row?.fold ? undefined : row?.records[0]
     if (record !== undefined) return selectRecord(app, record)
   }
@@ -46,15 +50,16 @@ function selectCauseOrEffect(app: App, which: 'cause' | 'effect'): void {
 
 const hasSelectedRecord = (app: App): boolean => selectedOrdinal(app) >= 0
 
-/** Moves the cursor to the arrival of the selected message, or else to the selected record itself. */
-function goToArrival(app: App): void {
+/** Moves the cursor to the selected record. For a message, moves to its delivery or loss, if that is known. */
+function goToSelection(app: App): void {
   const { trace } = currentBranch(app.store.getState())
-  const sent = trace.sentRecordOf(selectedOrdinal(app))
-  const arrivalOrLoss = trace.type[sent] === RECORD.sent ? (trace.outcomeOrdinal[sent] as number) : sent
-  app.playback.jumpToRecord(arrivalOrLoss < 0 ? sent : arrivalOrLoss)
+  const record = trace.sentRecordOf(selectedOrdinal(app)) // A record that is not about a message stays the same.
+  const isMessage = trace.type[record] === RECORD.sent
+  const deliveryOrLoss = isMessage ? (trace.outcomeOrdinal[record] as number) : -1
+  app.playback.jumpToRecord(deliveryOrLoss >= 0 ? deliveryOrLoss : record)
 }
 
-/** Users' key bindings are stored under these ids. A "beat" is a launch step, such as the offer. */
+/** The ids cannot change, because users' key bindings are stored under them. */
 export const PLAY_COMMANDS: readonly Command[] = [
   ...defineCommands('play', {
     play: {
@@ -70,6 +75,7 @@ export const PLAY_COMMANDS: readonly Command[] = [
     back: { keys: ['ArrowLeft'], when: hasRun, run: ({ playback }) => playback.step(-1) },
     replay: { when: hasRun, run: ({ playback }) => playback.replay() },
     startAgain: { when: hasRun, run: startAgain },
+    // A "beat" is one of the main steps of a task's launch, such as the offer or its acceptance.
     nextBeat: {
       keys: ['Shift+ArrowRight', 'PageDown'],
       when: hasRun,
@@ -100,11 +106,11 @@ export const PLAY_COMMANDS: readonly Command[] = [
     selectPrevious: { keys: ['ArrowUp', 'k'], when: hasRun, run: (app) => selectNeighbour(app, -1) },
     effect: { keys: ['l'], when: hasSelectedRecord, run: (app) => selectCauseOrEffect(app, 'effect') },
     cause: { keys: ['h'], when: hasSelectedRecord, run: (app) => selectCauseOrEffect(app, 'cause') },
-    focus: { keys: ['f'], when: hasSelectedRecord, run: goToArrival },
+    focus: { keys: ['f'], when: hasSelectedRecord, run: goToSelection },
   }),
 ]
 
-/** Whether the run ended at its scenario's end time and can be extended. */
+/** Whether the run has stopped because it reached the scenario's `untilMs`, so that it can be extended. */
 export function runEnded({ store }: App): boolean {
   const session = store.getState()
   return session.branchIds.length > 0 && currentBranch(session).halted === 'until'

@@ -103,7 +103,7 @@ export function createLearningStore(storage: LocalStorage, reportFailure: (failu
   let lastMerged = readStored()
   const store = createStore<Learning>(() => lastMerged)
   const mergeStored = (): void => {
-    lastMerged = mergedLearning(lastMerged, store.getState(), readStored())
+    lastMerged = mergedLearning(/* common ancestor */ lastMerged, store.getState(), readStored())
     store.setState(lastMerged, /* replace */ true)
   }
   store.subscribe((learning) => {

@@ -2,8 +2,8 @@
  * Handles the answer to a multiple-choice question in a lesson. An answer may have actions, such as "crash the master".
  * They run on a new branch (a copy of the run), which then plays to the `moment` that shows their outcome.
  *
- * The panels' state keeps the choice as `answer`: its `index`, where in the run it was made (`from`), and the cursor
- * position of its outcome (`stop`).
+ * An `Answer` is an option in the lesson's document. The learner's choice is a `ChosenAnswer`, which
+ * also remembers where in the run it was made (`from`), and where playback stops to show the outcome (`stop`).
  */
 import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
@@ -14,6 +14,7 @@ import { lessonText, type LessonText } from '#model/lesson/text.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import type { BranchName } from '../session/branchName.ts'
+import type { ChosenAnswer } from '../session/openPanels.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 
@@ -29,18 +30,19 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   if (!question || !answer || isTextOnly) return panels.setState({ answer: { index, from: null, stop: null } })
 
   intents.setPlaying(false)
-  closePanelsOverSubjects(app, answer) // Subjects are the things on the screen that the answer points at.
+  closePanelsOverSubjects(app, answer) // No panel may hide the agents or tasks that the answer points at.
   const { current: branch, cursor } = store.getState()
-  const choice = { index, from: { branch, cursor }, stop: null }
+  const choice: ChosenAnswer = { index, from: { branch, cursor }, stop: null }
   panels.setState({ answer: choice })
   if (!performAnswerActions(app, question, answer)) return
   if (!answer.moment) return intents.setPlaying(true)
 
-  const stop = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
+  const outcome = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
+  const isFound = outcome !== 'cancelled' && outcome !== 'missing'
   const isStillChosen = panels.getState().answer === choice
-  if (stop === 'cancelled' || stop === 'missing' || !isStillChosen) return
-  panels.setState({ answer: { ...choice, stop } })
-  playTo(app, stop)
+  if (!isFound || !isStillChosen) return
+  panels.setState({ answer: { ...choice, stop: outcome } })
+  playTo(app, outcome)
 }
 
 /** Returns to the branch and the moment at which the question was asked. */
@@ -60,18 +62,22 @@ export function undoAnswer(app: App): void {
 export function branchNameFromText({ store }: App, text: LessonText, omit?: RegExp): BranchName {
   const { lang } = store.getState()
   const shorten = (name: string): string => (omit ? name.replace(omit, '') : name)
-  const originals = { en: shorten(lessonText(text, 'en')), zh: shorten(lessonText(text, 'zh')) }
-  return { text: shorten(documentText(text, lang)), lang, from: { is: 'sentence', ...originals } }
+  const inPageLanguage = shorten(documentText(text, lang))
+  const origin = { is: 'sentence', en: shorten(lessonText(text, 'en')), zh: shorten(lessonText(text, 'zh')) } as const
+  return { text: inPageLanguage, lang, from: origin }
 }
 
-/** Performs an action at the cursor. Returns false if it was refused; a notice then shows the reason. */
+/**
+ * Performs an action at the cursor. If that would overwrite what the user has watched, it goes into a new branch called
+ * `name`. Returns false if the action was refused; a notice then shows the reason.
+ */
 export function performAction({ intents }: App, action: LessonAction, name: BranchName): boolean {
   const errors = intents.act(action as Omit<Action, 'atMs'>, name)
   if (errors.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: errors })
   return errors.length === 0
 }
 
-/** Returns false if an action was refused. */
+/** Makes a new branch and performs the answer's actions on it. Returns false if one was refused. */
 function performAnswerActions(app: App, question: Question, { text, actions = [] }: Answer): boolean {
   const { text: prompt, answers = [] } = question
   if (actions.length === 0) return true

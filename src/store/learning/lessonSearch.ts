@@ -20,8 +20,8 @@ const MAX_PLAY_MS = 3000
 export type SearchResult = Cursor | 'cancelled' | 'missing'
 
 /**
- * Whether the user has moved the cursor. A cursor that was set to a time before the worker had simulated that far gets
- * its record later, which is not a move.
+ * Whether the user has moved the cursor. If a cursor is ahead of the simulation, its ordinal changes by itself to the
+ * last record at its time as the records arrive. That does not count as a move.
  */
 function hasMoved(session: Session, from: Cursor): boolean {
   const { ordinal, at } = session.cursor

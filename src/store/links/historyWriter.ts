@@ -3,8 +3,11 @@
  * URL fragment and the id of the open `workspace` (a scenario with the user's variants of it). A write either adds an
  * entry, which happens at once, or rewrites the current entry, which is delayed to at most once a second.
  *
- * Because of that delay, the user can step to record 40 and open another workspace before the step is written. The next
- * write then first puts `at=40` into the old entry, so that Back leads there, and only then adds the new entry.
+ * Two races need care:
+ * - The user moves the playback position, and opens another workspace before the delayed write. We keep the old state
+ *   in `leftWorkspace`. The next write puts it into the old entry, so that Back leads there, and then adds the new one.
+ * - Encoding a fragment is asynchronous, so a newer write, or Back, may overtake a write. Each of them increments
+ *   `generation`, and a write that finds it changed gives up.
  */
 import type { Session, SessionStore } from '../session/session.ts'
 import { workspaceIdInHistory } from './workspaceAddress.ts'
@@ -15,20 +18,21 @@ const MIN_INTERVAL_MS = 1000
 const DEBOUNCE_MS = 250
 
 /** The last state of a workspace that the user left before that state was written. */
-interface UnwrittenState {
+interface LeftWorkspace {
   readonly session: Session
   readonly lesson: PlayingLesson
+  /** Whether the pending write was going to add an entry. */
   readonly asNewEntry: boolean
 }
 
 export class HistoryWriter {
   /** Whether the next write adds an entry. `addressBar.ts` sets this before `schedule`, and the write clears it. */
   addsEntry = false
+  /** The entry that the browser shows. A member is empty while it is not known. */
   private currentEntry = { fragment: '', workspace: '' }
   private lastWriteMs = -Infinity
   private pendingWrite: ReturnType<typeof setTimeout> | undefined
-  private unwritten: UnwrittenState | null = null
-  /** Counts writes and navigations. Encoding a fragment is asynchronous, so a write checks that none has followed. */
+  private leftWorkspace: LeftWorkspace | null = null
   private generation = 0
   private readonly store: SessionStore
   private readonly page: Window
@@ -41,12 +45,16 @@ export class HistoryWriter {
     this.lessonOf = lessonOf
   }
 
-  /** Plans a write. One that is already planned will see the newest state, so it suffices unless an entry is due. */
   schedule(): void {
-    if (this.pendingWrite !== undefined && !this.addsEntry) return
+    if (this.addsEntry) return this.writeAfter(0)
+    if (this.pendingWrite !== undefined) return // That write will see the newest state.
+    const untilAllowedMs = this.lastWriteMs + MIN_INTERVAL_MS - this.page.performance.now()
+    this.writeAfter(Math.max(DEBOUNCE_MS, untilAllowedMs))
+  }
+
+  private writeAfter(delayMs: number): void {
     clearTimeout(this.pendingWrite)
-    const delayMs = Math.max(DEBOUNCE_MS, this.lastWriteMs + MIN_INTERVAL_MS - this.page.performance.now())
-    this.pendingWrite = setTimeout(() => void this.write(), this.addsEntry ? 0 : delayMs)
+    this.pendingWrite = setTimeout(() => void this.write(), delayMs)
   }
 
   stop(): void {
@@ -58,7 +66,7 @@ export class HistoryWriter {
     const hadScenario = session.branchIds.length > 0
     if (this.pendingWrite === undefined || !hadScenario) return
     // If several workspaces are left before the write, the current entry belongs to the first of them.
-    this.unwritten ??= { session, lesson: this.lessonOf(session.workspace), asNewEntry: this.addsEntry }
+    this.leftWorkspace ??= { session, lesson: this.lessonOf(session.workspace), asNewEntry: this.addsEntry }
   }
 
   /** Called after Back, Forward or a typed address (which has no workspace). Returns whether the entry has changed. */
@@ -66,8 +74,9 @@ export class HistoryWriter {
     const fragment = this.page.location.hash
     const workspace = workspaceIdInHistory(this.page.history.state)
     if (this.isCurrentEntry(fragment, workspace ?? this.currentEntry.workspace)) return false
+    // Writes that are under way were meant for the entry that the browser has just left.
     this.generation += 1
-    this.unwritten = null
+    this.leftWorkspace = null
     this.currentEntry = { fragment, workspace: workspace ?? '' }
     return true
   }
@@ -86,17 +95,19 @@ export class HistoryWriter {
   private async write(): Promise<void> {
     this.pendingWrite = undefined
     this.generation += 1
-    const { generation, unwritten } = this
+    const { generation, leftWorkspace } = this
     const isSuperseded = (): boolean => generation !== this.generation
     const session = this.store.getState()
     if (session.opening) return this.schedule() // The scenario is still loading: try again later.
-    if (unwritten) {
-      this.unwritten = null
-      const oldFragment = await addressBarFragment(unwritten.session, unwritten.lesson)
+
+    if (leftWorkspace) {
+      this.leftWorkspace = null
+      const oldFragment = await addressBarFragment(leftWorkspace.session, leftWorkspace.lesson)
       if (isSuperseded()) return
-      if (oldFragment !== null) this.writeEntry(oldFragment, unwritten.session.workspace, unwritten.asNewEntry)
+      if (oldFragment !== null) this.writeEntry(oldFragment, leftWorkspace.session.workspace, leftWorkspace.asNewEntry)
       this.addsEntry = true // The open workspace must not overwrite the entry of the one that was left.
     }
+
     const fragment = await addressBarFragment(session, this.lessonOf(session.workspace)) // Null: keep the address.
     if (isSuperseded() || fragment === null || this.isCurrentEntry(fragment, session.workspace)) return
     this.writeEntry(fragment, session.workspace, this.addsEntry)

@@ -14,7 +14,7 @@ import { type Host, RowPlayer } from './rowPlayer.ts'
 import { createStore } from 'zustand/vanilla'
 
 export class Playback {
-  /** The arrow being animated (`flight`), why playback paused, and the app or framework being shown (`owner`). */
+  /** What `RowPlayer` tells the UI: which arrow is in flight, why it has paused, and which app owns the shown rows. */
   readonly status = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
   private player: RowPlayer | null = null
   /** The page's state (`store`) and the functions that change it (`intents`). */
@@ -74,11 +74,12 @@ export class Playback {
   seekTime(atMs: number): void {
     if (atMs <= 0) return this.toStart()
     const { trace, halted, simulatedUntilMs } = currentBranch(this.host.store.getState())
+    // A `quiet` run has ended because nothing more happens, so its trace is complete for any later time.
+    if (halted === 'quiet') return this.pauseAt({ ordinal: trace.ordinalAt(atMs), at: atMs })
+    // The cursor may run ahead of a simulation that will catch up, but not pass the end of one that was cut off.
+    const willCatchUp = halted === null
     const lastKnownMs = Math.min(atMs, simulatedUntilMs)
-    // Time goes on after a run that has nothing left to do (`quiet`), but not after one that was cut off.
-    const mayPassEnd = halted === null || halted === 'quiet'
-    const ordinal = trace.ordinalAt(halted === 'quiet' ? atMs : lastKnownMs)
-    this.pauseAt({ ordinal, at: mayPassEnd ? atMs : lastKnownMs })
+    this.pauseAt({ ordinal: trace.ordinalAt(lastKnownMs), at: willCatchUp ? atMs : lastKnownMs })
   }
 
   /** Where the cursor lands for the next or previous launch step; null if none is simulated. */
@@ -86,19 +87,24 @@ export class Playback {
     return diagramModuleIfLoaded()?.findLaunchStep(this.host.store.getState(), direction) ?? null
   }
 
-  /** Plays to the next of the twelve steps and stops there; a second call on the way jumps to it. */
+  /** In the Overview, the least detailed diagram, the commands for launch steps move by one row instead. */
+  private get showsOverview(): boolean {
+    return this.host.store.getState().view.figure === 'overview'
+  }
+
+  /** Plays to the next launch step and stops there. A second call on the way skips the rest of the animation. */
   playLaunchStep(reducedMotion: boolean): void {
-    const { playUntil: currentTarget, playing, view } = this.host.store.getState()
-    const isPlayingToTarget = playing && currentTarget !== null
-    const target = isPlayingToTarget ? currentTarget : (this.findLaunchStep(1)?.ordinal ?? null)
-    // The Overview, the least detailed diagram, always moves by its own rows.
-    if (target === null || view.figure === 'overview') this.step(1)
-    else if (reducedMotion || isPlayingToTarget) this.jumpToRecord(target)
-    else this.host.intents.playUntil(target)
+    if (this.showsOverview) return this.step(1)
+    const { playing, playUntil } = this.host.store.getState()
+    if (playing && playUntil !== null) return this.jumpToRecord(playUntil)
+    const next = this.findLaunchStep(1)
+    if (next === null) this.step(1)
+    else if (reducedMotion) this.jumpToRecord(next.ordinal)
+    else this.host.intents.playUntil(next.ordinal)
   }
 
   previousLaunchStep(): void {
-    if (this.host.store.getState().view.figure === 'overview') this.step(-1)
+    if (this.showsOverview) this.step(-1)
     else whenDiagramLoaded(() => this.jumpToRecord(this.findLaunchStep(-1)?.ordinal ?? -1))
   }
 

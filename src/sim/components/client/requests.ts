@@ -65,12 +65,12 @@ function customRequest(event: SimEvent): NamedRequest {
   return namedRequest(name, path, event['query'] as Query | undefined, event['body'] ?? event['list'])
 }
 
-function onApp(name: RequestName, suffix = '') {
+function appRequest(name: RequestName, suffix = '') {
   return (event: SimEvent) => namedRequest(name, appPath(event['app']) + suffix, forceQuery(event))
 }
 
 /** A request to a BCS scheduler. The paths are ours: BCS names none. Source: docs/reference/bcs.md#connections. */
-function onProcess(name: RequestName, suffix = '') {
+function processRequest(name: RequestName, suffix = '') {
   return (event: SimEvent) => namedRequest(name, `/processes/${String(event['process'])}${suffix}`)
 }
 
@@ -86,16 +86,16 @@ export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest
     namedRequest('DELETE /v2/deployments/{id}', `/v2/deployments/${String(event['deployment'])}`, forceQuery(event)),
   scaleApp: (event) =>
     namedRequest('PUT /v2/apps/{id}', appPath(event['app']), forceQuery(event), { instances: event['instances'] }),
-  restartApp: onApp('POST /v2/apps/{id}/restart', '/restart'),
-  destroyApp: onApp('DELETE /v2/apps/{id}'),
+  restartApp: appRequest('POST /v2/apps/{id}/restart', '/restart'),
+  destroyApp: appRequest('DELETE /v2/apps/{id}'),
   resetDelay: (event) =>
     namedRequest('DELETE /v2/queue/{id}/delay', `/v2/queue${canonicalPath(String(event['app']))}/delay`),
   request: customRequest,
   killTask: killRequest,
   submitProcess: (event) => namedRequest('POST /processes', '/processes', /* query */ undefined, event['process']),
-  stopProcess: onProcess('DELETE /processes/{name}'),
-  reloadProcess: onProcess('PUT /processes/{name}/reload', '/reload'),
-  restartProcess: onProcess('PUT /processes/{name}/restart', '/restart'),
+  stopProcess: processRequest('DELETE /processes/{name}'),
+  reloadProcess: processRequest('PUT /processes/{name}/reload', '/reload'),
+  restartProcess: processRequest('PUT /processes/{name}/restart', '/restart'),
 }
 
 export function requestFor(event: SimEvent): NamedRequest {

@@ -82,7 +82,7 @@ function storeFrameworkUpdate(api: DriverApi, event: Received<'driver', 'updateF
   api.data.updateAfterRegistration = true
 }
 
-/** Acknowledges an update, if it has a uuid and an agent: no component waits for the acknowledgement of others. */
+/** An update without a uuid or an agent is not acknowledged, because nobody waits for that. */
 function acknowledge(api: DriverApi, status: TaskStatus): void {
   const { taskId, slaveId, uuid } = status
   if (slaveId === undefined || uuid === undefined) return

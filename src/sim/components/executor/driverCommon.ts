@@ -23,8 +23,8 @@ export function execDriverData(input: unknown): ExecDriverData {
 }
 
 /** XState setup with the guards that the driver's and the library's machines share. */
-export function execDriverSetup<Table>() {
-  return setupMachine<Table, ReturnType<typeof execDriverContext>, ExecutorInput>().extend({
+export function execDriverSetup<EffectTable>() {
+  return setupMachine<EffectTable, ReturnType<typeof execDriverContext>, ExecutorInput>().extend({
     guards: {
       isLinkToAgent: ({ context, event }) => event.peer === context.agent,
       isCheckpointing: ({ context }) => context.checkpoint,
@@ -32,7 +32,7 @@ export function execDriverSetup<Table>() {
   })
 }
 
-/** Properties of an executor that decide about its connection. */
+/** The machines' XState context: what the guards above read. */
 export function execDriverContext({ input }: { input: ExecutorInput }) {
   return { agent: input.agent, checkpoint: input.checkpoint }
 }

@@ -51,7 +51,7 @@ export function runHealthCheck(api: ExecutorApi, task: SupervisedTask, series: n
   if (!healthCheck || task.killed || isPaused(api)) return 'silent'
   armCheck(api, task, healthCheck.intervalSeconds, series)
   const process = api.contextOf(task.process) as TaskProcess | null
-  return process?.healthy === true ? succeeded(task) : failed(api, task, healthCheck)
+  return process?.healthy === true ? countSuccess(task) : countFailure(api, task, healthCheck)
 }
 
 /**
@@ -63,7 +63,7 @@ function isPaused(api: ExecutorApi): boolean {
 }
 
 /** The first success is reported, and the first one after failures. */
-function succeeded(task: SupervisedTask): Verdict {
+function countSuccess(task: SupervisedTask): Verdict {
   const shouldReport = task.awaitsFirstSuccess || task.consecutiveFailures > 0
   task.awaitsFirstSuccess = false
   task.consecutiveFailures = 0
@@ -71,7 +71,7 @@ function succeeded(task: SupervisedTask): Verdict {
 }
 
 /** Failures in the grace period before the first success do not count. */
-function failed(api: ExecutorApi, task: SupervisedTask, limits: HealthCheckInfo): Verdict {
+function countFailure(api: ExecutorApi, task: SupervisedTask, limits: HealthCheckInfo): Verdict {
   const { gracePeriodSeconds, consecutiveFailures } = limits
   const inGrace = gracePeriodSeconds > 0 && api.now - task.checkedSince <= gracePeriodSeconds * 1000
   if (task.awaitsFirstSuccess && inGrace) return 'silent'

@@ -1,6 +1,7 @@
 /**
- * Executors of several tasks: a framework's own executor, and the default executor of task groups. Source:
- * default_executor.cpp.
+ * The two executors that run several tasks: a framework's custom executor, and Mesos' default executor, which runs task
+ * groups (pods). Each has a state machine, whose actions are the functions in `EFFECTS` at the end of this file.
+ * The event `exit` means that a task's process has ended. Source: default_executor.cpp.
  */
 import type { TaskExit } from '#model/messages/executorBodies.ts'
 import type { Effect, Effects, SimEvent } from '../../kernel/definition.ts'
@@ -17,8 +18,9 @@ import { kill, killGraceMs, sendSigkill, killOverdue, selfKillGraceMs } from './
 
 const multi = setupMachine<typeof EFFECTS>()
 
+/** Three timers of each task, and the scheduler's request to kill it. */
 const taskEvents = {
-  killGrace: { actions: 'sendSigkill' },
+  killGrace: { actions: 'sendSigkill' }, // The grace period after SIGTERM is over.
   healthCheck: { actions: 'checkHealth' },
   maxCompletionTime: { actions: 'killOverdue' },
   killTask: { actions: 'kill' },
@@ -62,7 +64,7 @@ export const defaultMachine = multi.createMachine({
         launchTaskGroup: { actions: 'launchContainers' },
         containerLaunch: { actions: 'startGroupTasks' },
         exit: { actions: 'reportEndInGroup' },
-        lastEnded: 'leaving', // No task is left, or none can be reached without the agent.
+        lastEnded: 'leaving', // Sent by `leave`.
         shutdown: 'shuttingDown',
       },
     },
@@ -77,7 +79,7 @@ export const defaultMachine = multi.createMachine({
 })
 
 /** Wraps an effect so that it gets the task of the timer event. */
-function withTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimEvent) => void): Effect<ExecutorApi> {
+function withTimerTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimEvent) => void): Effect<ExecutorApi> {
   return (api, event) => {
     const task = api.data.tasks.get(event['taskId'] as string)
     if (task) act(api, task, event)
@@ -85,8 +87,9 @@ function withTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimEvent)
 }
 
 /**
- * Sends TASK_STARTING for each task, and waits until the agent has launched their containers. A KILL is ignored until
- * then. Source: default_executor.cpp, _launchGroup, kill.
+ * First half of a group's launch: sends TASK_STARTING, and waits until the agent has launched a nested container for
+ * each task. So far the tasks are only counted in `launching`, and a KILL for them is ignored. Source:
+ * default_executor.cpp, _launchGroup, kill.
  */
 function launchContainers(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { tasks } = event.body.taskGroup
@@ -98,40 +101,48 @@ function launchContainers(api: ExecutorApi, event: Received<'executor', 'launchT
 }
 
 /**
- * Called when all containers of a group are launched: runs its tasks, or kills them if a launch failed. If the agent is
- * down, the containers cannot be launched, and the executor ends. Simplified: nested containers are forks. Source:
- * default_executor.cpp, __launchGroup.
+ * Second half of a group's launch: starts the tasks' processes. If one container has failed to launch, the rest of the
+ * group is killed. If the agent is down, it has launched none, and the executor gives up. Simplified: nested containers
+ * are forks. Source: default_executor.cpp, __launchGroup.
  */
 function startGroupTasks(api: ExecutorApi, event: SimEvent): void {
   const launches = event['launches'] as readonly NestedLaunch[]
   const taskIds = launches.map(({ task }) => task.taskId)
   for (const taskId of taskIds) endNestedLaunch(api, taskId)
-  if (!api.isUp(api.data.input.agent)) return void api.sendEvent(api.id, { type: 'lastEnded' })
+  if (!api.isUp(api.data.input.agent)) return leave(api)
   api.data.launching -= launches.length
   const started = launches.filter(({ error }) => error === null).map(({ task }) => forkTask(api, task, taskIds))
   for (const task of started) beginSupervising(api, task)
   if (started.length === launches.length) return
+
   for (const { task, error } of launches)
     if (error !== null) sendStatus(api, task.taskId, 'TASK_FAILED', { message: error })
   for (const task of started) killSibling(api, task)
-  exitIfNoTasks(api)
+  leaveIfIdle(api)
 }
 
-function exitIfNoTasks(api: ExecutorApi): void {
-  if (api.data.tasks.size + api.data.launching === 0) api.sendEvent(api.id, { type: 'lastEnded' })
+/** Makes the default executor exit. The custom executor ignores this event, because it stays to wait for more tasks. */
+function leave(api: ExecutorApi): void {
+  api.sendEvent(api.id, { type: 'lastEnded' })
+}
+
+function leaveIfIdle(api: ExecutorApi): void {
+  if (api.data.tasks.size === 0 && api.data.launching === 0) leave(api)
 }
 
 /**
- * Handles the end of a task. With `endsGroup`, if it failed or was killed with any exit status, the other tasks of its
- * group are killed too. Source: default_executor.cpp, waited.
+ * Reports a task's final state. With `failureKillsGroup`, any state but TASK_FINISHED also kills the other tasks of its
+ * group. Source: default_executor.cpp, waited.
  */
-function onTaskExit(api: ExecutorApi, end: TaskExit, { endsGroup }: { readonly endsGroup: boolean }): void {
+function onTaskExit(api: ExecutorApi, end: TaskExit, { failureKillsGroup = false } = {}): void {
   const task = api.data.tasks.get(end.taskId)
   if (!task) return
-  const state = reportEnd(api, task, end)
-  const siblings = (task.group ?? []).flatMap((taskId) => api.data.tasks.get(taskId) ?? [])
-  if (endsGroup && state !== 'TASK_FINISHED') for (const sibling of siblings) killSibling(api, sibling)
-  exitIfNoTasks(api)
+  const finalState = reportEnd(api, task, end) // This also removes the task from `tasks`.
+  if (failureKillsGroup && finalState !== 'TASK_FINISHED') {
+    const siblings = (task.group ?? []).flatMap((taskId) => api.data.tasks.get(taskId) ?? [])
+    for (const sibling of siblings) killSibling(api, sibling)
+  }
+  leaveIfIdle(api)
 }
 
 function killSibling(api: ExecutorApi, task: SupervisedTask): void {
@@ -147,16 +158,18 @@ function killSibling(api: ExecutorApi, task: SupervisedTask): void {
  */
 function killAll(api: ExecutorApi): void {
   const { traits, input } = api.data
-  if (traits.runsTaskGroups && !api.isUp(input.agent)) return void api.sendEvent(api.id, { type: 'lastEnded' })
+  if (traits.runsTaskGroups && !api.isUp(input.agent)) return leave(api)
   for (const task of api.data.tasks.values()) kill(api, task, selfKillGraceMs(api, task))
-  exitIfNoTasks(api)
+  leaveIfIdle(api)
 }
 
+/** `on(NAME, fn)` gives `fn` the typed body of the message NAME. */
 const on = receiver<ExecutorApi, 'executor'>()
 
 const EFFECTS = {
   launch: on('launchTask', (api, { body }) => {
-    if (!finishIfInstant(api, body.task)) launch(api, body.task)
+    const hasFinished = finishIfInstant(api, body.task) // A command that takes 0 ms needs no process.
+    if (!hasFinished) launch(api, body.task)
   }),
   launchContainers: on('launchTaskGroup', launchContainers),
   startGroupTasks,
@@ -168,13 +181,13 @@ const EFFECTS = {
     const task = api.data.tasks.get(body.taskId)
     if (task) kill(api, task, killGraceMs(api, task, body.killPolicy))
   }),
-  sendSigkill: withTask(sendSigkill),
-  killOverdue: withTask(killOverdue),
+  sendSigkill: withTimerTask(sendSigkill),
+  killOverdue: withTimerTask(killOverdue),
   killAll,
-  checkHealth: withTask(checkHealth),
+  checkHealth: withTimerTask(checkHealth),
   resumeChecks,
-  reportEnd: on('exit', (api, { body }) => onTaskExit(api, body, { endsGroup: false })),
-  reportEndInGroup: on('exit', (api, { body }) => onTaskExit(api, body, { endsGroup: true })),
+  reportEnd: on('exit', (api, { body }) => onTaskExit(api, body)),
+  reportEndInGroup: on('exit', (api, { body }) => onTaskExit(api, body, { failureKillsGroup: true })),
   waitToExit,
   countAcknowledged,
   stopDriver,

@@ -2,6 +2,7 @@
  * Builds an `AppPoint`: a snapshot of an app, as Marathon's own page and launch queue would show it now. The snapshots
  * are recorded during a run, so that the UI can show the app at any time, and explain why it waits for instances.
  * An instance "serves" if it runs, is up to date and passes its checks.
+ * Optional members are left out where they do not apply; `model/trace/series.ts` explains each.
  * Source: docs/reference/marathon.md#appinfo, #queue-and-statistics.
  */
 import { MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
@@ -30,9 +31,16 @@ export function appPoint(api: MarathonApi, id: string): AppPoint {
     tasks: shown.map((instance) => shownTask(api, instance)),
     tasksOmitted: instanceCount - shown.length,
     ...(failures && { failures }),
-    // With these, the UI can work out which agents the app's constraints rule out.
-    ...(hasDetails && { ...placementsAndOutdatedSpec(data, id), ...agentsFailingGroupBy(data, id) }),
+    ...(hasDetails && constraintDetails(data, id)),
   }
+}
+
+/**
+ * What the UI needs to work out which agents the app's constraints rule out: where its instances run, the older app
+ * definition if the waiting instances still use one, and the agents that GROUP_BY has refused.
+ */
+function constraintDetails(data: MarathonData, id: string) {
+  return { ...placementsAndOutdatedSpec(data, id), ...agentsFailingGroupBy(data, id) }
 }
 
 function appSummary(api: MarathonApi, id: string) {
@@ -64,18 +72,18 @@ function waitingForStopSince({ data, now }: MarathonApi, id: string): number {
 }
 
 /**
- * Whether to list tasks, offers and placements, which is slow. A normal run always does. But to suggest fixes for a
- * waiting app, the scenario is also rerun many times with a change, such as one more agent. Such a rerun has a `focus`,
- * and needs details only once the change has helped: more instances serve than without it (`focus.serving`), or all do.
+ * Listing tasks, offers and placements is slow, so trial runs skip it where they can. A trial run tests a possible fix
+ * for a waiting app, such as one more agent, and its details matter only if the fix helps. `focus` is null in a normal
+ * run. In a trial run, `focus.serving` is the number of instances that serve without the fix.
  */
 function needsDetails({ focus }: MarathonApi, serving: number, wanted: number): boolean {
   return focus === null || serving > focus.serving || serving >= wanted
 }
 
-/** How many instances are queued and since when, and when their shortest backoff ends (null if one has none). */
+/** How many instances are queued and since when. If all are in backoff, `delayUntilMs` is when the first may launch. */
 function launchQueueSummary({ data, now }: MarathonApi, app: string) {
   const scheduled = data.launchers.get(app)?.scheduled
-  const delayEndByVersion = new Map<number, number>()
+  const delayEndByVersion = new Map<number, number>() // Instances of one version share a backoff: look it up once.
   let count = 0
   let since = Infinity
   for (const { id, condition, spec, since: changedAt } of eachInstanceOf(data, app)) {
@@ -90,6 +98,7 @@ function launchQueueSummary({ data, now }: MarathonApi, app: string) {
   return { count, since, delayUntilMs: firstDelayEnd > now ? firstDelayEnd : null }
 }
 
+/** The status label of the app; empty if none applies. */
 function statusOf(point: Pick<AppPoint, 'deployments' | 'queued' | 'wanted' | 'running' | 'delayUntilMs'>): string {
   if (point.queued > 0) return point.delayUntilMs === null ? 'Waiting' : 'Delayed'
   if (point.deployments.length > 0) return 'Deploying'
@@ -102,8 +111,8 @@ function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   const volumesMilli = reservation?.volumes.reduce((sum, volume) => sum + volume.sizeMilli, 0)
   const pendingCheck = unpassedCheck(api, instance)
   return {
-    ...(isLeaving(api.data, instance) ? { leaves: true } : {}),
-    ...(pendingCheck === undefined ? {} : { lacks: pendingCheck }),
+    ...(isLeaving(api.data, instance) && { leaves: true }),
+    ...(pendingCheck && { lacks: pendingCheck }), // The check, `health` or `readiness`, that it has yet to pass.
     ...holdOf(instance),
     instance: id,
     id: task?.id ?? id,
@@ -115,7 +124,7 @@ function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   }
 }
 
-/** Whether an instance has an outdated configuration or a goal other than Running. */
+/** Whether an instance is being stopped, or is to be replaced because its configuration is outdated. */
 function isLeaving({ store }: MarathonData, { goal, spec }: InstanceRecord): boolean {
   return goal !== 'Running' || spec.configVersion !== store.apps.get(spec.app.id)?.configVersion
 }

@@ -3,8 +3,10 @@
  * strategy. Each new instance that becomes ready has one old instance killed, and each old instance that ends makes
  * room for a new one. With 4 instances, minimumHealthCapacity 0.5 and maximumOverCapacity 0, two old instances are
  * killed at once, and the other two as their first replacements become ready.
- * The action tracks old instances in `killQueue` (not killed yet) and `awaitingEnd` (not ended yet), and new ones in
- * `started` and `ready`. It ends when no old instance is left and enough new ones are ready.
+ *
+ * The progress is kept in `action`. Old instances are in `killQueue` until they are killed, and in `awaitingEnd` until
+ * they have ended. `started` counts the new instances, and `ready` holds those that have passed their checks.
+ *
  * Source: TaskReplaceActor.scala; docs/reference/marathon.md#rolling-upgrade.
  */
 import type { App } from '#model/marathon/shape.ts'
@@ -36,15 +38,17 @@ export const replaceMachine = setupMachine<typeof REPLACE_EFFECTS>().createMachi
   on: { cancel: '.cancelled' },
 })
 
-/** How many old instances to kill at once, and how many instances may exist. Rounds doubles, as Marathon does. */
+/** How many old instances to kill at the start, and how many old and new instances may exist together. */
 export function computeRestartStrategy(app: App, healthyCount: number, currentCount: number) {
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
   const target = app.instances
   const minHealthy = Math.ceil(target * minimumHealthCapacity)
   let maxCapacity = Math.trunc(target * (1 + maximumOverCapacity))
   let killNow = Math.max(0, healthyCount - minHealthy)
-  // The limits allow neither a kill nor a start, so one is exceeded. An app with volumes must free one first.
-  if (minHealthy === maxCapacity && maxCapacity <= healthyCount) {
+  // With minimumHealthCapacity 1 and maximumOverCapacity 0, for example, no instance may be killed and none started.
+  // Marathon then allows one extra instance. A resident app kills one instead, because the new one needs its volumes.
+  const isDeadlocked = minHealthy === maxCapacity && maxCapacity <= healthyCount
+  if (isDeadlocked) {
     if (isResident(app)) killNow = healthyCount - minHealthy + 1
     else maxCapacity += 1
   }
@@ -61,7 +65,7 @@ function newInstances(api: MarathonApi, { spec }: ActionOnSpec): readonly Instan
   return instancesOf(api.data, spec.app.id).filter((instance) => instance.spec.version === spec.version)
 }
 
-/** Plans the replacement. Old instances that are already being killed are not waited for, but count as current. */
+/** Resets the app's launch backoff, plans the replacement, and makes the first starts and kills. */
 function beginReplacing(api: MarathonApi): void {
   const { data } = api
   const action = runningAction(api)
@@ -70,7 +74,7 @@ function beginReplacing(api: MarathonApi): void {
   const { asImplemented } = data.spec // Whether the scenario asks for the bugs of Marathon's last release.
   const isConsideredHealthy = (instance: InstanceRecord): boolean => countsAsHealthy(instance, asImplemented)
   const all = instancesOf(data, app.id)
-  const wanted = all.filter(({ goal }) => goal === 'Running')
+  const wanted = all.filter(({ goal }) => goal === 'Running') // The others are being killed, and are not waited for.
   const old = wanted.filter(({ spec }) => spec.version !== version)
   const { maxCapacity, killNow } = computeRestartStrategy(app, wanted.filter(isConsideredHealthy).length, all.length)
   action.maxCapacity = maxCapacity
@@ -82,7 +86,7 @@ function beginReplacing(api: MarathonApi): void {
   adoptStartedInstances(api, action)
   startMore(api, action)
   for (let n = 0; n < killNow; n += 1) killNext(api, action)
-  api.sendEvent(api.id, { type: FIRST_CHECK })
+  api.sendEvent(api.id, { type: FIRST_CHECK }) // There may be nothing to wait for, so that no instance ever changes.
 }
 
 /**
@@ -91,10 +95,12 @@ function beginReplacing(api: MarathonApi): void {
  */
 function adoptStartedInstances(api: MarathonApi, action: ActionOnSpec): void {
   const { healthChecks, readinessChecks } = action.spec.app
+  const hasNoChecks = healthChecks.length === 0 && readinessChecks.length === 0
   for (const instance of newInstances(api, action)) {
-    const isUp = isHealthyAndReady(api.data, instance)
-    if (isUp) action.seenReady.add(instance.id) // Only an instance that becomes ready later triggers a kill.
-    if (isUp || (healthChecks.length === 0 && readinessChecks.length === 0)) action.ready.add(instance.id)
+    const isReady = isHealthyAndReady(api.data, instance)
+    if (isReady || hasNoChecks) action.ready.add(instance.id)
+    // `seenReady` keeps `trackReadiness` from reporting the instance as newly ready, which would kill another old one.
+    if (isReady) action.seenReady.add(instance.id)
   }
 }
 
@@ -115,15 +121,15 @@ function advance(api: MarathonApi, event: SimEvent): void {
   if (event.type === FIRST_CHECK) for (const instance of newInstances(api, action)) startReadinessCheck(api, instance)
   else onInstanceChanged(api, action, String(event['instance']))
   startMore(api, action)
-  if (action.awaitingEnd.size === 0 && action.ready.size >= action.spec.app.instances)
-    api.sendEvent(api.id, { type: 'allReplaced' })
+  const isDone = action.awaitingEnd.size === 0 && action.ready.size >= action.spec.app.instances
+  if (isDone) api.sendEvent(api.id, { type: 'allReplaced' })
 }
 
 function onInstanceChanged(api: MarathonApi, action: ActionOnSpec, id: string): void {
   const instance = api.data.store.instances.get(id)
   if (action.awaitingEnd.has(id)) return onOldChanged(api, action, id, instance)
   if (instance?.goal !== 'Running') return uncountGivenUp(api, action, id)
-  const hasBecomeReady = trackReadiness(api, action, instance, isEndedOrUnreachable(instance))
+  const hasBecomeReady = trackReadiness(api, action, instance, /* hasEnded */ isEndedOrUnreachable(instance))
   if (hasBecomeReady) killNext(api, action)
 }
 
@@ -132,11 +138,11 @@ function mayStillRun(instance: InstanceRecord): boolean {
   return !isEndedOrUnreachable(instance) && !isRetiredBeforeLaunch
 }
 
-/** Handles a change of an old instance (undefined if expunged). One that ended by itself is not restarted. */
+/** Handles a change of an old instance (undefined if expunged). */
 function onOldChanged(api: MarathonApi, action: ActionOnSpec, id: string, instance?: InstanceRecord): void {
   if (instance && mayStillRun(instance)) return
   action.awaitingEnd.delete(id)
-  if (instance?.goal === 'Running') retire(api, instance, 'upgrade')
+  if (instance?.goal === 'Running') retire(api, instance, 'upgrade') // It ended by itself: prevent its relaunch.
 }
 
 /** Handles a new instance that was given up, for example because its agent is lost: `startMore` then replaces it. */

@@ -1,6 +1,6 @@
 /**
- * The leader's periodic timers. Two standing ones always run; the others only while they have work. Source:
- * docs/reference/marathon.md#launch-tokens, #backoff.
+ * The leading Marathon's periodic jobs. The two "standing" timers, for reconciliation and scaling, always run; the
+ * others only while they have work. Source: docs/reference/marathon.md#launch-tokens, #backoff.
  */
 import { type Effects } from '../../kernel/definition.ts'
 import { cleanDelays as removeExpiredDelays, DELAY_CLEANUP_MS } from './backoff.ts'
@@ -71,8 +71,8 @@ export const TIMER_EFFECTS = {
     for (const app of removeExpiredDelays(api.data, api.now)) refreshLauncher(api, app)
   },
   /**
-   * Reconciles the known tasks of existing apps by id, then all tasks of the master. A task without a status from Mesos
-   * is left to `killOverdue`. Source: MarathonSchedulerActor.scala, reconcileTasks, TaskStatusCollector.
+   * Explicit reconciliation, then implicit. A task that never had a status is left out; `killOverdue` ends it in time.
+   * Source: MarathonSchedulerActor.scala, reconcileTasks, TaskStatusCollector.
    */
   reconcile: (api) => {
     const { data } = api
@@ -107,10 +107,7 @@ export const TIMER_EFFECTS = {
       if (instance && isReservationOverdue(instance, api.now)) forceExpunge(api, instance)
     }
   },
-  /**
-   * Expunges instances that are UnreachableInactive already; does not change the condition of others. Source:
-   * ExpungeOverdueLostTasksActor.scala.
-   */
+  /** Expunges only instances that are UnreachableInactive already. Source: ExpungeOverdueLostTasksActor.scala. */
   expungeLost: (api) => {
     const { data, now } = api
     for (const id of data.inactiveInstances) {

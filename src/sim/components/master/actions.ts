@@ -47,10 +47,9 @@ function unknownAgentRefusal(data: MasterData, { agent }: { readonly agent: stri
 
 /** Possible also while the agent is disconnected: it is deactivated when it returns. */
 function deactivationRefusal(data: MasterData, action: ActionOf<'deactivateAgent'>): ActionRefusal | null {
-  const isDeactivated = data.deactivated.has(slaveIdByName(data, action.agent) ?? '')
-  return (
-    unknownAgentRefusal(data, action) ?? (isDeactivated ? refuse('agentDeactivated', { agent: action.agent }) : null)
-  )
+  const slaveId = slaveIdByName(data, action.agent)
+  if (slaveId === undefined) return unknownAgentRefusal(data, action)
+  return data.deactivated.has(slaveId) ? refuse('agentDeactivated', { agent: action.agent }) : null
 }
 
 function reactivationRefusal(data: MasterData, action: ActionOf<'reactivateAgent'>): ActionRefusal | null {
@@ -127,18 +126,18 @@ export const MASTER_ACTIONS: ActionTable<keyof typeof OPERATOR_EFFECTS | 'crashM
   /** Possible also while the agent is draining: the drain starts again. Source: http.cpp, _drainAgent. */
   drainAgent: operatorAction(unknownAgentRefusal),
   scheduleMaintenance: operatorAction(() => null),
-  cancelMaintenance: operatorAction(({ maintenanceByHost: machines }, { agent }) => {
-    const mode = machines.get(agent)?.mode
+  cancelMaintenance: operatorAction(({ maintenanceByHost }, { agent }) => {
+    const mode = maintenanceByHost.get(agent)?.mode
     if (mode === undefined) return refuse('noMaintenance', { agent })
     return mode === 'DOWN' ? refuse('machineDownInSchedule', { agent }) : null
   }),
-  startMaintenance: operatorAction(({ maintenanceByHost: machines }, { agent }) => {
-    const mode = machines.get(agent)?.mode
+  startMaintenance: operatorAction(({ maintenanceByHost }, { agent }) => {
+    const mode = maintenanceByHost.get(agent)?.mode
     if (mode === undefined) return refuse('noMaintenance', { agent })
     return mode === 'DOWN' ? refuse('machineDown', { agent }) : null
   }),
-  stopMaintenance: operatorAction(({ maintenanceByHost: machines }, { agent }) =>
-    machines.get(agent)?.mode === 'DOWN' ? null : refuse('machineNotDown', { agent }),
+  stopMaintenance: operatorAction(({ maintenanceByHost }, { agent }) =>
+    maintenanceByHost.get(agent)?.mode === 'DOWN' ? null : refuse('machineNotDown', { agent }),
   ),
   reserve: operatorAction(reservationRefusal),
   unreserve: operatorAction(reservationRefusal),

@@ -1,6 +1,10 @@
 /**
- * BCS' process-daemon starts and watches users' processes for the executors on its host. It is always running and has
- * no connection to Mesos. Source: docs/reference/bcs.md#components, #daemon.
+ * The framework Tencent BCS has a daemon on each host, which starts and watches users' processes. Executors call it
+ * over HTTP; it has no connection to Mesos. This file defines two state machines, and binds their actions to functions:
+ * - `DAEMON`, one per host, receives all messages and checks the processes periodically.
+ * - `DAEMON_PROCESS`, one per user's process, downloads the process's package, and starts and stops the process.
+ *
+ * Source: docs/reference/bcs.md#components, #daemon.
  */
 import { nextInt } from '#base/rng.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -33,32 +37,33 @@ export const daemonMachine = setupMachine<typeof DAEMON_EFFECTS>().createMachine
         'POST /heartbeat': { actions: 'heartBeat' },
         'PUT /process/{id}/reload': { actions: 'reloadProcess' },
         'PUT /process/{id}/restart': { actions: 'restartProcess' },
+        // The HTTP response of the registry from which packages are downloaded.
         200: { actions: 'onRegistryResponse' },
-        // A message: one of a process's scripts, or the process itself, reports its result.
+        // A user's process, or one of its scripts, reports its exit code.
         exit: { actions: 'forwardExit' },
-        // A broken link: a process that the daemon is stopping no longer exists.
+        // While a stop script runs, the daemon watches the process. The simulator sends this if the process disappears.
         exited: { actions: 'endStopScript' },
       },
     },
   },
 })
 
-/** Restores an earlier daemon's processes and arms the periodic check. New daemons stagger their first checks. */
+/** Takes over the processes that an earlier daemon has left on the disk, and starts the periodic check. */
 function restoreProcesses(api: DaemonApi): void {
-  const processes = storedProcesses(api)
   const { data } = api
-  const hasNoProcesses = Object.keys(processes).length === 0
-  for (const [id, { status, ...stored }] of Object.entries(processes)) {
+  for (const [id, { status, ...stored }] of Object.entries(storedProcesses(api))) {
     data.processes.set(id, { ...stored, stopRequest: null, restartRequest: null, reloadRequest: null })
     api.spawn('daemon/process', processMachineId(api, id), { id })
     // An event such as `was running` takes the new state machine to the stored status.
     api.sendEvent(processMachineId(api, id), { type: `was ${status}` })
   }
+  // A fresh daemon first checks at a random time, unless the scenario sets one, so that the hosts do not check in step.
+  const isFresh = data.processes.size === 0
   const firstCheckMs = data.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
-  armCheck(api, hasNoProcesses ? firstCheckMs : CHECK_INTERVAL_MS)
+  armCheck(api, isFresh ? firstCheckMs : CHECK_INTERVAL_MS)
 }
 
-/** The event of a process's state machine, by what has finished. */
+/** An `exit` message names what has finished. This maps that name to an event of the process's state machine. */
 const EVENT_AFTER = {
   StartCmd: START_SCRIPT_ENDED,
   StopCmd: STOP_SCRIPT_ENDED,
@@ -79,12 +84,27 @@ const DAEMON_EFFECTS = {
   ...ANSWER_EFFECTS,
   onRegistryResponse: on('200', packages.onRegistryResponse),
   forwardExit: on('exit', forwardExit),
-  /** Ends a stop script whose process has ended. The peer's name is `process:ID`. */
+  /** Stops waiting for a stop script, because the watched process (`event.peer`) has disappeared. */
   endStopScript: (api, event) => {
     const id = (event.peer ?? '').slice('process:'.length)
     api.sendEvent(processMachineId(api, id), { type: STOP_SCRIPT_ENDED })
   },
 } satisfies Effects<DaemonApi>
+
+/**
+ * With `asImplemented`, we simulate BCS' real code where it differs from its design. A scenario sets this for each
+ * scheduler, but the daemons are shared, so one such scheduler is enough.
+ */
+function daemonData(agent: string, scenario: Scenario): DaemonData {
+  const schedulers = scenario.frameworks.filter((spec) => spec.kind === 'bcs')
+  return {
+    agent,
+    asImplemented: schedulers.some(({ asImplemented }) => asImplemented),
+    processes: new Map(),
+    locks: new Map(),
+    checkPhaseMs: schedulers[0]?.flags.daemonCheckPhaseMs ?? null,
+  }
+}
 
 export const DAEMON = defineComponent<DaemonApi>({
   kind: 'process-daemon',
@@ -98,11 +118,10 @@ export const PROCESS_EFFECTS = {
   requestMetadata: packages.requestMetadata,
   requestPackage: packages.requestPackage,
   notePackage: packages.notePackage,
-  // Linking the unpacked package into the work directory is not simulated; only its lock is released.
   releasePackageLock: packages.releasePackageLock,
   ...RUNNING_EFFECTS,
   cancelGraceTimer: (api) => api.cancelTimer('startGracePeriod'),
-  store,
+  store, // Writes the process's status to the disk.
 } satisfies Effects<DaemonApi>
 
 export const DAEMON_PROCESS = defineComponent<DaemonApi>({
@@ -110,15 +129,3 @@ export const DAEMON_PROCESS = defineComponent<DaemonApi>({
   machine: processMachine,
   effects: PROCESS_EFFECTS,
 })
-
-/** All schedulers share the daemons, so a daemon follows BCS' code instead of its design if any scheduler does. */
-function daemonData(agent: string, scenario: Scenario): DaemonData {
-  const schedulers = scenario.frameworks.filter((spec) => spec.kind === 'bcs')
-  return {
-    agent,
-    asImplemented: schedulers.some(({ asImplemented }) => asImplemented),
-    processes: new Map(),
-    locks: new Map(),
-    checkPhaseMs: schedulers[0]?.flags.daemonCheckPhaseMs ?? null,
-  }
-}

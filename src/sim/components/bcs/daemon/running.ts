@@ -35,23 +35,7 @@ function respondIfOpen(api: DaemonApi, request: `${'stop' | 'restart' | 'reload'
   entry[request] = null
 }
 
-/**
- * Moves the state machine on to polling, after the stop script has ended or was skipped. BCS' real code panics here if
- * the timeout is 0 seconds: the request is then never answered, and the stop never completes.
- */
-function proceedToPolling(api: DaemonApi): void {
-  const panics = api.data.asImplemented && ownProcess(api).stopTimeout === 0
-  if (panics) ownProcess(api).stopRequest = null
-  api.sendEvent(api.id, { type: AWAIT_PROCESS_END, panics })
-}
-
-/** Checks at once, then every second, whether the process has ended. */
-function poll(api: DaemonApi): void {
-  if (isRunning(api, ownProcess(api))) api.startTimer('stopPoll', STOP_POLL_MS, { type: POLL_TICK })
-  else api.sendEvent(api.id, { type: PROCESS_GONE })
-}
-
-export const RUNNING_EFFECTS = {
+const START_EFFECTS = {
   /** Runs the start script and waits for its end: it must start the process in the background. */
   runStartScript: (api) => {
     const { info } = ownProcess(api)
@@ -71,33 +55,47 @@ export const RUNNING_EFFECTS = {
   },
   /** This timer only makes the grace period visible to the user. The periodic check uses `lastStartTime` instead. */
   startGraceTimer: (api) => api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000),
+  /** The periodic check has found the process. Its pid is 0 until it is first found; we then invent one. */
   noteRunning: (api) => {
     const entry = ownProcess(api)
     if (entry.pid === 0) entry.pid = nextInt(api.rng, 1000, 32_767)
     entry.message = `process ${entry.info.id} is running`
   },
+  /** The start script has failed, or the periodic check has not found the process. */
   noteFailed: (api, event) => {
     const entry = ownProcess(api)
     const code = event['exitCode'] as number | undefined
     entry.message = (event['message'] as string | undefined) ?? `exit status ${code ?? 1}`
     if (!api.data.asImplemented && code !== undefined) entry.exitCode = code
-    releasePackageLock(api)
+    releasePackageLock(api) // If it still holds the lock for fetching its package, others must not wait for it.
   },
-  /** Only BCS' design reports an exit code. Even then, the process counts as running until the next periodic check. */
+  /** A process with `reportsExitCode` has ended. It still counts as running until the next periodic check. */
   storeExitCode: (api, event) => {
     ownProcess(api).exitCode = event['exitCode'] as number | null
   },
-  noteStopped: (api) => {
-    const entry = ownProcess(api)
-    entry.message = `process ${entry.info.id} is done`
-    respondIfOpen(api, 'stopRequest', { result: true })
-    if (entry.restartRequest) api.sendEvent(api.id, { type: 'create' }) // Starts the process again.
-  },
+} satisfies Effects<DaemonApi>
+
+/**
+ * Called once the stop script has ended or was skipped: tells the state machine to start polling. With a timeout of 0,
+ * BCS' real Go code panics instead. The machine then hangs in `stopping`, and the request is never answered.
+ */
+function awaitProcessEnd(api: DaemonApi): void {
+  const panics = api.data.asImplemented && ownProcess(api).stopTimeout === 0
+  if (panics) ownProcess(api).stopRequest = null
+  api.sendEvent(api.id, { type: AWAIT_PROCESS_END, panics })
+}
+
+/** Checks at once, then every second, whether the process has ended. */
+function poll(api: DaemonApi): void {
+  if (isRunning(api, ownProcess(api))) api.startTimer('stopPoll', STOP_POLL_MS, { type: POLL_TICK })
+  else api.sendEvent(api.id, { type: PROCESS_GONE })
+}
+
+const STOP_EFFECTS = {
   /** Refuses a request to stop a process that is starting or stopping. */
   refuseStop: (api, event) => {
     const replyTo = event['replyTo'] as OpenDaemonRequest | null
-    const { info } = ownProcess(api)
-    const message = `process ${info.id} can't be stopped`
+    const message = `process ${ownProcess(api).info.id} can't be stopped`
     if (replyTo) respondWithError(api, replyTo, DAEMON_ERROR_CODES.stop, message)
   },
   answerAlreadyStopped: (api, event) => {
@@ -111,11 +109,11 @@ export const RUNNING_EFFECTS = {
     entry.stopRequest = event['replyTo'] as OpenDaemonRequest | null
     entry.stopTimeout = event['timeout'] as number
     const id = processId(info.id)
-    if (info.stopCmd === '' || !canExecute(api, info.stopCmd) || !api.isUp(id)) return proceedToPolling(api)
+    if (info.stopCmd === '' || !canExecute(api, info.stopCmd) || !api.isUp(id)) return awaitProcessEnd(api)
     api.link(id) // If the process ends while the script runs, the daemon is notified and stops waiting for the script.
     api.send(id, 'StopCmd', { command: info.stopCmd, workDir: info.workDir, envs: info.envs })
   },
-  awaitProcessEnd: proceedToPolling,
+  awaitProcessEnd,
   startPolling: (api) => {
     api.startTimer('stopTimeout', ownProcess(api).stopTimeout * 1000)
     poll(api)
@@ -131,6 +129,12 @@ export const RUNNING_EFFECTS = {
     if (api.isUp(id)) api.send(id, 'SIGKILL', {})
     else api.sendEvent(api.id, { type: 'killed', gone: true })
   },
+  noteStopped: (api) => {
+    const entry = ownProcess(api)
+    entry.message = `process ${entry.info.id} is done`
+    respondIfOpen(api, 'stopRequest', { result: true })
+    if (entry.restartRequest) api.sendEvent(api.id, { type: 'create' }) // Starts the process again.
+  },
   reportFailedStop: (api) => {
     const entry = ownProcess(api)
     entry.message = `stop process ${entry.info.id} pid ${entry.pid} failed`
@@ -138,6 +142,11 @@ export const RUNNING_EFFECTS = {
     respondIfOpen(api, 'stopRequest', failure)
     respondIfOpen(api, 'restartRequest', failure)
   },
+} satisfies Effects<DaemonApi>
+
+export const RUNNING_EFFECTS = {
+  ...START_EFFECTS,
+  ...STOP_EFFECTS,
   runReloadScript: (api, event) => {
     const { info } = ownProcess(api)
     const replyTo = event['replyTo'] as OpenDaemonRequest

@@ -1,7 +1,6 @@
 /**
- * Placement constraints of a BCS taskgroup: lists of alternatives, of which each list must have one that holds.
- * A `ConstraintEntry` is one alternative: an attribute, an operator and its values. Source:
- * docs/reference/bcs.md#process-documents.
+ * Placement constraints of a BCS taskgroup (an application's instance). `[[a, b], [c]]` means "(a or b) and c", where
+ * each `ConstraintEntry` has an attribute, an operator and values. Source: docs/reference/bcs.md#process-documents.
  */
 import type { ProcessSpec, ConstraintEntry } from '#model/bcs/process.ts'
 import type { Offer } from '#model/messages/objects.ts'

@@ -24,12 +24,12 @@ interface GroupLaunch {
   readonly asImplemented: boolean
 }
 
-/** Creates the taskgroup with this index from an offer that `fits`. */
+/** Creates the taskgroup with this index from an offer that is known to be large enough. */
 export function newGroup(api: BcsApi, spec: ProcessSpec, index: number, offer: Offer) {
-  const { framework, spec: scheduler, store } = api.data
+  const { framework, store } = api.data
   const instanceName = `${index}.${spec.name}.${spec.namespace}.${framework}`
   const id = `${instanceName}.${nanotime(api)}`
-  const launch: GroupLaunch = { spec, groupId: id, index, offer, asImplemented: scheduler.asImplemented }
+  const launch: GroupLaunch = { spec, groupId: id, index, offer, asImplemented: api.data.spec.asImplemented }
   const tasks = assignResources(api, spec, offer).map((assigned, i) =>
     taskInfo(launch, assigned, `${nanotime(api)}.${i}.${instanceName}`),
   )

@@ -118,11 +118,10 @@ function noteRegistered(api: BcsApi, event: Received<'driver', 'SUBSCRIBED'>): v
   api.startTimer('masterSilence', SILENT_MASTER_MS, { type: 'masterSilence' }, { isBackground: true })
 }
 
-/** Handles the events of the v1 library in sequence. */
+/** The v1 library delivers the master's events in batches. Passes each of them to our state machine. */
 function dispatchEvents(api: BcsApi, event: Received<'scheduler', 'received'>): void {
-  const { events } = event.body
   api.data.lastEventAt = api.now
-  for (const { type, body } of events) api.sendEvent(api.id, { type, body })
+  for (const { type, body } of event.body.events) api.sendEvent(api.id, { type, body })
 }
 
 function bcsData(input: unknown, scenario: Scenario): BcsData {
