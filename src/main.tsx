@@ -35,7 +35,7 @@ function storage(): LocalStorage {
 async function startSimulator({ client }: App, records: Promise<string | null> | null): Promise<void> {
   const text = await records
   if (!text) return client.start()
-  client.startWith(parseFirstRecords(text), import('./ui/diagram/LiveDiagram.tsx'))
+  client.startWithPrebuilt(parseFirstRecords(text), import('./ui/diagram/LiveDiagram.tsx'))
 }
 
 /**

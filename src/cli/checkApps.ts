@@ -60,7 +60,7 @@ export async function checkApps(args: Args, cluster: ClusterView, context: CliCo
 }
 
 /** Formats `file:line: path: message; advice`. YAML is checked as JSON; `sourceLineAt` gives the original line. */
-function errorLine(file: ReadFile, { line, offset, path, words: message, advice }: AppError): string {
+function errorLine(file: ReadFile, { line, offset, path, message, advice }: AppError): string {
   const where = path === '' ? '' : `${path}: `
   const hint = advice ? `; ${sayOrFallback(`advice.${advice.key}`, advice.params, advice.key)}` : ''
   return `${file.name}:${file.sourceLineAt?.(offset) ?? line}: ${where}${message}${hint}`

@@ -1,7 +1,7 @@
 /** Reads the files, folders and archives that a command names. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { wordsFor } from '#content/locales/words.ts'
-import { readFiles, type ReadFiles, type UnreadFile } from '#model/import/files.ts'
+import { readFiles, type ReadFilesResult, type FileFailure } from '#model/import/files.ts'
 import { type Input, isHiddenPath } from '#model/import/input.ts'
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import path from 'node:path'
@@ -47,7 +47,7 @@ export function* openInputFiles(args: readonly string[], context: CliContext): G
   }
 }
 
-export function unreadFileError({ name, reason }: UnreadFile): string {
+export function unreadFileError({ name, reason }: FileFailure): string {
   if (reason.why === 'binary' || reason.why === 'encoding') return `${name}: ${encodingErrorText(reason)}`
   if (reason.why === 'tooLarge') return `${name}: this is larger than ${reason.limit} MiB and was not read`
   return textOrFallback(`unread.${reason.why}`, { name, ...reason }, name)
@@ -57,7 +57,7 @@ export function unreadFileError({ name, reason }: UnreadFile): string {
 const FATAL: ReadonlySet<string> = new Set(['damaged', 'tooLarge', 'noRoom'])
 
 /** Throws for a damaged or too large file, and for any unreadable file that the user named, except invalid YAML. */
-export async function readNamedFiles(args: readonly string[], context: CliContext): Promise<ReadFiles> {
+export async function readNamedFiles(args: readonly string[], context: CliContext): Promise<ReadFilesResult> {
   const read = await readFiles(openInputFiles(args, context), MAX_MIB)
   const fatal = read.unreadable.filter(
     ({ isInside, reason: { why } }) => FATAL.has(why) || (!isInside && why !== 'yaml'),

@@ -6,7 +6,7 @@ import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { logChapters, mainChapter } from '#derive/logs/cases.ts'
-import type { ReadFile, ReadFiles } from '#model/import/files.ts'
+import type { ReadFile, ReadFilesResult } from '#model/import/files.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import type { RecognisedFile } from '#model/import/recognise.ts'
 import { Notes, notePosts } from '#model/import/note.ts'
@@ -47,7 +47,7 @@ function printPostedLog({ name, post }: ReadFile): void {
 }
 
 /** Prints remarks on an import: the given `notes`, what was taken from posts, and which files were not needed. */
-export function printImportNotes({ files, unneeded }: ReadFiles, notes = new Notes()): void {
+export function printImportNotes({ files, unneeded }: ReadFilesResult, notes = new Notes()): void {
   notePosts(files, notes)
   for (const name of unneeded) notes.add('unneeded', name)
   for (const { key, params } of notes.all()) printNote(sayOrFallback(`note.${key}`, params, key))
@@ -56,7 +56,7 @@ export function printImportNotes({ files, unneeded }: ReadFiles, notes = new Not
 }
 
 /** A scenario or a link is opened alone; this reports the other given files as ignored. */
-export function printIgnoredFiles(read: ReadFiles, opened: RecognisedFile): void {
+export function printIgnoredFiles(read: ReadFilesResult, opened: RecognisedFile): void {
   const notes = new Notes()
   for (const file of read.files) if (file !== opened) notes.add('besideScenario', file.name)
   for (const file of read.unreadable) printNote(unreadFileError(file))
@@ -64,7 +64,7 @@ export function printIgnoredFiles(read: ReadFiles, opened: RecognisedFile): void
 }
 
 /** Creates the document from apps and dumps; notes on omitted parts are printed to standard error. */
-export function importDocument(read: ReadFiles): ScenarioDocument {
+export function importDocument(read: ReadFilesResult): ScenarioDocument {
   const { files, unreadable } = read
   // A cluster that lacks a part of its archive would give wrong answers.
   const isIncomplete = unreadable.some(({ reason }) => reason.why === 'checksum' || reason.why === 'password')

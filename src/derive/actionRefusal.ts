@@ -1,5 +1,5 @@
 /** Finds out whether the cluster refused an action: it was not possible, or its request got an error response. */
-import { type ActionRefusal, refusalAt } from '#model/errors/refusal.ts'
+import { type ActionRefusal, whyImpossibleAt } from '#model/errors/refusal.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -47,6 +47,6 @@ export function refusalOfAction(trace: TraceStore, name: string, atMs: number): 
   const isAction = (i: number): boolean => trace.typeOf(i) === 'action' && trace.nameAt(i) === name
   while (trace.at[ordinal] === atMs && !isAction(ordinal)) ordinal -= 1
   if (trace.at[ordinal] !== atMs) return null
-  const impossible = refusalAt(trace, ordinal)
+  const impossible = whyImpossibleAt(trace, ordinal)
   return impossible === null ? errorResponse(trace, ordinal) : { status: null, reasons: [impossible] }
 }

@@ -14,7 +14,15 @@ import {
 import { type DiskNeed, matchDisks } from './marathon/disks.ts'
 import type { Hosts } from './marathon/hostnames.ts'
 import { unmetConstraints } from './marathon/hosts.ts'
-import { type Resources, countRanges, formatMilli, formatRanges, portRanges, quantities, toMilli } from './resources.ts'
+import {
+  type Resources,
+  sizeOfRanges,
+  formatMilli,
+  formatRanges,
+  portRanges,
+  quantities,
+  toMilli,
+} from './resources.ts'
 import type { MarathonSpec, TaskSpec } from './scenario/types.ts'
 import { NO_MATCH_REASONS } from './trace/series.ts'
 import { INSUFFICIENT, SCALARS, type ScalarName } from './shortages.ts'
@@ -205,7 +213,7 @@ export function ordinaryMilli(resources: Resources, name: string): number {
 function insufficientPorts({ fixedPorts, anyPorts }: Demand, offered: Resources): readonly Misfit[] {
   if (fixedPorts.length + anyPorts === 0) return []
   const ranges = portRanges(offered)
-  const enough = countRanges(ranges) >= fixedPorts.length + anyPorts
+  const enough = sizeOfRanges(ranges) >= fixedPorts.length + anyPorts
   if (enough && fixedPorts.every((port) => ranges.some(([low, high]) => low <= port && port <= high))) return []
   const needed = [...fixedPorts.map(String), ...(anyPorts > 0 ? [`${anyPorts} × any`] : [])].join(', ')
   return [{ reason: 'InsufficientPorts', needed, offered: formatRanges(ranges) }]

@@ -35,6 +35,6 @@ export function baseComponentOf(id: string): string {
 }
 
 /** Whether `name`, the sender or receiver in a network action, matches a component. A scheduler includes its driver. */
-export function namesComponent(name: unknown, component: string): boolean {
+export function matchesComponent(name: unknown, component: string): boolean {
   return name === component || (component.startsWith('driver:') && name === baseComponentOf(component))
 }

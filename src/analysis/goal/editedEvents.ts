@@ -11,7 +11,7 @@ import { appVersions, finalApps, type JudgedRun } from './judgedRun.ts'
 import { addedActions } from './rules.ts'
 
 /** Finds the first change to the problem itself: to the lesson's actions, environment or programs, or a new fault. */
-export function findEditedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
+export function findEditOfProblem(run: JudgedRun, original: JudgedRun): Finding | null {
   const { actions } = run.scenario
   const edited = original.scenario.actions.find((given) => !actions.some((action) => isSameAction(given, action)))
   if (edited) return { is: 'event', atMs: edited.atMs }

@@ -18,11 +18,11 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { type JudgedRun, lastScheduledMs, simulateForJudging } from './judgedRun.ts'
 import { judgePeriod } from './periods.ts'
 import { findRuleBreach } from './rules.ts'
-import { findEditedEvent } from './editedEvents.ts'
+import { findEditOfProblem } from './editedEvents.ts'
 import { isStateCondition, judgeState } from './states.ts'
 import { findRemovedWork } from './removedWork.ts'
 
-const SHORTCUT_FINDERS = { editEvents: findEditedEvent, removeWork: findRemovedWork }
+const SHORTCUT_FINDERS = { editEvents: findEditOfProblem, removeWork: findRemovedWork }
 
 function judgeConditions({ conditions }: Goal, run: JudgedRun, originalRun: JudgedRun): readonly ItemVerdict[] {
   const stateVerdicts = conditions.map((condition) =>

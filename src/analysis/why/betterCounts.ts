@@ -1,7 +1,7 @@
 /**
  * Lists the periods of a test run (a simulation with a proposed fix) in which more instances serve than in the
  * baseline: the original run at the moment that the user asks about (the question). This is a quick filter;
- * `launchTime.ts` confirms a period.
+ * `improvement.ts` confirms a period.
  */
 import { lastAtMost } from '#base/search.ts'
 import { servingCountsAt } from '#derive/trace/seriesIndex.ts'

@@ -6,7 +6,7 @@
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
-import { idlePendingWorkload, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import { emptyWorkloadOf, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
@@ -73,7 +73,7 @@ export function planSearch(
 function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Explanation): PendingWorkload | null {
   if (why !== 'NotDeployed') return null
   const spec = scenario.frameworks.find(({ id }) => id === facts.framework)
-  return spec ? idlePendingWorkload(spec) : null
+  return spec ? emptyWorkloadOf(spec) : null
 }
 
 /** The app asked about; for a question about a framework, its first waiting app. Undefined for batch tasks. */

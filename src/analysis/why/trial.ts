@@ -12,7 +12,7 @@ import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import { isFixedAt, improvedSinceMs } from './launchTime.ts'
+import { isFixedAt, improvedSinceMs } from './improvement.ts'
 import type { Replay } from './replay.ts'
 import type { Baseline } from './betterCounts.ts'
 

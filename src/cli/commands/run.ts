@@ -5,7 +5,7 @@
  *     summary, chapters, timeline   the Overview, which condenses the whole run into episodes (chapters)
  *     mermaid, plantuml             a sequence diagram of the records, or with `--view overview` of the Overview
  */
-import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/dialects.ts'
+import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/diagramSyntax.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { roleOf } from '#model/roles.ts'

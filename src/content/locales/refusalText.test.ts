@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { englishRefusal, refusalAt, refuse } from '#model/errors/refusal.ts'
+import { englishRefusal, whyImpossibleAt, refuse } from '#model/errors/refusal.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { jsonLine } from '#model/trace/decode.ts'
 import { RunWarnings } from '#model/warnings/run.ts'
@@ -28,7 +28,7 @@ function run() {
 describe('the refusal of an action', () => {
   it('has a code in the trace, and only its English text in the exported line', () => {
     const { trace, actions } = run()
-    expect(actions.map((i) => refusalAt(trace, i))).toEqual([null, { code: 'notRunning', params: { id: 'a1' } }])
+    expect(actions.map((i) => whyImpossibleAt(trace, i))).toEqual([null, { code: 'notRunning', params: { id: 'a1' } }])
     expect(jsonLine(trace, actions[1])).toBe(
       `{"i":${actions[1]},"at":2000,"type":"action","cause":null,"do":"crashAgent","agent":"a1","impossible":"a1 does not run"}`,
     )

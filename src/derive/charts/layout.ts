@@ -84,7 +84,7 @@ function routeArrows(boxes: BoxLayout, arrows: readonly Arrow[], texts: ChartTex
   for (const [i, line] of lines.entries())
     lines[i] = withPlacedLabel(boxes, line, texts.label(line.arrow), otherLines(i))
   for (const [i, { arrow, label }] of lines.entries()) {
-    const rerouted = label ? null : routeExtraArrow(boxes, arrow, texts.label(arrow), otherLines(i))
+    const rerouted = label ? null : routeLabelledArrow(boxes, arrow, texts.label(arrow), otherLines(i))
     if (rerouted?.label) lines[i] = rerouted
   }
   return lines
@@ -124,7 +124,7 @@ export function withPlacedLabel({ routingSpace }: BoxLayout, line: Line, text: s
 }
 
 /** Routes one more arrow without moving the others, along the best route that has space for its label. */
-export function routeExtraArrow(boxes: BoxLayout, arrow: Arrow, text: string, others: readonly Line[]): Line {
+export function routeLabelledArrow(boxes: BoxLayout, arrow: Arrow, text: string, others: readonly Line[]): Line {
   let bestUnlabelled: Line | undefined
   for (const points of routesFor(boxes, arrow, others)) {
     const line = withPlacedLabel(boxes, { arrow, points, label: null }, text, others)

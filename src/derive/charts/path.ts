@@ -5,7 +5,7 @@
  */
 import type { Chart } from '#model/chart.ts'
 import { type Arrow, arrowForStep, type Drawing } from './drawing.ts'
-import { routeExtraArrow, withPlacedLabel, type Layout, type Line } from './layout.ts'
+import { routeLabelledArrow, withPlacedLabel, type Layout, type Line } from './layout.ts'
 import type { MachineStep } from './transitions.ts'
 
 export interface MarkedLine extends Line {
@@ -35,7 +35,7 @@ export function markedLines(
   const lines = layout.lines.filter(({ arrow }) => !duplicatesLastStep(arrow))
   for (const { step, arrow } of taken) {
     const needsLine = arrow !== null && !lines.some((line) => sameEnds(line.arrow, arrow))
-    if (needsLine) lines.push(routeExtraArrow(layout, arrow, eventNameOf(step), lines))
+    if (needsLine) lines.push(routeLabelledArrow(layout, arrow, eventNameOf(step), lines))
   }
 
   const roleOf = (arrow: Arrow): MarkedLine['role'] => {

@@ -1,9 +1,9 @@
 /**
  * Splits the wait before a task's launch into backoff and waiting for an offer. Ordinals are indexes of trace records,
  * and `launchStart` is the launch's first record. A scheduler records snapshots (points) of each app in a time series;
- * `appHead` reads the scalar fields of one.
+ * `readAppSummary` reads the scalar fields of one.
  */
-import { appHead } from '#model/trace/appPoints.ts'
+import { readAppSummary } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import { workloadOwner, stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
 import type { InstanceCounts, Task } from '../history/types.ts'
@@ -54,7 +54,7 @@ function jobGrewAtMs({ workload }: Task, launchOrdinal: number): number | null {
 function queuedSinceMs({ trace }: TraceMoment, { framework, app }: Owner, ordinal: number): number | null {
   const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
   const index = series ? trace.pointIndexAt(series, ordinal) : -1
-  return series && index >= 0 ? (appHead(trace, series, index)?.since ?? null) : null
+  return series && index >= 0 ? (readAppSummary(trace, series, index)?.since ?? null) : null
 }
 
 /** Virtual ms at which the previous task of the same instance ended; 0 if there was none. */
@@ -76,7 +76,7 @@ function backoffsBefore({ trace }: TraceMoment, owner: Owner, waitStartMs: numbe
   for (let index = first; index <= last; index += 1) {
     const fromMs = Math.max(waitStartMs, series.timesMs[index] as number)
     const nextSnapshotMs = index < last ? (series.timesMs[index + 1] as number) : Infinity
-    const toMs = Math.min(appHead(trace, series, index)?.delayUntilMs ?? 0, nextSnapshotMs)
+    const toMs = Math.min(readAppSummary(trace, series, index)?.delayUntilMs ?? 0, nextSnapshotMs)
     // A delay that outlasts the launch belongs to later launches.
     if (fromMs < toMs && toMs <= launchStart.at) backoffs.push({ fromMs, toMs })
   }

@@ -12,7 +12,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { demandOfProcess } from '../why/processDemand.ts'
 import { type Amounts, mapAmounts } from './amounts.ts'
 import { appPointOf } from './apps.ts'
-import { appHead } from '#model/trace/appPoints.ts'
+import { readAppSummary } from '#model/trace/appPoints.ts'
 import { summarizeBatchTasks } from '../why/batchTasks.ts'
 import { taskHistoryStepAt } from '../why/taskReality.ts'
 
@@ -51,7 +51,7 @@ function queuedCountAt({ trace, ordinal }: TraceMoment, series: Series): number 
   const snapshotId = series.points[pointIndex]
   const cached = queuedCounts.get(series)
   if (cached && cached.snapshotId === snapshotId) return cached.count
-  const count = pointIndex < 0 ? 0 : (appHead(trace, series, pointIndex)?.queued ?? 0)
+  const count = pointIndex < 0 ? 0 : (readAppSummary(trace, series, pointIndex)?.queued ?? 0)
   queuedCounts.set(series, { snapshotId, count })
   return count
 }

@@ -75,7 +75,7 @@ function stopOfRow({ chapterId, list, end }: ShownSection, row: number): Playbac
   // A fold is a row of collapsed repetitions, such as pings. In an idle cluster it grows forever, so it has no stop.
   const isLastRowOfRun = end === Infinity && row === list.kinds.length - 1
   if (kind === 'fold' && isLastRowOfRun) return null
-  return { ordinal: list.stopOf(row, end), chapterId, rowId: rowId(firstEvent) }
+  return { ordinal: list.nextButtonStopOf(row, end), chapterId, rowId: rowId(firstEvent) }
 }
 
 /** The stop at the next or previous launch step. The messages of a launch are steps 1 to 12; all others have step 0. */

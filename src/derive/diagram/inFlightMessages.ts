@@ -21,7 +21,7 @@ export function messagesInFlight(context: RowContext, newestRow: number): readon
 
   // A shared URL can put the cursor exactly on the sending of a ping, and then the user wants to see that ping. This
   // does not apply where the Next button stops, because the cursor is then on the ping only by chance.
-  const isAtNextButtonStop = newestRow >= 0 && list.stopOf(newestRow, end) === cursor
+  const isAtNextButtonStop = newestRow >= 0 && list.nextButtonStopOf(newestRow, end) === cursor
   if (!isAtNextButtonStop && run.isSent(cursor) && list.visibility.showsMessage(cursor)) shown.add(cursor)
 
   const isInFlight = (record: number) => run.isSent(record) && record <= cursor && !run.hasEndedBy(record, cursor)

@@ -14,13 +14,13 @@ import { standaloneRow } from './rows.ts'
 import { buildStateMark } from './stateMarks.ts'
 import type { DiagramBody, DiagramRow, Lane, StateMark } from './types.ts'
 import { extraRecords } from './overviewExtras.ts'
-import { type OverviewContext, overviewLane, withMarks } from './overviewMarks.ts'
+import { type OverviewDiagramContext, overviewLane, withMarks } from './overviewMarks.ts'
 import { sortedByArrival, withRemarkAndTime, withPauses, withSlopes } from './overviewTiming.ts'
 
 const NO_LANES: readonly Lane[] = []
 
 export function overviewBody(
-  context: OverviewContext,
+  context: OverviewDiagramContext,
   view: ViewOptions,
   chapterRows: readonly OverviewRow[],
 ): DiagramBody {
@@ -44,7 +44,7 @@ export function overviewBody(
   }
 }
 
-function rowsToDraw(context: OverviewContext, view: ViewOptions, chapterRows: readonly OverviewRow[]) {
+function rowsToDraw(context: OverviewDiagramContext, view: ViewOptions, chapterRows: readonly OverviewRow[]) {
   const regularRows = chapterRows.map((row) => withRemarkAndTime(context, withMarks(context, row)))
   const extraRows = extraRecords(context, chapterRows)
     .filter((record) => !regularRows.some((row) => showsRecord(context, row, record)))
@@ -55,7 +55,7 @@ function rowsToDraw(context: OverviewContext, view: ViewOptions, chapterRows: re
   return withSlopes(context, rowsAndPauses)
 }
 
-function showsRecord({ run }: OverviewContext, row: DiagramRow, record: number): boolean {
+function showsRecord({ run }: OverviewDiagramContext, row: DiagramRow, record: number): boolean {
   if (row.records.includes(record) || row.marks?.some(({ ordinal }) => ordinal === record)) return true
   const needsOwnRow = run.trace.type[record] === RECORD.timer || run.restarts.has(record)
   if (needsOwnRow) return false
@@ -65,7 +65,7 @@ function showsRecord({ run }: OverviewContext, row: DiagramRow, record: number):
 }
 
 /** Builds the detailed diagram's row for a message, timer or restart, and moves it to the Overview's lanes. */
-function extraRow(context: OverviewContext, { dialect }: ViewOptions, record: number): DiagramRow {
+function extraRow(context: OverviewDiagramContext, { dialect }: ViewOptions, record: number): DiagramRow {
   const { run } = context
   const row = standaloneRow({ ...context, dialect, followsOneInstance: false }, record)
   const marksOn = (lane: string) => (row.marks ?? []).map((mark) => ({ ...mark, lane }))
@@ -85,7 +85,7 @@ function withoutOutOfOrderMarks(row: DiagramRow, regularRows: readonly DiagramRo
 }
 
 /** Marks each state on its first row only. A new offer is never marked, because it has a row of its own. */
-function withUniqueMarks({ run }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
+function withUniqueMarks({ run }: OverviewDiagramContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const marked = new Set<number>()
   // 'outstanding' is the first state of an offer.
   const isNewOffer = (stateRecord: number): boolean => run.trace.newStateAt(stateRecord) === 'outstanding'

@@ -14,13 +14,13 @@ import { causingEventOf } from './effects.ts'
 import { type RunIndex, SHORT_TIMER_MS } from './runIndex.ts'
 import { isRetried } from './statusUpdates.ts'
 import type { DiagramRow } from './types.ts'
-import { type OverviewContext, overviewLane, sampledMessages } from './overviewMarks.ts'
+import { type OverviewDiagramContext, overviewLane, sampledMessages } from './overviewMarks.ts'
 
 /** A SUBSCRIBE belongs to a restart if it follows within so many virtual ms. */
 const RESUBSCRIBE_MS = 500
 
 /** The records to show in addition to a chapter's regular `rows`, up to the playback position (`cursor`). */
-export function extraRecords(context: OverviewContext, rows: readonly DiagramRow[]): readonly number[] {
+export function extraRecords(context: OverviewDiagramContext, rows: readonly DiagramRow[]): readonly number[] {
   const { run, cursor, revealed } = context
   const restarts = [...run.restarts].filter((restart) =>
     rows.some((row) => isExitBefore(run, row, restart) || isSubscribeAfter(run, row, restart)),
@@ -53,7 +53,7 @@ function isSubscribeAfter(run: RunIndex, row: DiagramRow, restart: number): bool
  * An agent holds back a task's next status update until the previous one is acknowledged. If the previous one had to be
  * retried, this returns the acknowledgement that has finally released an update of the row.
  */
-function lateAcknowledgementBefore(context: OverviewContext, row: DiagramRow): number | undefined {
+function lateAcknowledgementBefore(context: OverviewDiagramContext, row: DiagramRow): number | undefined {
   const { run } = context
   if (row.shape !== 'status') return undefined
   const updates = sampledMessages(context, row) // A row may have thousands, so we check only the first and last few.

@@ -17,7 +17,7 @@ import { type TraceParticipant, GROUP_BY_ROLE } from './participants.ts'
 import { chooseStateMarks, MAJOR_RANK } from './stateMarks.ts'
 import type { DiagramRow } from './types.ts'
 
-export interface OverviewContext extends Pick<LabelContext, 'run' | 'words' | 'cursor'> {
+export interface OverviewDiagramContext extends Pick<LabelContext, 'run' | 'words' | 'cursor'> {
   /** The app that the rows are about. An offer may also launch instances of others, which are not marked. */
   readonly app?: string | null | undefined
   /** Records that the user or a lesson asked to see. */
@@ -27,7 +27,7 @@ export interface OverviewContext extends Pick<LabelContext, 'run' | 'words' | 'c
 /** Number of records read from each end of a row: one row may cover a thousand agents. */
 const SAMPLE_SIZE = 40
 
-export function withMarks(context: OverviewContext, row: DiagramRow): DiagramRow {
+export function withMarks(context: OverviewDiagramContext, row: DiagramRow): DiagramRow {
   const stateRecords = stateChangesOf(context, row).filter((record) => record <= context.cursor)
   if (row.shape !== 'status') return { ...row, marks: marksOf(context, row, stateRecords) }
   // A status update can cause a newer state than the one in its label, so the label and the marks must be reconciled.
@@ -36,7 +36,7 @@ export function withMarks(context: OverviewContext, row: DiagramRow): DiagramRow
 }
 
 /** The `state` records that a row may mark. */
-function stateChangesOf(context: OverviewContext, row: DiagramRow): readonly number[] {
+function stateChangesOf(context: OverviewDiagramContext, row: DiagramRow): readonly number[] {
   const isMessage = row.lane === null
   if (isMessage) return stateChangesCausedBy(context, row)
   // A note may be about state changes itself. Of the other notes, only that of a user's action has effects to mark.
@@ -48,7 +48,7 @@ function stateChangesOf(context: OverviewContext, row: DiagramRow): readonly num
 }
 
 /** We borrow the effects that the next finer zoom level, Messages, shows for each of the row's records. */
-function stateChangesCausedBy({ run, cursor }: OverviewContext, row: DiagramRow): readonly number[] {
+function stateChangesCausedBy({ run, cursor }: OverviewDiagramContext, row: DiagramRow): readonly number[] {
   return sampledRecords(row).flatMap((record) => {
     // The event is the record at which something takes effect. For a message, that is its arrival.
     const event = rowEventOf(run, record, DEPTH.messages)
@@ -58,7 +58,11 @@ function stateChangesCausedBy({ run, cursor }: OverviewContext, row: DiagramRow)
 }
 
 /** Marks the most important of `stateRecords` on each lane that the row reaches. */
-function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow, stateRecords: readonly number[]) {
+function marksOf(
+  { run, words, app, revealed }: OverviewDiagramContext,
+  row: DiagramRow,
+  stateRecords: readonly number[],
+) {
   const reachedLanes = row.lane ? [row.lane] : row.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
   const rowApp = row.owner?.app ?? app
   // The lane on which to mark the changes of a state machine, or null to leave them out.
@@ -70,7 +74,7 @@ function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow
 }
 
 /** The state machine of a task or an executor names its app instance, whose id contains the app's. */
-function belongsToOtherApp({ instance }: TraceParticipant, rowApp: OverviewContext['app']): boolean {
+function belongsToOtherApp({ instance }: TraceParticipant, rowApp: OverviewDiagramContext['app']): boolean {
   const machineApp = instance && appOfId(instance)
   if (!machineApp || !rowApp) return false
   return canonicalPath(machineApp) !== canonicalPath(rowApp)
@@ -90,6 +94,6 @@ function sampledRecords({ records }: DiagramRow): readonly number[] {
 }
 
 /** The `sent` records in the sample of a row. */
-export function sampledMessages({ run }: OverviewContext, row: DiagramRow): readonly number[] {
+export function sampledMessages({ run }: OverviewDiagramContext, row: DiagramRow): readonly number[] {
   return sampledRecords(row).filter((record) => run.isSent(record))
 }

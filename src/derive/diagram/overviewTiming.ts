@@ -16,13 +16,13 @@ import { causingEventOf } from './effects.ts'
 import { labelledPause } from './rows.ts'
 import { isQueued } from './statusUpdates.ts'
 import type { DiagramRow } from './types.ts'
-import { type OverviewContext, sampledMessages } from './overviewMarks.ts'
+import { type OverviewDiagramContext, sampledMessages } from './overviewMarks.ts'
 
 /** Shorter waits are not shown, virtual ms. */
 const MIN_PAUSE_MS = 500
 
 /** How long a row's status update waited on the agent behind an unacknowledged one; 0 if it did not. */
-function queuedMsOf({ run }: OverviewContext, messages: readonly number[]): number {
+function queuedMsOf({ run }: OverviewDiagramContext, messages: readonly number[]): number {
   const fromExecutor = messages.find((sent) => run.from(sent).role === 'execdriver')
   const fromAgent = messages.find((sent) => run.from(sent).role === 'agent')
   if (fromExecutor === undefined || fromAgent === undefined) return 0
@@ -31,7 +31,7 @@ function queuedMsOf({ run }: OverviewContext, messages: readonly number[]): numb
 }
 
 /** Adds a remark to the row of a lost, delayed or queued message. A delayed one is complete only when it arrives. */
-function withRemark(context: OverviewContext, row: DiagramRow): DiagramRow {
+function withRemark(context: OverviewDiagramContext, row: DiagramRow): DiagramRow {
   const { run, words, cursor } = context
   const isStatus = row.shape === 'status'
   if (isStatus && row.hops.some(({ fate }) => fate === 'lost')) return { ...row, remark: words.t('lost') }
@@ -47,7 +47,7 @@ function withRemark(context: OverviewContext, row: DiagramRow): DiagramRow {
 }
 
 /** Adds the remark and, once the row is complete, its time. */
-export function withRemarkAndTime(context: OverviewContext, source: DiagramRow): DiagramRow {
+export function withRemarkAndTime(context: OverviewDiagramContext, source: DiagramRow): DiagramRow {
   const row = withRemark(context, source)
   return row.completeOrdinal <= context.cursor ? { ...row, atMs: context.run.timeOf(row.completeOrdinal) } : row
 }
@@ -80,7 +80,7 @@ function offerWaitPosition(note: DiagramRow, regularRows: readonly DiagramRow[],
 }
 
 /** Inserts a pause, labelled with its duration, wherever at least `MIN_PAUSE_MS` pass between two rows. */
-export function withPauses(context: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
+export function withPauses(context: OverviewDiagramContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const result: DiagramRow[] = []
   let offerWaitEndMs = 0
   for (const [index, row] of rows.entries()) {
@@ -102,7 +102,7 @@ export function withPauses(context: OverviewContext, rows: readonly DiagramRow[]
 
 /** The time before `offerWaitEndMs` does not count, because the note on that wait has shown it already. */
 function pauseMsBetween(
-  { run }: OverviewContext,
+  { run }: OverviewDiagramContext,
   above: DiagramRow | undefined,
   row: DiagramRow,
   offerWaitEndMs: number,
@@ -117,7 +117,7 @@ function pauseMsBetween(
 }
 
 /** Sets `sentAfter` on each delayed message, so that its arrow slants down from the row after which it left. */
-export function withSlopes(context: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
+export function withSlopes(context: OverviewDiagramContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const { run } = context
   return rows.map((row, index) => {
     const [hop] = row.hops
@@ -131,7 +131,7 @@ export function withSlopes(context: OverviewContext, rows: readonly DiagramRow[]
 }
 
 /** A message leaves from the row of the message that caused it, or else from the last row before it was sent. */
-function departureRowIndex({ run }: OverviewContext, rowsAbove: readonly DiagramRow[], sent: number): number {
+function departureRowIndex({ run }: OverviewDiagramContext, rowsAbove: readonly DiagramRow[], sent: number): number {
   const causingArrival = causingEventOf(run, sent, DEPTH.messages)
   const causingMessage = run.sentRecordOf(causingArrival)
   const causeIndex = rowsAbove.findLastIndex(({ records }) => records.includes(causingMessage))

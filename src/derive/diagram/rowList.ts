@@ -158,7 +158,7 @@ export class RowList {
   }
 
   /** The record at which the Next button stops: the last that the row causes, but before the next row and `end`. */
-  stopOf(row: number, end: number): number {
+  nextButtonStopOf(row: number, end: number): number {
     const last = this.eventsOf(row, end - 1).at(-1) as number
     const limit = Math.min(end, this.eventAfter(last))
     return Math.min(effectsOf(this.run, last, this.visibility.depth).last, limit - 1)

@@ -47,7 +47,7 @@ export function buildRow(context: RowContext, rowIndex: number): DiagramRow {
   if (kind === 'foldHeading')
     return foldRow(context, list.eventsOfOpenFold(rowIndex, last), { completeOrdinal: first, isOpen: true })
   const events = list.eventsOf(rowIndex, last)
-  const completeOrdinal = list.stopOf(rowIndex, end)
+  const completeOrdinal = list.nextButtonStopOf(rowIndex, end)
   // Notifications on Marathon's event stream are listed as a fold, but one alone is drawn as an ordinary message.
   const isSingleNotification = events.length === 1 && isClientNotification(run, first)
   if (kind === 'fold' && !isSingleNotification) return foldRow(context, events, { completeOrdinal, isOpen: false })

@@ -19,10 +19,10 @@ import type { ShortagePeriod } from './waitPeriods.ts'
 /** In a large cluster nearly every launch waits 5 s for Marathon's next revive, which is not worth any samples. */
 const LARGE_CLUSTER_LAUNCH_MS = 7000
 
-/** Builds a wait. `sample` supplies the details of its cause (`facts`), and when they were observed (`seen`). */
+/** Builds a wait. `sample` supplies the details of its cause (`facts`), and when they were observed (`diagnosedAt`). */
 export function waitStartingAt(start: RecordStamp, why: Wait['why'], sample: CauseSample | undefined): Wait {
   const { ordinal, atMs } = sample ?? start
-  return { ordinal: start.ordinal, atMs: start.atMs, why, facts: sample?.facts ?? {}, seen: { ordinal, atMs } }
+  return { ordinal: start.ordinal, atMs: start.atMs, why, facts: sample?.facts ?? {}, diagnosedAt: { ordinal, atMs } }
 }
 
 export class Shortage {

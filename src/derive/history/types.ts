@@ -268,5 +268,5 @@ export interface Wait extends RecordStamp {
   readonly why: Why | null
   readonly facts: WhyFacts
   /** The last moment at which the cause was found: `explain` at this record and time gives `why` and `facts`. */
-  readonly seen: RecordStamp
+  readonly diagnosedAt: RecordStamp
 }

@@ -3,7 +3,7 @@
  * In a shortage, too few instances run. In a stuck stop, the deployment hangs because an old instance does not stop.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { appHead } from '#model/trace/appPoints.ts'
+import { readAppSummary } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -63,7 +63,7 @@ function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, i
   const counts = stepAt(workload.counts, snapshots.ordinals[index] as number)
   // Parsing is costly, so we first rule out that there is no deployment, or that it is still launching instances.
   if (!counts?.deploying || counts.running < counts.wanted) return null
-  const snapshot = appHead(trace, snapshots, index)
+  const snapshot = readAppSummary(trace, snapshots, index)
   return snapshot?.stopSinceMs === undefined ? null : snapshot.stopSinceMs + STUCK_MS
 }
 

@@ -9,7 +9,7 @@
  *     waitCauseAt                            C
  *
  * A wait is returned as a `Span`, which has its times, and is `open` if it still lasts at the cursor. The span's `step`
- * is the `Wait` itself: the cause (`why`, null in a normal launch), its details (`facts`), and when it was last `seen`.
+ * is the `Wait` itself: the cause (`why`, null in a normal launch), its details (`facts`), and when it was last `diagnosedAt`.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -52,7 +52,7 @@ export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<
   const waits = lastingWaitsOf(cursor, workload)
   const ongoing = ongoingWait(waits)
   if (!ongoing) return waits
-  const isUpToDate = ongoing.step.seen.atMs >= cursor.at
+  const isUpToDate = ongoing.step.diagnosedAt.atMs >= cursor.at
   if (isUpToDate) return waits
   const cache = updatedCache(cursor, workload)
   const sample = sampleAtCursor(cache, cursor, workload)
@@ -121,9 +121,9 @@ function roundedSampleTime({ trace, ordinal, at }: TraceMoment, workload: Worklo
 function refreshOpenWait(span: Span<Wait>, newSample: CauseSample, sampler: CauseSampler): readonly Span<Wait>[] {
   const wait = span.step
   const { ordinal, atMs, why, facts } = newSample
-  if (atMs <= wait.seen.atMs) return [span] // A sample at a rounded time can be older than what we know.
-  if (why === wait.why) return [{ ...span, step: { ...wait, facts, seen: { ordinal, atMs } } }]
-  const oldSample: CauseSample = { ...wait.seen, why: wait.why, facts: wait.facts }
+  if (atMs <= wait.diagnosedAt.atMs) return [span] // A sample at a rounded time can be older than what we know.
+  if (why === wait.why) return [{ ...span, step: { ...wait, facts, diagnosedAt: { ordinal, atMs } } }]
+  const oldSample: CauseSample = { ...wait.diagnosedAt, why: wait.why, facts: wait.facts }
   const causeEnd = sampler.findEndOfCause(oldSample, newSample)
   return [
     { ...span, toMs: causeEnd.atMs, open: false },

@@ -2,7 +2,7 @@
  * Exports the Overview, which summarizes a run in chapters, as a Mermaid or PlantUML sequence diagram. A lane is a
  * lifeline. A row is either a note on one `lane` or a chain of arrows (`hops`). Rows with one `repeat` form a loop.
  */
-import { assembleDiagram, DIAGRAM_SYNTAX, type DiagramSyntax, type ExportFormat } from '../text/dialects.ts'
+import { assembleDiagram, DIAGRAM_SYNTAX, type DiagramSyntax, type ExportFormat } from '../text/diagramSyntax.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { LaneId, Overview, OverviewArrow, OverviewRow } from './chapter.ts'
 import { Phrases } from './phrases.ts'

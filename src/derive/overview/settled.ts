@@ -17,7 +17,7 @@ import { NORMAL_WAIT_MS, type Scan } from './scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from './scan/types.ts'
 import { maxSilenceMs } from './silence.ts'
 import { rowsAndStopsOf } from './stops.ts'
-import { workloadSettledAt } from './workloadSettled.ts'
+import { findWorkloadSettledOrdinal } from './workloadSettled.ts'
 
 /** What a waiting workload does within this time after an action counts as its reaction. */
 const MAX_REACTION_MS = 70_000
@@ -30,7 +30,7 @@ export function settledAt(scan: Scan, chapter: ChapterLog): number | null {
   const cached = CACHE.get(chapter)
   if (cached?.recordCount === recordCount) return cached.ordinal
   let ordinal = refusedAt(scan, chapter)
-  ordinal ??= chapter.workload ? workloadSettledAt(scan, chapter) : consequencesOverAt(scan, chapter)
+  ordinal ??= chapter.workload ? findWorkloadSettledOrdinal(scan, chapter) : consequencesOverAt(scan, chapter)
   // The end of the run settles whatever is still open.
   if (scan.isEndOfRun(recordCount - 1)) ordinal ??= recordCount - 1
   CACHE.set(chapter, { recordCount, ordinal })

@@ -83,7 +83,7 @@ export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: M
   const history = workload && isDiagnosisDue ? historyToDiagnose(workload, moment) : undefined
   if (!history) return []
   return lastingWaitsOf(scan.traceMomentAt(moment), history).flatMap((wait) => {
-    const { why, seen: diagnosedAt } = wait.step
+    const { why, diagnosedAt } = wait.step
     if (why === null) return []
     const { toMs, open: isOpen } = wait
     const fromMs = Math.max(wait.fromMs, startMs)

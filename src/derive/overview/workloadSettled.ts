@@ -16,7 +16,7 @@ import { findStuckOrdinal, stuckTimeoutAfter } from './workloadStuck.ts'
 /** Time for a status update to get from the scheduler to the user. */
 const TRANSIT_MS = 200
 
-export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | null {
+export function findWorkloadSettledOrdinal(scan: Scan, chapter: ChapterLog): number | null {
   const endOrdinal = findEnd(chapter)
   const thirdFailureOrdinal = findThirdFailure(scan, chapter)
   const stuckOrdinal = findStuckOrdinal(scan, chapter, earliestOf(endOrdinal, thirdFailureOrdinal))
@@ -29,7 +29,7 @@ function settleAfterEnd(scan: Scan, chapter: ChapterLog, endOrdinal: number): nu
   const { end, next } = chapter
   // An interrupted chapter has no outcome. It settles with its sequel, or just before an unrelated chapter replaces it.
   if (end?.state === 'interrupted' && next)
-    return next.isSequel ? workloadSettledAt(scan, next) : next.takeoverOrdinal - 1
+    return next.isSequel ? findWorkloadSettledOrdinal(scan, next) : next.takeoverOrdinal - 1
   const goalOrdinal = end?.state === 'running' ? findEndOfDeployment(scan, chapter, endOrdinal) : endOrdinal
   return goalOrdinal === null ? null : afterPendingRows(scan, chapter, goalOrdinal)
 }
@@ -61,7 +61,7 @@ function findEndOfDeployment(scan: Scan, chapter: ChapterLog, runningOrdinal: nu
   const { workload, next } = chapter
   if (!workload || !countsAt(workload, runningOrdinal)?.deploying) return runningOrdinal
   // A deployment that hangs has a sequel which says what it waits for.
-  if (next?.isSequel && next.recordedWait) return workloadSettledAt(scan, next)
+  if (next?.isSequel && next.recordedWait) return findWorkloadSettledOrdinal(scan, next)
   // Otherwise we stop at whichever comes first: the timeout, the end of the deployment, or the next chapter.
   const candidates = [stuckTimeoutAfter(scan, runningOrdinal)]
   const done = workload.history?.counts.find(({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying)

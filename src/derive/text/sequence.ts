@@ -10,7 +10,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { parseParticipant } from '../diagram/participants.ts'
 import type { Components } from '../trace/components.ts'
 import type { Dialect } from '../view.ts'
-import { assembleDiagram, DIAGRAM_SYNTAX, type ExportFormat } from './dialects.ts'
+import { assembleDiagram, DIAGRAM_SYNTAX, type ExportFormat } from './diagramSyntax.ts'
 import { participantFor, leftToRight, type Participant } from './participants.ts'
 
 export interface SequenceOptions {

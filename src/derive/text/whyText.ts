@@ -72,7 +72,7 @@ function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Para
 /** "agent-1 comes closest, but port 80 is not free there." `reason` is the code of a cause. */
 function closestAgentText(words: NamingFormats, reason: string, params: Params): string {
   const say = whyTranslator(words)
-  if (reason === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', params)
+  if (reason === 'InsufficientPorts') return portText(words, `near.${reason}`, params)
   if (reason === 'InsufficientDisk' && 'disk' in params) return say('near.InsufficientDisk.typed', params)
   if (insufficientResource(reason)) return say('near.Insufficient', params)
   if (reason === 'UnfulfilledConstraint') return say('near.UnfulfilledConstraint', params)

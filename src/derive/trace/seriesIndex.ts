@@ -7,7 +7,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from './perTrace.ts'
-import { appDocument, appHead } from '#model/trace/appPoints.ts'
+import { appDocument, readAppSummary } from '#model/trace/appPoints.ts'
 
 const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'filter', 'suppressed', 'updates'] as const
 type Topic = (typeof TOPICS)[number]
@@ -92,13 +92,13 @@ export interface ServingCounts {
 
 /** Wanted and serving instances at a point of an app; null if the app does not exist. */
 export function servingCountsAt(trace: TraceStore, series: Series, pointIndex: number): ServingCounts | null {
-  // `appHead` decodes only the counts and flags at the start of the body.
-  const head = appHead(trace, series, pointIndex)
+  // `readAppSummary` decodes only the counts and flags at the start of the body.
+  const head = readAppSummary(trace, series, pointIndex)
   return head && head.gone !== true ? { wanted: head.wanted, serving: head.serving ?? head.running } : null
 }
 
 /** The record since which `condition` has held for an app's serving instances; null if it does not at `ordinal`. */
-export function servingSince(
+export function servingConditionSince(
   trace: TraceStore,
   series: Series | undefined,
   ordinal: number,

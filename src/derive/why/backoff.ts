@@ -1,5 +1,5 @@
 /** Detects a wait for the scheduler's launch delay (backoff), from the app's recorded states (points) in the trace. */
-import { appHead } from '#model/trace/appPoints.ts'
+import { readAppSummary } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -20,7 +20,7 @@ function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: S
   const askIntervalMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
   const earliestEndMs = at - askIntervalMs - OFFER_ROUND_MS
   for (let index = trace.pointIndexAt(series, ordinal); index >= 0; index -= 1) {
-    const { delayUntilMs = null, unmatched } = appHead(trace, series, index) ?? {}
+    const { delayUntilMs = null, unmatched } = readAppSummary(trace, series, index) ?? {}
     if (delayUntilMs !== null) return earliestEndMs <= delayUntilMs && delayUntilMs <= at ? delayUntilMs : null
     if (unmatched === 0 || (series.timesMs[index] as number) < earliestEndMs) return null
   }
@@ -28,7 +28,7 @@ function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: S
 }
 
 function futureDelayEnd({ trace, ordinal, at }: TraceMoment, series: Series): number | null {
-  const untilMs = appHead(trace, series, trace.pointIndexAt(series, ordinal))?.delayUntilMs ?? null
+  const untilMs = readAppSummary(trace, series, trace.pointIndexAt(series, ordinal))?.delayUntilMs ?? null
   return untilMs !== null && untilMs > at ? untilMs : null
 }
 

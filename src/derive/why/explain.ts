@@ -8,7 +8,7 @@
 import type { Explanation, Findings, Subject } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { appAt, servingSince } from '../trace/seriesIndex.ts'
+import { appAt, servingConditionSince } from '../trace/seriesIndex.ts'
 import { formatDemand } from '#model/demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { isWaiting, STUCK_MS } from './instances.ts'
@@ -72,9 +72,9 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
 
 /** `cause` is null if nothing waits. If an instance needs an offer, `search` says how well it fits on each agent. */
 function findCause(moment: TraceMoment, pending: PendingWorkload) {
-  const { framework, appState, awaitingOffer, demand } = pending
+  const { framework, appState, awaitingOfferCount, demand } = pending
   const waits = isWaiting(moment, framework, pending)
-  const search = waits && awaitingOffer > 0 && demand ? makeFitSearch(moment, pending, demand) : null
+  const search = waits && awaitingOfferCount > 0 && demand ? makeFitSearch(moment, pending, demand) : null
   const cause = waits ? waitCause(moment, pending, search) : null
   const facts: WhyFacts = {
     ...(appState && failureFacts(moment, framework, appState)),
@@ -100,7 +100,7 @@ function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, pending: Pendin
   // A deployment that only needs an old instance to stop counts as waiting once that has taken `STUCK_MS`.
   if (isStuck && appState?.stopSinceMs !== undefined) return appState.stopSinceMs + STUCK_MS
   const series = appState ? trace.series.get(appSeries(framework, appState.id)) : undefined
-  const tooFewOrdinal = servingSince(trace, series, ordinal, 'tooFew')
+  const tooFewOrdinal = servingConditionSince(trace, series, ordinal, 'tooFew')
   const tooFewSinceMs = tooFewOrdinal === null ? undefined : trace.at[tooFewOrdinal]
   return Math.min(tooFewSinceMs ?? at, cause.since ?? at)
 }

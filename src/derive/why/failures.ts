@@ -2,7 +2,7 @@
 import type { Failures } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
-import { type AppSnapshot, servingSince } from '../trace/seriesIndex.ts'
+import { type AppSnapshot, servingConditionSince } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { importedFacts, importedFailure } from './reported.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
@@ -32,7 +32,12 @@ export function isCrashLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { failures, wanted } = app.point
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
   const { trace, ordinal, at } = moment
-  const upOrdinal = servingSince(trace, trace.series.get(appSeries(app.framework, app.point.id)), ordinal, 'all')
+  const upOrdinal = servingConditionSince(
+    trace,
+    trace.series.get(appSeries(app.framework, app.point.id)),
+    ordinal,
+    'all',
+  )
   const uptimeMs = upOrdinal === null ? 0 : at - (trace.at[upOrdinal] ?? at)
   return uptimeMs < 2 * failures.ranMs + RECOVERY_MS
 }

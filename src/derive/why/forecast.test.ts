@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { EMPTY_CLUSTER, parseApp } from '#model/marathon/answer.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
+import { appJson } from '#model/marathon/write.ts'
 import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { explain } from './explain.ts'
 import { forecast, forecastCandidates } from './forecast.ts'
@@ -18,7 +18,7 @@ function compare(agents, app, more = {}) {
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
   const asked = {
     framework: 'marathon',
-    app: normalisedApp(parsed.value),
+    app: appJson(parsed.value),
     candidates: forecastCandidates(before, 'marathon'),
   }
   return { ...forecast(before, asked, document), running: explain(end, { app: '/web' }).instances.running }

@@ -15,7 +15,7 @@ import { demandOfMany, type Packing, packings, packedInstanceCount } from './pac
 import { type FitSearch, makeFitSearch } from './search.ts'
 import { offerHoardingFrameworks } from './offerHistory.ts'
 import { type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
-import { idlePendingWorkload } from './pendingWorkload.ts'
+import { emptyWorkloadOf } from './pendingWorkload.ts'
 import { noRoomCause } from './roomCauses.ts'
 import type { Cause } from './cause.ts'
 
@@ -54,7 +54,7 @@ export function forecast(moment: TraceMoment, request: ForecastRequest, document
   const { role } = app as { readonly role?: string }
   const roles = role === undefined ? spec.roles : [role]
   // We pretend that all instances wait for an offer, and test each agent (`search`) as for a real wait.
-  const workload = { ...idlePendingWorkload(spec), roles, wanted, awaitingOffer: wanted, demand }
+  const workload = { ...emptyWorkloadOf(spec), roles, wanted, awaitingOfferCount: wanted, demand }
   const search = makeFitSearch(moment, workload, demand, candidates)
   const { fit, fitAtBest, causeOfRest, packing } = placeInstances(search)
   const cause = fit === 0 && wanted > 0 ? (noRoomCause(search) ?? causeOfRest) : null

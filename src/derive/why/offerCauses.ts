@@ -35,7 +35,7 @@ export function offerCause(search: FitSearch): Cause | null {
 /** An instance with a persistent volume can use only the agent with its reservation, and the sentence must say so. */
 function withVolumeVariant(cause: Cause, search: FitSearch): Cause {
   const isAgentRuledOut = cause.why === 'AgentsUnavailable' || cause.why === 'UnfulfilledConstraint'
-  if (!isAgentRuledOut || !search.workload.awaitingReservation) return cause
+  if (!isAgentRuledOut || !search.workload.instanceWithReservation) return cause
   return { ...cause, facts: { ...cause.facts, how: 'volume' } }
 }
 
@@ -91,8 +91,8 @@ function hiddenByFilter(search: FitSearch): Cause | null {
 
 /** Cause if the agent that had an instance's reservation is gone, or was offered to Marathon without it. */
 function reservationMissing({ workload, agentFits }: FitSearch): Cause | null {
-  if (!workload.awaitingReservation?.agent) return null
-  const { agent, instance } = workload.awaitingReservation
+  if (!workload.instanceWithReservation?.agent) return null
+  const { agent, instance } = workload.instanceWithReservation
   const snapshot = agentFits.find((fit) => fit.snapshot.agent === agent)?.snapshot
   const hasReservation = snapshot?.total.some(({ labels }) => labels?.includes(instance))
   if (hasReservation) return null

@@ -3,7 +3,14 @@ import type { Site } from '#model/marathon/constraints.ts'
 import { matchDisks } from '#model/marathon/disks.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { unmetConstraints } from '#model/marathon/hosts.ts'
-import { countRanges, normalise, portRanges, type Resources, scalarMilli, subtractResources } from '#model/resources.ts'
+import {
+  sizeOfRanges,
+  normalise,
+  portRanges,
+  type Resources,
+  scalarMilli,
+  subtractResources,
+} from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { dependsOnOtherInstances, type Demand, acceptedResources } from '#model/demand.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
@@ -63,7 +70,7 @@ function capacityOf(demand: Demand, free: Resources): number {
   const limits = neededScalars.map((name) => scalarMilli(usable, name) / demand.scalars[name])
   if (demand.disks.length > 0) limits.push(disksTaken(demand, free, demand.instances).length)
   if (demand.fixedPorts.length > 0) limits.push(1)
-  if (portCount > 0) limits.push(countRanges(portRanges(usable)) / portCount)
+  if (portCount > 0) limits.push(sizeOfRanges(portRanges(usable)) / portCount)
   return Math.min(demand.instances, ...limits.map(Math.floor))
 }
 

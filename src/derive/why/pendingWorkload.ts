@@ -13,12 +13,12 @@ export interface PendingWorkload extends InstanceSummary {
   readonly kind: FrameworkSpec['kind']
   readonly roles: readonly string[]
   /** Number of instances that wait for an offer; `demand` is that of each. */
-  readonly awaitingOffer: number
+  readonly awaitingOfferCount: number
   readonly demand: Demand | null
   /** For a batch framework: the id of its first job (a set of equal tasks) that waits. `demand` is that job's. */
   readonly firstJobId: string | null
   /** The first waiting instance, if all of them need an offer of their own reservation and not just any room. */
-  readonly awaitingReservation?: AppTask | undefined
+  readonly instanceWithReservation?: AppTask | undefined
   /** The agents that constraints such as UNIQUE count as taken, once for each instance on them. */
   readonly placedOn?: readonly string[] | undefined
   /** What the scheduler last recorded about the app; null for a batch framework. */
@@ -26,9 +26,18 @@ export interface PendingWorkload extends InstanceSummary {
 }
 
 /** A framework without tasks. */
-export function idlePendingWorkload({ id, kind, roles }: FrameworkSpec): PendingWorkload {
+export function emptyWorkloadOf({ id, kind, roles }: FrameworkSpec): PendingWorkload {
   const instances = { wanted: 0, serving: 0, running: 0, runningNewest: 0, runningOld: 0, placed: [] }
-  return { ...instances, framework: id, kind, roles, awaitingOffer: 0, demand: null, firstJobId: null, appState: null }
+  return {
+    ...instances,
+    framework: id,
+    kind,
+    roles,
+    awaitingOfferCount: 0,
+    demand: null,
+    firstJobId: null,
+    appState: null,
+  }
 }
 
 function marathonNeeds({ flags, roles }: MarathonSpec, { outdated, app }: AppPoint) {
@@ -53,15 +62,15 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
     spec?.kind === 'marathon'
       ? marathonNeeds(spec, appState)
       : { roles: spec?.roles ?? ['*'], demand: demandOfProcess(moment, framework, appState.id) }
-  const awaitingOffer = countAwaitingOffer(appState)
+  const awaitingOfferCount = countAwaitingOffer(appState)
   const withReservation = appState.tasks.filter(({ hold }) => hold === 'reservation')
   return {
     ...summarizeInstances(moment, app),
     framework,
     kind: spec?.kind ?? 'marathon',
     roles,
-    awaitingOffer,
-    awaitingReservation: withReservation.length >= awaitingOffer ? withReservation[0] : undefined,
+    awaitingOfferCount,
+    instanceWithReservation: withReservation.length >= awaitingOfferCount ? withReservation[0] : undefined,
     demand,
     firstJobId: null,
     placedOn: appState.placedOn,
@@ -74,9 +83,9 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
   const { missing, ...instances } = summarizeBatchTasks(moment, spec, job)
   const [first] = missing
   return {
-    ...idlePendingWorkload(spec),
+    ...emptyWorkloadOf(spec),
     ...instances,
-    awaitingOffer: missing.reduce((sum, { count }) => sum + count, 0),
+    awaitingOfferCount: missing.reduce((sum, { count }) => sum + count, 0),
     demand: first ? demandOfTask(first.task, first.count) : null,
     firstJobId: first?.task.id ?? null,
   }
@@ -91,7 +100,7 @@ export function allAppsPendingWorkload(moment: TraceMoment, spec: FrameworkSpec)
   const representative =
     apps.find((app) => isWaiting(moment, spec.id, app)) ?? apps.find(({ appState }) => appState?.failures) ?? apps[0]
   return {
-    ...(representative ?? idlePendingWorkload(spec)),
+    ...(representative ?? emptyWorkloadOf(spec)),
     wanted: total(({ wanted }) => wanted),
     serving: total(({ serving }) => serving),
     running: total(({ running }) => running),

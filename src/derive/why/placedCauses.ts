@@ -117,10 +117,10 @@ export function stuckStopCause(moment: TraceMoment, { placed, appState, isStuck 
 
 /** Cause for a KILL without an update that the task has ended. */
 function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause | null {
-  const { placed, framework, awaitingOffer, endMissedByScheduler } = workload
+  const { placed, framework, awaitingOfferCount, endMissedByScheduler } = workload
   // An upgrade does not wait for the kill of a lost instance, so we blame that last, and only if no launch is queued.
   const notLost = placed.filter(({ stage }) => stage !== 'lost')
-  const lost = awaitingOffer > 0 ? [] : placed.filter(({ stage }) => stage === 'lost')
+  const lost = awaitingOfferCount > 0 ? [] : placed.filter(({ stage }) => stage === 'lost')
   for (const { agent, task } of [...notLost, ...lost]) {
     const kill = machineStateAt(moment, `${framework}/kill:${task}`) // Marathon has a state machine for each kill.
     if (kill.state !== 'issued') continue
@@ -133,16 +133,16 @@ function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause |
 }
 
 /** A forced request can cancel an upgrade halfway. The old instances then fill the count, and nobody replaces them. */
-function oldVersion(_moment: TraceMoment, { appState, runningOld, awaitingOffer }: PendingWorkload): Cause | null {
-  const isSchedulerIdle = awaitingOffer === 0 && appState?.deployments.length === 0
+function oldVersion(_moment: TraceMoment, { appState, runningOld, awaitingOfferCount }: PendingWorkload): Cause | null {
+  const isSchedulerIdle = awaitingOfferCount === 0 && appState?.deployments.length === 0
   return runningOld > 0 && isSchedulerIdle ? { why: 'OldVersion', facts: {} } : null
 }
 
 /** Cause while a task's last update is lost or late: the scheduler replaces no instance that it believes to run. */
 function missedUpdate(_moment: TraceMoment, workload: PendingWorkload): Cause | null {
-  const { endMissedByScheduler, endMissedByMaster, framework, awaitingOffer } = workload
+  const { endMissedByScheduler, endMissedByMaster, framework, awaitingOfferCount } = workload
   const { agent, task } = endMissedByScheduler ?? endMissedByMaster ?? {}
-  if (!agent || !task || awaitingOffer > 0) return null
+  if (!agent || !task || awaitingOfferCount > 0) return null
   // The code names the link that lost the update: from the master to the scheduler, or from the agent to the master.
   const why = endMissedByScheduler ? 'MasterUnreachable' : 'Unreachable'
   return { why, facts: { framework, agent, task, how: 'missed' } }

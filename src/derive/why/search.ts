@@ -48,7 +48,7 @@ export function makeFitSearch(
   assumedAgents?: readonly AgentSnapshot[],
 ): FitSearch {
   // An instance of a resident app that has a reservation owns its resources already.
-  const demand = workload.awaitingReservation ? onlyConstraintsOf(appDemand) : appDemand
+  const demand = workload.instanceWithReservation ? onlyConstraintsOf(appDemand) : appDemand
   const snapshots = once(() => assumedAgents ?? agentSnapshots(moment, workload.framework, 'registered'))
   const misfitsOn = makeMisfitTest(moment, workload, demand)
   const lazyAgentFits = once(() => agentFitsOf(asSchedulerSees(snapshots(), workload), search))
@@ -69,8 +69,8 @@ export function makeFitSearch(
 }
 
 /** An instance with a reservation is bound to its agent, and Tencent's scheduler BCS avoids recently lost agents. */
-function asSchedulerSees(snapshots: readonly AgentSnapshot[], { awaitingReservation, appState }: PendingWorkload) {
-  const eligible = snapshots.filter(({ agent }) => !awaitingReservation || agent === awaitingReservation.agent)
+function asSchedulerSees(snapshots: readonly AgentSnapshot[], { instanceWithReservation, appState }: PendingWorkload) {
+  const eligible = snapshots.filter(({ agent }) => !instanceWithReservation || agent === instanceWithReservation.agent)
   return eligible.map((snapshot): AgentSnapshot => {
     const isAvoided = snapshot.availability === 'active' && appState?.avoided?.includes(snapshot.agent)
     return isAvoided ? { ...snapshot, availability: 'avoided' } : snapshot

@@ -19,7 +19,7 @@ import type { Cause } from './cause.ts'
 
 /** `fitSearch` tells for each agent whether it has room for an instance. It is null if none waits for an offer. */
 export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSearch: FitSearch | null): Cause {
-  const { framework, appState, awaitingOffer, serving, wanted } = workload
+  const { framework, appState, awaitingOfferCount, serving, wanted } = workload
   const outage = schedulerDisconnectionCause(moment, framework)
   if (outage?.why === 'SchedulerGone') return outage
   // Marathon makes some checks without the master, so an outage does not delay an app that lacks only such a check.
@@ -38,7 +38,7 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSea
     placedCause(moment, workload) ?? // An instance has an agent, but does not serve.
     (fitSearch && unusedRoomCause(fitSearch)) // An agent has room, but nothing is launched on it.
   // If no stage is blocked, the scheduler has yet to queue the instances ('unscheduled'), or no agent can be offered.
-  return cause ?? { why: 'NoOffers', facts: awaitingOffer === 0 ? { framework, how: 'unscheduled' } : {} }
+  return cause ?? { why: 'NoOffers', facts: awaitingOfferCount === 0 ? { framework, how: 'unscheduled' } : {} }
 }
 
 /** Whether a deployment action runs for the app. Each action is a state machine, such as `marathon/scale:/web`. */
@@ -50,8 +50,8 @@ function isBeingDeployed({ trace, ordinal }: TraceMoment, framework: string, app
 
 /** Cause for missing instances that are not scheduled, because the deployment has not reached their app. */
 function deploymentWaits(moment: TraceMoment, workload: PendingWorkload): Cause | null {
-  const { framework, appState, wanted, placed, awaitingOffer } = workload
-  if (!appState || appState.deployments.length === 0 || awaitingOffer > 0) return null
+  const { framework, appState, wanted, placed, awaitingOfferCount } = workload
+  if (!appState || appState.deployments.length === 0 || awaitingOfferCount > 0) return null
   // The trace lists only some of a large app's tasks, and counts the others.
   const scheduledCount = placed.filter(({ isOutgoing }) => !isOutgoing).length + appState.tasksOmitted
   if (scheduledCount >= wanted || isBeingDeployed(moment, framework, appState.id)) return null

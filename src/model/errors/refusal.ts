@@ -28,7 +28,7 @@ export function englishRefusal({ code, params }: ActionRefusal): string {
 }
 
 /** The refusal of the `action` record `i`, whose `link` is the id of a JSON string. Null for a performed action. */
-export function refusalAt(trace: RecordColumns, i: number): ActionRefusal | null {
+export function whyImpossibleAt(trace: RecordColumns, i: number): ActionRefusal | null {
   const json = trace.text(trace.link[i] ?? -1)
   return json === '' ? null : (JSON.parse(json) as ActionRefusal)
 }

@@ -1,7 +1,7 @@
 /** Reads zip archives with zip.js, and is imported lazily. Only the directory and the wanted entries are read. */
 import { configure, ERR_INVALID_CRC32, Reader, Writer, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js'
 import type { FileEntry } from '@zip.js/zip.js/lib/zip-core-custom.js'
-import { type Input, isHiddenPath, joinBytes, UnreadableFile } from './input.ts'
+import { type Input, isHiddenPath, joinBytes, UnreadableFileError } from './input.ts'
 
 // The platform's DecompressionStream inflates; the page's security policy allows no workers from blobs.
 configure({ useWebWorkers: false })
@@ -16,7 +16,7 @@ export async function filesInZip(archive: Input): Promise<readonly Input[]> {
   // Names are only shown, never used as paths.
   const reader = new ZipReader(new InputReader(archive), { filenameValidation: 'tolerant' })
   const entries = await reader.getEntries().catch(() => {
-    throw new UnreadableFile({ why: 'damaged' })
+    throw new UnreadableFileError({ why: 'damaged' })
   })
   return entries
     .filter((entry): entry is FileEntry => !entry.directory && !isHiddenPath(entry.filename))
@@ -66,16 +66,16 @@ class LimitedWriter extends Writer<null> {
 /** Unpacks an entry as far as `to`. The checksum is verified only if that is the entry's end. */
 async function unpack(entry: FileEntry, from: number, to: number): Promise<Uint8Array> {
   const method = entry.compressionMethod
-  if (entry.encrypted) throw new UnreadableFile({ why: 'password' })
+  if (entry.encrypted) throw new UnreadableFileError({ why: 'password' })
   if (method !== STORED && method !== DEFLATED)
-    throw new UnreadableFile({ why: 'method', method: METHODS[method] ?? `method ${method}` })
+    throw new UnreadableFileError({ why: 'method', method: METHODS[method] ?? `method ${method}` })
   const writer = new LimitedWriter(to < entry.uncompressedSize ? to : Infinity)
   try {
     await entry.getData(writer, { checkCrc32: true })
   } catch (error) {
     const isChecksum = error instanceof Error && error.message === ERR_INVALID_CRC32
     const stoppedOnPurpose = writer.bytesLeft < 0
-    if (!stoppedOnPurpose) throw new UnreadableFile({ why: isChecksum ? 'checksum' : 'damaged' })
+    if (!stoppedOnPurpose) throw new UnreadableFileError({ why: isChecksum ? 'checksum' : 'damaged' })
   }
   return joinBytes(writer.chunks).subarray(from, to)
 }

@@ -7,21 +7,21 @@
  */
 import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
-import { type Input, isGzip, isZip, type Unreadable, UnreadableFile } from './input.ts'
+import { type Input, isGzip, isZip, type UnreadableReason, UnreadableFileError } from './input.ts'
 import { MB, type ReadFile, readText } from './readText.ts'
 
 export type { ReadFile }
 
-export interface UnreadFile {
+export interface FileFailure {
   readonly name: string
   readonly isInside: boolean
-  readonly reason: Unreadable
+  readonly reason: UnreadableReason
 }
 
-export interface ReadFiles {
+export interface ReadFilesResult {
   /** One entry for each file, or several if the file is a mail that quotes several documents. */
   readonly files: readonly ReadFile[]
-  readonly unreadable: readonly UnreadFile[]
+  readonly unreadable: readonly FileFailure[]
   /** Names of logs, pictures and other files in folders and archives that hold no document. */
   readonly unneeded: readonly string[]
 }
@@ -35,14 +35,14 @@ const VAGUE_NAME = /\.(?:js|txt|template|tmpl|tpl|j2)$|(?:^|[/\\])[^./\\]+$/i
 const UNNEEDED_NAME = /\.(?:log|service|output|gz|tgz|xz|bz2|zip|jar|png|jpe?g|pdf|md|html)$/i
 
 /** `limitMb` limits the total unpacked size of the files that are read. */
-export async function readFiles(inputs: Iterable<Input>, limitMb: number): Promise<ReadFiles> {
+export async function readFiles(inputs: Iterable<Input>, limitMb: number): Promise<ReadFilesResult> {
   const collector = new FileCollector(limitMb)
   for (const input of inputs) await collector.catchUnreadable(input, () => collector.addFileOrArchive(input))
   return collector
 }
 
 /** Like `readFiles`, for pasted text. */
-export async function readPasted(name: string, text: string): Promise<ReadFiles> {
+export async function readPasted(name: string, text: string): Promise<ReadFilesResult> {
   const collector = new FileCollector(Infinity)
   await collector.catchUnreadable({ name, isInside: false }, async () => {
     collector.files.push(...(await readText(name, text)))
@@ -66,9 +66,9 @@ function isWorthKeeping(name: string, documents: readonly ReadFile[]): boolean {
   return documents.some(({ found }) => ['apps', 'group', 'cluster'].includes(found.kind))
 }
 
-class FileCollector implements ReadFiles {
+class FileCollector implements ReadFilesResult {
   readonly files: ReadFile[] = []
-  readonly unreadable: UnreadFile[] = []
+  readonly unreadable: FileFailure[] = []
   readonly unneeded: string[] = []
   readonly #limitMb: number
   #bytesLeft: number
@@ -86,7 +86,7 @@ class FileCollector implements ReadFiles {
     try {
       await read()
     } catch (error) {
-      if (!(error instanceof UnreadableFile)) throw error
+      if (!(error instanceof UnreadableFileError)) throw error
       if (isInside && error.reason.why === 'binary') this.#skip(name)
       else this.unreadable.push({ name, isInside, reason: error.reason })
     }
@@ -114,7 +114,7 @@ class FileCollector implements ReadFiles {
     const bytes = await this.#unpackedBytes(input)
     if (!bytes) throw this.#overLimitError(input)
     const text = textOfBytes(bytes)
-    if (!text.ok) throw new UnreadableFile(text.error)
+    if (!text.ok) throw new UnreadableFileError(text.error)
     const documents = await readText(name, text.value)
     if (isInside && !isWorthKeeping(name, documents)) return this.#skip(name)
     this.#bytesLeft -= bytes.length
@@ -126,8 +126,8 @@ class FileCollector implements ReadFiles {
   }
 
   /** `noRoom` if the file might fit without the files before it, and otherwise `tooLarge`. */
-  #overLimitError({ size }: Input): UnreadableFile {
+  #overLimitError({ size }: Input): UnreadableFileError {
     const mightFitAlone = this.files.length > 0 && size <= this.#limitMb * MB
-    return new UnreadableFile({ why: mightFitAlone ? 'noRoom' : 'tooLarge', limit: this.#limitMb })
+    return new UnreadableFileError({ why: mightFitAlone ? 'noRoom' : 'tooLarge', limit: this.#limitMb })
   }
 }

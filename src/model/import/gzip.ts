@@ -1,5 +1,5 @@
 /** Unpacks gzip with the platform's DecompressionStream: a diagnostics bundle stores the master's state that way. */
-import { joinBytes, UnreadableFile } from './input.ts'
+import { joinBytes, UnreadableFileError } from './input.ts'
 import { type Source, splitIntoMembers } from './gzipMembers.ts'
 import { PaddedInput } from './gzipPadding.ts'
 
@@ -48,7 +48,7 @@ async function* gunzippedMember(source: Source): AsyncGenerator<Uint8Array> {
   } catch (error) {
     // Zero padding after a complete file is harmless, unless Node reports a wrong checksum (Z_DATA_ERROR).
     const { code } = (error as ZlibError).cause ?? (error as ZlibError)
-    if (code === 'Z_DATA_ERROR' || !input.isCompleteAndPadded(size)) throw new UnreadableFile({ why: 'damaged' })
+    if (code === 'Z_DATA_ERROR' || !input.isCompleteAndPadded(size)) throw new UnreadableFileError({ why: 'damaged' })
   } finally {
     await reader.cancel().catch(() => undefined)
   }

@@ -10,7 +10,7 @@ export interface Input {
   readonly bytes: (from: number, to: number) => Promise<Uint8Array>
 }
 
-export type Unreadable =
+export type UnreadableReason =
   | DecodeError
   | { readonly why: 'damaged' | 'checksum' | 'password' }
   | { readonly why: 'method'; readonly method: string }
@@ -18,10 +18,10 @@ export type Unreadable =
   | { readonly why: 'tooLarge' | 'noRoom' | 'yamlTooLarge' | 'postTooLarge'; readonly limit: number }
   | { readonly why: 'yaml'; readonly line: number; readonly error: string }
 
-export class UnreadableFile extends Error {
-  readonly reason: Unreadable
+export class UnreadableFileError extends Error {
+  readonly reason: UnreadableReason
 
-  constructor(reason: Unreadable) {
+  constructor(reason: UnreadableReason) {
     super(reason.why)
     this.reason = reason
   }

@@ -1,6 +1,6 @@
 /** Finds the documents in an imported text, which may be JSON, YAML, a log, or a mail or issue (a "post"). */
 import { looksLikeLog } from '../logs/looksLikeLog.ts'
-import { UnreadableFile } from './input.ts'
+import { UnreadableFileError } from './input.ts'
 import { lineNumberAt } from './places.ts'
 import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument } from './post.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
@@ -32,7 +32,7 @@ export async function readText(name: string, text: string): Promise<readonly Rea
   // Only a file with a YAML name or a known top-level key is parsed as YAML.
   const mayBeYaml = /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps):/m.test(text.slice(0, 20_000))
   if (mayBeYaml && beginsLikeYaml(text)) return [await readYaml(name, text)]
-  if (isOversizedPost(text)) throw new UnreadableFile({ why: 'postTooLarge', limit: MAX_POST_LENGTH / MB })
+  if (isOversizedPost(text)) throw new UnreadableFileError({ why: 'postTooLarge', limit: MAX_POST_LENGTH / MB })
   return [{ name, text, found }]
 }
 
@@ -57,7 +57,7 @@ function beginsLikeYaml(text: string): boolean {
 }
 
 async function readYaml(name: string, text: string): Promise<ReadFile> {
-  if (text.length > MAX_YAML_MB * MB) throw new UnreadableFile({ why: 'yamlTooLarge', limit: MAX_YAML_MB })
+  if (text.length > MAX_YAML_MB * MB) throw new UnreadableFileError({ why: 'yamlTooLarge', limit: MAX_YAML_MB })
   const converted = (await import('./yaml.ts')).yamlAsJson(text.replace(/\r\n?/g, '\n'))
   const inner = recogniseText(converted.text)
   // Many configuration files say `version: 1`, which alone makes them look like a scenario.

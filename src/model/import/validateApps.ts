@@ -25,7 +25,7 @@ export interface AppError {
   /** Marathon's path within the app; empty for the whole document. */
   readonly path: string
   /** Marathon's error message. */
-  readonly words: string
+  readonly message: string
   readonly advice: Advice | null
 }
 
@@ -69,7 +69,7 @@ function syntaxErrors(text: string, deviations: JsonDeviations, fallbackMessage:
   const parsed = parseJsonLikeMarathon(text)
   const message = parsed.ok ? fallbackMessage : `Invalid JSON: ${describeJsonError(parsed.error)}`
   const errorAt = (offset: number, hint: Advice | null): AppError => {
-    return { line: lineNumberAt(text, offset), path: '', words: message, offset, advice: hint }
+    return { line: lineNumberAt(text, offset), path: '', message, offset, advice: hint }
   }
   const unquoted = deviations.placeholders.filter(({ isQuoted }) => !isQuoted)
   const errors = [
@@ -123,7 +123,7 @@ export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: Cl
   const wouldOtherSettingsHelp = settingsToAccept(app, cluster) !== null
   const settingAdvice = wouldOtherSettingsHelp ? advice('setting') : null
   if (!Array.isArray(details)) {
-    return [{ path: '', parts: [], words: typeof details === 'string' ? details : message, advice: settingAdvice }]
+    return [{ path: '', parts: [], message: typeof details === 'string' ? details : message, advice: settingAdvice }]
   }
   return details.flatMap(({ path, errors }: { readonly path: string; readonly errors: readonly string[] }) => {
     const parts = pathParts(path)
@@ -131,7 +131,7 @@ export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: Cl
     return errors.map((text) => ({
       path,
       parts,
-      words: withoutQuotedObject(text),
+      message: withoutQuotedObject(text),
       advice: settingAdvice ?? adviceFor(path, text, value),
     }))
   })

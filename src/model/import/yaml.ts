@@ -1,6 +1,6 @@
 /** Converts YAML to JSON text, so that everything else reads one format. This module is loaded on demand. */
 import { isNode, parseAllDocuments } from 'yaml'
-import { UnreadableFile } from './input.ts'
+import { UnreadableFileError } from './input.ts'
 import { lineNumberAt, pathAt } from './places.ts'
 
 /** Allows every app of a large file to use shared defaults, but no aliases of aliases that fill the memory. */
@@ -23,7 +23,8 @@ export function yamlAsJson(given: string): Converted {
   // Without `prettyErrors` a message does not quote the file.
   const parsed = parseAllDocuments(yaml, { merge: true, prettyErrors: false, logLevel: 'silent' })
   const [error] = parsed.flatMap(({ errors }) => errors)
-  if (error) throw new UnreadableFile({ why: 'yaml', line: lineNumberAt(yaml, error.pos[0]), error: error.message })
+  if (error)
+    throw new UnreadableFileError({ why: 'yaml', line: lineNumberAt(yaml, error.pos[0]), error: error.message })
   const documents = parsed.filter(({ contents }) => contents && contents.range[1] > contents.range[0])
   const isList = documents.length !== 1
   let text: string
@@ -31,7 +32,7 @@ export function yamlAsJson(given: string): Converted {
     const values: unknown[] = documents.map((one) => one.toJS({ maxAliasCount: MAX_ALIASES }))
     text = JSON.stringify(isList ? values : values[0], null, 2)
   } catch {
-    throw new UnreadableFile({ why: 'yaml', line: 1, error: 'An alias is unknown, circular or used too often' })
+    throw new UnreadableFileError({ why: 'yaml', line: 1, error: 'An alias is unknown, circular or used too often' })
   }
   const sourceLineAt = (offset: number): number => {
     const path = [...pathAt(text, offset)]

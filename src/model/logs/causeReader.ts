@@ -6,13 +6,13 @@
  * `collector.ts` matches each entry against the patterns of causes, and passes the matches to `read`. It passes the
  * entries of normal operation to `StepReader`, which we ask what has happened earlier in the file.
  *
- * Substrings that are kept go through `copyOutOfChunk`, so that the rest of the file's text can be freed.
+ * Substrings that are kept go through `copySubstring`, so that the rest of the file's text can be freed.
  */
 import { canResultFromKill, CAUSES, STEP } from './causes.ts'
 import type { LineMatch } from './matchLine.ts'
 import { quotesOffer, findOfferShortage } from './quotedOffer.ts'
 import {
-  copyOutOfChunk,
+  copySubstring,
   FAILED_STATES,
   type Finding,
   type LoggedTask,
@@ -89,7 +89,7 @@ export class CauseReader {
     const { decline, offerText } = this.pendingDecline
     this.pendingDecline = null
     // The decline alone only suggests a lack of resources. An offer that has less than the app needs proves it.
-    if (findOfferShortage(offerText)) this.addFinding(decline, { isGuess: false, context: copyOutOfChunk(offerText) })
+    if (findOfferShortage(offerText)) this.addFinding(decline, { isGuess: false, context: copySubstring(offerText) })
     else this.addFinding(decline)
   }
 
@@ -125,7 +125,7 @@ export class CauseReader {
       cause: pattern.cause,
       isGuess: pattern.isGuess === true,
       isFinal: pattern.isFinal === true, // A final finding stays even if a later line shows a recovery.
-      app: groups['app'] ? copyOutOfChunk(groups['app']) : defaultApp,
+      app: groups['app'] ? copySubstring(groups['app']) : defaultApp,
       offset: match.index,
       line: entry.toLine(),
       ...(disconnectedLine && { context: disconnectedLine }),
@@ -151,7 +151,7 @@ export class CauseReader {
     const { subject: fixedSubject, minLines } = match.pattern
     const subject = fixedSubject ?? match.groups['subject'] ?? idInText
     const reclassified = this.reclassifyEarlyDisconnect(finding)
-    this.shared.findings.unattributed.add(reclassified, subject ? copyOutOfChunk(subject) : null, minLines)
+    this.shared.findings.unattributed.add(reclassified, subject ? copySubstring(subject) : null, minLines)
   }
 
   /** The known tasks that an entry is about, and the id in its text by which they were looked up. */

@@ -10,7 +10,7 @@ import { EntryReader } from './entries.ts'
 import { Findings } from './findings.ts'
 import { type LineMatch, matchLine, type LineMatches } from './matchLine.ts'
 import { looksLikeLog } from './looksLikeLog.ts'
-import { copyOutOfChunk, FAILED_STATES, type LogFile, type LogLine, type LogReport, type LogEntry } from './report.ts'
+import { copySubstring, FAILED_STATES, type LogFile, type LogLine, type LogReport, type LogEntry } from './report.ts'
 import { UnexplainedErrors } from './unexplained.ts'
 import type { StepPattern } from './patterns/pattern.ts'
 import { type SharedState, StepReader } from './stepReader.ts'
@@ -113,7 +113,7 @@ class LogFileReader {
 function createEntry(file: number, line: number, text: string, { cause, error }: LineMatches): LogEntry {
   const maxLength = cause || error ? text.length : MAX_STORED_LENGTH
   let copy: LogLine | undefined
-  return { file, text, toLine: () => (copy ??= { file, line, text: copyOutOfChunk(text.slice(0, maxLength)) }) }
+  return { file, text, toLine: () => (copy ??= { file, line, text: copySubstring(text.slice(0, maxLength)) }) }
 }
 
 /** What a step pattern has captured. A Marathon event is JSON with keys in any order, so these are read one by one. */

@@ -4,9 +4,9 @@
  */
 import { type Decoder, decoderOf } from '#base/platform.ts'
 import { textOfBytes, detectUtf16 } from '../import/bytes.ts'
-import type { UnreadFile } from '../import/files.ts'
+import type { FileFailure } from '../import/files.ts'
 import { gunzipStream } from '../import/gzip.ts'
-import { type Input, isGzip, isZip, UnreadableFile } from '../import/input.ts'
+import { type Input, isGzip, isZip, UnreadableFileError } from '../import/input.ts'
 import { documentsInPost, MAX_POST_LENGTH } from '../import/post.ts'
 import { LogCollector } from './collector.ts'
 import { looksLikeLog } from './looksLikeLog.ts'
@@ -29,7 +29,7 @@ export const isLogName = (name: string): boolean => LOG_NAME.test(name) && !OTHE
 
 export interface ReadLogsResult {
   readonly report: LogReport
-  readonly unreadable: readonly UnreadFile[]
+  readonly unreadable: readonly FileFailure[]
   /** Number of files in folders and archives whose names are not those of logs. */
   readonly skipped: number
   /** JSON or YAML documents found in posts. */
@@ -38,9 +38,9 @@ export interface ReadLogsResult {
 
 /** `onProgress`: the fraction of all bytes that was read, 0 to 1. Files past the limit are listed as unreadable. */
 export async function readLogs(inputs: readonly Input[], onProgress?: (part: number) => void): Promise<ReadLogsResult> {
-  const unreadable: UnreadFile[] = []
+  const unreadable: FileFailure[] = []
   const noteUnreadable = ({ name, isInside }: Input, error: unknown): void => {
-    if (!(error instanceof UnreadableFile)) throw error
+    if (!(error instanceof UnreadableFileError)) throw error
     unreadable.push({ name, isInside, reason: error.reason })
   }
   const files: Input[] = []
@@ -69,7 +69,7 @@ class LimitedReader {
 
   async read(input: Input, onBytes: (count: number) => void): Promise<void> {
     const why = this.unpackedSize === 0 ? 'tooLarge' : 'noRoom' // `noRoom`: earlier files have used up the limit.
-    const tooLarge = new UnreadableFile({ why, limit: MAX_LOGS_MB })
+    const tooLarge = new UnreadableFileError({ why, limit: MAX_LOGS_MB })
     if (this.unpackedSize + input.size > MAX_LOGS_MB * MB) throw tooLarge
     const file = this.collector.addFile(input.name)
     const mayBePost = !input.isInside && input.size <= MAX_POST_LENGTH
@@ -93,7 +93,7 @@ function detectEncoding(head: Uint8Array): string {
   const utf16 = detectUtf16(head)
   if (utf16) return utf16
   const text = textOfBytes(head.subarray(0, 16))
-  if (!text.ok && text.error.why === 'binary') throw new UnreadableFile(text.error)
+  if (!text.ok && text.error.why === 'binary') throw new UnreadableFileError(text.error)
   return 'utf-8'
 }
 
@@ -123,7 +123,7 @@ export async function isLogFile(input: Input): Promise<boolean> {
       if (head.length >= HEAD_LENGTH) break
     }
   } catch (error) {
-    if (!(error instanceof UnreadableFile)) throw error
+    if (!(error instanceof UnreadableFileError)) throw error
   }
   return looksLikeLog(head) && (input.size > MAX_POST_LENGTH || documentsInPost(head).length === 0)
 }
@@ -143,7 +143,7 @@ function withUniqueNames(inputs: readonly Input[]): readonly Input[] {
 function withCachedBytes(file: Input): Input {
   let whole: Promise<Uint8Array> | null = null
   const bytes: Input['bytes'] = async (from, to) => {
-    if (file.size > MAX_ZIPPED_MB * MB) throw new UnreadableFile({ why: 'tooLarge', limit: MAX_ZIPPED_MB })
+    if (file.size > MAX_ZIPPED_MB * MB) throw new UnreadableFileError({ why: 'tooLarge', limit: MAX_ZIPPED_MB })
     whole ??= file.bytes(0, file.size)
     const part = (await whole).subarray(from, to)
     if (to === file.size) whole = null // Frees the memory after the last piece.

@@ -132,7 +132,7 @@ export function isProven({ cause, isGuess }: Finding): boolean {
 }
 
 /** Copies a substring. V8 keeps the whole chunk of a file in memory for as long as a slice of it is referenced. */
-export const copyOutOfChunk = (text: string): string => ` ${text}`.slice(1)
+export const copySubstring = (text: string): string => ` ${text}`.slice(1)
 
 /** The id of a task or an instance of Marathon: the app with `_` for `/`, then a UUID, which a log may cut short. */
 const MARATHON_ID = /^(.+?)\.(?:instance-|marathon-)?([\da-f]{8}-[\da-f]{4}-[\da-f-]{0,22})/

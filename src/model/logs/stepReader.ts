@@ -13,7 +13,7 @@
 import type { Findings } from './findings.ts'
 import type { LineMatch } from './matchLine.ts'
 import {
-  copyOutOfChunk,
+  copySubstring,
   FAILED_STATES,
   type LoggedTask,
   type LogLine,
@@ -191,7 +191,7 @@ export class StepReader {
     let update = task.updates.find((known) => known.state === state)
     if (!update) {
       // The state is copied because a substring would keep the whole chunk of log text in memory.
-      update = { state: copyOutOfChunk(state), firstLine: entry.toLine(), steps: {}, firstStep: STEP.updateToAgent }
+      update = { state: copySubstring(state), firstLine: entry.toLine(), steps: {}, firstStep: STEP.updateToAgent }
       task.updates.push(update)
     }
     this.lastStates.set(task, update.state)

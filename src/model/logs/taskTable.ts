@@ -2,7 +2,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import type { LineMatch } from './matchLine.ts'
 import {
-  copyOutOfChunk,
+  copySubstring,
   type LoggedTask,
   MAX_TASKS,
   type LogEntry,
@@ -31,7 +31,7 @@ export class TaskTable {
   add(idInLog: string, entry: LogEntry): LoggedTask | null {
     this.hasOverflowed = this.byId.size >= MAX_TASKS
     if (this.hasOverflowed) return null
-    const id = copyOutOfChunk(idInLog) // A substring would keep the whole chunk of log text in memory.
+    const id = copySubstring(idInLog) // A substring would keep the whole chunk of log text in memory.
     const [app, firstLine] = [appOfMarathonId(id), entry.toLine()]
     const task = { id, app, firstLine, steps: {}, updates: [], lastState: null, finding: null, isKilled: false }
     this.byId.set(id, task)
@@ -41,7 +41,7 @@ export class TaskTable {
 
   /** A command executor has its task's id, so `byId` already finds that task. */
   setExecutor(task: LoggedTask, executor: string): void {
-    if (executor !== task.id) getOrAdd(this.byExecutor, copyOutOfChunk(executor), () => new Set()).add(task)
+    if (executor !== task.id) getOrAdd(this.byExecutor, copySubstring(executor), () => new Set()).add(task)
   }
 
   /** Resolves the id of a task, an executor or a Marathon instance to known tasks. */

@@ -19,7 +19,7 @@ import { canonicalPath, segments } from './ids.ts'
 import { describeJsonError, parseJson } from './jsonText.ts'
 import { migrate } from './migrate.ts'
 import { assignServicePorts, normalise } from './normalise.ts'
-import { appDocument, updateDocument, withDefaults } from './read.ts'
+import { appDocument, appUpdateDocument, withDefaults } from './read.ts'
 import type { Reader } from './reader.ts'
 import { checkCanonical, checkNormalised } from './rules.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
@@ -63,7 +63,7 @@ export function replaceApp(id: string, document: unknown, cluster = EMPTY_CLUSTE
   const path = canonicalPath(id)
   const old = cluster.apps.find((app) => app.id === path) ?? null
   return catchRejection(() =>
-    validateAndNormalise(withDefaults(readBody(document, updateDocument), path), old, cluster),
+    validateAndNormalise(withDefaults(readBody(document, appUpdateDocument), path), old, cluster),
   )
 }
 
@@ -72,7 +72,9 @@ export function replaceApp(id: string, document: unknown, cluster = EMPTY_CLUSTE
  * present ones (a container, a list) are replaced as a whole, never merged.
  */
 export function mergeAppUpdate(app: App, document: unknown, cluster = EMPTY_CLUSTER): Result<App, MarathonError> {
-  return catchRejection(() => validateAndNormalise(applyUpdate(app, readBody(document, updateDocument)), app, cluster))
+  return catchRejection(() =>
+    validateAndNormalise(applyUpdate(app, readBody(document, appUpdateDocument)), app, cluster),
+  )
 }
 
 export interface Answer {

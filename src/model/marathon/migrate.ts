@@ -114,7 +114,7 @@ function migrateContainer(
 
 /** The container without deprecated fields. Its port mappings get no defaults yet. */
 export function canonicalContainer(app: RawApp): Container | null {
-  const raw = app.container ?? (app.ipAddress === null ? null : EMPTY_MESOS)
+  const raw = app.container ?? (app.ipAddress === null ? null : EMPTY_MESOS_CONTAINER)
   if (raw === null) return null
   const portMappings = mappingsOf(raw, app)
   if (raw.docker === null) return { ...raw, portMappings }
@@ -122,7 +122,7 @@ export function canonicalContainer(app: RawApp): Container | null {
   return { ...raw, docker, portMappings }
 }
 
-export const EMPTY_MESOS: RawContainer = {
+export const EMPTY_MESOS_CONTAINER: RawContainer = {
   type: 'MESOS',
   docker: null,
   portMappings: null,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { answerPostApp } from './answer.ts'
 import { CMD, DOCKER, app, refusal } from './documents.fixture.ts'
 import { hostPorts } from './task.ts'
-import { normalisedApp } from './write.ts'
+import { appJson } from './write.ts'
 
 const BRIDGE = [{ mode: 'container/bridge' }]
 const NET = [{ mode: 'container', name: 'dcos' }]
@@ -168,7 +168,7 @@ describe('other members', () => {
 
 describe('the printed app', () => {
   it('leaves out deprecated members, and those that the network mode does not use', () => {
-    const bridged = normalisedApp(
+    const bridged = appJson(
       app({ ...CMD, networks: BRIDGE, container: { ...DOCKER, portMappings: [{ containerPort: 80 }] } }),
     )
     expect(bridged['portDefinitions']).toBeUndefined()
@@ -178,7 +178,7 @@ describe('the printed app', () => {
       volumes: [],
       portMappings: [{ containerPort: 80, hostPort: 0, labels: {}, protocol: 'tcp', servicePort: 10000 }],
     })
-    const hosted = normalisedApp(app({ ...CMD, container: DOCKER, uris: ['http://a'], healthChecks: [{ path: '/' }] }))
+    const hosted = appJson(app({ ...CMD, container: DOCKER, uris: ['http://a'], healthChecks: [{ path: '/' }] }))
     expect(hosted).not.toHaveProperty('uris')
     expect(hosted['container']).not.toHaveProperty('portMappings')
     expect(hosted['healthChecks']).toEqual([
@@ -209,7 +209,7 @@ describe('the printed app', () => {
   ])('keeps the members of a check that the kind %s uses', (protocol, given, expected) => {
     const portIndex = protocol === 'COMMAND' ? {} : { portIndex: 0 }
     const healthChecks = [{ protocol, ...portIndex, ...given }]
-    expect(normalisedApp(app({ ...CMD, healthChecks }))['healthChecks']).toEqual([
+    expect(appJson(app({ ...CMD, healthChecks }))['healthChecks']).toEqual([
       {
         ...portIndex,
         ...expected,
@@ -261,7 +261,7 @@ describe('the printed app', () => {
     fc.assert(
       fc.property(document, (each) => {
         const first = app(each)
-        expect(app(normalisedApp(first))).toEqual(first)
+        expect(app(appJson(first))).toEqual(first)
         const { body, app: posted } = answerPostApp(JSON.stringify(each))
         expect(app(JSON.stringify(body))).toEqual(posted)
       }),

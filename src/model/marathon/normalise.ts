@@ -4,7 +4,14 @@
  */
 import type { ClusterView } from './answer.ts'
 import { conversionFailure } from './errors.ts'
-import { type CanonicalApp, DEFAULT_MAPPINGS, EMPTY_MESOS, hasVolumes, isHostMode, isMesosLevel } from './migrate.ts'
+import {
+  type CanonicalApp,
+  DEFAULT_MAPPINGS,
+  EMPTY_MESOS_CONTAINER,
+  hasVolumes,
+  isHostMode,
+  isMesosLevel,
+} from './migrate.ts'
 import { DEFAULT_DELAY_SECONDS } from './read.ts'
 import type { Settings } from './rulesFeatures.ts'
 import type { App, Container, HealthCheck, Network, UpgradeStrategy } from './shape.ts'
@@ -50,7 +57,7 @@ function withNetworkDefaults(networks: readonly Network[], settings: Settings): 
 /** Adds the implicit container outside host mode; in bridge mode every port is mapped to the host. */
 function completeContainer(container: Container | null, networks: readonly Network[]): Container | null {
   if (isHostMode(networks)) return container
-  const { portMappings, ...rest } = container ?? { ...EMPTY_MESOS, portMappings: DEFAULT_MAPPINGS }
+  const { portMappings, ...rest } = container ?? { ...EMPTY_MESOS_CONTAINER, portMappings: DEFAULT_MAPPINGS }
   const bridged = networks.some(({ mode }) => mode === 'container/bridge')
   const mappings = (portMappings ?? []).map((port) => (bridged ? { ...port, hostPort: port.hostPort ?? 0 } : port))
   return { ...rest, portMappings: mappings }

@@ -4,7 +4,7 @@ import { parsePodTaskId, podExecutorId } from './ids.ts'
 import { parsePod } from './pod.ts'
 import { podJson } from './writePod.ts'
 import { hostPorts } from './task.ts'
-import { normalisedApp } from './write.ts'
+import { appJson } from './write.ts'
 
 const container = (name, more = {}) => ({ name, resources: { cpus: 0.2, mem: 64 }, ...more })
 const pod = (more = {}) => ({ id: '/shop/pair', containers: [container('a'), container('b')], ...more })
@@ -66,7 +66,7 @@ describe('a pod', () => {
       one({ endpoints: [{ name: 'x', hostPort: 0 }], healthCheck: { tcp: { endpoint: 'x' } } }),
     )
     expect(parsePod(podJson(value, 5)).value).toEqual(value)
-    const app = parseApp(normalisedApp(value)).value
+    const app = parseApp(appJson(value)).value
     expect([app.cpus, app.mem, hostPorts(app)]).toEqual([0.3, 96, [0]])
   })
 

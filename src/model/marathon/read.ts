@@ -189,7 +189,7 @@ const APP_FIELDS = {
 }
 
 /** Parses a partial document, in which every field may be absent. */
-export const updateDocument = converted(
+export const appUpdateDocument = converted(
   object({ id: optional(pathId), ...APP_FIELDS }),
   ({ residency: _residency, ...rest }) => rest,
 )

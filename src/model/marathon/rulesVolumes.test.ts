@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { EMPTY_CLUSTER } from './answer.ts'
 import { CMD, app, errors } from './documents.fixture.ts'
-import { normalisedApp } from './write.ts'
+import { appJson } from './write.ts'
 
 const SECRETS = { ...EMPTY_CLUSTER, features: new Set(['secrets']) }
 const EXTERNAL = { ...EMPTY_CLUSTER, features: new Set(['external_volumes']) }
@@ -45,10 +45,10 @@ describe('linuxInfo of a container', () => {
 
   it('is printed with its defaults and without unknown members', () => {
     const known = app(linux({ seccomp: { profileName: 'web', colour: 'red' }, ipcInfo: { mode: 'private' } }))
-    expect(normalisedApp(known)['container']).toMatchObject({
+    expect(appJson(known)['container']).toMatchObject({
       linuxInfo: { seccomp: { profileName: 'web', unconfined: false }, ipcInfo: { mode: 'PRIVATE' } },
     })
-    expect(JSON.stringify(normalisedApp(known))).not.toContain('red')
+    expect(JSON.stringify(appJson(known))).not.toContain('red')
   })
 })
 
@@ -106,7 +106,7 @@ describe('an external volume of a driver', () => {
   it('is accepted with a namespace in the names of its options', () => {
     const named = app({ ...CMD, container: mesos(dvdi({ name: 'name=orders,repl=2,secret_key=k-1' })) }, EXTERNAL)
     expect(named.upgradeStrategy).toEqual({ maximumOverCapacity: 0, minimumHealthCapacity: 0.5 })
-    expect(normalisedApp(named)['container']).toMatchObject({
+    expect(appJson(named)['container']).toMatchObject({
       volumes: [{ external: { name: 'name=orders,repl=2,secret_key=k-1', shared: false }, mode: 'RW' }],
     })
   })

@@ -28,7 +28,7 @@ export interface Container extends Omit<RawContainer, 'docker'> {
 }
 
 /** A partial document: a null member keeps the app's current value. */
-export type AppUpdate = Readonly<Read<typeof app.updateDocument>>
+export type AppUpdate = Readonly<Read<typeof app.appUpdateDocument>>
 
 /** An app as submitted, with defaults for omitted fields, before normalization and validation. */
 export type RawApp = ReturnType<typeof app.withDefaults>

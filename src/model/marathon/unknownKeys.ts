@@ -7,7 +7,7 @@ import { valueAt } from '../pointer.ts'
 import { closestName } from '../scenario/closest.ts'
 import { ValidationErrors } from './errors.ts'
 import type { Json } from './jsonText.ts'
-import { groupDocument, updateDocument } from './read.ts'
+import { groupDocument, appUpdateDocument } from './read.ts'
 import { podDocument } from './readPod.ts'
 
 export interface UnknownKey {
@@ -27,7 +27,7 @@ interface Access {
   acceptsAnyKey: boolean
 }
 
-const READERS = { app: updateDocument, group: groupDocument, pod: podDocument }
+const READERS = { app: appUpdateDocument, group: groupDocument, pod: podDocument }
 
 type Kind = keyof typeof READERS
 

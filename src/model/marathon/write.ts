@@ -24,7 +24,7 @@ export interface VersionInfo {
 }
 
 /** The app with its members in Marathon's order, without those that Marathon omits if empty. */
-export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
+export function appJson(app: App, info?: VersionInfo): JsonObject {
   const usesHostNetwork = isHostMode(app.networks)
   return omitNulls({
     id: app.id,
@@ -69,7 +69,7 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
 /** The answer to `POST /v2/apps`. */
 export function createdApp(app: App, version: SimTime, deployment: string): JsonObject {
   const counts = { tasksStaged: 0, tasksRunning: 0, tasksHealthy: 0, tasksUnhealthy: 0 }
-  return { ...normalisedApp(app, { version }), ...counts, deployments: [{ id: deployment }] }
+  return { ...appJson(app, { version }), ...counts, deployments: [{ id: deployment }] }
 }
 
 function writeVersion({ version, lastScalingAt, lastConfigChangeAt }: VersionInfo): Fields {

@@ -1,6 +1,6 @@
 /** Arithmetic of Mesos resources. Scalars are whole thousandths (`milli`), so sums are exact. Source: resources.cpp. */
 import { compareText } from '#base/naturalOrder.ts'
-import { containsRanges, countRanges, mergeRanges, type Range, subtractRanges } from './ranges.ts'
+import { containsRanges, sizeOfRanges, mergeRanges, type Range, subtractRanges } from './ranges.ts'
 
 export interface Resource {
   readonly name: string
@@ -143,7 +143,7 @@ export function withoutVolumes(resources: Resources): Resources {
 export function quantities(resources: Resources): ReadonlyMap<string, number> {
   const sums = new Map<string, number>()
   for (const entry of resources) {
-    const amount = entry.ranges ? countRanges(entry.ranges) * 1000 : entry.milli
+    const amount = entry.ranges ? sizeOfRanges(entry.ranges) * 1000 : entry.milli
     sums.set(entry.name, (sums.get(entry.name) ?? 0) + amount)
   }
   return sums

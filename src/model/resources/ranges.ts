@@ -49,6 +49,6 @@ export function containsRanges(whole: readonly Range[], part: readonly Range[]):
   })
 }
 
-export function countRanges(ranges: readonly Range[]): number {
+export function sizeOfRanges(ranges: readonly Range[]): number {
   return ranges.reduce((sum, [low, high]) => sum + high - low + 1, 0)
 }

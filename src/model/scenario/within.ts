@@ -1,7 +1,7 @@
 /** Checks that the keys of each agent, framework, role or action of a scenario are consistent with each other. */
 import { asList, asObject, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'
-import { checkInitialResources } from './earlier.ts'
+import { checkInitialResources } from './preexistingState.ts'
 import { parseQuantities } from './leaves.ts'
 import { childPath, type Issues, report } from './read.ts'
 import { MAX_REPEAT_NUMBERS, countRepeatNumbers, repeatsError } from './repeats.ts'

@@ -3,7 +3,7 @@ import { userRun } from '#derive/history/userRuns.fixture.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { appDocument, appHead, appTask } from './appPoints.ts'
+import { appDocument, readAppSummary, appTask } from './appPoints.ts'
 import { RECORD } from './records.ts'
 
 const SCENARIOS = {
@@ -22,7 +22,7 @@ describe.each(Object.entries(SCENARIOS))('in a run of %s', (_name, scenario) => 
       const body = trace.pointBody(series, k)
       const { funnel: _a, funnelLastOffers: _b, offers: _c, tasksOmitted: _d, failures: _e, ...rest } = body ?? {}
       const { tasks = [], app, outdated: _f, placedOn: _g, ...head } = rest
-      expect(appHead(trace, series, k)).toEqual(body && head)
+      expect(readAppSummary(trace, series, k)).toEqual(body && head)
       expect(appDocument(trace, series, k)).toEqual(app)
       expect(tasks.map(({ id }) => appTask(trace, series, k, id))).toEqual(tasks)
     }

@@ -26,7 +26,7 @@ const FIRST_LIST = /,"(?:funnel|offers|tasks)":/
 const HEAD_BYTES = 512
 
 /** The leading members of the series' point at `index`. Null for the empty last point of an app that was removed. */
-export function appHead(trace: TraceStore, series: Series, index: number): AppHead | null {
+export function readAppSummary(trace: TraceStore, series: Series, index: number): AppHead | null {
   const start = trace.pointText(series, index, HEAD_BYTES)
   const text = FIRST_LIST.test(start) ? start : trace.pointText(series, index)
   const end = text.search(FIRST_LIST)

@@ -69,9 +69,9 @@ export const POINT_COLUMNS = ['series', 'ordinal', 'at', 'value'] as const
  * - Bits 2-5: a message's step in the task launch figure of the DC/OS documentation.
  * - Bits 6-7: whether a timer was armed, fired or cancelled.
  */
-export const FLAG_DEPTH = 0b11
+export const FLAG_DEPTH_MASK = 0b11
 export const FLAG_STEP_SHIFT = 2
-export const FLAG_STEP = 0b1111
+export const FLAG_STEP_MASK = 0b1111
 export const FLAG_TIMER_EVENT_SHIFT = 6
 export const FLAG_TIMER_EVENT_MASK = 0b11
 

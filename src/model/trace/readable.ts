@@ -2,7 +2,13 @@
  * Reads the records of a trace (the log of a simulated run), which are stored as one typed array per field. `chunk.ts`
  * explains these columns. The subclasses are a whole trace (`TraceStore`) and one chunk (`TracePiece`).
  */
-import { FLAG_DEPTH, FLAG_STEP, FLAG_STEP_SHIFT, FLAG_TIMER_EVENT_MASK, FLAG_TIMER_EVENT_SHIFT } from './chunk.ts'
+import {
+  FLAG_DEPTH_MASK,
+  FLAG_STEP_MASK,
+  FLAG_STEP_SHIFT,
+  FLAG_TIMER_EVENT_MASK,
+  FLAG_TIMER_EVENT_SHIFT,
+} from './chunk.ts'
 import { RECORD_TYPES, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from './records.ts'
 
 export abstract class RecordColumns {
@@ -65,12 +71,12 @@ export abstract class RecordColumns {
 
   /** The diagram's lowest level of detail (1-3) that shows the message. */
   depthOf(i: number): Depth {
-    return ((this.flags[i] as number) & FLAG_DEPTH) as Depth
+    return ((this.flags[i] as number) & FLAG_DEPTH_MASK) as Depth
   }
 
   /** The message's step in DC/OS' task launch figure, 1 to 12; 0 if it has none. */
   stepOf(i: number): number {
-    return ((this.flags[i] as number) >> FLAG_STEP_SHIFT) & FLAG_STEP
+    return ((this.flags[i] as number) >> FLAG_STEP_SHIFT) & FLAG_STEP_MASK
   }
 
   /** Whether the timer of a `timer` record was armed, fired or cancelled. */

@@ -86,7 +86,7 @@ function validationWarnings(definition: JsonDocument, { settings, apps }: Marath
     if (!parsed.value.pod) apps.set(parsed.value.id, parsed.value)
     return definitionWarnings(definition, parsed.value)
   }
-  const texts = appErrorsOf(parsed.error, definition, settings).map(({ path, words: message }) =>
+  const texts = appErrorsOf(parsed.error, definition, settings).map(({ path, message }) =>
     path ? `${path}: ${message}` : message,
   )
   const refusal = warning('appRefused', '', { id: asText(definition['id']) ?? '', errors: texts.join('; ') })

@@ -7,7 +7,7 @@
  *     action `scaleApp`  <-  the client sends PUT  <-  PUT is delivered  <-  Marathon sends 409
  */
 import { type Fields, sameJson } from '#base/json.ts'
-import { refusalAt } from '../errors/refusal.ts'
+import { whyImpossibleAt } from '../errors/refusal.ts'
 import type { Action, ScenarioDocument } from '../scenario/document.ts'
 import type { TraceChunk } from '../trace/chunk.ts'
 import { TracePiece } from '../trace/piece.ts'
@@ -57,7 +57,7 @@ export class RunWarnings {
 
   #readAction(trace: RecordColumns, i: number, ordinal: number): void {
     const performed: PerformedAction = { atMs: trace.at[i] ?? 0, fields: JSON.parse(trace.bodyText(i)) }
-    const refusal = refusalAt(trace, i) // Why the simulator could not perform the action.
+    const refusal = whyImpossibleAt(trace, i) // Why the simulator could not perform the action.
     const maySendRequest = 'framework' in performed.fields // The client sends HTTP requests only to frameworks.
     if (refusal) this.found.push({ ...this.#warningFor('didNothing', performed), refusal })
     else if (maySendRequest) this.#awaitingResponse.set(ordinal, performed)

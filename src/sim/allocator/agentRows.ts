@@ -18,7 +18,7 @@ export const NO_HOLDING = -1
 /** Returns a new or reused row for an active agent, on which nothing is held or filtered yet. */
 export function addAgentRow(state: AllocatorState, agentId: string): number {
   const { agents } = state
-  const row = agents.freeRows.pop() ?? appendRow(state)
+  const row = agents.unusedRows.pop() ?? appendRow(state)
   agents.index.set(agentId, row)
   agents.id[row] = agentId
   agents.areRanksValid = false // The ranks cache the alphabetical order of the ids.
@@ -56,7 +56,7 @@ export function removeAgentRow(state: AllocatorState, row: number, agentId: stri
   agents.totalRest[row] = NO_RESOURCES
   agents.totalPlain.fill(0, row * state.width, (row + 1) * state.width)
   refreshFree(state, row)
-  agents.freeRows.push(row)
+  agents.unusedRows.push(row)
 }
 
 export function setTotal(state: AllocatorState, row: number, total: Resources): void {

@@ -34,11 +34,11 @@ export function ensureColumnsFor(state: AllocatorState, resources: Resources): v
  * consecutive calls for equal agents often pass the same object.
  */
 export function toAmounts(state: AllocatorState, resources: Resources): Amounts {
-  const { lastSplit } = state
-  if (lastSplit !== null && lastSplit.resources === resources) return lastSplit.amounts
+  const { lastAmounts } = state
+  if (lastAmounts !== null && lastAmounts.resources === resources) return lastAmounts.amounts
   ensureColumnsFor(state, resources)
-  state.lastSplit = { resources, amounts: splitUncached(state, resources) }
-  return state.lastSplit.amounts
+  state.lastAmounts = { resources, amounts: splitUncached(state, resources) }
+  return state.lastAmounts.amounts
 }
 
 function splitUncached(state: AllocatorState, resources: Resources): Amounts {

@@ -13,7 +13,7 @@ import { addFramework, recoverResources } from './frameworks.ts'
 import type { AllocationPlan } from './plan.ts'
 import { queueBatch } from './queue.ts'
 import { runAllocation } from './run.ts'
-import { type AllocatorState, requireAgentRow, findClientRow, makeAllocator } from './state.ts'
+import { type AllocatorState, requireAgentRow, clientRowByNames, makeAllocator } from './state.ts'
 
 const AGENTS = [1000, 5000, 10_000, 50_000]
 const FRAMEWORKS = [50, 200]
@@ -45,7 +45,7 @@ export function giveBackAll(state: AllocatorState, plan: AllocationPlan): void {
 export function declineEverything({ state, agents, frameworks }: BenchCluster): void {
   const agentRows = agents.map((agent) => requireAgentRow(state, agent))
   for (const framework of frameworks) {
-    const client = findClientRow(state, framework, '*')
+    const client = clientRowByNames(state, framework, '*')
     for (const agent of agentRows) setFilter(state, agent, client, TOTAL, LONGEST_REFUSE_MS)
   }
 }

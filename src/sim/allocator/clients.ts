@@ -104,9 +104,9 @@ export function replaceCharge(state: AllocatorState, client: number, from: Amoun
  * top-level role, and reserved ones for the whole cluster. A sum has one column per resource name, in thousandths.
  */
 function changeQuotaSums(state: AllocatorState, role: RoleState, { plain, rest }: Amounts, factor: 1 | -1): void {
-  const { plainHeld } = roleAt(state, role.topLevelRow)
+  const { unreservedHeld } = roleAt(state, role.topLevelRow)
   for (let column = 0; column < plain.length; column += 1)
-    plainHeld[column] = (plainHeld[column] ?? 0) + factor * (plain[column] as number)
+    unreservedHeld[column] = (unreservedHeld[column] ?? 0) + factor * (plain[column] as number)
   for (const entry of rest) {
     const isReservedScalar = entry.ranges === null && entry.role !== '*'
     if (!isReservedScalar) continue

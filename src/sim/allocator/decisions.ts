@@ -46,7 +46,7 @@ export function noteRefusal(
 }
 
 /** Notes a refusal for each framework that the role's sorter skips, because it is inactive or suppressed. */
-export function noteSkippedFrameworks(
+export function noteInactiveAndSuppressed(
   state: AllocatorState,
   decisions: RunDecisions,
   visit: Visit,

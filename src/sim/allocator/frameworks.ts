@@ -19,7 +19,7 @@ import { queueAll } from './queue.ts'
 import {
   type AllocatorState,
   requireAgentRow,
-  findClientRow,
+  clientRowByNames,
   ensureClientRow,
   ensureFramework,
   requireFramework,
@@ -105,7 +105,7 @@ export function removeFramework(state: AllocatorState, id: string): void {
   const framework = requireFramework(state, id)
   for (let agent = 0; agent < state.agents.rowCount; agent += 1) releaseAllOnAgent(state, framework, agent)
   framework.isAdded = false
-  // The cache of `findClientRow` may hold a client of this framework.
+  // The cache of `clientRowByNames` may hold a client of this framework.
   state.lastClient = null
   framework.active = false
   framework.roles = new Set()
@@ -186,7 +186,7 @@ interface HeldResources extends ResourcesOnAgent {
 }
 
 /** Resources that a framework gives back: an unused offer, or those of an ended task. */
-export interface Recovery extends HeldResources {
+export interface ReturnedResources extends HeldResources {
   /** `Filters.refuse_seconds` of the DECLINE or ACCEPT, in ms. If absent, no filter is set. */
   readonly refuseMs?: number | undefined
   /** Whether the resources ran a task, instead of being on offer. */
@@ -209,10 +209,14 @@ export interface ArmedFilter {
  * that are already queued for that instant. Does nothing if the framework or the agent was removed. Throws if the
  * resources are not held. Queues nothing.
  */
-export function recoverResources(state: AllocatorState, nowMs: number, held: Recovery): { filter: ArmedFilter | null } {
+export function recoverResources(
+  state: AllocatorState,
+  nowMs: number,
+  held: ReturnedResources,
+): { filter: ArmedFilter | null } {
   const agent = findAgentRow(state, held.agent)
   if (agent === undefined || held.resources.length === 0) return { filter: null }
-  const client = findClientRow(state, held.framework, held.role)
+  const client = clientRowByNames(state, held.framework, held.role)
   if (client < 0) return { filter: null }
   const amounts = toAmounts(state, held.resources)
   const holding = findHolding(state, agent, client, CHARGED)

@@ -2,7 +2,7 @@
 import { type Result, err, ok } from '#base/result.ts'
 import { type CodedError, coded } from '#model/errors/coded.ts'
 import { errorText } from '#model/errors/text.ts'
-import { type Resources, countRanges, parseResources } from '#model/resources.ts'
+import { type Resources, sizeOfRanges, parseResources } from '#model/resources.ts'
 
 /** Thousandths by name; ranges count 1000 per element. A missing name means 0, but in quota limits no limit. */
 export type Quantities = ReadonlyMap<string, number>
@@ -32,7 +32,7 @@ export function quantitiesOf(text: string): Quantities {
 export function amountIn(resources: Resources, name: string): number {
   let sum = 0
   for (const entry of resources) {
-    if (entry.name === name) sum += entry.ranges ? countRanges(entry.ranges) * 1000 : entry.milli
+    if (entry.name === name) sum += entry.ranges ? sizeOfRanges(entry.ranges) * 1000 : entry.milli
   }
   return sum
 }

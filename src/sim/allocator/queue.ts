@@ -18,7 +18,7 @@ function addCandidate(state: AllocatorState, agent: number): void {
 }
 
 /** Returns the candidate agents in the order of queueing, and empties the list. */
-export function takeCandidates(state: AllocatorState): readonly number[] {
+export function takeQueuedAgents(state: AllocatorState): readonly number[] {
   const taken = state.candidates
   state.candidates = []
   for (const agent of taken) state.agents.candidate[agent] = 0

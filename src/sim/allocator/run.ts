@@ -16,10 +16,10 @@ import { isEmptyRow } from './amounts.ts'
 import { isAgentExcluded } from './constraints.ts'
 import { FilterLookup } from './filterLookup.ts'
 import { CHARGED, holdResources } from './holdings.ts'
-import { RunDecisions, finishPlan, offeredResources, noteSkippedFrameworks, noteRefusal } from './decisions.ts'
+import { RunDecisions, finishPlan, offeredResources, noteInactiveAndSuppressed, noteRefusal } from './decisions.ts'
 import type { AllocationPlan, Verdict } from './plan.ts'
-import { takeCandidates } from './queue.ts'
-import { countGrantTowardsQuota, makeRunQuotaState, computeUnmetGuarantee } from './runQuota.ts'
+import { takeQueuedAgents } from './queue.ts'
+import { countGrantTowardsQuota, makeRunQuotaState, updateUnmetGuarantee } from './runQuota.ts'
 import { liveOrder, sortedRows, sortIfNeeded } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
@@ -69,7 +69,7 @@ function sortAll(state: AllocatorState): void {
 /** Queued agents that are active and whitelisted. */
 function takeOfferableAgents(state: AllocatorState): number[] {
   const { agents, whitelist } = state
-  return takeCandidates(state).filter(
+  return takeQueuedAgents(state).filter(
     (agent) => agents.active[agent] === 1 && (whitelist === null || whitelist.has(agents.hostname[agent] as string)),
   )
 }
@@ -91,11 +91,11 @@ function serveAgent(run: Run, agent: number, stage: 1 | 2): void {
     const { quota } = roleState
     if (stage === 1) {
       if (!quota?.hasGuarantees) continue
-      const isGuaranteeUnmet = computeUnmetGuarantee(visit, role, quota) // Stores the missing amounts in the visit.
+      const isGuaranteeUnmet = updateUnmetGuarantee(visit, role, quota) // Stores the missing amounts in the visit.
       if (!isGuaranteeUnmet) continue
     }
     beginVisit(state, visit, agent, role)
-    if (stage === 2) noteSkippedFrameworks(state, run.decisions, visit, roleState)
+    if (stage === 2) noteInactiveAndSuppressed(state, run.decisions, visit, roleState)
     serveRole(run, roleState)
     if (isAgentEmpty(state, agent)) return
   }
@@ -128,7 +128,7 @@ function serveClient(run: Run, client: number, indexInOrder: number): 'roleIsDon
     return verdict === 'NothingAllocatable' ? 'roleIsDone' : 'nextClient'
   }
   grant(run, client, indexInOrder)
-  const isGuaranteeMet = visit.stage === 1 && !computeUnmetGuarantee(visit, visit.role, visit.quota)
+  const isGuaranteeMet = visit.stage === 1 && !updateUnmetGuarantee(visit, visit.role, visit.quota)
   if (isGuaranteeMet) return 'roleIsDone'
   beginVisit(state, visit, visit.agent, visit.role) // Reads what the grant has left free.
   return 'nextClient'

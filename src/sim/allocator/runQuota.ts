@@ -53,7 +53,7 @@ export function makeRunQuotaState(state: AllocatorState): RunQuotaState {
   let requiredHeadroom: number[] = Array.from({ length: width }, () => 0)
   state.roles.forEach((role, roleIndex) => {
     if (role.quota === null) return
-    const sums = plus(role.reserved, role.plainHeld, width)
+    const sums = plus(role.reserved, role.unreservedHeld, width)
     consumed.set(roleIndex, sums)
     requiredHeadroom = plus(requiredHeadroom, minus(role.quota.guarantees, sums, width), width)
   })
@@ -63,7 +63,7 @@ export function makeRunQuotaState(state: AllocatorState): RunQuotaState {
 }
 
 /** Computes into `visit.unmet` the resources that the role's guarantee still lacks. Returns false if it lacks none. */
-export function computeUnmetGuarantee(visit: Visit, role: number, quota: Quota | null): boolean {
+export function updateUnmetGuarantee(visit: Visit, role: number, quota: Quota | null): boolean {
   const consumed = visit.runQuota.consumed.get(role) ?? []
   let lacks = false
   for (let col = 0; col < visit.unmet.length; col += 1) {

@@ -33,7 +33,7 @@ export function retainShape(state: AllocatorState, resources: Resources): number
 function addShape(state: AllocatorState, resources: Resources, text: string): number {
   const { shapes } = state
   const { plain, rest } = toAmounts(state, resources)
-  const shape = shapes.freeRows.pop() ?? appendRow(state)
+  const shape = shapes.unusedRows.pop() ?? appendRow(state)
   shapes.plain.set(plain, shape * state.width)
   shapes.rest[shape] = rest
   shapes.text[shape] = text
@@ -47,7 +47,7 @@ export function releaseShape(state: AllocatorState, shape: number): void {
   if (shapes.uses[shape] !== 0) return
   shapes.index.delete(shapes.text[shape] as string)
   shapes.rest[shape] = []
-  shapes.freeRows.push(shape)
+  shapes.unusedRows.push(shape)
   if (shapes.lastShape === shape) shapes.lastResources = null
 }
 

@@ -4,7 +4,7 @@ import {
   type Resources,
   addResources,
   containsResources,
-  countRanges,
+  sizeOfRanges,
   normalise,
   quantities,
   subtractResources,
@@ -42,7 +42,7 @@ function isAllocatable(resources: Resources, minima: ReadonlyMap<string, number>
   if (resources.length === 0) return false
   const amounts = new Map<string, number>()
   for (const entry of resources) {
-    const milli = entry.ranges ? countRanges(entry.ranges) * 1000 : entry.milli
+    const milli = entry.ranges ? sizeOfRanges(entry.ranges) * 1000 : entry.milli
     amounts.set(entry.name, (amounts.get(entry.name) ?? 0) + milli)
   }
   return minima.length === 0 || minima.some((m) => [...m].every(([name, milli]) => (amounts.get(name) ?? 0) >= milli))

@@ -63,10 +63,10 @@ export class AllocatorState {
   readonly names: string[] = []
   readonly columns = new Map<string, number>()
   readonly totals: ClusterTotals = makeTotals()
-  /** Cache of the last call of `findClientRow`. */
+  /** Cache of the last call of `clientRowByNames`. */
   lastClient: { readonly framework: string; readonly role: string; readonly client: number } | null = null
   /** Cache of the last call of `toAmounts`. */
-  lastSplit: { readonly resources: Resources; readonly amounts: Amounts } | null = null
+  lastAmounts: { readonly resources: Resources; readonly amounts: Amounts } | null = null
   readonly agents = new AgentTable()
   readonly clients = new ClientTable()
   /** What each client has been offered or uses on each agent. */
@@ -140,7 +140,7 @@ function widen(state: AllocatorState, newWidth: number): void {
   holdings.launchedPlain = withRowWidth(holdings.launchedPlain, width, newWidth)
   shapes.plain = withRowWidth(shapes.plain, width, newWidth)
   state.width = newWidth
-  state.lastSplit = null
+  state.lastAmounts = null
 }
 
 /** Row of a role; adds one for a new name. Rows are never removed. */
@@ -151,7 +151,15 @@ export function ensureRoleRow(state: AllocatorState, name: string): number {
   const ancestorRow = slash < 0 ? null : ensureRoleRow(state, name.slice(0, slash))
   const row = state.roles.length
   const topLevelRow = ancestorRow ?? row
-  state.roles.push({ name, topLevelRow, quota: null, sorter: null, reserved: [], plainHeld: [], launchedInSubtree: [] })
+  state.roles.push({
+    name,
+    topLevelRow,
+    quota: null,
+    sorter: null,
+    reserved: [],
+    unreservedHeld: [],
+    launchedInSubtree: [],
+  })
   state.roleIndex.set(name, row)
   return row
 }
@@ -187,7 +195,7 @@ export function ensureClientRow(state: AllocatorState, framework: FrameworkState
 }
 
 /** Like `ensureClientRow`, but by names, and -1 if the framework has not been added. Caches the last result. */
-export function findClientRow(state: AllocatorState, framework: string, role: string): number {
+export function clientRowByNames(state: AllocatorState, framework: string, role: string): number {
   const { lastClient } = state
   if (lastClient !== null && lastClient.framework === framework && lastClient.role === role) return lastClient.client
   const found = state.frameworkIndex.get(framework)

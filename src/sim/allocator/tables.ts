@@ -33,7 +33,7 @@ export interface AgentDomain {
 /** Agents by row. Rows of removed agents are reused. */
 export class AgentTable {
   rowCount = 0
-  freeRows: number[] = []
+  unusedRows: number[] = []
   /** Row by agent id. */
   readonly index = new Map<string, number>()
   id: string[] = []
@@ -125,8 +125,8 @@ export interface RoleState {
   /** The scalars that are reserved for the role, whether held or free. */
   reserved: number[]
   /** The plain resources that the role's clients hold. */
-  plainHeld: number[]
-  /** The part of `plainHeld` that runs tasks. */
+  unreservedHeld: number[]
+  /** The part of `unreservedHeld` that runs tasks. */
   launchedInSubtree: number[]
 }
 
@@ -199,7 +199,7 @@ export class FilterEntryTable {
 /** A shape is a distinct set of refused resources, such as `cpus:1;mem:64`. Filters with equal sets share one row. */
 export class ShapeTable {
   rowCount = 0
-  freeRows: number[] = []
+  unusedRows: number[] = []
   /** Row by `text`, which is the formatted resources. */
   readonly index = new Map<string, number>()
   text: string[] = []

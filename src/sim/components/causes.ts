@@ -6,10 +6,10 @@ import type { Api } from '../kernel/definition.ts'
 type Writer = Pick<Api<object>, 'recordPoint' | 'recordsSeries' | 'focus'>
 
 /** A run that only tries a fix (its `focus` has a `serving` target) records no causes, because nobody reads them. */
-export function recordsCauses({ recordsSeries, focus }: Writer): boolean {
+export function isRecordingCauses({ recordsSeries, focus }: Writer): boolean {
   return recordsSeries && (focus === null || focus.serving < 0)
 }
 
 export function recordCause(api: Writer, point: CausePoint): void {
-  if (recordsCauses(api)) api.recordPoint(causesSeries(), 1, point)
+  if (isRecordingCauses(api)) api.recordPoint(causesSeries(), 1, point)
 }

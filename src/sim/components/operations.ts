@@ -42,7 +42,7 @@ export function beforeAndAfter(operation: Conversion): BeforeAndAfter {
 }
 
 /** Dynamic reservations and volumes in an agent's checkpoint after an operation. */
-export function checkpointedAfter(reserved: Resources, { from, to }: BeforeAndAfter): Resources {
+export function reservationsAfter(reserved: Resources, { from, to }: BeforeAndAfter): Resources {
   const added = to.filter(({ role }) => role !== '*') // Unreserved resources are not checkpointed.
   return addResources(subtractResources(reserved, from), added)
 }

@@ -42,7 +42,7 @@ export function startDriver(
 }
 
 /** Arms the timer of a framework that leaves at a given time. */
-export function scheduleStop(api: SchedulerApi, stopAtMs: number | null): void {
+export function scheduleTeardown(api: SchedulerApi, stopAtMs: number | null): void {
   if (stopAtMs !== null && stopAtMs >= api.now) api.startTimer('stopAt', stopAtMs - api.now)
 }
 

@@ -4,7 +4,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { nextUuid, type RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { BulkApi, type Machine } from './bulk.ts'
+import { BulkApi, type MachineHandle } from './bulk.ts'
 import type { AllocationEntry, Api, TimerOptions, Focus, ProcessPlan, SimEvent, TaskEntry } from './definition.ts'
 import { armTimer, cancelTimer, stepInstance } from './machines.ts'
 import { sendMessage } from './network.ts'
@@ -97,7 +97,7 @@ class MachineApi implements Api<object> {
     return this.machineInProcess(id) !== undefined
   }
 
-  machine(id: string): Machine | null {
+  machine(id: string): MachineHandle | null {
     return this.machineInProcess(id) ?? null
   }
 

@@ -8,7 +8,7 @@
  *    array instead of a hash map. Each family of similar names has one array, in which the caller chooses the index.
  */
 import type { SimEvent } from './definition.ts'
-import { armAnonymous, cancelTimer, stepInstance } from './machines.ts'
+import { armAnonymousTimer, cancelTimer, stepInstance } from './machines.ts'
 import { removeInstance } from './processes.ts'
 import type { Sim } from './sim.ts'
 import { spawnAnonymous } from './spawn.ts'
@@ -16,7 +16,7 @@ import type { Instance, Timer } from './world.ts'
 import { addName, findNameId } from './numberedNames.ts'
 
 /** Handle of a state machine. It is the kernel's own `Instance`, with a type that hides the internal fields. */
-export interface Machine {
+export interface MachineHandle {
   readonly id: string
   /** Dotted path of the active state. */
   readonly state: { readonly value: string }
@@ -40,23 +40,23 @@ export class BulkApi {
   }
 
   /** Starts a child machine of the caller's component. `master/offer:O` and 7 give it the id `master/offer:O7`. */
-  spawn(kind: string, idPrefix: string, index: number, input: unknown): Machine {
+  spawn(kind: string, idPrefix: string, index: number, input: unknown): MachineHandle {
     const component = this.caller.ownerInstance ?? this.caller
     return spawnAnonymous(this.sim, kind, idPrefix, index, component, input)
   }
 
   /** Makes a machine handle an event immediately. Returns false if it was removed or ignored the event. */
-  step(machine: Machine, event: SimEvent): boolean {
+  step(machine: MachineHandle, event: SimEvent): boolean {
     return !machine.gone && stepInstance(this.sim, machine as Instance, event)
   }
 
-  remove(machine: Machine): void {
+  remove(machine: MachineHandle): void {
     if (!machine.gone) removeInstance(this.sim, machine as Instance)
   }
 
   /** Sends `event` to the caller after the delay. `nameId` comes from `findNameId` or `addName`. */
   startTimer(nameId: number, delayMs: number, event: SimEvent): AnonymousTimer {
-    return armAnonymous(this.sim, this.caller, nameId, delayMs, event)
+    return armAnonymousTimer(this.sim, this.caller, nameId, delayMs, event)
   }
 
   cancelTimer(timer: AnonymousTimer): void {

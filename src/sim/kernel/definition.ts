@@ -20,7 +20,7 @@ import type { Role } from '#model/roles.ts'
 import type { Action, ActionName, ActionOf, Scenario } from '#model/scenario/types.ts'
 import type { TaskRecord } from '#model/trace/records.ts'
 import type { AnyStateMachine } from 'xstate'
-import type { BulkApi, Machine } from './bulk.ts'
+import type { BulkApi, MachineHandle } from './bulk.ts'
 
 /** What a machine receives: a message (`type` is its name), a timer, the end of a process, or a user's action. */
 export interface SimEvent {
@@ -139,7 +139,7 @@ export interface Api<Data, Sent = Bodies> {
   removeMachine(id: string): void
   hasMachine(id: string): boolean
   /** A reference to a machine of this process, to read its state without a look-up by id. */
-  machine(id: string): Machine | null
+  machine(id: string): MachineHandle | null
   /** The state of a machine of this process, such as `connected.active`; null if there is no such machine. */
   stateOf(id: string): string | null
   contextOf(id: string): object | null

@@ -49,7 +49,7 @@ function declare(handler: object, types: Iterable<string>): void {
 }
 
 /** Gives `wrapper` the declared events of the effect that it calls. */
-export function withEventsOf<A>(effect: Effect<A>, wrapper: Effect<A>): Effect<A> {
+export function withSameEventTypes<A>(effect: Effect<A>, wrapper: Effect<A>): Effect<A> {
   const types = declaredEvents(effect)
   if (types) declare(wrapper, types)
   return wrapper

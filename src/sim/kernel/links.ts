@@ -5,7 +5,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import type { Span } from '#model/scenario/types.ts'
-import { namesComponent } from '#model/roles.ts'
+import { matchesComponent } from '#model/roles.ts'
 import { hostOf, type Sim } from './sim.ts'
 import type { MessageFault, Pair } from './world.ts'
 
@@ -56,8 +56,8 @@ export function consumeFault(sim: Sim, from: string, to: string, name: string): 
   if (rules.length === 0) return null
   const index = rules.findIndex(
     (rule) =>
-      namesComponent(rule.from, from) &&
-      namesComponent(rule.to, to) &&
+      matchesComponent(rule.from, from) &&
+      matchesComponent(rule.to, to) &&
       (rule.name === null || rule.name === name) &&
       rule.messagesLeft > 0,
   )

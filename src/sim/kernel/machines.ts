@@ -104,8 +104,14 @@ export function armTimer(
  * Starts a timer that is not listed in `instance.timers`; the caller keeps the result to cancel it. Such timers are
  * only counted, so that they can be subtracted from `world.foregroundEntries` if the instance is removed.
  */
-export function armAnonymous(sim: Sim, instance: Instance, nameId: number, delayMs: number, event: SimEvent): Timer {
-  instance.anonymousTimers += 1
+export function armAnonymousTimer(
+  sim: Sim,
+  instance: Instance,
+  nameId: number,
+  delayMs: number,
+  event: SimEvent,
+): Timer {
+  instance.unnamedTimerCount += 1
   return enqueueTimer(sim, instance, nameId, delayMs, event)
 }
 
@@ -130,7 +136,7 @@ function enqueueTimer(
 /** Stops a running timer, and returns the index of the record that says so. */
 function endTimer({ world, recorder }: Sim, timer: Timer, how: 'cancelled' | 'fired', cause: number): number {
   timer.live = false // A cancelled timer stays in the queue, and `fireTimer` ignores it.
-  if (timer.name === null) timer.instance.anonymousTimers -= 1
+  if (timer.name === null) timer.instance.unnamedTimerCount -= 1
   else timer.instance.timers?.delete(timer.name)
   if (!timer.isBackground) world.foregroundEntries -= 1 // `addToQueue` has counted it.
   return recorder.timer(world.now, timer.instance.nameId, timer.nameId, how, timer.at, cause)

@@ -20,7 +20,7 @@ const NEVER_ARRIVES = Number.NaN
 
 export function sendMessage(sim: Sim, from: Instance, to: string, name: string, body: unknown): void {
   // A message is identified by its sender and a serial number. The mailbox caches the counter, to save a look-up.
-  const counter = from.mail?.sent ?? sentCounterOf(sim.world, from.id)
+  const counter = from.mail?.sentCounter ?? sentCounterOf(sim.world, from.id)
   counter.count += 1
   const serial = counter.count
   const route = routeOf(sim, from, to, name)

@@ -64,7 +64,7 @@ export function removeInstance(sim: Sim, instance: Instance): void {
  * `foregroundEntries`, the queued events that keep the run from ending. Background timers were never counted.
  */
 function abandonTimers(world: World, instance: Instance): void {
-  world.foregroundEntries -= instance.anonymousTimers // The number of timers without a name; `timers` has the others.
+  world.foregroundEntries -= instance.unnamedTimerCount // The number of timers without a name; `timers` has the others.
   if (!instance.timers) return
   for (const timer of instance.timers.values()) if (!timer.isBackground) world.foregroundEntries -= 1
   instance.timers = null

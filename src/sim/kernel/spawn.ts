@@ -40,7 +40,15 @@ function setUpComponent(sim: Sim, instance: Instance, serviceMs: number): void {
   instance.ownerInstance = instance
   const sent = sentCounterOf(sim.world, instance.id) // The count of sent messages continues after a restart.
   const role = componentRole(sim, instance.id) // Its part in the protocol, such as `agent`; not a Mesos role.
-  instance.mail = { role, sent, serviceMs, busyWith: null, inbox: null, [LAST_ROUTE]: null, [ROUTE_BY_NAME]: null }
+  instance.mail = {
+    role,
+    sentCounter: sent,
+    serviceMs,
+    busyWith: null,
+    inbox: null,
+    [LAST_ROUTE]: null,
+    [ROUTE_BY_NAME]: null,
+  }
 }
 
 /**
@@ -108,7 +116,7 @@ function newInstance(
     timers: null,
     indexInProcess: -1, // Set by `registerAndEnter`, for a child machine.
     isAnonymous: false,
-    anonymousTimers: 0,
+    unnamedTimerCount: 0,
   }
 }
 

@@ -93,7 +93,7 @@ export interface Instance {
   /** Running timers that have a name; null until the first one. */
   timers: Map<string, Timer> | null
   /** Number of running timers whose `name` is null. */
-  anonymousTimers: number
+  unnamedTimerCount: number
   /** Index in `Process.childMachines`; -1 for a component. */
   indexInProcess: number
   /** Whether the machine was removed. */
@@ -112,7 +112,7 @@ export interface Mailbox {
   /** The sort of component, such as `agent`; not a Mesos role. */
   readonly role: Role
   /** Number of messages ever sent under the component's id, also by earlier processes. */
-  readonly sent: SentCounter
+  readonly sentCounter: SentCounter
   /** Time that the component takes for each message. */
   readonly serviceMs: number
   /** Id of the message that is being handled; later ones wait in the inbox. */
@@ -197,7 +197,7 @@ export interface Flight extends Queued {
   /** The message goes to the component that has the receiver's id on arrival. */
   readonly route: Route
   readonly body: unknown
-  /** Ordinal of its `sent` record. */
+  /** Ordinal of its `sentCounter` record. */
   readonly sentOrdinal: number
   /** `route.step`, with `'offer'` resolved to a number. */
   readonly step: number

@@ -17,7 +17,7 @@ import { compareWith } from '../compare/comparing.ts'
 import { beginLesson, endLesson } from '../learning/lessonOpening.ts'
 import { sameDocument } from '../links/opening.ts'
 import { isLive } from '../live/live.ts'
-import { randomWorkspaceId, markImported } from '../session/branches.ts'
+import { randomStorageId, markImported } from '../session/branches.ts'
 import type { OpenPanels } from '../session/openPanels.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { type Draft, listDrafts, loadDraft } from './draftStorage.ts'
@@ -51,7 +51,7 @@ export async function openDraft(app: App, draft: Draft, part: number | null): Pr
 }
 
 /** `edition` counts the saves. `isImported` marks an imported scenario, which must stay out of the page's URL. */
-function newDraft({ store }: App, lesson: Lesson, id = randomWorkspaceId()): Draft {
+function newDraft({ store }: App, lesson: Lesson, id = randomStorageId()): Draft {
   const isImported = store.getState().isImported === true
   return { id, edition: 0, savedAtMs: 0, lesson, isImported }
 }
@@ -118,7 +118,7 @@ export async function presentDraft(app: App): Promise<void> {
 export function previewLesson(app: App, lesson: Lesson, part: number): void {
   showRunInEditor(app, lesson.scenario, 'detached')
   app.panels.setState({ editor: 'preview', dialog: null })
-  beginLesson(app, lesson, { part, keepRun: true })
+  beginLesson(app, lesson, { part, keepWorkspace: true })
 }
 
 /** Closes the player, whereupon `onPanelsChange` returns the editor to 'writing'. */

@@ -10,7 +10,7 @@ import type { Lesson, Subject } from '#model/lesson/document.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { App } from '../app.ts'
 import { failureOf } from '../persistence/failure.ts'
-import { randomWorkspaceId } from '../session/branches.ts'
+import { randomStorageId } from '../session/branches.ts'
 import { type Draft, saveDraft } from './draftStorage.ts'
 
 const MAX_UNDO = 200
@@ -98,7 +98,7 @@ export function saveOpenDraft(app: App): void {
     const isSuperseded = latest !== draft && latest?.id === draft.id
     if (isSuperseded) return
     const storage = await openStorage()
-    const idOnConflict = randomWorkspaceId()
+    const idOnConflict = randomStorageId()
     const saved = await saveDraft(storage, withStoredEdition(app, draft), idOnConflict)
     editor.lastSaved.set(draft.id, saved)
     setSaveStatus('saved')

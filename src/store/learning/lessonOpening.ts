@@ -81,7 +81,7 @@ export interface PlayOptions {
   /** Index of the part (page) to open; the exercises before it are solved automatically. */
   readonly part?: number
   /** Stays in the open workspace, instead of opening the lesson's scenario in a new one. */
-  readonly keepRun?: boolean
+  readonly keepWorkspace?: boolean
 }
 
 /** Opens a lesson's scenario and goes to a part. If the scenario is invalid, returns its errors instead. */
@@ -90,7 +90,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
   const part = Math.max(0, Math.min(options.part ?? 0, lesson.parts.length - 1))
   const { lang, view: viewBefore, settings } = store.getState()
   intents.setPlaying(false)
-  if (!options.keepRun) {
+  if (!options.keepWorkspace) {
     const name = documentText(lesson.title, lang)
     const issues = intents.openDocument(lesson.scenario, { name, base: null }) // Based on no built-in scenario.
     if (issues.length > 0) return issues
@@ -120,7 +120,7 @@ export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
   const { lessons } = learnerProgressStore(app).getState()
   const { run: workspace, reached: partsReached = 1 } = lessons[lesson.id ?? ''] ?? {}
   const wasReopened = workspace !== undefined && (await openStoredWorkspace(app.opener, workspace))
-  beginLesson(app, lesson, { part: partsReached - 1, keepRun: wasReopened && isLessonScenarioOpen(app, lesson) })
+  beginLesson(app, lesson, { part: partsReached - 1, keepWorkspace: wasReopened && isLessonScenarioOpen(app, lesson) })
 }
 
 export function endLesson(app: App): void {

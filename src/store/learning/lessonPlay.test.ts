@@ -166,7 +166,7 @@ it.each(['workspace', 'link'])(
     const stored = { ...user.document, actions }
     user.app.intents.openDocument(stored, { name: 'stored', base: null })
     if (source === 'link') void playLessonOnOpenRun(user.app, SAYING_NO, last)
-    else beginLesson(user.app, SAYING_NO, { part: last, keepRun: true })
+    else beginLesson(user.app, SAYING_NO, { part: last, keepWorkspace: true })
     await settle()
     expect(user.progress.partPositions[last].stop).not.toBeNull()
     expect(position(user)).toMatchObject({ part: last, ...user.progress.partPositions[last].stop })

@@ -40,7 +40,7 @@ export async function playLinkedLesson(
   const lessonToPlay = openLesson && sameJson(openLesson, lesson) ? openLesson : lesson
   const part = link.lesson?.part ?? 0
   if (positionReached) await playLessonOnOpenRun(app, lessonToPlay, part)
-  else beginLesson(app, lessonToPlay, { part, keepRun: true })
+  else beginLesson(app, lessonToPlay, { part, keepWorkspace: true })
 }
 
 /** A custom lesson is kept in the URL, so a URL without it ends it. A built-in lesson is not, and goes on. */
@@ -52,7 +52,7 @@ function endLessonOfPreviousUrl(app: App): void {
 async function lessonIn(app: App, { lesson, briefing, position, scenario }: DecodedLink): Promise<Lesson | null> {
   if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
   const { source } = lesson
-  if (typeof source !== 'string') return readOrReport(app, source, null)
+  if (typeof source !== 'string') return readLessonOrReport(app, source, null)
   const builtIn = await loadLesson(source)
   if (!builtIn) app.intents.notify({ key: 'notice.link.unknownLesson', params: { about: source }, tone: 'error' })
   return builtIn
@@ -65,7 +65,7 @@ async function lessonIn(app: App, { lesson, briefing, position, scenario }: Deco
 export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number): Promise<void> {
   const { store, panels, intents } = app
   const { cursor, selection, view } = store.getState()
-  beginLesson(app, lesson, { part, keepRun: true })
+  beginLesson(app, lesson, { part, keepWorkspace: true })
   await goToPart(app, panels.getState().part) // `beginLesson` has limited `part` to the lesson's length.
   if (panels.getState().lesson !== lesson) return // The user has left the lesson meanwhile.
   intents.setView(view)
@@ -96,7 +96,7 @@ export function isLessonText(text: string): boolean {
 }
 
 export async function playLessonFile(app: App, text: string, name: string): Promise<void> {
-  const lesson = await readOrReport(app, text, name)
+  const lesson = await readLessonOrReport(app, text, name)
   if (!lesson) return
   const scenarioErrors = beginLesson(app, lesson)
   // A file may be private, and a scenario that is marked as imported is never written to the URL.
@@ -114,7 +114,11 @@ export async function readLessonInput(input: unknown): Promise<Result<Lesson, re
 }
 
 /** Parses a lesson, or shows its errors in a notice and returns null. `name`: the file name; null for a link. */
-export async function readOrReport({ intents }: App, input: unknown, name: string | null): Promise<Lesson | null> {
+export async function readLessonOrReport(
+  { intents }: App,
+  input: unknown,
+  name: string | null,
+): Promise<Lesson | null> {
   const read = await readLessonInput(input)
   if (read.ok) return read.value
   const key = name === null ? 'notice.link.lesson' : 'notice.import.lesson'

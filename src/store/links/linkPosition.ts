@@ -4,7 +4,7 @@
  */
 import { type LinkPosition, UNTIMED } from '#model/link/types.ts'
 import { loadCodec } from './codec.ts'
-import { currentBranch, cursorAtRecord, isReplaying } from '../session/session.ts'
+import { currentBranch, cursorAtRecord, isAwaitingLink } from '../session/session.ts'
 import { type Opener, waitForSession } from './opening.ts'
 
 /** Shows a notice if the record has moved or no longer exists. Gives up if the user leaves the run or stops the wait. */
@@ -13,9 +13,9 @@ export async function seekToLinkPosition({ writer, intents }: Opener, position: 
   const branchId = writer.session.current
   const hasLeftBranch = (): boolean => writer.session.current !== branchId || !writer.session.branches[branchId]
   const findRecord = () => (hasLeftBranch() ? null : locateInBranch(currentBranch(writer.session), position))
-  const isCancelled = (): boolean => hasLeftBranch() || !isReplaying(writer.session)
+  const isCancelled = (): boolean => hasLeftBranch() || !isAwaitingLink(writer.session)
   if (findRecord() === null) {
-    // While `awaitedLinkOrdinal` is set, the worker simulates up to that record and `isReplaying` is true.
+    // While `awaitedLinkOrdinal` is set, the worker simulates up to that record and `isAwaitingLink` is true.
     writer.set({ awaitedLinkOrdinal: position.ordinal })
     await waitForSession(writer, () => isCancelled() || findRecord() !== null)
     const wasCancelled = isCancelled()

@@ -1,6 +1,6 @@
 /** Gives lazy access to the stored workspaces (scenarios with the user's changes), and reports storage problems. */
 import { once } from '#base/once.ts'
-import { randomWorkspaceId } from '../session/branches.ts'
+import { randomStorageId } from '../session/branches.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import type { Notice } from '../session/session.ts'
@@ -43,7 +43,7 @@ export function makePersistence(writer: SessionWriter, panels: OpenPanelsStore, 
   const entries = once(() => import('./indexedDb.ts').then((it) => options.entryStorage ?? it.indexedDbStorage(window)))
   const loadWorkspaceStore = async (): Promise<WorkspaceStore> => {
     const [{ WorkspaceStore }, entryStorage] = await Promise.all([import('./workspaceStore.ts'), entries()])
-    return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId: randomWorkspaceId, reportProblem })
+    return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId: randomStorageId, reportProblem })
   }
   return {
     workspaceStore: once(loadWorkspaceStore),

@@ -63,7 +63,7 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
   return ifValid(document, (parsed) => {
     const branch = createBranch('b0', name, parsed)
     replaceBranches(writer, branch, {
-      workspace: randomWorkspaceId(),
+      workspace: randomStorageId(),
       branchIds: [branch.id],
       view: viewForNewScenario(writer.session),
       cursor,
@@ -83,7 +83,7 @@ function viewForNewScenario({ view }: Session): Session['view'] {
 
 /** Closes all branches, loads the state of a new or saved workspace, and starts to simulate its branch `shown`. */
 export function replaceBranches(writer: SessionWriter, shown: Branch, workspaceState: Partial<Session>): void {
-  for (const id of writer.session.branchIds) writer.close(id)
+  for (const id of writer.session.branchIds) writer.closeInWorker(id)
   const branch = { ...shown, epoch: writer.nextEpoch() }
   writer.set({
     ...PAUSED_AND_DESELECTED,
@@ -123,7 +123,7 @@ export function replaceDocument(writer: SessionWriter, branch: Branch, document:
 }
 
 /** The id is random, so that it is unique across browser tabs. */
-export function randomWorkspaceId(): string {
+export function randomStorageId(): string {
   return [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join('')
 }
 

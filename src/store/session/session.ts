@@ -148,7 +148,7 @@ export function makeSession(initial: Session): SessionStore {
 }
 
 /** Whether the worker is still simulating up to the record that a link points at. */
-export function isReplaying({ awaitedLinkOrdinal }: Session): boolean {
+export function isAwaitingLink({ awaitedLinkOrdinal }: Session): boolean {
   return typeof awaitedLinkOrdinal === 'number'
 }
 

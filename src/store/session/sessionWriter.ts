@@ -61,7 +61,7 @@ export class SessionWriter {
     this.lookAhead.update()
   }
 
-  close(id: string): void {
+  closeInWorker(id: string): void {
     this.client().close(id)
   }
 

@@ -66,7 +66,7 @@ export function closeBranch(writer: SessionWriter, id: string, reopenedBy: Direc
   const { [id]: _closed, ...others } = writer.session.branches
   writer.set({ branches: others, branchIds: otherIds })
   // The simulation worker and the page both drop the branch's run. It is simulated again if the branch is reopened.
-  writer.close(id)
+  writer.closeInWorker(id)
   const withoutRun = { epoch: NOT_SENT_TO_WORKER, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
   const closed = { ...branch, ...withoutRun, cursor: id === current ? cursor : branch.cursor }
   pushBranchStep(writer, reopenedBy, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })

@@ -9,7 +9,7 @@
 import type { Halt } from '#model/protocol.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { SessionWriter } from './sessionWriter.ts'
-import { type Branch, type Cursor, isReplaying } from './session.ts'
+import { type Branch, type Cursor, isAwaitingLink } from './session.ts'
 import type { SimHandlers } from '../simulator/simClient.ts'
 
 export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
@@ -54,7 +54,7 @@ function onProgress(writer: SessionWriter, branchId: string, simulatedUntilMs: n
   if (branchId !== current) return writer.setBranch(branchId, branch)
   const opening = writer.session.opening && branch.trace.count === 0
   // A shared link may give the cursor an ordinal but no time, so it is left alone while the run replays up to there.
-  const aligned = isReplaying(writer.session) ? cursor : alignCursor(branch, cursor)
+  const aligned = isAwaitingLink(writer.session) ? cursor : alignCursor(branch, cursor)
   writer.set({ branches: { ...branches, [branchId]: branch }, opening, cursor: aligned })
   if (aligned !== cursor && aligned.ordinal > branch.seen) writer.setBranch(branchId, { seen: aligned.ordinal })
   writer.lookAhead.onWorkerProgress() // May ask the worker to simulate further.

@@ -223,7 +223,7 @@ export class SimClient {
   private prebuilt: FirstRecords | null = null
 
   /** Keeps the prebuilt records for the first run, and delays the worker's start until `ready`. */
-  startWith(prebuilt: FirstRecords, ready: Promise<unknown>): void {
+  startWithPrebuilt(prebuilt: FirstRecords, ready: Promise<unknown>): void {
     this.prebuilt = prebuilt
     const start = (): void => {
       if (!this.worker) this.start()

@@ -3,7 +3,7 @@
  * (an episode of the run). While playback rests, it suggests experiments, such as "crash an agent".
  */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
-import { isReplaying } from '#store/session/session.ts'
+import { isAwaitingLink } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useCaptionAtCursor } from '../diagram/useOverview.ts'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
@@ -54,7 +54,7 @@ function TextAtCursor(): ReactNode {
 export function Caption(): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
   const fromDiagram = useDiagramCaption()
-  const isRunLoading = useSession((session) => session.opening || isReplaying(session))
+  const isRunLoading = useSession((session) => session.opening || isAwaitingLink(session))
   const text = fromDiagram ? <Text {...fromDiagram} /> : <TextAtCursor />
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action

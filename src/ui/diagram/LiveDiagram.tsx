@@ -7,7 +7,7 @@
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
-import { isReplaying } from '#store/session/session.ts'
+import { isAwaitingLink } from '#store/session/session.ts'
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { type CaptionState, usePublishedCaption } from '../caption/captionState.ts'
@@ -58,7 +58,7 @@ export function LiveDiagram(): ReactNode {
   }
   const overviewCaption = isOverview && chapter ? captionedChapter(overview, chapter, position) : null
 
-  const isLoadingRun = useSession((session) => session.opening || isReplaying(session))
+  const isLoadingRun = useSession((session) => session.opening || isAwaitingLink(session))
   return (
     <div ref={element} className={styles.live} data-drawing>
       {isOverview ? (

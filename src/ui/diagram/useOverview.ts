@@ -4,7 +4,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
-import { currentBranch, isReplaying } from '#store/session/session.ts'
+import { currentBranch, isAwaitingLink } from '#store/session/session.ts'
 import { useStore } from 'zustand'
 import type { CaptionState } from '../caption/captionState.ts'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
@@ -19,7 +19,7 @@ export function useChaptersAt(record: number) {
   const hidesCauses = useHidesCauses()
   const { trace, scenario } = currentBranch(store.getState())
   const overview = overviewOf(trace, scenario, hidesCauses ? { ...words, hidesCauses } : words)
-  const wanted = useSession(isReplaying) ? -1 : record
+  const wanted = useSession(isAwaitingLink) ? -1 : record
   useRerenderOnRecordsUpTo(wanted)
   const ordinal = Math.min(wanted, trace.count - 1)
   return { overview, ordinal, chapters: overview.chaptersAt(ordinal) }

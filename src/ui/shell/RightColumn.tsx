@@ -5,7 +5,7 @@ import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/contex
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Apps, DockedPanel, ClusterColumn, ClusterPicture, Inspector } from './lazyComponents.tsx'
 import styles from './shell.module.css'
-import { isReplaying } from '#store/session/session.ts'
+import { isAwaitingLink } from '#store/session/session.ts'
 
 export function RightColumn(): ReactNode {
   const { t } = useWords()
@@ -15,7 +15,7 @@ export function RightColumn(): ReactNode {
   // `capacity` is the stored name of the cluster panel.
   const userShowsCluster = usePanel('capacity')
   // The run up to a link's moment arrives in many chunks; drawing the cluster for each would block the page.
-  const isClusterHidden = useSession(isReplaying)
+  const isClusterHidden = useSession(isAwaitingLink)
   // The lesson editor takes the left column, so the list of apps moves here.
   const isEditingLesson = useOpenPanels(({ editor }) => editor === 'writing')
   const inspector = (

@@ -5,7 +5,7 @@
  */
 import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { isLive, liveStore } from '#store/live/live.ts'
-import { isReplaying } from '#store/session/session.ts'
+import { isAwaitingLink } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useDock } from '../panels/inspect/dock/useDock.ts'
@@ -37,7 +37,7 @@ function BottomSheet({ isPhone }: { readonly isPhone: boolean }): ReactNode {
 /** The sequence diagram, or the concept figure (the DC/OS architecture as boxes). */
 function Figure(): ReactNode {
   const figure = useSession((session) => session.view.figure)
-  const isSimulatingToLink = useSession(isReplaying)
+  const isSimulatingToLink = useSession(isAwaitingLink)
   return (
     <div className={styles.stage}>
       {figure === 'concept' ? (

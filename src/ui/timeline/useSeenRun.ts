@@ -14,7 +14,7 @@ import type { Cursor } from '#derive/view.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
 import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
-import { currentBranch, isReplaying, type Session } from '#store/session/session.ts'
+import { currentBranch, isAwaitingLink, type Session } from '#store/session/session.ts'
 import { START_CURSOR } from '#store/session/sessionWriter.ts'
 import { panelChoice } from '#store/session/sidePanels.ts'
 import { useMemo } from 'react'
@@ -90,7 +90,7 @@ function useFurthest(): Cursor {
 /** Moves the current branch's furthest position up to the cursor, and returns it. */
 function updateFurthest(session: Session): Cursor {
   // After a shared link is opened, nothing is shown until the worker reaches the record that the link points at.
-  if (isReplaying(session)) return START_CURSOR
+  if (isAwaitingLink(session)) return START_CURSOR
   const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
   const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
   const previous = FURTHEST_BY_TRACE.get(trace)

@@ -1,7 +1,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import { DRIVER_PROCESSES } from '#derive/diagram/sourceNames.ts'
-import type { ExportFormat } from '#derive/text/dialects.ts'
+import type { ExportFormat } from '#derive/text/diagramSyntax.ts'
 import { frameworkName } from '#derive/text/names.ts'
 import { type Participant, SHOWN_AGENTS } from '#derive/text/participants.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'

@@ -5,7 +5,7 @@
 import { popDue, pushDue } from '#base/heap.ts'
 import { type RngState, makeRng } from '#base/rng.ts'
 import { expireFilter } from '#sim/allocator/filters.ts'
-import { type Recovery, recoverResources } from '#sim/allocator/frameworks.ts'
+import { type ReturnedResources, recoverResources } from '#sim/allocator/frameworks.ts'
 import type { Grant } from '#sim/allocator/plan.ts'
 import { queueBatch } from '#sim/allocator/queue.ts'
 import { runAllocation } from '#sim/allocator/run.ts'
@@ -81,7 +81,7 @@ export function advance(harness: Harness, ms: number): void {
 }
 
 /** Returns resources to the allocator, and arms the timer of the resulting filter. */
-export function returnResources(harness: Harness, recovery: Recovery): void {
+export function returnResources(harness: Harness, recovery: ReturnedResources): void {
   const { filter } = recoverResources(harness.state, harness.nowMs, recovery)
   if (filter) arm(harness, filter.untilMs, () => expireFilter(harness.state, filter.id))
 }

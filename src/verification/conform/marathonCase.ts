@@ -7,7 +7,7 @@ import { type ClusterView, EMPTY_CLUSTER, answerPostApp } from '#model/marathon/
 import type { ErrorDetail } from '#model/marathon/errors.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { hostPorts } from '#model/marathon/task.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
+import { appJson } from '#model/marathon/write.ts'
 
 export interface CaseResult {
   readonly name: string
@@ -71,7 +71,7 @@ function runCase(expected: Fields, text: string, cluster: ClusterView): string |
 function appDifference(expect: Fields, app: App): string | null {
   const { backoffSeconds, backoffFactor, maxLaunchDelaySeconds } = app
   const actual: Fields = {
-    ...normalisedApp(app),
+    ...appJson(app),
     hostPorts: hostPorts(app),
     backoff: { backoffSeconds, backoffFactor, maxLaunchDelaySeconds },
   }

@@ -58,7 +58,7 @@ export function proposeChanges(problem: WaitProblem): readonly Change[] {
   if (why === 'NotDeployed') return how === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
   const causeProposers = PROPOSERS_BY_CAUSE[`${why}.${how}`] ?? PROPOSERS_BY_CAUSE[why] ?? []
   const proposers = [failureFixes, repairs, restartAsNewFramework, forceLockedRequest, ...causeProposers]
-  const mayLackCapacity = problem.workload.awaitingOffer > 0 && !NOT_ABOUT_CAPACITY.has(why)
+  const mayLackCapacity = problem.workload.awaitingOfferCount > 0 && !NOT_ABOUT_CAPACITY.has(why)
   if (mayLackCapacity) proposers.push(...CAPACITY_PROPOSERS)
   if (mayLackCapacity && why !== 'HeldByOthers') proposers.push(stopHolders) // That cause proposes it already.
   return proposers.flatMap((propose) => propose(problem))

@@ -29,10 +29,10 @@ const COSTS = { fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
  */
 export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const { document, moment, workload } = problem
-  const { demand, awaitingOffer, kind, wanted, serving } = workload
-  if (!demand || awaitingOffer === 0) return []
+  const { demand, awaitingOfferCount, kind, wanted, serving } = workload
+  if (!demand || awaitingOfferCount === 0) return []
   // Instances of an older version may wait for an offer too, so the count is capped at what the app lacks.
-  const missingTasks = Math.min(awaitingOffer, Math.max(1, wanted - serving))
+  const missingTasks = Math.min(awaitingOfferCount, Math.max(1, wanted - serving))
   // The demand of a task group covers all of its tasks.
   const tasksPerGroup = demand.taskCount
   const missing = Math.ceil(missingTasks / tasksPerGroup)

@@ -39,7 +39,7 @@ export function releaseLeftovers(problem: WaitProblem): readonly Change[] {
   const hasLeftovers = explanation.facts.leftOn !== undefined
   if (!workload.demand || !hasLeftovers) return []
   const leftovers = leftoversOf(makeFitSearch(moment, workload, workload.demand))
-  const agentCount = Math.min(workload.awaitingOffer, MAX_AGENTS)
+  const agentCount = Math.min(workload.awaitingOfferCount, MAX_AGENTS)
   // Prefer the agents on which unreserving is enough, because no task has to end there.
   const withoutTasks = leftovers.filter(({ frameworks }) => frameworks.length === 0).slice(0, agentCount)
   if (withoutTasks.length > 0) {

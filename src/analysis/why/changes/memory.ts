@@ -93,6 +93,6 @@ function withHigherRequests(problem: WaitProblem, overuses: readonly Overuse[]):
   const withoutLimit = overuses.filter(({ hasLimit }) => !hasLimit)
   const addedMb = withoutLimit.reduce((sum, { usedMb, requestedMb }) => sum + withMargin(usedMb) - requestedMb, 0)
   const larger = demand && { ...demand, scalars: { ...demand.scalars, mem: demand.scalars.mem + addedMb * 1000 } }
-  const workload = { ...problem.workload, demand: larger, awaitingOffer: wanted, serving: 0, placedOn: [] }
+  const workload = { ...problem.workload, demand: larger, awaitingOfferCount: wanted, serving: 0, placedOn: [] }
   return { ...problem, workload }
 }

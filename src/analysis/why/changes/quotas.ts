@@ -30,7 +30,7 @@ function formatAmounts(amounts: Amounts): string {
 
 /** What all instances that wait for an offer need of a resource. */
 function awaitedMilli({ workload }: WaitProblem, resource: string): number {
-  return (workload.demand?.scalars[resource as keyof Demand['scalars']] ?? 0) * workload.awaitingOffer
+  return (workload.demand?.scalars[resource as keyof Demand['scalars']] ?? 0) * workload.awaitingOfferCount
 }
 
 /** Raises the role's limits to what it uses plus what waits. This is also tried when the cause is a lack of room. */

@@ -144,7 +144,7 @@ function makeAgentsAvailable(problem: WaitProblem): readonly Change[] {
   const { moment, workload, document } = problem
   const agentsInUse = new Set(workload.placed.map(({ agent }) => agent))
   return agentSnapshots(moment, workload.framework, 'registered').flatMap(({ agent, availability }) => {
-    if (workload.awaitingOffer === 0 && !agentsInUse.has(agent)) return []
+    if (workload.awaitingOfferCount === 0 && !agentsInUse.has(agent)) return []
     if (availability === 'deactivated' || availability === 'draining')
       return [actionChange(problem, 'reactivateAgent', { do: 'reactivateAgent', agent })]
     if (availability === 'maintenance') return [cancelMaintenance(problem, agent)]
@@ -160,7 +160,7 @@ function makeAgentsAvailable(problem: WaitProblem): readonly Change[] {
 /** Restarts agents that were shut down; those marked gone cannot return. */
 function restartDepartedAgents(problem: WaitProblem): readonly Change[] {
   const { moment, workload } = problem
-  if (workload.awaitingOffer === 0) return []
+  if (workload.awaitingOfferCount === 0) return []
   return agentsStartedBy(moment).flatMap(({ id }) => {
     const { state } = stateInMaster(moment, 'agent', id)
     const isMarkedGone = state === 'markingGone' || state === 'gone'

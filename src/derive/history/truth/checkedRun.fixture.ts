@@ -91,7 +91,7 @@ function passedObstacles(moment: TraceMoment, before: readonly Checked[], now: r
 function falseWaits(end: TraceMoment, checked: readonly Checked[]): readonly string[] {
   return historyOf(end).workloads.flatMap((workload) => {
     const waits = lastingWaitsOf(end, workload)
-    return waits.flatMap(({ step: { why, seen }, fromMs, toMs }, k) => {
+    return waits.flatMap(({ step: { why, diagnosedAt: seen }, fromMs, toMs }, k) => {
       const found = checked.filter((one) => one.workload === workload && one.atMs >= fromMs && one.atMs < toMs)
       const isOneCause =
         found.every((one) => one.why === found[0]?.why) &&

@@ -3,7 +3,7 @@
  * request, the request was lost, or the simulator could not perform the action. An ordinal is the index of a trace
  * record, and `cursor` is the ordinal of the playback position.
  */
-import { refusalAt } from '#model/errors/refusal.ts'
+import { whyImpossibleAt } from '#model/errors/refusal.ts'
 import type { LineContext } from '../context.ts'
 import { briefRefusal, refusalText } from '../rows/openingRows.ts'
 import { actionText } from './actionText.ts'
@@ -19,7 +19,7 @@ export function refusedLine(context: LineContext): ChapterLine | null {
   const events = context.events.slice(0, OPENING_EVENT_COUNT)
   const refusal = events.find(({ kind }) => kind === 'refusal')
   if (refusal) return schedulerRefusalLine(context, refusal.ordinal)
-  const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
+  const whyImpossible = whyImpossibleAt(scan.trace, chapter.firstOrdinal)
   if (whyImpossible) return noEffectLine(context, phrases.refusal(whyImpossible), chapter.firstOrdinal)
   const request = events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)
   if (!request || scan.deliveryAt(request.ordinal, cursor) !== 'lost') return null

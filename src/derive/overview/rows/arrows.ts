@@ -14,7 +14,7 @@ import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, type OverviewContext } from '../context.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import { EVENT_TRAITS } from '../scan/eventKinds.ts'
-import { linkEndOf } from '../scan/latestChapters.ts'
+import { hostOfComponent } from '../scan/latestChapters.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import type { RowContext } from './rowTexts.ts'
 
@@ -39,7 +39,7 @@ export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
 
 /** Each framework has its own lane, while all agents share one lane, and so do all executors. */
 export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
-  const host = linkEndOf(scan, component)
+  const host = hostOfComponent(scan, component)
   if (host.kind === 'framework') return `framework:${host.id}`
   if (host.kind === 'master' || host.kind === 'client') return host.kind
   // `updates` is the agent's status update manager.

@@ -121,7 +121,7 @@ function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor
     const [ordinal] = messages
     if (ordinal === undefined) return null
     // If an action caused a rescind, Next already stops for it in that action's chapter.
-    const isSkippedByNext = offer.isSkippedByNext || scan.rescindedByAction.has(ordinal)
+    const isSkippedByNext = offer.isSkippedByNext || scan.rescindsShownWithCause.has(ordinal)
     return { ordinal, kind, messages, isSkippedByNext, round }
   }
   // Despite its name, 'offerTimeout' covers rescinds for any reason.

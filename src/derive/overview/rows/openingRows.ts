@@ -9,7 +9,7 @@
  */
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { actsOn } from '#model/actions/traits.ts'
-import { refusalAt } from '#model/errors/refusal.ts'
+import { whyImpossibleAt } from '#model/errors/refusal.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { errorsOf } from '../../why/rejectedSubmission.ts'
 import type { LaneId } from '../chapter.ts'
@@ -61,7 +61,7 @@ function actionRow(context: RowContext): RowTexts {
   const { phrases, chapter, scan } = context
   const action = chapter.action as ActionBody
   const lane = actionLane(context, action)
-  const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
+  const whyImpossible = whyImpossibleAt(scan.trace, chapter.firstOrdinal)
   if (whyImpossible) {
     const reason = phrases.sentence(phrases.refusal(whyImpossible))
     return { ...rowTexts(phrases, 'impossible', { action: actionText(context) }, [reason]), lane, isTrouble: true }

@@ -6,7 +6,7 @@ import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { Task } from '../../history/types.ts'
 import { hasEnded } from '../facts.ts'
-import { linkEndOf } from './latestChapters.ts'
+import { hostOfComponent } from './latestChapters.ts'
 import { appOfAction, groupOfAction } from './requests.ts'
 import type { Scan } from './scan.ts'
 import { tasksOfExecutor } from './tasks.ts'
@@ -58,7 +58,7 @@ export function idOfTarget(scan: Scan, action: ActionBody, task: Task | undefine
   if (agent !== undefined) return agentIdOf(action)
   if (role !== undefined || actsOn(action, 'master')) return 'master' // It keeps the weights and quotas of roles.
   if (typeof app === 'string') return canonicalPath(app)
-  const ends = endpointsOfAction(action).map((component) => linkEndOf(scan, component))
+  const ends = endpointsOfAction(action).map((component) => hostOfComponent(scan, component))
   const end = ends.find(({ kind }) => kind === 'agent') ?? ends.find(({ kind }) => kind === 'framework')
   return end?.id ?? null
 }

@@ -11,7 +11,7 @@ import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import type { Task } from '../../history/types.ts'
 import { agentIdOf, endpointsOfAction, ensureWorkloadOfAction, idOfTarget, tasksNamedBy } from './actionTargets.ts'
 import { createChapter, hasWorkload, makeCurrentChapter } from './chapters.ts'
-import { linkEndOf, linkIdOf } from './latestChapters.ts'
+import { hostOfComponent, linkIdOf } from './latestChapters.ts'
 import { normalizeRequestAction } from './requests.ts'
 import type { Scan } from './scan.ts'
 import type { ActionBody, ChapterLog, WorkloadChapter } from './types.ts'
@@ -89,7 +89,7 @@ function routeClusterEvents(scan: Scan, chapter: ChapterLog, action: ActionBody)
 
 function routeLinkEvents(scan: Scan, chapter: ChapterLog, action: ActionBody): void {
   const { latest } = scan
-  const ends = endpointsOfAction(action).map((component) => linkEndOf(scan, component))
+  const ends = endpointsOfAction(action).map((component) => hostOfComponent(scan, component))
   latest.setChapterAbout('link', linkIdOf(...ends), chapter)
   // A link to the master also explains what happens to its other end, such as an agent becoming unreachable.
   const otherEnd = ends.find(({ kind }) => kind !== 'master')

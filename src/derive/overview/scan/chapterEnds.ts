@@ -12,7 +12,7 @@
  * an end only afterwards. So `chapter.close` takes the record being read (`scanOrdinal`) and the moment of the end.
  */
 import type { Task } from '../../history/types.ts'
-import { servingSince } from '../../trace/seriesIndex.ts'
+import { servingConditionSince } from '../../trace/seriesIndex.ts'
 import { appSnapshotsOf, countsAt, taskStepAt, unplacedCountAt } from '../facts.ts'
 import { beginNextChapter, minStableRunMs } from './chapters.ts'
 import { waitsInSchedulerView } from './schedulerView.ts'
@@ -71,7 +71,7 @@ function addRecoverySequel(check: ProgressCheck, chapter: WorkloadChapter): void
 
 /** The moment after the failure since which all instances have served, or else the present. */
 function momentOfRecovery({ scan, moment: now }: ProgressCheck, workload: WorkloadLog, failureOrdinal: number): Moment {
-  const allServingOrdinal = servingSince(scan.trace, appSnapshotsOf(scan, workload), now.ordinal, 'all')
+  const allServingOrdinal = servingConditionSince(scan.trace, appSnapshotsOf(scan, workload), now.ordinal, 'all')
   if (allServingOrdinal === null || allServingOrdinal <= failureOrdinal) return now
   const allServingAt = scan.momentOfRecord(allServingOrdinal)
   // Even with all its instances, an app may still have been waiting, for example for a deployment that hung.

@@ -27,7 +27,7 @@ export function isClusterStarting(scan: Scan, ordinal: number): boolean {
 }
 
 /** Adds an event about a component to the chapter that explains it. Without one, it is not shown. */
-export function showIfExplained(scan: Scan, chapter: ChapterLog | null, event: NewEvent): void {
+export function addEventIfExplained(scan: Scan, chapter: ChapterLog | null, event: NewEvent): void {
   if (!chapter) return
   const { ordinal, kind } = event
   const isMessage = scan.trace.typeOf(ordinal) === 'sent'

@@ -13,7 +13,7 @@ import {
   isClusterStarting,
   openDepartureChapter,
   roleChangeChapterBehind,
-  showIfExplained,
+  addEventIfExplained,
 } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
@@ -32,17 +32,17 @@ function chapterOfOngoingStartup(scan: Scan, ordinal: number): ChapterLog | null
 }
 
 function showFromScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
-  showIfExplained(scan, chapter, { ordinal, kind, subject: scan.sendingFramework(ordinal) })
+  addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.sendingFramework(ordinal) })
 }
 
 function showToScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
-  showIfExplained(scan, chapter, { ordinal, kind, subject: scan.receivingFramework(ordinal) })
+  addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.receivingFramework(ordinal) })
 }
 
 function scanAgentRegistration(scan: Scan, ordinal: number, kind: 'register' | 'reregister' | 'unregister'): void {
   const agent = scan.senderOf(ordinal)
   if (kind === 'unregister') pushTo(scan.unregisterOrdinals, agent, ordinal)
-  showIfExplained(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), { ordinal, kind, subject: agent })
+  addEventIfExplained(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), { ordinal, kind, subject: agent })
 }
 
 /** The master tells the schedulers at once when it loses an agent, so the cause lies in the same millisecond. */
@@ -75,17 +75,21 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   UnregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'unregister'),
   ShutdownMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
-    showIfExplained(scan, scan.latest.chapterAbout('agent', agent), { ordinal, kind: 'shutdown', subject: agent })
+    addEventIfExplained(scan, scan.latest.chapterAbout('agent', agent), { ordinal, kind: 'shutdown', subject: agent })
   },
   DrainSlaveMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
-    showIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent), { ordinal, kind: 'drain', subject: agent })
+    addEventIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent), {
+      ordinal,
+      kind: 'drain',
+      subject: agent,
+    })
   },
   ApplyOperationMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
     const chapter = scan.latest.chapterAbout('operatorCall', agent)
     const isReservation = chapter?.action?.do === 'reserve' || chapter?.action?.do === 'unreserve'
-    if (isReservation) showIfExplained(scan, chapter, { ordinal, kind: 'operation', subject: agent })
+    if (isReservation) addEventIfExplained(scan, chapter, { ordinal, kind: 'operation', subject: agent })
   },
 
   // To a scheduler. With `GET /v2/info`, the user's client finds out whether Marathon is there.

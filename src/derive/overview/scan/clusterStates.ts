@@ -5,7 +5,7 @@
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { type StateChange, stateChangeAt } from '../../history/records.ts'
-import { openDepartureChapter, showIfExplained } from './cluster.ts'
+import { openDepartureChapter, addEventIfExplained } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
 
@@ -46,14 +46,14 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
   const cause = scan.latest.chapterAboutMasterOrMember('agent', agent)
   const event = { ordinal, kind, subject: agent }
   if (!isConnected(newState)) {
-    showIfExplained(scan, cause ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
+    addEventIfExplained(scan, cause ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
   } else if (isConnected(oldState)) {
     // An operator has drained, deactivated or reactivated the agent.
-    showIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent) ?? cause, event)
+    addEventIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent) ?? cause, event)
   } else {
     if (cause) scan.latest.agentReturnChapter = cause // It may explain later kills of tasks that are now surplus.
     // The agent may return as deactivated or draining, but we only show that it is back.
-    showIfExplained(scan, cause, { ordinal, kind: 'agentBack', subject: agent })
+    addEventIfExplained(scan, cause, { ordinal, kind: 'agentBack', subject: agent })
   }
 }
 
@@ -63,23 +63,28 @@ function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { ol
   const cause = scan.latest.chapterAboutMasterOrMember('framework', framework)
   if (kind === 'frameworkBack') {
     const isFirstSubscription = oldState === 'absent'
-    if (!isFirstSubscription) showIfExplained(scan, cause, { ordinal, kind, subject: framework })
+    if (!isFirstSubscription) addEventIfExplained(scan, cause, { ordinal, kind, subject: framework })
   } else {
     // A chapter of the kind `other`, such as a join or a SUPPRESS, cannot explain why the framework has left. The
     // exception is the action `call`, which can send any call of the scheduler API.
     const isExplained = cause && (cause.kind !== 'other' || cause.action?.do === 'call')
     const chapter = isExplained ? cause : openDepartureChapter(scan, ordinal, 'framework', framework)
-    showIfExplained(scan, chapter, { ordinal, kind, subject: framework })
+    addEventIfExplained(scan, chapter, { ordinal, kind, subject: framework })
   }
 }
 
 export function scanMasterLeads(scan: Scan, ordinal: number): void {
   const subject = stateChangeAt(scan.trace, ordinal).machine
-  if (subject === 'master') showIfExplained(scan, scan.latest.masterChapter, { ordinal, kind: 'masterLeads', subject })
+  if (subject === 'master')
+    addEventIfExplained(scan, scan.latest.masterChapter, { ordinal, kind: 'masterLeads', subject })
 }
 
 /** Marathon exits because the leading master has changed. */
 export function scanAbdication(scan: Scan, ordinal: number): void {
   const { machine } = stateChangeAt(scan.trace, ordinal)
-  showIfExplained(scan, scan.latest.masterChapter, { ordinal, kind: 'abdicates', subject: baseComponentOf(machine) })
+  addEventIfExplained(scan, scan.latest.masterChapter, {
+    ordinal,
+    kind: 'abdicates',
+    subject: baseComponentOf(machine),
+  })
 }

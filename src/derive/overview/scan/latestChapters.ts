@@ -19,7 +19,7 @@ interface LinkEnd {
 type PartKind = LinkEnd['kind'] | 'link' | 'operatorCall'
 
 /** Where a simulated component runs: the allocator in the master, an executor on its agent, and so on. */
-export function linkEndOf(scan: Scan, component: string): LinkEnd {
+export function hostOfComponent(scan: Scan, component: string): LinkEnd {
   const role = scan.role(component)
   if (role === 'master' || role === 'allocator' || role === 'observer') return { kind: 'master', id: 'master' }
   if (role === 'scheduler' || role === 'driver') return { kind: 'framework', id: baseComponentOf(component) }

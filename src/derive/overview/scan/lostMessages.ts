@@ -3,10 +3,10 @@
  * link between agent-1 and the master". `ordinal` is the index of the trace record being read.
  */
 import { fieldOf } from '#base/json.ts'
-import { namesComponent } from '#model/roles.ts'
+import { matchesComponent } from '#model/roles.ts'
 import { hasEnded } from '../facts.ts'
 import type { EventKind } from './eventKinds.ts'
-import { linkEndOf, linkIdOf } from './latestChapters.ts'
+import { hostOfComponent, linkIdOf } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
 import type { ActionBody, ChapterLog, NewEvent } from './types.ts'
 
@@ -50,7 +50,7 @@ function scanLostCheck(scan: Scan, ordinal: number, taskId: string): void {
 }
 
 function chapterOfLink(scan: Scan, from: string, to: string): ChapterLog | null {
-  return scan.latest.chapterAbout('link', linkIdOf(linkEndOf(scan, from), linkEndOf(scan, to)))
+  return scan.latest.chapterAbout('link', linkIdOf(hostOfComponent(scan, from), hostOfComponent(scan, to)))
 }
 
 /** Shows a message that is being sent in the chapter of the first action that waits to lose, repeat or delay it. */
@@ -69,6 +69,6 @@ export function scanMessageFault(scan: Scan, ordinal: number): void {
 function isAimedAtMessage({ trace }: Scan, action: ActionBody, ordinal: number): boolean {
   if (action.do === 'deliverAt') return action['message'] === trace.messageId(ordinal)
   const { from, to, name } = action
-  if (!namesComponent(from, trace.fromAt(ordinal)) || !namesComponent(to, trace.toAt(ordinal))) return false
+  if (!matchesComponent(from, trace.fromAt(ordinal)) || !matchesComponent(to, trace.toAt(ordinal))) return false
   return typeof name !== 'string' || name === trace.nameAt(ordinal)
 }

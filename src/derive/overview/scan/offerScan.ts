@@ -115,7 +115,7 @@ export class OfferScan {
     // recent change of a weight or quota. An offer that has merely timed out has no such chapter.
     const chapter = chapterOfSameInstant(scan, ordinal) ?? roleChangeChapterBehind(scan, ordinal)
     if (chapter) {
-      scan.rescindedByAction.add(ordinal) // Makes Next skip the copy that is shown with the round.
+      scan.rescindsShownWithCause.add(ordinal) // Makes Next skip the copy that is shown with the round.
       chapter.addEvent({ ordinal, kind: 'rescind', messages: [ordinal], subject: framework })
     }
     const { offerId } = scan.trace.body(ordinal) as MessageBodies['RESCIND']

@@ -15,11 +15,11 @@ import { allocateOnAgent, ROUNDING_ERROR_MILLI } from './freeResources.ts'
 import { marathonFlagsFor, savedOrGuessedApps } from './marathon.ts'
 import { UniqueIds } from './names.ts'
 import { type AgentDraft, type FrameworkDraft, placeTasksOf } from './placement.ts'
-import { appsByMarathon, type SavedApps, type SavedByMarathon } from './savedApps.ts'
+import { appsByMarathon, type SavedApps, type MarathonResponses } from './savedApps.ts'
 import type { DumpedCluster } from './read.ts'
 
 /** Data about the cluster from other documents. */
-export interface SupplementaryData extends SavedByMarathon {
+export interface SupplementaryData extends MarathonResponses {
   readonly roles: NonNullable<ScenarioDocument['roles']>
 }
 

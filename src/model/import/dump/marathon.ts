@@ -7,7 +7,7 @@ import { EMPTY_CLUSTER } from '../../marathon/answer.ts'
 import { canonicalPath, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
 import { parseRunSpec } from '../../marathon/pod.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from '../../marathon/podDocument.ts'
-import { countRanges, portRanges, type Resources, scalarMilli } from '../../resources.ts'
+import { sizeOfRanges, portRanges, type Resources, scalarMilli } from '../../resources.ts'
 import type { JsonDocument } from '../../scenario/document.ts'
 import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
 import { DCOS_FEATURES, DCOS_FLAGS, DCOS_ROLE } from '../dcos.ts'
@@ -34,7 +34,7 @@ export function savedOrGuessedApps(
     if (parsed.ok) apps.push(app)
     else {
       const [error] = appErrorsOf(parsed.error, app, cluster)
-      const reason = [error?.path, error?.words].filter(Boolean).join(': ')
+      const reason = [error?.path, error?.message].filter(Boolean).join(': ')
       notes.add(tasksByApp.has(id) ? 'appRefused' : 'appLeftOut', `${id} (${reason})`)
     }
   }
@@ -58,7 +58,7 @@ export function marathonFlagsFor(apps: readonly JsonDocument[], role: string) {
 
 function guessedApp(id: string, tasks: readonly PlacedTask[], role: string): JsonDocument {
   const { allocated, task } = tasks.at(-1) as PlacedTask
-  const ports = countRanges(portRanges(allocated))
+  const ports = sizeOfRanges(portRanges(allocated))
   const { cpus, mem, disk, gpus } = amountsOf(allocated)
   const roles = [...new Set(allocated.map((resource) => resource.role))]
   return {
@@ -83,7 +83,7 @@ function guessedPod(id: string, tasks: readonly PlacedTask[], role: string): Jso
   const largestInstance = [...instances.values()].reduce((a, b) => (b.length >= a.length ? b : a))
   const executor = largestInstance[0]?.allocatedToExecutor ?? []
   const all = [...executor, ...largestInstance.flatMap(({ allocated }) => allocated)]
-  const endpoints = Array.from({ length: countRanges(portRanges(all)) }, (_, i) => ({ name: `port${i}`, hostPort: 0 }))
+  const endpoints = Array.from({ length: sizeOfRanges(portRanges(all)) }, (_, i) => ({ name: `port${i}`, hostPort: 0 }))
   const containers = largestInstance.map(({ task, allocated }, i) => ({
     name: parsePodTaskId(task.id)?.container,
     ...(task.image === ''

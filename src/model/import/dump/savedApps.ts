@@ -8,7 +8,7 @@ import type { DumpedFramework } from './read.ts'
 /** Documents of apps and pods by id. */
 export type SavedApps = ReadonlyMap<string, JsonDocument>
 
-export interface SavedByMarathon {
+export interface MarathonResponses {
   /** One entry for each file, from `/v2/apps`, `/v2/pods`, `/v2/groups` or `/v2/queue`. Later files take precedence. */
   readonly apps: readonly SavedApps[]
   /** Framework ids from `/v2/info`. */
@@ -28,7 +28,7 @@ function appOf(taskId: string): string | null {
 }
 
 /** A framework is a Marathon if all task ids have Marathon's format, and its name, id or a saved app confirms it. */
-function asMarathon(framework: DumpedFramework, saved: SavedByMarathon): Marathon | null {
+function asMarathon(framework: DumpedFramework, saved: MarathonResponses): Marathon | null {
   const { id, name, tasks } = framework
   if (!tasks.every((task) => appOf(task.id) !== null)) return null
   const running = new Set(tasks.flatMap((task) => appOf(task.id) ?? []))
@@ -38,7 +38,7 @@ function asMarathon(framework: DumpedFramework, saved: SavedByMarathon): Maratho
 }
 
 /** The Marathon that a file was saved from: it runs most of the file's apps, and fewest others. */
-function sourceOf(apps: SavedApps, marathons: readonly Marathon[], saved: SavedByMarathon): Marathon | undefined {
+function sourceOf(apps: SavedApps, marathons: readonly Marathon[], saved: MarathonResponses): Marathon | undefined {
   const scored = marathons.map((marathon) => {
     const { framework, running } = marathon
     const shared = [...apps.keys()].filter((id) => running.has(id)).length
@@ -53,7 +53,7 @@ function sourceOf(apps: SavedApps, marathons: readonly Marathon[], saved: SavedB
 /** The saved apps of each Marathon. Other frameworks have no entry. */
 export function appsByMarathon(
   frameworks: readonly DumpedFramework[],
-  saved: SavedByMarathon,
+  saved: MarathonResponses,
   notes: Notes,
 ): ReadonlyMap<DumpedFramework, SavedApps> {
   const marathons = frameworks.flatMap((framework) => asMarathon(framework, saved) ?? [])

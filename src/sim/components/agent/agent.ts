@@ -21,7 +21,7 @@ import { RELAY_EFFECTS } from './relay.ts'
 import * as reservations from './reservations.ts'
 import * as sandboxes from './sandboxes.ts'
 import * as status from './statusUpdates.ts'
-import { UPDATES, UPDATES_TASK } from './updates.ts'
+import { UPDATES, UPDATE_STREAM } from './updates.ts'
 import type { UpdatesInput } from './updatesData.ts'
 
 /** The effect that answers the sender with an empty message. */
@@ -85,4 +85,4 @@ export function agentProcess(spec: AgentSpec, { rebooted = false, isNew = false 
 }
 
 /** Definitions of all components on the agents' hosts. */
-export const AGENT_DEFINITIONS = [AGENT, AGENT_EXECUTOR, UPDATES, UPDATES_TASK, ...EXECUTOR_DEFINITIONS]
+export const AGENT_DEFINITIONS = [AGENT, AGENT_EXECUTOR, UPDATES, UPDATE_STREAM, ...EXECUTOR_DEFINITIONS]

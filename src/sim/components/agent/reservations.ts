@@ -4,7 +4,7 @@
  */
 import { type Resources, containsResources, normalise } from '#model/resources.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { beforeAndAfter, checkpointedAfter } from '../operations.ts'
+import { beforeAndAfter, reservationsAfter } from '../operations.ts'
 import { resourceText, toResources, withReserved } from '../resourceText.ts'
 import { type AgentApi, executorsOf } from './data.ts'
 import { agentDisk } from './disk.ts'
@@ -14,7 +14,7 @@ export function applyOperation(api: AgentApi, event: Received<'agent', 'ApplyOpe
   const { operationInfo: operation } = event.body
   if (operation.type === 'LAUNCH' || operation.type === 'LAUNCH_GROUP') return
   const disk = agentDisk(api)
-  const reserved = checkpointedAfter(toResources(disk.reserved), beforeAndAfter(operation))
+  const reserved = reservationsAfter(toResources(disk.reserved), beforeAndAfter(operation))
   // If the master releases a reservation that never arrived here, that must not take away one that tasks are using.
   if (coversTasks(api, reserved)) disk.reserved = resourceText(reserved)
   sendOperationFinished(api, event.body)

@@ -174,7 +174,7 @@ export const STREAM_EFFECTS = {
   },
 } satisfies Effects<UpdatesApi>
 
-export const UPDATES_TASK: Definition = defineComponent<UpdatesApi>({
+export const UPDATE_STREAM: Definition = defineComponent<UpdatesApi>({
   kind: 'updates/task',
   machine: streamMachine,
   effects: STREAM_EFFECTS,

@@ -80,7 +80,7 @@ export class AllocatorData {
   readonly agentNames: string[] = []
   readonly agentNameIds: number[] = []
   /** The newest filter's family, cached because the next filter mostly has the same one. */
-  lastFamily: FilterFamily | null = null
+  filterNameCache: FilterFamily | null = null
 
   // For writing only changes to the trace.
   /** Last DRF share and held amounts of resources, by the name of their time series. */

@@ -41,12 +41,12 @@ function findOrAddName(api: AllocatorApi, filter: ArmedFilter, suffix: number): 
 
 /** Consecutive filters mostly have the same family, so the last one is cached. */
 function familyOf(api: AllocatorApi, { framework, role }: ArmedFilter, suffix: number): FilterFamily {
-  const last = api.data.lastFamily
+  const last = api.data.filterNameCache
   if (last?.framework === framework && last.role === role && last.suffix === suffix) return last
   const scenarioId = scenarioFrameworkId(api, framework) // Such as `marathon`, not the id that the master assigned.
   const key = filterSeries(scenarioId, role, /* agent */ '', suffix)
-  api.data.lastFamily = { framework, scenarioId, role, suffix, key }
-  return api.data.lastFamily
+  api.data.filterNameCache = { framework, scenarioId, role, suffix, key }
+  return api.data.filterNameCache
 }
 
 /** Cached by the agent's row in the allocator's tables. The name is compared, because a new agent may reuse a row. */

@@ -79,7 +79,7 @@ export function cancelFilterTimers(
 export function removeFrameworkFilterTimers(api: AllocatorApi, frameworkId: string): void {
   cancelFilterTimers(api, frameworkId, () => true)
   api.data.filters.delete(frameworkId)
-  api.data.lastFamily = null // Clears the cache of `reserveFilterName`, which may refer to the framework.
+  api.data.filterNameCache = null // Clears the cache of `reserveFilterName`, which may refer to the framework.
 }
 
 export function cancelAgentFilterTimers(api: AllocatorApi, agent: string): void {

@@ -76,10 +76,10 @@ function amountsOf(names: readonly string[], milli: readonly number[], isListed 
 export function writeQuotas(api: AllocatorApi): void {
   if (!api.recordsSeries) return
   const { state, writtenQuotas } = api.data
-  for (const { name, quota, reserved, plainHeld, launchedInSubtree } of state.roles) {
+  for (const { name, quota, reserved, unreservedHeld, launchedInSubtree } of state.roles) {
     if (quota === null && !writtenQuotas.has(name)) continue
     // Both sums are reservations plus unreserved resources. `consumed` includes open offers, and `allocated` does not.
-    const consumed = state.names.map((_, column) => (reserved[column] ?? 0) + (plainHeld[column] ?? 0))
+    const consumed = state.names.map((_, column) => (reserved[column] ?? 0) + (unreservedHeld[column] ?? 0))
     const allocated = state.names.map((_, column) => (reserved[column] ?? 0) + (launchedInSubtree[column] ?? 0))
     const headroom = state.names.map((_, column) =>
       quota?.guarantees[column] ? headroomWithoutOffers(state, column) : 0,

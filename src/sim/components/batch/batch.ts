@@ -10,7 +10,7 @@ import { sendSubscribe } from '../driver/v1.ts'
 import { declineFilters, storeManualAnswer, type OfferAnswer, takeManualAnswer } from '../offerAnswers.ts'
 import { resourceText } from '../resourceText.ts'
 import {
-  scheduleStop,
+  scheduleTeardown,
   EXIT_EFFECTS,
   EXIT_MS,
   frameworkSpec,
@@ -54,7 +54,7 @@ function start(api: BatchApi, event: Started<SchedulerInput<BatchStore>>): void 
   data.driver = `driver:${api.id}`
   startDriver(api, spec.api === 'v0' ? 'driver' : 'library', { ...subscription(data), implicitAcknowledgements: true })
   refreshDueTasks(api)
-  scheduleStop(api, spec.stopAtMs)
+  scheduleTeardown(api, spec.stopAtMs)
 }
 
 /** Records in the trace which tasks have become due, so that the run's summary can explain their launch. */
@@ -166,7 +166,7 @@ function onStatusUpdate(
   if (task && status.state === 'TASK_RUNNING') messageExecutor(api, task.slaveId)
   // A v0 driver that is stopped inside the callback does not acknowledge the update.
   const stopsDriver = howToLeave === 'teardown' && data.spec.api === 'v0'
-  if (!stopsDriver) calls.returnFromUpdate(api, status)
+  if (!stopsDriver) calls.endUpdateCallback(api, status)
   if (howToLeave !== null) leave(api, howToLeave)
 }
 

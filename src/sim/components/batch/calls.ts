@@ -37,7 +37,7 @@ export function decline(api: BatchApi, offerId: string, filters: Filters): void 
  * Ends the callback of a status update. Only then the v0 driver acknowledges the update, unless it was stopped in the
  * callback. A v1 scheduler acknowledges updates itself. Source: sched.cpp, statusUpdate.
  */
-export function returnFromUpdate(api: BatchApi, status: TaskStatus): void {
+export function endUpdateCallback(api: BatchApi, status: TaskStatus): void {
   if (isV0(api)) api.sendEvent(api.data.driver, { type: 'returned', status })
   else sendAcknowledge(api, status.taskId, status.slaveId, status.uuid)
 }

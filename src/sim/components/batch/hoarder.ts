@@ -7,7 +7,7 @@ import type { HoarderSpec } from '#model/scenario/types.ts'
 import type { Api, Effects } from '../../kernel/definition.ts'
 import { receiver } from '../../kernel/handlers.ts'
 import { setupMachine, defineComponent } from '../define.ts'
-import { scheduleStop, EXIT_EFFECTS, EXIT_STATES, frameworkSpec, rolesOf, startDriver } from '../schedulerLife.ts'
+import { scheduleTeardown, EXIT_EFFECTS, EXIT_STATES, frameworkSpec, rolesOf, startDriver } from '../schedulerLife.ts'
 import { plainFrameworkInfo } from './taskInfo.ts'
 
 interface HoarderData {
@@ -55,7 +55,7 @@ const EFFECTS = {
       suppressedRoles,
       implicitAcknowledgements: true,
     })
-    scheduleStop(api, spec.stopAtMs)
+    scheduleTeardown(api, spec.stopAtMs)
   },
   holdOffers: on('resourceOffers', ({ data }, { body }) => body.offers.forEach(({ id }) => data.held.add(id))),
   forgetOffer: on('offerRescinded', ({ data }, { body }) => data.held.delete(body.offerId)),

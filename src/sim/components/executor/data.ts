@@ -14,7 +14,7 @@ export class SupervisedTask {
   readonly group: readonly string[] | null
   killed = false
   /** Whether the task exceeded its max_completion_time. */
-  overdue = false
+  exceededMaxTime = false
   /** Whether the task was killed because it was unhealthy. */
   unhealthy = false
   /** Virtual time at which the health checks began, ms. */
@@ -23,7 +23,7 @@ export class SupervisedTask {
   awaitsFirstSuccess = true
   consecutiveFailures = 0
   /** How many health check timers to cancel at the end. Normally one, but each reconnect can start another. */
-  checkSeriesCount = 0
+  healthTimerCount = 0
   /** Virtual time of the first SIGTERM, ms. */
   sigtermAt = 0
   /** Virtual time at which SIGKILL follows, ms. */

@@ -6,7 +6,7 @@ import type { Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { setupMachine } from '../define.ts'
 import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './data.ts'
-import { checkHealth } from './verdict.ts'
+import { checkHealth } from './healthReport.ts'
 import { armMaxCompletionTime, forkTask, reportRunningAndStartChecks, sendStatus } from './supervise.ts'
 import { kill, killGraceMs, sendSigkill, killOverdue, onKill, shortenGrace, truncateToSeconds } from './kill.ts'
 import { onExit, stopDriver } from './exit.ts'
@@ -105,7 +105,7 @@ const EFFECTS = {
   },
   noteOverdue: withTask(({ data }, task) => {
     const hasExited = data.postponed.some(({ type }) => type === 'exit')
-    task.overdue = !hasExited // A task that has exited already did not exceed its `max_completion_time`.
+    task.exceededMaxTime = !hasExited // A task that has exited already did not exceed its `max_completion_time`.
   }),
   /**
    * Sends TASK_RUNNING, unless the task has exceeded its `max_completion_time`, then handles the events that arrived
@@ -113,7 +113,7 @@ const EFFECTS = {
    */
   reportRunning: (api) => {
     const task = onlyTask(api)
-    if (task && !task.overdue) reportRunningAndStartChecks(api, task)
+    if (task && !task.exceededMaxTime) reportRunningAndStartChecks(api, task)
     for (const event of api.data.postponed.splice(0)) api.sendEvent(api.id, event)
   },
   dockerStop: onKill(kill),

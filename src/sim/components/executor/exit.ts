@@ -20,7 +20,7 @@ export function reportEnd(api: ExecutorApi, task: SupervisedTask, end: TaskExit)
   const isUnhealthy = task.unhealthy || (api.data.traits.runsTaskGroups && api.data.hasKilledUnhealthyTask)
   sendStatus(api, taskId, state, {
     message: api.data.traits.docker ? containerText(end) : commandText(end),
-    ...(task.overdue ? { reason: 'REASON_MAX_COMPLETION_TIME_REACHED' } : {}),
+    ...(task.exceededMaxTime ? { reason: 'REASON_MAX_COMPLETION_TIME_REACHED' } : {}),
     ...(isUnhealthy ? { healthy: false } : {}),
     ...limitation,
   })
@@ -34,7 +34,7 @@ export const onExit = on(
 )
 
 function stateAtEnd(task: SupervisedTask, exitCode: number | null): string {
-  if (task.overdue) return 'TASK_FAILED'
+  if (task.exceededMaxTime) return 'TASK_FAILED'
   if (task.killed) return 'TASK_KILLED'
   return exitCode === 0 ? 'TASK_FINISHED' : 'TASK_FAILED'
 }

@@ -14,7 +14,7 @@ function seriesTimer(api: ExecutorApi, task: SupervisedTask, series: number): st
 
 function armCheck(api: ExecutorApi, task: SupervisedTask, seconds: number, series = 0): void {
   const { taskId } = task.info
-  task.checkSeriesCount = Math.max(task.checkSeriesCount, series + 1)
+  task.healthTimerCount = Math.max(task.healthTimerCount, series + 1)
   const event = { type: 'healthCheck', taskId, series }
   api.startTimer(seriesTimer(api, task, series), Math.round(seconds * 1000), event, { isBackground: true })
 }
@@ -39,7 +39,7 @@ export function resumeChecks(api: ExecutorApi): void {
 }
 
 export function stopChecks(api: ExecutorApi, task: SupervisedTask): void {
-  for (let series = 0; series < task.checkSeriesCount; series += 1) api.cancelTimer(seriesTimer(api, task, series))
+  for (let series = 0; series < task.healthTimerCount; series += 1) api.cancelTimer(seriesTimer(api, task, series))
 }
 
 /** Whether the result of a check is reported, and whether the task must be killed. */

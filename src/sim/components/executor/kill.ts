@@ -12,7 +12,7 @@ const KILL_GRACE_MS = 3000
 
 /**
  * Sends SIGTERM, and SIGKILL after the grace period. TASK_KILLING is sent first if the framework supports it,
- * unless the task has exceeded its max_completion_time (`overdue`). Runs once per task.
+ * unless the task has exceeded its max_completion_time (`exceededMaxTime`). Runs once per task.
  */
 export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): void {
   const { taskId } = task.info
@@ -20,7 +20,7 @@ export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): v
   task.killed = true
   stopChecks(api, task)
   api.cancelTimer(timerNameOf(api, task, 'maxCompletionTime'))
-  if (!task.overdue && api.data.input.frameworkInfo.capabilities.includes('TASK_KILLING_STATE'))
+  if (!task.exceededMaxTime && api.data.input.frameworkInfo.capabilities.includes('TASK_KILLING_STATE'))
     sendStatus(api, taskId, 'TASK_KILLING')
   api.send(task.process, 'SIGTERM', {})
   task.sigtermAt = api.now
@@ -39,7 +39,7 @@ export function sendSigkill(api: ExecutorApi, task: SupervisedTask): void {
 /** Kills a task that exceeded its time, without a grace period. It counts as failed. */
 export function killOverdue(api: ExecutorApi, task: SupervisedTask): void {
   if (task.killed) return
-  task.overdue = true
+  task.exceededMaxTime = true
   kill(api, task, /* graceMs */ 0)
 }
 

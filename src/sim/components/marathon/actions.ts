@@ -98,7 +98,7 @@ const ALWAYS_REFUSED: ActionDefinition<OnFramework> = {
 }
 
 /** Marathon's variants of the actions that other kinds of schedulers have too. */
-export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
+export const MARATHON_COMMON_ACTIONS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
   killTask: {
     whyNot: (api, action) => refuseUnlessLeading(api, action) ?? killRefusal(api, action),
     perform: passToClient,

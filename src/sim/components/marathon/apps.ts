@@ -5,8 +5,8 @@ import { mergeAppUpdate, parseApp, replaceApp } from '#model/marathon/answer.ts'
 import type { MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { createdApp, normalisedApp } from '#model/marathon/write.ts'
-import { dropDelay } from './backoff.ts'
+import { createdApp, appJson } from '#model/marathon/write.ts'
+import { dropBackoff } from './backoff.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { appSpec, type RunSpec } from './store.ts'
 import { deploy, singleAppChange, refuseChange, updatedSpec, appRemovalChange } from './change.ts'
@@ -59,7 +59,7 @@ function deployApp(
     publish(api, 'api_post_event', {
       clientIp: request.from,
       uri: request.path,
-      appDefinition: normalisedApp(spec.app),
+      appDefinition: appJson(spec.app),
     })
     if (request.method !== 'POST') return answerDeployment(api, request, plan, before ? 200 : 201)
     answer(api, request, 201, createdApp(app, version, plan.id), {
@@ -130,7 +130,7 @@ export function deleteDelay(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/queue', '/delay'))
   if (queuedInstances(data, id).length === 0)
     return refuse(api, request, 404, `Application ${id} not found in tasks queue.`)
-  for (const { spec } of instancesOf(data, id)) dropDelay(data, spec)
+  for (const { spec } of instancesOf(data, id)) dropBackoff(data, spec)
   refreshLauncher(api, id)
   answer(api, request, 204)
 }

@@ -34,7 +34,7 @@ export function addDelay(data: MarathonData, spec: RunSpec, now: SimTime): void 
   data.delays.set(keyOf(spec), { app: id, maxMs, delayNs: Math.min(uncappedNs, maxNs), reference: now })
 }
 
-export function dropDelay(data: MarathonData, spec: RunSpec): boolean {
+export function dropBackoff(data: MarathonData, spec: RunSpec): boolean {
   return data.delays.delete(keyOf(spec))
 }
 
@@ -46,7 +46,7 @@ export function dropDelaysOf(data: MarathonData, app: string): void {
 export function updateBackoff(api: MarathonApi, { condition, spec }: InstanceRecord, reason: string | null): void {
   const { data } = api
   const drained = reason === 'REASON_SLAVE_DRAINING' && (condition === 'Killed' || condition === 'Gone')
-  if (drained) dropDelay(data, spec)
+  if (drained) dropBackoff(data, spec)
   else if (DELAYING_CONDITIONS.has(condition)) addDelay(data, spec, api.now)
   else if (PROGRESS_CONDITIONS.has(condition)) {
     const delay = data.delays.get(keyOf(spec))

@@ -7,9 +7,9 @@ import { isMesosLevel } from '#model/marathon/migrate.ts'
 import { podJson, healthCheckOf } from '#model/marathon/writePod.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
+import { appJson } from '#model/marathon/write.ts'
 import type { Checker, CheckResult, DefinitionNote, FieldChange, WorkloadNote } from '#model/trace/causes.ts'
-import { recordCause, recordsCauses } from '../causes.ts'
+import { recordCause, isRecordingCauses } from '../causes.ts'
 import { eachInstanceOf, isInDeployment, type MarathonApi } from './data.ts'
 import type { InstanceRecord, RunSpec, TaskRecord } from './store.ts'
 import { isGone, unpassedCheck } from './appStatus.ts'
@@ -35,7 +35,7 @@ function noteWorkload(api: MarathonApi, id: string, definition?: DefinitionNote)
 
 /** The app's JSON without its number of instances, so that scaling does not count as a changed field. */
 function documentOf(app: App): unknown {
-  return app.pod ? { ...podJson(app), scaling: null } : { ...normalisedApp(app), instances: null }
+  return app.pod ? { ...podJson(app), scaling: null } : { ...appJson(app), instances: null }
 }
 
 /** An update sets a health check's missing `portIndex` to 0. That is Marathon's change, not the user's. */
@@ -65,7 +65,7 @@ export function recordAppChangeCause(
   before: RunSpec | undefined,
   isRollback: boolean,
 ): void {
-  if (!recordsCauses(api)) return
+  if (!isRecordingCauses(api)) return
   const spec = api.data.store.apps.get(id)
   const hasNewConfig = spec !== undefined && spec.configVersion !== before?.configVersion
   noteWorkload(api, id, hasNewConfig ? definitionNoteOf(api, spec, before, isRollback) : undefined)
@@ -111,7 +111,7 @@ function noteMarathonChecks(api: MarathonApi, instance: InstanceRecord): void {
 
 /** Called at the end of an event, for the apps that it has changed. */
 export function noteChangedApps(api: MarathonApi): void {
-  if (!recordsCauses(api)) return
+  if (!isRecordingCauses(api)) return
   for (const id of api.data.changedApps) {
     noteWorkload(api, id)
     for (const instance of eachInstanceOf(api.data, id)) noteMarathonChecks(api, instance)

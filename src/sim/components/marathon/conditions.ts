@@ -33,7 +33,7 @@ export function isLive({ condition }: InstanceRecord): boolean {
   return LIVE.has(condition)
 }
 
-export function isAliveState(state: string): boolean {
+export function isLaunchingOrRunning(state: string): boolean {
   return ALIVE_STATES.has(state)
 }
 

@@ -166,7 +166,7 @@ export class ReviveState {
   /** Earliest time at which the rate limiter (`min_revive_offers_interval`) passes the next change of demand. */
   limiterOpensAt: SimTime = 0
   /** Whether a change waits for the limiter. */
-  isThrottled = false
+  isChangeWaiting = false
   /** Changes that passed the limiter; Mesos is notified of them at the end of the event. */
   readonly toAnnounce: OfferDemand[] = []
   /** The demand that Mesos was last notified of. */
@@ -176,7 +176,7 @@ export class ReviveState {
   /** The counter for request numbers. */
   requestCount = 0
   /** Releasing a reservation needs an offer too. This is the newest request number taken for that, by role. */
-  readonly releaseRequests = new Map<string, number>()
+  readonly unreserveRequestNumbers = new Map<string, number>()
   /** Each revive is repeated once. This counts down the revive intervals until then, by role. */
   readonly ticksUntilRepeat = new Map<string, number>()
   /** Time of each role's next revive, as last written to the trace. */

@@ -7,7 +7,7 @@ import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import { parseAttribute, type Site } from '#model/marathon/constraints.ts'
 import type { PodCode } from './podCode.ts'
 import { type Demand, demandOfApp } from '#model/demand.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
+import { appJson } from '#model/marathon/write.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { hostPorts } from '#model/marathon/task.ts'
@@ -67,7 +67,7 @@ const prepared = new WeakMap<App, Pick<MatchRequest, 'demand' | 'ports'>>()
 
 export function prepareRequirements(app: App, { spec: marathon }: MarathonData) {
   return getOrAdd(prepared, app, () => ({
-    demand: demandOfApp(normalisedApp(app), marathon.flags),
+    demand: demandOfApp(appJson(app), marathon.flags),
     ports: hostPorts(app),
   }))
 }

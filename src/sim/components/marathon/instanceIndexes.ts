@@ -29,7 +29,7 @@ export function updateReservationIndexes(data: MarathonData, instance: InstanceR
   else if (!data.reservationsToFree.has(id)) {
     data.reservationsToFree.set(id, spec.app.role)
     // UNRESERVE needs an offer. A new request number for the role makes `revive.ts` ask Mesos for offers again.
-    data.revive.releaseRequests.set(spec.app.role, nextOfferRequestNumber(data))
+    data.revive.unreserveRequestNumbers.set(spec.app.role, nextOfferRequestNumber(data))
   }
 }
 

@@ -25,7 +25,7 @@ import {
 import type { InstanceRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { emptyFunnel } from './funnel.ts'
-import { updateOfferDemandFor, updateOfferDemand } from './revive.ts'
+import { addRoleAndUpdateDemand, updateOfferDemand } from './revive.ts'
 
 const launcherSetup = setupMachine<typeof LAUNCHER_EFFECTS>().extend({
   guards: {
@@ -74,7 +74,7 @@ export function syncLaunchQueue(api: MarathonApi, instance: InstanceRecord, isEx
   if (!waits || !isQueuedWithThisVersion) dequeue(data, launcher, instance.id)
   if (waits) enqueue(api, launcher, instance)
   refreshLauncher(api, instance.spec.app.id)
-  updateOfferDemandFor(api, instance)
+  addRoleAndUpdateDemand(api, instance)
 }
 
 function enqueue({ data, now }: MarathonApi, launcher: LauncherEntry, { id, spec }: InstanceRecord): void {

@@ -12,7 +12,7 @@ import { on, receiver, type Started } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { frameworkProcess } from '../frameworkProcess.ts'
 import {
-  scheduleStop,
+  scheduleTeardown,
   EXIT_EFFECTS,
   frameworkSpec,
   openStore,
@@ -69,7 +69,7 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
   // Loading the snapshot of instances takes a while. Marathon suppresses and revives offers only afterwards.
   api.startTimer('snapshot', SNAPSHOT_MS)
   for (const plan of data.store.deployments.values()) startDeployment(api, plan)
-  scheduleStop(api, stopAtMs)
+  scheduleTeardown(api, stopAtMs)
 }
 
 /** Schedules the instances that were missing when the scenario began. */
@@ -92,7 +92,7 @@ function exitForRestart(api: MarathonApi): void {
 
 /** Tears the framework down if its `stopAtMs` passed while it waited for its restart. */
 function catchUpOnTeardown(api: MarathonApi): void {
-  if (api.disk['hasMissedTeardown'] === true) scheduleStop(api, api.now)
+  if (api.disk['hasMissedTeardown'] === true) scheduleTeardown(api, api.now)
 }
 
 /** The same function as `on`, typed for the callbacks of the scheduler driver. */

@@ -5,7 +5,7 @@ import { parseApp } from '#model/marathon/answer.ts'
 import { hostPorts } from '#model/marathon/task.ts'
 import { formatResources, resourcesOf } from '#model/resources.ts'
 import { type Demand, demandOfApp } from '#model/demand.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
+import { appJson } from '#model/marathon/write.ts'
 import { matchOffer, type MatchRequest } from './match.ts'
 
 const SITE: Site = { hostname: 'agent-1', region: null, zone: null, attributes: {} }
@@ -24,7 +24,7 @@ function request(document: object, keys: Partial<MatchRequest & Demand> = {}): M
   )
   if (!app.ok) throw new Error(JSON.stringify(app.error.body))
   return {
-    demand: { ...demandOfApp(normalisedApp(app.value), { gpuSchedulingBehavior: 'restricted' }), ...keys },
+    demand: { ...demandOfApp(appJson(app.value), { gpuSchedulingBehavior: 'restricted' }), ...keys },
     ports: hostPorts(app.value),
     site: SITE,
     placed: [],

@@ -3,7 +3,7 @@
  * an `AppPoint`, the snapshot of an app that is recorded during a run. They are read from the app's launcher
  * (Marathon's TaskLauncherActor), which knows the versions that wait to be launched and the offers that did not fit.
  */
-import { normalisedApp } from '#model/marathon/write.ts'
+import { appJson } from '#model/marathon/write.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 import { type AppPoint, MAX_OFFERS_SHOWN } from '#model/trace/series.ts'
 import { instancesOf, type LauncherEntry, type MarathonData } from './data.ts'
@@ -13,7 +13,7 @@ import type { RunSpec } from './store.ts'
 
 /** The JSON definition of an app or pod. */
 export function documentOf(spec: RunSpec): object {
-  const document = normalisedApp(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion })
+  const document = appJson(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion })
   return spec.app.pod ? { ...document, pod: podJson(spec.app) } : document
 }
 

@@ -2,7 +2,7 @@
 import { nextInt, shuffle, type RngState } from '#base/rng.ts'
 import { type PortNeed, repeatedHostPort } from '#model/marathon/task.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { type Range, type Resource, type Resources, countRanges, formatResources, ports } from '#model/resources.ts'
+import { type Range, type Resource, type Resources, sizeOfRanges, formatResources, ports } from '#model/resources.ts'
 import { resourceText } from '../resourceText.ts'
 
 export interface PortMatch {
@@ -39,7 +39,7 @@ function hasPort({ ranges }: Resource, port: number): boolean {
 function dynamicPorts(rng: RngState, offered: readonly Range[], count: number, skip: ReadonlySet<number>): number[] {
   if (count === 0) return []
   const ranges = shuffle(rng, [...offered])
-  const total = countRanges(ranges)
+  const total = sizeOfRanges(ranges)
   if (total === 0) return []
   const start = nextInt(rng, 0, total - 1)
   const found: number[] = []
@@ -53,7 +53,7 @@ function dynamicPorts(rng: RngState, offered: readonly Range[], count: number, s
 function portAt(ranges: readonly Range[], index: number): number {
   let left = index
   for (const range of ranges) {
-    const size = countRanges([range])
+    const size = sizeOfRanges([range])
     if (left < size) return range[0] + left
     left -= size
   }

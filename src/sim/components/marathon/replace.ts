@@ -12,7 +12,7 @@
 import type { App } from '#model/marathon/shape.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
-import { dropDelay } from './backoff.ts'
+import { dropBackoff } from './backoff.ts'
 import { instancesOf, type MarathonApi } from './data.ts'
 import { trackReadiness, isHealthyAndReady, startReadinessCheck } from './readiness.ts'
 import type { InstanceRecord } from './store.ts'
@@ -70,7 +70,7 @@ function beginReplacing(api: MarathonApi): void {
   const { data } = api
   const action = runningAction(api)
   const { app, version } = action.spec
-  if (dropDelay(data, action.spec)) refreshLauncher(api, app.id)
+  if (dropBackoff(data, action.spec)) refreshLauncher(api, app.id)
   const { asImplemented } = data.spec // Whether the scenario asks for the bugs of Marathon's last release.
   const isConsideredHealthy = (instance: InstanceRecord): boolean => countsAsHealthy(instance, asImplemented)
   const all = instancesOf(data, app.id)

@@ -36,7 +36,7 @@ import { isScheduled } from './conditions.ts'
 import { publishInstanceChanged } from './events.ts'
 import { prepareRequirements, type Fit, type OfferRound, tryFit } from './fit.ts'
 import type { MatchResult } from './match.ts'
-import { updateOfferDemandFor } from './revive.ts'
+import { addRoleAndUpdateDemand } from './revive.ts'
 
 export function isResident(app: App): boolean {
   return hasVolumes(app, 'persistent')
@@ -139,7 +139,7 @@ export function reserve(api: MarathonApi, round: OfferRound, instance: InstanceR
   instance.reservation = { agent, slaveId, labels: labelsText(labels), volumes, timeoutAt }
   data.unusedReservations.add(instance.id) // Watched until the launch or the timeout.
   round.justReserved.add(instance.id) // Not matched with this offer again.
-  updateOfferDemandFor(api, instance)
+  addRoleAndUpdateDemand(api, instance)
   publishInstanceChanged(api, instance)
   markAppChanged(data, app.id)
   round.operations.push(

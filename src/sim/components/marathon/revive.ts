@@ -59,18 +59,18 @@ export function snapshotLoaded({ data, now }: MarathonApi): void {
 export function updateOfferDemand(api: MarathonApi): void {
   const { data } = api
   const { revive } = data
-  if (revive.snapshotLoadedAt === null || revive.isThrottled) return
+  if (revive.snapshotLoadedAt === null || revive.isChangeWaiting) return
   const demand = currentDemand(data)
   const previous = revive.toAnnounce.at(-1) ?? revive.announced
   // Real Marathon sends even an unchanged demand through the limiter, which can delay the next change. We copy that
   // flaw only if the scenario sets `asImplemented`.
   if (!data.spec.asImplemented && isSameDemand(demand, previous)) return
   if (api.now >= revive.limiterOpensAt) passLimiter(api, demand)
-  else revive.isThrottled = true
+  else revive.isChangeWaiting = true
 }
 
 /** Like `updateOfferDemand`, for an instance whose role may be new to Marathon. */
-export function updateOfferDemandFor(api: MarathonApi, { spec }: InstanceRecord): void {
+export function addRoleAndUpdateDemand(api: MarathonApi, { spec }: InstanceRecord): void {
   api.data.revive.roles.add(spec.app.role)
   updateOfferDemand(api)
 }
@@ -84,7 +84,7 @@ function currentDemand({ launchers, reservationsToFree, revive }: MarathonData):
   for (const { versions } of launchers.values())
     for (const { spec, isLaunchable, requestNumber } of versions.values())
       if (isLaunchable) raiseDemand(spec.app.role, requestNumber)
-  for (const role of reservationsToFree.values()) raiseDemand(role, revive.releaseRequests.get(role) ?? 0)
+  for (const role of reservationsToFree.values()) raiseDemand(role, revive.unreserveRequestNumbers.get(role) ?? 0)
   return wanted
 }
 
@@ -95,7 +95,7 @@ function currentDemand({ launchers, reservationsToFree, revive }: MarathonData):
  */
 function passLimiter({ data, now }: MarathonApi, demand: OfferDemand): void {
   const { revive, spec } = data
-  revive.isThrottled = false
+  revive.isChangeWaiting = false
   revive.toAnnounce.push(demand)
   revive.limiterOpensAt = Math.max(now, revive.limiterOpensAt + spec.flags.minReviveOffersIntervalMs)
 }
@@ -107,9 +107,9 @@ function isSameDemand(a: OfferDemand, b: OfferDemand): boolean {
 /** Stage 2. Called after every event. The timer `reviveInterval` only causes an event when the limiter opens. */
 export function sendReviveOrSuppress(api: MarathonApi): void {
   const { revive } = api.data
-  if (revive.isThrottled && api.now >= revive.limiterOpensAt) passLimiter(api, currentDemand(api.data))
+  if (revive.isChangeWaiting && api.now >= revive.limiterOpensAt) passLimiter(api, currentDemand(api.data))
   for (const demand of revive.toAnnounce.splice(0)) announce(api, demand)
-  if (revive.isThrottled && api.timerDueAt('reviveInterval') === null)
+  if (revive.isChangeWaiting && api.timerDueAt('reviveInterval') === null)
     api.startTimer('reviveInterval', revive.limiterOpensAt - api.now)
   armRepeat(api)
 }

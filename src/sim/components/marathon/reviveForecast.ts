@@ -30,7 +30,7 @@ function repetitionAt(api: MarathonApi, role: string): number {
 
 /** Time at which the rate limiter passes a request for offers that Mesos does not know of yet. */
 function throttledRequestAt({ data: { revive } }: MarathonApi, role: string): number {
-  if (!revive.isThrottled) return NEVER
+  if (!revive.isChangeWaiting) return NEVER
   // One counter numbers the requests of all roles. If it has passed the last number that was sent to Mesos for this
   // role, there is a newer request, and the forecast assumes that it is for this role.
   const lastSentNumber = revive.announced.get(role) ?? null

@@ -1,6 +1,6 @@
 /** After each event Marathon settles: it does, once, the follow-up work that the event's effects have requested. */
 import type { Effect, Effects } from '../../kernel/definition.ts'
-import { withEventsOf } from '../../kernel/handlers.ts'
+import { withSameEventTypes } from '../../kernel/handlers.ts'
 import type { MarathonApi } from './data.ts'
 import { sendReviveOrSuppress } from './revive.ts'
 import { recordNextRevives } from './reviveForecast.ts'
@@ -35,7 +35,7 @@ export function followedBySettle(effects: Effects<MarathonApi>): Effects<Maratho
       if (data.effectDepth === 0) api.sendEvent(data.id, { type: 'settle' })
     }
     // The wrapper declares the same messages as the effect that it wraps.
-    return [name, withEventsOf(run, effect)] as const
+    return [name, withSameEventTypes(run, effect)] as const
   })
   return Object.fromEntries(wrapped)
 }

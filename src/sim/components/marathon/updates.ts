@@ -8,7 +8,7 @@ import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { type MarathonApi, instanceMachineId } from './data.ts'
 import type { ContainerRecord, InstanceRecord } from './store.ts'
-import { conditionNamed, isAliveState, isTerminalCondition, unreachableSince } from './conditions.ts'
+import { conditionNamed, isLaunchingOrRunning, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publish, publishStatusUpdate } from './events.ts'
 import { killUnknown, finishKill } from './kills.ts'
 import { combinedStatus, hasEnded } from './podState.ts'
@@ -45,7 +45,7 @@ function updateOfUnknownTask(api: MarathonApi, status: TaskStatus): void {
   const podIdParts = parsePodTaskId(taskId)
   // Simplified: the pods of an imported cluster continue to run, although Marathon does not know them.
   if (podIdParts && !api.data.store.podIds.has(podIdParts.app)) return
-  if (isAliveState(state)) return killUnknown(api, taskId)
+  if (isLaunchingOrRunning(state)) return killUnknown(api, taskId)
   if (state === 'TASK_KILLING') return
   if (isTerminal(state)) finishKill(api, taskId)
   const idParts = podIdParts ?? parseTaskId(taskId)
@@ -62,7 +62,7 @@ function updateOfInstance(api: MarathonApi, instance: InstanceRecord, status: Ta
   if (container) updateOfContainer(api, instance, container, status)
   else if (instance.task?.id === taskId) applyStatus(api, instance, status)
   // Otherwise the task is not the instance's current one.
-  else if (isAliveState(state)) killUnknown(api, taskId)
+  else if (isLaunchingOrRunning(state)) killUnknown(api, taskId)
   else if (isTerminal(state)) finishKill(api, taskId)
 }
 

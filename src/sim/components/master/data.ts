@@ -11,7 +11,7 @@ import { makeWindow, type SlidingWindow } from '#base/window.ts'
 import type { AgentInfo, ExecutorInfo, FrameworkInfo, MasterInfo } from '#model/messages/objects.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Resources } from '#model/resources.ts'
-import type { Machine } from '../../kernel/bulk.ts'
+import type { MachineHandle } from '../../kernel/bulk.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { StoredStatus } from '../seenStatuses.ts'
 import type {
@@ -21,7 +21,7 @@ import type {
   RegistryOperation,
   RegistryAgent,
   RegistryDrain,
-  RegistryLost,
+  RegistryLostAgent,
 } from './registry.ts'
 
 export type MasterApi = Api<MasterData, SentBy['master']>
@@ -54,7 +54,7 @@ export class FrameworkRecord {
   reregisteredAt: number
   unregisteredAt: number | null = null
   /** Cached reference to the state machine. */
-  machine: Machine | null = null
+  machine: MachineHandle | null = null
 
   constructor(key: string, id: string, info: FrameworkInfo, now: number) {
     this.key = key
@@ -100,7 +100,7 @@ export interface AgentRecord {
   /** Cached id of the agent's time series in the trace. */
   seriesId: number | null
   /** Cached reference to the state machine. */
-  machine: Machine | null
+  machine: MachineHandle | null
 }
 
 export interface ExecutorRecord {
@@ -147,7 +147,7 @@ export interface OfferRecord {
   /** `resources` in the text form that messages carry. */
   readonly resourcesText: string
   /** Null until the state machine has started. */
-  machine: Machine | null
+  machine: MachineHandle | null
 }
 
 /** An unanswered request to a framework to leave an agent. */
@@ -159,14 +159,14 @@ export interface InverseOfferRecord {
 }
 
 /** The ZooKeeper session of the previous leader. A new master cannot lead until that session has expired. */
-export interface Session {
+export interface LeaderSession {
   /** When the previous leader died; null if none has. */
   diedAt: number | null
 }
 
 export class MasterData {
   /** Also kept on the simulated disk, which stands in for ZooKeeper. */
-  session: Session = { diedAt: null }
+  session: LeaderSession = { diedAt: null }
   /** Its `id` is empty until this master leads. */
   info: MasterInfo = { id: '', hostname: 'master', port: 5050 }
   /** When this master was elected. */
@@ -188,7 +188,7 @@ export class MasterData {
   readonly registering = new Set<string>()
   /** Agents of the registry that have not re-registered since the failover, by slave id. */
   readonly recovered = new Map<string, RegistryAgent>()
-  readonly unreachable = new Map<string, RegistryLost>()
+  readonly unreachable = new Map<string, RegistryLostAgent>()
   readonly gone = new Set<string>()
   /** Names of all agents ever known, by slave id. */
   readonly agentNames = new Map<string, string>()

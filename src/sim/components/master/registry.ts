@@ -9,7 +9,7 @@ export interface RegistryAgent {
   readonly info: AgentInfo
 }
 
-export interface RegistryLost {
+export interface RegistryLostAgent {
   readonly name: string
   /** Virtual time in ms at which the agent was marked unreachable or gone. */
   readonly atMs: number
@@ -38,8 +38,8 @@ export interface QuotaRecord {
 export interface Registry {
   /** Registered agents by slave id. */
   readonly agents: Record<string, RegistryAgent>
-  readonly unreachable: Record<string, RegistryLost>
-  readonly gone: Record<string, RegistryLost>
+  readonly unreachable: Record<string, RegistryLostAgent>
+  readonly gone: Record<string, RegistryLostAgent>
   readonly deactivated: Record<string, true>
   readonly draining: Record<string, RegistryDrain>
   /** Maintenance schedule by the name of the machine's agent. */
@@ -61,7 +61,7 @@ interface OfKind<K extends string> {
 
 export type RegistryOperation =
   | (OfKind<'admit' | 'markReachable' | 'updateSlave'> & { readonly slaveId: string; readonly agent: RegistryAgent })
-  | (OfKind<'markUnreachable' | 'markGone'> & RegistryLost & { readonly slaveId: string })
+  | (OfKind<'markUnreachable' | 'markGone'> & RegistryLostAgent & { readonly slaveId: string })
   | (OfKind<'remove' | 'deactivate' | 'reactivate'> & { readonly slaveId: string })
   | (OfKind<'drain'> & { readonly slaveId: string; readonly drain: RegistryDrain })
   /** Null removes the machine from the schedule. */

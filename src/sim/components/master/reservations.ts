@@ -5,7 +5,7 @@
 import { addResources, containsResources, type Resources, subtractResources } from '#model/resources.ts'
 import {
   beforeAndAfter,
-  checkpointedAfter,
+  reservationsAfter,
   type Conversion,
   type Reservation,
   type VolumeOperation,
@@ -75,7 +75,7 @@ export function convert(api: MasterApi, accept: AcceptContext, operation: Conver
 export function applyOnAgent(api: MasterApi, agent: AgentRecord, operation: Conversion, frameworkId?: string): void {
   const change = beforeAndAfter(operation)
   agent.total = addResources(subtractResources(agent.total, change.from), change.to)
-  agent.reserved = checkpointedAfter(agent.reserved, change)
+  agent.reserved = reservationsAfter(agent.reserved, change)
   api.data.changedAgents.add(agent.id)
   const requester = frameworkId === undefined ? {} : { frameworkId }
   const operationUuid = api.uuid()

@@ -2,7 +2,7 @@
 import { addResources, NO_RESOURCES, type Resources } from '#model/resources.ts'
 import { type AgentPoint, agentSeries, type TaskPoint, taskSeries } from '#model/trace/series.ts'
 import type { Effect } from '../../kernel/definition.ts'
-import { withEventsOf } from '../../kernel/handlers.ts'
+import { withSameEventTypes } from '../../kernel/handlers.ts'
 import { resourceText } from '../resourceText.ts'
 import type { AgentRecord, MasterApi, TaskRecord } from './data.ts'
 import { isAgentActive } from './lookUp.ts'
@@ -10,7 +10,7 @@ import { offersOn } from './offerIndex.ts'
 
 /** Wraps a state machine action so that the series of the agents that it changed are written once after it. */
 export function thenRecordAgentUsage(run: Effect<MasterApi>): Effect<MasterApi> {
-  return withEventsOf(run, (api, event) => {
+  return withSameEventTypes(run, (api, event) => {
     run(api, event)
     recordChangedAgents(api)
   })

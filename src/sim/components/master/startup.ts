@@ -7,7 +7,7 @@ import { nextInt } from '#base/rng.ts'
 import { formatResources } from '#model/resources.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import type { MasterApi, Session } from './data.ts'
+import type { MasterApi, LeaderSession } from './data.ts'
 import { agentMachineId } from './lookUp.ts'
 import { spawnAgent } from './agents.ts'
 import { callAllocator } from './calls.ts'
@@ -31,7 +31,7 @@ function sessionLeftMs({ data, scenario, now }: MasterApi): number {
 export function readRegistry(api: MasterApi): void {
   // The disk stands in for ZooKeeper: all masters share the session object on it, and so see when the last one died.
   api.disk['session'] ??= api.data.session
-  api.data.session = api.disk['session'] as Session
+  api.data.session = api.disk['session'] as LeaderSession
   if (sessionLeftMs(api) > 0) return void api.sendEvent(api.id, { type: 'outranked' })
   api.data.info = { ...api.data.info, id: api.uuid() }
   api.data.startedAt = api.now

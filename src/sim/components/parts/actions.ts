@@ -16,7 +16,7 @@ import { BCS_ACTIONS, BCS_CALLS, BCS_TASK_ACTIONS, rebootBcsHost, usesBcs } from
 import { processId } from '../bcs/info.ts'
 import { daemonProcess } from '../bcs/processes.ts'
 import type { CORE } from '../cluster.ts'
-import { MARATHON_CALLS, acceptingAppIdAsTask } from '../marathon/actions.ts'
+import { MARATHON_COMMON_ACTIONS, acceptingAppIdAsTask } from '../marathon/actions.ts'
 import { MASTER_ACTIONS } from '../master/actions.ts'
 import { SCHEDULER_ACTIONS } from '../schedulerActions.ts'
 
@@ -39,7 +39,7 @@ function dispatchedAction<A extends ActionName>(
 /** Calls of a scheduler, by the kind of its framework. */
 function callsOf({ scenario }: ActionApi, framework: string): SchedulerCalls {
   const kind = scenario.frameworks.find(({ id }) => id === framework)?.kind
-  if (kind === 'marathon') return MARATHON_CALLS
+  if (kind === 'marathon') return MARATHON_COMMON_ACTIONS
   return kind === 'bcs' ? BCS_CALLS : PLAIN_SCHEDULER_CALLS
 }
 

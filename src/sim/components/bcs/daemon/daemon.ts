@@ -59,7 +59,7 @@ function restoreProcesses(api: DaemonApi): void {
   }
   // A fresh daemon first checks at a random time, unless the scenario sets one, so that the hosts do not check in step.
   const isFresh = data.processes.size === 0
-  const firstCheckMs = data.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
+  const firstCheckMs = data.firstCheckDelayMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
   armCheck(api, isFresh ? firstCheckMs : CHECK_INTERVAL_MS)
 }
 
@@ -102,7 +102,7 @@ function daemonData(agent: string, scenario: Scenario): DaemonData {
     asImplemented: schedulers.some(({ asImplemented }) => asImplemented),
     processes: new Map(),
     locks: new Map(),
-    checkPhaseMs: schedulers[0]?.flags.daemonCheckPhaseMs ?? null,
+    firstCheckDelayMs: schedulers[0]?.flags.daemonCheckPhaseMs ?? null,
   }
 }
 

@@ -41,7 +41,7 @@ export interface DaemonData {
   /** For each package file, the ids of the processes that need it. The first of them holds the file's lock. */
   readonly locks: Map<string, string[]>
   /** Time until the first periodic check of the processes; null: random. */
-  readonly checkPhaseMs: number | null
+  readonly firstCheckDelayMs: number | null
 }
 
 export type DaemonApi = Api<DaemonData, SentBy['daemon']>

@@ -26,7 +26,7 @@ export function updateAppStatus(api: BcsApi, name: string): void {
     gaveUp: app.gaveUp,
     groups: taskgroupsOfApp(api.data, name).map((group) => group.status),
   })
-  if (status === app.status) return recordAppPoint(api, name)
+  if (status === app.status) return recordAppState(api, name)
   app.status = status
   // The state machine records the point when it enters the new status (`recordOnStatusEntry`).
   api.sendEvent(appMachineId(api, name), { type: status })
@@ -62,11 +62,11 @@ export function recordAppPresence(api: BcsApi, name: string, presence: WorkloadN
 
 /** Entry action of every state of an application's state machine, whose context holds the application's name. */
 export function recordOnStatusEntry(api: BcsApi): void {
-  recordAppPoint(api, (api.context as { readonly id: string }).id)
+  recordAppState(api, (api.context as { readonly id: string }).id)
 }
 
 /** Writes an application's current state to the trace, in the format of Marathon's apps. */
-export function recordAppPoint(api: BcsApi, name: string): void {
+export function recordAppState(api: BcsApi, name: string): void {
   const { store, framework } = api.data
   const app = store.apps.get(name)
   if (!app) return

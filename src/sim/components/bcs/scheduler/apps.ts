@@ -19,8 +19,8 @@ import {
   type Taskgroup,
 } from './data.ts'
 import * as calls from './calls.ts'
-import { recordAppPresence, recordAppPoint, updateAppStatus } from './appPoint.ts'
-import { isFinalStatus, taskState, worstStatus } from './status.ts'
+import { recordAppPresence, recordAppState, updateAppStatus } from './appPoint.ts'
+import { isFinalStatus, bcsStatusOf, worstStatus } from './status.ts'
 import { recordUnusableAgents, openTransaction, stopApp } from './transactions.ts'
 
 type HttpEvent = MessageEvent<string, HttpRequest>
@@ -101,7 +101,7 @@ export function onStatusUpdate(api: BcsApi, event: Received<'driver', 'UPDATE'>)
   const { framework } = api.data
   const agent = group?.agent ?? ''
   api.recordTask({ framework, task: taskId, agent, state, seenBy: 'scheduler', reason: reason ?? null })
-  const newStatus = taskState(state)
+  const newStatus = bcsStatusOf(state)
   const oldStatus = group?.tasks.get(taskId)
   if (!group || !oldStatus || newStatus === null) return
   group.lastUpdateAt = api.now
@@ -112,7 +112,7 @@ export function onStatusUpdate(api: BcsApi, event: Received<'driver', 'UPDATE'>)
 function updateGroupStatus(api: BcsApi, group: Taskgroup): void {
   const worst = worstStatus([...group.tasks.values()])
   if (worst !== group.status) api.sendEvent(groupMachineId(api, group.id), { type: worst })
-  else recordAppPoint(api, group.app)
+  else recordAppState(api, group.app)
 }
 
 /** Called when a taskgroup's state machine enters a state. Its states and events are named after the statuses. */
@@ -135,7 +135,7 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
   if (!policies.includes(policy)) return
   if (maxtimes > 0 && group.rescheduleCount >= maxtimes) {
     group.isOutOfRestarts = true
-    return recordAppPoint(api, group.app)
+    return recordAppState(api, group.app)
   }
   const delayMs = api.data.spec.asImplemented ? 0 : (interval + group.rescheduleCount * backoff) * 1000
   group.replaced = true

@@ -9,7 +9,7 @@ import { on, type Received, type Started } from '../../../kernel/handlers.ts'
 import { setupMachine, defineComponent } from '../../define.ts'
 import { sendCall } from '../../driver/v1.ts'
 import {
-  scheduleStop,
+  scheduleTeardown,
   EXIT_EFFECTS,
   EXIT_STATES,
   frameworkSpec,
@@ -95,7 +95,7 @@ function start(api: BcsApi, event: Started<SchedulerInput<BcsStore>>): void {
   restore(api)
   startDriver(api, 'library')
   apps.armSilentTaskgroupCheck(api)
-  scheduleStop(api, api.data.spec.stopAtMs)
+  scheduleTeardown(api, api.data.spec.stopAtMs)
 }
 
 /** Recreates the state machines. Taskgroups and apps start in `staging`, so we send each its stored status. */

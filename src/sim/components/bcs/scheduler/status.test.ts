@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type Row, walked } from '../tables.fixture.ts'
 import { taskgroupMachine, transactionMachine } from './machines.ts'
-import { appStatus, type GroupStatus, taskState, worstStatus } from './status.ts'
+import { appStatus, type GroupStatus, bcsStatusOf, worstStatus } from './status.ts'
 
 /** docs/reference/bcs.md#scheduler-states. */
 describe("a taskgroup's status", () => {
@@ -34,7 +34,7 @@ describe("a taskgroup's status", () => {
     ['TASK_FINISHED', 'finish'],
     ['TASK_UNKNOWN', null],
   ])('%s is %s', (state, is) => {
-    expect(taskState(state)).toBe(is)
+    expect(bcsStatusOf(state)).toBe(is)
   })
 
   it.each<Row>([

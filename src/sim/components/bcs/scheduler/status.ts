@@ -19,7 +19,7 @@ const STATE_OF: Readonly<Record<string, TaskState>> = {
   TASK_DROPPED: 'lost', // Unknown to BCS. Mesos reports it as TASK_LOST to frameworks without PARTITION_AWARE.
 }
 
-export function taskState(state: string): TaskState | null {
+export function bcsStatusOf(state: string): TaskState | null {
   return STATE_OF[state] ?? null
 }
 

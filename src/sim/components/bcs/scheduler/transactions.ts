@@ -23,7 +23,7 @@ import { type Placed, unmetConstraint } from './constraints.ts'
 import { newGroup } from './launch.ts'
 import { ATTEMPT_DUE, ATTEMPT_ENDED, LIFETIME_EXPIRED } from './machines.ts'
 import { agentsSoFar, isAvoided, rankedOffers } from './pool.ts'
-import { forgetApp, forgetGroup, recordAppPresence, recordAppPoint, updateAppStatus } from './appPoint.ts'
+import { forgetApp, forgetGroup, recordAppPresence, recordAppState, updateAppStatus } from './appPoint.ts'
 import { isFinalStatus } from './status.ts'
 import { fits } from './fit.ts'
 
@@ -111,7 +111,7 @@ export function recordUnusableAgents(api: BcsApi, app: App): void {
   }
   if (sameJson(unusableAgents, app.unusableAgents)) return
   app.unusableAgents = unusableAgents
-  recordAppPoint(api, app.spec.name)
+  recordAppState(api, app.spec.name)
 }
 
 /** Launches each missing taskgroup on the best offer that fits and meets the constraints. An offer is used once. */

@@ -5,7 +5,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
+import { appJson } from '#model/marathon/write.ts'
 import { type MarathonData, deploymentsOf } from '../data.ts'
 import { readinessResults } from '../readiness.ts'
 import { appSpec, appSpecs, type RunSpec } from '../store.ts'
@@ -39,7 +39,7 @@ export function specJson(spec: RunSpec): object {
   return getOrAdd(jsonCache, spec, () =>
     spec.app.pod
       ? podJson(spec.app, spec.version)
-      : normalisedApp(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion }),
+      : appJson(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion }),
   )
 }
 

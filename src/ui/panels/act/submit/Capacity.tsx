@@ -2,7 +2,7 @@
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { type Forecast, forecast, forecastCandidates } from '#derive/why/forecast.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
+import { appJson } from '#model/marathon/write.ts'
 import { currentBranch, shownMoment } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import { performUserAction } from '../../../acting/perform.ts'
@@ -25,7 +25,7 @@ export function useForecast(app: App | null, framework: string): Forecast | null
   }, [store, cursor, revision, framework])
   return useMemo(() => {
     if (app === null) return null
-    const request = { framework, app: normalisedApp(app), candidates: clusterAtCursor.candidates }
+    const request = { framework, app: appJson(app), candidates: clusterAtCursor.candidates }
     return forecast(clusterAtCursor.moment, request, clusterAtCursor.document)
   }, [app, framework, clusterAtCursor])
 }

@@ -22,7 +22,7 @@ import type { AppDraft } from './useAppDraft.ts'
 
 const MAX_LISTED_ERRORS = 12
 
-function ErrorLine({ error: { line, path, words: message, advice } }: { readonly error: AppError }): ReactNode {
+function ErrorLine({ error: { line, path, message, advice } }: { readonly error: AppError }): ReactNode {
   const { t } = useWords(IMPORT_TEXTS)
   const translateAnyKey = t as (key: string, params: object) => string
   return (

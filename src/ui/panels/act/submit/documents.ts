@@ -5,7 +5,7 @@ import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { EMPTY_APP_FIELDS } from '#derive/repairs.ts'
 import { parseApp } from '#model/marathon/answer.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
+import { appJson } from '#model/marathon/write.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import type { AppJson } from './appForm.ts'
 import { emptyMarathonView } from './predictResponse.ts'
@@ -34,7 +34,7 @@ const READ_ONLY = ['version', 'versionInfo']
 /** The values that an app gets for the keys that its document omits. Ports depend on its network, and are left out. */
 function defaultsIn(session: Session, framework: string): AppJson {
   const minimalApp = parseApp({ id: '/plain', cmd: 'true' }, emptyMarathonView(session, framework))
-  const { portDefinitions: _ports, ...defaults } = minimalApp.ok ? normalisedApp(minimalApp.value) : {}
+  const { portDefinitions: _ports, ...defaults } = minimalApp.ok ? appJson(minimalApp.value) : {}
   return { ...EMPTY_APP_FIELDS, ...defaults }
 }
 

@@ -8,7 +8,7 @@ import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Words } from '#content/locales/words.ts'
-import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/import/files.ts'
+import { type ReadFile, type ReadFilesResult, readFiles, readPasted } from '#model/import/files.ts'
 import { abbreviateNames, Notes, notePosts } from '#model/import/note.ts'
 import { isLogFile, isLogName } from '#model/logs/readLogs.ts'
 import type { LogFileRef } from '#model/logs/request.ts'
@@ -54,7 +54,7 @@ const isLogOnly = ({ found }: ReadFile): boolean => found.kind === 'foreign' && 
 const containsLog = (file: ReadFile): boolean => isLogOnly(file) || Boolean(file.post?.log)
 
 /** Logs alone are shown at once. Beside other files they are only offered in a notice, unless a post quotes them. */
-function routeLogs(app: App, words: Words, input: ReadFiles, logs: readonly LogFileRef[], newCluster: boolean) {
+function routeLogs(app: App, words: Words, input: ReadFilesResult, logs: readonly LogFileRef[], newCluster: boolean) {
   if (logs.length === 0) return openFiles(app, words, input, newCluster)
   const otherFiles = input.files.filter((file) => !isLogOnly(file))
   if (otherFiles.every(({ found }) => found.kind === 'unknown')) return openLogs(app, logs)
@@ -73,7 +73,7 @@ function showLogOfPost(app: App, words: Words, logs: readonly LogFileRef[]): voi
   showNotice(app, words.with(LOGS_TEXTS).t('postedApp'), 'warning', { label: 'notice.import.show', run: reopenDialog })
 }
 
-function openFiles(app: App, words: Words, input: ReadFiles, newCluster: boolean): void {
+function openFiles(app: App, words: Words, input: ReadFilesResult, newCluster: boolean): void {
   const { files } = input
   // Dismiss the notices of the previous import, which would be taken for those of this one.
   for (const { n: noticeId, key } of app.store.getState().notices)
@@ -94,7 +94,7 @@ function openFiles(app: App, words: Words, input: ReadFiles, newCluster: boolean
 }
 
 /** Shows one notice with all `notes` (remarks such as "these files were skipped"), and one for unreadable files. */
-function reportImport(app: App, words: Words, { files, unreadable, unneeded }: ReadFiles, notes: Notes): void {
+function reportImport(app: App, words: Words, { files, unreadable, unneeded }: ReadFilesResult, notes: Notes): void {
   for (const name of unneeded) notes.add('unneeded', name)
   notePosts(files, notes)
   const { maybe: translateOr, gap } = words.with(IMPORT_TEXTS)

@@ -53,7 +53,7 @@ function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedA
     intents.setDraft('submit', text)
     openDialog(panels, 'submit')
   }
-  const { path = '', words: message = '', advice = null } = problems[0] ?? {}
+  const { path = '', message = '', advice = null } = problems[0] ?? {}
   const marathonError = [path === '/' ? '' : path, message].filter(Boolean).join(': ')
   const adviceText = advice && maybe(`advice.${advice.key}`, advice.params, marathonError)
   return (

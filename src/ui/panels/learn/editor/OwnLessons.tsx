@@ -4,7 +4,7 @@ import { deleteDraft, type Draft, listDrafts, saveDraft } from '#store/authoring
 import { closeEditor, openDraft, startNewDraft } from '#store/authoring/editorOpening.ts'
 import { lessonEditorStore } from '#store/authoring/editorState.ts'
 import { UNTITLED } from '#store/authoring/lessonEdits.ts'
-import { randomWorkspaceId } from '#store/session/branches.ts'
+import { randomStorageId } from '#store/session/branches.ts'
 import { type ReactNode, useCallback, useEffect, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'
@@ -30,7 +30,7 @@ function useDrafts() {
     setDeleted(draft)
   }
   const restore = async (draft: Draft): Promise<void> => {
-    await saveDraft(await openStorage(), draft, /* idOnConflict */ randomWorkspaceId())
+    await saveDraft(await openStorage(), draft, /* idOnConflict */ randomStorageId())
     setDrafts(await readDrafts())
     setDeleted(null)
   }

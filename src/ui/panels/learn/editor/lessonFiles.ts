@@ -7,7 +7,7 @@ import { lessonText } from '#model/lesson/text.ts'
 import type { App } from '#store/app.ts'
 import { editLesson } from '#store/authoring/editorOpening.ts'
 import { findBuiltInOrigin } from '#store/links/builtIn.ts'
-import { readOrReport } from '#store/links/lessonLink.ts'
+import { readLessonOrReport } from '#store/links/lessonLink.ts'
 import { fileName, saveText } from '../../share/dialog/files.ts'
 
 export function lessonFileName({ title }: Lesson): string {
@@ -27,7 +27,7 @@ async function editLessonFile(app: App, file: File): Promise<void> {
   if (file.size > max * 2 ** 20)
     return app.intents.notify({ key: 'notice.import.lessonTooLarge', params: { name: file.name, max }, tone: 'error' })
   const text = textOfBytes(new Uint8Array(await file.arrayBuffer()))
-  const lesson = await readOrReport(app, text.ok ? text.value : await file.text(), file.name)
+  const lesson = await readLessonOrReport(app, text.ok ? text.value : await file.text(), file.name)
   if (lesson) await editLesson(app, lesson, { isImported: true })
 }
 

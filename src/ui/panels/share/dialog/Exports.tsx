@@ -2,7 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/dialects.ts'
+import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/diagramSyntax.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import type { App } from '#store/app.ts'
