@@ -6,22 +6,15 @@ import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { ActionName, ActionOf, AgentSpec } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import { toResources } from '../resourceText.ts'
 import { agentProcess } from './agent.ts'
 import { orFailLaunch } from './launchActions.ts'
 import { exceedMemory } from './memory.ts'
 import { refuseNotRunning } from '../parts/notRunning.ts'
 
-const mayChangeResources = ({ rebooted, newId }: ActionOf<'restartAgent'>) => rebooted === true || newId === true
-
-/** Spec of an agent from the scenario, or of one added later, with the resources of its last restart. */
-function specOf({ scenario, now }: ActionApi, agent: string): AgentSpec | undefined {
+/** Spec of an agent from the scenario, or of one added later. */
+function specOf({ scenario }: ActionApi, agent: string): AgentSpec | undefined {
   const added = scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [addedAgent(action)] : []))
-  const spec = [...scenario.agents, ...added].find(({ id }) => id === agent)
-  const resources = scenario.actions
-    .flatMap((action) => (action.do === 'restartAgent' && action.agent === agent && action.atMs <= now ? [action] : []))
-    .findLast((restart) => restart.resources !== undefined && mayChangeResources(restart))?.resources
-  return spec && resources !== undefined ? { ...spec, resources: toResources(resources) } : spec
+  return [...scenario.agents, ...added].find(({ id }) => id === agent)
 }
 
 const containerOf = (executor: string): string => `container:${executor}`
@@ -40,17 +33,17 @@ const LAUNCH_PHASES: Readonly<Record<string, string>> = {
 }
 
 const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
-  whyNot: (api, action) => {
-    const { agent, resources } = action
+  whyNot: (api, { agent, resources, rebooted, newId }) => {
     if (!specOf(api, agent)) return refuse('noAgent', { agent })
     if (api.processUp(agent)) return refuse('alreadyRunning', { id: agent })
-    return resources === undefined || mayChangeResources(action) ? null : refuse('agentResourcesChanged', { agent })
+    const mayChangeResources = rebooted === true || newId === true
+    return resources === undefined || mayChangeResources ? null : refuse('agentResourcesChanged', { agent })
   },
   /** Starts the agent again. Other resources after a reboot make it a new agent. Source: slave.cpp, recover. */
   perform: (api, { agent, resources, rebooted, newId }) => {
     const spec = specOf(api, agent)
     const isNew = newId === true || resources !== undefined
-    if (spec) api.startProcess(agentProcess(spec, { rebooted: rebooted === true, isNew }))
+    if (spec) api.startProcess(agentProcess(spec, { rebooted: rebooted === true, isNew, newResources: resources }))
   },
 }
 

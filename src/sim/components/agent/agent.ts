@@ -8,7 +8,7 @@ import { on } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { findLeader, masterExited } from '../detector.ts'
 import { EXECUTOR_DEFINITIONS } from '../executor/definitions.ts'
-import { type AgentApi, AgentData, type AgentInput } from './data.ts'
+import { type AgentApi, AgentData, type AgentInput, type AgentRestart } from './data.ts'
 import { AGENT_EXECUTOR } from './executorEffects.ts'
 import * as executors from './executorRegistration.ts'
 import { KILL_EFFECTS } from './kill.ts'
@@ -71,15 +71,15 @@ const AGENT: Definition = defineComponent<AgentApi>({
 
 /**
  * An agent's process: the agent and its status-update manager. The manager starts first, because the agent sends it
- * messages at once. `rebooted`: the host has rebooted. `isNew`: the agent forgets its former identity.
+ * messages at once.
  */
-export function agentProcess(spec: AgentSpec, { rebooted = false, isNew = false } = {}): ProcessPlan {
+export function agentProcess(spec: AgentSpec, restart?: AgentRestart): ProcessPlan {
   return {
     process: spec.id,
     host: spec.id,
     members: [
       { kind: 'updates', id: `updates:${spec.id}`, input: { agent: spec.id } satisfies UpdatesInput },
-      { kind: 'agent', id: spec.id, input: { ...spec, rebooted, isNew } satisfies AgentInput },
+      { kind: 'agent', id: spec.id, input: { ...spec, ...restart } satisfies AgentInput },
     ],
   }
 }

@@ -94,13 +94,16 @@ export interface Draining {
   readonly maxGracePeriod: number | null
 }
 
-/** Input of an agent: its spec and the kind of start. */
-export interface AgentInput extends AgentSpec {
+export interface AgentRestart {
   /** Whether the host was rebooted, so that no container survived. */
   readonly rebooted?: boolean
   /** Whether the agent ignores the disk of an earlier agent. */
   readonly isNew?: boolean
+  /** A new value of the flag `--resources`. */
+  readonly newResources?: string | undefined
 }
+
+export type AgentInput = AgentSpec & AgentRestart
 
 export class AgentData {
   readonly spec: AgentInput

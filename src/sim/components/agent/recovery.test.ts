@@ -13,10 +13,19 @@ const reregistration = (records: readonly TraceRecord[]): TraceRecord | undefine
 describe('a restarted agent', () => {
   const long = runTask(3000, aTask('t0', 'sleep 100'))
 
-  it('ignores the resources of a restart that was refused for lack of a reboot', () => {
-    const refused = { ...restart, atMs: 5500, resources: 'cpus:1;mem:64' }
-    const { records } = tell(anAgent({ actions: [crash, refused, restart] }))
+  it.each([
+    ['the host was not rebooted', { atMs: 5500 }],
+    ['the agent was running', { atMs: 4000, rebooted: true }],
+  ])('ignores the resources of a restart that was refused because %s', (_, fields) => {
+    const refused = { ...restart, ...fields, resources: 'cpus:1;mem:64' }
+    const { records } = tell(anAgent({ actions: [crash, refused, restart].sort((a, b) => a.atMs - b.atMs) }))
     expect(reregistration(records)).toMatchObject({ body: { slave: { resources: expect.stringContaining('4096') } } })
+  })
+
+  it('keeps the resources of an earlier restart', () => {
+    const resized = { ...restart, atMs: 2500, rebooted: true, resources: 'cpus:1;mem:64' }
+    const { records } = tell(anAgent({ actions: [{ ...crash, atMs: 2000 }, resized, crash, restart] }))
+    expect(reregistration(records)).toMatchObject({ body: { slave: { resources: resized.resources } } })
   })
 
   it('reconnects to its executors, and the task continues', () => {

@@ -38,6 +38,7 @@ const AWAITING_REREGISTRATION = 'registering.returning'
 export const RECOVERY_EFFECTS = {
   recover: (api) => {
     const { isNew, rebooted, agentId: idFromBeforeScenario } = api.data.spec
+    applyResourcesFlag(api)
     if (isNew) forgetIdentity(api)
     if (rebooted) endAllContainers(api)
     const isFirstStart = !api.disk['hasStarted']
@@ -76,6 +77,14 @@ export const RECOVERY_EFFECTS = {
   },
   stopRecovering: (api) => api.cancelTimer('executorReregistrationRetry'),
 } satisfies Effects<AgentApi>
+
+/** A restart may change `--resources`. The host keeps the new value, so that it also applies to later restarts. */
+function applyResourcesFlag({ data, disk }: AgentApi): void {
+  const resources = data.spec.newResources ?? (disk['resourcesFlag'] as string | undefined)
+  if (resources === undefined) return
+  disk['resourcesFlag'] = resources
+  data.info = { ...data.info, resources }
+}
 
 function endAllContainers(api: AgentApi): void {
   for (const key of Object.keys(agentDisk(api).containers)) api.endProcess(containerProcessId(key, agentId(api)))
