@@ -80,6 +80,7 @@ export function spawnAgent(api: MasterApi, name: string, slaveId: string): strin
   const key = unusedMachineKey(api, 'agent', name, idSuffix(slaveId))
   const input: AgentContext = { id: slaveId, reregisterTimeoutMs: api.scenario.master.agentReregisterTimeoutMs }
   api.data.agentNames.set(slaveId, name)
+  api.data.agentKeys.set(slaveId, key)
   api.spawn('master/agent', agentMachineId({ key }), input)
   return key
 }

@@ -190,8 +190,9 @@ export class MasterData {
   readonly recovered = new Map<string, RegistryAgent>()
   readonly unreachable = new Map<string, RegistryLostAgent>()
   readonly gone = new Set<string>()
-  /** Names of all agents ever known, by slave id. */
+  /** Names and keys of all agents ever known, by slave id. */
   readonly agentNames = new Map<string, string>()
+  readonly agentKeys = new Map<string, string>()
   /** Slave ids of agents that an operator deactivated. Restored from the registry after a failover. */
   readonly deactivated = new Set<string>()
   readonly draining = new Map<string, RegistryDrain>()

@@ -54,15 +54,17 @@ export function isAgentActive(api: MasterApi, agent: AgentRecord): boolean {
   return agentState(api, agent) === 'registered.connected.active'
 }
 
-/** Key of the agent's state machine, or undefined: its name, or `NAME~S3` if another agent had that name. */
-export function findAgentKey(api: MasterApi, name: string, slaveId: string): string | undefined {
-  const idOf = (key: string) => (api.contextOf(agentMachineId({ key })) as AgentContext | null)?.id
-  return [name, `${name}~${idSuffix(slaveId)}`].find((key) => idOf(key) === slaveId)
+/** Key of the agent's state machine. Undefined if it has none, or if a later agent of that name has taken the key. */
+export function findAgentKey(api: MasterApi, slaveId: string): string | undefined {
+  const key = api.data.agentKeys.get(slaveId)
+  if (key === undefined) return undefined
+  const owner = api.contextOf(agentMachineId({ key })) as AgentContext | null
+  return owner?.id === slaveId ? key : undefined
 }
 
 /** Sends an event to the state machine of an agent, which need not be registered. */
 export function sendToAgentMachine(api: MasterApi, slaveId: string, event: SimEvent): void {
-  const key = findAgentKey(api, api.data.agentNames.get(slaveId) ?? '', slaveId)
+  const key = findAgentKey(api, slaveId)
   if (key !== undefined) api.sendEvent(agentMachineId({ key }), event)
 }
 

@@ -41,7 +41,7 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
   if (registered && registered.name !== name)
     return api.send(name, 'ShutdownMessage', { message: 'Agent attempted to reregister with different IP / hostname' })
   // The agent's state machine: the current one, one left from before it became unregistered, or a new one.
-  const key = registered?.key ?? findAgentKey(api, name, slaveId) ?? agents.spawnAgent(api, name, slaveId)
+  const key = findAgentKey(api, slaveId) ?? agents.spawnAgent(api, name, slaveId)
   api.sendEvent(agentMachineId({ key }), { ...event, operatorState: operatorStateOf(api, slaveId) })
 }
 
