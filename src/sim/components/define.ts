@@ -1,5 +1,6 @@
 /** Helpers for defining a component: an XState machine plus its effects, the functions behind its action names. */
 import { setup, type EventObject, type MetaObject, type SetupReturn, type MachineContext } from 'xstate'
+import { must } from '#base/assert.ts'
 import type { Api, Definition, SimEvent } from '../kernel/definition.ts'
 
 /** Erases the type of the component's `Api`, which only its own effects need. */
@@ -35,6 +36,12 @@ export function setupMachine<Table, Context extends object = MachineContext, Inp
 export function sameNameTransitions<Name extends string>(effects: Readonly<Record<Name, unknown>>) {
   const entries = Object.keys(effects).map((name) => [name, { actions: name }])
   return Object.fromEntries(entries) as Record<Name, { readonly actions: Name }> // -- the keys are those of the table
+}
+
+/** The record of the child machine whose effect runs. The machine's context has the record's key as `id`. */
+export function ownRecord<T>(api: Pick<Api<unknown>, 'id' | 'context'>, records: ReadonlyMap<string, T>): T {
+  const { id } = api.context as { readonly id: string }
+  return must(records.get(id), `${api.id} is in its component's data`)
 }
 
 /** For invariants: the first error that `check` finds in one of the items, or null. */

@@ -23,13 +23,9 @@ export interface BeforeAndAfter {
   readonly to: Resources
 }
 
-function isAboutVolumes(operation: Conversion): operation is VolumeOperation {
-  return operation.type === 'CREATE' || operation.type === 'DESTROY'
-}
-
 /** Resources before and after an operation. Their amounts are equal. */
 export function beforeAndAfter(operation: Conversion): BeforeAndAfter {
-  if (isAboutVolumes(operation)) {
+  if ('volumes' in operation) {
     const volumes = toResources(operation.volumes)
     const disk = withoutVolumes(volumes)
     return operation.type === 'CREATE' ? { from: disk, to: volumes } : { from: volumes, to: disk }

@@ -86,7 +86,7 @@ export const TEXTS: Readonly<Record<string, Readonly<Record<string, string>>>> =
     'Failed to fork executor:': 'slave/containerizer/docker.cpp: launchExecutorProcess',
     'Failed to fork: Failed to clone child process:': 'slave/containerizer/mesos/containerizer.cpp: _launch',
   },
-  'agent/memory.ts': {
+  'executor/forcedFailures.ts': {
     'Memory limit exceeded: Requested:': 'slave/containerizer/mesos/isolators/cgroups/subsystems/memory.cpp: oomWaited',
   },
   'agent/recovery.ts': {

@@ -10,6 +10,7 @@ import { type AgentApi, type ExecutorEntry, frameworkOf, currentExecutor, stateO
 import { checkpointedTasks, checkpointPid } from './disk.ts'
 import { watchMemory } from './memory.ts'
 import { makeUpdate, handleStatusUpdate } from './statusUpdates.ts'
+import { hasWork } from './tasks.ts'
 
 /** Time to update a container's resources before its executor gets tasks. Simplified: always 1 ms. */
 const CONTAINER_UPDATE_MS = 1
@@ -32,8 +33,8 @@ export function confirmReregistration(api: AgentApi, event: SimEvent): void {
   const { info: slaveInfo } = api.data
   api.send(pid, 'ExecutorReregisteredMessage', { slaveId: slaveInfo.id ?? '', slaveInfo })
   reconcileExecutor(api, executor, event)
-  if (isUnneeded(executor)) api.sendEvent(executor.machine, { type: 'shutdown' })
-  else updateContainer(api)
+  if (hasWork(executor)) updateContainer(api)
+  else api.sendEvent(executor.machine, { type: 'shutdown' })
 }
 
 export function confirmSubscription(api: AgentApi, event: SimEvent): void {
@@ -45,7 +46,7 @@ export function confirmSubscription(api: AgentApi, event: SimEvent): void {
   const body: ExecutorEvents['SUBSCRIBED'] = { executorInfo, frameworkInfo, agentInfo, containerId }
   api.send(pid, '200', {}) // The HTTP response that opens the stream of events.
   reconcileExecutor(api, executor, event)
-  if (isUnneeded(executor)) return void api.sendEvent(executor.machine, { type: 'shutdown' })
+  if (!hasWork(executor)) return void api.sendEvent(executor.machine, { type: 'shutdown' })
   api.send(pid, 'SUBSCRIBED', body)
   updateContainer(api)
   scheduleHeartbeat(api)
@@ -95,9 +96,4 @@ function dropUndeliveredTasks(api: AgentApi, executor: ExecutorEntry, received: 
     const dropped = { frameworkId, taskId, state: stateOrLost(info, 'TASK_DROPPED'), reason, message, executorId }
     handleStatusUpdate(api, makeUpdate(api, dropped))
   }
-}
-
-/** Whether the executor never got a task and none waits for it. It would then never exit by itself. */
-function isUnneeded({ everSentTask, queued }: ExecutorEntry): boolean {
-  return !everSentTask && queued.size === 0
 }

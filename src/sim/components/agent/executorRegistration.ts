@@ -5,6 +5,7 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { type AgentApi, type ExecutorEntry, executorOf, executorPhase, liveFramework } from './data.ts'
 import { updateFromStatus } from './statusUpdates.ts'
+import { hasWork } from './tasks.ts'
 
 /** Returns the executor if it may continue: the agent must know it and not be ending it. */
 function findLiveExecutor(api: AgentApi, frameworkId: string, executorId: string): ExecutorEntry | null {
@@ -12,10 +13,6 @@ function findLiveExecutor(api: AgentApi, frameworkId: string, executorId: string
   if (!executor || !liveFramework(api, frameworkId)) return null
   const phase = executorPhase(api, executor)
   return phase === 'terminating' || phase === 'terminated' ? null : executor
-}
-
-function hasWork({ queued, everSentTask }: ExecutorEntry): boolean {
-  return queued.size > 0 || everSentTask
 }
 
 /** Shuts down an executor that is unknown or ending, or that registers while the agent is not ready. */

@@ -28,7 +28,7 @@ import {
   storeUpdate,
   type AgentStatusFields,
 } from './statusUpdates.ts'
-import { queuedGroupOf } from './tasks.ts'
+import { hasWork, queuedGroupOf } from './tasks.ts'
 
 const UNDELIVERED = 'Killed before delivery to the executor'
 const GROUP_UNDELIVERED = 'A task within the task group was killed before delivery to the executor'
@@ -124,8 +124,7 @@ function killQueued(api: AgentApi, executor: ExecutorEntry, taskId: string, phas
   for (const id of queuedGroupOf(executor, taskId))
     handleStatusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }))
   // An executor that has not registered yet is shut down when it does.
-  const isIdle = executor.queued.size === 0 && !executor.everSentTask
-  if (isIdle && phase === 'running') api.sendEvent(executor.machine, { type: 'shutdown' })
+  if (!hasWork(executor) && phase === 'running') api.sendEvent(executor.machine, { type: 'shutdown' })
 }
 
 function shutDownFramework(api: AgentApi, framework: FrameworkEntry): void {

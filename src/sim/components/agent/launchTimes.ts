@@ -6,8 +6,9 @@
  *
  * A scenario can make steps of a launch fail. `failing.steps` lists them, for example `['pull']`.
  */
-import { nextInt } from '#base/rng.ts'
+import { nextInt, type RngState } from '#base/rng.ts'
 import type { CommandInfo, ContainerInfo } from '#model/messages/objects.ts'
+import type { Span } from '#model/scenario/types.ts'
 import type { NestedPull } from '../executor/input.ts'
 import { type AgentApi, agentId, type ExecutorEntry, executorsOf } from './data.ts'
 import { agentDisk } from './disk.ts'
@@ -24,16 +25,16 @@ export function prepareContainerLaunch(api: AgentApi, executor: ExecutorEntry): 
     recovered: false,
     docker: info.container?.type === 'DOCKER',
     pullMs: startPull(api, info.container, failing),
-    fetchMs: drawFetchMs(api, info.command),
+    fetchMs: drawFetchMs(api.rng, info.command, api.data.spec.fetchMs),
     launchMs: nextInt(api.rng, ...api.data.spec.containerLaunchMs),
     failing: failing.steps,
   }
 }
 
 /** Time to fetch the uris, which are fetched in sequence, or null if there are none. */
-function drawFetchMs(api: AgentApi, command: CommandInfo | undefined): number | null {
+export function drawFetchMs(rng: RngState, command: CommandInfo | undefined, msPerUri: Span): number | null {
   const uris = command?.uris ?? []
-  return uris.length === 0 ? null : uris.reduce((sum) => sum + nextInt(api.rng, ...api.data.spec.fetchMs), 0)
+  return uris.length === 0 ? null : uris.reduce((sum) => sum + nextInt(rng, ...msPerUri), 0)
 }
 
 /** Starts a pull, or joins one that is under way. Returns the ms until it ends, or null if no pull is needed. */

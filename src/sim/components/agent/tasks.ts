@@ -68,6 +68,11 @@ export function markForwarded(executor: ExecutorEntry, status: TaskStatus): stri
   return task.state
 }
 
+/** False if the executor never got a task and none waits for it. It would then never exit by itself. */
+export function hasWork({ queued, everSentTask }: ExecutorEntry): boolean {
+  return queued.size > 0 || everSentTask
+}
+
 /** A task stays in `terminated` until its final update is acknowledged. */
 export function hasIncompleteTasks(executor: ExecutorEntry): boolean {
   return executor.queued.size > 0 || executor.launched.size > 0 || executor.terminated.size > 0

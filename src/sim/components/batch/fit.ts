@@ -7,12 +7,13 @@ import {
   addResources,
   formatResources,
   ports,
-  scalar,
+  scalarMilli,
   subtractResources,
   toMilli,
 } from '#model/resources.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import { toResources } from '../resourceText.ts'
+import { takeAmount } from '../takeAmount.ts'
 import { batchSize, type Batch } from './data.ts'
 
 /** The minimum resources of a task group's default executor. Source: docs/reference/mesos.md#task-group-checks. */
@@ -57,17 +58,6 @@ function usable(offered: Resources, name: string): readonly Resource[] {
   return [...entries.filter(({ role }) => role !== '*'), ...entries.filter(({ role }) => role === '*')]
 }
 
-function takeScalar(offered: Resources, name: string, amount: number): Resources | null {
-  let left = amount
-  const taken: Resource[] = []
-  for (const { role, milli } of usable(offered, name)) {
-    const part = Math.min(left, milli)
-    if (part > 0) taken.push(scalar(name, part, role))
-    left -= part
-  }
-  return left === 0 ? taken : null
-}
-
 /** Takes the lowest ports. */
 function takePorts(offered: Resources, count: number): Resources | null {
   let left = count
@@ -96,8 +86,9 @@ export function takeResources(all: Resources, spec: Needs): Resources | null {
   const offered = withoutLabels(labelled)
   let taken: Resources = []
   for (const name of SCALARS) {
-    const part = takeScalar(offered, name, toMilli(spec[name]))
-    if (part === null) return null
+    const neededMilli = toMilli(spec[name])
+    const part = takeAmount(usable(offered, name), neededMilli)
+    if (scalarMilli(part, name) < neededMilli) return null
     taken = addResources(taken, part)
   }
   const takenPorts = takePorts(offered, spec.ports)

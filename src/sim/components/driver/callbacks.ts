@@ -1,6 +1,6 @@
 /** The v0 driver turns Mesos' messages into callbacks. Source: docs/reference/mesos.md#scheduler-callbacks. */
 import { type Effects } from '../../kernel/definition.ts'
-import { callBack, type DriverApi, on, statusOf } from './data.ts'
+import { callBack, type DriverApi, on, statusForScheduler } from './data.ts'
 import { forgetOffer, saveOffer } from './savedOffers.ts'
 
 export const CALLBACK_EFFECTS = {
@@ -16,7 +16,7 @@ export const CALLBACK_EFFECTS = {
     callBack(api, 'offerRescinded', { offerId })
   }),
   statusUpdate: on('StatusUpdateMessage', (api, { body: { update, pid } }) => {
-    callBack(api, 'statusUpdate', { status: statusOf(update, pid) })
+    callBack(api, 'statusUpdate', { status: statusForScheduler(update, pid) })
   }),
   slaveLost: on('LostSlaveMessage', (api, { body: { slaveId } }) => {
     api.data.savedAgents.delete(slaveId)

@@ -58,7 +58,7 @@ export function callBack<Name extends keyof Callbacks>(api: DriverApi, name: Nam
 }
 
 /** An update without an agent's `pid` needs no acknowledgement, so it gets no uuid. Source: sched.cpp, statusUpdate. */
-export function statusOf(update: StatusUpdate, pid: string | undefined): TaskStatus {
+export function statusForScheduler(update: StatusUpdate, pid: string | undefined): TaskStatus {
   const { uuid: _uuid, ...status } = update.status
   const uuid = update.uuid ?? update.status.uuid
   return pid === undefined || pid === '' || uuid === undefined ? status : { ...status, uuid }

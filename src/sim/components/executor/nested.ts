@@ -9,6 +9,7 @@ import { nextInt } from '#base/rng.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Definition, SimEvent } from '../../kernel/definition.ts'
 import { fetchError, MANIFEST_ERROR, failuresOfCommand } from '../agent/launchFailures.ts'
+import { drawFetchMs } from '../agent/launchTimes.ts'
 import { defineComponent } from '../define.ts'
 import type { ExecutorApi } from './data.ts'
 
@@ -88,12 +89,9 @@ function downloadsOf(api: ExecutorApi, task: TaskInfo): Downloads {
   const pullMs = pull ? Math.max(0, pull.endsAt - api.now) : null
   if (pull?.fails) return { pullMs, fetchMs: null, failing: 'pull' }
 
-  const uriCount = task.command?.uris?.length ?? 0
-  if (uriCount === 0) return { pullMs, fetchMs: null, failing: null }
-  const fetchFails = failuresOfCommand(api, api.data.input.agent, task.command).steps.includes('fetch')
-  const [minMsPerUri, maxMsPerUri] = api.data.input.fetchMs
-  let fetchMs = 0
-  for (let i = 0; i < uriCount; i += 1) fetchMs += nextInt(api.rng, minMsPerUri, maxMsPerUri)
+  const { agent, fetchMs: msPerUri } = api.data.input
+  const fetchMs = drawFetchMs(api.rng, task.command, msPerUri)
+  const fetchFails = fetchMs !== null && failuresOfCommand(api, agent, task.command).steps.includes('fetch')
   return { pullMs, fetchMs, failing: fetchFails ? 'fetch' : null }
 }
 

@@ -10,10 +10,8 @@ import { answer, answerDeployment, isForced, type Request } from './http.ts'
 import { addDeployment, type DeploymentRecord, type RunSpec } from './store.ts'
 import { cancelDeployment, startDeployment } from './deployment.ts'
 import { publishGroupChange } from './events.ts'
-import { affectedApps, makePlan } from './plan.ts'
+import { affectedApps, type Apps, makePlan } from './plan.ts'
 import { recordAppChangeCause } from './causes.ts'
-
-export type Apps = ReadonlyMap<string, RunSpec>
 
 export interface AppsChange {
   readonly request: Request

@@ -4,9 +4,10 @@ import { formatIso } from '#base/units.ts'
 import { changeGroup, createGroup, type GroupChange } from '#model/marathon/group.ts'
 import { canonicalPath, isBelow, parentGroup } from '#model/marathon/ids.ts'
 import { type MarathonApi, nextVersion } from './data.ts'
-import { type Apps, deploy, updatedSpec } from './change.ts'
+import { deploy, updatedSpec } from './change.ts'
 import { validationContext } from './cluster.ts'
 import { answer, answerDeployment, appInPath, refuse, type Request } from './http.ts'
+import type { Apps } from './plan.ts'
 
 /** Assigns the new version to changed apps; the others, and all pods, keep theirs. Source: GroupVersioningUtil.scala. */
 export function withNewVersions(before: Apps, { apps }: GroupChange, version: number): Apps {

@@ -19,7 +19,7 @@ import {
   type SchedulerInput,
   startDriver,
 } from '../schedulerLife.ts'
-import { instancesOf, type MarathonApi, MarathonData, markAppChanged } from './data.ts'
+import { type MarathonApi, MarathonData, markAppChanged } from './data.ts'
 import { requestEffects } from './routes.ts'
 import type { MarathonStore, RunSpec } from './store.ts'
 import { DEPLOYMENT_EFFECTS, deploymentMachine, startDeployment } from './deployment.ts'
@@ -27,7 +27,7 @@ import { publish } from './events.ts'
 import { HEALTH_EFFECTS, healthMachine, routeProbeResult } from './health.ts'
 import { streamEnded } from './http.ts'
 import { instanceMachine } from './instanceMachine.ts'
-import { restoreInstance, schedule } from './instances.ts'
+import { restoreInstance } from './instances.ts'
 import { KILL_EFFECTS, killMachine, resumeKills } from './kills.ts'
 import { LAUNCHER_EFFECTS, launcherMachine } from './launcher.ts'
 import { marathonMachine } from './machine.ts'
@@ -37,7 +37,7 @@ import type { PodCode } from './podCode.ts'
 import { READINESS_EFFECTS, readinessMachine } from './readiness.ts'
 import { REPLACE_EFFECTS, replaceMachine } from './replace.ts'
 import { frameworkInfo, reviveRepeat, snapshotLoaded, SNAPSHOT_MS } from './revive.ts'
-import { SCALE_EFFECTS, scaleMachine } from './scale.ts'
+import { SCALE_EFFECTS, scaleMachine, scheduleMissingInstances } from './scale.ts'
 import { STOP_EFFECTS, stopMachine } from './stop.ts'
 import * as timers from './timers.ts'
 import { initialMarathonStore } from './initialStore.ts'
@@ -75,8 +75,7 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
 /** Schedules the instances that were missing when the scenario began. */
 function scheduleMissing(api: MarathonApi, spec: RunSpec): void {
   markAppChanged(api.data, spec.app.id)
-  const missing = spec.app.instances - instancesOf(api.data, spec.app.id).length
-  if (missing > 0) schedule(api, spec, missing)
+  scheduleMissingInstances(api, spec)
 }
 
 /** Exits after the loss of the master. The supervisor starts a new process, which reads the store from the disk. */

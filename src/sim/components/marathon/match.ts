@@ -11,6 +11,7 @@ import type { Misfit } from '#model/explanation.ts'
 import { type Resource, type Resources, normalise, scalar } from '#model/resources.ts'
 import { NO_MATCH_REASONS, type NoMatch } from '#model/trace/series.ts'
 import { SCALARS } from '#model/shortages.ts'
+import { takeAmount } from '../takeAmount.ts'
 import { matchPorts } from './ports.ts'
 
 export interface MatchRequest extends PlacementSite {
@@ -28,16 +29,10 @@ export type MatchResult =
 
 /** Picks scalars and disks from an offer that is known to fit. One amount may be taken from several roles. */
 function takeScalars({ scalars, disks }: Demand, accepted: Resources): readonly Resource[] {
-  const taken: Resource[] = []
-  const plain = accepted.filter(({ source }) => source === undefined) // Without MOUNT and PATH disks.
-  for (const name of SCALARS) {
-    let left = scalars[name]
-    for (const { role, milli } of plain.filter((entry) => entry.name === name)) {
-      const part = Math.min(left, milli)
-      if (part > 0) taken.push(scalar(name, part, role))
-      left -= part
-    }
-  }
+  // Entries with a `source` are MOUNT and PATH disks, which `matchDisks` picks.
+  const usable = (name: string) => accepted.filter((entry) => entry.name === name && entry.source === undefined)
+  const parts = SCALARS.flatMap((name) => takeAmount(usable(name), scalars[name]))
+  const taken = parts.map(({ name, milli, role }) => scalar(name, milli, role)) // Without reservation labels.
   const match = disks.length === 0 ? null : matchDisks(disks, accepted)
   return match?.fits ? [...taken, ...match.taken] : taken
 }

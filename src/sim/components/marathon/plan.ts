@@ -4,7 +4,7 @@ import { formatIso, type SimTime } from '#base/units.ts'
 import { dependsOn, makeDependencyTest } from '#model/marathon/dependencies.ts'
 import type { DeploymentAction, DeploymentRecord, RunSpec } from './store.ts'
 
-type Apps = ReadonlyMap<string, RunSpec>
+export type Apps = ReadonlyMap<string, RunSpec>
 
 export interface Change {
   readonly original: Apps

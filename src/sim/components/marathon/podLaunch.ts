@@ -6,8 +6,10 @@ import { healthCheckOf } from '#model/marathon/writePod.ts'
 import type { Pod, PodContainer, PodResources } from '#model/marathon/readPod.ts'
 import { labelVariables } from '#model/marathon/task.ts'
 import type { CommandInfo, ContainerInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
-import { type Resource, type Resources, subtractResources, toMilli } from '#model/resources.ts'
+import { type Resources, subtractResources, toMilli } from '#model/resources.ts'
+import { SCALARS } from '#model/shortages.ts'
 import { resourceText } from '../resourceText.ts'
+import { takeAmount } from '../takeAmount.ts'
 import type { InstanceRecord, TaskRecord } from './store.ts'
 import { healthCheckInfo, killPolicyAndLimits } from './taskInfo.ts'
 
@@ -83,17 +85,8 @@ export function hostPortsByName({ containers }: Pod, { hostPorts }: TaskRecord):
 
 /** Simplified: takes from the roles in the offer's order, where Marathon packs each amount into one role. */
 function takeScalars(from: Resources, amounts: PodResources): Resources {
-  const taken: Resource[] = []
-  for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const) {
-    let neededMilli = toMilli(amounts[name])
-    for (const resource of from) {
-      if (resource.name !== name || resource.volume !== undefined) continue
-      const part = Math.min(neededMilli, resource.milli)
-      if (part > 0) taken.push({ ...resource, milli: part })
-      neededMilli -= part
-    }
-  }
-  return taken
+  const usable = (name: string) => from.filter((resource) => resource.name === name && resource.volume === undefined)
+  return SCALARS.flatMap((name) => takeAmount(usable(name), toMilli(amounts[name])))
 }
 
 function endpointVariables({ pod, task }: PodLaunch): Readonly<Record<string, string>> {

@@ -1,6 +1,7 @@
 /** The master's messages to a v0 driver, and the equivalent events to a v1 scheduler. Source: evolve.cpp. */
 import { evolve } from '#model/dialects.ts'
-import type { Offer, StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
+import type { Offer, StatusUpdate } from '#model/messages/objects.ts'
+import { statusForScheduler } from '../driver/data.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
 import { isConnected } from './lookUp.ts'
 
@@ -26,14 +27,8 @@ export function sendOffers(api: MasterApi, framework: FrameworkRecord, offers: r
 
 /** Sends a status update. `pid`: the agent that awaits the acknowledgement; empty if the master made the update. */
 export function forwardUpdate(api: MasterApi, framework: FrameworkRecord, update: StatusUpdate, pid: string): void {
-  if (framework.v1) api.send(framework.pid, 'UPDATE', { status: evolve(v1Status(update, pid)) })
+  if (framework.v1) api.send(framework.pid, 'UPDATE', { status: evolve(statusForScheduler(update, pid)) })
   else api.send(framework.pid, 'StatusUpdateMessage', { update, pid })
-}
-
-/** In v1, a status has a uuid only if the scheduler must acknowledge it. */
-function v1Status(update: StatusUpdate, pid: string): TaskStatus {
-  const { uuid: _uuid, ...status } = update.status
-  return pid === '' || update.uuid === undefined ? status : { ...status, uuid: update.uuid }
 }
 
 /** Sends an error to an address, which need not be that of a registered framework. */

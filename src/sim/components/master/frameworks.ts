@@ -3,8 +3,8 @@
  * disconnection, failover and removal. Source: master.cpp, addFramework, failoverFramework, _exited, disconnect,
  * deactivate, removeFramework. A function with a capitalised name handles the Mesos message of that name.
  */
-import { must } from '#base/assert.ts'
 import type { SimEvent, Effects } from '../../kernel/definition.ts'
+import { ownRecord } from '../define.ts'
 import { type Received, on } from '../../kernel/handlers.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
 import { usageByRole, removeExecutorsOf } from './usage.ts'
@@ -18,10 +18,7 @@ import { offersOf } from './offerIndex.ts'
 import { recordChangedAgents } from './series.ts'
 
 /** The framework whose state machine is running the current action. */
-function currentFramework(api: MasterApi): FrameworkRecord {
-  const { id } = api.context as { readonly id: string }
-  return must(api.data.frameworks.get(id), `the master knows the framework ${id}`)
-}
+const currentFramework = (api: MasterApi): FrameworkRecord => ownRecord(api, api.data.frameworks)
 
 /** Stores the properties of the framework's new subscription. */
 function storeSubscription(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {

@@ -1,9 +1,9 @@
 /** Data of BCS' per-host daemon, which runs users' processes. Source: docs/reference/bcs.md#process-states, #daemon. */
 import type { ProcessInfo, ProcessStatus, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SentBy } from '#model/messages/channels.ts'
-import { must } from '#base/assert.ts'
 import { EPOCH_MS } from '#base/units.ts'
 import type { Api } from '../../../kernel/definition.ts'
+import { ownRecord } from '../../define.ts'
 
 /** Executor that waits for the response to a request, and the number of that request. */
 export interface OpenDaemonRequest {
@@ -63,10 +63,7 @@ export function cachedPackages({ disk }: DaemonApi): Record<string, string> {
 }
 
 /** Each process has a state machine. Returns the process of the machine that `api` belongs to. */
-export function ownProcess(api: DaemonApi): ProcessEntry {
-  const id = (api.context as { readonly id: string }).id
-  return must(api.data.processes.get(id), `${api.id} is in its daemon's data`)
-}
+export const ownProcess = (api: DaemonApi): ProcessEntry => ownRecord(api, api.data.processes)
 
 /** The top-level state of the process's state machine, whose states are dotted paths. */
 export function statusOf(api: DaemonApi, id: string): ProcessStatus {

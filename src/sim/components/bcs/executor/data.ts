@@ -4,13 +4,14 @@
  */
 import type { DaemonCalls, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import type { SentBy } from '#model/messages/channels.ts'
-import { must } from '#base/assert.ts'
 import { fieldOf, isPlainObject, parseOrUndefined } from '#base/json.ts'
-import { readUtf8, writeUtf8 } from '#base/utf8.ts'
+import { bytesOfText } from '#base/platform.ts'
+import { readUtf8 } from '#base/utf8.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { fromBase64, toBase64 } from '#model/scheduler/bytes.ts'
 import type { Api } from '../../../kernel/definition.ts'
+import { ownRecord } from '../../define.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
 
 /** The loops that start, poll and stop the tasks' processes. Each sends one request to the daemon at a time. */
@@ -75,16 +76,11 @@ export function isAsImplemented(scenario: Scenario, framework: string): boolean 
 export const taskMachineId = (executor: string, id: string): string => `${executor}/task:${id}`
 
 /** Each task has a state machine. Returns the task of the machine that `api` belongs to. */
-export function ownTask(api: ExecutorApi): TaskEntry {
-  const { id } = api.context as { readonly id: string }
-  return must(api.data.tasks.get(id), `${api.id} is in its executor's data`)
-}
+export const ownTask = (api: ExecutorApi): TaskEntry => ownRecord(api, api.data.tasks)
 
 /** Encodes `TaskInfo.data` as base64 of JSON (BCS' "DataClass"). Source: docs/reference/bcs.md#process-data. */
 export function encodeData(process: ProcessInfo): string {
-  const text = JSON.stringify({ procInfo: process })
-  const bytes = new Uint8Array(text.length * 3) // UTF-8 needs at most 3 bytes per UTF-16 unit.
-  return toBase64(bytes.subarray(0, writeUtf8(bytes, 0, text)))
+  return toBase64(bytesOfText(JSON.stringify({ procInfo: process })))
 }
 
 /** Returns null if the data does not come from a BCS scheduler. */

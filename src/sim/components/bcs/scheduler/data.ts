@@ -1,12 +1,12 @@
 /** Data of the scheduler of the framework Tencent BCS. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
 import type { SentBy } from '#model/messages/channels.ts'
-import { must } from '#base/assert.ts'
 import type { ProcessSpec } from '#model/bcs/process.ts'
 import type { Evolved } from '#model/dialects.ts'
 import type { Offer as AnyOffer } from '#model/messages/objects.ts'
 import type { BcsSpec } from '#model/scenario/types.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import type { Api } from '../../../kernel/definition.ts'
+import { ownRecord } from '../../define.ts'
 import type { GroupStatus, TaskState } from './status.ts'
 
 export interface App {
@@ -109,15 +109,9 @@ export function schedulerComponentId({ id }: BcsApi): string {
 }
 
 /** The transaction whose state machine `api` belongs to. `ownGroup` does the same for a taskgroup. */
-export function ownTransaction(api: BcsApi): Transaction {
-  const { id } = api.context as { readonly id: string }
-  return must(api.data.store.transactions.get(id), `${api.id} is in its scheduler's data`)
-}
+export const ownTransaction = (api: BcsApi): Transaction => ownRecord(api, api.data.store.transactions)
 
-export function ownGroup(api: BcsApi): Taskgroup {
-  const { id } = api.context as { readonly id: string }
-  return must(api.data.store.groups.get(id), `${api.id} is in its scheduler's data`)
-}
+export const ownGroup = (api: BcsApi): Taskgroup => ownRecord(api, api.data.store.groups)
 
 export function taskgroupsOfApp({ store }: BcsData, app: string): readonly Taskgroup[] {
   return [...store.groups.values()].filter((group) => group.app === app)
