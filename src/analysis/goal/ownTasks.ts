@@ -4,7 +4,7 @@
  *
  *     id     in the lesson   in the learner's scenario   counts
  *     a-0    once            once                        yes
- *     a-1    once            twice                       no: the task that runs may be the added app
+ *     a-1    once            twice                       no: the task that runs may be the added one
  *     b      never           once                        no
  *
  * A task of an app counts if the lesson's run ends with that app.

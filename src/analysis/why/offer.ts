@@ -4,6 +4,7 @@
  * #fair-shares.
  */
 import { drfOrderForGrant } from '#derive/drf/order.ts'
+import { agentsAt } from '#derive/trace/seriesIndex.ts'
 import type { WhyAgent, WhyFramework, WhyOffer } from '#model/offerExplanations.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { offerSeries, type OfferPoint } from '#model/trace/series.ts'
@@ -53,12 +54,9 @@ export function whyAgent(trace: TraceStore, offer: string): WhyAgent | null {
   if (!found) return null
   const { origin, allocation } = found
   const others = new Map<string, WhyAgent['others'][number]>()
-  // Active agents are listed even if the run neither granted nor refused them. Their series has the value 1.
-  for (const series of trace.series.values()) {
-    if (!series.name.startsWith('agent/') || series.values[trace.pointIndexAt(series, origin.ordinal)] !== 1) continue
-    const agent = series.name.slice('agent/'.length)
-    others.set(agent, { agent, granted: null, reason: null })
-  }
+  // Active agents are listed even if the run neither granted nor refused them.
+  for (const { agent, active } of agentsAt(trace, origin.ordinal))
+    if (active) others.set(agent, { agent, granted: null, reason: null })
   const isOwn = ({ framework, role }: Pick<Grant, 'framework' | 'role'>) =>
     framework === origin.framework && role === origin.role
   for (const { agent, reason } of allocation.refusals.filter(isOwn)) others.set(agent, { agent, granted: null, reason })

@@ -48,7 +48,7 @@ class HistoryReader extends HistoryLog implements History {
   private readonly frameworks = new Frameworks(this)
   private readonly componentWriter: ComponentWriter
   private readonly taskWriter: TaskWriter
-  private readonly machineReader: StateChangeReader
+  private readonly stateChangeReader: StateChangeReader
   private scenario: Scenario | null = null
   private recordsRead = 0
   private notesRead = 0
@@ -61,7 +61,7 @@ class HistoryReader extends HistoryLog implements History {
     this.componentWriter = components
     this.taskWriter = new TaskWriter(this, components, frameworks)
     const { processes } = this.taskWriter
-    this.machineReader = new StateChangeReader(trace, this, { components, frameworks, processes })
+    this.stateChangeReader = new StateChangeReader(trace, this, { components, frameworks, processes })
   }
 
   workload(id: string, framework?: string): Workload | undefined {
@@ -126,7 +126,7 @@ class HistoryReader extends HistoryLog implements History {
         const message = trace.nameAt(ordinal)
         if (message === 'ACCEPT') this.readAccept(ordinal)
         else if (message === 'SUBSCRIBE') this.readSubscribe(ordinal)
-      } else if (type === RECORD.state) this.machineReader.read(ordinal)
+      } else if (type === RECORD.state) this.stateChangeReader.read(ordinal)
       else if (type === RECORD.task) this.readTaskStatus(ordinal)
       else if (type === RECORD.action) this.readAction(ordinal)
       else if (type === RECORD.allocation) this.allocations.push({ ordinal, atMs: this.atMs })

@@ -122,7 +122,7 @@ export class StateChangeReader {
   }
 
   private readFrameworkView({ machine, newState }: StateChange): void {
-    const registration = machine.slice(FRAMEWORK_VIEW.length) // `marathon~2` if it has registered under a new id.
+    const registration = machine.slice(FRAMEWORK_VIEW.length) // Has a `~` suffix if it has registered anew.
     const framework = componentOfRegistration(registration)
     const isLeaving = newState === 'completed' || newState === 'disconnected' || newState === 'connected.inactive'
     if (isLeaving && this.isFinished(framework)) this.finishedFrameworks.add(framework)

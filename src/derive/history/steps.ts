@@ -2,7 +2,7 @@
  * Queries on the history of a run. The history stores everything that changes as a list of steps, each valid from one
  * trace record (`ordinal`) until the next step. These functions never return anything later than the given ordinal.
  *
- * The `state` of a task's step is the master's view. Its `discrepancy` is null if that view is right. Otherwise it tells
+ * The `state` of a task's step is the master's view. Its `discrepancy` is null if that view is right, or else tells
  * the truth: the process is `dead`, or it lives, either `cutOff` from the master or `stillRunning` although given up.
  */
 import { partitionPoint } from '#base/search.ts'

@@ -9,7 +9,7 @@
  *     waitCauseAt                            C
  *
  * A wait is returned as a `Span`, which has its times, and is `open` if it still lasts at the cursor. The span's `step`
- * is the `Wait` itself: the cause (`why`, null in a normal launch), its details (`facts`), and when it was last `diagnosedAt`.
+ * is the `Wait` itself: the cause (`why`, null in a normal launch), its details (`facts`), and `diagnosedAt`.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { TraceMoment } from '../trace/moment.ts'

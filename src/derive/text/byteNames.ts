@@ -1,6 +1,7 @@
 /** Caches strings as UTF-8 bytes, so that printing millions of trace lines does not encode the same names again. */
 import { ByteText } from '#base/byteText.ts'
 import { enlargedCopy } from '#base/collections.ts'
+import { bytesOfText } from '#base/platform.ts'
 
 const FIRST_CAPACITY = 1 << 12
 const MAX_NUMBER_BYTES = 32
@@ -54,9 +55,7 @@ export class ByteLiteral {
   private readonly bytes: Uint8Array
 
   constructor(text: string) {
-    const encoded = new ByteText(64)
-    encoded.text(text)
-    this.bytes = encoded.bytes.slice(0, encoded.used)
+    this.bytes = bytesOfText(text)
   }
 
   /** Appends the text to `target`, which grows as needed. */

@@ -9,8 +9,7 @@ import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
 import type { NamingFormats } from './whyText.ts'
-import { sizeText } from './amounts.ts'
-import { factsToParams, capacityText } from './factText.ts'
+import { factsToParams, capacityText, exactSizeText } from './factText.ts'
 
 type Key = keyof (typeof FIXES_TEXTS)['en']
 
@@ -36,7 +35,7 @@ function say(words: NamingFormats, key: Key, params: Params = {}): string {
 function agentText(words: NamingFormats, { count = 1, name, role, what, disk, mb, port, resources }: FixFacts): string {
   const features = [
     what, // What a constraint of the app asks for.
-    disk && say(words, 'agent.disk', { disk, amount: sizeText(words, Number(mb), { exact: true }) }),
+    disk && say(words, 'agent.disk', { disk, amount: exactSizeText(words, mb) }),
     port && say(words, 'agent.port', { port }),
     resources && capacityText(words, String(resources)),
   ]

@@ -1,4 +1,4 @@
-/** Selects the trace records to print. Callers `measureWidths` all ranges, then create the `writer`, then `write` them. */
+/** Selects the trace records to print. Callers first measure all ranges, then create the `writer`, then `write`. */
 import { getOrAdd } from '#base/collections.ts'
 import { type Role, roleOf } from '#model/roles.ts'
 import type { RecordColumns } from '#model/trace/readable.ts'

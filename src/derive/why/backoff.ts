@@ -1,7 +1,6 @@
 /** Detects a wait for the scheduler's launch delay (backoff), from the app's recorded states (points) in the trace. */
 import { readAppSummary } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
-import type { Series } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import type { Cause } from './cause.ts'
@@ -15,8 +14,9 @@ const BCS_RETRY_MS = 3000
  * When the launch delay ended, if that was too recently for an offer to arrive. The newest point may no longer have
  * the delay, so we search back, but not past a point at which no instance needed an offer (`unmatched` is 0).
  */
-function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: Series, framework: string) {
-  const spec = scenario.frameworks.find(({ id }) => id === framework)
+function recentDelayEnd({ trace, ordinal, at }: TraceMoment, { framework, spec }: PendingWorkload, app: string) {
+  const series = trace.series.get(appSeries(framework, app))
+  if (!series) return null
   const askIntervalMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
   const earliestEndMs = at - askIntervalMs - OFFER_ROUND_MS
   for (let index = trace.pointIndexAt(series, ordinal); index >= 0; index -= 1) {
@@ -27,19 +27,13 @@ function recentDelayEnd({ trace, scenario, ordinal, at }: TraceMoment, series: S
   return null
 }
 
-function futureDelayEnd({ trace, ordinal, at }: TraceMoment, series: Series): number | null {
-  const untilMs = readAppSummary(trace, series, trace.pointIndexAt(series, ordinal))?.delayUntilMs ?? null
-  return untilMs !== null && untilMs > at ? untilMs : null
-}
-
 /** Cause for a delay that continues. `justEnded`: for one that ended so recently that no offer could arrive yet. */
 export function backoffCause(moment: TraceMoment, workload: PendingWorkload, { justEnded = false } = {}): Cause | null {
-  const { framework, appState } = workload
-  const series = appState && moment.trace.series.get(appSeries(framework, appState.id))
-  if (!series || moment.trace.pointIndexAt(series, moment.ordinal) < 0) return null
-  const untilMs = justEnded ? recentDelayEnd(moment, series, framework) : futureDelayEnd(moment, series)
+  if (!workload.appState) return null
+  const { id, delayUntilMs, failures, app } = workload.appState
+  const futureEndMs = delayUntilMs !== null && delayUntilMs > moment.at ? delayUntilMs : null
+  const untilMs = justEnded ? recentDelayEnd(moment, workload, id) : futureEndMs
   if (untilMs === null) return null
-  const { failures, app } = appState
   const { backoffFactor: factor = 1 } = (app ?? {}) as { readonly backoffFactor?: number }
   // The factor is mentioned only once it has lengthened the delay.
   const failureFacts = failures && {

@@ -24,25 +24,21 @@ function isScripted({ kind, ranMs }: AppFailures, scripted: Behavior): boolean {
   return failingLaunchSteps.some((step) => step === kind)
 }
 
-/** An app has recovered once it stays up for twice as long as its last failed task ran, plus this time. */
-export const RECOVERY_MS = 10_000
+/** An app has recovered once it stays up for twice as long as its last failed task ran, plus ten seconds. */
+export const hasRecovered = (uptimeMs: number, lastRunMs: number): boolean => uptimeMs >= 2 * lastRunMs + 10_000
 
 /** Whether an app failed repeatedly and has not stayed up since, also if an instance runs at the moment. */
 export function isCrashLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { failures, wanted } = app.point
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
   const { trace, ordinal, at } = moment
-  const upOrdinal = servingConditionSince(
-    trace,
-    trace.series.get(appSeries(app.framework, app.point.id)),
-    ordinal,
-    'all',
-  )
+  const series = trace.series.get(appSeries(app.framework, app.point.id))
+  const upOrdinal = servingConditionSince(trace, series, ordinal, 'all')
   const uptimeMs = upOrdinal === null ? 0 : at - (trace.at[upOrdinal] ?? at)
-  return uptimeMs < 2 * failures.ranMs + RECOVERY_MS
+  return !hasRecovered(uptimeMs, failures.ranMs)
 }
 
-/** The failures in this run, or else the one that a real Marathon `reported` in the imported app (`lastTaskFailure`). */
+/** The failures in this run, or the one that a real Marathon `reported` in the imported app (`lastTaskFailure`). */
 export function failuresAt(moment: TraceMoment, framework: string, appState: AppPoint): Failures | null {
   const failures = appState.failures ?? importedFailure(moment, appState.id)
   if (!failures) return null

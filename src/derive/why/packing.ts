@@ -76,8 +76,8 @@ function capacityOf(demand: Demand, free: Resources): number {
 
 /** Whether the allocator offers the agent to the framework. Source: hierarchical.cpp, isCapableOfReceivingAgent. */
 function isOffered(search: FitSearch, { snapshot }: AgentFit): boolean {
-  const { master, frameworks } = search.moment.scenario
-  const spec = frameworks.find(({ id }) => id === search.workload.framework)
+  const { master } = search.moment.scenario
+  const { spec } = search.workload
   const takesGpus =
     spec?.kind === 'marathon' &&
     (spec.capabilities?.includes('GPU_RESOURCES') ?? spec.flags.enableFeatures.includes('gpu_resources'))

@@ -10,6 +10,8 @@ import { summarizeBatchTasks } from './batchTasks.ts'
 
 export interface PendingWorkload extends InstanceSummary {
   readonly framework: string
+  /** The framework's settings in the scenario. */
+  readonly spec: FrameworkSpec | undefined
   readonly kind: FrameworkSpec['kind']
   readonly roles: readonly string[]
   /** Number of instances that wait for an offer; `demand` is that of each. */
@@ -26,18 +28,10 @@ export interface PendingWorkload extends InstanceSummary {
 }
 
 /** A framework without tasks. */
-export function emptyWorkloadOf({ id, kind, roles }: FrameworkSpec): PendingWorkload {
+export function emptyWorkloadOf(spec: FrameworkSpec): PendingWorkload {
   const instances = { wanted: 0, serving: 0, running: 0, runningNewest: 0, runningOld: 0, placed: [] }
-  return {
-    ...instances,
-    framework: id,
-    kind,
-    roles,
-    awaitingOfferCount: 0,
-    demand: null,
-    firstJobId: null,
-    appState: null,
-  }
+  const needs = { awaitingOfferCount: 0, demand: null, firstJobId: null }
+  return { ...instances, ...needs, framework: spec.id, spec, kind: spec.kind, roles: spec.roles, appState: null }
 }
 
 function marathonNeeds({ flags, roles }: MarathonSpec, { outdated, app }: AppPoint) {
@@ -67,6 +61,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
   return {
     ...summarizeInstances(moment, app),
     framework,
+    spec,
     kind: spec?.kind ?? 'marathon',
     roles,
     awaitingOfferCount,

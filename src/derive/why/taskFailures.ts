@@ -3,7 +3,7 @@ import { failureKind } from '#model/failureKind.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt, tasksUntil } from '../history/steps.ts'
 import type { EndCause } from '../history/types.ts'
-import { RECOVERY_MS, registrationTimeoutFacts } from './failures.ts'
+import { hasRecovered, registrationTimeoutFacts } from './failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 const FAILED: ReadonlySet<EndCause> = new Set(['failed', 'memory', 'health', 'lost', 'invalid'])
@@ -30,7 +30,7 @@ export function taskFailuresAt(moment: TraceMoment, framework: string, bcsApp?: 
   // Only BCS relaunches failed tasks, and a lost task has not crashed.
   const hasCrashedAgain = bcsApp !== undefined && failed.length > 1 && kind !== 'lost'
   // A crash loop is over once the app has not failed for twice its last run time, plus a margin.
-  const looping = hasCrashedAgain && moment.at - atMs < 2 * details.ranMs + RECOVERY_MS
+  const looping = hasCrashedAgain && !hasRecovered(moment.at - atMs, details.ranMs)
   const hasExecutorTimedOut = kind === 'register'
   const timeoutFacts = hasExecutorTimedOut ? registrationTimeoutFacts(moment, task.agent) : {}
   return {

@@ -4,7 +4,6 @@
  */
 import { designAgent } from '#derive/why/newAgent.ts'
 import { sitesOfAgents } from '#derive/why/agentSnapshots.ts'
-import { callbackMsOf } from '#derive/why/slow.ts'
 import { FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
 import {
   addActionOp,
@@ -56,8 +55,8 @@ export function withAddedAgent(change: Change, addAgent: Change): Change {
 }
 
 /** Extends the offer timeout to ten times the scheduler's processing time, so that it has time to answer. */
-function extendOfferTimeout({ document, moment, workload }: WaitProblem): readonly Change[] {
-  const ms = 10 * callbackMsOf(moment, workload.framework)
+function extendOfferTimeout({ document, workload }: WaitProblem): readonly Change[] {
+  const ms = 10 * (workload.spec?.callbackMs ?? 0)
   return [makeChange([setValueOp(document, ['master', 'offerTimeoutMs'], ms)], 'longerOffers', { ms })]
 }
 

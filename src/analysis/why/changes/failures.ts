@@ -60,8 +60,7 @@ function shortMarathonTimeouts(problem: WaitProblem, { flags }: MarathonSpec, wi
  * least to the usual one. For a pull of 200 s, the agents' 1 minute becomes 7, and Marathon's 5 minutes stay.
  */
 export function longerTimeouts(problem: WaitProblem): readonly Change[] {
-  const { appState, framework } = problem.workload
-  const marathon = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
+  const { appState, framework, spec: marathon } = problem.workload
   if (!appState || marathon?.kind !== 'marathon') return []
   const slowestMs = slowestContainerMs(problem.moment, appState)
   const ms = Math.max(USUAL_TIMEOUT_MS, Math.ceil((2 * slowestMs) / MINUTE_MS) * MINUTE_MS)

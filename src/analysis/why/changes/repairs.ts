@@ -80,8 +80,7 @@ function linkRepairs(problem: WaitProblem): readonly Change[] {
  * Without a failover timeout, the old framework id is no longer valid, so the new process `forgets` it.
  */
 function registerAgain(problem: WaitProblem): readonly Change[] {
-  const { framework } = problem.workload
-  const spec = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
+  const { framework, spec } = problem.workload
   const forgets = spec?.kind === 'batch' && spec.failoverTimeoutMs === 0 ? { forgets: true } : {}
   const healOperations = linkRepairs(problem).flatMap(({ operations }) => operations)
   const crash = addActionOp(problem, { do: 'crashScheduler', framework })

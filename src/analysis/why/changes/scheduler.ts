@@ -28,15 +28,14 @@ function flagChange(problem: WaitProblem, labelKey: FixKind, flag: string, value
 
 /** Shortens the declines: a batch framework has a key for this, Marathon a flag. */
 function shorterDecline(problem: WaitProblem): readonly Change[] {
-  const { workload, moment } = problem
-  const spec = moment.scenario.frameworks.find(({ id }) => id === workload.framework)
+  const { framework, spec } = problem.workload
   if (spec?.kind !== 'marathon' && spec?.kind !== 'batch') return []
   const currentMs = spec.kind === 'batch' ? spec.refuseMs : spec.flags.declineOfferDurationMs
   const shorterMs = spec.kind === 'batch' ? SHORT_BATCH_DECLINE_MS : SHORT_DECLINE_MS
   if (currentMs <= shorterMs) return []
   const path = spec.kind === 'batch' ? ['refuseMs'] : ['flags', 'declineOfferDurationMs']
   const operation = setInFrameworkOp(problem, path, shorterMs)
-  const facts = { framework: workload.framework, ms: shorterMs }
+  const facts = { framework, ms: shorterMs }
   return [makeChange([operation], 'shorterDecline', facts, { cost: (currentMs - shorterMs) / currentMs })]
 }
 
@@ -48,12 +47,11 @@ function revive(problem: WaitProblem): readonly Change[] {
 }
 
 function moreTokens(problem: WaitProblem): readonly Change[] {
-  const { workload, moment } = problem
-  const spec = moment.scenario.frameworks.find(({ id }) => id === workload.framework)
+  const { framework, spec, wanted, running } = problem.workload
   if (spec?.kind !== 'marathon') return []
   const current = spec.flags.launchTokens
-  const missing = Math.max(1, workload.wanted - workload.running)
-  const facts = { framework: workload.framework, count: current + missing }
+  const missing = Math.max(1, wanted - running)
+  const facts = { framework, count: current + missing }
   const operation = setInFrameworkOp(problem, ['flags', 'launchTokens'], current + missing)
   return [makeChange([operation], 'moreTokens', facts, { cost: missing / Math.max(1, current) })]
 }
