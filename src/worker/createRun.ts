@@ -16,7 +16,7 @@ import type { ManagedRun } from './managedRun.ts'
 
 /** `earlier` is the run before the edit, or the run that the new one is forked from, if the worker still has it. */
 export function createRun(
-  { run: id, epoch, text, from: forkedFromId, have: claimedRecords }: Extract<ToWorker, { type: 'open' }>,
+  { run: id, epoch, text, from: earlierId, have: claimedRecords }: Extract<ToWorker, { type: 'open' }>,
   scenario: Scenario,
   cluster: ClusterDefinition,
   earlier: ManagedRun | undefined,
@@ -24,8 +24,8 @@ export function createRun(
 ): ManagedRun {
   const document: ScenarioDocument = JSON.parse(text)
   const sameUntilMs = earlier ? identicalUntilMs(earlier.document, document) : 0
-  // For a fork, the page has the records of another run. We trust them only if we can see that both runs begin alike.
-  const trustsPage = forkedFromId === null || sameUntilMs > 0
+  // After an edit or fork, the page has the earlier run's records. We trust them only if both runs begin alike.
+  const trustsPage = earlierId === null || sameUntilMs > 0
   const recordsOnPage = trustsPage ? claimedRecords : 0
   // Resuming beyond the page's records would leave a gap in its trace.
   const isUsable = ({ at, records }: Checkpoint): boolean => at < sameUntilMs && records <= recordsOnPage

@@ -13,8 +13,8 @@ export class CursorCheckpoint {
   private readonly atMs: number
 
   /** `replay`: the same run, resumed at or before `atMs`. */
-  constructor(of: Run, replay: Run, atMs: number) {
-    this.ownerRun = of
+  constructor(ownerRun: Run, replay: Run, atMs: number) {
+    this.ownerRun = ownerRun
     this.replay = replay
     this.atMs = atMs
   }

@@ -15,8 +15,8 @@ import { endReplay, hasMoreToReplay, hasWork, postChunk, runSlice } from './mana
 import type { ManagedRun, RunHost } from './managedRun.ts'
 
 /**
- * Asks to simulate the scenario `text` under the id `run`. `epoch` counts the edits of that scenario. `have` is the
- * number of valid records that the page has. `from` is the id of the run that this one is forked from, or null.
+ * Asks to simulate the scenario `text` under the id `run`. `epoch` rises with each edit of it. `have` is the
+ * number of valid records that the page has. `from` is the id of the run that was edited or forked, or null.
  */
 export type Open = Extract<ToWorker, { type: 'open' }>
 

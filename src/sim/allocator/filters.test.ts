@@ -87,7 +87,7 @@ describe('filters', () => {
     updateAgent(state, 'a2', { attributes: { rack: 'x' } })
     expect(filtersInForce(state)).toEqual([])
     expect(expireFilter(state, onRemoved)).toBe(false)
-    expect(state.filters.count).toBe(0)
+    expect(Math.max(...state.clients.filterCount)).toBe(0)
     expect(state.shapes.index.size).toBe(0)
   })
 

@@ -50,7 +50,6 @@ export function setFilter(
   filters.agent[row] = agent
   filters.entry[row] = entry
   filters.untilMs[row] = untilMs
-  filters.count += 1
   linkToClient(state, row, client)
   return (filters.generation[row] as number) * MAX_ROWS + row
 }
@@ -102,7 +101,6 @@ function dropRow(state: AllocatorState, row: number): void {
   filters.generation[row] = (filters.generation[row] as number) + 1
   filters.nextOfClient[row] = filters.firstFreeRow
   filters.firstFreeRow = row
-  filters.count -= 1
 }
 
 /** Prepends a filter to the doubly linked list of its client. -1 marks both ends of the list. */

@@ -172,8 +172,6 @@ export class FilterTable {
   rowCount = 0
   /** First unused row; unused rows are linked by `nextOfClient`. -1: none. */
   firstFreeRow = -1
-  /** Number of filters in force. */
-  count = 0
   agent: Int32Array = new Int32Array(0)
   /** Index of the filter's entry in `FilterEntryTable`. */
   entry: Int32Array = new Int32Array(0)

@@ -12,7 +12,7 @@
  * Source: hierarchical.cpp, __generateOffers.
  */
 import type { Resources } from '#model/resources.ts'
-import { allocatableRest, isAllocatable, isEmpty, withoutRevocable } from './amounts.ts'
+import { allocatableRest, isAllocatable, isEmpty, isEmptyRow, withoutRevocable } from './amounts.ts'
 import type { Verdict } from './plan.ts'
 import type { Quantities } from './quantities.ts'
 import { type AllocatorState, roleAt } from './state.ts'
@@ -133,7 +133,7 @@ function fillWithFreeResources({ free }: Visit, candidate: CandidateOffer, abili
 function applyQuota(state: AllocatorState, visit: Visit, candidate: CandidateOffer, minima: Minima): Verdict {
   if (visit.stage === 1) {
     fillGuaranteedPart(visit, candidate)
-    if (!candidate.guaranteed.some(isPositive)) return 'GuaranteeUnserved'
+    if (isEmptyRow(state, candidate.guaranteed, /* row */ 0)) return 'GuaranteeUnserved'
   }
   if (visit.quota?.hasLimits) {
     shrinkToLimits(visit, candidate, visit.quota)
@@ -145,8 +145,6 @@ function applyQuota(state: AllocatorState, visit: Visit, candidate: CandidateOff
   }
   return 'Granted'
 }
-
-const isPositive = (milli: number): boolean => milli > 0
 
 function fillGuaranteedPart({ unmet }: Visit, { plain, guaranteed }: CandidateOffer): void {
   for (let col = 0; col < plain.length; col += 1) guaranteed[col] = Math.min(plain[col] as number, unmet[col] as number)

@@ -80,7 +80,7 @@ function performTimerEffect(sim: Sim, instance: Instance, effect: ChartEffect): 
 
 /**
  * Starts a timer that sends `event` once, and replaces the instance's timer of the same name. The run goes on while
- * `world.foregroundEntries` is above 0. That counts queued messages and timers, except background ones like heartbeats.
+ * `world.foregroundEntries` is above 0. That counts all queued entries, except background timers like a heartbeat's.
  */
 export function armTimer(
   sim: Sim,

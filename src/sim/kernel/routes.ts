@@ -57,9 +57,8 @@ function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
 }
 
 /** Catalogue entry of a message. Cached, because the same few messages are sent again and again. */
-function catalogueEntry(sim: Sim, name: string, from: Role, to: Role): MessageEntry | undefined {
+function catalogueEntry(sim: Sim, name: string, from: Role, to: Role): MessageEntry | null {
   const byTo = getOrAdd(sim.catalogueCache, from, () => new Map())
   const byName = getOrAdd(byTo, to, () => new Map())
-  if (!byName.has(name)) byName.set(name, sim.cluster.entry(name, from, to) ?? null)
-  return byName.get(name) ?? undefined
+  return getOrAdd(byName, name, () => sim.cluster.entry(name, from, to) ?? null)
 }

@@ -12,6 +12,7 @@ import { cloneData } from '#base/platform.ts'
 import { lazyCopy } from '#base/lazyCopy.ts'
 import { assert } from '#base/assert.ts'
 import { englishRefusal } from '#model/errors/refusal.ts'
+import type { Halt } from '#model/protocol.ts'
 import type { Action, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { compiledStepper } from '../charts/compile.ts'
@@ -140,7 +141,7 @@ export class Run {
     return this.sim.recorder.strings.texts
   }
 
-  get halted(): World['halted'] {
+  get halted(): Halt | null {
     return this.sim.world.halted
   }
 
@@ -197,7 +198,7 @@ export class Run {
   }
 
   /** Ends the run: at the scenario's end (`until`), with nothing left to do (`quiet`), or at too many records. */
-  halt(why: 'until' | 'quiet' | 'budget', at = this.sim.world.now): void {
+  halt(why: Halt, at = this.sim.world.now): void {
     const { world, recorder } = this.sim
     if (world.halted !== null) return
     world.now = at

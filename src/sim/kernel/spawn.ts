@@ -38,11 +38,9 @@ export function spawnMachine(sim: Sim, plan: MachinePlan, process: string, owner
 /** Makes a component its own owner, and gives it an empty mailbox. `serviceMs` is its time to handle a message. */
 function setUpComponent(sim: Sim, instance: Instance, serviceMs: number): void {
   instance.ownerInstance = instance
-  const sent = sentCounterOf(sim.world, instance.id) // The count of sent messages continues after a restart.
-  const role = componentRole(sim, instance.id) // Its part in the protocol, such as `agent`; not a Mesos role.
   instance.mail = {
-    role,
-    sentCounter: sent,
+    role: componentRole(sim, instance.id), // Its part in the protocol, such as `agent`; not a Mesos role.
+    sentCounter: sentCounterOf(sim.world, instance.id), // The count of sent messages continues after a restart.
     serviceMs,
     busyWith: null,
     inbox: null,

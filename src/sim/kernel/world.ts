@@ -15,6 +15,7 @@ import type { RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Span } from '#model/scenario/types.ts'
 import type { MessageEntry } from '#model/messages/catalogue.ts'
+import type { Halt } from '#model/protocol.ts'
 import type { Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import type { ChartEffect, ChartState, Stepper } from '../charts/stepper.ts'
@@ -67,7 +68,7 @@ export class World {
    */
   readonly numberedNameIds = new Map<string, Int32Array>()
   /** Why the run has ended: it reached the scenario's end, had nothing left to do, or grew too large. */
-  halted: 'until' | 'quiet' | 'budget' | null = null
+  halted: Halt | null = null
 
   constructor(latency: Span, linkLatencies: Faults['linkLatencies']) {
     this.faults = { cuts: new Set(), pending: [], deliverAt: new Map(), latency, linkLatencies }
@@ -194,10 +195,10 @@ export interface Flight extends Queued {
   readonly kind: 'flight'
   /** Number of the message among all of its sender; the message id is `SENDER#NUMBER`. */
   readonly number: number
-  /** The message goes to the component that has the receiver's id on arrival. */
+  /** The sender, receiver and name of the message. */
   readonly route: Route
   readonly body: unknown
-  /** Ordinal of its `sentCounter` record. */
+  /** Ordinal of its `sent` record. */
   readonly sentOrdinal: number
   /** `route.step`, with `'offer'` resolved to a number. */
   readonly step: number

@@ -12,7 +12,7 @@ import { builtIn } from '../links/builtIn.ts'
 import { openBuiltIn, sameDocument, waitForSession, type Opener } from '../links/opening.ts'
 import { openLink } from '../links/openLink.ts'
 import { branchInComparison } from '../compare/comparing.ts'
-import { currentBranch, type Lang, type Session } from '../session/session.ts'
+import { currentBranch, isAwaitingLink, type Lang, type Session } from '../session/session.ts'
 import type { Playback } from '../playback/playback.ts'
 
 export interface PageState {
@@ -145,7 +145,7 @@ export function makePageApi(opener: Opener, playback: Playback): PageApi {
       intents.setPlaying(false)
       await waitForRecord(opener, ordinal)
       // An opened link may still wait for its own record. Cancel that, or it would move the cursor away again.
-      if (typeof writer.session.awaitedLinkOrdinal === 'number') writer.set({ awaitedLinkOrdinal: null })
+      if (isAwaitingLink(writer.session)) writer.set({ awaitedLinkOrdinal: null })
       playback.jumpToRecord(ordinal)
     },
     play: () => intents.setPlaying(true),

@@ -17,8 +17,8 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '../app.ts'
 import { simulateLesson } from '../learning/lessonRun.ts'
 import { simulateUntil } from '../learning/lessonSearch.ts'
-import { switchToDocument } from '../learning/userDecision.ts'
 import { findBuiltInOrigin, titleOf } from '../links/builtIn.ts'
+import { switchToDocument } from '../links/opening.ts'
 import { addBranch, switchBranch } from '../session/branches.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { OffscreenRuns } from '../simulator/offscreenRuns.ts'
@@ -26,7 +26,7 @@ import { lessonEditorStore, type EditorState } from './editorState.ts'
 
 /** Opens a lesson's scenario, unless an open branch (variant of the run) has it. */
 export async function openScenario(app: App, document: ScenarioDocument): Promise<void> {
-  if (switchToDocument(app, document)) return
+  if (switchToDocument(app.opener, document)) return
   const builtInId = (await findBuiltInOrigin(document))?.id ?? null
   app.intents.openDocument(document, { name: titleOf(document, app.store.getState().lang), base: builtInId })
 }
@@ -40,7 +40,7 @@ export function showRunInEditor(app: App, document: ScenarioDocument, runMode: E
   const { writer } = app.opener
   // While the mode is 'detached', the editor does not mistake the switch for an edit of the lesson's scenario.
   editor.setState({ run: 'detached' })
-  const hasSwitched = switchToDocument(app, document)
+  const hasSwitched = switchToDocument(app.opener, document)
   if (!hasSwitched) {
     const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
     const addedId = addBranch(writer, document, name || null) // Null if the document is invalid.

@@ -69,12 +69,11 @@ const EDITORS = new WeakMap<App['store'], Editor>()
 
 /** Returns the app's one editor, which is created on first use. */
 export function lessonEditorStore({ store }: Pick<App, 'store'>): Editor {
-  const create = (): Editor => ({
+  return getOrAdd(EDITORS, store, () => ({
     ...createStore(() => CLOSED_EDITOR),
     allSaved: Promise.resolve(),
     lastSaved: new Map(),
-  })
-  return getOrAdd(EDITORS, store, create)
+  }))
 }
 
 /** Gives a draft the id and edition of its last save, so that the next save is not mistaken for a conflict. */

@@ -13,14 +13,15 @@ import { LANGS } from '#content/locales/languages.ts'
 import type { LinkCompared, LinkPosition, DecodedLink } from '#model/link/types.ts'
 import { initialCursorOf, titleOf } from './builtIn.ts'
 import { compareWith } from '../compare/comparing.ts'
-import { addBranch, openDocument, switchBranch, undoOrRedoTo } from '../session/branches.ts'
+import { addBranch, openDocument } from '../session/branches.ts'
 import { mergeMarkers, parseMarkers } from '../session/markers.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { parseSelection, viewFromLink } from './linkView.ts'
 import { preferredFigure } from './preferredView.ts'
 import { seekToLinkPosition } from './linkPosition.ts'
-import { findBranchByDocument, findWorkspace, type Opener, playFromStart, sameDocument } from './opening.ts'
+import { findBranchByDocument, findWorkspace, playFromStart, sameDocument, switchToDocument } from './opening.ts'
+import type { Opener } from './opening.ts'
 
 export interface OpenLinkOptions {
   /** Whether to search the stored workspaces for the document (step 3). */
@@ -87,13 +88,10 @@ function fitsOpenWorkspace(session: Session, { base }: LinkedScenario, { workspa
 }
 
 /** Switches to the document's branch, or reaches the document by undo and redo. Returns false if neither is possible. */
-function tryShowInOpenWorkspace({ writer, intents }: Opener, { document, base, cursor }: Destination): boolean {
-  const branchId = findBranchByDocument(writer.session, document)
-  if (branchId !== null) switchBranch(writer, branchId)
-  const isShown = branchId !== null || undoOrRedoTo(writer, (other) => sameDocument(other, document))
-  if (!isShown) return false
-  intents.setPlaying(false)
-  intents.seek(cursor ?? initialCursorOf(base))
+function tryShowInOpenWorkspace(opener: Opener, { document, base, cursor }: Destination): boolean {
+  if (!switchToDocument(opener, document)) return false
+  opener.intents.setPlaying(false)
+  opener.intents.seek(cursor ?? initialCursorOf(base))
   return true
 }
 

@@ -12,7 +12,7 @@ import type { ParseIssue } from '#model/scenario/types.ts'
 import type { Workspace } from '../persistence/workspace.ts'
 import { builtIn, loadAllBuiltIns, initialCursorOf, titleOf } from './builtIn.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
-import { openDocument } from '../session/branches.ts'
+import { openDocument, switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import type { Intents } from '../session/intents.ts'
 import type { Persistence } from '../persistence/persistence.ts'
 import type { LocalStorage } from '../persistence/versioned.ts'
@@ -71,6 +71,14 @@ export function findBranchByDocument(session: Session, document: ScenarioDocumen
   if (sameDocument(currentBranch(session).document, document)) return session.current
   const branches = session.branchIds.flatMap((id) => session.branches[id] ?? [])
   return branches.find((branch) => sameDocument(branch.document, document))?.id ?? null
+}
+
+/** Switches to a document in the open workspace, by its branch or by undo and redo; false if it has none. */
+export function switchToDocument({ writer }: Opener, document: ScenarioDocument): boolean {
+  const branchId = findBranchByDocument(writer.session, document)
+  if (branchId === null) return undoOrRedoTo(writer, (other) => sameDocument(other, document))
+  switchBranch(writer, branchId)
+  return true
 }
 
 /** The newest stored workspace that has a branch with this document. */

@@ -1,31 +1,23 @@
 /**
  * An earlier release kept a single workspace (a scenario with the user's edits) in `localStorage`. This file copies it
- * to IndexedDB, where `workspaceStore.ts` finds it. The old entry stays, in case the site is rolled back.
+ * to IndexedDB (`entryStorage`), where `workspaceStore.ts` finds it. The old entry stays, in case of a rollback.
  */
 import { parseOrUndefined } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
 import { tryStorage } from './failure.ts'
 import { withLegacyStoryboards } from './legacyStoryboards.ts'
 import { LEGACY_WORKSPACE_KEY } from './persistence.ts'
-import type { KeyValueStorage, Puts } from './storage.ts'
-import { backUpUnreadable, type LocalStorage } from './versioned.ts'
+import type { Puts } from './storage.ts'
+import { backUpUnreadable } from './versioned.ts'
 import { entriesOf, isFromNewerVersion, parseWorkspace, type Workspace } from './workspace.ts'
+import type { WorkspaceStoreOptions } from './workspaceStore.ts'
 
 /** The copy's id is this prefix and a hash of the old entry, so that a changed entry is copied again. */
 const ID_PREFIX = 'v1-'
 
-interface MigrationOptions {
-  readonly storage: LocalStorage
-  /** IndexedDB. */
-  readonly entryStorage: KeyValueStorage
-  readonly nowMs: () => number
-  /** Tells the user that an unreadable entry was set aside under a backup key. */
-  readonly reportProblem: (problem: 'aside', count: number) => void
-}
-
 /** Runs at every page load. Writes nothing if the copy exists already, or if the user has deleted it. */
 export async function migrateLegacyWorkspace(
-  { storage, entryStorage, nowMs, reportProblem }: MigrationOptions,
+  { storage, entryStorage, nowMs, reportProblem }: WorkspaceStoreOptions,
   onWriteFailed: (workspace: Workspace) => void,
 ): Promise<void> {
   const text = tryStorage(() => storage.getItem(LEGACY_WORKSPACE_KEY)) ?? null
@@ -36,7 +28,7 @@ export async function migrateLegacyWorkspace(
   if (!parsed) {
     if (isFromNewerVersion(value)) return
     const isBackedUp = tryStorage(() => backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text))
-    if (isBackedUp) reportProblem('aside', 1)
+    if (isBackedUp) reportProblem('aside', 1) // Tells the user that one unreadable entry was set aside.
     return
   }
   const workspace = withLegacyStoryboards(parsed, storage)

@@ -19,7 +19,7 @@ import type { Puts } from './storage.ts'
 export const WORKSPACE_VERSION = 1
 /** Limit of frames in a storyboard: many programs cannot open the picture of a longer one. */
 export const MAX_FRAMES = 24
-export const MAX_CAPTION_LENGTH = 300 // Characters.
+export const MAX_CAPTION_LENGTH = 300
 const MAX_BRANCH_NAME_LENGTH = 200
 const BRANCH_ID = /^b\d{1,6}$/
 const MAX_FRAME_PX = 20_000

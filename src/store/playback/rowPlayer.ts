@@ -41,7 +41,7 @@ const hasRun = (session: Session): boolean => session.branchIds.length > 0
 
 /** Whether the cursor has moved, or the run was switched or edited. */
 function isInterrupted(session: Session, before: Session): boolean {
-  // `epoch` counts the changes of a run's scenario. In a run that mirrors a live cluster, they are not user edits.
+  // `epoch` rises with each change of a run's scenario. In a run that mirrors a live cluster, that is no user edit.
   const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
   return session.cursor !== before.cursor || session.current !== before.current || isEdited
 }

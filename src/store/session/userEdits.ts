@@ -30,10 +30,14 @@ export function withActionAfter(
   action: Omit<Action, 'atMs'>,
   at: number,
 ): ScenarioDocument {
-  const atMs = Math.floor(at) + 1
-  const edited = withAction(document, { ...action, atMs } as Action)
+  return withActionAndAftermath(document, { ...action, atMs: Math.floor(at) + 1 } as Action, AFTER_ACTION_MS)
+}
+
+/** Adds an action, and extends a run that would end less than `aftermathMs` after it. */
+export function withActionAndAftermath(document: ScenarioDocument, action: Action, aftermathMs: number) {
+  const edited = withAction(document, action)
   const { untilMs } = document
-  return typeof untilMs === 'number' ? { ...edited, untilMs: Math.max(untilMs, atMs + AFTER_ACTION_MS) } : edited
+  return typeof untilMs === 'number' ? { ...edited, untilMs: Math.max(untilMs, action.atMs + aftermathMs) } : edited
 }
 
 /**

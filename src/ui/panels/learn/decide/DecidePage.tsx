@@ -13,7 +13,8 @@ import {
   leftoverResources,
 } from '#derive/decide/offerChoice.ts'
 import type { Decision } from '#model/offerExplanations.ts'
-import { branchWithDecision, switchToDocument } from '#store/learning/userDecision.ts'
+import { branchWithDecision } from '#store/learning/userDecision.ts'
+import { switchToDocument } from '#store/links/opening.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { Dialog } from '@base-ui/react/dialog'
@@ -127,7 +128,7 @@ export function DecidePage(): ReactNode {
   const { t } = useDecideWords()
   const [stage, setStage] = useState<Stage>({ master: 'awaitsAnswer' })
   const tryAgain = (): void => {
-    if ('answered' in stage) switchToDocument(app, stage.answered.document)
+    if ('answered' in stage) switchToDocument(app.opener, stage.answered.document)
     setStage({ master: 'awaitsAnswer' })
   }
   const close = (): void => closeDialog(app.panels)
