@@ -20,7 +20,8 @@ export interface CliContext {
   readonly startedMs?: number
 }
 
-const MAX_MIB = 256
+/** Limit for a command's input: a cluster of ten thousand agents with a hundred thousand tasks needs about half. */
+export const MAX_MIB = 256
 const MAX_BYTES = MAX_MIB * 2 ** 20
 const STDIN = 0
 const READ_BYTES = 1 << 16

@@ -6,10 +6,7 @@ import { type Input, isHiddenPath } from '#model/import/input.ts'
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { CliError } from './cliError.ts'
-import { filesBelow, isFile, isFolder, type CliContext, readBytes, encodingErrorText } from './io.ts'
-
-/** Limit for all files together: a cluster of ten thousand agents with a hundred thousand tasks needs about half. */
-const MAX_MIB = 256
+import { filesBelow, isFile, isFolder, type CliContext, readBytes, encodingErrorText, MAX_MIB } from './io.ts'
 
 const { maybe: textOrFallback } = wordsFor('en', IMPORT_TEXTS)
 

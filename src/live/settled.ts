@@ -1,6 +1,7 @@
 /** Checks whether a live cluster has finished starting up ("settled"), so that clients find everything registered. */
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { instanceIds } from '#sim/components/schedulerInstances.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 
 /** States of a master, agent or scheduler that has started. `hoarding` is that of a scheduler that keeps all offers. */
@@ -23,7 +24,7 @@ export function isSettled(world: WorldView, start: ScenarioDocument): boolean {
   // External schedulers may connect and disconnect at any time.
   const frameworks = world.scenario.frameworks.filter((framework) => framework.kind !== 'external' && isDue(framework))
   const isUp = (id: string) => UP.test(world.stateOf(id) ?? '')
-  const isUpOrReplaced = (id: string) => isUp(id) || isUp(`${id}~2`) // The scheduler instance that has taken over.
+  const isUpOrReplaced = (id: string) => instanceIds(id).some(isUp) // A second scheduler may have taken over.
   if (!isUp('master') || ![...agents, ...frameworks].every(({ id }) => isUpOrReplaced(id))) return false
   const areActive = agents.every(({ id }) => world.stateOf(`master/agent:${id}`) === 'registered.connected.active')
   const marathons = frameworks.filter(({ kind }) => kind === 'marathon')

@@ -5,6 +5,7 @@ import { type MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { dryRun, groupAnswer } from '#sim/components/marathon/answers/groups.ts'
 import { type MarathonView, marathonView } from '#sim/components/marathon/answers/view.ts'
+import { instanceIds } from '#sim/components/schedulerInstances.ts'
 import { sendRequest } from '../sendRequest.ts'
 import { type HttpRequest, queryFlag, messageReply, type Reply, type Response, jsonReply } from '../http.ts'
 import { serverInfoFor } from '../served.ts'
@@ -17,7 +18,9 @@ import { READS } from './reads.ts'
 export function marathonApi(session: Session, streams: EventStreams, httpRequest: HttpRequest): Response {
   const { method, path } = httpRequest
   const framework = session.startScenario.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? null
-  if (framework !== null && isDown(session, framework)) return refuseWithoutLeader(session, framework, httpRequest)
+  // While no instance of Marathon runs, a real port would refuse the connection.
+  const isDown = framework !== null && !instanceIds(framework).some(session.isRunning)
+  if (isDown) return refuseWithoutLeader(session, framework, httpRequest)
   // A running Marathon answers these two even if it does not lead. `view` is null without a leader.
   if (path === '/ping') return ping(httpRequest)
   if (path === '/metrics') return metrics(session)
@@ -34,12 +37,6 @@ export function marathonApi(session: Session, streams: EventStreams, httpRequest
     if (match !== undefined) return read(view, { ...httpRequest, name, id: canonicalPath(name), rest })
   }
   return noRoute(httpRequest)
-}
-
-/** Whether no instance of Marathon runs, so that a real port would refuse the connection. */
-function isDown(session: Session, framework: string): boolean {
-  const secondInstance = `${framework}~2`
-  return !session.isRunning(framework) && !session.isRunning(secondInstance)
 }
 
 /** Answers in plain text unless the client accepts only JSON. Source: SystemResource.scala, ping. */

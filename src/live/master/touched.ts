@@ -14,7 +14,6 @@ export class Touched {
 
   readonly onRecord: RecordWatcher = (records, i) => {
     const type = records.type[i]
-    // The `to` of a task record is the task's id.
     if (type === RECORD.task) this.taskIds.add(records.taskIdAt(i))
     else if (type === RECORD.state) this.isAnyAgentTouched ||= records.machineAt(i).startsWith('master/agent:')
     else if (records.nameAt(i) === 'StatusUpdateMessage' && records.toAt(i) === 'master') this.onUpdate(records, i)

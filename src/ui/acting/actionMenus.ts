@@ -16,7 +16,7 @@ import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { type ActionContext, actionContextAt } from './actionContext.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
 import { actionMenuEntry } from './perform.ts'
-import { validActionTargets } from './actionTargets.ts'
+import { DEFAULT_DELAY_MS, validActionTargets } from './actionTargets.ts'
 
 /** Upper limit of agents in a menu; the others are reachable through the menus of their lanes. */
 const MAX_AGENTS = 12
@@ -24,7 +24,6 @@ const MAX_AGENTS = 12
 /** The menu of lost messages has two entries for each link, so it lists fewer agents. */
 const MAX_LOSSY_AGENTS = 4
 const MAX_DUPLICATING_DIRECTIONS = 4
-const DEFAULT_DELAY_MS = 5000
 
 type EntryFactory = (draft: ActionDraft) => MenuAction
 

@@ -30,7 +30,7 @@ type TargetFinder = (cluster: ActionContext, name: ActionName) => readonly Actio
 /** A reservation or quota creates its role, so it is possible in a cluster that has only the default role. */
 const NEW_ROLE = 'new-role'
 const MILLI_PER_CPU = 1000
-const DEFAULT_DELAY_MS = 5000
+export const DEFAULT_DELAY_MS = 5000
 const SAMPLE_REQUEST = { method: 'POST', path: '/v2/tasks/delete', body: { ids: [] } }
 
 /** Empty if the action is not possible now. An action without a target has one empty entry. */

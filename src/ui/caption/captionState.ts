@@ -1,16 +1,11 @@
 /** Passes the diagram's open chapter (an episode of the run) and current row to the caption that explains them. */
-import type { Caption, Chapter } from '#derive/overview/chapter.ts'
 import type { Flight, PlaybackStatus } from '#store/playback/status.ts'
 import { useLayoutEffect } from 'react'
 import { createStore, useStore } from 'zustand'
+import type { OpenChapter } from '../diagram/openChapter.ts'
 
 export interface CaptionState {
-  readonly open: {
-    readonly chapter: Chapter
-    /** The row that the caption explains; null if it explains the whole chapter. */
-    readonly current: { readonly isTrouble: boolean } | null
-    readonly caption: Caption
-  } | null
+  readonly open: OpenChapter | null
   /** The playback step that is being animated, if any. */
   readonly flight: Flight | null
   /** Why playing has paused by itself at the cursor. */

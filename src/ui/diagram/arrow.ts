@@ -4,14 +4,14 @@
  * upright. `story/arrows.css` animates it. Its classes: `way` is the dotted path ahead, `band` the highlight, `n` the
  * number, and `echo` an arrow that waits for its `turn`.
  */
-import type { MessageKind } from '#model/messages/catalogue.ts'
+import type { StoryMessage } from '#derive/story/messages.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
 
 export interface Arrow {
   readonly key: string
   readonly from: readonly [x: number, y: number]
   readonly to: readonly [x: number, y: number]
-  readonly kind: MessageKind
+  readonly kind: StoryMessage['kind']
   /** 0: no number. */
   readonly number: number
   /** `flying`: being animated. `lit`: highlighted. `past`: of an earlier step. */
@@ -25,13 +25,12 @@ export interface Arrow {
 }
 
 /** Arrow heads point to the right, with their tips at 0. `tipGap`: distance between the end of the line and the tip. */
-const HEADS: Readonly<Record<MessageKind, { shape: string; isOpen: boolean; tipGap: number }>> = {
+const HEADS: Readonly<Record<Arrow['kind'], { shape: string; isOpen: boolean; tipGap: number }>> = {
   control: { shape: 'M-9.5-4.5 0 0-9.5 4.5Z', isOpen: true, tipGap: 9.5 },
   offer: { shape: 'M-13 0-6.5-5.5 0 0-6.5 5.5Z', isOpen: false, tipGap: 11 },
   launch: { shape: 'M-11.5-5.5 0 0-11.5 5.5Z', isOpen: false, tipGap: 10.5 },
   decline: { shape: 'M-10 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0M-8.5 3.5-1.5-3.5', isOpen: true, tipGap: 10 },
   status: { shape: 'M-9 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0', isOpen: false, tipGap: 8 },
-  fault: { shape: 'M-9-4.5 0 4.5M-9 4.5 0-4.5', isOpen: true, tipGap: 5 },
 }
 
 /** The number is in the middle of the line; on a short line it moves towards the sender, clear of the head. */

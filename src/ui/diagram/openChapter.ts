@@ -9,7 +9,6 @@ import type { Caption, Chapter, Overview, OverviewRow } from '#derive/overview/c
 
 export interface OpenChapter {
   readonly chapter: Chapter
-  readonly rows: readonly OverviewRow[]
   /** The row that the caption explains; null if the caption sums up the whole chapter. */
   readonly current: OverviewRow | null
   readonly selected: OverviewRow | null
@@ -49,7 +48,7 @@ export function defaultChapter(overview: Overview, chapters: readonly Chapter[],
 export function captionedChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
   const { ordinal } = position
   if (position.hasFinerSteps && ordinal - chapter.firstOrdinal > MAX_CHAPTER_RECORDS)
-    return { chapter, rows: [], current: null, selected: null, caption: overview.captionAt(chapter.id, ordinal) }
+    return { chapter, current: null, selected: null, caption: overview.captionAt(chapter.id, ordinal) }
   const body = overview.bodyAt(chapter.id, ordinal)
   // Where the Next button has landed, hide the rows still in flight: later presses will show them.
   const rows = isAtStop(overview, ordinal)
@@ -62,7 +61,7 @@ export function captionedChapter(overview: Overview, chapter: Chapter, position:
   const isTimeForSummary = chapter.outcome !== null || position.isPaused
   const defaultRow = isTimeForSummary ? null : newest
   const current = position.isFlying ? newest : (selected ?? defaultRow)
-  return { chapter, rows, current, selected, caption: current ? current.caption : body.caption }
+  return { chapter, current, selected, caption: current ? current.caption : body.caption }
 }
 
 /** Whether the Next and Back buttons stop at this record, that is, whether Back leads here from the next record. */

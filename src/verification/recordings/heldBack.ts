@@ -10,6 +10,7 @@
  *     5  agent → master     TASK_RUNNING    held back: the acknowledgement arrived after the executor's report
  */
 import { isAcknowledgement, isUpdate, type EventLog, receivedOrSentAt } from './eventLog.ts'
+import { taskKey } from './nameIndex.ts'
 
 /** Positions of the updates that were forwarded because of an acknowledgement. */
 export function findHeldBackUpdates({ items }: EventLog): ReadonlySet<number> {
@@ -18,7 +19,7 @@ export function findHeldBackUpdates({ items }: EventLog): ReadonlySet<number> {
   const held = new Set<number>()
   for (const item of items) {
     const { position, from, to, state } = item
-    const task = `${item.framework ?? ''}/${item.task ?? ''}`
+    const task = taskKey(item.framework, item.task)
     if (isAcknowledgement(item) && from.role === 'master' && to.role === 'agent')
       lastAckTimes.set(task, receivedOrSentAt(item))
     if (!isUpdate(item)) continue

@@ -10,7 +10,7 @@ import type {
   TaskInfo,
   TaskStatus,
 } from '#model/messages/objects.ts'
-import { roleOf } from '#model/roles.ts'
+import { baseComponentOf, roleOf } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -83,16 +83,11 @@ function actorOf({ agentNames }: ScanState, id: string): Actor | null {
   return role === 'execdriver' ? { role: 'executor', id: name.slice(0, name.lastIndexOf('@')) } : null
 }
 
-/** A scheduler's framework. The id of a scheduler that took over is `FRAMEWORK~2`. */
-function frameworkOf(actor: Actor): string {
-  return actor.id.replace(/~2$/, '')
-}
-
 function updateLookups(scan: ScanState, to: Actor, name: string, body: AnyBody): void {
   const { frameworkId, slaveId, update, status } = body
   const registers = name === 'FrameworkRegisteredMessage' || name === 'SUBSCRIBED'
   if (registers && frameworkId !== undefined && to.role === 'framework')
-    scan.frameworkNameById.set(frameworkId, frameworkOf(to))
+    scan.frameworkNameById.set(frameworkId, baseComponentOf(to.id))
   const admits = name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage'
   if (admits && slaveId !== undefined) scan.agentNameById.set(slaveId, to.id)
   for (const { slaveId: agent, hostname } of body.offers ?? []) scan.agentNameById.set(agent, hostname)
@@ -143,12 +138,13 @@ function statusFieldsOf(scan: ScanState, name: string, body: AnyBody): Partial<L
 
 function subjectsOf(scan: ScanState, from: Actor, to: Actor, body: AnyBody): Partial<LoggedEvent> {
   const { update, status, task } = body
+  // A scheduler that took over has the id `FRAMEWORK~2`; `baseComponentOf` drops the suffix.
   const frameworkActor = [from, to].find(({ role }) => role === 'framework')
   const frameworkId = body.frameworkId ?? update?.frameworkId ?? body.frameworkInfo?.id
   const frameworkById = frameworkId === undefined ? undefined : scan.frameworkNameById.get(frameworkId)
   const agentId = body.slaveId ?? update?.slaveId ?? status?.slaveId ?? body.slave?.id
   return {
-    framework: frameworkActor ? frameworkOf(frameworkActor) : (frameworkById ?? null),
+    framework: frameworkActor ? baseComponentOf(frameworkActor.id) : (frameworkById ?? null),
     task: body.taskId ?? update?.status.taskId ?? status?.taskId ?? task?.taskId ?? null,
     executor: [from, to].find(({ role }) => role === 'executor')?.id ?? body.executorId ?? null,
     agent: agentId === undefined ? null : (scan.agentNameById.get(agentId) ?? agentId),

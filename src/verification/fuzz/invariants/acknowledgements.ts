@@ -57,7 +57,7 @@ function schedulerError(trace: TraceStore): string | null {
       owed = owed.filter(({ driver, uuid }) => !(driver === trace.fromAt(i) && uuid === uuidAt(trace, i)))
     } else if (type === 'delivered') {
       const [sender, receiver] = [trace.fromAt(i), trace.toAt(i)]
-      const isCallback = sender === `driver:${receiver}` && isConnected(states.get(sender))
+      const isCallback = isConnected(states.get(sender)) && sender === `driver:${receiver}`
       const update = isCallback ? deliveredUpdate(trace, i) : null
       const dueMs = nowMs + CALLBACK_MS + PROCESSING_MS
       if (update) owed.push({ ...update, framework: receiver, driver: sender, dueMs })
