@@ -2,16 +2,24 @@
  * Measures how long a running task takes to pass its first health and readiness checks, for the phases of a launch. It
  * reads the snapshots (points) that Marathon records for the app, in which `lacks` names a task's pending check.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { appSeries, type AppTask } from '#model/trace/series.ts'
 import { appTask } from '#model/trace/appPoints.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 
-/** A check that the task waited for, with the start of its wait. */
-type CheckStart = readonly [check: NonNullable<AppTask['lacks']>, atMs: number]
+/** What the app's points before `nextPoint` say about one task. */
+interface Scan {
+  nextPoint: number
+  /** Each check that the task waited for, with the point at which that wait began. */
+  readonly waits: { readonly check: NonNullable<AppTask['lacks']>; readonly point: number }[]
+  /** Set once the task has passed its checks (`done`), or no longer runs. */
+  end?: { readonly progress: 'done' | 'failed'; readonly point: number }
+}
 
-/** Maximum number of changes of the app that are read. */
-const MAX_POINTS = 500
+/** A wait may span thousands of points, and playback asks at every step. So each scan resumes where it stopped. */
+const scansOf = memoizePerTrace(() => new Map<string, Scan>())
 
 /** `fromRecord`: where the scheduler learns that the task runs. Returns null if the task had no check to wait for. */
 export function healthCheckPhases(moment: TraceMoment, { framework, app }: Owner, taskId: string, fromRecord: number) {
@@ -19,20 +27,25 @@ export function healthCheckPhases(moment: TraceMoment, { framework, app }: Owner
   const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
   if (!series) return null
   const first = Math.max(0, trace.pointIndexAt(series, fromRecord))
-  const last = Math.min(trace.pointIndexAt(series, moment.ordinal), first + MAX_POINTS)
-  const starts: CheckStart[] = []
-  for (let point = first; point <= last; point += 1) {
-    const task = appTask(trace, series, point, taskId)
-    const atMs = series.timesMs[point] as number
-    const isRunning = task?.condition === 'Running'
-    if (isRunning && task.lacks) {
-      if (starts.at(-1)?.[0] !== task.lacks) starts.push([task.lacks, atMs])
-      continue
-    }
-    // The wait is over: the task has passed its checks, or no longer runs.
-    if (starts.length > 0) return { starts, endMs: atMs, progress: isRunning ? 'done' : 'failed' } as const
-    // The task runs without a check, or is gone. Otherwise it may still be starting, and we read on.
-    if (isRunning || !task) return null
-  }
-  return starts.length > 0 ? ({ starts, endMs: moment.at, progress: 'underWay' } as const) : null
+  const last = trace.pointIndexAt(series, moment.ordinal)
+  const scan = getOrAdd(scansOf(trace), `${framework} ${taskId} ${first}`, () => ({ nextPoint: first, waits: [] }))
+  while (!scan.end && scan.nextPoint <= last) readNextPoint(scan, appTask(trace, series, scan.nextPoint, taskId))
+
+  // After a rewind, the scan is ahead of the moment, so we leave out what it has found beyond `last`.
+  const { waits, end } = scan
+  const timeOf = (point: number) => series.timesMs[point] as number
+  const starts = waits.filter(({ point }) => point <= last).map(({ check, point }) => [check, timeOf(point)] as const)
+  if (starts.length === 0) return null
+  if (end && end.point <= last) return { starts, endMs: timeOf(end.point), progress: end.progress }
+  return { starts, endMs: moment.at, progress: 'underWay' } as const
+}
+
+function readNextPoint(scan: Scan, task: AppTask | null): void {
+  const point = scan.nextPoint
+  scan.nextPoint += 1
+  if (task?.condition !== 'Running') {
+    const mayStillBeStarting = task !== null && scan.waits.length === 0
+    if (!mayStillBeStarting) scan.end = { progress: 'failed', point }
+  } else if (!task.lacks) scan.end = { progress: 'done', point }
+  else if (task.lacks !== scan.waits.at(-1)?.check) scan.waits.push({ check: task.lacks, point })
 }

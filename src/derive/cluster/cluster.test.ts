@@ -168,6 +168,20 @@ describe('the cluster', () => {
     expect(after.phases.at(-1).toMs - after.phases.at(-1).fromMs).toBeCloseTo(15_000, -3)
   })
 
+  it('ends the wait for a health check after hundreds of snapshots of the app, and reopens it on a rewind', () => {
+    // The fourth instance fits nowhere, and each offer that Marathon declines for it adds a snapshot.
+    const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 30 }]
+    const at = run({
+      ...CLUSTER,
+      master: { allocationIntervalMs: 50 },
+      frameworks: [{ id: 'marathon', kind: 'marathon', flags: { declineOfferDurationMs: 1 } }],
+      actions: [submit(3000, { ...web, cpus: 3, instances: 4, healthChecks })],
+      untilMs: 42_000,
+    })
+    const progress = [20_000, 41_000, 20_000].map((ms) => newestLaunch(at(ms), () => true).progress)
+    expect(progress).toEqual(['underWay', 'done', 'underWay'])
+  })
+
   it('shows unused reservations by role', () => {
     const at = run({ ...CLUSTER, agents: [{ id: 'a', resources: 'cpus:2;mem:1024;cpus(prod):1' }], untilMs: 5000 })
     expect(agentViews(at(4000))[0]).toMatchObject({ total: { cpus: 3 }, reservedFor: [['prod', { cpus: 1 }]] })
