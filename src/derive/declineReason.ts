@@ -131,7 +131,7 @@ function isAboutOlderVersion(misfit: NoMatch, newestDemand: Demand, newestMisfit
   return resource !== undefined && newestDemand.scalars[resource] / MILLI_PER_UNIT !== Number(misfit.needed)
 }
 
-/** `unmatched` counts the queued instances that still lack an offer. It is omitted if all of them do. */
+/** `unmatched` counts the queued instances that still lack an offer. A snapshot without it means all of them. */
 function waitsForOffer({ queued, unmatched }: AppPoint): boolean {
   return (unmatched ?? queued) > 0
 }

@@ -210,7 +210,7 @@ it.each([
   const { at } = places.at(-1).stop
   const acted = withAction(document, { ...actions[0], atMs: at + 1 } as Action)
   const trace = traceOf({ ...acted, untilMs: at + moment.afterMs })
-  const tasks = tasksAt(trace, trace.count - 1, Infinity).filter((task) => task.framework === framework)
+  const tasks = tasksAt(trace, trace.count - 1).filter((task) => task.framework === framework)
   expect([text.en, tasks.length]).toEqual([wanted, count])
 })
 

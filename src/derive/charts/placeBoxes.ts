@@ -6,6 +6,7 @@ import { clamp } from '#base/clamp.ts'
 import { sum } from 'd3'
 import type { Box, Drawing, Span } from './drawing.ts'
 import type { Rect, Size } from './geometry.ts'
+import { CLEARANCE } from './routes.ts'
 import { NAME_TEXT, SMALL_TEXT, wrapChartText } from './textSizes.ts'
 
 export interface BoxTexts {
@@ -15,8 +16,6 @@ export interface BoxTexts {
 }
 
 export const MARGIN = 12
-/** Minimum distance between a box and an arrow that passes it. */
-const CLEARANCE = 3
 /** Padding plus border. */
 const BOX_INSET = 6
 /** Visited states are named in bold, so every name is measured as bold. */

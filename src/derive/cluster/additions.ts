@@ -2,6 +2,7 @@
 import { formatResources } from '#model/resources.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import { componentsOf } from '../trace/components.ts'
 
 export const ADDED_KINDS = ['batch', 'marathon', 'bcs'] as const
 export type AddedKind = (typeof ADDED_KINDS)[number]
@@ -9,13 +10,9 @@ export type AddedKind = (typeof ADDED_KINDS)[number]
 /** If the scenario has an end time, the run lasts at least this long after the new framework starts. */
 const MIN_RUN_AFTER_START_MS = 30_000
 
-function takenNames({ agents, actions, frameworks, roles }: Scenario): Set<string> {
-  return new Set([
-    ...agents.map(({ id }) => id),
-    ...actions.flatMap((action) => (action.do === 'addAgent' ? [action.agent.id] : [])),
-    ...frameworks.flatMap((framework) => [framework.id, ...framework.roles]),
-    ...Object.keys(roles),
-  ])
+function takenNames(scenario: Scenario): Set<string> {
+  const ofFrameworks = scenario.frameworks.flatMap(({ id, roles }) => [id, ...roles])
+  return new Set([...componentsOf(scenario).agents, ...ofFrameworks, ...Object.keys(scenario.roles)])
 }
 
 function freeName(taken: ReadonlySet<string>, stem: string, first: number): string {

@@ -71,7 +71,7 @@ function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
   const { app: definition, tasks } = snapshot
   const demand = definition ? demandOfApp(definition, /* flags */ null) : demandOfProcess(moment, framework, owner.app)
   if (!demand) return []
-  // A snapshot omits `unmatched`, the number of queued instances without an offer, if it equals `queued`.
+  // Only Marathon counts the queued instances that still lack an offer (`unmatched`).
   const withoutOffer = snapshot.unmatched ?? snapshot.queued
   // An instance with an offer still waits while the ACCEPT travels. Its task has a history once the master knows it.
   const hasHistory = (taskId: string) => taskHistoryStepAt(moment, framework, taskId) !== undefined

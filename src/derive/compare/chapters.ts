@@ -2,7 +2,7 @@
  * Pairs the chapters of two compared runs, so that the same chapter can be open in both diagrams. A chapter is one
  * episode of a run, such as the launch of an app or an agent's outage.
  */
-import { pushTo } from '#base/collections.ts'
+import { group } from 'd3'
 import type { Chapter } from '../overview/chapter.ts'
 
 /** `left` is the current branch (A), `right` the compared one (B). */
@@ -36,8 +36,7 @@ export function pairChapters({ left, right }: Both<readonly Chapter[]>): readonl
   const subjectKey = ({ kind, subject }: Chapter): string => `${kind} ${subject}`
   const subjectAndTimeKey = (chapter: Chapter): string => `${subjectKey(chapter)} ${chapter.fromMs}`
   for (const keyOf of [subjectAndTimeKey, subjectKey]) {
-    const candidates = new Map<string, Chapter[]>()
-    for (const chapter of unpaired) pushTo(candidates, keyOf(chapter), chapter)
+    const candidates = group(unpaired, keyOf)
     for (const chapter of left) {
       const partner = partners.has(chapter) ? undefined : candidates.get(keyOf(chapter))?.shift()
       if (!partner) continue

@@ -70,7 +70,7 @@ function hiddenEventAfter(run: RunIndex, record: number, depth: Depth): number |
     const arrival = run.arrivalOrLossOf(record)
     return arrival >= 0 && isHiddenCall(run, record, depth) ? arrival : null
   }
-  const fired = run.shortTimerFirings.get(record)
+  const fired = run.trace.type[record] === RECORD.timer ? run.shortTimerFirings.get(record) : undefined
   return fired !== undefined && isHiddenTimer(run, fired, depth) ? fired : null
 }
 

@@ -25,16 +25,6 @@ type Naming = Pick<LabelContext, 'words' | 'dialect'>
 const OTHER_AGENTS = 'agents'
 /** `daemon` and `registry` are programs of BCS, Tencent's framework. */
 const PROGRAM_ORDER = ['client', 'scheduler', 'master', 'agent', OTHER_AGENTS, 'executor', 'daemon', 'registry']
-/** The kind of program that each helper component is part of. Any other component is the main one of its program. */
-const PART_OF: Partial<Record<Role, Role>> = {
-  driver: 'scheduler',
-  allocator: 'master',
-  observer: 'master',
-  updates: 'agent',
-  execdriver: 'executor',
-  task: 'executor',
-  process: 'daemon',
-}
 
 /**
  * The lanes from left to right: programs, and the components within each, in the order that a launch visits them:
@@ -59,8 +49,11 @@ export function buildLanes(naming: Naming, scenario: Scenario, uses: ReadonlyMap
   return ranked.map(({ lane }) => lane)
 }
 
-function programKindOf({ role }: TraceParticipant): Role {
-  return PART_OF[role] ?? role
+/** The role of the main component in a participant's program: 'scheduler' for a driver, 'master' for the allocator. */
+function programKindOf({ role, program }: TraceParticipant): Role {
+  const group = GROUP_BY_ROLE[role]
+  // The group 'executor' has three programs, each named after its main role: executor, daemon and registry.
+  return group === 'executor' ? (program as Role) : group
 }
 
 /** The lane of the whole program `marathon` is a 'scheduler', even if the driver was the first to be drawn on it. */

@@ -12,7 +12,6 @@
  */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
-import { stateChangeAt } from '../history/records.ts'
 import { stateText } from '../text/names.ts'
 import type { TraceParticipant } from './participants.ts'
 import type { RunIndex } from './runIndex.ts'
@@ -55,11 +54,10 @@ function shownStatePath(path: string): string {
 
 export function stateChangeRank(run: RunIndex, ordinal: number): number {
   const { kind, key, role } = run.from(ordinal)
-  const change = stateChangeAt(run.trace, ordinal)
   // The allocator passes through `queued` in every round, so we mark only its pausing.
-  if (kind === 'allocator') return change.newState === 'paused' ? MINOR_RANK : UNMARKED_RANK
-  const newState = shownStatePath(change.newState)
-  const oldState = shownStatePath(change.oldState)
+  if (kind === 'allocator') return run.trace.newStateAt(ordinal) === 'paused' ? MINOR_RANK : UNMARKED_RANK
+  const newState = shownStatePath(run.trace.newStateAt(ordinal))
+  const oldState = shownStatePath(run.trace.oldStateAt(ordinal))
   // `absent` is only the initial state of a task or framework that the master is about to add.
   if (newState === oldState || newState === 'absent') return UNMARKED_RANK
   const hasStarted = oldState === ''
@@ -75,16 +73,15 @@ export function stateChangeRank(run: RunIndex, ordinal: number): number {
 const kindName = (words: Words, kind: string): string => words.with(ARROW_TEXTS).maybe(`of.${kind}`, {}, kind)
 
 export function buildStateMark(run: RunIndex, words: Words, ordinal: number, lane: string): StateMark {
-  const { machine, newState } = stateChangeAt(run.trace, ordinal)
   const { kind, key } = run.from(ordinal)
   const { t } = words.with(ARROW_TEXTS)
-  const path = shownStatePath(newState)
+  const path = shownStatePath(run.trace.newStateAt(ordinal))
   // It is normal for an executor to exit. Any other machine that ends has gone down.
   const isDown = path === '' && kind !== 'executor'
   return {
     lane,
     ordinal,
-    machine,
+    machine: run.trace.machineAt(ordinal),
     // The label's first word, as in "agent-1 unreachable" or "task staging".
     of: kind === 'agent' && key !== '' ? key : kindName(words, kind),
     state: path === '' ? t(isDown ? 'state.down' : 'state.exited') : stateText(words, path),

@@ -23,7 +23,7 @@ interface GrantsToEntry {
   readonly sums: (readonly number[])[]
 }
 
-type IndexedAllocation = Readonly<ReturnType<typeof indexAllocation>>
+export type IndexedAllocation = Readonly<ReturnType<typeof indexAllocation>>
 
 export function stageAndAgentKey(stage: number, agent: string): string {
   return `${stage} ${agent}`

@@ -3,6 +3,7 @@
  * explain it. A grant is the decision to offer one agent's resources to one framework. An ordinal is the index of a
  * trace record.
  */
+import { baseComponentOf } from '#model/roles.ts'
 import { sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { indexedAllocationAt } from './allocationIndex.ts'
@@ -28,10 +29,8 @@ function lastOfferOrAnswer(trace: TraceStore, from: number, to: number): { frame
     if (type !== 'sent' && type !== 'delivered') continue
     if (!OFFER_OR_ANSWER.test(trace.nameAt(i))) continue
     const peer = [trace.toAt(i), trace.fromAt(i)].find((name) => name !== 'master')
-    // `driver:marathon~2` is the driver of the second registration of `marathon`.
-    const framework = (peer ?? '').replace(/^driver:/, '').replace(/~.*/, '')
-    // A `delivered` record links to the `sent` record of its message.
-    return { framework, sent: type === 'sent' ? i : (trace.link[i] as number) }
+    // `driver:marathon~2`, the driver of a second registration, gives `marathon`.
+    return { framework: baseComponentOf(peer ?? ''), sent: trace.sentRecordOf(i) }
   }
   return null
 }

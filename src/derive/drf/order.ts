@@ -13,6 +13,7 @@ import type { OrderEntry } from '../overview/chapter.ts'
 import { sortersAt } from './current.ts'
 import {
   type Holding,
+  type IndexedAllocation,
   holdingBefore,
   outcomeKey,
   roleOfName,
@@ -100,10 +101,8 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
   return { grant, entries: [...skipped, ...ranked.slice(winner)], winner }
 }
 
-type Allocation = NonNullable<ReturnType<typeof indexedAllocationAt>>
-
 /** Adds to each framework that was ahead of a grant's winner why it did not get the grant. */
-function withSkipReasons(skipped: readonly RankedFramework[], allocation: Allocation, { stage, agent }: Grant) {
+function withSkipReasons(skipped: readonly RankedFramework[], allocation: IndexedAllocation, { stage, agent }: Grant) {
   // The quota stage passes over a role without recording a refusal if the role has no unmet guarantee.
   const isQuotaStage = stage === 1
   const hasAllRefusals = allocation.record.refusalsOmitted === 0

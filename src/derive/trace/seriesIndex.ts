@@ -134,16 +134,13 @@ export function taskPoint(trace: TraceStore, series: Series, pointIndex: number)
   return (decoded[pointIndex] ??= trace.pointBody(series, pointIndex) as TaskPoint)
 }
 
-/** Tasks of all frameworks as the master sees them, newest first; at most `limit`. */
-export function tasksAt(trace: TraceStore, ordinal: number, limit = Infinity): readonly TaskPoint[] {
-  const all = seriesIndex(trace).withTopic('task')
-  const tasks: TaskPoint[] = []
-  for (let i = all.length - 1; i >= 0 && tasks.length < limit; i -= 1) {
-    const series = all[i] as Series
+/** Tasks of all frameworks as the master sees them, newest first. */
+export function tasksAt(trace: TraceStore, ordinal: number): readonly TaskPoint[] {
+  const newestFirst = seriesIndex(trace).withTopic('task').toReversed()
+  return newestFirst.flatMap((series) => {
     const pointIndex = trace.pointIndexAt(series, ordinal)
-    if (pointIndex >= 0) tasks.push(taskPoint(trace, series, pointIndex))
-  }
-  return tasks
+    return pointIndex < 0 ? [] : taskPoint(trace, series, pointIndex)
+  })
 }
 
 export interface RegisteredAgentSnapshot {

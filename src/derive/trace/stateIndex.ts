@@ -88,22 +88,16 @@ export class StateIndex {
     return found
   }
 
-  /** Ids of the live machines within some components at a record: of each component the `limit` that changed last. */
-  childMachineIds(components: ReadonlySet<string>, ordinal: number, limit: number): readonly string[] {
-    const byComponent = new Map<string, StateChange[]>([...components].map((component) => [component, []]))
+  /** The last change of each live machine within some components; for each component, the newest `limit` of them. */
+  childMachineStates(components: readonly string[], ordinal: number, limit = Infinity): readonly StateChange[] {
+    const byComponent = new Map<string, StateChange[]>(components.map((component) => [component, []]))
     for (const id of this.ids) {
       const changes = byComponent.get(ownerOf(id) ?? '')
       const change = changes && this.at(id, ordinal)
       if (changes && change && change.state !== '') changes.push(change)
     }
     const newestOf = (changes: StateChange[]) => changes.sort((a, b) => b.ordinal - a.ordinal).slice(0, limit)
-    const newest = [...byComponent.values()].flatMap(newestOf)
-    return newest.map(({ of }) => of)
-  }
-
-  /** The last change of each live machine that a component keeps (offers, tasks and so on) at a record. */
-  childMachineStates(component: string, ordinal: number, limit = Infinity): readonly StateChange[] {
-    return this.childMachineIds(new Set([component]), ordinal, limit).flatMap((id) => this.at(id, ordinal) ?? [])
+    return [...byComponent.values()].flatMap(newestOf)
   }
 }
 

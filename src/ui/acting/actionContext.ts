@@ -26,7 +26,7 @@ export function actionContextAt(moment: TraceMoment) {
     /** Marathon's apps and the processes of BCS. */
     apps: existingApps(trace, ordinal),
     /** Tasks that have not ended, as the master sees them. */
-    tasks: tasksAt(trace, ordinal, /* limit */ Infinity)
+    tasks: tasksAt(trace, ordinal)
       .filter(({ state }) => !isTerminal(state))
       .slice(0, MAX_LISTED),
     /** Ids of the frameworks that are connected to the master. */

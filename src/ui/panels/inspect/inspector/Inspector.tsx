@@ -162,7 +162,7 @@ function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordin
         {lastChange ? <p className={styles.meta}>{t('inspector.since', { s: seconds(sinceMs) })}</p> : null}
         <Button onClick={() => openStateChart(id)}>{t('beside.machine')}</Button>
       </section>
-      <StateChanges states={index.childMachineStates(id, ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
+      <StateChanges states={index.childMachineStates([id], ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
       <StateChanges states={index.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />
     </div>
   )

@@ -50,7 +50,7 @@ function kindOf(id: string, agents: ReadonlySet<string>): string {
 function liveAt(trace: TraceStore, ordinal: number, shown: string): readonly string[] {
   const index = stateIndex(trace)
   const components = new Set([...index.components(ordinal, MAX_COMPONENTS), ownerOf(shown) ?? shown])
-  const objects = index.childMachineIds(components, ordinal, MAX_MACHINES_PER_COMPONENT)
+  const objects = index.childMachineStates([...components], ordinal, MAX_MACHINES_PER_COMPONENT).map(({ of }) => of)
   return [...new Set([...components, ...objects, shown])]
 }
 

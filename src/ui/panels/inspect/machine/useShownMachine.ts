@@ -106,7 +106,7 @@ function highlightedMachineId(trace: TraceStore, { task, agent, owner }: Highlig
   // An instance of `/shop/web` has the machine `marathon/instance:shop_web.ID`. A BCS process has `…/app:NAME`.
   const instancePart = `/instance:${app.slice(1).replaceAll('/', '_')}.`
   const isOfApp = (id: string): boolean => id.includes(instancePart) || id.endsWith(`/app:${app}`)
-  const changesNewestFirst = stateIndex(trace).childMachineStates(framework, ordinal)
+  const changesNewestFirst = stateIndex(trace).childMachineStates([framework], ordinal)
   return changesNewestFirst.find((change) => isOfApp(change.of))?.of ?? framework
 }
 
