@@ -48,6 +48,12 @@ describe('files', () => {
     })
   })
 
+  it('in a folder are kept under any extension if they have a pod', async () => {
+    const pod = input('web.pod', '{"id": "/web", "containers": [{"name": "a"}]}', true)
+    const job = input('web.job', '{"id": "web", "run": {}}', true)
+    expect(await outcomes(pod, job)).toEqual({ 'web.pod': 'foreign', 'web.job': 'unneeded' })
+  })
+
   it('are not confused by keys named like members of the prototype', async () => {
     expect(await outcomes(input('x', '{"__proto__":{"version":1},"constructor":1}'))).toEqual({ x: 'unknown' })
   })

@@ -9,6 +9,7 @@ import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
 import { type Input, isGzip, isZip, type UnreadableReason, UnreadableFileError } from './input.ts'
 import { MB, type ReadFile, readText } from './readText.ts'
+import { hasAppsOrPods } from './recognise.ts'
 
 export type { ReadFile }
 
@@ -60,10 +61,10 @@ async function isWorthReading({ name, size, bytes }: Input): Promise<boolean> {
   return /^\s*(?:\[\s*)?\{\s*"/.test(ascii)
 }
 
-/** The test after a file is read. With an unexpected name, such as `state.bak`, it must have apps or cluster state. */
+/** The test after a file is read. With an unexpected name, such as `state.bak`, it needs apps, pods or a cluster. */
 function isWorthKeeping(name: string, documents: readonly ReadFile[]): boolean {
   if (DOCUMENT_NAME.test(name) || VAGUE_NAME.test(name)) return true
-  return documents.some(({ found }) => ['apps', 'group', 'cluster'].includes(found.kind))
+  return documents.some(({ found }) => hasAppsOrPods(found) || found.kind === 'cluster')
 }
 
 class FileCollector implements ReadFilesResult {

@@ -38,6 +38,10 @@ export interface RecognisedFile {
   readonly found: Recognised
 }
 
+export function hasAppsOrPods(found: Recognised): boolean {
+  return found.kind === 'apps' || found.kind === 'group' || 'pods' in found
+}
+
 export function recogniseText(given: string): Recognised {
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   const value = parseOrUndefined(text)

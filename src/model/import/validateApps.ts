@@ -16,7 +16,7 @@ import { findJsonDeviations, blankOutDeviations, type JsonDeviations } from './j
 import { type LocatedDefinition, listDefinitions } from './members.ts'
 import { settingsToAccept } from './neededSettings.ts'
 import { lineNumberAt, createOffsetFinder, pathParts } from './places.ts'
-import { type Recognised, recogniseText } from './recognise.ts'
+import { hasAppsOrPods, type Recognised, recogniseText } from './recognise.ts'
 
 export interface AppError {
   /** Line number, from 1. */
@@ -43,10 +43,6 @@ export interface ValidatedText {
   /** Errors of the text itself if it is not JSON. */
   readonly problems: readonly AppError[]
   readonly apps: readonly ValidatedApp[]
-}
-
-function hasAppsOrPods(found: Recognised): boolean {
-  return found.kind === 'apps' || found.kind === 'group' || 'pods' in found
 }
 
 /** Checks all apps of a text. `cluster`: state of the cluster to which they are posted one after the other. */
