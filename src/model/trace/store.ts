@@ -47,7 +47,7 @@ export class TraceStore extends RecordColumns {
   override link = new Int32Array(INITIAL_CAPACITY)
   override due = new Float64Array(INITIAL_CAPACITY)
   override flags = new Uint16Array(INITIAL_CAPACITY)
-  /** For a `sent` record, the ordinal of its `delivered` or `lost` record; -1 while it is in flight. */
+  /** For a `sent` record, the ordinal of its last `delivered` or `lost` record; -1 while it is in flight. */
   outcomeOrdinal = new Int32Array(INITIAL_CAPACITY)
   override readonly strings: string[] = []
   /** Series by name, in order of first appearance. */
@@ -70,8 +70,12 @@ export class TraceStore extends RecordColumns {
     this.outcomeOrdinal.fill(IN_FLIGHT, first, first + chunk.count)
     this.recordBodies.append(first, chunk)
     this.count += chunk.count
-    for (let i = first; i < this.count; i += 1) if (this.isOutcome(i)) this.outcomeOrdinal[this.link[i] as number] = i
+    this.indexOutcomesFrom(first)
     this.appendPoints(chunk)
+  }
+
+  private indexOutcomesFrom(first: number): void {
+    for (let i = first; i < this.count; i += 1) if (this.isOutcome(i)) this.outcomeOrdinal[this.link[i] as number] = i
   }
 
   /** Whether a record is the delivery or loss of a message. Its `link` is then the ordinal of the `sent` record. */
@@ -112,10 +116,14 @@ export class TraceStore extends RecordColumns {
     if (count >= this.count) return
     this.truncationCount += 1
     // A message whose delivery or loss is removed is in flight again.
-    for (let i = count; i < this.count; i += 1)
-      if (this.isOutcome(i)) this.outcomeOrdinal[this.link[i] as number] = IN_FLIGHT
-    this.outcomeOrdinal.fill(IN_FLIGHT, count, this.count)
+    let earliestSent = count
+    for (let i = count; i < this.count; i += 1) {
+      const sent = this.sentRecordOf(i)
+      this.outcomeOrdinal[sent] = IN_FLIGHT
+      earliestSent = Math.min(earliestSent, sent)
+    }
     this.count = count
+    this.indexOutcomesFrom(earliestSent) // A duplicated message may still have its first delivery.
     this.recordBodies.truncate(count)
     for (const series of this.series.values()) {
       const kept = this.pointIndexAt(series, count - 1) + 1
