@@ -14,6 +14,7 @@ describe('the resources of an agent', () => {
     ['that are all reserved, too', 'cpus(web):1;mem(web):32', 'cpus(web):1;mem(web):32;ports:[31000-32000]'],
     ['that names ports are as written', 'cpus:1;mem:32;ports(web):[1-2]', 'cpus:1;mem:32;ports(web):[1-2]'],
     ['with a role named reports have the default ports', 'cpus(reports):2', 'cpus(reports):2;ports:[31000-32000]'],
+    ['with revocable ports have no others', 'cpus:1;ports{REV}:[1-2]', 'cpus:1;ports{REV}:[1-2]'],
     ['that wants no ports have none', 'cpus:2;mem:2048;ports:[]', 'cpus:2;mem:2048'],
   ])('%s', (_, written, has) => expect(resourcesOf(written)).toBe(has))
 })

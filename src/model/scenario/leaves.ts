@@ -116,7 +116,7 @@ const NO_PORTS = 'ports:[]'
 /** Matches `ports:[]`, which we remove before parsing because `parseResources` refuses it. */
 const NO_PORTS_ENTRY = /(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/
 
-const mentionsPorts = (input: string): boolean => /(?:^|;)\s*ports\s*[(:]/.test(input)
+const mentionsPorts = (input: string): boolean => /(?:^|;)\s*ports\s*[({:]/.test(input)
 
 export function parseAgentResources(input: string): Result<Resources, CodedError> {
   const parsed = parseBoundedResources(input.replace(NO_PORTS_ENTRY, ''))
