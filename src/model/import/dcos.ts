@@ -1,6 +1,6 @@
 /**
  * Default cluster for apps that users import: DC/OS as its installer sets it up, with five private agents and one
- * public agent. Source: dcos/dcos, packages/marathon/extra/marathon.sh; contracts of the project, "DC/OS".
+ * public agent. Source: dcos/dcos, packages/marathon/extra/marathon.sh.
  */
 import type { AgentDocument, MarathonDocument, ScenarioDocument } from '../scenario/document.ts'
 

@@ -7,7 +7,7 @@ import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { pack, linkProblem, unpack } from './pack.ts'
-import { compactPatch, withPackedChanges } from './operations.ts'
+import { compactPatch, applyCompactPatch } from './operations.ts'
 import type { Deflate, Inflate, LinkCompared, LinkProblem } from './types.ts'
 
 /** Maximum length of the packed comparison; a longer one is left out, so that the link can still be pasted. */
@@ -42,7 +42,7 @@ export async function readCompared(
   if (!unpacked?.ok) return fail(unpacked?.error.message ?? 'it is too long')
   if (!Array.isArray(unpacked.value)) return fail('it is no list')
   const [ownName, otherName, ...operations] = unpacked.value as readonly unknown[]
-  const patched = withPackedChanges(document, operations)
+  const patched = applyCompactPatch(document, operations)
   if (!patched.ok) return fail(patched.error.message, { cause: patched.error.cause })
   const read = readScenario(patched.value)
   if (!read.ok) return fail(read.error.map(({ path, message }) => `${path} ${message}`).join('; '))

@@ -11,7 +11,7 @@ import { readCompared } from './compared.ts'
 import { type Params, type RawLink, parseFragment } from './fragment.ts'
 import { readPosition, readView } from './keys.ts'
 import { readLesson } from './lesson.ts'
-import { withPackedChanges } from './operations.ts'
+import { applyCompactPatch } from './operations.ts'
 import { linkProblem, unpack } from './pack.ts'
 import { type Inflate, LINK_VERSION, type LinkProblem, type DecodedLink } from './types.ts'
 
@@ -42,18 +42,11 @@ function valueOrReport<T>(part: Result<T, LinkProblem> | null | undefined, probl
   return part?.ok ? part.value : undefined
 }
 
-function positionOrReport(params: Params, problems: LinkProblem[]) {
-  const read = readPosition(params)
-  const isProblem = read !== null && 'code' in read
-  if (isProblem) problems.push(read)
-  return isProblem ? null : read
-}
-
 async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promise<DecodedLink> {
   const { params } = link
   const problems: LinkProblem[] = []
   const view = readView(params, problems)
-  const position = positionOrReport(params, problems)
+  const position = readPosition(params, problems)
   const briefing = readBriefing(params) // The author's title, note and question.
   const settings = { ...(briefing && { briefing }), ...(position && { position }), view }
   const scenario = await scenarioOrReport(link, inflate, builtIn, problems)
@@ -101,7 +94,7 @@ async function withChanges(document: unknown, params: Params, inflate: Inflate):
   if (packedPatch === undefined) return ok(seeded)
   const patch = await unpack(packedPatch, 'changes', inflate)
   if (!patch.ok) return patch
-  const patched = withPackedChanges(seeded as ScenarioDocument, patch.value)
+  const patched = applyCompactPatch(seeded as ScenarioDocument, patch.value)
   if (patched.ok) return patched
   const { message: reason, cause } = patched.error
   const message = `the changes in this link do not fit the scenario any more: ${reason}`

@@ -24,14 +24,16 @@ function parseWholeNumber(text: string | undefined): number | null {
   return text !== undefined && /^\d{1,12}$/.test(text) ? Number(text) : null
 }
 
-/** Position in the link, a problem, or null if the link names no record. */
-export function readPosition(params: Params): LinkPosition | LinkProblem | null {
+/** Null if the link names no record, or an invalid one, which is appended to `problems`. */
+export function readPosition(params: Params, problems: LinkProblem[]): LinkPosition | null {
   const { at: ordinalText, t: timeText, n: name = '', r: type = '', k: checksum = '' } = params
   if (ordinalText === undefined && timeText === undefined) return null
   const ordinal = parseWholeNumber(ordinalText)
   const timeMs = timeText === undefined ? UNTIMED : parseWholeNumber(timeText)
-  if (ordinal === null || timeMs === null || name.length > MAX_VALUE)
-    return linkProblem('position', ordinalText ?? '', BAD_POSITION)
+  if (ordinal === null || timeMs === null || name.length > MAX_VALUE) {
+    problems.push(linkProblem('position', ordinalText ?? '', BAD_POSITION))
+    return null
+  }
   return {
     ordinal,
     at: timeMs,

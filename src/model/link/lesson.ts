@@ -4,7 +4,7 @@ import { err, ok, type Result } from '#base/result.ts'
 import type { Lesson } from '../lesson/document.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { Params } from './fragment.ts'
-import { compactPatch, withPackedChanges } from './operations.ts'
+import { compactPatch, applyCompactPatch } from './operations.ts'
 import { pack, linkProblem, unpack } from './pack.ts'
 import type { Deflate, Inflate, LinkLesson, LinkProblem } from './types.ts'
 
@@ -43,6 +43,6 @@ export async function readLesson(
   if (!unpacked.ok || !isPlainObject(unpacked.value)) return damaged
   // Without its id, a changed copy cannot pass for a built-in lesson.
   const { id: _id, scenario = [], ...rest } = unpacked.value
-  const patched = withPackedChanges(base, scenario)
+  const patched = applyCompactPatch(base, scenario)
   return patched.ok ? ok({ source: { ...rest, kind: 'lesson', scenario: patched.value }, part }) : damaged
 }

@@ -23,7 +23,7 @@ function unpackOperation(packed: unknown): unknown {
 }
 
 /** The inverse of `compactPatch`. The result is not validated yet. */
-export function withPackedChanges(from: ScenarioDocument, packed: unknown) {
+export function applyCompactPatch(from: ScenarioDocument, packed: unknown) {
   const operations = parsePatch(Array.isArray(packed) ? packed.map(unpackOperation) : packed)
   return operations.ok ? applyPatch(minimalDocument(from), operations.value) : operations
 }

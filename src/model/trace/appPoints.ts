@@ -1,13 +1,13 @@
 /**
  * Reads parts of an `AppPoint`, a scheduler's JSON snapshot of an app, without parsing all of it: a snapshot can be
  * tens of kilobytes long, and one is recorded for every offer. Only this file depends on the order of its keys: first
- * the small members (`AppHead`), then one of the lists of `FIRST_LIST`, then the other large members.
+ * the small members (`AppSummary`), then one of the lists of `FIRST_LIST`, then the other large members.
  */
 import type { AppPoint, AppTask } from './series.ts'
 import type { Series, TraceStore } from './store.ts'
 
 /** The members that precede the lists. */
-export type AppHead = Omit<
+export type AppSummary = Omit<
   AppPoint,
   | 'funnel'
   | 'funnelLastOffers'
@@ -22,15 +22,15 @@ export type AppHead = Omit<
 >
 
 const FIRST_LIST = /,"(?:funnel|offers|tasks)":/
-/** Bytes to decode on the first try; enough for nearly every `AppHead`. */
-const HEAD_BYTES = 512
+/** Bytes to decode on the first try; enough for nearly every `AppSummary`. */
+const SUMMARY_BYTES = 512
 
 /** The leading members of the series' point at `index`. Null for the empty last point of an app that was removed. */
-export function readAppSummary(trace: TraceStore, series: Series, index: number): AppHead | null {
-  const start = trace.pointText(series, index, HEAD_BYTES)
+export function readAppSummary(trace: TraceStore, series: Series, index: number): AppSummary | null {
+  const start = trace.pointText(series, index, SUMMARY_BYTES)
   const text = FIRST_LIST.test(start) ? start : trace.pointText(series, index)
   const end = text.search(FIRST_LIST)
-  return text === '' ? null : (JSON.parse(end < 0 ? text : `${text.slice(0, end)}}`) as AppHead)
+  return text === '' ? null : (JSON.parse(end < 0 ? text : `${text.slice(0, end)}}`) as AppSummary)
 }
 
 /** The app's document, if it changed at this point. */

@@ -7,6 +7,9 @@ import type { TraceChunk } from './chunk.ts'
 /** `count` bodies, numbered from `first`. The k-th is in `arena` from `bodyStart[k]` to `bodyStart[k + 1]`. */
 type BodyChunk = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
 
+/** One body: the bytes of `arena` from `from` up to `to`. */
+export type BodyBytes = { readonly arena: Uint8Array; readonly from: number; readonly to: number }
+
 export class BodyStore {
   private chunks: BodyChunk[] = []
   private forgottenChunkCount = 0
@@ -37,7 +40,7 @@ export class BodyStore {
   }
 
   /** Finds body `i` in the last chunk that starts at or before it. */
-  bytesAt(i: number): { arena: Uint8Array; from: number; to: number } {
+  bytesAt(i: number): BodyBytes {
     const { chunks } = this
     const chunk = chunks[partitionPoint(0, chunks.length, (k) => (chunks[k] as BodyChunk).first <= i) - 1]
     assert(chunk !== undefined && i - chunk.first < chunk.count, `record ${i} has an arena`)

@@ -9,13 +9,13 @@ function agentIn(body: object): string | undefined {
   const from = writeUtf8(bytes, 0, '{"agent":"before"}')
   const to = writeUtf8(bytes, from, JSON.stringify(body))
   writeUtf8(bytes, to, '{"agent":"after"}')
-  return memberText(bytes, from, to, 'agent')
+  return memberText({ arena: bytes, from, to }, 'agent')
 }
 
 it('a boolean is read at any depth, and not from a text that spells it', () => {
   const healthyIn = (body: object) => {
     const bytes = new Uint8Array(256)
-    return memberFlag(bytes, 0, writeUtf8(bytes, 0, JSON.stringify(body)), 'healthy')
+    return memberFlag({ arena: bytes, from: 0, to: writeUtf8(bytes, 0, JSON.stringify(body)) }, 'healthy')
   }
   const message = '"healthy":false'
   const bodies = [{ message, status: { healthy: true } }, { healthy: false }, { message, healthy: null }]

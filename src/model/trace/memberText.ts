@@ -1,5 +1,6 @@
 /** Reads one member from the bytes of a JSON body. Parsing every body would double the time to index a trace. */
 import { readUtf8 } from '#base/utf8.ts'
+import type { BodyBytes } from './bodyStore.ts'
 
 /** Keys of the texts and of the booleans that are read in this way. */
 export type TextKey =
@@ -36,7 +37,7 @@ function bytesEqual(bytes: Uint8Array, from: number, to: number, key: string): b
 }
 
 /** Offset of the first value with a key, at any depth, in JSON without white space; -1 if there is none. */
-function findValueOffset(bytes: Uint8Array, from: number, to: number, key: string, type: 'text' | 'flag'): number {
+function findValueOffset({ arena: bytes, from, to }: BodyBytes, key: string, type: 'text' | 'flag'): number {
   for (let i = from; i < to; i += 1) {
     if (bytes[i] !== QUOTE) continue
     const openingQuote = i
@@ -48,28 +49,22 @@ function findValueOffset(bytes: Uint8Array, from: number, to: number, key: strin
   return -1
 }
 
-export function memberText(bytes: Uint8Array, from: number, to: number, key: TextKey): string | undefined {
-  const openingQuote = findValueOffset(bytes, from, to, key, 'text')
+export function memberText(body: BodyBytes, key: TextKey): string | undefined {
+  const openingQuote = findValueOffset(body, key, 'text')
   if (openingQuote < 0) return undefined
-  const text = readUtf8(bytes, openingQuote + 1, closingQuoteAt(bytes, openingQuote, to))
+  const text = readUtf8(body.arena, openingQuote + 1, closingQuoteAt(body.arena, openingQuote, body.to))
   return text.includes('\\') ? (JSON.parse(`"${text}"`) as string) : text
 }
 
 /** For a member with few possible values: returns one of those, which saves decoding a new string. */
-export function memberAmong<T extends string>(
-  bytes: Uint8Array,
-  from: number,
-  to: number,
-  key: TextKey,
-  values: readonly T[],
-): T | undefined {
-  const openingQuote = findValueOffset(bytes, from, to, key, 'text')
+export function memberAmong<T extends string>(body: BodyBytes, key: TextKey, values: readonly T[]): T | undefined {
+  const openingQuote = findValueOffset(body, key, 'text')
   if (openingQuote < 0) return undefined
-  const closingQuote = closingQuoteAt(bytes, openingQuote, to)
-  return values.find((value) => bytesEqual(bytes, openingQuote + 1, closingQuote, value))
+  const closingQuote = closingQuoteAt(body.arena, openingQuote, body.to)
+  return values.find((value) => bytesEqual(body.arena, openingQuote + 1, closingQuote, value))
 }
 
-export function memberFlag(bytes: Uint8Array, from: number, to: number, key: FlagKey): boolean | undefined {
-  const at = findValueOffset(bytes, from, to, key, 'flag')
-  return at < 0 ? undefined : bytes[at] === LETTER_T
+export function memberFlag(body: BodyBytes, key: FlagKey): boolean | undefined {
+  const at = findValueOffset(body, key, 'flag')
+  return at < 0 ? undefined : body.arena[at] === LETTER_T
 }

@@ -184,20 +184,17 @@ export class TraceStore extends RecordColumns {
 
   /** The first string value under `key` in a record's body, read without decoding the rest of the body. */
   bodyString(i: number, key: TextKey): string | undefined {
-    const { arena, from, to } = this.recordBodies.bytesAt(i)
-    return memberText(arena, from, to, key)
+    return memberText(this.recordBodies.bytesAt(i), key)
   }
 
   /** As `bodyString`, for a boolean. */
   bodyBoolean(i: number, key: FlagKey): boolean | undefined {
-    const { arena, from, to } = this.recordBodies.bytesAt(i)
-    return memberFlag(arena, from, to, key)
+    return memberFlag(this.recordBodies.bytesAt(i), key)
   }
 
   /** Which component, such as the master or the scheduler, saw the task state in a `task` record. */
   seenBy(i: number): SeenBy | undefined {
-    const { arena, from, to } = this.recordBodies.bytesAt(i)
-    return memberAmong(arena, from, to, 'seenBy', TASK_OBSERVERS)
+    return memberAmong(this.recordBodies.bytesAt(i), 'seenBy', TASK_OBSERVERS)
   }
 
   /** Frees the bodies of all records so far; they read as null from now on. Saves memory after printing them. */
@@ -218,8 +215,7 @@ export class TraceStore extends RecordColumns {
 
   /** The first string value under `key` in a point's body, read without decoding the rest of the body. */
   pointMember(series: Series, k: number, key: TextKey): string | undefined {
-    const { arena, from, to } = this.pointBodies.bytesAt(series.points[k] as number)
-    return memberText(arena, from, to, key)
+    return memberText(this.pointBodies.bytesAt(series.points[k] as number), key)
   }
 
   /** Index of the point whose value is valid at the record `ordinal`, or -1. Binary search. */

@@ -60,13 +60,12 @@ function cursorPosition(session: Session): LinkPosition | null {
 
 export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
   const params = Object.fromEntries(new URLSearchParams(fragment.split('?')[1] ?? ''))
-  const positionOrError = readPosition(params)
   const { b: branch = null, doc, with: comparedWith = null } = params
   const linkView = readView(params, /* collected problems, ignored */ [])
   const { depth = DEFAULT_VIEW.depth, view: figureName, selection } = linkView
   const figure = FIGURES.find((name) => name === figureName)
   return {
-    position: positionOrError && 'ordinal' in positionOrError ? positionOrError : null,
+    position: readPosition(params, /* collected problems, ignored */ []),
     view: figure ? { depth, follow: followFromLink(linkView), figure } : null,
     selection: parseSelection(selection),
     branch,
