@@ -84,13 +84,9 @@ function outlookWithoutFixText(words: Formats, findings: Findings & Remedies): s
 /** Lists the changes that helped in a trial run: what each does, from when on, and which apps lose tasks by it. */
 function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & Remedies): OptionalTexts {
   const items = fixes.map((fix) => {
-    const description = joinClauses(words, [
-      fixText(words, fix),
-      timingText(words, fix, at),
-      displacedAppsText(words, fix),
-    ])
+    const clauses = [fixText(words, fix), timingText(words, fix, at), displacedAppsText(words, fix)]
     const avoidsWholeWait = fix.launchesAtMs === since
-    const params = { fix: description, at: timeText(words, fix.launchesAtMs) }
+    const params = { fix: joinClauses(words, clauses), at: timeText(words, fix.launchesAtMs) }
     return `- ${translate(words, avoidsWholeWait ? 'fix.avoids' : 'fix', params)}`
   })
   // If the deployment waits for another app, the fixes are for that app.

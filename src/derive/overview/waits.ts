@@ -2,7 +2,7 @@
  * Answers the Overview's questions about why a workload (an app or job) waits for instances. The Overview tells a run
  * as chapters, and opens one only for a wait that matters. So it sorts the causes (`Why`) into three classes:
  *
- * - a launch phase, such as pulling an image, never gets a chapter of its own
+ * - a launch phase, such as pulling an image, is progress, and begins a chapter only if it follows another wait
  * - a transient cause, such as a backoff, counts once it has lasted longer than a plain launch (`NORMAL_WAIT_MS`)
  * - an obstacle, such as too few CPUs, does not usually end by itself
  *

@@ -10,9 +10,7 @@
  * its failures. Both are costly, so `why` and `sentences` are functions, to be called on demand.
  */
 import { asList, listOf } from '#base/json.ts'
-import { insufficientScalars } from '#model/demand.ts'
 import { isLaunchFailure } from '#model/failureKind.ts'
-import { resourcesOf } from '#model/resources.ts'
 import { brokenText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
 import { eventsUntil, unique } from '../context.ts'
@@ -21,7 +19,7 @@ import type { OptionalTexts } from '../phrases.ts'
 import { backoffDelaysText } from '../rows/crashLoop.ts'
 import { notServingReason, quoteTaskEnd } from '../rows/endings.ts'
 import { backoffRuleText, definitionOf } from '../rows/rules.ts'
-import { demandAt } from '../scan/offers.ts'
+import { demandAt, isLargeEnough } from '../scan/offers.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { diagnoseAt, explainAt, isLaunchPhase, isObstacle } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
@@ -107,10 +105,7 @@ function placementReasonText(context: WorkloadContext, { task }: TaskIncident): 
   if (constraints.length > 0)
     return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
   const offerRound = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === acceptOrdinal)?.round
-  const hadChoice = offerRound?.offers.some(
-    (offer) =>
-      offer.agent !== agent && demand && insufficientScalars(demand, resourcesOf(offer.resources)).length === 0,
-  )
+  const hadChoice = offerRound?.offers.some((offer) => offer.agent !== agent && demand && isLargeEnough(offer, demand))
   const scheduler = phrases.framework(workload.framework)
   return phrases.t(hadChoice ? 'tell.oneAgent.choice' : 'tell.oneAgent.only', { scheduler })
 }

@@ -15,13 +15,10 @@ import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext } from '../context.ts'
-import { activeOrderEntries, explainOrder, orderForGrant, orderForRound } from '../rows/shares.ts'
+import { activeOrderEntries, explainOrder, orderForGrant, orderForRound, QUOTA_STAGE } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import { frameworkParams, idleLine, mayHoldOffers } from './idleLine.ts'
 import type { ChapterLine } from './line.ts'
-
-/** The allocator's first stage serves quota guarantees, before any fair shares. */
-const QUOTA_STAGE = 1
 
 export function offerLine(context: LineContext): ChapterLine {
   const { scan, chapter, events, cursor } = context

@@ -5,11 +5,11 @@
  * the user is. The reported moment is what the summary describes. They differ once the chapter is over: if /web was
  * running after 7 s, its chapter still says so when playback is at 60 s, even if /web has failed since.
  */
-import type { InstanceCounts, Task } from '../../history/types.ts'
+import type { Task } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { acceptedTasks, eventsUntil, groupBy, type LineContext, type OverviewContext } from '../context.ts'
-import { countsAt, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
+import { type Counts, countsAt, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
 import { mesosStateText } from '../rows/endings.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from '../scan/types.ts'
@@ -33,7 +33,7 @@ export interface WorkloadContext extends LineContext, WorkloadStatus {
   /** The ordinal of the reported moment, so that every helper that reads `cursor` describes that moment. */
   readonly cursor: number
   readonly workload: WorkloadLog
-  readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmedRunning' | 'old' | 'presence'>
+  readonly counts: Counts
   /** Whether the chapter has ended, so that its summary is final. */
   readonly isChapterOver: boolean
 }

@@ -27,7 +27,7 @@ const isIdle = ({ skipReason }: RankedFramework): boolean => skipReason === 'Sup
 const leafOf = ({ sorterPath }: RankedFramework) => sorterPath.at(-1) as SorterNodeShare
 
 /** The allocator's first stage serves quota guarantees, before any fair shares. */
-const QUOTA_STAGE = 1
+export const QUOTA_STAGE = 1
 const MAX_EXPLAINED_SKIPS = 2
 
 const GRANT_INDEXES_BY_ROUND = new WeakMap<OfferRound, readonly number[]>()

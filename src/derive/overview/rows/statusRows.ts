@@ -8,7 +8,6 @@
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
 import { ordinalsUntil, type OverviewContext, unique } from '../context.ts'
-import { LAUNCH_STEP } from '../launchStep.ts'
 import { nonEmptyTexts } from '../phrases.ts'
 import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
 import { quoteMesosStatus, statusReportOf, taskStepAtUpdate, updateCauseText } from './endings.ts'
@@ -25,14 +24,14 @@ export function statusRow(context: RowContext<'status'>): RowTexts {
 }
 
 /** An update about a task that is being launched, runs or is being killed. */
-function activeStatusRow(context: RowContext, { state, messages }: TrackedUpdate): RowTexts {
-  const { phrases, scan, firstEvent, cursor } = context
+function activeStatusRow(context: RowContext, { state, messages, firstHop }: TrackedUpdate): RowTexts {
+  const { phrases, scan, cursor } = context
   const params = taskTextParams(context)
   const headline = scan.isSentToScheduler(messages, cursor)
     ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params) // "… is up", or a generic text
     : phrases.t('head.reported', params) // "…, but Marathon has not heard yet"
   // If the first hop goes to the scheduler, the master has made the update itself, because the task's agent is back.
-  const isFromMaster = scan.trace.stepOf(firstEvent.ordinal) === LAUNCH_STEP.updateToScheduler
+  const isFromMaster = firstHop === 'toScheduler'
   const explanation = phrases.tOrEmpty(isFromMaster ? 'tell.back' : `tell.${state}`, params)
   const mentionsOngoingPulls = state === 'TASK_RUNNING'
   return {

@@ -39,6 +39,10 @@ function showToScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, ch
   addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.receivingFramework(ordinal) })
 }
 
+function showToAgent(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
+  addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.receiverOf(ordinal) })
+}
+
 function scanAgentRegistration(scan: Scan, ordinal: number, kind: 'register' | 'reregister' | 'unregister'): void {
   const agent = scan.senderOf(ordinal)
   if (kind === 'unregister') pushTo(scan.unregisterOrdinals, agent, ordinal)
@@ -73,23 +77,14 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   RegisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'register'),
   ReregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'reregister'),
   UnregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'unregister'),
-  ShutdownMessage(scan, ordinal) {
-    const agent = scan.receiverOf(ordinal)
-    addEventIfExplained(scan, scan.latest.chapterAbout('agent', agent), { ordinal, kind: 'shutdown', subject: agent })
-  },
-  DrainSlaveMessage(scan, ordinal) {
-    const agent = scan.receiverOf(ordinal)
-    addEventIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent), {
-      ordinal,
-      kind: 'drain',
-      subject: agent,
-    })
-  },
+  ShutdownMessage: (scan, ordinal) =>
+    showToAgent(scan, ordinal, 'shutdown', scan.latest.chapterAbout('agent', scan.receiverOf(ordinal))),
+  DrainSlaveMessage: (scan, ordinal) =>
+    showToAgent(scan, ordinal, 'drain', scan.latest.chapterAbout('operatorCall', scan.receiverOf(ordinal))),
   ApplyOperationMessage(scan, ordinal) {
-    const agent = scan.receiverOf(ordinal)
-    const chapter = scan.latest.chapterAbout('operatorCall', agent)
+    const chapter = scan.latest.chapterAbout('operatorCall', scan.receiverOf(ordinal))
     const isReservation = chapter?.action?.do === 'reserve' || chapter?.action?.do === 'unreserve'
-    if (isReservation) addEventIfExplained(scan, chapter, { ordinal, kind: 'operation', subject: agent })
+    if (isReservation) showToAgent(scan, ordinal, 'operation', chapter)
   },
 
   // To a scheduler. With `GET /v2/info`, the user's client finds out whether Marathon is there.

@@ -74,17 +74,13 @@ function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { ol
 }
 
 export function scanMasterLeads(scan: Scan, ordinal: number): void {
-  const subject = stateChangeAt(scan.trace, ordinal).machine
+  const subject = scan.trace.machineAt(ordinal)
   if (subject === 'master')
     addEventIfExplained(scan, scan.latest.masterChapter, { ordinal, kind: 'masterLeads', subject })
 }
 
 /** Marathon exits because the leading master has changed. */
 export function scanAbdication(scan: Scan, ordinal: number): void {
-  const { machine } = stateChangeAt(scan.trace, ordinal)
-  addEventIfExplained(scan, scan.latest.masterChapter, {
-    ordinal,
-    kind: 'abdicates',
-    subject: baseComponentOf(machine),
-  })
+  const subject = baseComponentOf(scan.trace.machineAt(ordinal))
+  addEventIfExplained(scan, scan.latest.masterChapter, { ordinal, kind: 'abdicates', subject })
 }

@@ -9,11 +9,9 @@
  * An action is something that the user does to the cluster. An ordinal is the index of a trace record. The playback's
  * Next button stops at each event of a chapter, unless the event `isSkippedByNext`.
  */
-import { insufficientScalars } from '#model/demand.ts'
-import { resourcesOf } from '#model/resources.ts'
 import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
 import { createChapter } from './chapters.ts'
-import { demandAt, type OfferRound } from './offers.ts'
+import { demandAt, isLargeEnough, type OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, WorkloadLog } from './types.ts'
 
@@ -95,10 +93,9 @@ export class Contests {
   private seemsUsable(round: OfferRound, workloads: readonly WorkloadLog[]): boolean {
     const { scan } = this
     if (workloads.length === 0 || this.wasDeclinedSinceLastAction(round)) return false
-    const { offers } = round
     return workloads.some((workload) => {
       const demand = (workload.cachedDemand ??= demandAt(scan, workload, round.sentOrdinal))
-      return demand && offers.some(({ resources }) => insufficientScalars(demand, resourcesOf(resources)).length === 0)
+      return demand && round.offers.some((offer) => isLargeEnough(offer, demand))
     })
   }
 

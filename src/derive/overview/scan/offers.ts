@@ -3,8 +3,9 @@
  * framework, together with the answers. An ordinal is the index of a trace record.
  */
 import { lastAtMost } from '#base/search.ts'
-import { type Demand, demandOfApp, demandOfTask } from '#model/demand.ts'
+import { type Demand, demandOfApp, demandOfTask, insufficientScalars } from '#model/demand.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
+import { resourcesOf } from '#model/resources.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -92,6 +93,10 @@ export class OfferRound {
   toEvent(): NewEvent {
     return { ordinal: this.sentOrdinal, kind: 'offer', messages: [this.sentOrdinal], round: this }
   }
+}
+
+export function isLargeEnough({ resources }: OfferSummary, demand: Demand): boolean {
+  return insufficientScalars(demand, resourcesOf(resources)).length === 0
 }
 
 /** The spec `build` with a count of 3 stands for the tasks `build-0` to `build-2`. */

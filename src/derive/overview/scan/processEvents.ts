@@ -3,7 +3,6 @@
  * from Tencent's framework BCS, in which a daemon on each agent downloads, starts and stops the processes.
  * `ordinal` is the index of the trace record being read, and `machine` the id of the state machine that it changes.
  */
-import { stateChangeAt } from '../../history/records.ts'
 import { hasEnded } from '../facts.ts'
 import { findCauseChapter } from './causeChapters.ts'
 import type { TaskEventKind } from './eventKinds.ts'
@@ -24,13 +23,13 @@ export function scanProcessEvent(scan: Scan, ordinal: number, address: string, k
 
 /** The BCS daemon downloads the package of a process. Its state machine for that is `daemon:AGENT/process:ID`. */
 export function scanDownload(scan: Scan, ordinal: number): void {
-  const { machine } = stateChangeAt(scan.trace, ordinal)
+  const machine = scan.trace.machineAt(ordinal)
   scanProcessEvent(scan, ordinal, machine.slice(machine.lastIndexOf('/') + 1), 'download')
 }
 
 /** A BCS process has ended. We show that only if it exited by itself, when the timer for its run time (`run`) fired. */
 export function scanProcessExit(scan: Scan, ordinal: number): void {
-  const { machine } = stateChangeAt(scan.trace, ordinal)
+  const machine = scan.trace.machineAt(ordinal)
   const trigger = scan.trace.nameAt(ordinal)
   if (machine.startsWith('process:') && trigger === 'run') scanProcessEvent(scan, ordinal, machine, 'processExits')
 }

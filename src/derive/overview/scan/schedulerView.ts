@@ -21,8 +21,8 @@ const MAX_DELIVERY_MS = 50
 export function deploymentHangsSinceMs(scan: Scan, workload: WorkloadLog, moment: Moment): number | null {
   if (!countsAt(workload, moment.ordinal)?.deploying) return null
   const snapshots = appSnapshotsOf(scan, workload)
-  const snapshot =
-    snapshots && readAppSummary(scan.trace, snapshots, scan.trace.pointIndexAt(snapshots, moment.ordinal))
+  if (!snapshots) return null
+  const snapshot = readAppSummary(scan.trace, snapshots, scan.trace.pointIndexAt(snapshots, moment.ordinal))
   if (snapshot?.stopSinceMs === undefined) return null
   const hangsFromMs = snapshot.stopSinceMs + STUCK_MS // Since `stopSinceMs`, it waits only for old instances.
   return hangsFromMs <= moment.atMs ? hangsFromMs : null

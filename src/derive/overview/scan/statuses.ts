@@ -92,16 +92,16 @@ function classifyUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): Tas
     const isKnownToScheduler = state === reportedState || state === 'TASK_STAGING'
     return isKnownToScheduler ? 'confirm' : 'status'
   }
-  const withSameState = earlierUpdates.filter((earlier) => earlier.state === state)
-  if (withSameState.length === 0) return 'status'
+  const hasSameState = (earlier: TrackedUpdate): boolean => earlier.state === state
+  if (!earlierUpdates.some(hasSameState)) return 'status'
   if (isFromExecutor(update)) {
     // Tencent's scheduler BCS can restart a task's process, so a task may go from TASK_KILLING back to TASK_RUNNING.
     const isRestart = state === 'TASK_RUNNING' && earlierUpdates.at(-1)?.state === 'TASK_KILLING'
     return isRestart ? 'status' : (healthKindOf(scan, ordinal) ?? 'report')
   }
   // The agent repeats a state. If only the master has reported it so far, a health result in the update is still news.
-  const isFirstFromAgent = withSameState.every(isFromMaster)
-  return isFirstFromAgent ? (healthKindOf(scan, ordinal) ?? 'resend') : 'resend'
+  const hasAgentSentState = earlierUpdates.some((earlier) => hasSameState(earlier) && !isFromMaster(earlier))
+  return hasAgentSentState ? 'resend' : (healthKindOf(scan, ordinal) ?? 'resend')
 }
 
 /** Null if the update carries no result of a health check. */
