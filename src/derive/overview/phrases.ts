@@ -77,7 +77,7 @@ export function truncateCaption({ headline, sentences }: Caption): Caption {
 }
 
 /** The total of each resource but ports. Without their ports many texts are equal, and are parsed only once. */
-function sumInThousandths(resourceTexts: readonly string[]): ReadonlyMap<string, number> {
+export function sumInThousandths(resourceTexts: readonly string[]): ReadonlyMap<string, number> {
   const withoutPorts = (text: string): string => text.replace(/(?:^|;)ports[^;]*/g, '')
   const sums = new Map<string, number>()
   for (const [text, copies] of groupBy(resourceTexts, withoutPorts))

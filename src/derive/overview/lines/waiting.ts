@@ -7,13 +7,12 @@
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Explanation } from '#model/explanation.ts'
-import { quantities, resourcesOf } from '#model/resources.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { whyText } from '../../text/whyText.ts'
 import { agentsAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { type OptionalTexts, nonEmptyTexts } from '../phrases.ts'
+import { type OptionalTexts, nonEmptyTexts, sumInThousandths } from '../phrases.ts'
 import { healthCheckRuleText } from '../rows/rules.ts'
 import { NORMAL_WAIT_MS } from '../scan/scan.ts'
 import { diagnoseAt, explainAt } from '../waits.ts'
@@ -144,8 +143,7 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
 
 /** The unused amount of a resource on all active agents, in its own unit. */
 function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
-  const milliIn = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
-  const sumMilli = (texts: readonly string[]): number => texts.reduce((sum, text) => sum + milliIn(text), 0)
+  const sumMilli = (texts: readonly string[]): number => sumInThousandths(texts).get(resource) ?? 0
   const agents = agentsAt(scan.trace, moment.ordinal).flatMap(({ active, point }) => (active ? [point] : []))
   const usedMilli = sumMilli(agents.flatMap(({ used }) => Object.values(used)))
   return (sumMilli(agents.map(({ total }) => total)) - usedMilli) / 1000
