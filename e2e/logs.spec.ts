@@ -56,7 +56,9 @@ test('three pasted lines are placed on the twelve steps, and stay text and priva
   // One gzip member for each line, as `cat *.gz` gives: a browser's DecompressionStream reads only the first.
   // It also takes zeros after a member for an error.
   const buffer = Buffer.concat(MASTER_LOG.flatMap((line) => [gzipSync(`${line}\n`), Buffer.alloc(512)]))
-  await dialog.locator('[type=file]').setInputFiles({ name: 'master.log.gz', mimeType: 'application/gzip', buffer })
+  const choosing = page.waitForEvent('filechooser')
+  await dialog.getByRole('button', { name: LOGS_TEXTS.en.add }).click()
+  await (await choosing).setFiles({ name: 'master.log.gz', mimeType: 'application/gzip', buffer })
   await dialog.getByRole('button', { name: /accepts · 12:00:00/ }).press('Enter')
   await expect(dialog.locator('[aria-current]')).toContainText('master.log.gz, line 2')
   expect(await violationsOf(axeOn(page).include('[role=dialog]'))).toEqual([])

@@ -4,6 +4,9 @@ import { memoizePerTrace } from '#derive/trace/perTrace.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
+export const LAUNCH_STEP_NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
+export type LaunchStepNumber = (typeof LAUNCH_STEP_NUMBERS)[number]
+
 export class LaunchSteps {
   private nextRecord = 0
   /** Ordinals (trace indexes) of `sent` records that carry a step, ascending. */

@@ -1,6 +1,7 @@
 /** The right column of a wide screen. It has one subject: a state chart, the transcript, the selection, or the cluster. */
+import { dockStore } from '#store/session/dock.ts'
 import type { ReactNode } from 'react'
-import { useDock } from '../panels/inspect/dock/useDock.ts'
+import { useStore } from 'zustand'
 import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Apps, DockedPanel, ClusterColumn, ClusterPicture, Inspector } from './lazyComponents.tsx'
@@ -9,7 +10,7 @@ import { isAwaitingLink } from '#store/session/session.ts'
 
 export function RightColumn(): ReactNode {
   const { t } = useWords()
-  const tab = useDock((state) => state.tab)
+  const tab = useStore(dockStore, (state) => state.tab)
   const hasInspector = usePanel('inspector')
   const lessonShowsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
   // `capacity` is the stored name of the cluster panel.

@@ -6,9 +6,9 @@
 import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { isLive, liveStore } from '#store/live/live.ts'
 import { isAwaitingLink } from '#store/session/session.ts'
+import { dockStore } from '#store/session/dock.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
-import { useDock } from '../panels/inspect/dock/useDock.ts'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useScreenSize } from '../widgets/media.ts'
 import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
@@ -64,7 +64,7 @@ function Centre({ comparedId, hasClusterStrip, hasRightColumn }: CentreProps): R
   const hasContextMenu = useOpenPanels((s) => s.menu !== null)
   const hasLiveCluster = useStore(liveStore, (state) => state.shownIn !== null)
   const isShownLive = useSession((session) => hasLiveCluster && isLive(session))
-  const dockedTab = useDock((state) => state.tab)
+  const dockedTab = useStore(dockStore, (state) => state.tab)
   const { t } = useWords()
   const coveringTab = hasRightColumn || comparedId !== null ? null : dockedTab
   return (
@@ -94,7 +94,7 @@ const NO_REGIONS = { hasLeftColumn: false, hasRightColumn: false, hasSheet: fals
 function usePresentationRegions(isDesktop: boolean): typeof NO_REGIONS {
   const needsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === true)
   const needsDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
-  const hasStateChart = useDock(({ tab }) => tab === 'machine')
+  const hasStateChart = useStore(dockStore, ({ tab }) => tab === 'machine')
   if (isDesktop && hasStateChart) return { ...NO_REGIONS, hasRightColumn: true, hasClusterStrip: needsCluster }
   if (isDesktop && needsDrfOrder) return { ...NO_REGIONS, hasRightColumn: true } // The column shows the cluster too.
   return { ...NO_REGIONS, hasClusterStrip: needsCluster }

@@ -22,7 +22,7 @@ interface DialogFrameProps {
 /** What gets the focus when a dialog opens, by priority: the marked element, a field, the chosen option, a button. */
 const INITIAL_FOCUS_SELECTORS = [
   '[data-first]',
-  'input:not([type=radio], [type=file]), textarea, select',
+  'input:not([type=radio]), textarea, select',
   'input[type=radio]:checked',
   'button, a[href], summary',
 ] as const

@@ -36,9 +36,8 @@ function changeArrivalTime(app: App, words: Words, delivery: Delivery, newArriva
   const nameParams = { name: messageLabel, s: words.seconds(newArrivalMs) }
   const branchName = branchNameFromFeatureText(words, DELIVERY_TEXTS, 'branch', nameParams)
   const issues = app.intents.editFrom(withDelivery(document, action), action.atMs ?? 0, branchName)
-  if (issues.length === 0) return true
-  app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
-  return false
+  if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
+  return issues.length === 0
 }
 
 /** Converts typed seconds to whole virtual ms; null if the text is not a time. */

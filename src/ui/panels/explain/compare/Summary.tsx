@@ -30,7 +30,7 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
   )
 }
 
-/** Steps through the differences. `marked` is the one that the user went to (`isChosen`), or else the first in view. */
+/** Steps through differences. `marked` is the one that the user went to (`isChosen`), or else the chapter's first. */
 export function DifferenceSteps({ comparison, marked, isChosen, step, goTo }: Navigation): ReactNode {
   const words = useWords(COMPARE_TEXTS)
   const { t } = words

@@ -6,13 +6,14 @@ import { readingSummary, logSideNotes } from '#derive/logs/summary.ts'
 import { documentsInPost } from '#model/import/post.ts'
 import type { LogAnswer, LogFileRef } from '#model/logs/request.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { TextField } from '../../../widgets/Field.tsx'
 import { useKeyedState } from '../../../widgets/useKeyedState.ts'
+import { askForFiles } from '../../../widgets/askForFiles.ts'
 import { Launches } from './Launches.tsx'
 import styles from './logs.module.css'
 import { openedLogs, openLogs } from './openLogs.ts'
@@ -36,19 +37,14 @@ const chosenFile = (name: string, blob: Blob): LogFileRef => ({ name, isInside: 
 function AddLog(): ReactNode {
   const app = useApp()
   const { t } = useWords(LOGS_TEXTS)
-  const fileInput = useRef<HTMLInputElement>(null)
-  const add = (input: HTMLInputElement): void => {
-    const files = [...(input.files ?? [])].map((blob) => chosenFile(blob.name, blob))
-    input.value = '' // Otherwise choosing the same file again fires no change event.
-    openLogs(app, files)
+  const add = (...files: File[]): void => {
+    const logs = files.map((file) => chosenFile(file.name, file))
+    openLogs(app, logs)
   }
   return (
-    <>
-      <input ref={fileInput} type="file" multiple hidden onChange={({ target }) => add(target)} />
-      <Button title={t('addHow')} onClick={() => fileInput.current?.click()}>
-        {t('add')}
-      </Button>
-    </>
+    <Button title={t('addHow')} onClick={() => askForFiles('anyFiles', add)}>
+      {t('add')}
+    </Button>
   )
 }
 

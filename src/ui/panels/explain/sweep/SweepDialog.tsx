@@ -2,12 +2,13 @@
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { poolSize } from '#store/simulator/workerPool.ts'
-import { type FormEvent, type ReactNode, useEffect, useRef } from 'react'
+import { type FormEvent, type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { CopyButton } from '../../../widgets/CopyButton.tsx'
+import { useScrollIntoView } from '../../../widgets/useScrollIntoView.ts'
 import {
   adaptToScenario,
   sweepFormChoices,
@@ -25,10 +26,7 @@ import { SweepConditionFields, SearchSpaceFields } from './SweepFields.tsx'
 function Progress(): ReactNode {
   const { t, number } = useWords(SWEEP_TEXTS)
   const { found, running, stopped } = useStore(searchStore)
-  const container = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    if (running) container.current?.scrollIntoView({ block: 'nearest' })
-  }, [running])
+  const container = useScrollIntoView<HTMLDivElement>(running)
   if (!found) return null
   const { tried, total, hits, hitGroups, impossible, failed } = found
   const parts = [

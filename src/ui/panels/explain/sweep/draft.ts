@@ -147,6 +147,7 @@ const EXPORTED_FILE_NAME = 'scenario.json'
 /** The command that runs the same search. `builtInId`: id of the built-in scenario, if any. */
 export function sweepCommandLine(draft: SweepDraft, builtInId: string | null): string {
   const vary = draft.parameters.length === 0 ? '' : ` --vary ${shellWord(parametersExpression(draft))}`
-  const options = `--seeds ${draft.from.trim()}..${draft.to.trim()} --find ${shellWord(conditionExpression(draft))}${vary}`
+  const find = shellWord(conditionExpression(draft))
+  const options = `--seeds ${draft.from.trim()}..${draft.to.trim()} --find ${find}${vary}`
   return `npm run -s mesoscope -- sweep ${builtInId ?? EXPORTED_FILE_NAME} ${options} --distinct`
 }

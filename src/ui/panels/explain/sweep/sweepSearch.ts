@@ -74,13 +74,8 @@ export function startSearch(app: App, draft: SweepDraft, document: ScenarioDocum
   const pool = new WorkerPool(app.makeWorker, workerCount)
   activePool = pool
   const [from, to] = [parseSeed(draft.from), parseSeed(draft.to)]
-  const search = {
-    document: withDefaultEnd(document),
-    find: conditionExpression(draft),
-    vary: parametersExpression(draft),
-    from,
-    to,
-  }
+  const [find, vary] = [conditionExpression(draft), parametersExpression(draft)]
+  const search = { document: withDefaultEnd(document), find, vary, from, to }
   const found: SweepFindings = { tried: 0, total: to - from + 1, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   searchStore.setState({ running: true, stopped: false, sweep: search, base, found, shrinkBySeed: new Map() })
   const isCancelled = (): boolean => activePool !== pool // The user has stopped this search, or started another.

@@ -13,7 +13,7 @@ import { max } from 'd3'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { barScale, type Bar, firstTextThatFits, isDimmed, barSegment, waitingKey } from './bars.ts'
 import { agentBar } from './taskBlocks.ts'
-import { amountsText, nonZeroAmountsText, ownerName } from './clusterText.ts'
+import { amountsText, nonZeroAmountsText, ownerName, CPUS_AND_MEM } from './clusterText.ts'
 import { resourcesToDraw, type ClusterView } from './model.ts'
 import { agentCardNotes, statusTone } from './notes.ts'
 import {
@@ -86,7 +86,7 @@ function labelledRow({ words }: ClusterView, { key, measure, height }: Bar, size
 
 export function agentSummary({ words }: ClusterView, { status, unused }: AgentView): string {
   if (status !== 'active') return words.t(`status.${status}`)
-  return words.t('free', { amount: amountsText(words, unused, ['cpus', 'mem']) })
+  return words.t('free', { amount: amountsText(words, unused, CPUS_AND_MEM) })
 }
 
 /** The properties that turn a box into a button that selects an agent. Screen readers get the `facts`. */

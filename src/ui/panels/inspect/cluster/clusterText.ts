@@ -9,6 +9,8 @@ import { frameworkName } from '../../../widgets/names.ts'
 
 export type ClusterWords = FeatureWords<typeof CLUSTER_TEXTS.en>
 
+export const CPUS_AND_MEM = ['cpus', 'mem'] as const
+
 export function amountsText(words: AmountWords, amounts: Amounts, measures: readonly Measure[]): string {
   return words.series(measures.map((measure) => amountText(words, measure, amounts[measure])))
 }
@@ -21,7 +23,7 @@ export function nonZeroAmountsText(words: AmountWords, amounts: Amounts): string
 
 /** The CPUs and the memory of an offer; if it has neither, its other resources. */
 export function offerText(words: AmountWords, amounts: Amounts): string {
-  const main = (['cpus', 'mem'] as const).filter((measure) => amounts[measure] > 0)
+  const main = CPUS_AND_MEM.filter((measure) => amounts[measure] > 0)
   return main.length > 0 ? amountsText(words, amounts, main) : nonZeroAmountsText(words, amounts)
 }
 

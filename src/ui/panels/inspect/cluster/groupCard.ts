@@ -3,12 +3,11 @@ import type { AgentGroup } from '#derive/cluster/groups.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { truncate } from '../../../widgets/textWidth.ts'
 import { barScale, summedBar } from './bars.ts'
-import { amountsText, ownerName } from './clusterText.ts'
+import { amountsText, ownerName, CPUS_AND_MEM } from './clusterText.ts'
 import type { ClusterView } from './model.ts'
 import { statusTone } from './notes.ts'
 import { CARD_PADDING, type Label, onCard, type Scene } from './scene.ts'
 
-const MEASURES = ['cpus', 'mem'] as const
 const GROUP_BARS = { cpus: { y: 42, height: 12 }, mem: { y: 57, height: 7 } }
 const GROUP_CARD = { height: 86, titleY: 14, sizeY: 30, noteY: 75 }
 /** Width of a title relative to the normal text that `truncate` measures. */
@@ -20,10 +19,10 @@ export function groupCard(view: ClusterView, group: AgentGroup, isOpen: boolean)
   const state = group.status === 'active' ? words.t(`load.${group.load}`) : words.t(`status.${group.status}`)
   const title = words.t('group.title', { count: group.agents.length, state })
   const agentSize = group.size
-    ? words.t('group.each', { amount: amountsText(words, group.size, MEASURES) })
+    ? words.t('group.each', { amount: amountsText(words, group.size, CPUS_AND_MEM) })
     : words.t('group.others')
   const note = groupNote(view, group)
-  const bars = MEASURES.flatMap((measure) => {
+  const bars = CPUS_AND_MEM.flatMap((measure) => {
     const scale = barScale(group.total[measure], [CARD_PADDING, width - CARD_PADDING])
     const bar = { key: `${key} ${measure}`, measure, scale, ...GROUP_BARS[measure] }
     return summedBar(view, bar, group).map((box) => ({ ...box, isOverlay: true }))
@@ -45,6 +44,6 @@ function groupNote(view: ClusterView, { agents, unused }: AgentGroup): { text: s
   const { words, tasksOf } = view
   const { owner } = view.highlight
   const count = owner ? agents.flatMap(tasksOf).filter((task) => isHighlighted(owner, task.owner)).length : 0
-  if (!owner || count === 0) return { text: words.t('free', { amount: amountsText(words, unused, MEASURES) }) }
+  if (!owner || count === 0) return { text: words.t('free', { amount: amountsText(words, unused, CPUS_AND_MEM) }) }
   return { text: words.t('group.tasks', { count, name: ownerName(owner) }), color: view.color(owner) }
 }

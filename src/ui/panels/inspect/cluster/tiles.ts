@@ -19,13 +19,12 @@ import {
   unusedBoxes,
 } from './bars.ts'
 import { agentSummary, agentButtonProps, cardsScene } from './cards.ts'
-import { ownerName } from './clusterText.ts'
+import { ownerName, CPUS_AND_MEM } from './clusterText.ts'
 import { groupCard } from './groupCard.ts'
 import { MIN_AGENTS_FOR_GROUPS, type ClusterView } from './model.ts'
 import { statusTone } from './notes.ts'
 import { type Box, type Scene, stackVertically, combined, onCard, paragraph, shifted } from './scene.ts'
 
-const MEASURES = ['cpus', 'mem'] as const
 /** Up to this number of tiles, each has its agent's name. */
 const MAX_NAMED_TILES = 48
 const MAX_TILES_PER_GROUP = 96
@@ -94,7 +93,7 @@ function tileContent(view: ClusterView, agent: AgentView, width: number, isNamed
 /** The bars for CPU and memory, at the bottom of a tile. */
 function tileBars(view: ClusterView, agent: AgentView, { width, height, inset }: typeof SMALL_TILE): Box[] {
   const top = height - inset - TILE_BARS.height
-  return MEASURES.flatMap((measure) => {
+  return CPUS_AND_MEM.flatMap((measure) => {
     const row = TILE_BARS[measure]
     const scale = barScale(agent.total[measure], [inset, width - inset + 1])
     const bar = { key: `tile ${agent.id} ${measure}`, measure, scale, y: top + row.y, height: row.height }

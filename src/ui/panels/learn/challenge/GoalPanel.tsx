@@ -14,6 +14,7 @@ import { canUndoOrRedo } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { useScrollIntoView } from '../../../widgets/useScrollIntoView.ts'
 import styles from './challenge.module.css'
 import { Checklist } from './Checklist.tsx'
 import { Diagnosis, type GoalProps } from './Diagnosis.tsx'
@@ -54,11 +55,8 @@ function Status({ outcome, why }: Attempt): ReactNode {
 /** The newest help is at the end, and is scrolled into view. */
 function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
   const { t, colon, lang } = useWords(CHALLENGE_TEXTS)
-  const last = useRef<HTMLParagraphElement>(null)
   const count = shown.length
-  useEffect(() => {
-    if (count > 0) last.current?.scrollIntoView({ block: 'nearest' })
-  }, [count])
+  const last = useScrollIntoView<HTMLParagraphElement>(count > 0, count)
   return shown.map(({ kind, text }, i) => (
     <p key={i} ref={i === count - 1 ? last : null} className={styles.help} data-help>
       <b>{`${kind === 'hint' ? t('goal.hintLabel', { n: i + 1 }) : t(`goal.${kind}`)}${colon}`}</b>

@@ -4,11 +4,12 @@ import type { Lesson, Part, StoredPicture } from '#model/lesson/document.ts'
 import { openPart, stopOfPart } from '#store/authoring/editorRun.ts'
 import { changeLesson } from '#store/authoring/editorState.ts'
 import { movePart, removePart } from '#store/authoring/lessonEdits.ts'
-import { type ReactNode, useCallback, useEffect, useRef } from 'react'
+import { type ReactNode, useCallback } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { useResolved } from '../../../widgets/useResolved.ts'
+import { useScrollIntoView } from '../../../widgets/useScrollIntoView.ts'
 import { imageUrl } from '../../share/handout/sheetPicture.ts'
 import { unpackPicture } from '../../share/handout/storedPicture.ts'
 import styles from './editor.module.css'
@@ -59,10 +60,7 @@ export function PartItem({ lesson, index }: PartProps): ReactNode {
   useBranch((branch) => stopOfPart(lesson, branch.trace, index)?.ordinal)
   const stop = stopOfPart(lesson, trace, index)
   const toggle = (): void => openPart(app, isOpen ? null : index)
-  const item = useRef<HTMLLIElement>(null)
-  useEffect(() => {
-    if (isOpen) item.current?.scrollIntoView({ block: 'nearest' })
-  }, [isOpen])
+  const item = useScrollIntoView<HTMLLIElement>(isOpen)
   const summary = [title, text, question?.text].map((field) => documentText(field, lang).trim()).find(Boolean)
   return (
     <li ref={item} className={styles.part} data-open={isOpen || undefined}>

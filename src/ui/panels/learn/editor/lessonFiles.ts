@@ -9,6 +9,7 @@ import { editLesson } from '#store/authoring/editorOpening.ts'
 import { findBuiltInOrigin } from '#store/links/builtIn.ts'
 import { readLessonOrReport } from '#store/links/lessonLink.ts'
 import { fileName, saveText } from '../../share/dialog/files.ts'
+import { askForFiles } from '../../../widgets/askForFiles.ts'
 
 export function lessonFileName({ title }: Lesson): string {
   return fileName(lessonText(title, 'en'), 'lesson')
@@ -33,10 +34,5 @@ async function editLessonFile(app: App, file: File): Promise<void> {
 
 /** Must be called during a click or a key press. */
 export function chooseLessonFile(app: App): void {
-  const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.json,application/json' })
-  input.addEventListener('change', () => {
-    const [file] = input.files ?? []
-    if (file) void editLessonFile(app, file)
-  })
-  input.click()
+  askForFiles('oneJsonFile', (file) => editLessonFile(app, file))
 }

@@ -8,21 +8,19 @@ import type { App } from '#store/app.ts'
 import { momentOfRecord, currentMomentAndView } from '#store/authoring/editorRun.ts'
 import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts'
 import { insertParts } from '#store/authoring/lessonEdits.ts'
-import { launchStepsIn } from '#store/playback/launchSteps.ts'
+import { launchStepsIn, LAUNCH_STEP_NUMBERS, type LaunchStepNumber } from '#store/playback/launchSteps.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { captionedChapter } from '../../../diagram/openChapter.ts'
 
-const LAUNCH_STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
-
 /** One part for each of the twelve steps of a launch: the numbered arrows at the diagram's depth "Messages". */
 export function launchStepParts(words: Words, trace: TraceStore): readonly Part[] {
-  const arrivals = LAUNCH_STEPS.map((step) => launchStepsIn(trace).firstOf(step)).filter((ordinal) => ordinal >= 0)
-  return arrivals
+  return LAUNCH_STEP_NUMBERS.map((step) => launchStepsIn(trace).firstOf(step))
+    .filter((ordinal) => ordinal >= 0)
     .toSorted((a, b) => a - b)
     .map((ordinal) => ({
       moment: momentOfRecord(trace, ordinal),
       view: { figure: 'sequence', depth: 1 },
-      title: words.t(`step.${trace.stepOf(ordinal) as (typeof LAUNCH_STEPS)[number]}.headline`),
+      title: words.t(`step.${trace.stepOf(ordinal) as LaunchStepNumber}.headline`),
     }))
 }
 

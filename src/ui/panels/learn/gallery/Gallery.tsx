@@ -50,7 +50,7 @@ export function Gallery(): ReactNode {
   const solved = CHALLENGES.filter(({ id }) => progress[id]?.done)
   return (
     <DialogFrame title={t('gallery.title')} size="wide">
-      <p className={styles.note}>
+      <p className="secondary">
         {t('gallery.note')}
         {gap}
         <b>{t('gallery.progress', { solved: solved.length, total: CHALLENGES.length })}</b>

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { learnerProgressStore } from '#store/learning/learning.ts'
-import { act, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { renderInApp } from '../../../render.fixture.tsx'
 import { Learn } from './Learn.tsx'
@@ -15,8 +15,11 @@ it('exports, clears and imports the progress, and refuses other files', async ()
   const { predicted } = learning.getState()
   const progress = await screen.findByRole('region', { name: 'Progress' })
   const click = (name: string) => user.click(within(progress).getByRole('button', { name }))
-  const choose = (content: BlobPart) =>
-    user.upload(progress.querySelector('input'), new File([content], 'progress.json'))
+  const openChooser = vi.spyOn(HTMLInputElement.prototype, 'click')
+  const choose = async (content: BlobPart) => {
+    await click('Import')
+    fireEvent.change(openChooser.mock.contexts.at(-1), { target: { files: [new File([content], 'progress.json')] } })
+  }
 
   await click('Export')
   expect(download).toHaveBeenCalledOnce()

@@ -2,7 +2,7 @@
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { launchStepsIn } from '#store/playback/launchSteps.ts'
+import { launchStepsIn, LAUNCH_STEP_NUMBERS } from '#store/playback/launchSteps.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
@@ -14,28 +14,24 @@ import { TextField } from '../../../widgets/Field.tsx'
 import styles from './learn.module.css'
 import { Lessons } from './Lessons.tsx'
 
-const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
-
 function Steps(): ReactNode {
   const { playback, panels, store } = useApp()
   const { t } = useWords(LESSON_TEXTS)
   const launchSteps = launchStepsIn(currentBranch(store.getState()).trace)
+  const jumpTo = (ordinal: number): void => {
+    closeDialog(panels)
+    playback.jumpToRecord(ordinal)
+  }
   return (
     <ol className={styles.steps}>
-      {STEPS.map((step) => {
+      {LAUNCH_STEP_NUMBERS.map((step) => {
         const ordinal = launchSteps.firstOf(step)
         return (
           <li key={step}>
             <h3>{t(`step.${step}.headline`)}</h3>
             <p>{t(`step.${step}.text`)}</p>
             {ordinal < 0 ? null : (
-              <Button
-                variant="bare"
-                onClick={() => {
-                  closeDialog(panels)
-                  playback.jumpToRecord(ordinal)
-                }}
-              >
+              <Button variant="bare" onClick={() => jumpTo(ordinal)}>
                 {t('learn.show', { n: step })}
               </Button>
             )}

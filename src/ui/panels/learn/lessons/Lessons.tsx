@@ -8,11 +8,12 @@ import { learnerProgressStore, type LessonRecord, parseLearning, printLearning }
 import { clearLearning } from '#store/learning/saveProgress.ts'
 import { beginLesson, continueLesson } from '#store/learning/lessonOpening.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { type ChangeEvent, type ReactNode, use, useRef, useState } from 'react'
+import { type ReactNode, use, useState } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
+import { askForFiles } from '../../../widgets/askForFiles.ts'
 import { saveText } from '../../share/dialog/files.ts'
 import { OwnLessons } from '../editor/OwnLessons.tsx'
 import styles from './learn.module.css'
@@ -27,14 +28,10 @@ const MAX_FILE_BYTES = 200_000
 function ProgressButtons(): ReactNode {
   const progressStore = learnerProgressStore(useApp())
   const { t } = useWords(LESSON_TEXTS)
-  const fileInput = useRef<HTMLInputElement>(null)
   const [isFileInvalid, setFileInvalid] = useState(false)
   const exportFile = (): void =>
     saveText('mesoscope-progress.json', 'application/json', printLearning(progressStore.getState()))
-  const importFile = async (event: ChangeEvent<HTMLInputElement>): Promise<void> => {
-    const [chosen] = event.target.files ?? []
-    event.target.value = ''
-    if (!chosen) return
+  const importFile = async (chosen: File): Promise<void> => {
     const imported = chosen.size > MAX_FILE_BYTES ? null : parseLearning(await chosen.text())
     setFileInvalid(imported === null)
     if (imported) progressStore.setState((current) => withProgress(current, imported))
@@ -44,8 +41,7 @@ function ProgressButtons(): ReactNode {
       <p className={styles.note}>{t('learn.progress.text')}</p>
       <Button onClick={() => clearLearning(progressStore)}>{t('learn.progress.clear')}</Button>
       <Button onClick={exportFile}>{t('learn.progress.export')}</Button>
-      <Button onClick={() => fileInput.current?.click()}>{t('learn.progress.import')}</Button>
-      <input ref={fileInput} type="file" accept=".json,application/json" hidden onChange={(e) => void importFile(e)} />
+      <Button onClick={() => askForFiles('oneJsonFile', importFile)}>{t('learn.progress.import')}</Button>
       {isFileInvalid ? <p role="alert">{t('learn.progress.refused')}</p> : null}
     </section>
   )

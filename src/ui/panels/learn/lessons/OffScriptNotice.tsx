@@ -6,11 +6,12 @@ import { recordAt } from '#model/trace/decode.ts'
 import { usesLessonScenario, returnToLesson } from '#store/learning/lessonUndo.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { useScrollIntoView } from '../../../widgets/useScrollIntoView.ts'
 import styles from './lesson.module.css'
 import { usePlayedAnswer } from './useLesson.ts'
 
@@ -31,10 +32,7 @@ export function OffScriptNotice({ lesson, progress, isNextPartMissing }: NoticeP
   const mayEdit = usePlayedAnswer() !== null || isFreePlay(lesson, part)
   const isOtherScenario = useMemo(() => !mayEdit && !usesLessonScenario(lesson, document), [mayEdit, lesson, document])
   const isShown = strayActions.length > 0 || isNextPartMissing || isOtherScenario
-  const box = useRef<HTMLOutputElement>(null)
-  useEffect(() => {
-    box.current?.scrollIntoView({ block: 'nearest' })
-  }, [isShown, isNextPartMissing])
+  const box = useScrollIntoView<HTMLOutputElement>(isShown, isNextPartMissing)
   if (!isShown) return null
   const { trace } = currentBranch(app.store.getState())
   const list = words.list(strayActions.map((i) => actionLabel(words, recordAt(trace, i) as unknown as ActionDraft)))

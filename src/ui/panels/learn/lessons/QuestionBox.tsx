@@ -3,9 +3,10 @@ import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Question } from '#model/lesson/document.ts'
 import type { LessonTextFormatter } from '#derive/lessons/placeholders.ts'
 import { chooseAnswer } from '#store/learning/lessonAnswer.ts'
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { useScrollIntoView } from '../../../widgets/useScrollIntoView.ts'
 import styles from './lesson.module.css'
 
 interface QuestionProps {
@@ -23,10 +24,7 @@ export function QuestionBox({ question: { text, answers = [], explanation }, for
   const verdict = isJudged ? (chosen.correct ? 'right' : 'wrong') : undefined
   const general = chosen || isRevealed ? formatText(explanation) : ''
   const reasons = [formatText(chosen?.explanation), general].filter(Boolean).join(gap)
-  const box = useRef<HTMLParagraphElement>(null)
-  useEffect(() => {
-    if (chosenIndex >= 0 || isRevealed) box.current?.scrollIntoView({ block: 'nearest' })
-  }, [chosenIndex, isRevealed])
+  const box = useScrollIntoView<HTMLParagraphElement>(chosenIndex >= 0 || isRevealed, chosenIndex)
   return (
     <fieldset className={styles.question}>
       <legend>{formatText(text)}</legend>

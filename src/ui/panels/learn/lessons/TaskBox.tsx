@@ -5,10 +5,11 @@ import type { LessonAction, Task } from '#model/lesson/document.ts'
 import type { LessonTextFormatter } from '#derive/lessons/placeholders.ts'
 import { taskReminderStore } from '#store/learning/lessonStores.ts'
 import { type DialogName, openDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
+import { useScrollIntoView } from '../../../widgets/useScrollIntoView.ts'
 import styles from './lesson.module.css'
 
 /** The dialog that performs the action, and what it is `about` (an app id or action name); null if none helps. */
@@ -46,10 +47,7 @@ export function TaskBox({ task, state, isPlayBlocked, formatText }: TaskProps): 
   const words = useWords(LESSON_TEXTS)
   const { t } = words
   const isOpen = state === 'open'
-  const box = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    if (isPlayBlocked) box.current?.scrollIntoView({ block: 'nearest' })
-  }, [isPlayBlocked])
+  const box = useScrollIntoView<HTMLDivElement>(isPlayBlocked)
   // A hint may contain `{act}`, which stands for the name of the solution's action in the menus.
   const hint = words.say(formatText(task.hint), { act: actionLabel(words, task.solution) })
 

@@ -17,11 +17,9 @@ export function Lines({ count }: { readonly count: number }): ReactNode {
   )
 }
 
-export function PrintedQuestion({
-  question,
-  format,
-}: Readonly<{ question: Question; format: LessonTextFormatter }>): ReactNode {
-  const { text, answers = [] } = question
+type QuestionProps = Readonly<{ question: Question; format: LessonTextFormatter }>
+
+export function PrintedQuestion({ question: { text, answers = [] }, format }: QuestionProps): ReactNode {
   return (
     <>
       <p className={styles.written}>{format(text)}</p>
@@ -49,14 +47,13 @@ function solutionOf({ answers = [], explanation }: Question, format: LessonTextF
   return [...lines, format(explanation)]
 }
 
-/** `formatOf`: returns the function that translates a part's texts and fills in their placeholders. */
-export function Answers({
-  lesson,
-  formatOf,
-}: {
-  lesson: Lesson
-  formatOf: (part: number) => LessonTextFormatter
-}): ReactNode {
+interface AnswersProps {
+  readonly lesson: Lesson
+  /** Returns the function that translates a part's texts and fills in their placeholders. */
+  readonly formatOf: (part: number) => LessonTextFormatter
+}
+
+export function Answers({ lesson, formatOf }: AnswersProps): ReactNode {
   const { t } = useWords(HANDOUT_TEXTS)
   const ofParts = lesson.parts.map(({ question, goal }, n) => {
     const format = formatOf(n)

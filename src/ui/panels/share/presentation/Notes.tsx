@@ -2,7 +2,7 @@
 import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { launchStepsIn } from '#store/playback/launchSteps.ts'
+import { launchStepsIn, type LaunchStepNumber } from '#store/playback/launchSteps.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -72,7 +72,6 @@ function LessonNotes({ lesson }: { readonly lesson: Lesson }): ReactNode {
 }
 
 const FORWARD = 1
-type StepNumber = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12
 
 /** Without a lesson, the slides are the twelve numbered messages of a task's launch. Step 0 precedes the first. */
 function LaunchStepNotes(): ReactNode {
@@ -84,7 +83,7 @@ function LaunchStepNotes(): ReactNode {
     const lastStepMessage = launchStepsIn(trace).at(record)
     return lastStepMessage < 0 ? 0 : trace.stepOf(lastStepMessage)
   }
-  const headlineOf = (step: number): string => t(`step.${step as StepNumber}.headline`)
+  const headlineOf = (step: number): string => t(`step.${step as 0 | LaunchStepNumber}.headline`)
   // Where the next key press would take the cursor; this call does not move it.
   const nextStop = playback.findLaunchStep(FORWARD)
   const next = nextStop && headlineOf(nextStop.step ?? stepNumberAt(nextStop.ordinal))
