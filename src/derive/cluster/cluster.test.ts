@@ -173,11 +173,13 @@ describe('the cluster', () => {
     const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 30 }]
     const at = run({
       ...CLUSTER,
-      master: { allocationIntervalMs: 50 },
+      master: { allocationIntervalMs: 20 },
       frameworks: [{ id: 'marathon', kind: 'marathon', flags: { declineOfferDurationMs: 1 } }],
       actions: [submit(3000, { ...web, cpus: 3, instances: 4, healthChecks })],
       untilMs: 42_000,
     })
+    const { timesMs } = at(0).trace.series.get('app/marathon//web')
+    expect(timesMs.filter((ms) => ms > 10_000 && ms < 33_000).length).toBeGreaterThan(500)
     const progress = [20_000, 41_000, 20_000].map((ms) => newestLaunch(at(ms), () => true).progress)
     expect(progress).toEqual(['underWay', 'done', 'underWay'])
   })
