@@ -18,7 +18,7 @@ export class StringTable {
   /** A table that starts with the strings of an earlier run. `takeNew` will not return them. */
   static continuing(texts: readonly string[]): StringTable {
     const table = new StringTable()
-    for (const text of texts) table.intern(text)
+    for (const text of texts) table.ids.set(text, table.append(text))
     table.firstNewId = texts.length
     return table
   }
