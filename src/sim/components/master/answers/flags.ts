@@ -16,7 +16,7 @@ function flagText(name: string, value: unknown): string | null {
   const separator = name === 'minAllocatableResources' ? '|' : ',' // Mesos separates alternative minimums with `|`.
   if (Array.isArray(value)) return value.length === 0 ? null : value.join(separator)
   if (name.endsWith('Ms')) return durationText(value as number)
-  return name === 'recoveryAgentRemovalLimit' ? `${(value as number) * 100}%` : String(value)
+  return name === 'recoveryAgentRemovalLimit' ? `${Number((Number(value) * 100).toFixed(6))}%` : String(value)
 }
 
 /** `GET /flags`. */
