@@ -1,6 +1,6 @@
 /**
  * Designs the agents for the suggested fix "add an agent", so that all waiting instances have room. A `document` is a
- * scenario's JSON as the user writes it, and `scenario` its parsed form. A `demand` is what an instance needs.
+ * scenario's JSON as the user writes it, and `scenario` its parsed form. A `demand` is resources and constraints.
  */
 import { type PreparedConstraint, fieldAttribute, type Site } from '#model/marathon/constraints.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
@@ -39,18 +39,20 @@ export interface Shortage {
 /** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
 export function designAgent(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
   const perAgent = instancesPerAgent(shortage)
-  const demand = demandOfMany(shortage.demand, perAgent)
+  const demandPerAgent = demandOfMany(shortage.demand, perAgent)
   const count = Math.ceil(shortage.missing / perAgent)
-  const countField = count === 1 ? {} : { count }
   const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
   for (const agentDocument of document.agents) {
     // An entry with a `count` expands to the agents `<id>-1`, `<id>-2` and so on.
     const existing = specs.get(agentDocument.id) ?? specs.get(`${agentDocument.id}-1`)
-    if (!existing || !copyFits(shortage, demand, existing, scenario)) continue
-    const agent = { id: nextAgentId(scenario, count), ...countField, ...copyableFields(agentDocument) }
+    if (!existing || !copyFits(shortage, demandPerAgent, existing, scenario)) continue
+    const agent = { id: nextAgentId(scenario, count), ...(count !== 1 && { count }), ...copyableFields(agentDocument) }
     return { agent, does: 'addAgentLike', facts: { agent: existing.id, count } }
   }
-  const traits = traitsFor(shortage, scenario)
+  return customAgent(demandPerAgent, traitsFor(shortage, scenario), count, scenario)
+}
+
+function customAgent(demand: Demand, traits: Traits, count: number, scenario: Scenario): NewAgent {
   const { attributes, domain, hostname, role } = traits
   const scalars = scalarsFor(demand, scenario.agents[0])
   const disks = demand.disks.map(({ type, size }, index) => `disk[${type.toUpperCase()}:/dcos/volume${index}]:${size}`)
@@ -59,7 +61,7 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
   const resources = role ? unreserved.map((text) => text.replace(/^\w+/, (name) => `${name}(${role})`)) : unreserved
   const agent = {
     ...identityOf(scenario, count, hostname),
-    ...countField,
+    ...(count !== 1 && { count }),
     resources: resources.join(';'),
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
@@ -133,7 +135,7 @@ function copyFits({ placed, roles }: Shortage, demand: Demand, agent: AgentSpec,
   // An agent with GPUs that the app does not need, or in another region, might not be offered, so it is ruled out.
   const strict = { ...demand, avoidsGpuAgents: demand.scalars.gpus === 0, staysInRegion: true }
   const mastersRegion = scenario.master.domain?.region ?? null
-  const hosts = hostnamesAt(scenario, Infinity)
+  const hosts = hostnamesAt(scenario, Infinity) // All hosts that ever join the cluster.
   const site = { ...siteOf(agent), hostname: NEW_VALUE }
   const free = allocatableToRoles(roles, agent.resources)
   return misfitsOf(strict, free, { site, placed, hosts, mastersRegion }).length === 0

@@ -1,10 +1,13 @@
-/** `window.mesoscope` on the landing page (the story). Calls that change the run open the full simulator (the lab). */
+/**
+ * The scripting API `window.mesoscope` on the landing page (the story). Calls that change the run open the full
+ * simulator (the lab), which then replaces these functions with its own. A `record` is an index in the run's trace.
+ */
 import { jsonLine } from '#model/trace/decode.ts'
 import type { PageApi, PageState } from '#store/api/pageApi.ts'
 import type { StoryPage } from './storyPage.ts'
 
 function stateOf({ run, state, narrated, words }: StoryPage): PageState {
-  const message = narrated[state.n - 1]
+  const message = narrated[state.n - 1] // `n` counts the story's steps from 1.
   // Position in the run's event log: the current message's delivery, or its sending while it is animated.
   const record = message && !state.isMoving ? message.delivered : (message?.sent ?? -1)
   return {
