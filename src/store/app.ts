@@ -17,6 +17,7 @@ import { makeOpenPanels, type OpenPanelsStore } from './session/openPanels.ts'
 export interface App {
   readonly store: SessionStore
   readonly panels: OpenPanelsStore
+  /** What is emphasized in all views, such as the selected app. */
   readonly highlight: HighlightStore
   /** The changes that the UI may make to the session. */
   readonly intents: Intents
@@ -52,7 +53,7 @@ function initialSession(browser: BrowserEnvironment): Session {
   const embed = new URLSearchParams(browser.window.location.search).get('embed') === '1'
   const figure = preferredFigure(browser.storage, embed)
   return {
-    branches: {},
+    branches: {}, // The variants of the scenario. `current` is the id of the one that is shown.
     branchIds: [],
     current: '',
     cursor: START_CURSOR,
@@ -63,8 +64,8 @@ function initialSession(browser: BrowserEnvironment): Session {
     selection: null,
     lang,
     settings,
-    base: null,
-    workspace: '',
+    base: null, // The id of the built-in scenario that is open.
+    workspace: '', // The id under which the user's work is stored.
     drafts: {},
     embed,
     notices: [],
@@ -81,6 +82,7 @@ export function makeApp(browser: BrowserEnvironment): App {
   const intents = makeIntents(writer)
   const persistence = makePersistence(writer, panels, browser)
   const openLesson: Opener['openLesson'] = (link, positionReached) => {
+    // The lesson code is downloaded only if the link has a lesson (formerly a `briefing`), or replaces an open one.
     const startsOrEndsLesson = Boolean(link.lesson ?? link.briefing ?? panels.getState().lesson)
     if (startsOrEndsLesson)
       void import('./links/lessonLink.ts').then((code) => code.playLinkedLesson(app, link, positionReached))

@@ -1,4 +1,4 @@
-/** Checks a goal's rules, such as "add no agents": compares the learner's `run` with the unedited `original`. */
+/** Checks an exercise's rules, such as "add no agents": compares the learner's `run` with the unedited `original`. */
 import { assertNever } from '#base/assert.ts'
 import { asList, asObjects, listOf, sameJson } from '#base/json.ts'
 import type { AppSetting, Finding, GoalRule } from '#model/lesson/goal.ts'
@@ -43,14 +43,16 @@ function agentSizes({ agents, actions }: Scenario): readonly { id: string; resou
 }
 
 function addedOrEnlargedAgent(scenario: Scenario, original: Scenario): Finding | null {
-  const allowed = agentSizes(original)
-  const grown = agentSizes(scenario).find(({ id, resources }) => {
+  const originalSizes = agentSizes(original)
+  const offender = agentSizes(scenario).find(({ id, resources }) => {
     const amounts = quantities(resources)
     const fits = (size: Resources): boolean =>
       SCALARS.every((name) => (amounts.get(name) ?? 0) <= (quantities(size).get(name) ?? 0))
-    return !allowed.some((limit) => limit.id === id && fits(limit.resources))
+    return !originalSizes.some((limit) => limit.id === id && fits(limit.resources))
   })
-  return grown ? { is: allowed.some(({ id }) => id === grown.id) ? 'changed' : 'added', name: grown.id } : null
+  return offender
+    ? { is: originalSizes.some(({ id }) => id === offender.id) ? 'changed' : 'added', name: offender.id }
+    : null
 }
 
 const countOf = (list: unknown): number => asList(list).length
@@ -79,7 +81,7 @@ const KEEPS_SETTING: Readonly<Record<AppSetting, (app: JsonDocument, original: J
   constraints: (app, original) => sameJson(canonicalList(app['constraints']), canonicalList(original['constraints'])),
 }
 
-/** Each edited version must keep the setting of some original version, and the last must keep that of the last. */
+/** Each version of the app must keep the setting of some original version; the final one, that of the final one. */
 function changedSetting(app: string, setting: AppSetting, run: JudgedRun, original: JudgedRun): Finding | null {
   const versions = appVersions(run, app).map(({ definition }) => definition)
   const originals = appVersions(original, app).map(({ definition }) => definition)
@@ -88,8 +90,8 @@ function changedSetting(app: string, setting: AppSetting, run: JudgedRun, origin
   const keeps = KEEPS_SETTING[setting]
   const isKept = keeps(last, lastOriginal) && versions.every((edited) => originals.some((old) => keeps(edited, old)))
   if (!isKept) return { is: 'changed', name: app }
-  const isUnguarded = setting === 'healthChecks' && killingCheckCount(last) < killingCheckCount(lastOriginal)
-  return isUnguarded ? { is: 'unguarded', name: app } : null
+  const hasFewerKillingChecks = setting === 'healthChecks' && killingCheckCount(last) < killingCheckCount(lastOriginal)
+  return hasFewerKillingChecks ? { is: 'unguarded', name: app } : null
 }
 
 function changedQuota(scenario: Scenario, original: Scenario): Finding | null {

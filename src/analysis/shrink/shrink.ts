@@ -1,6 +1,6 @@
 /**
- * Reduces a scenario that the fuzzer or a sweep has found to a small one that still matches the same condition. It
- * greedily removes actions, frameworks and agents, and then bisects for the earliest end of the run.
+ * Reduces a scenario that matches a condition, such as a failure found by the fuzzer, to a small one that does too.
+ * It greedily removes actions, frameworks and agents, and then bisects for the earliest end of the run.
  */
 import { runToCompletion } from '#base/steps.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -20,14 +20,14 @@ type Shrinking = Generator<void, ScenarioDocument>
 
 /** Removes halves, then quarters, … then single entries, as long as the document still matches. */
 function* removeEntries(document: ScenarioDocument, key: (typeof LISTS)[number], stillMatches: Trial): Shrinking {
-  let best = document
-  const entryCount = (): number => best[key]?.length ?? 0
+  let smallest = document
+  const entryCount = (): number => smallest[key]?.length ?? 0
   for (let size = Math.max(1, Math.floor(entryCount() / 2)); size >= 1; size = Math.floor(size / 2))
     for (let from = entryCount() - size; from >= 0; from -= size) {
-      const smaller = { ...best, [key]: best[key]?.toSpliced(from, size) } as ScenarioDocument
-      if (yield* stillMatches(smaller)) best = smaller
+      const candidate = { ...smallest, [key]: smallest[key]?.toSpliced(from, size) } as ScenarioDocument
+      if (yield* stillMatches(candidate)) smallest = candidate
     }
-  return best
+  return smallest
 }
 
 function* bisectEnd(document: ScenarioDocument, stillMatches: Trial): Shrinking {
@@ -44,17 +44,17 @@ function* bisectEnd(document: ScenarioDocument, stillMatches: Trial): Shrinking 
 /** Shrinks in steps. The given document must match, and so does the result. */
 export function* shrinkInSteps(document: ScenarioDocument, stillMatches: Trial): Shrinking {
   let trials = 0
-  const matchesWithinBudget: Trial = function* (smaller) {
-    return (trials += 1) <= MAX_TRIALS && (yield* stillMatches(smaller))
+  const matchesWithinBudget: Trial = function* (candidate) {
+    return (trials += 1) <= MAX_TRIALS && (yield* stillMatches(candidate))
   }
-  let best = document
+  let smallest = document
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
-    const before = JSON.stringify(best)
-    for (const key of LISTS) best = yield* removeEntries(best, key, matchesWithinBudget)
-    best = yield* bisectEnd(best, matchesWithinBudget)
-    if (JSON.stringify(best) === before || trials >= MAX_TRIALS) break
+    const before = JSON.stringify(smallest)
+    for (const key of LISTS) smallest = yield* removeEntries(smallest, key, matchesWithinBudget)
+    smallest = yield* bisectEnd(smallest, matchesWithinBudget)
+    if (JSON.stringify(smallest) === before || trials >= MAX_TRIALS) break
   }
-  return best
+  return smallest
 }
 
 /** Like `shrinkInSteps`, without pauses. */
@@ -62,9 +62,9 @@ export function shrink(
   document: ScenarioDocument,
   stillMatches: (document: ScenarioDocument) => boolean,
 ): ScenarioDocument {
-  const steps = shrinkInSteps(document, function* (smaller) {
-    yield
-    return stillMatches(smaller)
+  const steps = shrinkInSteps(document, function* (candidate) {
+    yield // A `Trial` must be a generator, although this one has no need to pause.
+    return stillMatches(candidate)
   })
   return runToCompletion(steps)
 }

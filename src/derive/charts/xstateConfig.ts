@@ -10,24 +10,28 @@ function withoutEmpty(config: Config): Config {
   return Object.fromEntries(Object.entries(config).filter(([, value]) => !isEmpty(value)))
 }
 
-/** In XState's ids a dot separates states. */
-function idOf({ machine }: ChartPicture): string {
+/** Dots in the machine's name are replaced, because XState would read them as a path of states. */
+function machineIdOf({ machine }: ChartPicture): string {
   return machine.replaceAll('.', '-')
 }
 
 function transitionConfig(picture: ChartPicture, { to, guard, actions, reenter }: PictureTransition): Config {
-  const target = to === null ? null : `#${[idOf(picture), to].filter((part) => part !== '').join('.')}`
+  // `#machine.a.b` names a state by its path, and `#machine` the root, whose path is ''.
+  const target = to === null ? null : `#${[machineIdOf(picture), to].filter((part) => part !== '').join('.')}`
   return withoutEmpty({ target, guard, actions, reenter })
 }
 
 /** The states that a machine enters when it starts, if no guard holds. */
-function enteredFirst({ states, transitions }: ChartPicture): ReadonlySet<string> {
+function pathsEnteredAtStart({ states, transitions }: ChartPicture): ReadonlySet<string> {
   // Starts at the root, whose path is ''. The loop also visits the paths that it adds.
   const entered = new Set([''])
   for (const path of entered) {
     const state = states.find((one) => one.path === path)
-    const onward = transitions.find(({ from, kind, guard }) => from === path && kind === 'always' && guard === null)
-    for (const next of [state?.initial, state?.parent, onward?.to]) if (typeof next === 'string') entered.add(next)
+    const unguardedAlways = transitions.find(
+      ({ from, kind, guard }) => from === path && kind === 'always' && guard === null,
+    )
+    for (const next of [state?.initial, state?.parent, unguardedAlways?.to])
+      if (typeof next === 'string') entered.add(next)
   }
   return entered
 }
@@ -39,7 +43,7 @@ function enteredFirst({ states, transitions }: ChartPicture): ReadonlySet<string
 function runnableWithoutCode(picture: ChartPicture, transition: PictureTransition): PictureTransition {
   const { kind, guard, from, delay } = transition
   if (typeof delay === 'string') return { ...transition, kind: 'event', event: `after ${delay}` }
-  if (kind !== 'always' || guard === null || !enteredFirst(picture).has(from)) return transition
+  if (kind !== 'always' || guard === null || !pathsEnteredAtStart(picture).has(from)) return transition
   return { ...transition, kind: 'event', event: `when ${guard}`, guard: null }
 }
 
@@ -69,5 +73,5 @@ function stateConfig(picture: ChartPicture, state: PictureState): Config {
 /** Guards and actions appear by name; `machine.provide` gives them their code. */
 export function xstateConfig(picture: ChartPicture): Config {
   const [root] = picture.states
-  return { id: idOf(picture), ...(root ? stateConfig(picture, root) : {}) }
+  return { id: machineIdOf(picture), ...(root ? stateConfig(picture, root) : {}) }
 }

@@ -1,7 +1,7 @@
 /**
  * Splits the wait before a task's launch into backoff and waiting for an offer. Ordinals are indexes of trace records,
  * and `launchStart` is the launch's first record. A scheduler records snapshots (points) of each app in a time series;
- * `readAppSummary` reads the scalar fields of one.
+ * `readAppSummary` reads one. A task's workload is its app or job, and an `Owner` has the ids of framework and app.
  */
 import { readAppSummary } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
@@ -19,7 +19,7 @@ type Interval = Pick<Phase, 'fromMs' | 'toMs'>
 export const MAX_CHANGES_READ = 200
 /** Only the last few phases before a launch are shown. */
 const MAX_PHASES = 4
-/** A shorter wait for an offer before a backoff is shown as part of that backoff. */
+/** A wait for an offer that is shorter than this is shown as part of the backoff that follows it. */
 const MIN_OFFER_WAIT_MS = 100
 
 export function phaseStartsBeforeLaunch(moment: TraceMoment, task: Task, launchStart: Cursor): PhaseStart[] {
@@ -33,7 +33,7 @@ export function phaseStartsBeforeLaunch(moment: TraceMoment, task: Task, launchS
 /** Virtual ms since which the scheduler wanted to launch the task; null if the trace does not record that. */
 function wantedSinceMs(moment: TraceMoment, task: Task, owner: Owner, launchOrdinal: number): number | null {
   const { trace } = moment
-  if (task.workload.kind === 'tasks') return null // An outside scheduler, whose intentions are unknown.
+  if (task.workload.kind === 'tasks') return null // Its scheduler is not simulated, so we cannot know.
   if (task.workload.kind === 'job') return jobGrewAtMs(task, launchOrdinal)
   // A Marathon instance waits from its state `Scheduled`; otherwise we use the app's time in the launch queue.
   const stateMachine = `${owner.framework}/instance:${task.instance}`
@@ -60,9 +60,9 @@ function queuedSinceMs({ trace }: TraceMoment, { framework, app }: Owner, ordina
 /** Virtual ms at which the previous task of the same instance ended; 0 if there was none. */
 function previousTaskEndMs(task: Task, launchOrdinal: number): number {
   const earlier = tasksUntil(task.workload, launchOrdinal - 1)
-  const isPrevious = ({ instance, steps }: Task): boolean =>
+  const isEndedTaskOfInstance = ({ instance, steps }: Task): boolean =>
     instance === task.instance && stepAt(steps, launchOrdinal)?.state === 'ended'
-  return stepAt(earlier.findLast(isPrevious)?.steps ?? [], launchOrdinal)?.atMs ?? 0
+  return stepAt(earlier.findLast(isEndedTaskOfInstance)?.steps ?? [], launchOrdinal)?.atMs ?? 0
 }
 
 /** The app's launch delays (Marathon's backoff) between `waitStartMs` and the launch, at most one for each snapshot. */
@@ -70,8 +70,8 @@ function backoffsBefore({ trace }: TraceMoment, owner: Owner, waitStartMs: numbe
   const series = owner.app === null ? undefined : trace.series.get(appSeries(owner.framework, owner.app))
   if (!series) return []
   const last = trace.pointIndexAt(series, launchStart.ordinal)
-  const lastBeforeWanted = trace.pointIndexAt(series, trace.ordinalAt(waitStartMs - 1))
-  const first = Math.max(0, last - MAX_CHANGES_READ, lastBeforeWanted)
+  const lastBeforeWait = trace.pointIndexAt(series, trace.ordinalAt(waitStartMs - 1))
+  const first = Math.max(0, last - MAX_CHANGES_READ, lastBeforeWait)
   const backoffs: Interval[] = []
   for (let index = first; index <= last; index += 1) {
     const fromMs = Math.max(waitStartMs, series.timesMs[index] as number)

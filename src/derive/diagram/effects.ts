@@ -3,8 +3,8 @@
  * event is a trace record that makes a component run: a message's arrival or loss, a fired timer, a broken connection,
  * a user's action or a restart. Records are passed by index.
  *
- * `depth` is the zoom level. The lowest, `messages`, hides short timers and calls within a program, so their effects
- * count as the event's own. There, an offer's arrival at Marathon has two effects, a state change and a message:
+ * `depth` is the level of detail: `messages`, `inside` or `wire`. The lowest hides short timers and calls within a
+ * program, so their effects count as the event's own. There, an offer's arrival at Marathon has two effects:
  *
  *     ResourceOffersMessage → resourceOffers() → state "instance provisioned"
  *                                              → acceptOffers() → sent ACCEPT
@@ -119,7 +119,7 @@ function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
   return arrivesAtOnce && run.isInternalCall(sent) && run.messageTypeOf(sent).depth > depth
 }
 
-/** Whether a fired timer is too short for a row. The deepest zoom level, `wire`, hides only timers of 0 ms. */
+/** Whether a fired timer is too short for a row. The greatest depth, `wire`, hides only timers of 0 ms. */
 export function isHiddenTimer(run: RunIndex, fired: number, depth: Depth): boolean {
   const armed = run.causeOf(fired)
   const isShort = run.shortTimerFirings.get(armed) === fired
@@ -127,14 +127,14 @@ export function isHiddenTimer(run: RunIndex, fired: number, depth: Depth): boole
 }
 
 /** Whether a record is the loss of the message that the record before it sent. */
-function isLostOnSending(run: RunIndex, i: number): boolean {
-  return run.trace.type[i] === RECORD.lost && run.sentRecordOf(i) === i - 1
+function isLostOnSending(run: RunIndex, record: number): boolean {
+  return run.trace.type[record] === RECORD.lost && run.sentRecordOf(record) === record - 1
 }
 
-/** The `state` records that the row of a record caused in its receiver, hidden calls included. */
+/** The state changes caused by the event whose row shows `record`, such as those in the receiver of a message. */
 export function statesCausedBy(trace: TraceStore, scenario: Scenario, record: number): readonly number[] {
   const run = runIndex(trace, scenario)
+  // `wire` hides the least, so it gives the nearest event. `messages` then adds the effects of the calls that follow.
   const nearestEvent = rowEventOf(run, record, DEPTH.wire)
-  // We collect at the lowest zoom level, because there the effects of calls within the receiver count too.
   return effectsOf(run, nearestEvent, DEPTH.messages).states
 }

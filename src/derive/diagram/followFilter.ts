@@ -1,6 +1,6 @@
 /**
  * Implements the diagram's Follow filter, which shows only the messages about one app or one instance of it. An owner
- * is an app, or a whole framework if `app` is null. `sent` is the index of the trace record that sends a message.
+ * is an app, or a whole framework if `app` is null. `sentOrdinal` is the index of the record that sends a message.
  * A `TraceParticipant` is a sender, receiver or state machine; its `role` is its kind of component, not a Mesos role.
  */
 import { baseComponentOf } from '#model/roles.ts'
@@ -34,6 +34,7 @@ export class FollowFilter {
   private followsInstance(id: string): boolean {
     if (this.instance !== null) return id === this.instance
     const owner = knownInstances(this.run.trace).byId.get(id)?.owner
+    // If the instance is not known yet, we read its app from its id.
     return ownerIncludes(this.owner, owner ?? { framework: this.owner.framework, app: appOfId(id) })
   }
 
@@ -42,7 +43,7 @@ export class FollowFilter {
   }
 
   private isOtherFramework({ framework }: TraceParticipant): boolean {
-    return framework !== null && framework !== baseComponentOf(this.owner.framework)
+    return framework !== null && framework !== baseComponentOf(this.owner.framework) // `marathon~2` → `marathon`
   }
 
   /** Whether a participant is an agent, or its status update manager, that got no task of the followed instance. */
@@ -51,10 +52,11 @@ export class FollowFilter {
     const { trace } = this.run
     const tasks = knownInstances(trace).byId.get(this.instance)?.tasks ?? []
     const agentOf = (task: Series) => trace.pointMember(task, 0, 'agent') // From the task's first snapshot.
-    return !tasks.some((task) => agentOf(task) === participant.program)
+    const agentId = participant.program
+    return !tasks.some((task) => agentOf(task) === agentId)
   }
 
-  /** Whether the machine of a `state` or `timer` record concerns the followed instance or app. */
+  /** Whether the state machine of a `state` or `timer` record concerns the followed instance or app. */
   acceptsParticipant(participant: TraceParticipant): boolean {
     if (this.isOtherFramework(participant)) return false
     const { instance, key } = participant
@@ -65,18 +67,18 @@ export class FollowFilter {
   }
 
   /** Rejects other frameworks' messages. Then decides by the instances named, or else by the agent or the app. */
-  acceptsMessage(sent: number): boolean {
+  acceptsMessage(sentOrdinal: number): boolean {
     const { run, owner } = this
-    const [from, to] = [run.from(sent), run.to(sent)]
+    const [from, to] = [run.from(sentOrdinal), run.to(sentOrdinal)]
     if (this.isOtherFramework(from) || this.isOtherFramework(to)) return false
-    const instances = instancesInMessage(run, sent)
+    const instances = instancesInMessage(run, sentOrdinal)
     if (instances.length > 0) return instances.some((id) => this.followsInstance(id))
     // The allocator sends all offers to the master, so only the body tells which framework they are for.
-    if (from.role === 'allocator') return mentions(run.trace, sent, owner.framework)
+    if (from.role === 'allocator') return mentions(run.trace, sentOrdinal, owner.framework)
     const isApiMessage = from.role === 'client' || to.role === 'client'
     if (!isApiMessage) return !this.isOtherAgent(from) && !this.isOtherAgent(to)
     // A request, response or event that names no app may concern any, so it passes.
-    const apps = appNamesIn(run.trace, sent).filter((name) => findApp(run, owner.framework, name))
+    const apps = appNamesIn(run.trace, sentOrdinal).filter((name) => findApp(run, owner.framework, name))
     return apps.length === 0 || apps.some((name) => this.followsApp(name))
   }
 }

@@ -3,7 +3,7 @@
  * change that the row caused: the row of an ACCEPT, for example, gets "task staging" on the master's lane.
  *
  * A row is either a message with hops (arrows), or a note that stands on one `lane`. It summarizes the trace records
- * whose indexes are in `records`. `run` is an index of the trace, and `cursor` is the last record that the user sees.
+ * whose indexes are in `records`. `run` looks up records, and `cursor` is the last record that the user sees.
  */
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { appOfId } from '#model/taskOwner.ts'
@@ -30,7 +30,7 @@ const SAMPLE_SIZE = 40
 export function withMarks(context: OverviewDiagramContext, row: DiagramRow): DiagramRow {
   const stateRecords = stateChangesOf(context, row).filter((record) => record <= context.cursor)
   if (row.shape !== 'status') return { ...row, marks: marksOf(context, row, stateRecords) }
-  // A status update can cause a newer state than the one in its label, so the label and the marks must be reconciled.
+  // A status update can cause a newer state than the one in its label, so we make label and marks agree.
   const { labels, recordsToMark } = reconcileStatusRow(context, row, sampledMessages(context, row), stateRecords)
   return { ...row, ...labels, marks: marksOf(context, row, recordsToMark) }
 }
@@ -73,7 +73,7 @@ function marksOf(
   return chooseStateMarks(run, words, stateRecords, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
 }
 
-/** The state machine of a task or an executor names its app instance, whose id contains the app's. */
+/** The state machine of a task or an executor has the id of its `instance`, from which we read the app. */
 function belongsToOtherApp({ instance }: TraceParticipant, rowApp: OverviewDiagramContext['app']): boolean {
   const machineApp = instance && appOfId(instance)
   if (!machineApp || !rowApp) return false

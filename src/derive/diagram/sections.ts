@@ -34,7 +34,7 @@ import { sectionRows } from './sectionRows.ts'
 
 export interface Section {
   readonly chapter: ChapterStart
-  /** Index after the section's last record; Infinity if no later chapter ends the section so far. */
+  /** Ordinal after the section's last record; Infinity if no later chapter ends the section so far. */
   readonly end: number
   readonly follow: Follow
 }
@@ -75,10 +75,10 @@ export class Sections {
   }
 
   /** The section to show at a record: that of the newest chapter that concerns what the user follows. */
-  at(record: number): Section | null {
+  at(ordinal: number): Section | null {
     const { chapters, pinnedSection: pinned } = this
-    if (pinned && record >= pinned.chapter.visibleFromOrdinal && record < pinned.end) return pinned
-    const hasBegun = (i: number): boolean => (chapters[i] as ChapterStart).visibleFromOrdinal <= record
+    if (pinned && ordinal >= pinned.chapter.visibleFromOrdinal && ordinal < pinned.end) return pinned
+    const hasBegun = (i: number): boolean => (chapters[i] as ChapterStart).visibleFromOrdinal <= ordinal
     const begunCount = partitionPoint(0, chapters.length, hasBegun)
     let index = Math.max(0, begunCount - 1)
     while (index > 0 && !isRelevantTo(this.chosenOwner, chapters[index] as ChapterStart)) index -= 1
@@ -86,9 +86,10 @@ export class Sections {
   }
 
   /** The first record after this one at which `at` gives another section. */
-  nextStart(record: number): number {
-    if (this.pinnedSection && this.at(record) === this.pinnedSection) return this.pinnedSection.end
-    const beginsLater = (next: ChapterStart) => next.visibleFromOrdinal > record && isRelevantTo(this.chosenOwner, next)
+  nextStart(ordinal: number): number {
+    if (this.pinnedSection && this.at(ordinal) === this.pinnedSection) return this.pinnedSection.end
+    const beginsLater = (next: ChapterStart) =>
+      next.visibleFromOrdinal > ordinal && isRelevantTo(this.chosenOwner, next)
     return this.chapters.find(beginsLater)?.visibleFromOrdinal ?? Infinity
   }
 
@@ -99,8 +100,8 @@ export class Sections {
   }
 
   /** The list of rows that shows a record. */
-  rowListAt(record: number): RowList | null {
-    const section = this.at(record)
+  rowListAt(ordinal: number): RowList | null {
+    const section = this.at(ordinal)
     return section && this.rowListOf(section)
   }
 
@@ -130,13 +131,13 @@ export class Sections {
     return this.chapters[next]?.visibleFromOrdinal ?? Infinity
   }
 
-  /** Rule 3: a section follows everything, unless that would bury or cut off the first launch of its chapter. */
+  /** Rule 3: a section follows everything, unless its first launch would be hard to find or lie past its end. */
   private defaultFollow(index: number): Follow {
     const { owner, firstOrdinal } = this.chapters[index] as ChapterStart
     if (!owner) return EVERYTHING
     const instances = knownInstances(this.run.trace)
-    const firstLaunchBefore = (end: number) => instances.launchedIn(firstOrdinal, end, { owner, limit: 1 })[0]
-    const firstInstance = firstLaunchBefore(this.endOf(index, owner))
+    const firstInstanceBefore = (end: number) => instances.launchedIn(firstOrdinal, end, { owner, limit: 1 })[0]
+    const firstInstance = firstInstanceBefore(this.endOf(index, owner))
     if (!firstInstance) return EVERYTHING
 
     // The deeper zoom levels add the calls inside each program, and so show only one instance at a time.
@@ -146,7 +147,7 @@ export class Sections {
 
     // If /db's chapter begins before /web has launched anything, only a section that follows /web reaches that launch.
     const nextChapterStart = this.endOf(index, null)
-    const isLaunchCutOff = !firstLaunchBefore(nextChapterStart)
+    const isLaunchCutOff = !firstInstanceBefore(nextChapterStart)
     return isLaunchCutOff ? { kind: 'app', owner } : EVERYTHING
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Follows the real processes of tasks while a trace is read, so that the history can tell where the master is wrong: a
- * task may be dead while the master has it as running, and the other way round. Results go to `tracked.known`.
+ * task may be dead while the master has it as running, and the other way round. A task's `known` holds what the
+ * trace has told about it so far, and this file writes the state of the process there. `log` has the current time.
  */
 import type { ComponentWriter } from './components.ts'
 import type { Frameworks, TrackedTask } from './frameworks.ts'
@@ -21,7 +22,7 @@ export class ProcessTracker {
   private readonly log: HistoryLog
   private readonly components: ComponentWriter
   private readonly frameworks: Frameworks
-  private readonly onChange: (tracked: TrackedTask) => void
+  private readonly onTaskChanged: (tracked: TrackedTask) => void
   /** Task ids of processes that started before the master knew their task, as in an imported cluster. */
   private readonly unclaimedTaskIds = new Set<string>()
   /** The times of the exits whose status update may still be on its way to the master, oldest first. */
@@ -31,12 +32,12 @@ export class ProcessTracker {
     log: HistoryLog,
     components: ComponentWriter,
     frameworks: Frameworks,
-    onChange: (tracked: TrackedTask) => void,
+    onTaskChanged: (tracked: TrackedTask) => void,
   ) {
     this.log = log
     this.components = components
     this.frameworks = frameworks
-    this.onChange = onChange
+    this.onTaskChanged = onTaskChanged
   }
 
   /** Returns the process of a task that the master has just heard of, and takes it off the unclaimed ones. */
@@ -72,15 +73,16 @@ export class ProcessTracker {
   /** Marks the tasks that the master still has as running although their processes ended a while ago. */
   onTimePassed(): void {
     for (const [tracked, exitMs] of this.recentExitMsByTask) {
-      if (this.log.atMs - exitMs <= IN_FLIGHT_MS) return
+      if (this.log.atMs - exitMs <= IN_FLIGHT_MS) return // The remaining exits are even more recent.
       this.recentExitMsByTask.delete(tracked)
       const { status, process } = tracked.known
       if (status !== 'TASK_RUNNING' || process.state !== 'dead') continue
       process.isUpdateOverdue = true
-      this.onChange(tracked)
+      this.onTaskChanged(tracked)
     }
   }
 
+  /** Searches the given framework, or else all, for a task with this id whose process matches. */
   private findTask(id: ProcessId, matches: (process: TaskProcess) => boolean): TrackedTask | undefined {
     return this.frameworks.find(id.framework, ({ tasks }) => {
       const tracked = tasks.get(id.taskId)
@@ -91,6 +93,6 @@ export class ProcessTracker {
   private setProcess(tracked: TrackedTask, process: TaskProcess): void {
     tracked.known.process = process
     this.log.processChanges.push({ ordinal: this.log.ordinal, task: tracked.task, isAlive: process.state === 'alive' })
-    this.onChange(tracked)
+    this.onTaskChanged(tracked)
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Divides a shortage (a period in which a workload has too few instances) into waits, one for each lasting cause. The
+ * Divides a shortage (a period in which an app or job lacks instances) into waits, one for each lasting cause. The
  * causes (`why`) come from samples, which are diagnoses at single moments. The waits cover the whole shortage:
  *
  *     samples   . A   A       A   B C   C       C
@@ -30,7 +30,7 @@ export class Shortage {
   private readonly sampler: CauseSampler
   private readonly detector: WaitDetector
   /** Samples are costly, so these two cache the results of `findMissedLastWait` and `finalSampleOf`. */
-  private missedLastWait?: DetectedWait | null
+  private missedLastWait?: DetectedWait | null // Undefined until we have searched.
   private readonly finalSamples = new Map<DetectedWait, CauseSample>()
 
   constructor(period: ShortagePeriod, sampler: CauseSampler) {
@@ -62,6 +62,7 @@ export class Shortage {
   private detectWaits(untilMs: number): DetectedWait[] {
     const { start } = this.period
     const normalLaunchMs = this.sampler.isLargeCluster ? LARGE_CLUSTER_LAUNCH_MS : LASTING_MS
+    // A shortage no longer than a normal launch needs no cause, so it is not sampled.
     if (untilMs - start.atMs > normalLaunchMs) this.detector.sampleUntil(untilMs)
     // After a rewind the detector is ahead of the cursor, so we hide what it has learnt from later samples.
     const waits = this.detector.waits.filter(({ knownAtMs }) => knownAtMs < untilMs)
@@ -75,18 +76,23 @@ export class Shortage {
    */
   private findMissedLastWait(lastDetected: DetectedWait | undefined, endMs: number): DetectedWait | null {
     const { sampler } = this
-    const oldSample = lastDetected && this.finalSampleOf(lastDetected, endMs)
-    if (!oldSample || sampler.isLargeCluster) return null
+    const oldCauseSample = lastDetected && this.finalSampleOf(lastDetected, endMs)
+    if (!oldCauseSample || sampler.isLargeCluster) return null
     const justBeforeEndMs = endMs - PRECISION_MS
-    const isTooShortForWait = justBeforeEndMs - oldSample.atMs <= LASTING_MS
+    const isTooShortForWait = justBeforeEndMs - oldCauseSample.atMs <= LASTING_MS
     if (isTooShortForWait) return null
     const sample = sampler.sampleAt(justBeforeEndMs)
-    const isNewLastingCause = sample.why !== null && sample.why !== oldSample.why && sampler.heldJustBefore(sample)
+    const isNewLastingCause = sample.why !== null && sample.why !== oldCauseSample.why && sampler.heldJustBefore(sample)
     if (!isNewLastingCause) return null
-    return { start: sampler.findEndOfCause(oldSample, sample), knownAtMs: endMs, why: sample.why, samples: [sample] }
+    return {
+      start: sampler.findEndOfCause(oldCauseSample, sample),
+      knownAtMs: endMs,
+      why: sample.why,
+      samples: [sample],
+    }
   }
 
-  /** The last moment at which the cause of a finished wait held; undefined for a wait without a cause. */
+  /** The last sample that still has the cause of a finished wait; undefined for a wait without a cause. */
   private finalSampleOf(wait: DetectedWait, endMs: number): CauseSample | undefined {
     const newest = wait.samples.at(-1)
     if (!newest || wait.why === null) return undefined

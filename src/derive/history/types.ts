@@ -15,7 +15,7 @@ export interface RecordStamp {
   readonly atMs: number
 }
 
-/** `job`: of a batch framework. `process`: of the BCS scheduler. `tasks`: of a scheduler with unknown intentions. */
+/** `job`: of a batch framework. `process`: an app of Tencent's BCS. `tasks`: all tasks of an external scheduler. */
 export type WorkloadKind = 'app' | 'pod' | 'job' | 'process' | 'tasks'
 
 /** An app, pod, job or process. One that is destroyed and submitted again stays the same workload. */
@@ -110,7 +110,7 @@ export interface TaskEnd {
   readonly message: string
 }
 
-/** The start or end of a task's process, whether or not the master hears of it. */
+/** The start or end of a task's Unix process, whether or not the master hears of it. */
 export interface ProcessChange {
   readonly ordinal: number
   readonly task: Task
@@ -135,7 +135,7 @@ export interface EndStep extends TaskStepBase {
 
 export type TaskStep = LiveStep | EndStep
 
-/** A task, from the ACCEPT that launches it. The lists of the history have it once the master has heard of it. */
+/** A task, from the ACCEPT that launches it. It is listed in `History.tasks` once the master has heard of it. */
 export interface Task {
   /** Mesos' task id. */
   readonly id: string
@@ -228,6 +228,7 @@ export interface History {
   readonly actions: readonly UserAction[]
   /** The allocator's runs. */
   readonly allocations: readonly RecordStamp[]
+  /** Which network links are cut, and when. */
   readonly links: Pick<CutLinks, 'cutAt' | 'directionAt' | 'waysCutAt'>
   /** By agent. */
   readonly maintenance: ReadonlyMap<string, readonly MaintenanceStep[]>

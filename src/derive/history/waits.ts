@@ -9,7 +9,8 @@
  *     waitCauseAt                            C
  *
  * A wait is returned as a `Span`, which has its times, and is `open` if it still lasts at the cursor. The span's `step`
- * is the `Wait` itself: the cause (`why`, null in a normal launch), its details (`facts`), and `diagnosedAt`.
+ * is the `Wait` itself: the cause (`why`, null in a normal launch), its details (`facts`), and the moment of its sample
+ * (`diagnosedAt`). A moment is a time in ms (`at` or `atMs`) and an `ordinal`, the index of a trace record.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -32,7 +33,7 @@ interface WaitCache {
   /** All shortages in the trace so far. */
   readonly shortages: Shortage[]
   /** The waits of the shortages that are over, under the same indexes. */
-  readonly finalWaits: (readonly Span<Wait>[])[]
+  readonly endedShortageWaits: (readonly Span<Wait>[])[]
   /** The last result of `sampleAtCursor`. */
   cursorSample: CauseSample | null
 }
@@ -50,26 +51,26 @@ export function lastingWaitsOf(cursor: TraceMoment, workload: Workload): readonl
 /** As `lastingWaitsOf`, but an open wait has the cause at the cursor, however new that cause is. */
 export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
   const waits = lastingWaitsOf(cursor, workload)
-  const ongoing = ongoingWait(waits)
-  if (!ongoing) return waits
-  const isUpToDate = ongoing.step.diagnosedAt.atMs >= cursor.at
+  const openWait = openWaitWithCause(waits)
+  if (!openWait) return waits
+  const isUpToDate = openWait.step.diagnosedAt.atMs >= cursor.at
   if (isUpToDate) return waits
   const cache = updatedCache(cursor, workload)
   const sample = sampleAtCursor(cache, cursor, workload)
-  return [...waits.slice(0, -1), ...refreshOpenWait(ongoing, sample, cache.sampler)]
+  return [...waits.slice(0, -1), ...refreshOpenWait(openWait, sample, cache.sampler)]
 }
 
 /** The cause for which a workload waits at the cursor; null if it has none. */
 export function waitCauseAt(cursor: TraceMoment, workload: Workload): Diagnosis | null {
   const cache = updatedCache(cursor, workload)
   // A large cluster may have hundreds of launches under way, so we diagnose only those that have a lasting cause.
-  if (cache.sampler.isLargeCluster) return ongoingWait(waitsOf(cursor, workload))?.step ?? null
+  if (cache.sampler.isLargeCluster) return openWaitWithCause(waitsOf(cursor, workload))?.step ?? null
   const sample = sampleAtCursor(cache, cursor, workload)
   return sample.why ? sample : null
 }
 
 /** The last wait, if it still lasts at the cursor and has a cause. */
-function ongoingWait(waits: readonly Span<Wait>[]): Span<Wait> | null {
+function openWaitWithCause(waits: readonly Span<Wait>[]): Span<Wait> | null {
   const last = waits.at(-1)
   return last?.open && last.step.why !== null ? last : null
 }
@@ -80,7 +81,7 @@ function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
     // With 300 agents, samples are three times as far apart as in a small cluster.
     const intervalFactor = Math.max(1, Math.ceil(cursor.scenario.agents.length / SMALL_CLUSTER_AGENTS))
     const sampler = new CauseSampler(cursor, workload, intervalFactor)
-    return { sampler, shortages: [], finalWaits: [], cursorSample: null }
+    return { sampler, shortages: [], endedShortageWaits: [], cursorSample: null }
   })
   // The sampler's scenario may be outdated, because a live session makes a new one whenever it adds an action.
   cache.sampler.scenario = cursor.scenario
@@ -89,16 +90,18 @@ function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
   return cache
 }
 
-function shortageWaits({ shortages, finalWaits }: WaitCache, cursor: TraceMoment): Span<Wait>[] {
+function shortageWaits({ shortages, endedShortageWaits }: WaitCache, cursor: TraceMoment): Span<Wait>[] {
   const begun = shortages.filter(({ period }) => period.start.ordinal <= cursor.ordinal)
   // Only the last shortage may still go on at the cursor, so the waits of the others are cached.
-  const ended = begun.slice(0, -1).flatMap((shortage, index) => (finalWaits[index] ??= shortage.waitsUntil(cursor)))
+  const ended = begun
+    .slice(0, -1)
+    .flatMap((shortage, index) => (endedShortageWaits[index] ??= shortage.waitsUntil(cursor)))
   return [...ended, ...(begun.at(-1)?.waitsUntil(cursor) ?? [])]
 }
 
 function sampleAtCursor(cache: WaitCache, cursor: TraceMoment, workload: Workload): CauseSample {
   const atMs = cache.sampler.isLargeCluster ? roundedSampleTime(cursor, workload) : cursor.at
-  // An ordinal is the index of a trace record, of which one millisecond can have many.
+  // One millisecond can have many records, so at the time of the cursor we must use its own record.
   const ordinal = atMs === cursor.at ? cursor.ordinal : cursor.trace.ordinalAt(atMs)
   if (cache.cursorSample?.ordinal !== ordinal || cache.cursorSample.atMs !== atMs)
     cache.cursorSample = cache.sampler.sampleAt(atMs, ordinal)

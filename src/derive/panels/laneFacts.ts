@@ -25,11 +25,12 @@ type Run = Pick<TraceMoment, 'trace' | 'scenario'>
 /** Each agent has a time series in the trace, which has this value while the agent is active. */
 const ACTIVE = 1
 
+const countAtMost = (ascending: readonly number[], limit: number): number => lastAtMost(ascending, limit) + 1
+
 export function laneFacts(run: Run, ordinal: number): LaneFacts {
   const { joins, leaves } = agentChanges(run.trace)
-  const countSoFar = (ordinals: number[]): number => lastAtMost(ordinals, ordinal) + 1
   return {
-    agents: countSoFar(joins) - countSoFar(leaves),
+    agents: countAtMost(joins, ordinal) - countAtMost(leaves, ordinal),
     ...taskCountsAt(historyOf(run), ordinal),
     ...downAt(run, ordinal),
   }
@@ -66,7 +67,7 @@ const agentChanges = memoizePerTrace((trace) => {
   function grow(): void {
     if (pointsRead === trace.pointCount) return
     for (const { points, ordinals, values } of seriesIndex(trace).withTopic('agent')) {
-      const firstUnread = lastAtMost(points, pointsRead - 1) + 1
+      const firstUnread = countAtMost(points, pointsRead - 1)
       for (let index = firstUnread; index < points.length; index += 1) {
         const [wasActive, isActive] = [values[index - 1] === ACTIVE, values[index] === ACTIVE]
         if (isActive && !wasActive) joins.push(ordinals[index] as number)

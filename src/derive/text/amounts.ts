@@ -58,14 +58,16 @@ export function partOfTotalText(words: AmountWords, resource: string, part: numb
   })
 }
 
+/** What may follow a resource's name: `(role)`, `{REV}` or `[volume]`. Port ranges, after the colon, do not match. */
+const QUALIFIERS = /\([^)]*\)|\{[^}]*\}|(?<!:)\[[^\]]*\](?=:)/g
+
 /** `cpus(web):1;mem:128;ports:[31000-31001]` becomes `1 CPU, 128 MB, ports 31000-31001`. */
 export function resourcesText(words: AmountWords, resources: string): string {
   const parts = resources
     .split(';')
     .filter((part) => part !== '')
     .map((part) => {
-      // Drop roles, reservations and volumes, which stand in brackets before the colon; then split at that colon.
-      const [name = '', value = ''] = part.replace(/\([^)]*\)|\{[^}]*\}|(?<!:)\[[^\]]*\](?=:)/g, '').split(/:(.*)/)
+      const [name = '', value = ''] = part.replace(QUALIFIERS, '').split(/:(.*)/) // Splits at the first colon.
       if (name !== 'ports') return /^[\d.]+$/.test(value) ? amountText(words, name, Number(value)) : part
       // A range of one port, `80-80`, becomes `80`.
       const ranges = value.replace(/[[\]]/g, '').replace(/(\d+)-\1(?!\d)/g, '$1')

@@ -30,16 +30,16 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
     case 'busy': // the agent that would fit if it were free
     case 'leftOn': // the agent on which a departed framework holds resources
       return [name, formats.names?.agent(text) ?? text]
-    case 'one': // the two ends of a link
+    case 'one': // the two ends of a network link
     case 'other':
       return [name, formats.names?.component(text) ?? text]
-    case 'framework':
+    case 'framework': // one id, or several separated by commas
       return [name, text.split(', ').map(frameworkName).join(', ')]
     case 'fromMs':
     case 'untilMs':
     case 'revivesAtMs':
       return [TIME_PLACEHOLDERS[name], formats.number(Number(value) / 1000, 1)]
-    case 'ms':
+    case 'ms': // a duration, which sentences give in seconds: `{s}`
       return ['s', Number(value) / 1000]
     case 'timeoutMs':
       return ['timeout', Number(value) / 1000]
@@ -52,13 +52,13 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
     case 'limit':
     case 'used':
     case 'kept': // held back for the quotas of other roles
-      if (resource !== undefined) return [name, factAmount(formats, name, String(resource), Number(value))]
+      if (resource !== undefined) return [name, factAmountText(formats, name, String(resource), Number(value))]
   }
   return [name, typeof value === 'number' ? value : text]
 }
 
 /** In English, the second number of CPUs in a sentence has no unit: “may use 2 CPUs, and 2 are in use”. */
-function factAmount(formats: NamingFormats, name: string, resource: string, value: number): string {
+function factAmountText(formats: NamingFormats, name: string, resource: string, value: number): string {
   const isSecondAmount = name === 'used' || name === 'offered'
   const omitsUnit = formats.lang === 'en' && isSecondAmount && (resource === 'cpus' || resource === 'gpus')
   return omitsUnit ? formats.number(value) : capacityText(formats, `${resource}:${value}`)
@@ -78,6 +78,7 @@ export function exactSizeText(formats: NamingFormats, mb: unknown): string {
   return sizeText(formats, Number(mb), { exact: true })
 }
 
+/** Returns a function that fills in the sentence with a given key, from the texts that explain waits. */
 export function whyTranslator({ lang, say }: Formats): (key: string, params?: Params) => string {
   const texts = WHY_TEXTS[lang] as Readonly<Record<string, Sentence>>
   return (key, params = {}) => say(texts[key] ?? key, params)

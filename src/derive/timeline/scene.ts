@@ -27,8 +27,8 @@ const GLYPH_PX = 12
 const SHARE_HEADROOM_PX = 4
 export const INSTANCE_PX = 16
 
-/** `side` is the row of actions in a comparison of two runs; `rest` sums several workloads. */
-const HEIGHTS: Readonly<Record<TrackRow['kind'], number>> = {
+/** `side` is the row of actions in a comparison of two runs; `rest` sums several workloads (apps or jobs). */
+const ROW_HEIGHTS_PX: Readonly<Record<TrackRow['kind'], number>> = {
   actions: 18,
   side: 18,
   component: 18,
@@ -78,6 +78,7 @@ export interface SceneContext {
 /** The part of a row's height that its bars fill. */
 export type Band = Pick<Area, 'y' | 'height'>
 
+/** `BAR_VARIANTS` lists the states from the most harmless to the worst. */
 const severityOf = ({ variant }: Bar): number => BAR_VARIANTS.indexOf(variant)
 
 /** A sliver is a box of only a few pixels. It is painted over its neighbours, which would otherwise hide it. */
@@ -88,7 +89,7 @@ export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
   const { bars = [], marks = [], lines = [] } = row.content()
   const band = bandOf(placed)
   const boxes = boxesOf(bars, band, context)
-  // An unfolded workload gets no marks, because its instance rows show the failures.
+  // A workload that is unfolded (`isOpen`) gets no marks, because its instance rows show the failures.
   const glyphs = row.isOpen ? [] : glyphsOf(marks, band, context)
   const shapes = { band, boxes, glyphs, slivers: boxes.filter(isSliver) }
   const labels =
@@ -156,6 +157,7 @@ function shareCurves(lines: readonly ShareLine[], band: Band, { axis, seenMs }: 
   const y = shareScale(lines, band)
   const draw = line().curve(curveStepAfter).digits(1)
   return lines.map(({ owner, steps }) => {
+    // The last share is extended up to `seenMs`.
     const corners = [...steps, [seenMs, steps.at(-1)?.[1] ?? 0] as const]
     return { owner, path: draw(corners.map(([ms, share]) => [clamp(axis.x(ms), 0, axis.width), y(share)])) ?? '' }
   })
@@ -163,7 +165,7 @@ function shareCurves(lines: readonly ShareLine[], band: Band, { axis, seenMs }: 
 
 export function placeRows(rows: readonly TrackRow[]): readonly PlacedRow[] {
   const placed: PlacedRow[] = []
-  for (const row of rows) placed.push({ row, height: HEIGHTS[row.kind], top: bottomOfRows(placed) })
+  for (const row of rows) placed.push({ row, height: ROW_HEIGHTS_PX[row.kind], top: bottomOfRows(placed) })
   return placed
 }
 

@@ -25,7 +25,7 @@ const unmetConstraintsOf = (fit: AgentFit) => misfitFor(fit, 'UnfulfilledConstra
 /** Puts the agent first that is closest to meeting all needs. */
 const byShortfall = (a: AgentFit, b: AgentFit): number => shortfallScore(a) - shortfallScore(b)
 
-/** Whether a list such as "hostname:UNIQUE, rack:IS:a" has a constraint, whose value may itself contain commas. */
+/** Whether a list such as "hostname:UNIQUE, rack:IS:a" has a constraint. A split would break values with commas. */
 export const listsConstraint = (list: string, constraint: string): boolean =>
   `, ${list}, `.includes(`, ${constraint}, `)
 
@@ -53,7 +53,7 @@ function shortageFacts(search: FitSearch, reason: NoMatchReason, agents: readonl
   }
   // Ports and special disks: "Port 80 is taken", "No agent offers a mount disk of 2 GB".
   if (!scalar || best.disk) return { ...best, ...takenPort, ...hints }
-  // "No agent offers 2 CPUs", although one may have more than it offers.
+  // "No agent offers 2 CPUs", with a hint if an agent has more unused CPUs than it offers.
   return { ...best, ...withheldFacts(search, scalar, best.offered ?? '0'), ...hints }
 }
 
@@ -70,9 +70,9 @@ function bestAgentFacts(reason: NoMatchReason, agents: readonly AgentFit[]): Why
 }
 
 /** The closest agent among those that have enough of the missing resource. `near` is what that agent lacks instead. */
-function nearMissFacts(missing: NoMatchReason, agents: readonly AgentFit[]): WhyFacts | null {
+function nearMissFacts(shortage: NoMatchReason, agents: readonly AgentFit[]): WhyFacts | null {
   const [closest] = agents
-    .filter((fit) => !misfitFor(fit, missing) && !misfitFor(fit, 'UnfulfilledRole'))
+    .filter((fit) => !misfitFor(fit, shortage) && !misfitFor(fit, 'UnfulfilledRole'))
     .sort(byShortfall)
   const misfit = closest && misfitsOf(closest)[0]
   if (!misfit) return null
@@ -99,8 +99,8 @@ function busyAgentFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFact
 /** `unaccepted`: an agent on which the instance would fit if the app accepted the role of its resources. */
 function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, agents: readonly AgentFit[]): WhyFacts {
   const found = agents.find(({ snapshot, ifOffersReturn: { free } }) => {
-    const hasRefusedRole = free.some(({ role }) => demand.acceptedRoles?.includes(role) === false)
-    return hasRefusedRole && misfitsOn(snapshot, free, acceptingAnyRole(demand)).length === 0
+    const hasUnacceptedRole = free.some(({ role }) => demand.acceptedRoles?.includes(role) === false)
+    return hasUnacceptedRole && misfitsOn(snapshot, free, acceptingAnyRole(demand)).length === 0
   })
   return found ? { unaccepted: found.snapshot.agent } : {}
 }

@@ -12,14 +12,14 @@ const OOM_KILL_EXIT_CODE = 137
 /** Marathon measures a task's run time between two status updates, and the first may be late. */
 const RUN_TIME_TOLERANCE_MS = 2000
 
-/** Whether the scenario prescribes the app's last failure, whatever its agent, resources and timeouts. */
-function isScripted({ kind, ranMs }: AppFailures, scripted: Behavior): boolean {
-  const { steps: failingLaunchSteps, exit, memoryMb, startupMs } = scripted
+/** Whether the last failure is part of the `Behavior` that the scenario gives the app's program, and so inevitable. */
+function isScripted({ kind, ranMs }: AppFailures, behavior: Behavior): boolean {
+  const { steps: failingLaunchSteps, exit, memoryMb, startupMs } = behavior
   // A task that ended earlier than its command would, or with another result, was ended by the user.
-  const ownExitCode = exit && ranMs >= exit.afterMs - RUN_TIME_TOLERANCE_MS ? exit.exitCode : null
-  if (kind === 'exit') return ownExitCode !== null && ownExitCode !== 0
-  if (kind === 'finished') return ownExitCode === 0
-  if (kind === 'memory') return memoryMb === Infinity /* a leak */ || ownExitCode === OOM_KILL_EXIT_CODE
+  const scriptedExitCode = exit && ranMs >= exit.afterMs - RUN_TIME_TOLERANCE_MS ? exit.exitCode : null
+  if (kind === 'exit') return scriptedExitCode !== null && scriptedExitCode !== 0
+  if (kind === 'finished') return scriptedExitCode === 0
+  if (kind === 'memory') return memoryMb === Infinity /* a leak */ || scriptedExitCode === OOM_KILL_EXIT_CODE
   if (kind === 'health') return startupMs === null // It never becomes healthy.
   return failingLaunchSteps.some((step) => step === kind)
 }
@@ -27,14 +27,14 @@ function isScripted({ kind, ranMs }: AppFailures, scripted: Behavior): boolean {
 /** An app has recovered once it stays up for twice as long as its last failed task ran, plus ten seconds. */
 export const hasRecovered = (uptimeMs: number, lastRunMs: number): boolean => uptimeMs >= 2 * lastRunMs + 10_000
 
-/** Whether an app failed repeatedly and has not stayed up since, also if an instance runs at the moment. */
+/** Whether an app failed repeatedly and has not recovered, even if it runs now. A lost task is not a crash. */
 export function isCrashLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { failures, wanted } = app.point
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
   const { trace, ordinal, at } = moment
   const series = trace.series.get(appSeries(app.framework, app.point.id))
-  const upOrdinal = servingConditionSince(trace, series, ordinal, 'all')
-  const uptimeMs = upOrdinal === null ? 0 : at - (trace.at[upOrdinal] ?? at)
+  const allServingSince = servingConditionSince(trace, series, ordinal, 'all')
+  const uptimeMs = allServingSince === null ? 0 : at - (trace.at[allServingSince] ?? at)
   return !hasRecovered(uptimeMs, failures.ranMs)
 }
 
@@ -63,8 +63,8 @@ function timeoutFacts(moment: TraceMoment, framework: string, appState: AppPoint
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (kind !== 'overdue' || spec?.kind !== 'marathon') return {}
   // Marathon has two timeouts for an overdue task. The trace tells them apart only by the duration in the message.
-  const namesLaunchTimeout = message.endsWith(` ${spec.flags.taskLaunchTimeoutMs / 1000} s`)
-  const timeout = namesLaunchTimeout ? 'taskLaunchTimeoutMs' : 'taskLaunchConfirmTimeoutMs'
+  const mentionsLaunchTimeout = message.endsWith(` ${spec.flags.taskLaunchTimeoutMs / 1000} s`)
+  const timeout = mentionsLaunchTimeout ? 'taskLaunchTimeoutMs' : 'taskLaunchConfirmTimeoutMs'
   return { timeout, timeoutMs: spec.flags[timeout] }
 }
 

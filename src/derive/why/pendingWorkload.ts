@@ -1,4 +1,7 @@
-/** Describes an app, a process of Tencent's BCS or a batch framework's tasks in one form, to diagnose waits. */
+/**
+ * Describes a workload in one form, so that the same code can diagnose why it waits. A workload is a Marathon app, a
+ * process (app) of Tencent's BCS, or a batch framework's tasks. An `AppPoint` is an app's state at one moment.
+ */
 import type { BatchSpec, FrameworkSpec, MarathonSpec } from '#model/scenario/types.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import { type AppSnapshot, appsAt } from '../trace/seriesIndex.ts'
@@ -10,11 +13,10 @@ import { summarizeBatchTasks } from './batchTasks.ts'
 
 export interface PendingWorkload extends InstanceSummary {
   readonly framework: string
-  /** The framework's settings in the scenario. */
   readonly spec: FrameworkSpec | undefined
   readonly kind: FrameworkSpec['kind']
   readonly roles: readonly string[]
-  /** Number of instances that wait for an offer; `demand` is that of each. */
+  /** Number of instances that wait for an offer; `demand` is what each needs from it. */
   readonly awaitingOfferCount: number
   readonly demand: Demand | null
   /** For a batch framework: the id of its first job (a set of equal tasks) that waits. `demand` is that job's. */
@@ -23,11 +25,9 @@ export interface PendingWorkload extends InstanceSummary {
   readonly instanceWithReservation?: AppTask | undefined
   /** The agents that constraints such as UNIQUE count as taken, once for each instance on them. */
   readonly placedOn?: readonly string[] | undefined
-  /** What the scheduler last recorded about the app; null for a batch framework. */
-  readonly appState: AppPoint | null
+  readonly appState: AppPoint | null // Null for a batch framework.
 }
 
-/** A framework without tasks. */
 export function emptyWorkloadOf(spec: FrameworkSpec): PendingWorkload {
   const instances = { wanted: 0, serving: 0, running: 0, runningNewest: 0, runningOld: 0, placed: [] }
   const needs = { awaitingOfferCount: 0, demand: null, firstJobId: null }
@@ -44,8 +44,8 @@ function countAwaitingOffer({ unmatched, queued, gaveUp, wanted, tasks }: AppPoi
   // A scheduler may record how many of its queued instances are not matched with an offer yet.
   if (unmatched !== undefined) return unmatched
   // BCS gives up a launch after a while. Those instances count too, because what they lacked may still be the cause.
-  const givenUp = gaveUp ? wanted - new Set(tasks.map(({ instance }) => instance)).size : 0
-  return queued + givenUp
+  const givenUpCount = gaveUp ? wanted - new Set(tasks.map(({ instance }) => instance)).size : 0
+  return queued + givenUpCount
 }
 
 /** An app or a pod of Marathon, or a process of BCS. */
@@ -57,7 +57,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
       ? marathonNeeds(spec, appState)
       : { roles: spec?.roles ?? ['*'], demand: demandOfProcess(moment, framework, appState.id) }
   const awaitingOfferCount = countAwaitingOffer(appState)
-  const withReservation = appState.tasks.filter(({ hold }) => hold === 'reservation')
+  const awaitingReservation = appState.tasks.filter(({ hold }) => hold === 'reservation')
   return {
     ...summarizeInstances(moment, app),
     framework,
@@ -65,7 +65,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
     kind: spec?.kind ?? 'marathon',
     roles,
     awaitingOfferCount,
-    instanceWithReservation: withReservation.length >= awaitingOfferCount ? withReservation[0] : undefined,
+    instanceWithReservation: awaitingReservation.length >= awaitingOfferCount ? awaitingReservation[0] : undefined,
     demand,
     firstJobId: null,
     placedOn: appState.placedOn,
@@ -73,16 +73,16 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
   }
 }
 
-/** A batch framework. Ended tasks are not wanted any more; those that the master does not know wait for an offer. */
+/** A batch framework. Its `missing` tasks, which have not ended and are unknown to the master, await offers. */
 export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?: string): PendingWorkload {
   const { missing, ...instances } = summarizeBatchTasks(moment, spec, job)
-  const [first] = missing
+  const [firstJob] = missing
   return {
     ...emptyWorkloadOf(spec),
     ...instances,
     awaitingOfferCount: missing.reduce((sum, { count }) => sum + count, 0),
-    demand: first ? demandOfTask(first.task, first.count) : null,
-    firstJobId: first?.task.id ?? null,
+    demand: firstJob ? demandOfTask(firstJob.task, firstJob.count) : null,
+    firstJobId: firstJob?.task.id ?? null,
   }
 }
 

@@ -1,6 +1,7 @@
 /**
  * `window.mesoscope`: the page's API for programs (docs/embed.md). A run is a list of trace records, indexed by
- * ordinal; the cursor is the record on screen. A branch is one variant of the scenario with its run.
+ * ordinal; the cursor is the record on screen. A branch is one variant of the scenario with its run. The `Opener`
+ * gives access to the page's state (`writer.session`) and to the operations that change it (`intents`).
  */
 import type { Figure } from '#derive/view.ts'
 import { findLinkFragment } from '#model/link/linkText.ts'
@@ -118,14 +119,14 @@ async function loadText(opener: Opener, text: string): Promise<void> {
   const wasBuiltInId = await openBuiltIn(opener, text)
   if (wasBuiltInId) return
   if (STARTS_LIKE_JSON.test(text)) return loadDocument(opener, text)
-  throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON') // `/` is the path of the error.
+  throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON') // `/`: the root's JSON pointer.
 }
 
 /** `openLink` does not throw, but shows its errors as notices. Their serial numbers (`n`) tell which ones are new. */
 async function loadLink(opener: Opener, fragment: string): Promise<void> {
-  const lastNumber = opener.writer.session.notices.at(-1)?.n ?? 0
+  const lastSerial = opener.writer.session.notices.at(-1)?.n ?? 0
   await openLink(opener, fragment, { restore: false }) // Ignores the user's saved work on this scenario.
-  const errors = opener.writer.session.notices.filter(({ n, key }) => n > lastNumber && key.startsWith('notice.link.'))
+  const errors = opener.writer.session.notices.filter(({ n, key }) => n > lastSerial && key.startsWith('notice.link.'))
   if (errors.length > 0) throw new Error(errors.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
 }
 

@@ -17,7 +17,7 @@ export function withChangedKeys<T extends object>(value: T, changes: Changes<T>)
   return Object.fromEntries(Object.entries({ ...value, ...changes }).filter(([, field]) => field !== undefined)) as T
 }
 
-/** A text in two languages changes only in the given one. */
+/** A text is one string, which is replaced, or has two languages, of which only `lang` is replaced. */
 export function withText(before: LessonText | undefined, lang: keyof Bilingual, text: string): LessonText {
   return typeof before === 'object' ? { ...before, [lang]: text } : text
 }
@@ -31,14 +31,14 @@ export function partFieldsFor(subjects: readonly Subject[]): HasSubjects {
   return subjects.length > 1 ? { subject: undefined, subjects } : { subject: subjects[0], subjects: undefined }
 }
 
-/** The parts with their inherited views and moments written out, so that they keep them in another order. */
+/** The parts with their inherited views and moments written out, so that reordering the parts changes neither. */
 function explicitParts({ view: initialView, parts }: Lesson): readonly Part[] {
   let view = initialView
   let moment: Part['moment'] = { ordinal: -1 } // That of the previous part; at first, the start of the run.
   const explicit: Part[] = []
   for (const part of parts) {
     view = part.view ? { ...view, ...part.view } : view
-    // Only an absolute moment is copied. A copy of a relative one, such as "2 s later", would add another 2 s.
+    // Only a fixed record (`ordinal`) or time is copied. A copy of "2 s later" would add another 2 s.
     const isPreviousAbsolute: boolean = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
     moment = part.moment ?? (isPreviousAbsolute ? moment : undefined)
     explicit.push(withChangedKeys(part, { view, moment }))

@@ -1,4 +1,7 @@
-/** Shows a part (page) of the open lesson, and jumps to its `stop`: the moment at which it pauses the run. */
+/**
+ * Moves between the parts (pages) of the open lesson. Each part pauses the simulated run at one position, its `stop`.
+ * The cursor is the playback position, and an ordinal is the index of a trace record.
+ */
 import { sameJson } from '#base/json.ts'
 import { lessonProgress, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
@@ -9,48 +12,54 @@ import { undoAnswer } from './lessonAnswer.ts'
 import { solveExercisesUpToPart } from './reachPart.ts'
 import { closePanelsOverSubjects } from './uncover.ts'
 
+/**
+ * Works out which part should be on the screen; `panels.part` is the index of the one that is there now. Normally the
+ * cursor decides. But during a jump, and while the run plays out a quiz answer, the shown part is pinned, and stays.
+ */
 export function currentLessonProgress({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
   const { part: shown, answer, isSeekingPart } = panels.getState()
-  const quizReturnPoint = answer?.from // Set while the run plays the consequences of a quiz answer.
-  const isPinned = isSeekingPart || Boolean(quizReturnPoint) // A pinned part stays shown wherever the cursor is.
+  const isPlayingAnswer = Boolean(answer?.from)
+  const isPinned = isSeekingPart || isPlayingAnswer
   return lessonProgress(lesson, currentBranch(session).trace, { ordinal: session.cursor.ordinal, shown, isPinned })
 }
 
 /** Shows a part's text. Its diagram settings replace the user's only if they differ from the previous part's. */
-export function showPart({ panels, intents, store }: App, lesson: Lesson, part: number): void {
-  const before = panels.getState().part
-  if (before === part) return
-  panels.setState({ part, answer: null })
-  const view = viewOfPart(lesson, part)
+export function showPart({ panels, intents, store }: App, lesson: Lesson, partIndex: number): void {
+  const previousIndex = panels.getState().part
+  if (previousIndex === partIndex) return
+  panels.setState({ part: partIndex, answer: null })
+  const view = viewOfPart(lesson, partIndex)
   // The kind of diagram (`figure`) stays unless the lesson names one.
-  if (!sameJson(view, viewOfPart(lesson, before))) intents.setView({ figure: store.getState().view.figure, ...view })
+  if (!sameJson(view, viewOfPart(lesson, previousIndex)))
+    intents.setView({ figure: store.getState().view.figure, ...view })
 }
 
-/** Jumps to a part of the open lesson. If the run lacks its moment, the cursor stays. */
-export async function goToPart(app: App, part: number): Promise<void> {
+/** Jumps to a part of the open lesson. If the run never reaches its stop, the cursor stays. */
+export async function goToPart(app: App, partIndex: number): Promise<void> {
   const { panels, intents } = app
   const { lesson } = panels.getState()
-  if (!lesson?.parts[part]) return
+  if (!lesson?.parts[partIndex]) return
   intents.setPlaying(false)
   undoAnswer(app)
   panels.setState({ isSeekingPart: true })
-  showPart(app, lesson, part)
-  const stop = await solveExercisesUpToPart(app, lesson, part)
+  showPart(app, lesson, partIndex)
+  // The stop may depend on earlier exercises, such as crashing an agent, so these are solved on the way.
+  const stop = await solveExercisesUpToPart(app, lesson, partIndex)
   const latest = panels.getState()
   // If the user has opened another part or lesson meanwhile, that call owns `isSeekingPart`.
-  if (latest.lesson !== lesson || latest.part !== part) return
+  if (latest.lesson !== lesson || latest.part !== partIndex) return
   if (stop !== 'cancelled' && stop !== 'missing') app.playback.pauseAt(stop)
   panels.setState({ isSeekingPart: false })
 }
 
-/** Returns to the moment of the current part, or goes to the previous part if the cursor is already there. */
+/** Returns to the stop of the current part, or goes to the previous part if the cursor is already there. */
 export function pressBack(app: App): void {
   const { lesson } = app.panels.getState()
   if (!lesson) return
-  const { part, partPositions } = currentLessonProgress(app, lesson)
-  const isPastStop = app.store.getState().cursor.ordinal > (partPositions[part]?.stop?.ordinal ?? Infinity)
-  const target = isPastStop ? part : Math.max(0, part - 1)
-  closePanelsOverSubjects(app, lesson.parts[target]) // Uncovers what the part points at, as the Next button does.
-  void goToPart(app, target)
+  const { part: partIndex, partPositions } = currentLessonProgress(app, lesson)
+  const isPastStop = app.store.getState().cursor.ordinal > (partPositions[partIndex]?.stop?.ordinal ?? Infinity)
+  const targetIndex = isPastStop ? partIndex : Math.max(0, partIndex - 1)
+  closePanelsOverSubjects(app, lesson.parts[targetIndex])
+  void goToPart(app, targetIndex)
 }

@@ -4,7 +4,8 @@
  * - `#/kept/ID` names a workspace: a scenario with the user's variants of it (branches), stored in this browser;
  * - any other fragment is a link that names or contains a scenario (`applyLink.ts`).
  *
- * A query may follow, with the view (the diagram's settings) and the position in the run.
+ * A query may follow, with the view (the diagram's settings) and the position in the run. The `Opener` gives access to
+ * the state of the page (`writer.session`) and to storage. A branch's `document` is its scenario as JSON.
  */
 import { workspaceIdInFragment } from './workspaceAddress.ts'
 import { FIRST_APP_ID, loadAllBuiltIns, PLAYGROUND } from './builtIn.ts'
@@ -29,9 +30,11 @@ export async function openLink(opener: Opener, fragment: string, options: OpenLi
   const workspaceId = workspaceIdInFragment(fragment)
   if (workspaceId === null) await openScenarioLink(opener, fragment, options)
   else await openWorkspace(opener, workspaceId, fragment, options)
-  if (opener.writer.session.branchIds.length === 0) await openDefaultScenario(opener)
+  const isPageEmpty = opener.writer.session.branchIds.length === 0
+  if (isPageEmpty) await openDefaultScenario(opener)
 }
 
+/** A user who has been to the playground returns there, unless the page is embedded. Others get the first example. */
 function openDefaultScenario(opener: Opener): Promise<void> {
   const prefersPlayground = !opener.writer.session.embed && hasVisitedPlayground(opener.storage)
   return resumeOrOpenBuiltIn(opener, prefersPlayground ? PLAYGROUND : FIRST_APP_ID)
@@ -66,7 +69,7 @@ async function openWorkspace(opener: Opener, id: string, fragment: string, optio
  * the user left the page before a reload.
  */
 function resumeAfterPageLoad(opener: Opener, query: WorkspaceQuery, { savedPosition }: OpenLinkOptions): void {
-  applyView(opener, query)
+  applyViewAndSelection(opener, query)
   const isUrlUpToDate = query.matchesDocument(currentBranch(opener.writer.session).document)
   const position = savedPosition ?? (isUrlUpToDate ? query.position : null)
   if (position) void seekToLinkPosition(opener, position)
@@ -77,14 +80,14 @@ function returnToHistoryEntry(opener: Opener, query: WorkspaceQuery): void {
   const { writer, intents } = opener
   if (query.branch !== null) switchBranch(writer, query.branch)
   if (!query.matchesDocument(currentBranch(writer.session).document)) undoOrRedoTo(writer, query.matchesDocument)
-  applyView(opener, query)
+  applyViewAndSelection(opener, query)
   intents.setPlaying(false)
   const hasQuery = query.view !== null
   if (query.position) void seekToLinkPosition(opener, query.position)
   else if (hasQuery) intents.seek(START_CURSOR) // A query omits the position if it is the start of the run.
 }
 
-function applyView({ intents }: Opener, { view, selection, comparedWith }: WorkspaceQuery): void {
+function applyViewAndSelection({ intents }: Opener, { view, selection, comparedWith }: WorkspaceQuery): void {
   if (!view) return // Earlier releases wrote URLs without a query.
   intents.setView(view)
   intents.select(selection)

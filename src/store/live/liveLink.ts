@@ -26,7 +26,7 @@ type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
 /** `talks`: the latest API requests that the server answered. `edits`: the number of edits so far. */
 type ServerState = Clock & { readonly talks: readonly LoggedApiRequest[]; readonly edits: number }
 
-/** The server asks for this if it cannot pass its initial scenario in the URL, such as a private or large one. */
+/** The server sets this tag if its initial scenario is too large or too private to be passed in the URL. */
 function serverAsksToShowCluster(): boolean {
   return globalThis.document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content === 'shown'
 }
@@ -45,7 +45,7 @@ export class LiveLink {
   private readonly app: App
   private readonly mirror = new DocumentMirror()
   private readonly extender: ReturnType<typeof createRunExtender>
-  private isAnnounced = false
+  private wasShownOrOffered = false
   private hasUserInteracted = false
   private clockReceivedWallMs = 0
   private cancelPendingPlay: (() => void) | null = null
@@ -64,7 +64,7 @@ export class LiveLink {
 
   connect(): void {
     this.listenToServer()
-    // The UI calls these two functions through the store.
+    // The UI calls these through the store: `watch` opens the live cluster, and `send` performs an action on it.
     liveStore.setState({ watch: () => void this.showCluster(), send: (action) => void this.send(action) })
     setInterval(() => {
       if (this.isClusterShown) this.mirror.loadIfMissing()
@@ -100,7 +100,7 @@ export class LiveLink {
     // The document may have grown during a reload or a lost connection.
     this.mirror.invalidate()
     if (this.isClusterShown) this.mirror.loadInBackground()
-    else if (editCount > 0 || serverAsksToShowCluster()) this.announce()
+    else if (editCount > 0 || serverAsksToShowCluster()) this.showOrOfferOnce()
   }
 
   private setClock(clock: Clock): void {
@@ -117,13 +117,13 @@ export class LiveLink {
   private onEdit(action: Action): void {
     this.mirror.addEdit(action)
     if (this.isClusterShown) this.extender.extendIfDue()
-    else this.announce()
+    else this.showOrOfferOnce()
   }
 
   /** Shows the cluster at once if the user has not touched the page yet; else offers it in a notice. */
-  private announce(): void {
-    if (this.isAnnounced) return
-    this.isAnnounced = true
+  private showOrOfferOnce(): void {
+    if (this.wasShownOrOffered) return
+    this.wasShownOrOffered = true
     if (!this.hasUserInteracted && showsOnlyDemo(this.app)) return void this.showCluster()
     const button = { label: 'notice.live.watch', run: () => void this.showCluster() } as const
     this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', button })
@@ -141,6 +141,7 @@ export class LiveLink {
     }
     const issues = intents.openDocument(document, { name: '', base: null })
     if (issues.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
+    // `isLive` recognizes the cluster by these ids of the stored scenario and of its variant on the screen.
     const { workspace, current } = store.getState()
     liveStore.setState({ shownIn: { workspace, branch: current } })
     const newestEditMs = document.actions?.at(-1)?.atMs

@@ -43,7 +43,7 @@ function readKeyBindings(value: unknown): Readonly<Record<string, readonly strin
   return Object.fromEntries(entries.slice(0, MAX_BOUND_COMMANDS))
 }
 
-function panelsOf(value: unknown): PanelChoices {
+function readPanelChoices(value: unknown): PanelChoices {
   const entries = STORED_PANEL_KEYS.map((name) => [name, asObject(value)?.[name]])
   return Object.fromEntries(entries.filter(([, isOpen]) => typeof isOpen === 'boolean'))
 }
@@ -60,7 +60,7 @@ export function readSettings(store: LocalStorage): Settings {
     dialect: oneOf(dialect, DIALECTS, 'figure'),
     reducedMotion: oneOf(reducedMotion, [true, false, null] as const, null),
     invited: invited === true,
-    panels: panelsOf(panels),
+    panels: readPanelChoices(panels),
   }
 }
 

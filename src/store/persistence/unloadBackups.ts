@@ -39,14 +39,15 @@ export class UnloadBackups {
       const workspace = parseWorkspace(backup, String(backup['id']))
       if (workspace) {
         await database.change([`workspace/${workspace.id}`], ([stored]) => {
-          // `edition` counts the saved changes of a workspace.
+          // `edition` counts a workspace's saves, so an equal one means that no save has come between.
           const isUnchanged = stored === undefined || editionOf(stored) === workspace.edition
           const isChangedBySameTab = asObject(stored)?.['tab'] === backup['tab']
-          const identity =
+          const idAndEdition =
             isUnchanged || isChangedBySameTab ? { edition: editionOf(stored) + 1 } : { id: freshId(), edition: 1 }
-          return entriesOf({ ...workspace, ...identity, tab: this.tab })
+          return entriesOf({ ...workspace, ...idAndEdition, tab: this.tab })
         })
       }
+      // We read the list again, because another tab may have added a backup while we waited.
       this.write(this.read().filter((other) => !sameJson(other, backup)))
     }
   }

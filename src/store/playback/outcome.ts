@@ -4,7 +4,8 @@
  *
  * A web worker simulates the run and appends records to its trace; an ordinal is the index of a record. Playback starts
  * at once, when the outcome may not be simulated yet. So we search the trace again each time it grows, and tell
- * playback where to pause as soon as the outcome is found.
+ * playback where to pause as soon as the outcome is found. A `Branch` is a scenario with its trace; its `epoch` rises
+ * with each edit, and its `revision` whenever the trace changes. The cursor is the playback position.
  */
 import { loadDictionary } from '#content/locales/index.ts'
 import { type Lang, makeWords } from '#content/locales/words.ts'
@@ -34,23 +35,23 @@ export function playToOutcome(
   change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 },
 ): void {
   const { store, intents, panels } = app
-  // In a lesson the learner advances with Next, unless the current part is a goal to solve. So nothing plays.
+  // In a lesson nothing plays, as the learner advances with Next, except in a part that sets a goal to solve freely.
   const { lesson, part } = panels.getState()
   if (lesson !== null && !lesson.parts[part]?.goal) return
   intents.setPlaying(true)
   // A live cluster runs in real time and cannot pause, so playback keeps up with it instead.
   if (isLive(store.getState())) return liveStore.setState({ followsPresent: true })
-  const changedRun = currentBranch(store.getState())
+  const editedBranch = currentBranch(store.getState())
   const { lang } = store.getState()
-  if (cachedModules?.words.lang === lang) return pauseAtOutcome(app, cachedModules, change, changedRun)
+  if (cachedModules?.words.lang === lang) return pauseAtOutcome(app, cachedModules, change, editedBranch)
   void loadSearchModules(lang).then((modules) => {
     cachedModules = modules
-    pauseAtOutcome(app, modules, change, changedRun)
+    pauseAtOutcome(app, modules, change, editedBranch)
   })
 }
 
 /** Watches the store until playback pauses or the user edits the scenario again. */
-function pauseAtOutcome(app: App, modules: SearchModules, change: Change, changedRun: Branch): void {
+function pauseAtOutcome(app: App, modules: SearchModules, change: Change, editedBranch: Branch): void {
   let outcomeOrdinal: number | null = null
   let searchedRevision: number | null = null
   const unsubscribe = app.store.subscribe(onStoreChange)
@@ -58,12 +59,12 @@ function pauseAtOutcome(app: App, modules: SearchModules, change: Change, change
 
   function onStoreChange(): void {
     const session = app.store.getState()
-    const run = currentBranch(session)
-    const isEditedAgain = run.epoch !== changedRun.epoch
-    const hasNewRecords = run.revision !== searchedRevision
+    const branch = currentBranch(session)
+    const isEditedAgain = branch.epoch !== editedBranch.epoch
+    const hasNewRecords = branch.revision !== searchedRevision
     if (isEditedAgain) unsubscribe()
     else if (!session.playing) onPause()
-    else if (outcomeOrdinal === null && hasNewRecords) search(run, session.cursor.ordinal)
+    else if (outcomeOrdinal === null && hasNewRecords) search(branch, session.cursor.ordinal)
   }
 
   function search({ trace, scenario, revision, halted, simulatedUntilMs }: Branch, cursorOrdinal: number): void {

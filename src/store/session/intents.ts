@@ -37,7 +37,7 @@ export function makeIntents(writer: SessionWriter) {
     redo: () => undoOrRedoOneStep(writer, 'redo'),
     extendRun: () => extendEndedRun(writer),
     switchBranch: (id: string) => switchBranch(writer, id),
-    /** Sets a name that the user typed (`isNamed`). */
+    /** Sets a name that the user typed (`isNamed`), and forgets how the previous name was generated (`made`). */
     renameBranch: (id: string, name: string) => writer.setBranch(id, { name, isNamed: true, made: undefined }),
     translateBranches: translateBranches.bind(null, writer),
     /** Closes a branch so that Undo reopens it. */
@@ -70,14 +70,14 @@ function seek(writer: SessionWriter, cursor: Cursor): void {
   writer.lookAhead.update() // Keeps the worker simulating ahead of the cursor.
 }
 
-/** A link may point at a record that takes long to simulate. This stops waiting for it, and shows the newest one. */
+/** Opening a shared link replays the run up to a record. This gives up waiting for it, and shows the newest record. */
 function stopAwaitingLink(writer: SessionWriter): void {
   const { trace } = currentBranch(writer.session)
   writer.set({ awaitedLinkOrdinal: null })
   seek(writer, cursorAtRecord(trace, trace.count - 1))
 }
 
-/** Choosing a depth (level of detail) switches from the Overview to the detailed sequence diagram. */
+/** Choosing a depth (level of detail) switches the kind of diagram (`figure`) from the Overview to the detailed one. */
 function setView(writer: SessionWriter, change: Partial<ViewOptions>): void {
   const { view } = writer.session
   const figure = view.figure === 'overview' && change.depth !== undefined ? 'sequence' : view.figure
@@ -106,12 +106,12 @@ function setDraft(writer: SessionWriter, form: string, text: string | null): voi
  * Adds an action, such as crashing an agent, to the scenario 1 ms after the cursor. If the page follows a live cluster
  * in real time, sends the action to that cluster instead.
  */
-function act(writer: SessionWriter, action: Omit<Action, 'atMs'>, name: BranchName): readonly ParseIssue[] {
+function act(writer: SessionWriter, action: Omit<Action, 'atMs'>, newBranchName: BranchName): readonly ParseIssue[] {
   const { send } = liveStore.getState()
   if (send && isAtPresent(writer.session)) {
     send(action)
     return []
   }
   const { cursor } = writer.session
-  return edit(writer, withActionAfter(currentBranch(writer.session).document, action, cursor.at), name)
+  return edit(writer, withActionAfter(currentBranch(writer.session).document, action, cursor.at), newBranchName)
 }

@@ -5,6 +5,7 @@
  *
  * A branch is one variant of the scenario with its trace, the list of records that a web worker simulates. An ordinal
  * is an index in the trace. `branch.seen` is the highest ordinal viewed. An edit returns its validation issues.
+ * The cursor is the playback position. A branch's `document` is its JSON, and `scenario` is the parsed form of that.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
@@ -42,7 +43,7 @@ export function withActionAndAftermath(document: ScenarioDocument, action: Actio
 
 /**
  * Applies an edit that is made at the cursor. An editor that stays open for several edits passes the branch that its
- * first edit created as `inPlaceId`, so that the others do not each create another one.
+ * first edit created as `inPlaceId`, so that its later edits do not each create a branch.
  */
 export function edit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, inPlaceId?: string | null) {
   const { id, seen } = currentBranch(writer.session)
@@ -76,17 +77,17 @@ function forkAtCursor(writer: SessionWriter, parsed: Pick<Branch, 'document' | '
   const parent = currentBranch(writer.session)
   const { cursor } = writer.session
   const sameUntilMs = identicalUntilMs(parent.document, parsed.document)
-  const unchangedRecords = countUnchangedRecords(parent.trace, sameUntilMs)
+  const unchangedRecordCount = countUnchangedRecords(parent.trace, sameUntilMs)
   // If the edit changes records up to the cursor, the unchanged ones alone would leave nothing to show there. The new
   // branch then starts with the parent's whole trace, until the worker has simulated the new records.
-  const changesPast = unchangedRecords <= cursor.ordinal
+  const changesPast = unchangedRecordCount <= cursor.ordinal
   const branch: Branch = {
     ...createBranch(unusedBranchId(writer), name, parsed),
-    trace: parent.trace.fork(changesPast ? parent.trace.count : unchangedRecords),
+    trace: parent.trace.fork(changesPast ? parent.trace.count : unchangedRecordCount),
     forkedAtMs: Math.min(Math.floor(cursor.at), sameUntilMs),
     seen: cursor.ordinal,
     markers: parent.markers.filter(({ ordinal }) => ordinal <= cursor.ordinal),
     cursor,
   }
-  switchToNewChild(writer, branch, /* session changes */ { selection: null }, unchangedRecords)
+  switchToNewChild(writer, branch, /* session changes */ { selection: null }, unchangedRecordCount)
 }

@@ -17,7 +17,7 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
     onReset: (branchId, recordCount, stringCount) => {
       const branch = writer.session.branches[branchId]
       if (!branch) return
-      branch.trace.truncate(recordCount, stringCount)
+      branch.trace.truncate(recordCount, stringCount) // The records refer to a table of strings, which is cut too.
       // `seen` is the furthest record that the user has viewed, which must not be a deleted one.
       const seen = Math.min(branch.seen, recordCount - 1)
       writer.setBranch(branchId, { halted: null, seen, revision: branch.revision + 1 })
@@ -30,12 +30,13 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
       if (branchId === writer.session.current) writer.set({ opening: false })
     },
     onCrash: (branchId, message) => {
-      if (message === undefined) writer.notify({ key: 'notice.loadFailed', params: {}, tone: 'error' })
+      const hasFailedToLoad = message === undefined
+      if (hasFailedToLoad) writer.notify({ key: 'notice.loadFailed', params: {}, tone: 'error' })
       else writer.notify({ key: 'notice.crashed', params: { message }, tone: 'error' })
       if (branchId === writer.session.current) writer.set({ opening: false, playing: false })
     },
     onRestart: () => writer.notify({ key: 'notice.restarting', params: {}, tone: 'warning' }),
-    // The worker hangs at the event after these records. The notice gives the time of the last one that has arrived.
+    // The worker hangs at the event after `recordCount` records. The notice has the time of the last one received.
     onStuck: (branchId, recordCount) => {
       const trace = writer.session.branches[branchId]?.trace
       const atMs = trace?.at[Math.min(recordCount, trace.count) - 1] ?? 0

@@ -1,8 +1,8 @@
 /**
  * Controller of the landing page, which tells the story of one app's launch over a map of component boxes. Its phases:
  * - `opening`: the start screen. A `Loop` animates the launch's messages again and again.
- * - `told`: the guided tour. The arrow of message number `state.n` is animated (`state.isMoving`), and when it has
- *   arrived, a card explains it.
+ * - `told`: the guided tour. The arrow of message number `state.n` (from 1) is animated (`state.isMoving`), and when it
+ *   has arrived, a card explains it.
  * - `end`: the TASK_RUNNING updates are animated (`state.isMoving` again), and then the whole launch is shown.
  */
 import { FIRST_MESSAGE, type StoryMessage, storyOf } from '#derive/story/messages.ts'
@@ -69,10 +69,11 @@ export class StoryPage {
     )
   }
 
-  /** Starts the opening. For a later phase only its layout is set, because the messages are not simulated yet. */
+  /** Starts the opening. If the page opens in a later phase, only sets its layout, as nothing is simulated yet. */
   start(phase: StoryState['phase']): void {
     if (phase !== 'opening') this.host.dataset['phase'] = phase
     else {
+      // The loop's delay counts from the first paint, so that the time to load this script does not add to it.
       const firstPaintMs = performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? performance.now()
       if (!this.isMotionReduced) this.loop.start(Math.max(0, LOOP_DELAY_MS - (performance.now() - firstPaintMs)))
       this.render()
@@ -111,7 +112,7 @@ export class StoryPage {
     this.isGliding = wasOpening && isMoving && event.do === 'next'
     if (phase !== 'opening') this.loop.reset()
     else if (!wasOpening && !this.isMotionReduced) this.loop.start()
-    // If the user presses on at the end, `data-settled` makes the CSS skip the rest of the entrance animation.
+    // If the user presses Next again at the end, `data-settled` makes the CSS skip the rest of the entrance animation.
     const staysAtEnd = displayedPhase(before) === 'end' && phase === 'end'
     host.toggleAttribute('data-settled', staysAtEnd)
     this.render()
@@ -190,13 +191,13 @@ export class StoryPage {
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')
       // In story.html, `data-at` names the component that a box's text is about.
-      const role = text.dataset['at'] as keyof typeof texts
-      if (text.textContent !== texts[role]) text.textContent = texts[role]
-      box.toggleAttribute('data-not-started', (role === 'executor' || role === 'task') && !hasExecutor)
-      box.toggleAttribute('data-sending', role === currentMessage?.from)
-      const isRunningTask = role === 'task' && arrived.length === MESSAGE_COUNT
+      const component = text.dataset['at'] as keyof typeof texts
+      if (text.textContent !== texts[component]) text.textContent = texts[component]
+      box.toggleAttribute('data-not-started', (component === 'executor' || component === 'task') && !hasExecutor)
+      box.toggleAttribute('data-sending', component === currentMessage?.from)
+      const isRunningTask = component === 'task' && arrived.length === MESSAGE_COUNT
       box.toggleAttribute('data-running', isRunningTask)
-      const isInvolved = isRunningTask || role === currentMessage?.from || role === currentMessage?.to
+      const isInvolved = isRunningTask || component === currentMessage?.from || component === currentMessage?.to
       box.toggleAttribute('data-dim', state.phase === 'told' && !isInvolved)
     }
   }

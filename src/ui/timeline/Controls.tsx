@@ -1,4 +1,4 @@
-/** The buttons beside the ruler, and the edge that resizes the timeline. */
+/** The buttons beside the timeline's ruler (its time axis), and the top edge by which the timeline is resized. */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { timelineView } from '#store/session/timelineView.ts'
@@ -9,7 +9,7 @@ import { useApp, useWords } from '../widgets/context.ts'
 import styles from './timeline.module.css'
 
 const KEY_STEP_PX = 32
-/** Dragged lower than this, the timeline folds. */
+/** Below this height the timeline folds, so that only its ruler is left. */
 const MIN_HEIGHT_PX = 20
 const MAX_WINDOW_FRACTION = 0.6
 

@@ -1,4 +1,4 @@
-/** The timeline panel: a Gantt chart of the run so far (or of two compared branches), with the time scrubber. */
+/** The timeline panel: a Gantt chart of the run so far (or of two variants, `branches`), with the time scrubber. */
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { type Extent, extentOf } from '#derive/timeline/extent.ts'
 import type { SceneContext } from '#derive/timeline/scene.ts'
@@ -21,10 +21,10 @@ import { useWheelZoom } from './useZoom.ts'
 
 export { InlineLegend } from './Key.tsx'
 
-/** Space beside the plot. On the left it holds the names; on a desktop it matches the left column. */
+/** Pixels to the left and right of the plot. The left margin holds the names of the rows. */
 const MARGINS = { desktop: [304, 28], tablet: [132, 28], phone: [92, 22] } as const
 
-/** Resets the zoom and the unfolded rows when another scenario opens. */
+/** Resets the zoom and the rows that the user has unfolded (`chosen`) when another scenario (`workspace`) opens. */
 function useResetOnNewScenario(): void {
   const { store } = useApp()
   useEffect(
@@ -58,6 +58,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   const startMs = useSession(({ cursor }) => (cursor.at < extent.startMs ? 0 : extent.startMs))
   const { words, at: seenMs } = branches[0].run // The chart ends at the furthest time that the user has seen.
   const context = useMemo((): SceneContext => {
+    // `folds` are long quiet periods, which the axis collapses.
     const axis = timeAxis(extent.endMs, extent.folds, plotWidth, zoom ?? [startMs, extent.endMs])
     return { axis, seenMs, words, measure: textWidth }
   }, [extent, plotWidth, zoom, startMs, seenMs, words])

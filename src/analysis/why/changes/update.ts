@@ -1,6 +1,7 @@
 /**
- * Turns a proposed edit of the scenario's past into actions at the moment that the user asks about. An edit of an app's
- * `cpus`, for example, becomes a forced `updateApp`. A large cluster can then test it without running from the start.
+ * When the user asks why an app waits, we propose changes (JSON patches of the scenario) and test each by simulation.
+ * A patch of the past needs a run from the start, which is slow in a large cluster. So this file turns it into actions
+ * at the `moment` of the question: an edit of an app's `cpus`, for example, becomes a forced `updateApp`.
  * A `WaitProblem` has the waiting app (`workload`) and its `settings`: their `values`, and their paths in the scenario.
  */
 import { type Fields, sameJson } from '#base/json.ts'
@@ -17,10 +18,10 @@ const RESET_VALUES: Fields = { constraints: [], healthChecks: [], readinessCheck
 
 /** The same change as a patch that only adds actions. Null if no action has its effect, as for a master's flag. */
 export function asActions(problem: WaitProblem, change: Change): Change | null {
-  const actions = change.operations.map(actionOf).filter((action) => action !== null)
-  const edits = change.operations.filter((operation) => actionOf(operation) === null)
+  const actions = change.operations.map(actionAddedBy).filter((action) => action !== null)
+  const edits = change.operations.filter((operation) => actionAddedBy(operation) === null)
   if (edits.length > 0) {
-    const update = updateOf(problem, edits)
+    const update = appUpdateAction(problem, edits)
     if (!update) return null
     actions.unshift(update)
   }
@@ -32,7 +33,7 @@ export function asActions(problem: WaitProblem, change: Change): Change | null {
 }
 
 /** The action that an operation adds, or null. */
-function actionOf(operation: PatchOperation): Fields | null {
+function actionAddedBy(operation: PatchOperation): Fields | null {
   if (operation.op !== 'add') return null
   if (operation.path === '/agents/-') return { do: 'addAgent', agent: operation.value }
   // In a document without actions, `addActionOp` creates the list with its one action.
@@ -44,7 +45,7 @@ function actionOf(operation: PatchOperation): Fields | null {
 const isWithin = (operation: PatchOperation, path: Path) => `${operation.path}/`.startsWith(`${pointer(...path)}/`)
 
 /** A forced replacement of the pod by its changed document; null if the operations change anything else. */
-function podReplacement({ document, workload }: WaitProblem, podPath: Path, operations: Change['operations']) {
+function podUpdateAction({ document, workload }: WaitProblem, podPath: Path, operations: Change['operations']) {
   if (!operations.every((operation) => isWithin(operation, podPath))) return null
   const patched = applyPatch(document, operations)
   if (!patched.ok) return null
@@ -54,11 +55,11 @@ function podReplacement({ document, workload }: WaitProblem, podPath: Path, oper
 }
 
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */
-function updateOf(problem: WaitProblem, operations: Change['operations']): Fields | null {
+function appUpdateAction(problem: WaitProblem, operations: Change['operations']): Fields | null {
   const { document, moment, workload, settings } = problem
   const id = appIdOf(workload)
   if (!settings || !id || workload.kind !== 'marathon') return null
-  if (settings.podPath) return podReplacement(problem, settings.podPath, operations)
+  if (settings.podPath) return podUpdateAction(problem, settings.podPath, operations)
   const patched = applyPatch(document, operations)
   const before = settings.values
   const after = patched.ok && findAppSettings(patched.value as ScenarioDocument, id, moment.at)?.values

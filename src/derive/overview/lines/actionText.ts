@@ -30,7 +30,7 @@ export function actionText(context: OverviewContext, { isBrief = false } = {}): 
   const { phrases, chapter } = context
   const action = chapter.action as ActionBody
   const params = actionTextParams(context, action)
-  const version = versionOfOwnRequest(context)
+  const version = versionOfAction(context)
   if (version?.cause === 'rollback') return phrases.tUnchecked('do.rollBack', params)
   if (action.do === 'updateApp' && version) return updateText(context, version, params, isBrief)
   if (action.do === 'scaleApp' && chapter.workload) {
@@ -53,7 +53,7 @@ function updateText(context: OverviewContext, version: Version, params: Params, 
 }
 
 /** The app version that the action has created, if it has done so by the playback position (`cursor`). */
-function versionOfOwnRequest({ cursor, chapter }: OverviewContext) {
+function versionOfAction({ cursor, chapter }: OverviewContext) {
   // We look only at the trace records before the app's next chapter, because later versions stem from other requests.
   const lastOwnOrdinal = chapter.next ? chapter.next.firstOrdinal - 1 : Infinity
   return versionCreatedBy(chapter, Math.min(cursor, lastOwnOrdinal))
@@ -89,7 +89,7 @@ function variantTextKey(chapter: ChapterLog, action: ActionBody) {
 export function actionRowLabel(context: OverviewContext): string {
   const action = context.chapter.action as ActionBody
   const params = actionTextParams(context, action)
-  const version = versionOfOwnRequest(context)
+  const version = versionOfAction(context)
   // "run version 2 of /web". An app's restart creates a version too, but its definition is the same as before.
   if (version && version.cause !== 'restart')
     return context.phrases.tUnchecked('row.do.version', { ...params, number: version.number })

@@ -1,6 +1,7 @@
 /**
  * Describes what an action did to the cluster ("After 75 s the master marks agent-1 unreachable"), from the events of
- * its chapter in the Overview. An event's `subject` is the agent, framework or message that it is about.
+ * its chapter: the Overview's entry for the action and all that follows from it. An event's `subject` is the agent,
+ * framework or message that it is about, and its `ordinal` is the index of its trace record.
  */
 import { type LineContext, subjectsOf, tasksOf } from '../context.ts'
 import { clusterEventParams, eventExplanation } from '../rows/clusterRows.ts'
@@ -10,7 +11,7 @@ import type { Consequence } from './line.ts'
 
 type ReportedKind = ClusterEventKind | 'sigkill'
 
-/** The events that count as consequences. Of each group, only the newest is reported. */
+/** The events that count as consequences. Of each group, only the kind that occurred last is reported. */
 const CONSEQUENCE_GROUPS: readonly (readonly ReportedKind[])[] = [
   ['masterLeads'],
   ['abdicates'],
@@ -25,7 +26,7 @@ const MIN_MENTIONED_DELAY_MS = 1000
 
 export function clusterConsequences(context: LineContext): readonly Consequence[] {
   const { chapter, events } = context
-  // The master's error to a scheduler is omitted from chapters such as a 'fault', in which the scheduler has crashed.
+  // In a chapter such as a 'fault', the scheduler has crashed and cannot receive the master's error, so we omit it.
   const canReceiveError = chapter.kind === 'recovery' || chapter.kind === 'other'
   const reported = canReceiveError ? events : events.filter(({ kind }) => kind !== 'frameworkError')
   return CONSEQUENCE_GROUPS.flatMap((kinds) => {
@@ -49,15 +50,16 @@ function describeEvents(context: LineContext, event: ChapterEvent, sameKind: rea
     at: phrases.timestamp(scan.timeOf(event.ordinal)),
   }
   // Some texts have a variant `.later`, which mentions the delay since the action, `params.ms`.
-  const later = (key: string) => (params.ms < MIN_MENTIONED_DELAY_MS ? '' : phrases.tOrEmpty(`${key}.later`, params))
-  const textWithDelay = (key: string): string => later(key) || phrases.tOrEmpty(key, params)
+  const laterVariant = (key: string) =>
+    params.ms < MIN_MENTIONED_DELAY_MS ? '' : phrases.tOrEmpty(`${key}.later`, params)
+  const textFor = (key: string): string => laterVariant(key) || phrases.tOrEmpty(key, params)
   // After a restart of the master, an unreachable agent is reported as one that has not come back.
   const hasNotReturned = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
   return {
     kind,
     // A kind without a sentence of its own uses the label of its row in the diagram.
-    text: textWithDelay(`result.${kind}`) || phrases.tOrEmpty(`row.${kind}`, params),
-    brief: textWithDelay(hasNotReturned ? 'brief.agentMissed' : `brief.${kind}`),
+    text: textFor(`result.${kind}`) || phrases.tOrEmpty(`row.${kind}`, params),
+    brief: textFor(hasNotReturned ? 'brief.agentMissed' : `brief.${kind}`),
     headline: phrases.tOrEmpty(`head.${kind}`, params),
     explanation: eventExplanation(context, event, params),
     isTrouble: EVENT_TRAITS[kind].isTrouble ?? false,

@@ -26,8 +26,13 @@ export function offerLine(context: LineContext): ChapterLine {
   // The chapter begins with a run of the allocator. The line lists the frameworks as they stood at its first grant.
   const initialOrder = orderForGrant(context, chapter.firstOrdinal, firstGrantIndex(scan.trace, chapter.firstOrdinal))
   const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, initialOrder)
-  const messages = rounds.flatMap((round) => [[round.sentOrdinal], round.accepts, round.declines, round.rescinds])
-  const toMs = scan.timeOf(latestOrdinal(messages, cursor))
+  const messageOrdinals = rounds.flatMap((round) => [
+    [round.sentOrdinal],
+    round.accepts,
+    round.declines,
+    round.rescinds,
+  ])
+  const toMs = scan.timeOf(latestOrdinal(messageOrdinals, cursor))
   return { ...line, toMs, ...(initialOrder && { order: activeOrderEntries(initialOrder) }) }
 }
 
@@ -74,10 +79,11 @@ function othersStartText({ phrases, chapter, cursor }: OverviewContext, round: O
 
 /** Whether the tasks were refused by the master, lost on the way to agents that are down or cut off, or start. */
 function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]) {
-  const hasEndedAtOnce = ({ steps: [first] }: Task): boolean => first?.state === 'ended' && first.ordinal <= cursor
-  if (tasks.every(hasEndedAtOnce)) return 'launchRefused'
+  const wasRefused = ({ steps: [first] }: Task): boolean => first?.state === 'ended' && first.ordinal <= cursor
+  if (tasks.every(wasRefused)) return 'launchRefused'
   const isLost = ({ agent, acceptOrdinal }: Task): boolean => {
     const { down, cut } = stepAt(scan.history.component(agent)?.steps ?? [], acceptOrdinal) ?? {}
+    // `cut` is the direction in which the network between master and agent is cut.
     const isCutTowardsAgent = cut !== undefined && cut !== 'toMaster'
     return down !== undefined || isCutTowardsAgent
   }
@@ -87,8 +93,8 @@ function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]
 /** What became of offers with which nothing has been launched. `gets` only says that the winner "gets the offer". */
 function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound) {
   if (scan.deliveryAt(round.sentOrdinal, cursor) === 'lost') return 'offerLost'
-  const hasReserved = round.count('accepts', cursor) > 0 // An ACCEPT without a launch, such as a reservation.
-  return hasReserved || round.hasOpenOffers(cursor) ? 'gets' : 'declines'
+  const hasAccepted = round.count('accepts', cursor) > 0 // An ACCEPT without a launch, such as a reservation.
+  return hasAccepted || round.hasOpenOffers(cursor) ? 'gets' : 'declines'
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Writes the summary of a chapter (an episode of a run) whose action came to nothing: the scheduler refused the
  * request, the request was lost, or the simulator could not perform the action. An ordinal is the index of a trace
- * record, and `cursor` is the ordinal of the playback position.
+ * record, and `cursor` is the ordinal of the playback position. line.ts shows where each field of a summary appears.
  */
 import { whyImpossibleAt } from '#model/errors/refusal.ts'
 import type { LineContext } from '../context.ts'
@@ -36,6 +36,7 @@ function schedulerRefusalLine(context: LineContext, responseOrdinal: number): Ch
     ...sharedFields(context, statement, responseOrdinal),
     result: phrases.t('brief.rejected'),
     caption: () => phrases.caption(phrases.t('head.rejected', { scheduler }), phrases.sentence(fullMessage)),
+    // The statement may have shortened the scheduler's message, which we then add in full.
     details: () => (statement.includes(fullMessage) ? [] : [fullMessage]),
   }
 }
@@ -50,7 +51,7 @@ function sharedFields(context: LineContext, statement: string, ordinal: number) 
     title: context.phrases.paragraph([label, statement]),
     toMs: context.scan.timeOf(ordinal),
     outcome: 'refused',
-    why: () => (isAppSubmission ? 'NotDeployed' : null),
+    why: () => (isAppSubmission ? 'NotDeployed' : null), // The answer to "Why does the app not run?"
     isTrouble: true,
     isResultTrouble: true,
   } as const

@@ -3,7 +3,7 @@
  * of the run. The latest moment is often the wrong one:
  *
  *      0 s   /web is submitted, and needs 3 CPUs.
- *      7 s   The cause (`why`) has lasted, so the scan of the trace stores it as the chapter's `recordedWait`.
+ *      7 s   The cause (`why`) persists, so the `scan` of the trace stores it as the chapter's `recordedWait`.
  *     60 s   The user adds an agent. The cause disappears, and the chapter ends soon after.
  *
  * The summary must still say "waited: no agent has 3 CPUs free", so it reports the diagnosis from just before 60 s.
@@ -39,7 +39,7 @@ export function reportedWait(query: ChapterQuery, playbackOrdinal: number): Wait
   // The scan reads ahead of playback, so we ignore the recorded wait until playback has reached it.
   if (wait && wait.visibleFromOrdinal <= playbackOrdinal)
     return query.isChapterOver ? reportForEndedChapter(query, wait) : reportForOngoingChapter(query, wait)
-  // Some waits are evident before they have lasted, as when all offers are declined for a lack of CPUs.
+  // Some waits are evident before they are recorded, as when all offers are declined for a lack of CPUs.
   return isWaitReportedEarly(query) ? reportAt(query, query.now) : null
 }
 
@@ -50,7 +50,7 @@ function reportForOngoingChapter(query: ChapterQuery, wait: RecordedWait): WaitR
   const { why } = current.diagnosis
   if (why === null || isLaunchPhase(why)) return null
   // While an action takes effect, brief causes come and go. We keep the recorded one, so that the text stays steady.
-  return actionTakingEffect(query) ? reportOfPastCause(query, wait) : current
+  return actionTakingEffect(query) ? reportForPastCause(query, wait) : current
 }
 
 /** A chapter that is over reports its recorded cause, as it was at the end of the wait. */
@@ -62,11 +62,11 @@ function reportForEndedChapter(query: ChapterQuery, wait: RecordedWait): WaitRep
     const beforeAction = scan.momentAtTime(action.atMs - 1)
     if (causeHoldsAt(query, wait, beforeAction)) return reportAt(query, beforeAction)
   }
-  return causeHoldsAt(query, wait, now) ? reportAt(query, now) : reportOfPastCause(query, wait)
+  return causeHoldsAt(query, wait, now) ? reportAt(query, now) : reportForPastCause(query, wait)
 }
 
 /** For a cause that is gone, reports the last moment at which it held; null if no such moment is found. */
-function reportOfPastCause(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
+function reportForPastCause(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
   const { scan, chapter, now } = query
   const holds = (moment: Moment): boolean => causeHoldsAt(query, wait, moment)
   // We bisect between `now` and the latest known sighting of the cause. It was seen when the scan recorded it, and

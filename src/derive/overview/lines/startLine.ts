@@ -1,9 +1,10 @@
 /**
- * Writes the summary of the Overview's first chapter: who joins the new cluster and what happens to the first offers,
- * or what an imported cluster contains. A round is one offers message and the answers to it.
+ * The Overview tells a run as chapters. This file writes the summary (line) of the first: who joins the new cluster and
+ * what happens to the first offers, or what an imported cluster contains. A round is one offers message and the answers
+ * to it. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  *
- *     label: result   The cluster starts: Marathon declines the offers: nothing to run
- *     title           3 agents and Marathon join. Marathon has nothing to run and declines the offers.
+ *     page           label: result   The cluster starts: Marathon declines the offers: nothing to run
+ *     command line   title           3 agents and Marathon join. Marathon has nothing to run and declines the offers.
  */
 import { formatResources, quantities } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'

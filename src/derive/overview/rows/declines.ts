@@ -6,8 +6,9 @@
  *     two     declines agent-1 (too few CPUs), agent-2 (not needed)
  *     more    declines 5 agents: too few CPUs, launch delayed, not needed
  *
- * Each event of the row has a `round`, which is one offers message and its answers. An ordinal is the index of a trace
- * record. `hidesCauses` is set in an exercise in which the user must find the reason.
+ * The row belongs to a chapter, an episode of the run, whose `workload` is the app or job that waits for offers. Each
+ * of the row's events (`plan.events`) has a `round`, which is one offers message and its answers. An ordinal is the
+ * index of a trace record. `hidesCauses` is set in an exercise in which the user must find the reason.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
@@ -85,7 +86,7 @@ function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
     if (!round) continue
     const waitingWorkload = workload ? { id: workload.id, demand: demandAt(scan, workload, ordinal) } : undefined
     const reasonFor = declineReasonFinder(scan.traceMomentAt(ordinal), round.framework, waitingWorkload)
-    // A round may be answered by several DECLINE calls, of which the event has the first few. Later ones do not count.
+    // Several DECLINE calls may answer a round. The event holds the first n, so we take the offers of those n calls.
     for (const offer of round.declinedOffers(declineCalls.length)) {
       const reason = reasonFor(offer)
       // Misfits get a group for each unmet need, unless the user has to find the cause.
@@ -122,9 +123,9 @@ function describeReasons(context: RowContext, reasons: readonly (DeclineReason |
 
 /** Compares what the app `name` needs with the largest offer. Other needs than amounts have a fixed text, or ''. */
 function misfitText({ phrases }: RowContext, name: string, misfits: readonly Misfit[]): string {
-  const { reason, needed } = misfits[0] as Misfit
-  const resource = insufficientResource(reason)
-  if (resource === undefined) return phrases.tOrEmpty(`no.${reason}`, { name })
+  const { reason: unmetNeed, needed } = misfits[0] as Misfit
+  const resource = insufficientResource(unmetNeed)
+  if (resource === undefined) return phrases.tOrEmpty(`no.${unmetNeed}`, { name })
   const largestOffer = misfits.reduce((largest, { offered }) => Math.max(largest, Number(offered ?? 0)), 0)
   const params = { name, count: misfits.length, needed: phrases.amount(resource, Number(needed)) }
   if (largestOffer === 0 && resource === 'cpus') return phrases.t('no.cpus', params) // "it offers no CPUs, …"

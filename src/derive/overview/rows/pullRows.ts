@@ -1,6 +1,7 @@
 /**
  * Writes the texts about downloads for the Overview's sequence diagram. Before a task can start, its agent may have to
- * `pull` an image or `fetch` files. One row of the diagram covers such a download for several `tasks`.
+ * `pull` an image or `fetch` files. One row of the diagram covers such a download for several `tasks`. Its events come
+ * from a chapter, which is one episode of the run, such as a deployment.
  *
  * No event marks the end of a download, so we take it to end with the next event of its task. An ordinal is the index
  * of a trace record, and `cursor` is the ordinal of the playback position.
@@ -60,7 +61,7 @@ export function stillPullingText({ phrases, cursor, scan, chapter }: OverviewCon
   return phrases.t('tell.stillPulling', { agents: phrases.agents(agents), count: unique(agents).length, image, time })
 }
 
-/** TASK_STARTING does not end a download, because the tasks of a group report it before their images are there. */
+/** TASK_STARTING does not end a download, because the tasks of a pod report it before their images are pulled. */
 function eventsExceptStarting({ events }: ChapterLog, cursor: number): ChapterEvent[] {
   return eventsUntil(events, cursor).filter(({ update }) => update?.state !== 'TASK_STARTING')
 }

@@ -13,7 +13,7 @@ import type { Scan } from './scan.ts'
 import type { WorkloadChapter, WorkloadLog } from './types.ts'
 
 /** A launch has succeeded only if its instances stay up this long. An earlier failure continues the same chapter. */
-const BRIEF_RUN_MS = 15_000
+const MIN_STABLE_RUN_MS = 15_000
 /** An instance that lived longer did not fail in a loop. */
 const MAX_CRASH_LOOP_LIFE_MS = 120_000
 
@@ -39,8 +39,8 @@ export function msSinceLastEvent(scan: Scan, chapter: ChapterLog, ordinal: numbe
 /** Ends a chapter in the millisecond before its successor begins, unless it had reached an outcome by then. */
 function interrupt(scan: Scan, chapter: ChapterLog, successor: ChapterLog, ordinal: number): void {
   const endMs = Math.max(scan.timeOf(successor.firstOrdinal) - 1, scan.timeOf(chapter.firstOrdinal))
-  const outcome = chapter.end
-  if (outcome && outcome.atMs <= endMs) return
+  const existingEnd = chapter.end
+  if (existingEnd && existingEnd.atMs <= endMs) return
   // If both chapters begin in the same millisecond, the last record of `endMs` may already belong to the successor.
   const lastOwnOrdinal = Math.min(scan.trace.ordinalAt(endMs), successor.firstOrdinal - 1)
   const endOrdinal = Math.max(chapter.firstOrdinal, lastOwnOrdinal) // A chapter cannot end before it begins.
@@ -68,7 +68,7 @@ export function makeCurrentChapter(scan: Scan, chapter: WorkloadChapter, ordinal
 }
 
 /**
- * Updates and returns a workload's current chapter when a new event is found; null if it has no chapter yet.
+ * Returns the chapter that gets a workload's new event; null if it has no chapter yet.
  * The chapter of a user's request is set aside as `unansweredChapter`, since the scheduler may refuse it. But a
  * scheduler acts before it answers, so a new event shows that it has accepted, and that chapter becomes current.
  */
@@ -109,13 +109,13 @@ function defaultKind(workload: WorkloadLog, origin: NextChapterOptions['origin']
   return workload.isAppOrBcsProcess ? 'change' : 'launch'
 }
 
-/** How long the instances of a chapter must run before a failure begins a new chapter. */
+/** How long a chapter's instances must have run for their next failure to begin a new chapter. */
 export function minStableRunMs(scan: Scan, { failures }: ChapterLog, ordinal: number): number {
-  const failure = eventsUntil(failures, ordinal).at(-1)
+  const lastFailure = eventsUntil(failures, ordinal).at(-1)
   // An imported task has no ACCEPT call in the trace, so its lifetime is unknown.
-  if (!failure || failure.task.acceptOrdinal < 0) return BRIEF_RUN_MS
-  const lifeMs = scan.timeOf(failure.ordinal) - scan.timeOf(failure.task.acceptOrdinal)
-  if (lifeMs > MAX_CRASH_LOOP_LIFE_MS) return BRIEF_RUN_MS
+  if (!lastFailure || lastFailure.task.acceptOrdinal < 0) return MIN_STABLE_RUN_MS
+  const lifeMs = scan.timeOf(lastFailure.ordinal) - scan.timeOf(lastFailure.task.acceptOrdinal)
+  if (lifeMs > MAX_CRASH_LOOP_LIFE_MS) return MIN_STABLE_RUN_MS
   // An app that crashes after 30 s looks sound for 30 s each time, so it must run twice as long as the failed instance.
-  return BRIEF_RUN_MS + 2 * lifeMs
+  return MIN_STABLE_RUN_MS + 2 * lifeMs
 }

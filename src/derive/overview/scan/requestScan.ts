@@ -29,7 +29,7 @@ export function scanRequestArrival(scan: Scan, ordinal: number): void {
   const chapter = scan.causes.chaptersByActionOrRequest.get(scan.trace.sentRecordOf(ordinal))
   if (!chapter || !hasWorkload(chapter)) return
   // Some actions make their chapter current at once (actions.ts). Such a chapter need not wait for the answer.
-  const hasBeenCurrent = Number.isFinite(chapter.currentSinceOrdinal)
+  const hasBeenCurrent = Number.isFinite(chapter.currentSinceOrdinal) // Infinity until it becomes current.
   if (!hasBeenCurrent) chapter.workload.unansweredChapter = chapter
 }
 
@@ -54,16 +54,16 @@ function recordAcceptance(scan: Scan, chapter: ChapterLog, action: ActionBody, o
   chapter.invalidateSummary(ordinal)
   if (!workload) return beginChapterPerApp(scan, chapter, action, ordinal)
   resolveCurrentChapter(scan, workload, ordinal)
-  // Tencent's scheduler BCS needs offers for a process from now on, whereas Marathon first has to queue the app.
+  // Tencent's scheduler BCS needs offers for its app (`process`) now, whereas Marathon first has to queue the app.
   if (workload.kind === 'process') scan.workloads.setNeedsOffers(workload, true)
 }
 
 /**
  * A request about several apps, such as a group, has no single workload. So each app gets a chapter of its own, which
  * opens with a `member` event: "this app is changed with its group". That event refers to the request's chapter
- * (`parent`). Playback's Next button skips it, because the button already stops at the request.
+ * by `sinceOrdinal`. Playback's Next button skips the event, because it already stops at the request.
  */
-function beginChapterPerApp(scan: Scan, parent: ChapterLog, action: ActionBody, ordinal: number): void {
+function beginChapterPerApp(scan: Scan, requestChapter: ChapterLog, action: ActionBody, ordinal: number): void {
   const framework = String(action['framework'])
   const listRunningApps = (): readonly string[] => {
     const apps = scan.workloads.all().filter((workload) => workload.framework === framework)
@@ -74,8 +74,14 @@ function beginChapterPerApp(scan: Scan, parent: ChapterLog, action: ActionBody, 
     const workload = scan.workloads.ensure(framework, id)
     const kind = workload.tasks.length === 0 ? 'launch' : kindIfExisting
     const appChapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand', kind })
-    const subject = parent.subject ?? ''
-    appChapter.addEvent({ ordinal, kind: 'member', subject, sinceOrdinal: parent.firstOrdinal, isSkippedByNext: true })
-    parent.affectedChapters.push(appChapter)
+    const subject = requestChapter.subject ?? ''
+    appChapter.addEvent({
+      ordinal,
+      kind: 'member',
+      subject,
+      sinceOrdinal: requestChapter.firstOrdinal,
+      isSkippedByNext: true,
+    })
+    requestChapter.affectedChapters.push(appChapter)
   }
 }

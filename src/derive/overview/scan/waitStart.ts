@@ -32,7 +32,7 @@ export function needsSequel({ scan, scanOrdinal, moment }: ProgressCheck, chapte
   const waits = sampledWaitsInChapter(scan, chapter, moment)
   if (chapter.failures.length > 0 || waits.some((wait) => wait.why !== why)) return true
   if (chapter.recordedWait) return chapter.recordedWait.why !== why
-  // The stop of an app stays one chapter however slow it is, unless it meets an obstacle.
+  // An app that wants no instances is being stopped. However slow that is, only an obstacle gets a sequel.
   const wantedInstances = countsAt(chapter.workload, scanOrdinal)?.wanted ?? 0
   if (wantedInstances === 0 && !isObstacle(why)) return false
   const lastWait = waits.at(-1)
@@ -40,8 +40,8 @@ export function needsSequel({ scan, scanOrdinal, moment }: ProgressCheck, chapte
 }
 
 /**
- * Whether the chapter was about something other than a wait before `atMs`, such as a slow stop. We test one moment,
- * as far back as an ordinary launch may wait for an offer (`NORMAL_WAIT_MS`).
+ * Whether the chapter was about something other than a wait before `atMs`, such as stopping tasks. We test one
+ * moment, as far back as an ordinary launch may wait for an offer (`NORMAL_WAIT_MS`).
  */
 export function hadStretchWithoutWait(scan: Scan, chapter: WorkloadChapter, atMs: number): boolean {
   const earlierMs = atMs - NORMAL_WAIT_MS
@@ -51,13 +51,13 @@ export function hadStretchWithoutWait(scan: Scan, chapter: WorkloadChapter, atMs
 
 /** The time at which the sequel for a cause begins. */
 export function causeBeganMs(check: ProgressCheck, chapter: WorkloadChapter, why: Why): number {
-  const { scan, moment: now } = check
+  const { scan, moment } = check
   const estimateMs = Math.max(estimateStartMs(check, chapter, why), earliestSequelMs(check, chapter))
   // Only an obstacle holds without interruption. For another cause, the probe below might hit a mere gap.
   if (!isObstacle(why)) return estimateMs
   // If the cause does not hold shortly after the estimate, it began later.
   const probe = scan.momentAtTime(estimateMs + TOLERANCE_MS)
-  const isEstimateTooEarly = probe.atMs < now.atMs && diagnoseAt(scan, chapter.workload, probe).why !== why
+  const isEstimateTooEarly = probe.atMs < moment.atMs && diagnoseAt(scan, chapter.workload, probe).why !== why
   return isEstimateTooEarly ? firstMsWithCause(check, chapter.workload, why, probe) : estimateMs
 }
 
@@ -71,14 +71,14 @@ function earliestSequelMs({ scan, moment }: ProgressCheck, chapter: WorkloadChap
 function estimateStartMs(check: ProgressCheck, chapter: WorkloadChapter, why: Why): number {
   const waits = sampledWaitsInChapter(check.scan, chapter, check.moment)
   const lastWait = waits.at(-1)
-  const oldCauseMoment = chapter.recordedWait?.diagnosedAt
+  const recordedCauseMoment = chapter.recordedWait?.diagnosedAt
   // Usually the last sampled wait has the new cause, and is still going on (`isOpen`).
   if (lastWait?.why === why && lastWait.isOpen) {
-    const beginsAfterOldCause = !oldCauseMoment || lastWait.fromMs > oldCauseMoment.atMs
-    if (beginsAfterOldCause) return lastWait.fromMs
+    const beginsAfterRecordedCause = !recordedCauseMoment || lastWait.fromMs > recordedCauseMoment.atMs
+    if (beginsAfterRecordedCause) return lastWait.fromMs
   }
   // Otherwise the samples are too coarse, and we search from a moment at which another cause was diagnosed.
-  const otherCauseMoment = waits.findLast((wait) => wait.why !== why)?.diagnosedAt ?? oldCauseMoment
+  const otherCauseMoment = waits.findLast((wait) => wait.why !== why)?.diagnosedAt ?? recordedCauseMoment
   return otherCauseMoment ? firstMsWithCause(check, chapter.workload, why, otherCauseMoment) : check.moment.atMs
 }
 

@@ -1,7 +1,8 @@
 /**
- * Keeps a log for each workload and each task while a trace is sorted into the Overview's chapters. A workload is a
- * Marathon app or pod, a BCS process, a job (the tasks given to a batch scheduler at one time), or all tasks of an
- * outside (not simulated) scheduler. An ordinal is the index of a trace record.
+ * Keeps a log for each workload and each task while the `Scan` sorts a trace into chapters: the episodes, such as one
+ * deployment, that the Overview page lists. A workload is a Marathon app or pod, a process (the app of Tencent's BCS
+ * scheduler), a job (the tasks given to a batch scheduler at one time), or all tasks of an outside (not simulated)
+ * scheduler. An ordinal is the index of a trace record.
  *
  * Two objects describe a workload. Its `WorkloadLog` has its chapters, and exists from the first request on. Its
  * history, of the type `Workload`, has its versions and counts, and exists only once the scheduler has accepted that
@@ -24,9 +25,9 @@ export class WorkloadLog {
   readonly id: string
   /** The id by which chapters name it: its own, or else that of its framework. */
   readonly subjectId: string
-  /** Its versions and instance counts over time. Null until the scheduler has stored it; for a job, see `jobParts`. */
+  /** Its versions and instance counts over time. Null until the scheduler accepts it; for a job, see `jobParts`. */
   history: Workload | null = null
-  /** For a job: the kinds of tasks that were submitted together. */
+  /** For a job: one part for each task spec, with a history of its own once the scheduler has `received` it. */
   readonly jobParts: readonly JobPart[]
   /** The tasks that its chapters tell about, in order of launch. */
   readonly tasks: Task[] = []
@@ -68,7 +69,7 @@ export class TaskLog {
 
   constructor({ acceptOrdinal, steps }: Task, workload: WorkloadLog) {
     this.workload = workload
-    // A task of an imported cluster has no ACCEPT, and its scheduler knows its state without a status update.
+    // A task of an imported cluster has no ACCEPT (-1), and its scheduler knows its state without a status update.
     if (acceptOrdinal < 0) this.reportedState = steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
   }
 }

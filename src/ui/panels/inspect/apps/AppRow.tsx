@@ -30,7 +30,7 @@ const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as co
 
 /** Reload, Restart and Stop on the row of a process, which is the BCS scheduler's equivalent of an app. */
 function ProcessButtons({ framework, process }: Readonly<{ framework: string; process: string }>): ReactNode {
-  const page = useApp()
+  const page = useApp() // The web application, not a Marathon app.
   const words = useWords(APP_TEXTS)
   return (
     <div className={styles.buttons}>
@@ -67,12 +67,12 @@ function TaskName({ id }: { readonly id: string }): ReactNode {
 function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readonly framework: string }): ReactNode {
   const page = useApp()
   const words = useWords(APP_TEXTS)
-  const { t, maybe } = words
+  const { t, maybe: textOr } = words
   const moment = useShownMoment()
   const latestChange = stepAt(historyOf(moment).task(id, framework)?.steps ?? [], moment.ordinal)
   const liveState = latestChange?.state === 'ended' ? undefined : latestChange?.state
   // Before its launch and after its end, only the scheduler knows the task, so show the scheduler's `condition`.
-  const state = liveState ? t(`instance.${liveState}`) : maybe(`condition.${condition}`, {}, condition)
+  const stateText = liveState ? t(`instance.${liveState}`) : textOr(`condition.${condition}`, {}, condition)
   const isRunning = liveState === 'running' || liveState === 'checking' || liveState === 'unhealthy'
   const menuGroups = (): readonly MenuGroup[] => [
     { items: taskMenuEntries(page, words, { id, framework, isRunning, hasVolume: keptMb !== undefined }) },
@@ -83,7 +83,7 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
       <span className={styles.taskText}>
         <TaskName id={id} />
         <span className="muted">
-          {state}
+          {stateText}
           {agent ? ` · ${agent}` : ''}
           {keptMb === undefined ? null : <span className="flex-row">{t('apps.keeps', { mb: keptMb })}</span>}
         </span>
@@ -132,9 +132,10 @@ export function AppRow({ snapshot, state, cause }: AppRowProps): ReactNode {
   const isSelected = isHighlighted(useHighlight().owner, owner)
   const isBcsProcess = useBranch((branch) => frameworkKindById(branch.scenario, framework) === 'bcs')
   const status = classifyAppStatus(state)
-  // A health or readiness check may never pass, so an app that waits for one has the button too.
+  // A health or readiness check may never pass, so an app that waits for one has “Why?” too.
   const hasWhyButton = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
-  const [isLessonAsking, showsCause] = [useHasOpenQuestion(), useShowsCause(owner)]
+  const isLessonAsking = useHasOpenQuestion() // “Why?” would give away the answer to the lesson's question.
+  const showsCause = useShowsCause(owner)
   const resources = resourcesText(words, definition)
   const menuGroups = (): readonly MenuGroup[] => [{ items: appMenuEntries(page, words, snapshot) }]
   return (

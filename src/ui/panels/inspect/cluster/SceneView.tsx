@@ -17,6 +17,7 @@ interface SceneViewProps {
   readonly onSelect?: ((target: Target) => void) | undefined
 }
 
+/** What a click on an element selects. `drawScene` marks each box with `data-kind`, and binds its `Box` to it. */
 function targetOf(element: EventTarget): Target | undefined {
   const node = (element as Element).closest('[data-kind]')
   return node ? select<Element, Box>(node).datum().target : undefined
@@ -34,29 +35,29 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
   const frame = useRef<HTMLDivElement>(null)
   const svg = useRef<SVGSVGElement>(null)
   const drawnWidth = useRef(0)
-  // Part of the pattern ids, which must be valid inside `url(#…)`.
-  const id = useId().replaceAll(/\W/g, '')
+  // Punctuation is removed, because the ids of the hatch patterns must be valid inside `url(#…)`.
+  const sceneId = useId().replaceAll(/\W/g, '')
   const { width } = useSize(frame)
   const scene = width > 0 ? layout(width) : null
   const hatchColors = new Set(scene?.boxes.filter(({ variant }) => variant === 'hatched').map(({ color }) => color))
   useLayoutEffect(() => {
     if (!svg.current || !scene) return
     const session = store.getState()
-    // During a drag, or while a detailed diagram plays, the next scene would come before a transition has ended.
-    const isRushed = panels.getState().scrubbing || (session.playing && session.view.figure !== 'overview')
-    const isInstant = reducedMotion() || isRushed || drawnWidth.current !== width
-    svg.current.toggleAttribute('data-rushed', isRushed)
+    // While the user drags the time slider, or a detailed diagram plays, scenes come too fast to animate.
+    const changesRapidly = panels.getState().scrubbing || (session.playing && session.view.figure !== 'overview')
+    const isInstant = reducedMotion() || changesRapidly || drawnWidth.current !== width
+    svg.current.toggleAttribute('data-rushed', changesRapidly)
     drawnWidth.current = width
-    drawScene(svg.current, scene, id, isInstant ? 0 : MOVE_MS)
+    drawScene(svg.current, scene, sceneId, isInstant ? 0 : MOVE_MS)
   })
-  const choose = (element: EventTarget): void => {
+  const selectTargetOf = (element: EventTarget): void => {
     const target = targetOf(element)
     if (target) onSelect?.(target)
   }
   const onKeyDown = (event: KeyboardEvent<SVGSVGElement>): void => {
     const step = FOCUS_STEP_BY_KEY[event.key]
     if (event.altKey || event.ctrlKey || event.metaKey) return
-    if (event.key === 'Enter' || event.key === ' ') choose(event.target)
+    if (event.key === 'Enter' || event.key === ' ') selectTargetOf(event.target)
     else if (step !== undefined) moveFocus(event, step)
     else return
     event.preventDefault()
@@ -71,14 +72,14 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
         // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no such tag
         role="group"
         aria-label={label}
-        onClick={(event) => choose(event.target)}
+        onClick={(event) => selectTargetOf(event.target)}
         // A click does not move the focus here, so the arrow keys still step through the run.
         onMouseDown={(event) => event.preventDefault()}
         onKeyDown={onKeyDown}
       >
         <defs>
           {[...hatchColors].map((color) => (
-            <pattern key={color} id={patternId(id, color)} {...HATCHING}>
+            <pattern key={color} id={patternId(sceneId, color)} {...HATCHING}>
               <path d="M3 0V6" style={{ stroke: color }} />
             </pattern>
           ))}

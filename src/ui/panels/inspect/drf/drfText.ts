@@ -40,19 +40,21 @@ export function weightedText(words: DrfWords, { share, weight }: SorterNodeShare
   return weight === 1 ? rawShare : `${rawShare} ÷ ${words.number(weight)} = ${percent(words, share / weight, digits)}`
 }
 
-/** The share that decides a framework's place: divided by the weight if the framework has its role to itself. */
+/** The share on a framework's card. If it is alone in a top-level role, it is divided by that role's weight. */
 export function decidingShare(words: DrfWords, { entries }: DrfOrder, entry: RankedFramework): string {
   const isAloneInTopLevelRole =
     entry.sorterPath.length === 2 && entries.every((other) => other === entry || other.role !== entry.role)
   return percent(words, isAloneInTopLevelRole ? entry.share / entry.weight : entry.share)
 }
 
+/** The allocator's first stage serves quota guarantees. */
 const QUOTA_STAGE = 1
 const REASONS_WITH_OWN_TEXT = ['Filtered', 'Suppressed', 'Served', 'NoGuarantee', 'Unrecorded'] as const
 
-export function skipText({ t, maybe }: DrfWords, reason: string): string {
+/** Why the allocator skipped a framework. A reason without any text is shown by its code. */
+export function skipText({ t, maybe: textOrFallback }: DrfWords, reason: string): string {
   const known = REASONS_WITH_OWN_TEXT.find((name) => name === reason)
-  return known ? t(`skip.${known}`) : t('skip.other', { reason: maybe(`check.${reason}`, {}, reason) })
+  return known ? t(`skip.${known}`) : t('skip.other', { reason: textOrFallback(`check.${reason}`, {}, reason) })
 }
 
 /** Display name of a role or framework in the order. A role with a single framework is named after that framework. */
@@ -90,9 +92,9 @@ export function explainNextOffer(words: DrfWords, order: NextOffer): HeadlineAnd
   const { entries, winner, guaranteedRole, reachedLimits, filteredAgentCount } = order
   const entry = entries[winner]
   if (!entry) return [t('next.nobody'), t('next.nobody.why')]
-  const byShare = comparisonText(words, order) ?? t('why.alone')
+  const comparison = comparisonText(words, order) ?? t('why.alone')
   const reasons = [
-    guaranteedRole === null ? byShare : t('why.guarantee', { role: guaranteedRole }),
+    guaranteedRole === null ? comparison : t('why.guarantee', { role: guaranteedRole }),
     ...reachedLimits.map(({ role, resource, limit }) =>
       t('next.limit', { role, amount: amountText(words, resource, limit) }),
     ),

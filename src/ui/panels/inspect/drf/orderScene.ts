@@ -52,11 +52,14 @@ const WIDTH_FACTOR = { title: 1.2, share: 1.3 }
 
 export function orderScene(view: OrderView): Scene {
   const [firstIndex, shown] = [firstShownIndex(view.order), shownEntries(view.order)]
-  const behind = view.order.entries.length - firstIndex - shown.length
-  const omitted = (key: 'more.ahead' | 'more.behind', count: number): Scene[] =>
+  const countBehind = view.order.entries.length - firstIndex - shown.length
+  const omissionNote = (key: 'more.ahead' | 'more.behind', count: number): Scene[] =>
     count > 0 ? [paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width)] : []
   const cards = shown.map((entry, n) => frameworkCard(view, entry, firstIndex + n))
-  return stackVertically([...omitted('more.ahead', firstIndex), ...cards, ...omitted('more.behind', behind)], CARD.gap)
+  return stackVertically(
+    [...omissionNote('more.ahead', firstIndex), ...cards, ...omissionNote('more.behind', countBehind)],
+    CARD.gap,
+  )
 }
 
 const firstShownIndex = ({ winner }: DrfOrder): number => Math.max(0, winner - MAX_AHEAD)
@@ -118,7 +121,7 @@ function cardBody(view: OrderView, entry: RankedFramework) {
 }
 
 /**
- * The hatched part of a bar. The allocator charges a framework for its tasks and its offers together (`held`): with
+ * The offered part of a bar. The allocator charges a framework for its tasks and its offers together (`held`): with
  * 5 CPUs held and 3 used by tasks, 2 are offered. Because the allocator and the master learn of changes at different
  * moments, we also add up the offers themselves, and take the larger result.
  */
@@ -172,10 +175,10 @@ function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResour
     const markColor = quotaKind === 'limits' ? 'var(--trouble)' : 'var(--text-1)'
     return [{ key: `${key} ${quotaKind}`, ...mark, variant: 'solid', color: markColor }]
   })
-  const line = { y: BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
+  const labelStyle = { y: BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
   const labels: Label[] = [
-    { key, x: CARD_PADDING, text: truncate(resourceName(words, resource), BAR_LEFT - CARD_PADDING - 2), ...line },
-    { key: `${key} part`, x: width - CARD_PADDING, text: shareText(words, amount), anchor: 'end', ...line },
+    { key, x: CARD_PADDING, text: truncate(resourceName(words, resource), BAR_LEFT - CARD_PADDING - 2), ...labelStyle },
+    { key: `${key} part`, x: width - CARD_PADDING, text: shareText(words, amount), anchor: 'end', ...labelStyle },
   ]
   const boxes: Box[] = [
     { key: `${key} track`, variant: 'track', ...span(0, total) },
