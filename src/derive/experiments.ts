@@ -6,7 +6,9 @@
  *     after the agent crash  restart the agent, crash the master
  *     with two frameworks    raise a weight, set a limit
  *
- * `moment` is the playback position. A workload is an app or job. `subjectToFix` picks the one to suggest fixes for.
+ * `moment` is the playback position. A workload is an app or job; `stepAt` finds the current entry of its history.
+ * A repair undoes a fault that the user caused. A fix is different: it changes the scenario so that a waiting app runs.
+ * Fixes are searched elsewhere, and `subjectToFix` only picks the app or framework for them.
  */
 import { asList, asObject } from '#base/json.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
@@ -35,8 +37,8 @@ export type Experiment = Readonly<
   | { kind: 'addFramework' }
 >
 
-/** A command check needs no port. No instance is killed within the long grace period, so the upgrade stays stuck. */
-const HEALTH_CHECK = {
+/** For a broken version of an app without checks. It needs no port, and its grace period keeps the upgrade stuck. */
+const FALLBACK_HEALTH_CHECK = {
   protocol: 'COMMAND',
   command: { value: './healthy' },
   intervalSeconds: 5,
@@ -61,13 +63,14 @@ function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonl
   const { trace, ordinal, scenario } = moment
   const workloads = workloadsUntil(historyOf(moment), ordinal).toReversed()
   const agent = agentOfRunningTask(workloads, ordinal)
-  if (agent === undefined) return []
+  if (agent === undefined) return [] // Nothing runs that an experiment could disturb.
   const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
   const addFramework: Experiment[] = scenario.frameworks.length === 1 ? [{ kind: 'addFramework' }] : []
+  // While an earlier fault is in effect, we suggest no further change to agents, apps or roles.
   if (needsRepair) return [crashMaster, ...addFramework]
 
-  const order = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
-  const experiments = order ? [...higherWeight(order), ...cpuLimit(moment, order)] : []
+  const drfOrder = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
+  const experiments = drfOrder ? [...higherWeight(drfOrder), ...cpuLimit(moment, drfOrder)] : []
   const app = workloads.find((workload) => isStableApp(workload, ordinal))
   const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
   if (app && !wasRolledBack) experiments.push(brokenVersion(moment, app))
@@ -76,18 +79,18 @@ function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonl
   return [...experiments, crashAgent, ...addFramework, crashMaster, cutLink]
 }
 
-/** An update of the app that starts, but never passes its health check. */
+/** An update of the app whose instances start but never turn healthy. Simulated tasks read that from their `env`. */
 function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workload): Experiment {
   const { env, healthChecks } = asObject(appAt(trace, framework, id, ordinal)?.point.app) ?? {}
   const app = {
     id,
     env: { ...asObject(env), [BEHAVIOUR_VARIABLES.healthyAfter]: 'never' },
-    ...(asList(healthChecks).length === 0 && { healthChecks: [HEALTH_CHECK] }),
+    ...(asList(healthChecks).length === 0 && { healthChecks: [FALLBACK_HEALTH_CHECK] }),
   }
   return { kind: 'brokenVersion', name: id, action: { do: 'updateApp', framework, app } }
 }
 
-/** The smallest whole weight that moves the last framework to the front, or else twice its weight. */
+/** The smallest whole weight that puts the last framework in DRF order first. Failing that, twice its weight. */
 function higherWeight({ entries }: DrfOrder): Experiment[] {
   const [first, last] = [entries[0], entries.at(-1)]
   if (!first || !last || first.role === last.role || last.share === 0) return []
@@ -109,7 +112,7 @@ function cpuLimit(moment: TraceMoment, { entries }: DrfOrder): Experiment[] {
   return [{ kind: 'limit', name: largest.framework, amount, action }]
 }
 
-/** The agent of the newest task that runs, both in the master's view and in fact (there is no `discrepancy`). */
+/** The agent of a task that runs both in the master's view and in fact. Earlier `workloads` are preferred. */
 function agentOfRunningTask(workloads: readonly Workload[], ordinal: number): string | undefined {
   for (const { tasks } of workloads) {
     const running = tasks.findLast(({ steps }) => {
@@ -129,7 +132,7 @@ function isStableApp({ kind, counts }: Workload, ordinal: number): boolean {
 
 /** Whether the run has had an action of the experiment's kind. */
 function wasTried(moment: TraceMoment, experiment: Experiment): boolean {
-  // `possibleExperiments` already omits these two once there is a second framework, or after a rollback.
+  // `possibleExperiments` itself omits `addFramework` with two frameworks, and `brokenVersion` after a rollback.
   if (experiment.kind === 'addFramework' || experiment.kind === 'brokenVersion') return false
   return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ action }) => action.do === experiment.action.do)
 }

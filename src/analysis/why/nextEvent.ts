@@ -12,7 +12,7 @@ import { canStillPassCheck } from '#derive/why/placedCauses.ts'
 import type { Next, NextEvent } from '#model/next.ts'
 import type { Explanation } from '#model/explanation.ts'
 
-type Event = Pick<Next, 'event' | 'eventAtMs'>
+type TimedEvent = Pick<Next, 'event' | 'eventAtMs'>
 
 /** The event that each of the simulator's timers stands for, by the first word of the timer's name. */
 const EVENT_BY_TIMER: Readonly<Record<string, NextEvent>> = {
@@ -34,7 +34,7 @@ const EVENT_BY_TIMER: Readonly<Record<string, NextEvent>> = {
   imagePull: 'downloadEnds',
   fetch: 'downloadEnds',
   killGrace: 'killGraceEnds',
-  run: 'taskEnds',
+  run: 'taskEnds', // The running time of a task.
 }
 
 /** A timer that fired longer than this before the diagnosis changed is not taken as the reason for the change. */
@@ -51,16 +51,17 @@ export function eventThatEndedCause(
   original: Explanation,
   lastDiagnosis: Diagnosis,
   hasProgress: boolean,
-): Event {
+): TimedEvent {
   const event = expiredDeadline(moment.at, original, lastDiagnosis) ?? decisiveTimer(moment, original.at, lastDiagnosis)
   if (event) return event
   const { why, facts } = lastDiagnosis
+  // No deadline or timer explains the change. If the app waited for a check and more instances serve, that passed.
   const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && canStillPassCheck(facts)
   return { event: awaitsCheck && hasProgress ? 'checkPasses' : 'other', eventAtMs: moment.at }
 }
 
 /** A backoff, a decline filter and a maintenance window have a known end. Returns that end if it has been reached. */
-function expiredDeadline(nowMs: number, original: Explanation, { why, facts }: Diagnosis): Event | null {
+function expiredDeadline(nowMs: number, original: Explanation, { why, facts }: Diagnosis): TimedEvent | null {
   const { untilMs, standing: agentAvailability } = facts
   if (untilMs === undefined || untilMs > nowMs) return null
   // Each further failure sets a new backoff. We report only the end of the one that the user was told about.
@@ -72,12 +73,12 @@ function expiredDeadline(nowMs: number, original: Explanation, { why, facts }: D
 }
 
 /** The timer that has led to the change, unless naming it would mislead. `facts.how` is the variant of a diagnosis. */
-function decisiveTimer(moment: TraceMoment, afterMs: number, { why, facts }: Diagnosis): Event | null {
+function decisiveTimer(moment: TraceMoment, askedAtMs: number, { why, facts }: Diagnosis): TimedEvent | null {
   // After a master failover, the allocator pauses. The pause can end at the same time as the master's timeout for
   // missing agents, but that timeout is not what ends it.
   const isAllocatorRecovering = facts.how === 'recovers'
   if (isAllocatorRecovering) return null
-  const timer = timerThatLedTo(moment, afterMs)
+  const timer = timerThatLedTo(moment, askedAtMs)
   // Marathon's timer for overdue tasks also times out reservations, such as that for a persistent volume.
   const awaitsReservation = facts.how === 'volume' || why === 'NoCorrespondingReservationFound'
   if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }
@@ -87,16 +88,16 @@ function decisiveTimer(moment: TraceMoment, afterMs: number, { why, facts }: Dia
 }
 
 /**
- * Any trace record in the moment's millisecond may have changed the diagnosis, so we try each, the newest first. From
- * it we walk back along `trace.cause`, which has the index of the record that triggered it, until we meet a timer.
+ * Any trace record in the moment's millisecond may have changed the diagnosis, so we try each, the newest first, and
+ * follow its chain of causes back to a timer. `trace.cause` maps a record's index (ordinal) to that of its trigger.
  */
-function timerThatLedTo(moment: TraceMoment, afterMs: number): Event | null {
-  const { trace, ordinal: lastRecord, at: nowMs } = moment
-  const earliestMs = Math.max(afterMs, nowMs - MAX_TIMER_EFFECT_MS)
-  const isRecent = (record: number): boolean => record >= 0 && (trace.at[record] as number) > earliestMs
-  for (let effect = lastRecord; trace.at[effect] === nowMs; effect -= 1)
-    for (let record = effect; isRecent(record); record = trace.cause[record] as number) {
-      const event = timerEventAt(moment, record)
+function timerThatLedTo(moment: TraceMoment, askedAtMs: number): TimedEvent | null {
+  const { trace, ordinal: lastOrdinal, at: nowMs } = moment
+  const earliestMs = Math.max(askedAtMs, nowMs - MAX_TIMER_EFFECT_MS)
+  const isRecent = (ordinal: number): boolean => ordinal >= 0 && (trace.at[ordinal] as number) > earliestMs
+  for (let effect = lastOrdinal; trace.at[effect] === nowMs; effect -= 1)
+    for (let ordinal = effect; isRecent(ordinal); ordinal = trace.cause[ordinal] as number) {
+      const event = timerEventAt(moment, ordinal)
       if (event) return event
     }
   return null
@@ -108,12 +109,12 @@ function hasMarkedAgentUnreachable(moment: TraceMoment, fromMs: number): boolean
     .some(({ state, since }) => since >= fromMs && /unreachable/i.test(state ?? ''))
 }
 
-/** The event for the trace record with index `i`, if that record fires a timer of `EVENT_BY_TIMER`. */
-function timerEventAt(moment: TraceMoment, i: number): Event | null {
+/** The event for a trace record, if that record fires a timer of `EVENT_BY_TIMER`. */
+function timerEventAt(moment: TraceMoment, ordinal: number): TimedEvent | null {
   const { trace } = moment
-  if (trace.typeOf(i) !== 'timer' || trace.timerEventOf(i) !== 'fired') return null
-  const event = EVENT_BY_TIMER[/^\w+/.exec(trace.nameAt(i))?.[0] ?? '']
-  const eventAtMs = trace.at[i] as number
+  if (trace.typeOf(ordinal) !== 'timer' || trace.timerEventOf(ordinal) !== 'fired') return null
+  const event = EVENT_BY_TIMER[/^\w+/.exec(trace.nameAt(ordinal))?.[0] ?? '']
+  const eventAtMs = trace.at[ordinal] as number
   // The ping timer fires for every ping, so we check that the master has really given up on an agent.
   if (event === 'markedUnreachable' && !hasMarkedAgentUnreachable(moment, eventAtMs)) return null
   return event ? { event, eventAtMs } : null

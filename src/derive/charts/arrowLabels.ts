@@ -1,4 +1,7 @@
-/** Places the label of a state chart's arrow: tries each wrapping at each place along it, and takes the cheapest. */
+/**
+ * Places the label of an arrow in a state chart. An arrow consists of horizontal and vertical segments, each given as a
+ * `Rect` without thickness. We try each way to wrap the text at each place beside a segment, and take the cheapest.
+ */
 import { contains, flippedRect, inflateRect, isHorizontal, lengthOf, overlaps, segmentsOf } from './geometry.ts'
 import type { Point, Rect } from './geometry.ts'
 import { CLEARANCE, LINE_SPACING, type RoutingSpace } from './routes.ts'
@@ -11,26 +14,29 @@ export interface Label extends Rect {
 /** `distance`: from the middle of the arrow's segment. */
 type Candidate = { readonly place: Rect; readonly distance: number }
 
-const LABEL_PX = { padding: 2, searchStep: 6, minAlongSegment: 30 }
-const LABEL_WIDTHS = [170, 125, 100, 84, 68, 52]
+const LABEL_PX = { padding: 2, searchStep: 6 }
+/** The centre of a label stays this far from the ends of its segment, so that it clearly belongs to that segment. */
+const END_MARGIN_PX = 15
+const WRAP_WIDTHS_PX = [170, 125, 100, 84, 68, 52]
 const MAX_LABEL_LINES = 3
 /** A label should have few lines, and stand near the middle of a long segment, away from other arrows. */
-const LABEL_COST = { perLine: 15, perPxOffCentre: 0.3, bonusPerPx: 0.2, maxBonusPx: 100, nearOtherArrow: 25 }
+const LABEL_COST = { perLine: 15, perPxOffCentre: 0.3, bonusPerSegmentPx: 0.2, maxRewardedPx: 100, nearOtherArrow: 25 }
 
-/** The best free place for a text beside an arrow, or null. `space` includes the arrow itself. */
+/** The best free place for a text beside an arrow, or null. `space` has all boxes and arrows, even this one. */
 export function labelBeside(points: readonly Point[], text: string, space: RoutingSpace): Label | null {
   const arrowSegments = segmentsOf(points)
   const otherArrows = space.segments.filter((line) => !arrowSegments.some((segment) => contains(segment, line)))
   const obstacles = [...space.solids, ...space.segments]
   let best: { readonly label: Label; readonly cost: number } | null = null
-  for (const maxWidth of LABEL_WIDTHS) {
+  for (const maxWidth of WRAP_WIDTHS_PX) {
     const lines = wrapChartText(text, SMALL_TEXT.size, maxWidth)
     if (lines.length > MAX_LABEL_LINES) break
     const width = Math.max(...lines.map((line) => estimateTextWidth(line, SMALL_TEXT.size)))
     for (const segment of arrowSegments)
       for (const { place, distance } of labelCandidates(segment, width, lines.length * SMALL_TEXT.line)) {
-        const lengthBonus = Math.min(lengthOf(segment), LABEL_COST.maxBonusPx) * LABEL_COST.bonusPerPx
+        const lengthBonus = Math.min(lengthOf(segment), LABEL_COST.maxRewardedPx) * LABEL_COST.bonusPerSegmentPx
         let cost = lines.length * LABEL_COST.perLine + distance * LABEL_COST.perPxOffCentre - lengthBonus
+        // The cost can only rise from here, so we skip the slow collision tests if it is too high already.
         if ((best && cost >= best.cost) || !contains(space.area, place)) continue
         const padded = inflateRect(place, LABEL_PX.padding)
         if (obstacles.some((rect) => overlaps(padded, rect))) continue
@@ -43,7 +49,7 @@ export function labelBeside(points: readonly Point[], text: string, space: Routi
   return best?.label ?? null
 }
 
-/** Places of a label on both sides of a segment. For a vertical one, we swap x and y (flip), and swap them back. */
+/** The places on both sides of a segment. A vertical one is solved as a horizontal one, with x and y flipped. */
 function labelCandidates(segment: Rect, width: number, height: number): Candidate[] {
   if (!isHorizontal(segment)) {
     // Text has no margin at its sides. To keep it off a vertical line, place a wider label and trim it afterwards.
@@ -53,8 +59,8 @@ function labelCandidates(segment: Rect, width: number, height: number): Candidat
       distance,
     }))
   }
-  // The label may slide from the middle until its centre is half of `minAlongSegment` (or of its width) from an end.
-  const maxDistance = Math.max(0, (lengthOf(segment) - Math.min(width, LABEL_PX.minAlongSegment)) / 2)
+  const endMargin = Math.min(width / 2, END_MARGIN_PX)
+  const maxDistance = Math.max(0, lengthOf(segment) / 2 - endMargin)
   const places: Candidate[] = []
   for (let distance = 0; distance <= maxDistance; distance += LABEL_PX.searchStep)
     for (const offset of new Set([-distance, distance]))

@@ -1,7 +1,8 @@
 /**
  * The tasks on an agent at a moment of the run, and what the agent is doing for them. An ordinal is the index of a
  * trace record. There are three sources:
- * - The run's history has each task's `steps` through stages such as `checking`, `running` and `ended`.
+ * - The run's history has each task's `workload` (app or job) and `steps`. A step's `state`, such as `checking` or
+ *   `ended`, is called its stage here, to tell it from the Mesos state.
  * - A point is a recorded snapshot: of a task in the master (such as `TASK_RUNNING`), or of an app in its scheduler.
  * - The agent has a state machine for each executor and nested container, with states such as `pulling`.
  */
@@ -38,7 +39,8 @@ export function masterViewOfTask(
 ): TaskPoint | undefined {
   const lastMasterRecord = records.findLast((i) => i <= ordinal && trace.seenBy(i) === 'master')
   if (lastMasterRecord === undefined) return undefined
-  // A framework that has registered anew has several entries in the master, so we look up the key of that time.
+  // A framework that has registered anew has several entries in the master, each with its own series of
+  // points. We need the entry that was current at that record.
   const key = registrationAt(trace, 'framework', workload.framework, lastMasterRecord)?.key ?? workload.framework
   const series = trace.series.get(taskSeries(key, id))
   return series && taskPoint(trace, series, trace.pointIndexAt(series, lastMasterRecord))
@@ -53,14 +55,14 @@ export function tasksOn(moment: TraceMoment, { id: agent, status: agentStatus }:
   return historyOf(moment)
     .tasksOn(agent)
     .flatMap((task) => {
-      const { state: stage = 'ended', discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
-      const isLive = stage !== 'ended' && stage !== 'unreachable'
+      const { state: stage, discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
+      const isLive = stage !== undefined && stage !== 'ended' && stage !== 'unreachable'
       const isLostButRunning = agentStatus !== 'active' && discrepancy === 'stillRunning'
       if (!isLive && !isLostButRunning) return []
-      const view = masterViewOfTask(moment, task)
-      if (!view) return []
+      const taskInMaster = masterViewOfTask(moment, task)
+      if (!taskInMaster) return []
       const owner = workloadOwner(task.workload)
-      return { id: task.id, owner, state: view.state, amounts: parseAmounts(view.resources) }
+      return { id: task.id, owner, state: taskInMaster.state, amounts: parseAmounts(taskInMaster.resources) }
     })
 }
 
@@ -80,7 +82,8 @@ export interface TaskMarks {
 function versionOf({ workload, version }: Task, ordinal: number): TaskMarks['version'] {
   const newest = stepAt(workload.versions, ordinal)?.number ?? 1
   if (version < newest) return 'old'
-  return (stepAt(workload.counts, ordinal)?.old ?? 0) > 0 ? 'new' : null
+  const oldInstanceCount = stepAt(workload.counts, ordinal)?.old ?? 0
+  return oldInstanceCount > 0 ? 'new' : null
 }
 
 /** Only the scheduler knows whether a task has checks, and which of them it still `lacks`. */
@@ -109,7 +112,8 @@ const executorStateMachineId = (agent: string, executor: string): string => `${a
 
 function executorIdOf(moment: TraceMoment, agent: string, task: TaskRef): string {
   // A command or Docker executor has the id of its task.
-  if (stateIndex(moment.trace).at(executorStateMachineId(agent, task.id), moment.ordinal)) return task.id
+  const ownExecutorState = stateIndex(moment.trace).at(executorStateMachineId(agent, task.id), moment.ordinal)
+  if (ownExecutorState) return task.id
   // The tasks of a pod share one executor.
   const podTask = parsePodTaskId(task.id)
   if (podTask) return podExecutorId(podTask.instance)
@@ -133,8 +137,8 @@ export function awaitedTask(moment: TraceMoment, agent: string, task: TaskRef): 
 export function downloadOn(moment: TraceMoment, agent: string, tasks: readonly TaskView[]) {
   for (const task of tasks) {
     if (task.state !== 'TASK_STAGING' && task.state !== 'TASK_STARTING') continue
-    for (const machine of launchStateMachineIds(moment, agent, task)) {
-      const { state, since } = machineStateAt(moment, machine)
+    for (const stateMachineId of launchStateMachineIds(moment, agent, task)) {
+      const { state, since } = machineStateAt(moment, stateMachineId)
       const kind = (['pulling', 'fetching'] as const).find((download) => state?.endsWith(download))
       if (kind) return { kind, owner: task.owner, sinceMs: since }
     }

@@ -45,7 +45,7 @@ export function waitingAt(moment: TraceMoment, limit: number): { readonly shown:
   return { shown, more }
 }
 
-/** Parses only the head of the app's snapshot, because the whole of it may be tens of kilobytes long. */
+/** How many of an app's instances are queued. Parses only a summary, because a snapshot may be tens of kilobytes. */
 function queuedCountAt({ trace, ordinal }: TraceMoment, series: Series): number {
   const pointIndex = trace.pointIndexAt(series, ordinal)
   const snapshotId = series.points[pointIndex]
@@ -56,7 +56,7 @@ function queuedCountAt({ trace, ordinal }: TraceMoment, series: Series): number 
   return count
 }
 
-/** A demand holds its scalars in thousandths. */
+/** Converts a `Demand` (what one instance needs from an offer, in thousandths) into plain amounts for display. */
 function needOf({ scalars, anyPorts, fixedPorts }: Demand): Amounts {
   return mapAmounts((measure) => (measure === 'ports' ? anyPorts + fixedPorts.length : scalars[measure] / 1000))
 }
@@ -67,15 +67,15 @@ function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
   const owner = { framework, app: idParts.join('/') }
   const snapshot = appPointOf(moment, owner)
   if (!snapshot) return []
-  // Only Marathon records a definition. BCS, the other scheduler with apps, calls them processes.
+  // Only Marathon records a definition. Without one, the app is a "process" of Tencent's scheduler BCS.
   const { app: definition, tasks } = snapshot
   const demand = definition ? demandOfApp(definition, /* flags */ null) : demandOfProcess(moment, framework, owner.app)
   if (!demand) return []
   // Only Marathon counts the queued instances that still lack an offer (`unmatched`).
   const withoutOffer = snapshot.unmatched ?? snapshot.queued
-  // An instance with an offer still waits while the ACCEPT travels. Its task has a history once the master knows it.
-  const hasHistory = (taskId: string) => taskHistoryStepAt(moment, framework, taskId) !== undefined
-  const inTransit = tasks.filter(({ id, condition }) => condition === 'Provisioned' && !hasHistory(id))
+  // An instance with an offer still waits while the ACCEPT travels. Marathon calls it 'Provisioned' by then.
+  const isKnownToMaster = (taskId: string) => taskHistoryStepAt(moment, framework, taskId) !== undefined
+  const inTransit = tasks.filter(({ id, condition }) => condition === 'Provisioned' && !isKnownToMaster(id))
   const count = withoutOffer + inTransit.length
   return count > 0 ? [{ owner, count, need: needOf(demand) }] : []
 }
@@ -84,9 +84,16 @@ function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
 function waitingOfBatch(moment: TraceMoment, spec: BatchSpec): Waiting[] {
   const taskCount = spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0)
   if (taskCount > MAX_BATCH_TASKS || !hasStarted(moment, spec.id)) return []
+  // Each entry is a task's definition, with the `count` of its copies that are missing.
   const { missing } = summarizeBatchTasks(moment, spec)
-  const [next] = missing
-  if (!next) return []
+  const [firstMissing] = missing
+  if (!firstMissing) return []
   const count = missing.reduce((sum, tasks) => sum + tasks.count, 0)
-  return [{ owner: { framework: spec.id, app: null }, count, need: needOf(demandOfTask(next.task, next.count)) }]
+  return [
+    {
+      owner: { framework: spec.id, app: null },
+      count,
+      need: needOf(demandOfTask(firstMissing.task, firstMissing.count)),
+    },
+  ]
 }

@@ -1,7 +1,12 @@
 /**
- * Lays out the concept figure, an animated architecture diagram. It has three horizontal bands (the layers), with
- * client, schedulers and master on the left (the control side), and tasks, executors and agents on the right (the
- * execution side). Wires connect the boxes, and messages move along them. Positions are in px from the top left corner.
+ * Lays out the concept figure, an animated architecture diagram. Each layer is drawn as a horizontal band:
+ *
+ *     layer          control side    execution side
+ *     application    client          tasks
+ *     service        schedulers      executors
+ *     core           master          agents
+ *
+ * Wires connect the boxes, and messages move along them. Positions are in px from the top left corner.
  */
 import { clamp } from '#base/clamp.ts'
 import type { Point } from '../charts/geometry.ts'
@@ -67,7 +72,8 @@ const SIDE_GAP_SHARE = 0.22
 const BOX_HEIGHT = { min: 62, max: 96, shareOfBand: 0.46 }
 /** A narrow figure has each layer's name above the boxes, which move down by this much. */
 const NARROW_BOX_SHIFT = 6
-const DETOUR = { shareOfSideGap: 0.36, shareOfBandGap: 0.28, maxDepth: 26 } // Where `detourToAgent` turns.
+/** Where `detourToAgent` turns: how far right of the master, and how far below the boxes (at most `maxDepth` px). */
+const DETOUR = { shareOfSideGap: 0.36, shareOfBandGap: 0.28, maxDepth: 26 }
 
 /** Number of columns of both sides together that fit with readable boxes. */
 export function columnsThatFit(width: number): number {
@@ -172,7 +178,7 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
     add(box.id, 'master', verticalLine(rect(box.id), rect('master')), 'schedulerApi')
   }
   for (const agent of agents) {
-    const name = agent.agent ?? '*' // `*` is the group of the remaining agents.
+    const name = agent.agent ?? '*' // `*` is the one box for all agents that have no column of their own.
     const [task, executor] = [`task@${name}`, `executor@${name}`]
     add(task, executor, verticalLine(rect(task), rect(executor)), 'bash')
     add(executor, agent.id, verticalLine(rect(executor), rect(agent.id)), 'executorApi')
@@ -189,26 +195,29 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
   return wires
 }
 
+const LABEL_OFFSET = { aboveWire: 26, besideWire: 15, aboveBorder: 6 }
+
 /** Position of a wire's label: above a horizontal line, or beside a vertical one and above the bands' border. */
 export function wireLabelPosition({ points }: Wire): Point & { readonly anchor: 'start' | 'middle' } {
   // A line with corners has its label at its first vertical part.
   const [p, q] = (points.length > 2 ? points.slice(1, 3) : points) as [Point, Point]
   const [x, y] = [(p.x + q.x) / 2, (p.y + q.y) / 2]
-  return p.y === q.y ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y - 6, anchor: 'start' }
+  if (p.y === q.y) return { x, y: y - LABEL_OFFSET.aboveWire, anchor: 'middle' }
+  return { x: x + LABEL_OFFSET.besideWire, y: y - LABEL_OFFSET.aboveBorder, anchor: 'start' }
 }
 
 const WIRE_LABEL = { width: 104, height: 17, aboveBaseline: 13 }
 
 /** Areas that labels of messages avoid: boxes, and the labels of the wires. */
 export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): readonly Rect[] {
-  const names = narrow ? [] : wires.filter(({ label }) => label !== null).map(wireLabelPosition)
-  const nameRects = names.map(({ x, y, anchor }) => ({
+  const labelPositions = narrow ? [] : wires.filter(({ label }) => label !== null).map(wireLabelPosition)
+  const wireLabelRects = labelPositions.map(({ x, y, anchor }) => ({
     x: anchor === 'start' ? x : x - WIRE_LABEL.width / 2,
     y: y - WIRE_LABEL.aboveBaseline,
     width: WIRE_LABEL.width,
     height: WIRE_LABEL.height,
   }))
   // A narrow figure has the name of each band in its corner.
-  const corners = narrow ? bands.map(({ y }) => ({ x: 8, y: y + 5, width: 64, height: 16 })) : []
-  return [...rects.values(), ...nameRects, ...corners]
+  const layerNameRects = narrow ? bands.map(({ y }) => ({ x: 8, y: y + 5, width: 64, height: 16 })) : []
+  return [...rects.values(), ...wireLabelRects, ...layerNameRects]
 }

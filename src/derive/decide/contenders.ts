@@ -13,8 +13,9 @@ export interface Contender {
   readonly role: string
   /** Resources of the framework's tasks and open offers. */
   readonly used: CpusAndMemory
-  /** Dominant share, 0..1. It is unweighted, because the exercise assumes roles of weight 1. */
+  /** Dominant share, 0..1. It is not divided by the role's weight. */
   readonly share: number
+  /** The dominant resource. */
   readonly resource: keyof CpusAndMemory
 }
 
@@ -24,7 +25,8 @@ export interface Contenders {
   readonly frameworks: readonly Contender[]
 }
 
-function amountOf(entry: RankedFramework | undefined, part: 'held' | 'total'): CpusAndMemory {
+/** What a framework holds, or the cluster's `total`, which is the same in every entry. */
+function cpusAndMemoryOf(entry: RankedFramework | undefined, part: 'held' | 'total'): CpusAndMemory {
   const of = (name: string): number => entry?.amounts.find(({ resource }) => resource === name)?.[part] ?? 0
   return { cpus: of('cpus'), memMb: of('mem') }
 }
@@ -34,26 +36,33 @@ export function contendersAt(trace: TraceStore, ordinal: number): Contenders {
   const entries = drfOrderForGrant(trace, ordinal, firstGrantIndex(trace, ordinal))?.entries ?? []
   const frameworks = entries.map((entry): Contender => {
     const { framework, role, share, dominant } = entry
-    return { framework, role, used: amountOf(entry, 'held'), share, resource: dominant === 'mem' ? 'memMb' : 'cpus' }
+    return {
+      framework,
+      role,
+      used: cpusAndMemoryOf(entry, 'held'),
+      share,
+      resource: dominant === 'mem' ? 'memMb' : 'cpus',
+    }
   })
-  return { total: amountOf(entries[0], 'total'), frameworks }
+  return { total: cpusAndMemoryOf(entries[0], 'total'), frameworks }
 }
 
 /** A weight must be set this long before an allocation: the master stores it before it informs the allocator. */
 export const WEIGHT_AHEAD_MS = 5
 
 /**
- * Weight with which a framework's role is served first; null if none exists, because a rival shares its role or
- * uses nothing, or if it is first anyway. Source: docs/reference/mesos.md#fair-shares.
+ * A whole weight that gets a framework's role served first, assuming that its rivals have the weight 1. With a share of
+ * 0.5 against 0.2 it is 3, because 0.5 / 3 < 0.2. Null if the framework is first anyway, or if no weight helps because
+ * a rival shares its role or uses nothing. Source: docs/reference/mesos.md#fair-shares.
  */
-export function weightToBeFirst({ frameworks }: Contenders, wanted: string, { roles }: Scenario): number | null {
-  const favoured = frameworks.find(({ framework }) => framework === wanted)
-  const others = frameworks.filter(({ framework }) => framework !== wanted)
-  if (!favoured || others.length === 0 || others.some(({ role }) => role === favoured.role)) return null
-  const lowestShare = Math.min(...others.map(({ share }) => share))
+export function weightToBeFirst({ frameworks }: Contenders, favouredId: string, { roles }: Scenario): number | null {
+  const favoured = frameworks.find(({ framework }) => framework === favouredId)
+  const rivals = frameworks.filter(({ framework }) => framework !== favouredId)
+  if (!favoured || rivals.length === 0 || rivals.some(({ role }) => role === favoured.role)) return null
+  const lowestShare = Math.min(...rivals.map(({ share }) => share))
   if (lowestShare === 0 || favoured.share < lowestShare) return null
-  const weight = roles[favoured.role]?.weight ?? 1
-  return Math.floor((weight * favoured.share) / lowestShare) + 1
+  const currentWeight = roles[favoured.role]?.weight ?? 1
+  return Math.floor((currentWeight * favoured.share) / lowestShare) + 1
 }
 
 /** Framework that is offered the agent next after a record; null if the run is not computed that far. */

@@ -1,7 +1,8 @@
 /**
  * Finds the instances (replicas of an app or pod) and the app that a trace record is about, so that the sequence
  * diagram can colour and filter its rows. An `Owner` is an app, or a whole framework if its `app` is null.
- * Records are passed by their index (ordinal). `sent` is the record of the sending of a message.
+ *
+ * An ordinal is the index of a record. A message is identified by `sentOrdinal`, the record of its sending.
  */
 import { partitionPoint } from '#base/search.ts'
 import { getOrAdd } from '#base/collections.ts'
@@ -36,7 +37,7 @@ class Instances {
     this.trace = trace
   }
 
-  /** Messages also name executors. The id of one that runs the tasks of many instances is no instance's id. */
+  /** True for a known instance, or an id that contains an app's name. False for an executor that instances share. */
   isInstanceId(id: string): boolean {
     return this.byId.has(id) || appOfId(id) !== null
   }
@@ -56,10 +57,10 @@ class Instances {
 
   /** Indexes the tasks that the trace has gained. `memoizePerTrace` calls this whenever the index is asked for. */
   grow(): void {
-    const tasks = seriesIndex(this.trace).withTopic('task')
-    while (this.launches.length < tasks.length) {
-      const series = tasks[this.launches.length] as Series
-      // The name is `task/FRAMEWORK/TASK`. FRAMEWORK may be numbered, as in `marathon~2`; the owner drops the number.
+    const taskSeries = seriesIndex(this.trace).withTopic('task')
+    while (this.launches.length < taskSeries.length) {
+      const series = taskSeries[this.launches.length] as Series
+      // The name is `task/FRAMEWORK/TASK`. `baseComponentOf` turns a re-registered `marathon~2` into `marathon`.
       const [, frameworkKey = '', task = ''] = series.name.split('/')
       const id = toInstanceId(task)
       const owner = { framework: baseComponentOf(frameworkKey), app: appOfId(task) }
@@ -73,27 +74,28 @@ class Instances {
 export const knownInstances = memoizePerTrace((trace) => new Instances(trace))
 
 /** The instances that a message names, in the id of its sender or receiver, or else in its body. */
-export function instancesInMessage(run: RunIndex, sent: number): readonly string[] {
+export function instancesInMessage(run: RunIndex, sentOrdinal: number): readonly string[] {
   const isInstance = (id: string): boolean => knownInstances(run.trace).isInstanceId(id)
-  for (const { instance } of [run.from(sent), run.to(sent)])
+  for (const { instance } of [run.from(sentOrdinal), run.to(sentOrdinal)])
     if (instance !== null && isInstance(instance)) return [instance]
-  const { kind, isPeriodic } = run.messageTypeOf(sent)
+  const { kind, isPeriodic } = run.messageTypeOf(sentOrdinal)
+  // These messages are not about particular instances, so we need not search their bodies for ids.
   if (kind === 'offer' || kind === 'decline' || isPeriodic) return []
-  return [...new Set(workIdsIn(run.trace, sent).map(toInstanceId))].filter(isInstance)
+  return [...new Set(workIdsIn(run.trace, sentOrdinal).map(toInstanceId))].filter(isInstance)
 }
 
 /** The instances that any record is about. If it names none itself, they are those of the message that caused it. */
-export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
-  if (['state', 'timer'].includes(run.trace.typeOf(record))) {
+export function instancesOfRecord(run: RunIndex, ordinal: number): readonly string[] {
+  if (['state', 'timer'].includes(run.trace.typeOf(ordinal))) {
     // These records come from a state machine, whose id may name an instance, as `master/task:ID` does.
-    const { instance } = run.from(record)
-    if (instance !== null) return [instance]
+    const stateMachine = run.from(ordinal)
+    if (stateMachine.instance !== null) return [stateMachine.instance]
   }
-  // The deepest zoom level hides no message, so it gives the most direct cause.
-  const cause = rowEventOf(run, record, DEPTH.wire)
-  const sent = run.sentRecordOf(cause)
-  const isCausedByMessage = sent >= 0
-  return isCausedByMessage ? instancesInMessage(run, sent) : []
+  // The diagram shows a record in the row of its cause. The most detailed level, `wire`, gives the most direct cause.
+  const causeOrdinal = rowEventOf(run, ordinal, DEPTH.wire)
+  const sentOrdinal = run.sentRecordOf(causeOrdinal)
+  const isCausedByMessage = sentOrdinal >= 0
+  return isCausedByMessage ? instancesInMessage(run, sentOrdinal) : []
 }
 
 /** Whether `other` is the same app as `owner` or, if `owner` is a whole framework, one of its apps. */
@@ -109,19 +111,19 @@ export function findApp({ trace }: RunIndex, framework: string, name: string): O
 }
 
 /** Returns the app that a message is about, or the framework if it is about several. Null if it is about none. */
-export function ownerOfMessage(run: RunIndex, sent: number): Owner | null {
-  const [first, ...others] = ownersInMessage(run, sent).filter((owner) => owner !== undefined)
+export function ownerOfMessage(run: RunIndex, sentOrdinal: number): Owner | null {
+  const [first, ...others] = ownersInMessage(run, sentOrdinal).filter((owner) => owner !== undefined)
   if (!first) return null
   return others.every(({ app }) => app === first.app) ? first : { framework: first.framework, app: null }
 }
 
 /** The owner of each instance or app that a message names; undefined for an unknown one. */
-function ownersInMessage(run: RunIndex, sent: number): (Owner | undefined)[] {
-  const [from, to] = [run.from(sent), run.to(sent)]
+function ownersInMessage(run: RunIndex, sentOrdinal: number): (Owner | undefined)[] {
+  const [from, to] = [run.from(sentOrdinal), run.to(sentOrdinal)]
   const appNamed = (name: string) => findApp(run, from.framework ?? to.framework ?? '', name)
-  const instances = instancesInMessage(run, sent)
+  const instances = instancesInMessage(run, sentOrdinal)
   const isApiMessage = from.role === 'client' || to.role === 'client'
-  if (isApiMessage && instances.length === 0) return appNamesIn(run.trace, sent).map(appNamed)
+  if (isApiMessage && instances.length === 0) return appNamesIn(run.trace, sentOrdinal).map(appNamed)
   const { byId } = knownInstances(run.trace)
   // An instance is not indexed until the master knows its task, but its id contains the name of its app.
   return instances.map((id) => byId.get(id)?.owner ?? appNamed(appOfId(id) ?? ''))

@@ -34,15 +34,16 @@ export function latestRoleChange(moment: TraceMoment): RecordStamp | null {
   const latest = stepAt(historyOf(moment).actions, moment.ordinal)
   if (!latest) return null
   const wasRefused = latest.action.impossible !== undefined
-  return TRAITS[latest.action.do].subject === 'role' && !wasRefused ? latest : null
+  const changesRole = TRAITS[latest.action.do].subject === 'role' // `do` is the action's name, such as 'setWeight'.
+  return changesRole && !wasRefused ? latest : null
 }
 
 /** The first moment that shows a change's effect, but at most `now`, because playback must not reveal the future. */
 function momentAfter(change: RecordStamp, now: TraceMoment): TraceMoment {
   const appliedMs = Math.min(now.at, change.atMs + APPLY_DELAY_MS)
   const appliedOrdinal = Math.min(now.ordinal, now.trace.ordinalAt(appliedMs))
-  const offerFree = nearestMomentWithoutOffers({ ...now, at: appliedMs, ordinal: appliedOrdinal }, 1)
-  return offerFree.ordinal <= now.ordinal ? offerFree : now
+  const withoutOffers = nearestMomentWithoutOffers({ ...now, at: appliedMs, ordinal: appliedOrdinal }, 1)
+  return withoutOffers.ordinal <= now.ordinal ? withoutOffers : now
 }
 
 /** Searches forwards (1) or backwards (-1). Returns `start` if it fails, as when a scheduler holds on to its offers. */
@@ -58,8 +59,8 @@ export function nearestMomentWithoutOffers(start: TraceMoment, direction: 1 | -1
 function hasOpenOffers(moment: TraceMoment): boolean {
   const { usedBy, offeredTo } = sumUsage(agentViews(moment))
   if (offeredTo.length > 0) return true
-  // The allocator counts an offer a little earlier and longer than the master lists it. During that time, it has more
-  // resources on a framework's account (`held`) than the framework uses.
+  // The master lists no offer, but the allocator counts one a little before and after the master does. We detect that
+  // by the allocator charging a framework for more (`held`) than the framework uses.
   const used = new Map(usedBy)
   const exceedsUse = (framework: string, resource: string, held: number): boolean =>
     (resource === 'cpus' || resource === 'mem') && held > (used.get(framework)?.[resource] ?? 0) + ROUNDING_TOLERANCE

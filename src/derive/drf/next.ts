@@ -1,4 +1,7 @@
-/** Predicts which framework gets the next offer (the `winner`): the DRF order, overruled by quota guarantees. */
+/**
+ * Predicts which framework gets the next offer. That is the first in DRF order that takes offers, except that roles
+ * with an unmet quota guarantee go first. A `moment` is a position in the run: the index (`ordinal`) of a trace record.
+ */
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
@@ -7,6 +10,7 @@ import { readSeriesAt, seriesIndex } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type DrfOrder, drfOrderAfter, type RankedFramework } from './order.ts'
 
+/** The ranked frameworks (`entries`), the index of the one that is next (`winner`), and what else affects it. */
 export interface NextOffer extends DrfOrder {
   /** The role whose unmet guarantee puts the winner before all fair shares. */
   readonly guaranteedRole: string | null
@@ -29,19 +33,23 @@ function countFilteredAgents({ trace, ordinal }: TraceMoment, { framework, role 
   const active = seriesIndex(trace)
     .withTopic('filter')
     .filter((series) => series.name.startsWith(prefix) && (series.values[trace.pointIndexAt(series, ordinal)] ?? 0) > 0)
+  // An agent may have several filters. Without their ids, they have the same name and count once.
   return new Set(active.map(({ name }) => name.slice(0, name.lastIndexOf('/')))).size
 }
 
-/** The guarantees or limits of a framework's top-level role, each with its amount (`limit`) and whether it is met. */
-function quotaUse(moment: TraceMoment, { sorterPath: [topRole] }: RankedFramework, part: 'guarantees' | 'limits') {
+/** Compares what a framework's top-level role consumes of each resource with its guarantees, or with its limits. */
+function checkQuota(moment: TraceMoment, framework: RankedFramework, kind: 'guarantees' | 'limits') {
+  const [topRole] = framework.sorterPath
   const quota = topRole && quotaAt(moment.trace, moment.ordinal, topRole.name)
   if (!topRole || !quota) return []
   // Reservations count even while they are unused.
-  const unusedReserved = sumUsage(agentViews(moment)).reservedFor.find(([role]) => role === topRole.name)?.[1]
-  return Object.entries(quota[part]).map(([resource, thousandths]) => {
+  const unusedReservedByRole = new Map(sumUsage(agentViews(moment)).reservedFor)
+  const unusedReserved = unusedReservedByRole.get(topRole.name)
+  return Object.entries(quota[kind]).map(([resource, thousandths]) => {
+    const quotaAmount = thousandths / 1000
     const held = topRole.amounts.find((amount) => amount.resource === resource)?.held ?? 0
     const consumed = held + (unusedReserved && isStandardResource(resource) ? unusedReserved[resource] : 0)
-    return { role: topRole.name, resource, limit: thousandths / 1000, isReached: consumed >= thousandths / 1000 }
+    return { role: topRole.name, resource, limit: quotaAmount, isReached: consumed >= quotaAmount }
   })
 }
 
@@ -49,7 +57,7 @@ export function nextOffer(moment: TraceMoment): NextOffer | null {
   const order = drfOrderAfter(moment.trace, moment.ordinal)
   if (!order) return null
   const unmetGuaranteeIndex = order.entries.findIndex(
-    (entry) => entry.skipReason === null && quotaUse(moment, entry, 'guarantees').some(({ isReached }) => !isReached),
+    (entry) => entry.skipReason === null && checkQuota(moment, entry, 'guarantees').some(({ isReached }) => !isReached),
   )
   const winnerIndex = unmetGuaranteeIndex < 0 ? order.winner : unmetGuaranteeIndex
   const winner = order.entries[winnerIndex]
@@ -57,9 +65,9 @@ export function nextOffer(moment: TraceMoment): NextOffer | null {
     entries: order.entries,
     winner: winnerIndex,
     guaranteedRole: order.entries[unmetGuaranteeIndex]?.sorterPath[0]?.name ?? null,
-    reachedLimits: winner ? quotaUse(moment, winner, 'limits').filter(({ isReached }) => isReached) : [],
+    reachedLimits: winner ? checkQuota(moment, winner, 'limits').filter(({ isReached }) => isReached) : [],
     frameworksAtLimit: order.entries
-      .filter((entry) => quotaUse(moment, entry, 'limits').some(({ isReached }) => isReached))
+      .filter((entry) => checkQuota(moment, entry, 'limits').some(({ isReached }) => isReached))
       .map(({ framework }) => framework),
     filteredAgentCount: winner ? countFilteredAgents(moment, winner) : 0,
   }

@@ -1,6 +1,7 @@
 /**
- * Builds the history of a run: what happened to each workload, task and component (see types.ts). The input is the
- * trace, the simulator's log of records; an `ordinal` is an index into it. All views read this one history.
+ * Builds the history of a run: what happened to each workload (app or job), task and component (master, agent or
+ * scheduler), as lists of steps, one per change. The input is the trace, the simulator's log of records; an `ordinal`
+ * is an index into it. All views read this one history.
  */
 import { memberAt } from '#base/json.ts'
 import { partitionPoint } from '#base/search.ts'
@@ -42,7 +43,10 @@ function launchedUntil(tasks: readonly Task[] | undefined, ordinal: number): rea
   return count === tasks.length ? tasks : tasks.slice(0, count)
 }
 
-/** Passes each record to the writers once, in order. They fill the lists and maps inherited from `HistoryLog`. */
+/**
+ * Reads each record once, in order, and passes it to the writers, which add steps to the history. The base class
+ * `HistoryLog` holds the results, and the `ordinal` and `atMs` of the current record, with which steps are stamped.
+ */
 class HistoryReader extends HistoryLog implements History {
   private readonly trace: TraceStore
   private readonly frameworks = new Frameworks(this)
@@ -51,11 +55,12 @@ class HistoryReader extends HistoryLog implements History {
   private readonly stateChangeReader: StateChangeReader
   private scenario: Scenario | null = null
   private recordsRead = 0
-  private notesRead = 0
+  private causeNotesRead = 0
 
   constructor(trace: TraceStore) {
     super()
     const { frameworks } = this
+    // The two writers need each other. The callback runs only while records are read, when `taskWriter` is set.
     const components = new ComponentWriter(this, (changed, step) => this.taskWriter.onComponentChange(changed, step))
     this.trace = trace
     this.componentWriter = components
@@ -67,7 +72,8 @@ class HistoryReader extends HistoryLog implements History {
   workload(id: string, framework?: string): Workload | undefined {
     return this.frameworks.find(framework, ({ workloads }) => {
       const writer = workloads.get(id)
-      return writer?.isListed ? writer.workload : undefined // Not listed while only an ACCEPT has named it.
+      // An ACCEPT that names a workload creates its writer, but does not yet make it part of the history (listed).
+      return writer?.isListed ? writer.workload : undefined
     })
   }
 
@@ -104,11 +110,12 @@ class HistoryReader extends HistoryLog implements History {
       for (const { id } of scenario.agents) this.agentIds.add(id)
     }
     const { trace } = this
-    // In notes, components record their intentions and reasons. Each note is read right after the record it belongs to.
-    const notes = trace.series.get(causesSeries())
-    for (; notes && this.notesRead < notes.ordinals.length; this.notesRead += 1) {
-      this.readRecordsThrough(notes.ordinals[this.notesRead] as number)
-      this.taskWriter.onNote(trace.pointBody(notes, this.notesRead) as CausePoint)
+    // A cause note is a component's reason for what it does, such as why it kills a task. Notes are stored apart from
+    // the records, so we interleave them: each is read right after the record that it belongs to.
+    const causeNotes = trace.series.get(causesSeries())
+    for (; causeNotes && this.causeNotesRead < causeNotes.ordinals.length; this.causeNotesRead += 1) {
+      this.readRecordsThrough(causeNotes.ordinals[this.causeNotesRead] as number)
+      this.taskWriter.onNote(trace.pointBody(causeNotes, this.causeNotesRead) as CausePoint)
     }
     this.readRecordsThrough(trace.count - 1)
   }
@@ -162,7 +169,7 @@ class HistoryReader extends HistoryLog implements History {
     const seenBy = this.trace.seenBy(ordinal)
     if (seenBy === 'master') this.taskWriter.onMasterStatus(update)
     else if (seenBy === 'scheduler' && isEndStatus(update.status)) this.taskWriter.onSchedulerSeesEnd(update)
-    const tracked = this.frameworks.byName.get(update.framework)?.tasks.get(update.taskId)
-    tracked?.task.records.push(ordinal)
+    const trackedTask = this.frameworks.byName.get(update.framework)?.tasks.get(update.taskId)
+    trackedTask?.task.records.push(ordinal)
   }
 }

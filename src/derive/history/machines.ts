@@ -6,7 +6,7 @@
  *     driver:spark                   the connection of an external scheduler, whose process is not simulated
  *     master/agent:agent-1           the master's view of an agent
  *     master/framework:marathon      the master's view of a framework
- *     task:ID, process:ID            the process of a task (the second form is for the BCS scheduler)
+ *     task:ID, process:ID            the process of a task (the second form is for Tencent's scheduler BCS)
  */
 import { enlargedCopy } from '#base/collections.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -20,12 +20,13 @@ import { NOT_RUNNING, type StateChange, stateChangeAt } from './records.ts'
 
 /** Numbered from 1, so that a typed array can cache them and 0 means "not classified yet". */
 const KIND = { other: 1, master: 2, agent: 3, scheduler: 4, agentView: 5, frameworkView: 6, taskProcess: 7 }
-const AGENT_VIEW = 'master/agent:'
-const FRAMEWORK_VIEW = 'master/framework:'
+const AGENT_VIEW_PREFIX = 'master/agent:'
+const FRAMEWORK_VIEW_PREFIX = 'master/framework:'
 
 /** The states in which the process of a task lives. Only BCS has the last two. */
 const ALIVE_STATES: ReadonlySet<string> = new Set(['running', 'launching', 'foreground'])
 
+/** The objects that add what we find to the history. */
 interface Writers {
   readonly components: ComponentWriter
   readonly frameworks: Frameworks
@@ -34,6 +35,7 @@ interface Writers {
 
 export class StateChangeReader {
   private readonly trace: TraceStore
+  /** The history so far. Its `ordinal` is the index of the record being read. */
   private readonly log: HistoryLog
   private readonly writers: Writers
   /** Cache of `classify`, indexed by the position of a machine's id in the trace's string table. */
@@ -58,20 +60,24 @@ export class StateChangeReader {
     else if (kind === KIND.scheduler) this.readScheduler(change)
     else if (kind === KIND.frameworkView) this.readFrameworkView(change)
     else if (kind === KIND.agentView)
-      this.writers.components.onMasterViewChange(change.machine.slice(AGENT_VIEW.length), 'agent', change.newState)
+      this.writers.components.onMasterViewChange(
+        change.machine.slice(AGENT_VIEW_PREFIX.length),
+        'agent',
+        change.newState,
+      )
   }
 
   private kindAt(ordinal: number): number {
-    const idIndex = this.trace.from[ordinal] as number
+    const idIndex = this.trace.from[ordinal] as number // In a `state` record, `from` is the machine's id.
     if (idIndex >= this.kindCache.length) this.kindCache = enlargedCopy(this.kindCache, 2 * idIndex)
     return (this.kindCache[idIndex] ||= this.classify(this.trace.text(idIndex)))
   }
 
   private classify(machine: string): number {
     if (machine.startsWith('task:') || machine.startsWith('process:')) return KIND.taskProcess
-    if (machine.startsWith(AGENT_VIEW)) return KIND.agentView
-    if (machine.startsWith(FRAMEWORK_VIEW)) return KIND.frameworkView
-    if (machine.includes('/')) return KIND.other
+    if (machine.startsWith(AGENT_VIEW_PREFIX)) return KIND.agentView
+    if (machine.startsWith(FRAMEWORK_VIEW_PREFIX)) return KIND.frameworkView
+    if (machine.includes('/')) return KIND.other // Any other part of a component.
     if (machine.startsWith('driver:'))
       return this.log.frameworkKinds.get(baseComponentOf(machine)) === 'external' ? KIND.scheduler : KIND.other
     const component = machine.endsWith('~2') ? baseComponentOf(machine) : machine
@@ -112,7 +118,8 @@ export class StateChangeReader {
   private readScheduler({ machine, oldState, newState }: StateChange): void {
     const { components } = this.writers
     const framework = baseComponentOf(machine)
-    if (oldState === NOT_RUNNING) this.finishedFrameworks.delete(framework)
+    const hasJustStarted = oldState === NOT_RUNNING
+    if (hasJustStarted) this.finishedFrameworks.delete(framework)
     if (newState !== NOT_RUNNING) return components.onProcessUp(machine, 'scheduler')
     if (this.isCausedByCrashAction()) return components.onProcessDown(machine, 'scheduler', 'crash')
     // Marathon exits when the leading master changes, and its supervisor starts it again.
@@ -122,13 +129,14 @@ export class StateChangeReader {
   }
 
   private readFrameworkView({ machine, newState }: StateChange): void {
-    const registration = machine.slice(FRAMEWORK_VIEW.length) // Has a `~` suffix if it has registered anew.
+    const registration = machine.slice(FRAMEWORK_VIEW_PREFIX.length) // Has a `~` suffix if it has registered anew.
     const framework = componentOfRegistration(registration)
     const isLeaving = newState === 'completed' || newState === 'disconnected' || newState === 'connected.inactive'
     if (isLeaving && this.isFinished(framework)) this.finishedFrameworks.add(framework)
     else this.writers.components.onMasterViewChange(registration, 'scheduler', newState)
   }
 
+  /** Whether a framework leaves because its work is done. One that is already in an outage does not. */
   private isFinished(framework: string): boolean {
     if (this.finishedFrameworks.has(framework)) return true
     return !this.writers.components.hasOutage(framework) && this.writers.frameworks.ensure(framework).isDone()

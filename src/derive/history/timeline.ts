@@ -1,4 +1,8 @@
-/** A finished run's history as plain data: the JSON of `mesoscope run --format timeline` (docs/timeline.md). */
+/**
+ * Converts a finished run's history to the JSON of `mesoscope run --format timeline` (docs/timeline.md). The history
+ * has a step for each change of a workload (app or job), task or component (master, agent or scheduler). The JSON has
+ * spans instead: the period from one change to the next.
+ */
 import type { Why } from '#model/explanation.ts'
 import type { VersionCause } from '#model/trace/causes.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -46,6 +50,7 @@ export interface TimelineWorkload {
     readonly cause: VersionCause
     readonly changed: readonly string[]
   }[]
+  /** Periods in which it waits, each with the code of its cause, such as `InsufficientCpus`. */
   readonly waits: readonly { readonly fromMs: number; readonly toMs: number; readonly why: Why }[]
   readonly tasks: readonly TimelineTask[]
 }
@@ -64,23 +69,23 @@ export interface Timeline {
 
 export function timelineOf(run: Pick<TraceMoment, 'trace' | 'scenario'>): Timeline {
   const ordinal = run.trace.count - 1
-  const end = { ...run, ordinal, at: run.trace.at[ordinal] ?? 0 }
+  const runEnd = { ...run, ordinal, at: run.trace.at[ordinal] ?? 0 }
   const { workloads, components } = historyOf(run)
   return {
-    endMs: end.at,
-    workloads: workloads.map((workload) => workloadJson(workload, end)),
-    components: components.map((component) => componentJson(component, end)).filter(({ spans }) => spans.length > 0),
+    endMs: runEnd.at,
+    workloads: workloads.map((workload) => workloadJson(workload, runEnd)),
+    components: components.map((component) => componentJson(component, runEnd)).filter(({ spans }) => spans.length > 0),
   }
 }
 
 /** Spans of one property of steps. Those without a value or a length are left out, and equal neighbours are joined. */
 function spansBy<Step extends RecordStamp, State>(
   steps: readonly Step[],
-  end: TraceMoment,
+  runEnd: TraceMoment,
   stateOf: (step: Step) => State | null,
 ): readonly TimelineSpan<State>[] {
   const spans: TimelineSpan<State>[] = []
-  for (const { step, fromMs, toMs } of stepsToSpans(steps, end)) {
+  for (const { step, fromMs, toMs } of stepsToSpans(steps, runEnd)) {
     const state = stateOf(step)
     if (state === null || fromMs === toMs) continue
     const last = spans.at(-1)
@@ -90,15 +95,15 @@ function spansBy<Step extends RecordStamp, State>(
   return spans
 }
 
-function taskJson({ id, agent, version, steps }: Task, end: TraceMoment): TimelineTask {
+function taskJson({ id, agent, version, steps }: Task, runEnd: TraceMoment): TimelineTask {
   const last = steps.at(-1)
   return {
     id,
     agent,
     version,
-    spans: spansBy(steps, end, ({ state }) => (state === 'ended' ? null : state)),
+    spans: spansBy(steps, runEnd, ({ state }) => (state === 'ended' ? null : state)),
     endedBy: last?.state === 'ended' ? last.end.cause : null,
-    facts: spansBy(steps, end, ({ discrepancy }) => discrepancy),
+    facts: spansBy(steps, runEnd, ({ discrepancy }) => discrepancy),
   }
 }
 
@@ -110,7 +115,7 @@ function wantedCountChanges({ counts }: Workload): TimelineWorkload['wanted'] {
     .map(({ atMs, wanted }) => ({ fromMs: atMs, instances: wanted }))
 }
 
-function workloadJson(workload: Workload, end: TraceMoment): TimelineWorkload {
+function workloadJson(workload: Workload, runEnd: TraceMoment): TimelineWorkload {
   const { id, framework, kind, versions, tasks } = workload
   return {
     id,
@@ -123,16 +128,17 @@ function workloadJson(workload: Workload, end: TraceMoment): TimelineWorkload {
       cause,
       changed: changes.map(({ path }) => path),
     })),
-    waits: waitsOf(end, workload).flatMap(({ fromMs, toMs, step: { why } }) => (why ? [{ fromMs, toMs, why }] : [])),
-    tasks: tasks.map((task) => taskJson(task, end)),
+    waits: waitsOf(runEnd, workload).flatMap(({ fromMs, toMs, step: { why } }) => (why ? [{ fromMs, toMs, why }] : [])),
+    tasks: tasks.map((task) => taskJson(task, runEnd)),
   }
 }
 
-/** The outages in the states that the format has. A restarted master that does not lead yet is not listed as down. */
-function componentJson(component: Component, end: TraceMoment): TimelineComponent {
+/** A component's outages. The published format has no states `disconnected` and `deactivated`, so we omit those. */
+function componentJson(component: Component, runEnd: TraceMoment): TimelineComponent {
   const { id, kind } = component
+  // The history counts a restarted master as down until it leads, but the format does not. No `states` means no outage.
   const steps = component.steps.map((step) => (step.down === 'recovering' ? { ...step, states: [] } : step))
-  const spans = outagesOf({ id, kind, steps }, end).flatMap(({ fromMs, toMs, state }) =>
+  const spans = outagesOf({ id, kind, steps }, runEnd).flatMap(({ fromMs, toMs, state }) =>
     fromMs === toMs || state === 'disconnected' || state === 'deactivated' ? [] : [{ fromMs, toMs, state }],
   )
   return { id, kind, spans }

@@ -1,6 +1,10 @@
 /**
- * Finds the periods in which a workload waits, without diagnosing their causes. There are two kinds, which may overlap.
- * In a shortage, too few instances run. In a stuck stop, the deployment hangs because an old instance does not stop.
+ * Finds the periods in which a workload (an app or job) waits, without diagnosing why. The two kinds may overlap:
+ * - In a shortage, too few instances run.
+ * - In a stuck stop, a deployment hangs because an old instance has not stopped within `STUCK_MS`.
+ *
+ * The input is the run's history, whose lists (`counts`, `steps`) have an entry for each change. An entry is stamped
+ * with its time and its `ordinal`, the index of its trace record. `moment` is the playback position.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { readAppSummary } from '#model/trace/appPoints.ts'
@@ -29,7 +33,8 @@ const PERIODS_BY_WORKLOAD = new WeakMap<Workload, WaitPeriods>()
 /** Returns the periods in the whole trace so far, also those after the moment. */
 export function waitPeriodsOf(moment: TraceMoment, workload: Workload): Pick<WaitPeriods, 'shortages' | 'stuckStops'> {
   const periods = getOrAdd(PERIODS_BY_WORKLOAD, workload, () => new WaitPeriods())
-  periods.readShortages(workload, historyOf(moment).component(workload.framework)?.steps ?? [])
+  const schedulerSteps = historyOf(moment).component(workload.framework)?.steps ?? []
+  periods.readShortages(workload, schedulerSteps)
   periods.readStuckStops(workload, moment.trace)
   return periods
 }
@@ -61,7 +66,7 @@ function lacksInstances(counts: InstanceCounts | undefined, schedulerStep: Compo
  */
 function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, index: number): number | null {
   const counts = stepAt(workload.counts, snapshots.ordinals[index] as number)
-  // Parsing is costly, so we first rule out that there is no deployment, or that it is still launching instances.
+  // Parsing is costly, so we parse the snapshot only during a deployment whose new instances all run.
   if (!counts?.deploying || counts.running < counts.wanted) return null
   const snapshot = readAppSummary(trace, snapshots, index)
   return snapshot?.stopSinceMs === undefined ? null : snapshot.stopSinceMs + STUCK_MS
@@ -70,7 +75,7 @@ function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, i
 /** Each call of a `read…` method continues where the last one stopped. */
 class WaitPeriods {
   readonly shortages: ShortagePeriod[] = []
-  /** The last one may begin in the future. It is removed if its instance stops in time. */
+  /** A period is added as soon as a stop begins, dated `STUCK_MS` ahead. It is removed if the stop ends in time. */
   readonly stuckStops: Period[] = []
   private countsRead = 0
   private schedulerStepsRead = 0

@@ -37,7 +37,7 @@ export interface OverviewArrow {
   readonly to: LaneId
   /** Its number, 1 to 12, in DC/OS' diagram of a launch; null if it has none, or is not in a launch's sequence. */
   readonly step: number | null
-  /** `lost`: it never arrives. `unseen`: it is assumed, and no record shows it. */
+  /** `sent`: it is in flight. `lost`: it never arrives. `unseen`: it is assumed, and no record shows it. */
   readonly fate: 'sent' | 'arrived' | 'lost' | 'unseen'
 }
 
@@ -64,7 +64,7 @@ export interface OverviewRow {
   /** The record at which the row is complete, where playback stops; Infinity while a message is under way. */
   readonly completeOrdinal: number
   readonly caption: Caption
-  /** Rows with the same `id` here are one exchange that repeats: "3 times so far; declined until 166 s". */
+  /** A frame around the rows that share this `repeat.id`, labelled like "3 times so far; declined until 166 s". */
   readonly repeat: { readonly id: string; readonly count: number; readonly label: string } | null
   /** Only for an offer among competing frameworks: the allocator's stage (1: quota, 2: fair share) and DRF order. */
   readonly stage?: 1 | 2
@@ -90,8 +90,9 @@ export interface Chapter {
   /** The long form of the summary. The remark may be empty. */
   readonly title: string
   readonly remark: string
-  /** Id of the app, framework or agent, `master`, or null. */
+  /** What the chapter is about: the id of an app, a framework or an agent, or `master`. */
   readonly subject: string | null
+  /** The framework and app whose colour the chapter has. */
   readonly owner: Owner | null
   /** Null while it is under way, and where no outcome applies. */
   readonly outcome: Outcome | null
@@ -99,7 +100,7 @@ export interface Chapter {
   readonly why: string | null
   /** Whether the chapter as a whole is about a fault, a failure, a refusal or a wait. */
   readonly isTrouble: boolean
-  /** Only for a chapter about offers among competing frameworks. */
+  /** The DRF order. Set only for a chapter about offers among competing frameworks. */
   readonly order?: readonly OrderEntry[]
 }
 
@@ -123,7 +124,7 @@ export interface PlaybackStop {
   readonly rowId: string
 }
 
-/** The chapters of one trace. It reads records as the trace grows; no answer for a cursor reveals a later record. */
+/** The chapters of one trace. It grows with the trace, but the texts for a cursor never reveal what comes later. */
 export interface Overview {
   /** The chapters that began at or before the cursor, by their start. An unchanged chapter is the same object. */
   readonly chaptersAt: (cursor: number) => readonly Chapter[]
@@ -134,12 +135,12 @@ export interface Overview {
   readonly detailsAt: (chapterId: string, cursor: number) => readonly string[]
   /** Id of the chapter that is open unless the user selects another; at a stop, the chapter of that stop. */
   readonly defaultChapterAt: (cursor: number) => string | null
-  /** The nearest stop after or before the cursor; null if the trace has none so far. Repetitions have no stops. */
+  /** The nearest stop after or before the cursor; null if the trace has none so far. Repeated rows are skipped. */
   readonly nextStop: (cursor: number) => PlaybackStop | null
   readonly previousStop: (cursor: number) => PlaybackStop | null
   /**
-   * The first record at which a chapter has its outcome: all instances run, it waits for a named reason that lasts, it
-   * has failed three times, or the consequences of a fault are over. Null if the trace does not reach so far.
+   * The ordinal at which a chapter first has its outcome: its app runs, keeps waiting for a known reason or has failed
+   * three times, or the consequences of its fault are over. Null if the trace does not reach so far.
    */
   readonly settledAt: (chapterId: string) => number | null
 }

@@ -1,4 +1,8 @@
-/** Finds the trace records for a search: a query, or one of two ready-made ones. An ordinal is a record's index. */
+/**
+ * Finds the trace records that match a query, and has two ready-made searches: unanswered offers and lost
+ * acknowledgements. A `Matcher` tests the record with the index (ordinal) `i`. The trace's columns `from`, `to` and
+ * `name` hold ids of strings, which `trace.text` looks up.
+ */
 import { ACKNOWLEDGEMENTS, type MessageKind } from '#model/messages/catalogue.ts'
 import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
@@ -14,7 +18,9 @@ import { safePath } from '#model/marathon/ids.ts'
 export interface Query {
   /** Text in names of components and messages, or in bodies; case-insensitive. */
   readonly text?: string
+  /** What a message is for, such as 'offer'. Any lost message also counts as a 'fault'. */
   readonly kinds?: readonly MessageKind[]
+  /** What was recorded, such as 'sent', 'state' or 'timer'. */
   readonly types?: readonly RecordType[]
   /** Diagram columns (ids of programs or of their parts), one of which must be the sender's or the receiver's. */
   readonly lanes?: readonly string[]
@@ -40,11 +46,13 @@ export function queryMatcher(run: SearchedRun, query: Query): Matcher {
 
 function laneMatcher({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>): Matcher {
   const index = runIndex(trace, scenario)
+  // A lane stands for a whole program (`agent-1`), a kind of component (`executor`), or a part (`driver:marathon`).
   const isOnWantedLane = (part: TraceParticipant): boolean =>
     ids.has(part.program) || ids.has(part.role) || ids.has(laneIdAtDepth(part, DEPTH.wire))
   return (i) => {
     const type = trace.typeOf(i)
     if (index.isMessage(i) || type === 'exited') return isOnWantedLane(index.from(i)) || isOnWantedLane(index.to(i))
+    // These records have no receiver. Their `from` is the component that they happen in.
     return (type === 'state' || type === 'timer') && isOnWantedLane(index.from(i))
   }
 }
@@ -56,24 +64,25 @@ function kindMatcher({ trace, scenario }: SearchedRun, kinds: readonly MessageKi
     (index.isMessage(i) && kinds.includes(index.messageTypeOf(index.sentRecordOf(i)).kind))
 }
 
-/** The id within the name of a component or a machine, such as `executor:ID@AGENT` or `master/task:ID`. */
-const NAMED_ID = /:([^@~]+)/
+/** The id within the name of a component or a state machine, such as `executor:ID@AGENT` or `master/task:ID`. */
+const ID_IN_NAME = /:([^@~]+)/
 const JSON_STRING = /"((?:[^"\\]|\\.)*)"/g
 
 function appMatcher(run: SearchedRun, app: string): Matcher {
   const { trace } = run
   // Every id that belongs to the app contains one of these: `/prod/web`, or `prod_web` as in a task id.
   const spellings = [app, safePath(app)]
-  const mayConcern = (text: string): boolean => spellings.some((spelling) => text.includes(spelling))
-  const isOfApp = (id: string): boolean => id === app || (mayConcern(id) && workloadOfId(historyOf(run), id) === app)
+  const containsSpelling = (text: string): boolean => spellings.some((spelling) => text.includes(spelling))
+  const isOfApp = (id: string): boolean =>
+    id === app || (containsSpelling(id) && workloadOfId(historyOf(run), id) === app)
   const namesApp = (nameId: number): boolean => {
     const name = trace.text(nameId)
-    return mayConcern(name) && isOfApp(NAMED_ID.exec(name)?.[1] ?? name)
+    return containsSpelling(name) && isOfApp(ID_IN_NAME.exec(name)?.[1] ?? name)
   }
   return (i) => {
     if (namesApp(trace.to[i] as number) || namesApp(trace.from[i] as number)) return true
     const body = trace.bodyText(i)
-    return mayConcern(body) && [...body.matchAll(JSON_STRING)].some(([, text = '']) => isOfApp(text))
+    return containsSpelling(body) && [...body.matchAll(JSON_STRING)].some(([, text = '']) => isOfApp(text))
   }
 }
 

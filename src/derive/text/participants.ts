@@ -25,7 +25,7 @@ export interface Participant {
   readonly id: string
   /** `agents` stands for all agents without a participant of their own. */
   readonly role: Role | 'agents'
-  /** The position in `ORDER`, followed by numbers that break ties. */
+  /** The position in `LIFELINE_ORDER`, followed by numbers that break ties. */
   readonly sortKey: readonly number[]
   /** The display name; set only for the executor and the daemon of BCS. */
   readonly name?: string
@@ -33,7 +33,7 @@ export interface Participant {
 
 export const SHOWN_AGENTS = 4
 /** From left to right. Each scheduler is followed by its driver. */
-const ORDER = [
+const LIFELINE_ORDER = [
   'client',
   'scheduler',
   'master',
@@ -42,7 +42,7 @@ const ORDER = [
   'agent',
   'agents',
   'updates', // the status update managers
-  'execdriver',
+  'execdriver', // the executors' drivers
   'executor',
   'task',
   PROCESS_EXECUTOR, // the executor of BCS, if other frameworks use the lifeline 'executor'
@@ -53,14 +53,16 @@ const ORDER = [
 
 export function participantFor(source: TraceParticipant, components: Components, depth: Depth): Participant {
   const id = laneIdAtDepth(source, depth)
-  if (GROUP_BY_ROLE[source.role] === 'scheduler') return schedulerParticipant(id, source, components)
-  if (GROUP_BY_ROLE[source.role] === 'agent') return agentParticipant(id, components)
-  // The registry is a program of its own, but the lowest depth draws it as part of the daemon.
+  const group = GROUP_BY_ROLE[source.role] // Puts a driver with its scheduler, and an update manager with its agent.
+  if (group === 'scheduler') return schedulerParticipant(id, source, components)
+  if (group === 'agent') return agentParticipant(id, components)
+  // For all other components, `id` is the name of a role.
+  // The package registry of BCS is a program of its own, but the lowest depth draws it as part of the daemon.
   const isRegistryHidden = source.role === 'registry' && depth === DEPTH.messages
   const role = isRegistryHidden ? 'daemon' : (id as Role)
-  if (role === 'daemon') return { ...sharedBy(role), name: PROCESS_DAEMON }
+  if (role === 'daemon') return { ...sharedParticipant(role), name: PROCESS_DAEMON }
   if (role === 'executor' && isBcsExecutor(source.component)) return bcsExecutorParticipant(components)
-  return sharedBy(role)
+  return sharedParticipant(role)
 }
 
 export function leftToRight(a: Participant, b: Participant): number {
@@ -69,8 +71,8 @@ export function leftToRight(a: Participant, b: Participant): number {
 }
 
 /** The one participant for all components of a role. */
-function sharedBy(role: Participant['role']): Participant {
-  return { id: role, role, sortKey: [ORDER.indexOf(role)] }
+function sharedParticipant(role: Participant['role']): Participant {
+  return { id: role, role, sortKey: [LIFELINE_ORDER.indexOf(role)] }
 }
 
 function schedulerParticipant(id: string, source: TraceParticipant, { frameworks }: Components): Participant {
@@ -80,18 +82,20 @@ function schedulerParticipant(id: string, source: TraceParticipant, { frameworks
   // A second scheduler of the framework `marathon` is named `marathon~2`.
   const schedulerNumber = Number(program.split('~')[1] ?? 1)
   const isDriver = id.startsWith('driver:')
-  const sortKey = [ORDER.indexOf('scheduler'), frameworkIndex, schedulerNumber, isDriver ? 1 : 0]
+  const sortKey = [LIFELINE_ORDER.indexOf('scheduler'), frameworkIndex, schedulerNumber, isDriver ? 1 : 0]
   return { id, role: isDriver ? 'driver' : 'scheduler', sortKey }
 }
 
 function agentParticipant(id: string, { agents }: Components): Participant {
-  if (id.startsWith('updates:')) return sharedBy('updates')
+  if (id.startsWith('updates:')) return sharedParticipant('updates')
   const agentIndex = agents.slice(0, SHOWN_AGENTS).indexOf(id)
-  return agentIndex < 0 ? sharedBy('agents') : { id, role: 'agent', sortKey: [ORDER.indexOf('agent'), agentIndex] }
+  return agentIndex < 0
+    ? sharedParticipant('agents')
+    : { id, role: 'agent', sortKey: [LIFELINE_ORDER.indexOf('agent'), agentIndex] }
 }
 
 /** If all frameworks are BCS, its executor takes the usual lifeline of executors. Otherwise it needs a second one. */
 function bcsExecutorParticipant({ frameworks }: Components): Participant {
   const id = frameworks.every(({ kind }) => kind === 'bcs') ? 'executor' : PROCESS_EXECUTOR
-  return { id, role: 'executor', sortKey: [ORDER.indexOf(id)], name: PROCESS_EXECUTOR }
+  return { id, role: 'executor', sortKey: [LIFELINE_ORDER.indexOf(id)], name: PROCESS_EXECUTOR }
 }

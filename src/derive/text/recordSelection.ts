@@ -1,4 +1,7 @@
-/** Selects the trace records to print. Callers first measure all ranges, then create the `writer`, then `write`. */
+/**
+ * Selects the records of a trace (the simulator's log) to print as aligned lines. That takes two passes over the trace,
+ * which may come in pieces: call `measureWidths` for each range of records, get a `writer`, then `write` each range.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { type Role, roleOf } from '#model/roles.ts'
 import type { RecordColumns } from '#model/trace/readable.ts'
@@ -11,12 +14,13 @@ import type { Widths } from './recordText.ts'
 export interface TextOptions extends LineOptions {
   /** The level of detail, from 1 to 3. The default, 3, prints every record. */
   readonly depth?: Depth
-  /** Ids of agents; without them every unknown component counts as a scheduler. */
+  /** Lists the agents, which would otherwise be taken for schedulers. A record's depth depends on who takes part. */
   readonly components?: Components
   /** Stops before the record with this ordinal (index in the whole trace). */
   readonly to?: number
 }
 
+/** The widths of the columns for a record's ordinal and its time (`at`). */
 export type NumberWidths = Pick<Widths, 'ordinal' | 'at'>
 /** Maximum column width; longer names do not widen the column. */
 const MAX_NAME_WIDTH = 28
@@ -33,6 +37,7 @@ interface RecordRange {
 
 export class RecordSelection {
   private readonly options: TextOptions
+  /** The kind of a component, such as master or agent. It is not a Mesos role. */
   private readonly cachedRoleOf: (component: string) => Role
   private senderWidth = 0
   private receiverWidth = 0
@@ -65,6 +70,7 @@ export class RecordSelection {
     }
   }
 
+  /** Creates a writer with the measured widths. Records store their names as indexes into `stringTable`. */
   writer(stringTable: readonly string[], minWidths: NumberWidths = { ordinal: 0, at: 0 }): LineWriter {
     const widths: Widths = {
       ordinal: Math.max(minWidths.ordinal, String(this.lastOrdinal).length),

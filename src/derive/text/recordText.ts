@@ -1,11 +1,12 @@
 /**
  * Prints a trace record without its index and time: `master -> agent-1  RunTaskMessage  step 7`. All types of records
- * share the trace's columns `from`, `to`, `name` and `link`, whose meaning depends on the type. `i` is an index.
+ * share the trace's columns `from`, `to`, `name` and `link`, whose meaning depends on the type. `i` is the record's
+ * index in these columns.
  */
 import type { RecordColumns } from '#model/trace/readable.ts'
 import type { AllocationRecord } from '#model/trace/records.ts'
 
-/** Column widths for the selected records. */
+/** Widths, in characters, of the printed columns: the record's index, time, sender and receiver. */
 export interface Widths {
   readonly ordinal: number
   readonly at: number
@@ -16,9 +17,9 @@ export interface Widths {
 /** Printed in place of a missing state. */
 export const NONE = '·'
 
-type StepText = (step: number) => string
+type LaunchStepText = (step: number) => string
 
-export function recordLine(trace: RecordColumns, i: number, widths: Widths, stepText: StepText): string {
+export function recordLine(trace: RecordColumns, i: number, widths: Widths, launchStepText: LaunchStepText): string {
   const from = trace.fromAt(i)
   const to = trace.toAt(i)
   const name = trace.nameAt(i)
@@ -26,7 +27,7 @@ export function recordLine(trace: RecordColumns, i: number, widths: Widths, step
   switch (trace.typeOf(i)) {
     case 'sent': {
       const step = trace.stepOf(i) // The messages of a task's launch are numbered; others have 0.
-      const stepSuffix = step === 0 ? '' : `  ${stepText(step)}`
+      const stepSuffix = step === 0 ? '' : `  ${launchStepText(step)}`
       return `${routeText(from, '->', to, widths)}  ${name}${stepSuffix}${Number.isNaN(due) ? '  lost' : ''}`
     }
     case 'delivered':
@@ -45,7 +46,8 @@ export function recordLine(trace: RecordColumns, i: number, widths: Widths, step
       return `${from}: timer ${name} ${trace.timerEventOf(i)}${Number.isNaN(due) ? '' : `, due ${due} ms`}`
     case 'task': {
       const { seenBy, reason } = bodyOf<{ seenBy: string; reason: string | null }>(trace, i)
-      const [framework, task, state, agent] = [from, to, name, trace.text(trace.link[i] as number)]
+      const [framework, task, state] = [from, to, name]
+      const agent = trace.text(trace.link[i] as number) // Here, `link` is an index into the trace's string table.
       return `${framework} ${task}: ${state} seen by ${seenBy}, on ${agent}${reason === null ? '' : `, ${reason}`}`
     }
     case 'action':
@@ -66,7 +68,10 @@ function routeText(from: string, arrow: string, to: string, widths: Widths): str
 }
 
 const GRANTS_PREFIX = '"grants":['
-/** A grant in the JSON of an allocation record, if no text in it is escaped. It matches only at `lastIndex`. */
+/**
+ * Matches one grant, the resources of an agent that the allocator gave to a framework, in an allocation record's JSON.
+ * It matches only at `lastIndex`, and only if the grant has no escaped character.
+ */
 const GRANT =
   /\{"framework":"([^"\\]*)","role":"([^"\\]*)","agent":"([^"\\]*)","resources":"([^"\\]*)","stage":[12]\},?/y
 
@@ -76,7 +81,7 @@ const RESERVATION_LABELS = /\{marathon_framework_id:[^,}]*,marathon_task_id:([^}
 /** A cache of one entry, because equal agents are granted equal amounts, one after the other. */
 let lastResources = { full: '', abbreviated: '' }
 
-/** Shortens the ids of reservations and volumes: `disk(prod){db.instance-5c728edb}[db#data#7f26e1c4:data]:10`. */
+/** Prints a grant. Ids in its resources are shortened: `disk(prod){db.instance-5c728edb}[db#data#7f26e1c4:data]:10`. */
 function grantText(framework: string, role: string, agent: string, resources: string): string {
   if (resources !== lastResources.full)
     lastResources = { full: resources, abbreviated: resources.replace(RESERVATION_LABELS, '{$1}').replace(UUID, '$1') }
@@ -99,18 +104,20 @@ function splitOffGrants(json: string): { readonly grantTexts: string[]; readonly
   return { grantTexts, remainingJson: json.slice(0, start) + json.slice(end) }
 }
 
+/** Prints a run of the allocator: its grants, then how often it skipped an agent (a refusal) for each reason. */
 function allocationText(json: string): string {
   const { grantTexts, remainingJson } = splitOffGrants(json)
-  const rest = JSON.parse(remainingJson) as AllocationRecord
+  const allocation = JSON.parse(remainingJson) as AllocationRecord
   // Grants remain only if one of them has an escaped character.
-  for (const { framework, role, agent, resources } of rest.grants)
+  for (const { framework, role, agent, resources } of allocation.grants)
     grantTexts.push(grantText(framework, role, agent, resources))
   const countByReason = new Map<string, number>()
-  for (const { reason } of rest.refusals) countByReason.set(reason, (countByReason.get(reason) ?? 0) + 1)
-  if (rest.refusalsOmitted > 0) countByReason.set('omitted', rest.refusalsOmitted)
+  for (const { reason } of allocation.refusals) countByReason.set(reason, (countByReason.get(reason) ?? 0) + 1)
+  // The record lists a limited number of refusals, and only counts the others.
+  if (allocation.refusalsOmitted > 0) countByReason.set('omitted', allocation.refusalsOmitted)
   const refused = [...countByReason].map(([reason, count]) => `${reason} × ${count}`)
   const what = [...(grantTexts.length > 0 ? grantTexts : ['nothing granted']), ...refused].join(', ')
-  return `allocation ${rest.run}, ${rest.trigger}: ${what}`
+  return `allocation ${allocation.run}, ${allocation.trigger}: ${what}`
 }
 
 function actionText(body: object): string {

@@ -22,16 +22,16 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
   // Many causes have subcases, which serve as variants. For example, a `NotDeployed` app was 'refused' or 'deleted'.
   const subcase = facts.how
   switch (why) {
-    case 'Backoff': // `message` is that of the failed task. In the subcase 'over', the delay has passed.
+    case 'Backoff': // `message` is that of the failed task. 'over' and 'overMessage' say that the delay has passed.
       if (facts.message === undefined) return [subcase]
       return subcase === 'over' ? ['overMessage'] : ['message']
-    case 'OtherRole': // The 'plain' texts avoid the name of the default role.
+    case 'OtherRole': // The 'plain' texts paraphrase the default role `*`, as in "unreserved resources".
       return facts.role === '*' ? ['plain'] : []
     case 'UnfulfilledRole': // `needed` lists the roles that the app accepts.
       return facts.needed === '*' ? ['plain'] : []
-    case 'UnfulfilledConstraint': // `needed` lists the constraints.
+    case 'UnfulfilledConstraint': // `needed` lists the constraints, separated by commas.
       return facts.needed?.includes(', ') ? [subcase, 'several'] : [subcase]
-    case 'ClusterFull':
+    case 'ClusterFull': // `offered` is the free amount of the resource that is short.
       return facts.offered === '0' ? ['nothing'] : []
     case 'MasterUnreachable': // `direction` is set if the link is cut one way only.
       return [facts.direction, subcase]
@@ -51,7 +51,7 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
 }
 
 /** Side facts that say who holds the room on an agent. Only the first one present is shown. */
-const OCCUPANTS = [
+const OCCUPANT_FACTS = [
   'oldOn', // the app's own old instances
   'orphaned', // the reservations of a role without a framework
   'abandoned', // the tasks of a framework without a scheduler
@@ -69,11 +69,11 @@ const OTHER_SIDE_FACTS = [
   'reported', // In an imported cluster, the real Marathon gave these reasons.
 ] as const
 
-/** The names of the texts, `why.NAME`, that follow the cause. */
+/** The names of the texts, `why.NAME`, that follow the cause. Most are named after the fact that they report. */
 export function sideFactNames(facts: WhyFacts): readonly string[] {
   const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
   const names = facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []
   // If no agent meets a constraint on a field such as `rack`, a sentence lists the values that the agents do have.
   if (has('field')) names.push(facts.values ? 'values' : 'noValues')
-  return [...names, ...OCCUPANTS.filter(has).slice(0, 1), ...OTHER_SIDE_FACTS.filter(has)]
+  return [...names, ...OCCUPANT_FACTS.filter(has).slice(0, 1), ...OTHER_SIDE_FACTS.filter(has)]
 }

@@ -1,5 +1,6 @@
 /**
- * The time axis: linear, except that long quiet periods are folded to a fixed width. Changes at 5 s and 3,600 s give
+ * The timeline's axis. It is linear, except that a long period in which nothing changes in the cluster is squeezed to a
+ * fixed width (a fold). With changes only at 5 s and 3,600 s, it looks like this:
  *
  *     0 s    10 s    20 s ╱╱ 59 min ╱╱  3,590 s    3,600 s    3,610 s
  */
@@ -9,7 +10,7 @@ import { pairs, range, scaleLinear, sum } from 'd3'
 export type Period = readonly [fromMs: number, toMs: number]
 
 const lengthOf = ([fromMs, toMs]: Period): number => toMs - fromMs
-/** The periods between the breakpoints of the axis alternate between normal time and folds. */
+/** Cutting the run at both ends of each fold gives periods that alternate: normal time, fold, normal time, … */
 const isFold = (periodIndex: number): boolean => periodIndex % 2 === 1
 
 /** Shorter quiet periods are never folded: a user who waits for a timeout should see how long that is. */
@@ -37,7 +38,7 @@ export function findFoldedPeriods(changesMs: readonly number[], endMs: number): 
     .sort((a, b) => lengthOf(b) - lengthOf(a))
     .slice(0, MAX_FOLDS)
   const unfoldedMs = (): number => endMs - sum(folded, lengthOf)
-  // Unfold the shortest period until all that remain are long enough.
+  // Unfold the shortest period, one at a time, because each adds to the unfolded time and so raises the bar.
   while (folded.some((period) => lengthOf(period) < unfoldedMs() / 2)) folded.pop()
   const marginMs = Math.max(MIN_MARGIN_MS, unfoldedMs() / MARGIN_DIVISOR)
   return folded.map(([from, to]): Period => [from + marginMs, to - marginMs]).sort(([a], [b]) => a - b)
@@ -59,25 +60,28 @@ export function timeAxis(endMs: number, folds: readonly Period[], width: number,
   // A piecewise linear scale: each breakpoint has its fraction of the whole run's width.
   const breakpointsMs = [0, ...folds.flat(), endMs]
   const sharePerMs = (1 - folds.length * FOLD_SHARE) / (endMs - sum(folds, lengthOf))
-  const shares = pairs(breakpointsMs).map((period, index) =>
+  const periodShares = pairs(breakpointsMs).map((period, index) =>
     isFold(index) ? FOLD_SHARE : lengthOf(period) * sharePerMs,
   )
-  const fractions = [0]
-  for (const share of shares) fractions.push((fractions.at(-1) as number) + share)
-  const msToFraction = scaleLinear(breakpointsMs, fractions)
+  const breakpointFractions = [0]
+  for (const share of periodShares) breakpointFractions.push((breakpointFractions.at(-1) as number) + share)
+  const msToFraction = scaleLinear(breakpointsMs, breakpointFractions)
   const window: Period = zoom && zoom[0] < endMs ? [zoom[0], Math.min(zoom[1], endMs)] : [0, endMs]
   const fractionToPx = scaleLinear([msToFraction(window[0]), msToFraction(window[1])], [0, width])
-  const msToPx = scaleLinear(breakpointsMs, fractions.map(fractionToPx))
+  const msToPx = scaleLinear(breakpointsMs, breakpointFractions.map(fractionToPx))
   return { endMs, width, window, folds, x: (ms) => msToPx(ms), timeAt: (x) => clamp(msToPx.invert(x), 0, endMs) }
 }
 
-/** The window between two positions, moved into the run if it reaches beyond; null if it is the whole run. */
+/**
+ * The period to show after a zoom or pan, whose edges are at `left` and `right` px of the current axis. It is shifted
+ * so that it lies within the run. Null means that the whole run is shown.
+ */
 export function windowBetween({ x, timeAt, endMs }: TimeAxis, left: number, right: number): Period | null {
   if (right - left >= x(endMs) - x(0) - EPSILON.px) return null
   const pxBeforeStart = Math.max(0, x(0) - left)
   const pxAfterEnd = Math.max(0, right - x(endMs))
-  const shift = pxBeforeStart - pxAfterEnd
-  const [from, to] = [timeAt(left + shift), timeAt(right + shift)]
+  const shiftPx = pxBeforeStart - pxAfterEnd
+  const [from, to] = [timeAt(left + shiftPx), timeAt(right + shiftPx)]
   // A window that is too short grows on both sides, or only to the right at the start of the run.
   const missingMs = Math.max(0, MIN_WINDOW_MS - (to - from))
   return from < missingMs ? [from, to + missingMs] : [from - missingMs / 2, to + missingMs / 2]

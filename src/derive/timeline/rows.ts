@@ -9,6 +9,7 @@
  *     shares       the frameworks' DRF shares
  *
  * A row's `key` identifies it for folding, and its `track` is the shorter id by which a lesson points at it.
+ * `run.ordinal` is the index of the last trace record seen. `stepAt` and the `…Until` functions look no further.
  */
 import { once } from '#base/once.ts'
 import { troubledComponentsUntil, workloadOwner, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
@@ -21,6 +22,7 @@ import { shareLines } from './shareLines.ts'
 import { endMark, taskBars } from './taskBars.ts'
 import type { TrackRow, RowContent, SeenRun, TimelineTarget } from './types.ts'
 
+/** This many workloads get their own row even if nothing has happened to them. */
 const USUAL_WORKLOAD_ROWS = 3
 const rowKey = (kind: TrackRow['kind'], id: string): string => `${kind} ${id}`
 const workloadKey = ({ framework, id }: Workload): string => rowKey('workload', `${framework} ${id}`)
@@ -28,6 +30,7 @@ const REST_KEY = rowKey('rest', 'rest')
 /** A workload that lacks instances for so long counts as in trouble. */
 const LASTING_SHORTFALL_MS = 10_000
 
+/** What decides which rows are unfolded. */
 export interface Unfolding {
   /** Whether the user has unfolded or folded a row, by its key. This wins over everything else. */
   readonly chosen: Readonly<Record<string, boolean>>
@@ -46,7 +49,7 @@ export function buildTimelineRows(run: SeenRun, unfolding: Unfolding): readonly 
   const { withOwnRow, rest } = splitOffRest(run, unfolding)
   const isRestOpen = unfolding.chosen[REST_KEY] ?? false
   // Both groups are built in one call, because they share the budget of instance rows.
-  const rowsByWorkload = workloadRows(run, isRestOpen ? [...withOwnRow, ...rest] : withOwnRow, unfolding)
+  const rowsByWorkload = rowsPerWorkload(run, isRestOpen ? [...withOwnRow, ...rest] : withOwnRow, unfolding)
   const ownRows = rowsByWorkload.slice(0, withOwnRow.length).flat()
   const unfoldedRestRows = rowsByWorkload.slice(withOwnRow.length).flat()
   const restRow = baseRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
@@ -91,7 +94,7 @@ function isInTrouble(run: SeenRun, workload: Workload): boolean {
 }
 
 /** For each workload: its row, followed by its instance rows if it is unfolded. Earlier ones use the budget first. */
-function workloadRows(run: SeenRun, workloads: readonly Workload[], unfolding: Unfolding): readonly TrackRow[][] {
+function rowsPerWorkload(run: SeenRun, workloads: readonly Workload[], unfolding: Unfolding): readonly TrackRow[][] {
   const index = timelineIndexOf(run.history)
   const groups: TrackRow[][] = []
   let budget = unfolding.instanceRowBudget
@@ -101,10 +104,10 @@ function workloadRows(run: SeenRun, workloads: readonly Workload[], unfolding: U
       index.hadTroubleOrReplacement(workload, run.ordinal) &&
       index.taskRowsUntil(workload, run.ordinal).length <= budget
     const isOpen = unfolding.chosen[key] ?? (unfolding.isSelected(workload) || unfoldsByItself)
-    const instances = isOpen ? instanceRows(run, workload) : []
-    budget -= instances.length
-    const row = baseRow('workload', workload.id, nameOf(run, workload), () => workloadContent(run, workload))
-    groups.push([{ ...row, key, owner: workloadOwner(workload), isOpen }, ...instances])
+    const subRows = isOpen ? instanceRows(run, workload) : []
+    budget -= subRows.length
+    const row = baseRow('workload', workload.id, workloadName(run, workload), () => workloadContent(run, workload))
+    groups.push([{ ...row, key, owner: workloadOwner(workload), isOpen }, ...subRows])
   }
   return groups
 }
@@ -130,7 +133,7 @@ function baseRow(kind: TrackRow['kind'], track: string, name: string, content: (
 }
 
 /** An app is named by its id. A job is named "framework: job", or just "framework" if that has no other job. */
-function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
+function workloadName({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
   const isApp = workloadOwner(workload).app !== null
   if (isApp) return workload.id
   const framework = names.component(workload.framework)
@@ -142,6 +145,7 @@ function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload)
 /** Outages stand above the workloads. If space is short, only the last ongoing one does, and the others move below. */
 function componentRows(run: SeenRun, { isOverflowing }: Unfolding) {
   const all = troubledComponentsUntil(run.history, run.ordinal)
+  // A component's `states` list what is wrong with it, such as 'down'.
   const isInOutage = ({ steps }: Component): boolean => (stepAt(steps, run.ordinal)?.states.length ?? 0) > 0
   const above = isOverflowing ? all.filter(isInOutage).slice(-1) : all
   const below = isOverflowing ? all.filter((component) => !above.includes(component)) : []
@@ -152,7 +156,7 @@ function componentRows(run: SeenRun, { isOverflowing }: Unfolding) {
   return { above: above.map(rowOf), below: below.map(rowOf) }
 }
 
-/** Returns a test of whether a workload is one of the targets, or has its task. */
+/** Returns a test of whether a workload is pointed at by a lesson's targets, itself or through one of its tasks. */
 export function matchesTargets(targets: readonly TimelineTarget[], { history }: SeenRun): Unfolding['isSelected'] {
   return (workload) =>
     targets.some((target) =>
@@ -176,7 +180,7 @@ export function* allRows(run: SeenRun): Generator<TrackRow> {
   for (const workload of [...withOwnRow, ...rest]) {
     // The marks of failures are left out, because the instance rows list them.
     const withoutMarks = () => ({ ...workloadContent(run, workload), marks: [] })
-    yield baseRow('workload', workload.id, nameOf(run, workload), withoutMarks)
+    yield baseRow('workload', workload.id, workloadName(run, workload), withoutMarks)
     yield* instanceRows(run, workload)
   }
 }

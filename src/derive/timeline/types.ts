@@ -1,4 +1,7 @@
-/** What the timeline, a Gantt chart of the run, shows, in virtual time. `scene.ts` turns it into pixels. */
+/**
+ * The content of the timeline, a Gantt chart of the run: rows of bars (periods) and marks (instants) in simulated time.
+ * `scene.ts` turns it into pixels. A component is the master, an agent or a scheduler, and a workload is an app or job.
+ */
 import type { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/document.ts'
@@ -45,7 +48,7 @@ export interface Bar extends Item {
   readonly variant: BarVariant
   /** Infinity until the bar ends, so that the bar stays the same object as time passes. */
   readonly toMs: number
-  /** Part of the height, 0 to 1, that is filled as serving. */
+  /** If only some instances serve: the part of the bar's height, 0 to 1, that gets the `serving` pattern. */
   readonly level?: number
   /** A function, because most bars of a long run are too narrow for a text. */
   readonly text: (durationMs: number) => ItemText
@@ -68,7 +71,7 @@ export interface RowContent {
   readonly bars?: readonly Bar[]
   readonly marks?: readonly Mark[]
   readonly lines?: readonly ShareLine[]
-  /** Beside the row's name; longest first. */
+  /** Alternative wordings of a note beside the row's name, longest first. */
   readonly notes?: readonly string[]
 }
 
@@ -77,11 +80,17 @@ export interface TrackRow {
   readonly key: string
   /** Set while two runs (branches) are compared: the one that the row belongs to. */
   readonly branchId?: string
-  /** `side` replaces `actions` in a comparison, and names its run. `rest` sums the workloads without their own row. */
+  /**
+   * - `actions`: what the user did, such as crashing an agent
+   * - `side`: the same row while two runs are compared, when it is also the heading of its run
+   * - `shares`: the frameworks' `ShareLine`s
+   * - `rest`: the sum of the workloads that have no row of their own
+   */
   readonly kind: 'side' | 'actions' | 'component' | 'shares' | 'workload' | 'instance' | 'rest'
   /** The id by which a lesson points at the row: `/web` (also for its instance rows), `agent-1`, `actions`. */
   readonly track: string
   readonly name: string
+  /** The app or framework that the row belongs to. */
   readonly owner: Owner | null
   /** Whether the rows under this one are shown. Absent if the row cannot be expanded. */
   readonly isOpen?: boolean
@@ -107,10 +116,11 @@ export interface SeenRun extends TraceMoment {
   readonly history: History
   /** The user's named bookmarks. */
   readonly markers: readonly { readonly ordinal: number; readonly at: number; readonly name: string }[]
+  /** Whether to show the `shares` row. */
   readonly hasShares: boolean
   readonly words: TimelineWords
   readonly names: Names
 }
 
-/** A track by its `TrackRow.track`, or the bars of a task. */
+/** What a lesson can point at: the rows with this `TrackRow.track`, or the bars of a task. */
 export type TimelineTarget = { readonly track: string } | { readonly task: string }

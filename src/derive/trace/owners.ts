@@ -7,7 +7,7 @@ import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 
-/** The app or framework to which a chapter, a row or a task belongs; decides its colour. */
+/** The app or framework that something on the page, such as a task or a message, belongs to. It decides the colour. */
 export interface Owner {
   readonly framework: string
   /** Id of an app, a pod or a process of Tencent's scheduler BCS; null for the framework as a whole. */
@@ -34,7 +34,7 @@ export function appsOfGroup(group: unknown, parent: string): string[] {
   return [...members, ...listOf(group, 'groups').flatMap((child) => appsOfGroup(child, path))]
 }
 
-/** The apps that a request to Marathon's API may create. `list` replaces `body` if that is a JSON array. */
+/** The apps that a request to Marathon's API may create. Its JSON is in `body`, or in `list` if it is an array. */
 function appsOfRequest({ method, path, body, list }: Extract<Action, { do: 'request' }>): string[] {
   const [, route, idInPath = ''] = /^\/v2\/(apps|pods|groups)(\/.*)?$/.exec(path) ?? []
   if (!route || method === 'DELETE') return []
@@ -45,7 +45,7 @@ function appsOfRequest({ method, path, body, list }: Extract<Action, { do: 'requ
 }
 
 /** Ids of the apps, pods or processes that an action may create. */
-function appsOf(action: Action): string[] {
+function appsOfAction(action: Action): string[] {
   if (action.do === 'submitApp' || action.do === 'updateApp')
     return [idOfDefinition(action.app)].filter((id) => id !== null)
   if (action.do === 'submitGroup') return appsOfGroup(action.group, '/')
@@ -58,7 +58,7 @@ function appsOf(action: Action): string[] {
 interface FirstAppearance extends Owner {
   readonly atMs: number
   /** Marathon and BCS take colours from the end of the palette, which leaves its start to their apps. */
-  readonly fromEnd: boolean
+  readonly picksFromEnd: boolean
 }
 
 function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
@@ -66,15 +66,24 @@ function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
     const shared = { framework: spec.id, atMs: spec.startAtMs }
     const initialApps =
       spec.kind === 'marathon' ? [...spec.apps, ...spec.pods].flatMap((app) => idOfDefinition(app) ?? []) : []
-    const fromEnd = spec.kind === 'marathon' || spec.kind === 'bcs'
-    return [{ ...shared, app: null, fromEnd }, ...initialApps.map((app) => ({ ...shared, app, fromEnd: false }))]
+    const picksFromEnd = spec.kind === 'marathon' || spec.kind === 'bcs'
+    return [
+      { ...shared, app: null, picksFromEnd },
+      ...initialApps.map((app) => ({ ...shared, app, picksFromEnd: false })),
+    ]
   })
   const submitted = scenario.actions.flatMap((action) =>
-    appsOf(action).map((app) => ({ framework: String(action['framework']), app, atMs: action.atMs, fromEnd: false })),
+    appsOfAction(action).map((app) => ({
+      framework: String(action['framework']),
+      app,
+      atMs: action.atMs,
+      picksFromEnd: false,
+    })),
   )
   return [...frameworks, ...submitted].toSorted((a, b) => a.atMs - b.atMs)
 }
 
+/** Each owner gets the least used colour, so colours repeat only once the palette is used up. */
 function assignColors(scenario: Scenario): ReadonlyMap<string, number> {
   const colors = new Map<string, number>()
   const ownersPerColor = Array.from({ length: OWNER_COLORS }, () => 0)
@@ -82,13 +91,14 @@ function assignColors(scenario: Scenario): ReadonlyMap<string, number> {
     const key = ownerKey(owner)
     if (colors.has(key)) continue
     const fewest = Math.min(...ownersPerColor)
-    const index = owner.fromEnd ? ownersPerColor.lastIndexOf(fewest) : ownersPerColor.indexOf(fewest)
+    const index = owner.picksFromEnd ? ownersPerColor.lastIndexOf(fewest) : ownersPerColor.indexOf(fewest)
     ownersPerColor[index] = fewest + 1
     colors.set(key, index + 1)
   }
   return colors
 }
 
+/** A stable colour for an owner whose framework is not in the scenario. */
 function hashedColor(key: string): number {
   let hash = 0
   for (let i = 0; i < key.length; i += 1) hash = (hash * 31 + key.charCodeAt(i)) >>> 0
@@ -97,7 +107,7 @@ function hashedColor(key: string): number {
 
 const colorsByScenario = new WeakMap<Scenario, ReadonlyMap<string, number>>()
 
-/** Colour of an owner, 1 to `OWNER_COLORS`. The jobs of a framework without apps have the framework's colour. */
+/** From 1 to `OWNER_COLORS`. An app that the scenario does not name gets the colour of its framework. */
 export function ownerColorIndex(scenario: Scenario, owner: Owner): number {
   const colors = getOrAdd(colorsByScenario, scenario, () => assignColors(scenario))
   const key = ownerKey(owner)

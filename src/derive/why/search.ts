@@ -14,7 +14,7 @@ import { allocatorRefusals } from './refusals.ts'
 import { type AgentSnapshot, agentSnapshots, sitesOfAgents } from './agentSnapshots.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
-/** Reasons why the allocator withholds an agent. Those that the framework causes, as by a filter, are left out. */
+/** The allocator records a refusal when it skips an agent. These reasons are vetoes; a decline filter is not. */
 const VETOES = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
 
 /** An agent, and whether one more instance would fit into its free resources. */
@@ -40,7 +40,7 @@ export interface FitSearch {
   readonly misfitsOn: (snapshot: AgentSnapshot, free: Resources, demand?: Demand) => readonly Misfit[]
 }
 
-/** `once` defers each costly part until it is read. A forecast passes `assumedAgents` in place of the real ones. */
+/** `once` defers each costly part until it is read. To ask "what if", pass `assumedAgents` for the real ones. */
 export function makeFitSearch(
   moment: TraceMoment,
   workload: PendingWorkload,
@@ -80,12 +80,12 @@ function asSchedulerSees(snapshots: readonly AgentSnapshot[], { instanceWithRese
 function agentFitsOf(snapshots: readonly AgentSnapshot[], search: FitSearch): readonly AgentFit[] {
   // Most agents of a large cluster are alike, and share one `Resources` object. We test only one of them, unless
   // constraints, offers that other frameworks hold, or the agent's region can make a difference.
-  const cache = new Map<Resources, AgentFit>()
+  const fitByResources = new Map<Resources, AgentFit>()
   const isUnconstrained = search.demand.constraints.length === 0 && search.workload.appState?.excluded === undefined
   return snapshots.map((snapshot) => {
     const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
     if (!dependsOnlyOnResources) return fitOf(snapshot, search)
-    return { ...getOrAdd(cache, snapshot.freeInAnyRole, () => fitOf(snapshot, search)), snapshot }
+    return { ...getOrAdd(fitByResources, snapshot.freeInAnyRole, () => fitOf(snapshot, search)), snapshot }
   })
 }
 
@@ -93,12 +93,12 @@ function fitOf(snapshot: AgentSnapshot, { workload, misfitsOn }: FitSearch): Age
   const free = allocatableToRoles(workload.roles, snapshot.freeInAnyRole)
   const offeredToOthers = allocatableToRoles(workload.roles, snapshot.held)
   const misfits = misfitsOn(snapshot, free)
-  const freeLater = addResources(free, offeredToOthers)
-  const misfitsLater = offeredToOthers.length === 0 ? misfits : misfitsOn(snapshot, freeLater)
-  return { snapshot, free, misfits, ifOffersReturn: { free: freeLater, misfits: misfitsLater } }
+  const freeWithOffers = addResources(free, offeredToOthers)
+  const misfitsWithOffers = offeredToOthers.length === 0 ? misfits : misfitsOn(snapshot, freeWithOffers)
+  return { snapshot, free, misfits, ifOffersReturn: { free: freeWithOffers, misfits: misfitsWithOffers } }
 }
 
-/** Tests resources and constraints. Constraints depend on where the other instances are placed. */
+/** Tests resources and constraints. The latter compare the agent's site (host, zone…) with the other instances'. */
 function makeMisfitTest(moment: TraceMoment, workload: PendingWorkload, demand: Demand): FitSearch['misfitsOn'] {
   const placed = once(() => sitesOfAgents(moment, workload.placedOn))
   const mastersRegion = moment.scenario.master.domain?.region ?? null

@@ -1,13 +1,14 @@
 /**
  * Describes a trace record for a shared link, and finds the record again even if a newer release simulates the run
- * differently. An ordinal is a record's index. A position that was written by hand may lack its time and name.
+ * differently. The description, a `LinkPosition`, has the record's index (`ordinal`), time (`at`), name and checksum.
+ * In a link that was written by hand, the time may be `UNTIMED`, the name empty and the checksum null.
  */
 import type { RecordType } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
 import { TraceChecksums } from './checksum.ts'
 import { type LinkPosition, UNTIMED } from './types.ts'
 
-const MESSAGES: ReadonlySet<RecordType> = new Set(['sent', 'delivered', 'lost'])
+const MESSAGE_TYPES: ReadonlySet<RecordType> = new Set(['sent', 'delivered', 'lost'])
 
 /** Name of a record in a link: message, event, timer or state; the type if it has no name. */
 export function recordName(trace: TraceStore, ordinal: number): string {
@@ -15,21 +16,22 @@ export function recordName(trace: TraceStore, ordinal: number): string {
 }
 
 /** The checksum covers the run up to the record, and so shows later whether the run is still the same. */
-export function positionOf(trace: TraceStore, ordinal: number, sums = new TraceChecksums(trace)): LinkPosition {
+export function positionOf(trace: TraceStore, ordinal: number, checksums = new TraceChecksums(trace)): LinkPosition {
   return {
     ordinal,
     at: trace.at[ordinal] as number,
     name: recordName(trace, ordinal),
+    // To keep links short, the type is stored only if the search would otherwise prefer a message to this record.
     ...(isConfusableWithMessage(trace, ordinal) ? { type: trace.typeOf(ordinal) } : {}),
-    checksum: sums.at(ordinal),
+    checksum: checksums.at(ordinal),
   }
 }
 
 function isMessage(trace: TraceStore, ordinal: number): boolean {
-  return MESSAGES.has(trace.typeOf(ordinal))
+  return MESSAGE_TYPES.has(trace.typeOf(ordinal))
 }
 
-/** Whether a record that is no message shares its name, such as "exit", and its time with a message. */
+/** Whether the record is not a message, but a message at the same time has the same name, such as "exit". */
 function isConfusableWithMessage(trace: TraceStore, ordinal: number): boolean {
   if (ordinal < 0 || isMessage(trace, ordinal)) return false
   const name = recordName(trace, ordinal)
@@ -72,10 +74,10 @@ export function locatePosition(trace: TraceStore, position: LinkPosition): Found
 /** The nearest record with the name: by time, then type, then ordinal. A link without a type prefers messages. */
 function nearestNamed(trace: TraceStore, { ordinal, at, name, type }: LinkPosition): number | null {
   const distanceMs = (i: number): number => Math.abs((trace.at[i] as number) - at)
-  const hasType = (i: number): boolean => (type === undefined ? isMessage(trace, i) : trace.typeOf(i) === type)
+  const hasPreferredType = (i: number): boolean => (type === undefined ? isMessage(trace, i) : trace.typeOf(i) === type)
   const isNearer = (a: number, b: number): boolean => {
     if (distanceMs(a) !== distanceMs(b)) return distanceMs(a) < distanceMs(b)
-    if (hasType(a) !== hasType(b)) return hasType(a)
+    if (hasPreferredType(a) !== hasPreferredType(b)) return hasPreferredType(a)
     return Math.abs(a - ordinal) < Math.abs(b - ordinal)
   }
   let best: number | null = null

@@ -1,6 +1,7 @@
 /**
  * Turns the entries (messages) of one log file that state a cause of failure into findings. For example, "Memory limit
  * exceeded" becomes a `Finding` with the cause `out-of-memory`, the line, and the `offset` of those words in the line.
+ * `isGuess` marks a cause that the line only suggests, and `context` is further text of the log that supports it.
  * A finding is stored with the tasks that the entry is about, or as `unattributed` if it is about no known task.
  *
  * `collector.ts` matches each entry against the patterns of causes, and passes the matches to `read`. It passes the
@@ -31,7 +32,7 @@ const SUBSCRIPTION_LINES = 12
  * Matches the rest of a status line if it gives no reason for the failure: nothing but the two optional stock phrases
  * comes before the `)` or `'` that closes the message, or before the line's end.
  */
-const NO_MESSAGE = /^(?:Reconciliation: Latest task state)?(?:, healthy: \w*)?(?:[)']|\s*$)/
+const STATUS_WITHOUT_MESSAGE = /^(?:Reconciliation: Latest task state)?(?:, healthy: \w*)?(?:[)']|\s*$)/
 /** A line of a printed protocol buffer, such as `resources {` or `name: "cpus"`, after any prefix. */
 const OFFER_LINE = /(?:[{}]|(?:^|\s)[a-z_]+: (?:".*"|[\w.]+))\s*$/
 
@@ -39,7 +40,7 @@ const OFFER_LINE = /(?:[{}]|(?:^|\s)[a-z_]+: (?:".*"|[\w.]+))\s*$/
 interface CauseEntry {
   readonly match: LineMatch<CausePattern>
   readonly entry: LogEntry
-  /** If the entry is also a normal line, such as a status update: its tasks, and the state that it reports. */
+  /** What `StepReader` found in the same entry, as in a status update: its tasks, and their state. Often nothing. */
   readonly tasks: readonly LoggedTask[]
   readonly state: string | undefined
 }
@@ -56,6 +57,7 @@ export class CauseReader {
   private pendingDecline: { readonly decline: CauseEntry; offerText: string } | null = null
   /** How often each pattern has matched for each task. */
   private readonly matchCounts = new Map<string, number>()
+  /** The known tasks and the findings, which `StepReader` uses too. */
   private readonly shared: SharedState
   private readonly stepReader: StepReader
 
@@ -95,7 +97,7 @@ export class CauseReader {
 
   /** Called instead of `read` for a status update with a failed state, if its message matches no known cause. */
   readFailedStatus(task: LoggedTask, state: string, message: string, entry: LogEntry): void {
-    const hasMessage = !NO_MESSAGE.test(message)
+    const hasMessage = !STATUS_WITHOUT_MESSAGE.test(message)
     if (!statusImprovesFinding(task, hasMessage)) return
     const line = entry.toLine()
     const offset = hasMessage ? entry.text.lastIndexOf(message) : entry.text.indexOf(state)
@@ -157,8 +159,9 @@ export class CauseReader {
   /** The known tasks that an entry is about, and the id in its text by which they were looked up. */
   private findTasks({ match, entry, tasks }: CauseEntry): { id?: string; tasks: readonly LoggedTask[] } {
     const { cause } = match.pattern
+    if (tasks.length > 0) return { tasks }
     // `task-failed` matches lines of unknown schedulers, in which we cannot tell what is an id.
-    if (tasks.length > 0 || cause === 'task-failed') return { tasks }
+    if (cause === 'task-failed') return { tasks: [] }
     const id = idNamedBy(entry.text, match.groups)
     if (id !== undefined) return { id, tasks: this.shared.tasks.resolve(id) }
     // A line that an executor logs without an id is about the task that it has started.
@@ -175,6 +178,7 @@ export class CauseReader {
 
   /** A scheduler that is disconnected right after it subscribed, without any call, did not get the master's answer. */
   private reclassifyEarlyDisconnect(finding: Finding): Finding {
+    // The latest log line of each of these calls. Its field `line` is the line number.
     const { [STEP.subscribe]: subscribe, [STEP.decline]: decline, [STEP.accept]: accept } = this.stepReader.recentSteps
     if (finding.cause !== 'scheduler-disconnected' || !subscribe) return finding
     const { line: disconnect } = finding

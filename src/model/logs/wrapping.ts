@@ -22,7 +22,7 @@ export type Wrapping =
   | { readonly kind: 'stray' }
 
 /** A pattern that spans a line break is searched in this many characters before the break. */
-const SEARCHED_LENGTH = 400
+const PATTERN_LOOKBACK_CHARS = 400
 
 const TIME_NEAR_START = /^.{0,60}?\d\d:\d\d:\d\d/
 /** Docker Compose begins each line with the service's name: "master_1 | ". */
@@ -34,17 +34,17 @@ export const ENTRY_START = new RegExp(`${TIME_NEAR_START.source}|${COMPOSE_PREFI
 const MAIL_QUOTE = /^(?:> ?)+/
 export const TIME = /\d\d:\d\d:\d\d/
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/
-/** Longest part of a split UUID or word. A whole UUID has 36 characters, so it cannot be mistaken for a part. */
+/** How far we look to each side of a break. It is one less than a UUID's length, so any UUID found spans the break. */
 const MAX_FRAGMENT_LENGTH = 35
 export const CODE_FENCE = /^(?:```|~~~)/
 const INDENTED = /^(?:\t| {2})/
 /** Date and time at the very start: "I0101 10:00:", "[2020-01-01 10:00:" or "Jan  1 10:00:". */
 const LEADING_TIMESTAMP = /^\s*(?:[IWEF]\d{4} |\[\d{4}-|\w{3} [ \d]\d )\S*\s?\d\d:\d\d:/
 
-const STATES = 'STAGING STARTING RUNNING KILLING KILLED FINISHED FAILED LOST ERROR DROPPED GONE UNREACHABLE'
+const TASK_STATES = 'STAGING STARTING RUNNING KILLING KILLED FINISHED FAILED LOST ERROR DROPPED GONE UNREACHABLE'
 /** The vocabulary of the logs, by which we recognise a word that a line break has split. */
 const KNOWN_WORDS: ReadonlySet<string> = new Set([
-  ...STATES.split(' ').map((state) => `TASK_${state}`),
+  ...TASK_STATES.split(' ').map((state) => `TASK_${state}`),
   ...[...STEP_PATTERNS, ...CAUSE_PATTERNS].flatMap(({ regex }) => wordsInRegex(regex)),
 ])
 
@@ -70,20 +70,25 @@ export function joinAtFixedWidth(
 
 /**
  * Appends a line to the entry, or returns null if it begins a new entry. Matching patterns is slow, so the caller sets
- * `triesPatterns` only early in a file.
+ * `shouldTryPatterns` only early in a file.
  */
-export function joinByWords(entry: string, line: string, wrapping: Wrapping, triesPatterns: boolean): string | null {
+export function joinByWords(
+  entry: string,
+  line: string,
+  wrapping: Wrapping,
+  shouldTryPatterns: boolean,
+): string | null {
   if (ENTRY_START.test(line)) return null
-  const rest = line.replace(MAIL_QUOTE, '').trim()
-  if (splitsUuid(entry, rest) || splitsKnownWord(entry, rest)) return entry + rest
+  const continuation = line.replace(MAIL_QUOTE, '').trim()
+  if (splitsUuid(entry, continuation) || splitsKnownWord(entry, continuation)) return entry + continuation
   // Indented lines belong to stack traces and printed messages. They are too many to match against the patterns.
-  if (triesPatterns && !INDENTED.test(line)) {
-    const place = findBreakInPattern(entry.slice(-SEARCHED_LENGTH).trimEnd(), rest)
-    if (place === 'betweenWords') return appendWords(entry, rest)
-    if (place === 'insideWord') return entry.trimEnd() + rest
+  if (shouldTryPatterns && !INDENTED.test(line)) {
+    const place = findBreakInPattern(entry.slice(-PATTERN_LOOKBACK_CHARS).trimEnd(), continuation)
+    if (place === 'betweenWords') return appendWords(entry, continuation)
+    if (place === 'insideWord') return entry.trimEnd() + continuation
   }
   // In a mail, any other line continues a log message. The time tells a log message from the mail's own prose.
-  return wrapping.kind === 'words' && TIME.test(entry) ? appendWords(entry, rest) : null
+  return wrapping.kind === 'words' && TIME.test(entry) ? appendWords(entry, continuation) : null
 }
 
 /** Joins with a space, unless the entry ends in one or in a hyphen, after which mail programs also break lines. */
@@ -119,7 +124,7 @@ function findBreakInPattern(before: string, after: string): 'betweenWords' | 'in
   return matchesBetter(before + after) ? 'insideWord' : null
 }
 
-/** For steps and for causes, the position of the first matching pattern in their list, which is ordered by priority. */
+/** The index of the first matching step pattern and cause pattern. A lower rank means a higher priority. */
 function patternRanks(text: string) {
   const match = matchLine(text)
   return { step: match?.step?.rank ?? Infinity, cause: match?.cause?.rank ?? Infinity }

@@ -1,9 +1,10 @@
 /**
  * Handles the answer to a multiple-choice question in a lesson. An answer may have actions, such as "crash the master".
- * They run on a new branch (a copy of the run), which then plays to the `moment` that shows their outcome.
+ * They run on a new branch (a copy of the run). The answer's `moment` describes the event that shows their outcome. We
+ * search the branch for that event, and play up to it. A `Cursor` is such a position in a run; its `at` is the time.
  *
- * An `Answer` is an option in the lesson's document. The learner's choice is a `ChosenAnswer`, which
- * also remembers where in the run it was made (`from`), and where playback stops to show the outcome (`stop`).
+ * An `Answer` is an option in the lesson's document. The learner's choice is a `ChosenAnswer`, which also remembers
+ * where in the run it was made (`from`), and where playback stops to show the outcome (`stop`).
  */
 import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
@@ -22,8 +23,8 @@ const AFTER_FIRST_SENTENCE = /(\.\s|。).*/s
 
 export async function chooseAnswer(app: App, index: number): Promise<void> {
   const { panels, store, intents } = app
-  const { lesson, part } = panels.getState()
-  const question = lesson?.parts[part]?.question
+  const { lesson, part: partIndex } = panels.getState()
+  const question = lesson?.parts[partIndex]?.question
   const answer = question?.answers?.[index]
   undoAnswer(app) // The learner may have tried another answer before.
   const isTextOnly = !answer?.actions && !answer?.moment
@@ -31,26 +32,26 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
 
   intents.setPlaying(false)
   closePanelsOverSubjects(app, answer) // No panel may hide the agents or tasks that the answer points at.
-  const { current: branch, cursor } = store.getState()
-  const choice: ChosenAnswer = { index, from: { branch, cursor }, stop: null }
+  const { current: branchId, cursor } = store.getState()
+  const choice: ChosenAnswer = { index, from: { branch: branchId, cursor }, stop: null }
   panels.setState({ answer: choice })
   if (!performAnswerActions(app, question, answer)) return
   if (!answer.moment) return intents.setPlaying(true)
 
-  const outcome = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
-  const isFound = outcome !== 'cancelled' && outcome !== 'missing'
+  const outcomeCursor = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
+  const isFound = outcomeCursor !== 'cancelled' && outcomeCursor !== 'missing'
   const isStillChosen = panels.getState().answer === choice
   if (!isFound || !isStillChosen) return
-  panels.setState({ answer: { ...choice, stop: outcome } })
-  playTo(app, outcome)
+  panels.setState({ answer: { ...choice, stop: outcomeCursor } })
+  playTo(app, outcomeCursor)
 }
 
-/** Returns to the branch and the moment at which the question was asked. */
+/** Returns to the branch and the position at which the question was asked. */
 export function undoAnswer(app: App): void {
-  const from = app.panels.getState().answer?.from
-  if (from && from.branch in app.store.getState().branches) {
-    app.intents.switchBranch(from.branch)
-    app.playback.pauseAt(from.cursor)
+  const asked = app.panels.getState().answer?.from
+  if (asked && asked.branch in app.store.getState().branches) {
+    app.intents.switchBranch(asked.branch)
+    app.playback.pauseAt(asked.cursor)
   }
   app.panels.setState({ answer: null })
 }
@@ -63,8 +64,12 @@ export function branchNameFromText({ store }: App, text: LessonText, omit?: RegE
   const { lang } = store.getState()
   const shorten = (name: string): string => (omit ? name.replace(omit, '') : name)
   const inPageLanguage = shorten(documentText(text, lang))
-  const origin = { is: 'sentence', en: shorten(lessonText(text, 'en')), zh: shorten(lessonText(text, 'zh')) } as const
-  return { text: inPageLanguage, lang, from: origin }
+  const originals = {
+    is: 'sentence',
+    en: shorten(lessonText(text, 'en')),
+    zh: shorten(lessonText(text, 'zh')),
+  } as const
+  return { text: inPageLanguage, lang, from: originals }
 }
 
 /**
@@ -89,6 +94,7 @@ function performAnswerActions(app: App, question: Question, { text, actions = []
   intents.branchHere(name)
   // A new branch comes with a notice that offers to go back. It is needless here, because `undoAnswer` goes back.
   for (const { n: id, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(id)
+  // `every` stops at the first action that is refused.
   return actions.every((action) => performAction(app, action, name))
 }
 

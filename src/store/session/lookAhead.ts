@@ -1,6 +1,7 @@
 /**
  * Tells the worker how far to simulate the current branch (scenario variant). The simulation produces a list of
- * records, and the cursor is the user's position in it: a record's index (`ordinal`) and a virtual time (`at`).
+ * records, and the cursor is the user's position in it: a record's index (`ordinal`, -1 before the first record) and a
+ * virtual time (`at`).
  *
  * The worker has one goal, made of a time and a number of records, and stops at whichever it reaches first:
  *
@@ -20,8 +21,8 @@ const SLACK_MS = 2000
 const SLACK_RECORDS = 500
 const UNLIMITED = Number.MAX_SAFE_INTEGER
 
-/** The cursor and branch for which a goal was sent. */
-interface Position extends Cursor {
+/** Everything that a goal is computed from. A new goal is sent only when this has changed enough. */
+interface GoalBasis extends Cursor {
   readonly branchId: string
   /** Changes with each edit of the branch. */
   readonly epoch: number | undefined
@@ -29,7 +30,7 @@ interface Position extends Cursor {
   readonly isCatchingUp: boolean
 }
 
-function positionOf({ cursor, current: branchId, branches, awaitedLinkOrdinal }: Session): Position {
+function goalBasisOf({ cursor, current: branchId, branches, awaitedLinkOrdinal }: Session): GoalBasis {
   const branch = branches[branchId]
   // While a shared link is being opened, we look ahead from the record that the link points to.
   const ordinal = Math.max(cursor.ordinal, awaitedLinkOrdinal ?? cursor.ordinal)
@@ -38,16 +39,16 @@ function positionOf({ cursor, current: branchId, branches, awaitedLinkOrdinal }:
   return { branchId, epoch: branch?.epoch, at: cursor.at, ordinal, isCatchingUp }
 }
 
-function isNear(a: Position, b: Position): boolean {
+function isNear(a: GoalBasis, b: GoalBasis): boolean {
   const isSameState = a.branchId === b.branchId && a.epoch === b.epoch && a.isCatchingUp === b.isCatchingUp
   return isSameState && Math.abs(a.at - b.at) < SLACK_MS && Math.abs(a.ordinal - b.ordinal) < SLACK_RECORDS
 }
 
 export class LookAhead {
   /** Null makes the next `update` send a goal even if the cursor has not moved. */
-  private lastPosition: Position | null = null
+  private lastBasis: GoalBasis | null = null
   /** The open requests of `requireRecord`. */
-  private readonly required = new Set<{ readonly branchId: string; readonly records: number }>()
+  private readonly openRequests = new Set<{ readonly branchId: string; readonly recordCount: number }>()
   private readonly store: SessionStore
   private readonly client: () => SimClient
 
@@ -58,10 +59,10 @@ export class LookAhead {
 
   /** Moves the goal along with the cursor. */
   update(): void {
-    const position = positionOf(this.store.getState())
-    if (this.lastPosition && isNear(this.lastPosition, position)) return
-    this.lastPosition = position
-    const { branchId, at, ordinal, isCatchingUp } = position
+    const basis = goalBasisOf(this.store.getState())
+    if (this.lastBasis && isNear(this.lastBasis, basis)) return
+    this.lastBasis = basis
+    const { branchId, at, ordinal, isCatchingUp } = basis
     // We cannot know how many records lie before the cursor's time, so catching up has no record limit.
     if (isCatchingUp) this.client().setGoal(branchId, at + SLACK_MS, UNLIMITED)
     else this.setGoalIncludingRequired(at + LOOK_AHEAD_MS, Math.max(0, ordinal) + LOOK_AHEAD_RECORDS)
@@ -69,28 +70,34 @@ export class LookAhead {
 
   /** Once the run has caught up with the cursor, restores the usual goal, including the required records. */
   onWorkerProgress(): void {
-    if (this.lastPosition?.isCatchingUp) this.update()
+    if (this.lastBasis?.isCatchingUp) this.update()
   }
 
   /** Simulates at least up to a record, regardless of its virtual time. The next `update` replaces this goal. */
   simulateUpTo(ordinal: number): void {
-    this.lastPosition = null
-    const usualRecords = this.store.getState().cursor.ordinal + LOOK_AHEAD_RECORDS
-    this.setGoalIncludingRequired(UNLIMITED, Math.max(ordinal + 1, usualRecords))
+    this.lastBasis = null
+    const usualRecordCount = this.store.getState().cursor.ordinal + LOOK_AHEAD_RECORDS
+    this.setGoalIncludingRequired(UNLIMITED, Math.max(ordinal + 1, usualRecordCount))
   }
 
   /** Like `simulateUpTo`, but the request outlasts updates until the returned function is called. */
   requireRecord(ordinal: number): () => void {
-    const request = { branchId: this.store.getState().current, records: ordinal + 1 }
-    this.required.add(request)
+    const request = { branchId: this.store.getState().current, recordCount: ordinal + 1 }
+    this.openRequests.add(request)
     this.simulateUpTo(ordinal)
-    return () => void this.required.delete(request)
+    return () => void this.openRequests.delete(request)
   }
 
   /** A required record's time is unknown, so any open request of `requireRecord` lifts the time limit. */
-  private setGoalIncludingRequired(untilMs: number, records: number): void {
-    const { current } = this.store.getState()
-    const required = [...this.required].filter(({ branchId }) => branchId === current).map((request) => request.records)
-    this.client().setGoal(current, required.length > 0 ? UNLIMITED : untilMs, Math.max(records, ...required))
+  private setGoalIncludingRequired(untilMs: number, recordCount: number): void {
+    const { current: currentBranchId } = this.store.getState()
+    const requiredCounts = [...this.openRequests]
+      .filter(({ branchId }) => branchId === currentBranchId)
+      .map((request) => request.recordCount)
+    this.client().setGoal(
+      currentBranchId,
+      requiredCounts.length > 0 ? UNLIMITED : untilMs,
+      Math.max(recordCount, ...requiredCounts),
+    )
   }
 }

@@ -1,7 +1,7 @@
 /**
  * The page's central state. A session has one or more branches. A branch is a variant of the scenario, with the trace
  * that the worker simulates from it. The cursor is the user's position in that trace, and an ordinal is the index of a
- * trace record. Components change the session through `intents.ts`.
+ * trace record. The UI changes the session through the functions of `intents.ts`.
  */
 import type { GeneratedName } from './branchName.ts'
 import type { Lang, Key } from '#content/locales/words.ts'
@@ -54,11 +54,12 @@ export interface Branch {
   readonly document: ScenarioDocument
   /** The document, parsed and with its defaults. */
   readonly scenario: Scenario
+  /** The documents that Undo and Redo return to. */
   readonly undo: readonly ScenarioDocument[]
   readonly redo: readonly ScenarioDocument[]
   /** Number of the last document sent to the worker, which rises with each edit; 0: not sent yet. */
   readonly epoch: number
-  /** The trace grows and is truncated in place: compare `revision`, not the reference. */
+  /** The trace grows and is truncated in place. To detect a change, compare `revision`, which rises with each. */
   readonly trace: TraceStore
   readonly revision: number
   /** Virtual ms up to which the worker has simulated the run. */
@@ -75,7 +76,7 @@ export interface Branch {
   readonly cursor: Cursor
 }
 
-/** A change of the list of branches that undo or redo can make. */
+/** An entry in the undo history of the list of branches. After the user closes a branch, Undo can `reopen` it. */
 export interface BranchStep {
   /** Whether Undo or Redo performs this step. */
   readonly to: 'undo' | 'redo'
@@ -122,13 +123,13 @@ export interface Session {
   readonly base: string | null
   /** Id under which the open scenario is stored with its branches and markers. */
   readonly workspace: string
-  /** Whether the workspace holds imported documents or a live session, which stay out of the URL. */
+  /** Whether the scenario is imported, or driven by a real scheduler. Such data is kept out of the URL. */
   readonly isImported?: boolean
   /** Closings and reopenings of branches that undo or redo can perform, oldest first. */
   readonly branchSteps?: readonly BranchStep[]
   /** Unsubmitted text of forms, by form. */
   readonly drafts: Readonly<Record<string, string>>
-  /** Whether the page shows only the diagram and the transport bar (`?embed=1`). */
+  /** Whether the page shows only the diagram and the playback controls (`?embed=1`). */
   readonly embed: boolean
   readonly notices: readonly Notice[]
   /** Whether the page still waits for the scenario or its first records. */
@@ -161,7 +162,7 @@ export function cursorAtRecord(trace: TraceStore, ordinal: number): Cursor {
   return { ordinal, at: trace.at[ordinal] ?? 0 }
 }
 
-/** The current run at a cursor, which may be ahead of the simulated records. */
+/** The current branch at a cursor. A cursor that is ahead of the simulation gets the last record that exists. */
 export function shownMoment(session: Session, { ordinal, at }: Cursor = session.cursor): TraceMoment {
   const { trace, scenario } = currentBranch(session)
   return { trace, scenario, ordinal: Math.min(ordinal, trace.count - 1), at }

@@ -8,6 +8,9 @@
  *     open('b0', 2, edited, 'b0')  an edit raises the run's `epoch` to 2, so late messages of epoch 1 are dropped
  *
  * The client remembers each run's text and goal, so that it can replace a worker that has died or hangs.
+ *
+ * The messages of model/protocol.ts have short names: `have` is `receivedRecords`, `beside` marks a background run,
+ * `aheadMs` is the time simulated so far, and `rest` reports a pause.
  */
 import type { Question, QuestionKind, Reply } from '#model/questions.ts'
 import type { FromWorker, Halt, ToWorker } from '#model/protocol.ts'
@@ -45,13 +48,14 @@ interface OpenRun {
   isStuck?: boolean
 }
 
-const endOfChunk = ({ first, count }: TraceChunk): number => first + count
+const recordCountAfter = ({ first, count }: TraceChunk): number => first + count
 
 export class SimClient {
   private worker: Worker | null = null
   /** Messages that wait for the worker's start. */
   private readonly unsent: ToWorker[] = []
   private readonly runs = new Map<string, OpenRun>()
+  /** The run on the screen. Others are background runs, which it is compared with. */
   private shownRunId: string | null = null
   private readonly makeWorker: () => Worker
   private readonly handlers: SimHandlers
@@ -161,7 +165,7 @@ export class SimClient {
         openRun.receivedRecords = message.records
         return this.handlers.onReset(message.run, message.records, message.strings)
       case 'chunk':
-        openRun.receivedRecords = endOfChunk(message.chunk)
+        openRun.receivedRecords = recordCountAfter(message.chunk)
         return this.handlers.onChunk(message.run, message.chunk)
       case 'progress':
         return this.handlers.onProgress(message.run, message.aheadMs, message.halted)
@@ -172,7 +176,7 @@ export class SimClient {
     }
   }
 
-  // Questions: the worker answers these by simulations of its own. An answer repeats its question's number, `n`.
+  // Questions: requests for an analysis, for which the worker runs extra simulations. `n` pairs answer and question.
 
   private readonly pendingQuestions = new Map<number, (reply: Reply) => void>()
   private questionCount = 0
@@ -234,11 +238,12 @@ export class SimClient {
   /** Tells the worker to skip the prebuilt records, and passes them to the handlers as if it had sent them. */
   private openWithPrebuilt(run: string, epoch: number, { text, parts }: FirstRecords): void {
     const lastChunk = parts.at(-1)?.chunk
-    this.post({ type: 'open', run, epoch, text, from: null, have: lastChunk ? endOfChunk(lastChunk) : 0 })
+    this.post({ type: 'open', run, epoch, text, from: null, have: lastChunk ? recordCountAfter(lastChunk) : 0 })
+    // Like real messages, they must arrive only after `open` has returned.
     queueMicrotask(() => {
       for (const { chunk, aheadMs } of parts) {
         this.onRunMessage({ type: 'chunk', run, epoch, chunk })
-        this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: endOfChunk(chunk), halted: null })
+        this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: recordCountAfter(chunk), halted: null })
       }
     })
   }

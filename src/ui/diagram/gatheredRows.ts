@@ -31,6 +31,7 @@ interface Anchor {
 /** An anchor together with the gap above it: the `gapSize` rows since the previous anchor. */
 type Section = Anchor & { readonly gapSize: number }
 
+/** Which records to bring together, and in how many rows. */
 export interface Gathering {
   /** Indexes of the trace records that the lesson points at. */
   readonly records: readonly number[]
@@ -45,6 +46,7 @@ const rowAt = (body: DiagramBody, index: number): DiagramRow | undefined => body
 export function gatheredRows(body: DiagramBody, gathering: Gathering): DiagramBody {
   const found = gathering.records.flatMap((record) => findAnchor(body, record, gathering) ?? [])
   const fromOtherChapters = found.filter(({ source }) => source !== body)
+  // Top to bottom. At the same place, an insertion (an empty range) comes first, and insertions are in trace order.
   const anchors = found.toSorted(
     (a, b) => a.from - b.from || a.to - b.to || a.row.completeOrdinal - b.row.completeOrdinal,
   )
@@ -57,12 +59,14 @@ export function gatheredRows(body: DiagramBody, gathering: Gathering): DiagramBo
     const placeholder = labelledPause(`gap-${from}`, gathering.gapLabel(gapSize), row.completeOrdinal)
     return [placeholder, row]
   })
+  // An inserted row may involve a participant that has no lane (column) in the open chapter.
   const lanes = fromOtherChapters.reduce((merged, { source }) => mergedLanes(merged, source.lanes), body.lanes)
   return { ...spliceBody(body, anchors, newRows), lanes }
 }
 
+/** Finds a record's row in `body` or else in another chapter, and its place in `body`. Null if no row shows it. */
 function findAnchor(body: DiagramBody, record: number, { bodyOf }: Gathering): Anchor | null {
-  const source = body.indexOf(record) >= 0 ? body : bodyOf(record)
+  const source = body.indexOf(record) >= 0 ? body : bodyOf(record) // `indexOf` maps a record to a row index.
   if (!source) return null
   const index = source.indexOf(record)
   const row = index < 0 ? undefined : rowAt(source, index)
@@ -70,7 +74,7 @@ function findAnchor(body: DiagramBody, record: number, { bodyOf }: Gathering): A
   if (source === body) return { row, record, source, from: index, to: index + 1 }
   const isEarlier = (i: number): boolean => (rowAt(body, i)?.completeOrdinal ?? Infinity) <= row.completeOrdinal
   const from = partitionPoint(0, body.count, isEarlier)
-  // An anchor replaces a pause row (idle time) into which it falls, because its duration would no longer be true.
+  // An anchor replaces a pause row (idle time) into which it falls, because the pause's length would no longer be true.
   return { row, record, source, from, to: rowAt(body, from)?.shape === 'pause' ? from + 1 : from }
 }
 
@@ -95,8 +99,11 @@ function sectionsToCollapse(sections: readonly Section[], maxRows: number): Read
   return collapsed
 }
 
-/** Drops `sentAfter`, the index of the row where a slanted arrow begins. It is wrong once the rows have moved. */
-const withoutSentAfter = (row: DiagramRow): DiagramRow => ({
+/**
+ * Makes a row's arrows (`hops`) horizontal by copying them without `sentAfter`. That is the index of the earlier row
+ * where a slanted arrow begins, and is wrong once the rows have moved.
+ */
+const withHorizontalArrows = (row: DiagramRow): DiagramRow => ({
   ...row,
   hops: row.hops.map(({ from, to, step, fate }) => ({ from, to, step, fate })),
 })
@@ -119,13 +126,13 @@ function spliceBody(body: DiagramBody, anchors: readonly Anchor[], newRows: read
   return {
     ...body,
     count: body.count + shift,
-    newest: movedIndex(body.newest), // The last row that has arrived.
+    newest: movedIndex(body.newest), // The index of the latest row that playback has reached.
     slice: (from, to) => {
       // The requested range is cut to each of the three parts, in that part's own indexes.
       const before = body.slice(Math.min(from, first), Math.min(to, first))
       const within = newRows.slice(Math.max(0, from - first), Math.max(0, to - first))
       const after = body.slice(Math.max(end, from - shift), Math.max(end, to - shift))
-      return [...before, ...within.map(withoutSentAfter), ...after.map(withoutSentAfter)]
+      return [...before, ...within.map(withHorizontalArrows), ...after.map(withHorizontalArrows)]
     },
     indexOf: (record) => {
       const anchor = anchors.find((candidate) => candidate.record === record)

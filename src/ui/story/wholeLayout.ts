@@ -4,6 +4,9 @@
  *
  *     roomy:  │  2 offer  │ ┐ Offer        tight:  │◀──────────│      2 offer   ] Offer
  *             │◀──────────│ ┘                 firstLaneX   lastLaneX  labelX    bracketX
+ *
+ * Each participant has a lane: its name (head) above a lifeline. Each message has a row. A bracket names a phase that
+ * spans some rows, such as the offer or the launch.
  */
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { widthOf } from '../widgets/textWidth.ts'
@@ -20,11 +23,15 @@ export interface WholeLayout extends Grid {
   readonly bracketTextX: number
 }
 
-/** `headStagger` lowers every second lane's name, so that neighbours do not touch. */
-const ROOMY = { headY: 28, headStagger: 0, lifeTop: 40, radius: 10, bracketWidth: 8, afterBracket: 10 }
-const TIGHT = { headY: 8, headStagger: 14, lifeTop: 36, radius: 9, bracketWidth: 5, afterBracket: 6 }
+/**
+ * `headY` and `lifeTop` are the distances of the heads and lifelines from the top. `headStagger` lowers every second
+ * head, so that neighbours do not touch. `radius` is that of the numbered badge on an arrow.
+ */
+const ROOMY = { headY: 28, headStagger: 0, lifeTop: 40, radius: 10, bracketWidth: 8, bracketTextGap: 10 }
+const TIGHT = { headY: 8, headStagger: 14, lifeTop: 36, radius: 9, bracketWidth: 5, bracketTextGap: 6 }
 const MIN_FOR_ROOMY = { width: 640, height: 520, rowHeight: 34 }
-const BELOW_LAST_ROW = 14
+const BOTTOM_MARGIN = 14
+/** The gap between a label's step number and its text. */
 export const AFTER_STEP_NUMBER = 5
 
 /** The texts below the names of some brackets in the roomy layout, by the kind of bracket. */
@@ -36,18 +43,18 @@ export const SUBTITLES: Readonly<Record<string, StoryKey>> = {
 export function wholeLayout(area: Bounds, messages: readonly StoryMessage[], words: StoryWords): WholeLayout {
   const { left, top, right, bottom } = area
   const isSmallArea = right - left < MIN_FOR_ROOMY.width || bottom - top < MIN_FOR_ROOMY.height
-  const aboveFirstRow = isSmallArea ? 60 : 70
+  const topMargin = isSmallArea ? 60 : 70
   const maxRowHeight = isSmallArea ? 40 : 43
-  const gapsAbove = cumulativeGaps(messages)
-  const heightInRows = messages.length - 1 + (gapsAbove.at(-1) ?? 0)
-  const rowHeight = Math.min(maxRowHeight, (bottom - top - aboveFirstRow - BELOW_LAST_ROW) / heightInRows)
+  const gapRowsAbove = cumulativeGaps(messages)
+  const heightInRows = messages.length - 1 + (gapRowsAbove.at(-1) ?? 0)
+  const rowHeight = Math.min(maxRowHeight, (bottom - top - topMargin - BOTTOM_MARGIN) / heightInRows)
   // Rows are numbered from 1.
-  const rowY = (n: number): number => top + aboveFirstRow + (n - 1 + (gapsAbove[n - 1] ?? 0)) * rowHeight
+  const rowY = (n: number): number => top + topMargin + (n - 1 + (gapRowsAbove[n - 1] ?? 0)) * rowHeight
 
   const isTight = isSmallArea || rowHeight < MIN_FOR_ROOMY.rowHeight
   const sizes = isTight ? TIGHT : ROOMY
   // From the right edge, brackets and labels take the width of their texts. The lanes share the rest.
-  const bracketX = right - bracketTextWidth(isTight, words) - sizes.bracketWidth - sizes.afterBracket
+  const bracketX = right - bracketTextWidth(isTight, words) - sizes.bracketWidth - sizes.bracketTextGap
   const gaps = { labelToBracket: 10, laneToLabel: 16, laneToBracket: 34 }
   const labelX = isTight ? bracketX - gaps.labelToBracket - AFTER_STEP_NUMBER - labelWidth(messages, words) : null
   const lastLaneX = labelX === null ? bracketX - gaps.laneToBracket : labelX - gaps.laneToLabel
@@ -58,28 +65,32 @@ export function wholeLayout(area: Bounds, messages: readonly StoryMessage[], wor
     rowHeight,
     headY: (role) => top + sizes.headY + sizes.headStagger * (LANES.indexOf(role) % 2),
     lifeTop: top + sizes.lifeTop,
-    lifeEnd: rowY(messages.length) + BELOW_LAST_ROW,
+    lifeEnd: rowY(messages.length) + BOTTOM_MARGIN,
     isTight,
     radius: sizes.radius,
     labelX,
     bracketX,
     bracketWidth: sizes.bracketWidth,
-    bracketTextX: bracketX + sizes.bracketWidth + sizes.afterBracket,
+    bracketTextX: bracketX + sizes.bracketWidth + sizes.bracketTextGap,
   }
 }
 
-/** Gaps set off the request for an app and the first status report. Returns their sum above each message, in rows. */
+/** The extra space, in row heights, that sets off the request for an app and the first status report. */
+const GAP_ROWS = { aboveAppRequest: 0.36, aboveFirstReport: 0.2 }
+
+/** For each message, the sum of all gaps above it, in row heights. */
 function cumulativeGaps(messages: readonly StoryMessage[]): readonly number[] {
   let sum = 0
   return messages.map(({ meaning }, i) => {
-    if (i > 0 && meaning === 'asks') sum += 0.36
-    if (meaning === 'reports' && messages[i - 1]?.meaning === 'launches') sum += 0.2
+    if (i > 0 && meaning === 'asks') sum += GAP_ROWS.aboveAppRequest
+    if (meaning === 'reports' && messages[i - 1]?.meaning === 'launches') sum += GAP_ROWS.aboveFirstReport
     return sum
   })
 }
 
 const widest = (texts: readonly string[], font: string): number => Math.max(...texts.map((text) => widthOf(text, font)))
 
+/** The tight layout has no subtitles, and shortens "Decision: yes" and "Decision: no" to "Decision". */
 function bracketTextWidth(isTight: boolean, { say }: StoryWords): number {
   const names = [say('bracket.offer'), say('bracket.launch'), say('bracket.report')]
   if (isTight) return widest([...names, say('bracket.decision')], '600 12px')

@@ -16,14 +16,14 @@ import { useListener } from '../widgets/useListener.ts'
 import styles from './timeline.module.css'
 
 const MAX_MARKS = 5
-const HALF_WIDTH_PX = 176
+const HALF_CARD_WIDTH_PX = 176
 
 export interface PointedItem {
   readonly item: Box | Glyph
   readonly row: TrackRow
   /** The run up to the furthest moment that the user has seen, together with the translations (`words`). */
   readonly run: SeenRun
-  /** Where the card's lower edge is centred, in the window. */
+  /** The middle of the card's lower edge, in px from the window's top left corner. CSS centres the card on `x`. */
   readonly x: number
   readonly y: number
 }
@@ -69,28 +69,31 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const { t } = run.words
   const task = taskOf(item)
   const isPinned = onClose !== undefined
-  const end = task && taskEndAsOf(task, run.ordinal)
+  const taskEnd = task && taskEndAsOf(task, run.ordinal)
   // Goes to the end of the item's task if it has ended, and otherwise to the start of the item.
   const goToMessages = (): void => {
-    const start = barOrMarkOf(item)
+    const { fromMs, ordinal: startOrdinal } = barOrMarkOf(item)
     // When two runs are compared, the other run's record indexes (ordinals) mean nothing in this one, so we go by time.
-    const isComparedRun = row.branchId !== undefined && row.branchId !== store.getState().current
-    if (isComparedRun) playback.seekTime(end?.atMs ?? start.fromMs)
-    else playback.jumpToRecord((end ?? start).ordinal)
+    const isInOtherRun = row.branchId !== undefined && row.branchId !== store.getState().current
+    if (isInOtherRun) playback.seekTime(taskEnd?.atMs ?? fromMs)
+    else playback.jumpToRecord(taskEnd?.ordinal ?? startOrdinal)
     onClose?.()
   }
-  const left = Math.max(HALF_WIDTH_PX, Math.min(innerWidth - HALF_WIDTH_PX, pointed.x))
+  // Keeps the whole card within the window.
+  const centreX = Math.max(HALF_CARD_WIDTH_PX, Math.min(innerWidth - HALF_CARD_WIDTH_PX, pointed.x))
   return (
     <div
       ref={card}
       className={styles.card}
-      style={{ left, bottom: innerHeight - pointed.y }}
+      style={{ left: centreX, bottom: innerHeight - pointed.y }}
       role={isPinned ? 'status' : 'tooltip'}
     >
       {isBox(item) ? describeBar(item, row, run) : describeMarks(item, run)}
       {isPinned && task && isBox(item) ? (
         <p>
-          {end ? t('task.ended', { at: momentText(run.words, end.atMs), cause: endText(run, end) }) : t('task.alive')}
+          {taskEnd
+            ? t('task.ended', { at: momentText(run.words, taskEnd.atMs), cause: endText(run, taskEnd) })
+            : t('task.alive')}
         </p>
       ) : null}
       {isPinned ? <Button onClick={goToMessages}>{t('messages')}</Button> : null}

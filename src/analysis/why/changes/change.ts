@@ -1,4 +1,8 @@
-/** Input of the search for scenario changes that get a waiting app running, and helpers that build their patches. */
+/**
+ * Types and helpers for proposing changes to a scenario that may get a waiting app running. Each change is simulated,
+ * and those that help are shown as fixes. A change edits the scenario's JSON (`document`): it sets values, or adds
+ * actions, which are timed events such as restarting an agent.
+ */
 import { must } from '#base/assert.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
@@ -15,13 +19,13 @@ export interface Change {
   readonly operations: readonly PatchOperation[]
   /** How drastic the change is, for sorting. Adding or removing one thing costs 1, and halving an amount 0.5. */
   readonly cost: number
-  /** `does` is the kind of change and selects its text, `facts` fill that in, and `also` lists further parts. */
+  /** Describes the change: its kind (`does`), the parameters of its text (`facts`), and combined changes (`also`). */
   readonly label: FixLabel
-  /** Set if the change is omitted when the app starts by itself after a while. */
+  /** Set if the change should be suggested only when the app does not start by itself after a while. */
   readonly isLastResort?: true
   /** Set if the change prevents failed launches, and so is worth making even if the app starts no sooner. */
   readonly preventsFailures?: boolean
-  /** Kind of change that makes this one unnecessary if it helps. */
+  /** If a change of this other kind helps, the present one is not suggested. */
   readonly supersededBy?: FixKind
 }
 
@@ -35,7 +39,7 @@ export interface WaitProblem {
   readonly settings: AppSettings | null
 }
 
-/** The functions that propose changes, by cause ('NoOffers'). A key with a variant ('NoOffers.slow') wins. */
+/** The functions that propose changes, by cause ('NoOffers'). A more specific key ('NoOffers.slow') is preferred. */
 export type ChangesByCause = Readonly<Record<string, readonly ((problem: WaitProblem) => readonly Change[])[]>>
 
 /** Operation that adds an action at the problem's `moment`, or `afterMs` later, unless it has its own time. */
@@ -46,26 +50,27 @@ export function addActionOp({ document, moment }: WaitProblem, action: object, a
 
 type ChangeOptions = Partial<Omit<Change, 'operations' | 'label'>>
 
-export function makeChange(patch: Change['operations'], does: FixKind, facts: FixFacts, rest?: ChangeOptions): Change {
-  return { operations: createActionListOnce(patch), label: { does, facts }, cost: 1, ...rest }
+/** Several operations may each create `/actions`. `createActionListOnce` makes the later ones append to it instead. */
+export function makeChange(patch: Change['operations'], kind: FixKind, facts: FixFacts, rest?: ChangeOptions): Change {
+  return { operations: createActionListOnce(patch), label: { does: kind, facts }, cost: 1, ...rest }
 }
 
-/** A change that adds one action. The action's keys are the facts of its label. */
+/** A change that adds one action. The action's fields, except for its name (`do`), become the label's facts. */
 export function actionChange(
   problem: WaitProblem,
-  does: FixKind,
+  kind: FixKind,
   action: FixFacts & { readonly do: ActionName },
   options?: ChangeOptions,
 ): Change {
   const { do: _, ...facts } = action
-  return makeChange([addActionOp(problem, action)], does, facts, options)
+  return makeChange([addActionOp(problem, action)], kind, facts, options)
 }
 
 /** Makes one change of several. It goes by the first one's kind, and its label names them all. */
 export function combineChanges(changes: readonly Change[]): Change {
-  const first = must(changes[0], 'a change has a part')
-  const parts = changes.flatMap(({ label: { does, facts, also = [] } }) => [{ does, facts }, ...also])
-  const label = parts.length > 1 ? { ...first.label, also: parts.slice(1) } : first.label
+  const first = must(changes[0], 'there is a change to combine')
+  const labels = changes.flatMap(({ label: { does, facts, also = [] } }) => [{ does, facts }, ...also])
+  const label = labels.length > 1 ? { ...first.label, also: labels.slice(1) } : first.label
   const operations = createActionListOnce(changes.flatMap((part) => part.operations))
   return { ...first, operations, label, cost: changes.reduce((sum, part) => sum + part.cost, 0) }
 }

@@ -1,6 +1,7 @@
 /**
  * Proposes scenario patches that give more memory to an app or pod whose processes run out of it. Cheaper changes
- * (`cost`) are tried first. `demand.scalars` is in thousandths.
+ * (`cost`) are tried first. A process has a request (`mem`), which an offer must cover, and may have a higher limit.
+ * `problem.workload` is the app, and its `demand.scalars` are the requests of one instance, in thousandths.
  */
 import { behaviorPerProcess } from '#derive/why/behavior.ts'
 import { objectAt, textAt } from '#model/import/dump/values.ts'
@@ -10,7 +11,7 @@ import { amountOf, containersOf } from './pod.ts'
 import type { AppSettings } from './settings.ts'
 import { type Path, setValueOp } from './patchOps.ts'
 
-const MARGIN = 1.1
+const MARGIN_FACTOR = 1.1
 const ROUND_TO_MB = 128
 
 /** The process of an app or of a pod's container, with its settings (`values`) and their paths in the scenario. */
@@ -27,7 +28,10 @@ interface Overuse extends Process {
   readonly hasLimit: boolean
 }
 
-/** Three attempts, of which the first that works counts: with a margin, exactly what is used, with another agent. */
+/**
+ * Proposes the used amount plus a margin. In case that fits on no agent, there are two fallbacks: exactly the used
+ * amount, or the margin together with a new agent.
+ */
 export function moreMemory(problem: WaitProblem): readonly Change[] {
   const overuses = overusesOf(problem)
   if (overuses.length === 0) return []
@@ -35,7 +39,7 @@ export function moreMemory(problem: WaitProblem): readonly Change[] {
   const exact = raiseMemory(problem, overuses, Math.ceil)
   const agentAdditions = anotherAgent(withHigherRequests(problem, overuses))
   const onNewAgent = agentAdditions.map((addition) => withAddedAgent(generous, addition))
-  // `supersededBy` drops an attempt if another change of the kind 'moreMemory' helps.
+  // `supersededBy` drops a fallback if another change of the kind 'moreMemory' helps.
   return [
     generous,
     { ...exact, cost: 2, supersededBy: 'moreMemory' },
@@ -71,7 +75,7 @@ function overusesOf(problem: WaitProblem): readonly Overuse[] {
 }
 
 function withMargin(mb: number): number {
-  return Math.ceil((mb * MARGIN) / ROUND_TO_MB) * ROUND_TO_MB
+  return Math.ceil((mb * MARGIN_FACTOR) / ROUND_TO_MB) * ROUND_TO_MB
 }
 
 function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], roundUp: (mb: number) => number): Change {
@@ -84,15 +88,16 @@ function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], ro
       : { mb, ...(hasLimit && { how: 'limit' }) }
     return makeChange([operation], 'moreMemory', facts)
   })
+  // Combining adds up the costs, but this should count as one change however many containers it touches.
   return { ...combineChanges(changes), cost: 1 }
 }
 
-/** The problem as if all instances waited for an offer with the higher requests. Limits do not affect offers. */
+/** To size the new agent, pretends that all instances wait with the raised requests. A raised limit needs no room. */
 function withHigherRequests(problem: WaitProblem, overuses: readonly Overuse[]): WaitProblem {
   const { demand, wanted } = problem.workload
   const withoutLimit = overuses.filter(({ hasLimit }) => !hasLimit)
   const addedMb = withoutLimit.reduce((sum, { usedMb, requestedMb }) => sum + withMargin(usedMb) - requestedMb, 0)
-  const larger = demand && { ...demand, scalars: { ...demand.scalars, mem: demand.scalars.mem + addedMb * 1000 } }
-  const workload = { ...problem.workload, demand: larger, awaitingOfferCount: wanted, serving: 0, placedOn: [] }
+  const raisedDemand = demand && { ...demand, scalars: { ...demand.scalars, mem: demand.scalars.mem + addedMb * 1000 } }
+  const workload = { ...problem.workload, demand: raisedDemand, awaitingOfferCount: wanted, serving: 0, placedOn: [] }
   return { ...problem, workload }
 }

@@ -24,7 +24,7 @@ import { anotherAgent } from './cluster.ts'
 import { setValueOp } from './patchOps.ts'
 
 /** Pause between two actions of one repair, such as a crash and the restart. */
-const STEP_DELAY_MS = 1000
+const ACTION_GAP_MS = 1000
 
 export function repairs(problem: WaitProblem): readonly Change[] {
   const { why, facts } = problem.explanation
@@ -35,7 +35,7 @@ export function repairs(problem: WaitProblem): readonly Change[] {
     ...(isOutOfSync ? registerAgain(problem) : []),
     ...recoverLostLaunch(problem),
     ...restartDepartedAgents(problem),
-    ...daemonRestarts(problem),
+    ...restartDaemons(problem),
   ]
 }
 
@@ -81,10 +81,10 @@ function linkRepairs(problem: WaitProblem): readonly Change[] {
  */
 function registerAgain(problem: WaitProblem): readonly Change[] {
   const { framework, spec } = problem.workload
-  const forgets = spec?.kind === 'batch' && spec.failoverTimeoutMs === 0 ? { forgets: true } : {}
+  const idOption = spec?.kind === 'batch' && spec.failoverTimeoutMs === 0 ? { forgets: true } : {}
   const healOperations = linkRepairs(problem).flatMap(({ operations }) => operations)
   const crash = addActionOp(problem, { do: 'crashScheduler', framework })
-  const restart = addActionOp(problem, { do: 'restartScheduler', framework, ...forgets }, STEP_DELAY_MS)
+  const restart = addActionOp(problem, { do: 'restartScheduler', framework, ...idOption }, ACTION_GAP_MS)
   const labelKey = healOperations.length > 0 ? 'healAndRestart' : 'restartScheduler'
   return [makeChange([...healOperations, crash, restart], labelKey, { framework })]
 }
@@ -104,11 +104,14 @@ function recoverLostLaunch(problem: WaitProblem): readonly Change[] {
   const healOperations = linkRepairs(problem).flatMap(({ operations }) => operations)
   const isUp = !hasExited(problem.moment, agent)
   const crash = isUp ? [addActionOp(problem, { do: 'crashAgent', agent })] : []
-  const restart = addActionOp(problem, { do: 'restartAgent', agent }, isUp ? STEP_DELAY_MS : 0)
+  const restart = addActionOp(problem, { do: 'restartAgent', agent }, isUp ? ACTION_GAP_MS : 0)
   const labelKey = healOperations.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
-  const relaunch = makeChange([...healOperations, ...crash, restart], labelKey, { agent })
-  // The master may not know the launch either; it reports this when it is asked to kill the task.
-  return problem.workload.kind === 'marathon' && isLaunchUndelivered ? [relaunch, restartApp(problem)] : [relaunch]
+  const agentRestart = makeChange([...healOperations, ...crash, restart], labelKey, { agent })
+  // The launch may not have reached the master either. Restarting the app helps then: Marathon kills the task, and the
+  // master answers that it does not know it.
+  return problem.workload.kind === 'marathon' && isLaunchUndelivered
+    ? [agentRestart, restartApp(problem)]
+    : [agentRestart]
 }
 
 function restartAgent(problem: WaitProblem, agent: string): Change {
@@ -120,7 +123,7 @@ function endMaintenance(problem: WaitProblem, agent: string): Change {
   const isOver = maintenanceOf(problem.moment, agent).window === null
   if (isOver) return restartAgent(problem, agent)
   const stop = addActionOp(problem, { do: 'stopMaintenance', agent })
-  const restart = addActionOp(problem, { do: 'restartAgent', agent }, STEP_DELAY_MS)
+  const restart = addActionOp(problem, { do: 'restartAgent', agent }, ACTION_GAP_MS)
   return makeChange([stop, restart], 'endMaintenance', { agent })
 }
 
@@ -132,9 +135,10 @@ function cancelMaintenance(problem: WaitProblem, agent: string): Change {
   const { framework, appState } = problem.workload
   const cancel = addActionOp(problem, { do: 'cancelMaintenance', agent })
   // Marathon cannot restart a pod, so a pod waits for the filter to expire. 'only' selects a label without a restart.
-  if (embeddedPod(appState?.app)) return makeChange([cancel], 'cancelMaintenance', { agent, how: 'only' })
+  const isPod = Boolean(embeddedPod(appState?.app))
+  if (isPod) return makeChange([cancel], 'cancelMaintenance', { agent, how: 'only' })
   const app = appIdOf(problem.workload)
-  const restart = addActionOp(problem, { do: 'restartApp', framework, app, force: true }, STEP_DELAY_MS)
+  const restart = addActionOp(problem, { do: 'restartApp', framework, app, force: true }, ACTION_GAP_MS)
   return makeChange([cancel, restart], 'cancelMaintenance', { agent, app })
 }
 
@@ -143,9 +147,11 @@ function makeAgentsAvailable(problem: WaitProblem): readonly Change[] {
   const { moment, workload, document } = problem
   const agentsInUse = new Set(workload.placed.map(({ agent }) => agent))
   return agentSnapshots(moment, workload.framework, 'registered').flatMap(({ agent, availability }) => {
-    if (workload.awaitingOfferCount === 0 && !agentsInUse.has(agent)) return []
+    const couldHelp = workload.awaitingOfferCount > 0 || agentsInUse.has(agent)
+    if (!couldHelp) return []
     if (availability === 'deactivated' || availability === 'draining')
       return [actionChange(problem, 'reactivateAgent', { do: 'reactivateAgent', agent })]
+    // 'maintenance' is Mesos' mode DRAINING (a window is scheduled), and 'down' is its mode DOWN.
     if (availability === 'maintenance') return [cancelMaintenance(problem, agent)]
     if (availability === 'down') return [endMaintenance(problem, agent)]
     if (availability === 'unreachable' && hasExited(moment, agent)) return [restartAgent(problem, agent)]
@@ -169,7 +175,7 @@ function restartDepartedAgents(problem: WaitProblem): readonly Change[] {
 }
 
 /** Restarts the crashed daemons of BCS (Tencent's scheduler), without which no process starts on their agents. */
-function daemonRestarts(problem: WaitProblem): readonly Change[] {
+function restartDaemons(problem: WaitProblem): readonly Change[] {
   if (problem.workload.kind !== 'bcs') return []
   const down = agentsStartedBy(problem.moment).filter(({ id }) => hasExited(problem.moment, `daemon:${id}`))
   return down.map(({ id }) => actionChange(problem, 'restartDaemon', { do: 'restartDaemon', agent: id }))

@@ -1,6 +1,9 @@
 /**
  * Proposes changes of a waiting framework's flags, role and capabilities. Each change is a JSON Patch of the scenario,
  * with a label for the user and a cost for sorting (default 1). The table at the end lists them by the wait's cause.
+ *
+ * `problem.workload` is the app or batch job that waits, and its `spec` is its framework's configuration. `makeChange`
+ * takes the patch, the label's key and the label's parameters. Changing an amount costs its relative difference.
  */
 import type { FixKind, FixFacts } from '#model/fixes.ts'
 import {
@@ -17,7 +20,7 @@ import {
 import { restartApp } from './repairs.ts'
 import { removeValueOp, setValueOp } from './patchOps.ts'
 
-const SHORT_DECLINE_MS = 5000
+const SHORT_MARATHON_DECLINE_MS = 5000
 const SHORT_BATCH_DECLINE_MS = 1000
 
 /** Sets a flag of the waiting Marathon. */
@@ -26,12 +29,12 @@ function flagChange(problem: WaitProblem, labelKey: FixKind, flag: string, value
   return makeChange([setInFrameworkOp(problem, ['flags', flag], value)], labelKey, { framework })
 }
 
-/** Shortens the declines: a batch framework has a key for this, Marathon a flag. */
+/** Shortens the filter that a decline sets (Mesos' `refuse_seconds`), so that the agent is offered again sooner. */
 function shorterDecline(problem: WaitProblem): readonly Change[] {
   const { framework, spec } = problem.workload
   if (spec?.kind !== 'marathon' && spec?.kind !== 'batch') return []
   const currentMs = spec.kind === 'batch' ? spec.refuseMs : spec.flags.declineOfferDurationMs
-  const shorterMs = spec.kind === 'batch' ? SHORT_BATCH_DECLINE_MS : SHORT_DECLINE_MS
+  const shorterMs = spec.kind === 'batch' ? SHORT_BATCH_DECLINE_MS : SHORT_MARATHON_DECLINE_MS
   if (currentMs <= shorterMs) return []
   const path = spec.kind === 'batch' ? ['refuseMs'] : ['flags', 'declineOfferDurationMs']
   const operation = setInFrameworkOp(problem, path, shorterMs)
@@ -46,6 +49,7 @@ function revive(problem: WaitProblem): readonly Change[] {
   return [actionChange(problem, 'revive', { do: 'revive', framework })]
 }
 
+/** Raises Marathon's limit on launches per interval by the number of missing instances. */
 function moreTokens(problem: WaitProblem): readonly Change[] {
   const { framework, spec, wanted, running } = problem.workload
   if (spec?.kind !== 'marathon') return []
@@ -67,7 +71,7 @@ function joinRole(problem: WaitProblem): readonly Change[] {
   })
 }
 
-function withCapability(problem: WaitProblem, capability: string, labelKey: FixKind): readonly Change[] {
+function addCapability(problem: WaitProblem, capability: string, labelKey: FixKind): readonly Change[] {
   const existing = (waitingFrameworkEntry(problem).entry['capabilities'] ?? []) as readonly string[]
   const operation = setInFrameworkOp(problem, ['capabilities'], [...existing, capability])
   return [makeChange([operation], labelKey, { framework: problem.workload.framework })]
@@ -80,10 +84,12 @@ function enableGpuFeature(problem: WaitProblem): readonly Change[] {
   // The flag is a list, or a text with commas.
   const features = String(flags['enableFeatures'] ?? '').split(',')
   const enableFeatures = [...features.filter((name) => name !== ''), 'gpu_resources'].join(',')
-  const enableWith = (more: object) => [setInFrameworkOp(problem, ['flags'], { ...flags, enableFeatures, ...more })]
+  const enableWith = (otherFlags: object) => [
+    setInFrameworkOp(problem, ['flags'], { ...flags, enableFeatures, ...otherFlags }),
+  ]
   const forAllApps = combineChanges([
     makeChange(enableWith({ gpuSchedulingBehavior: 'unrestricted' }), 'gpuSupport', facts),
-    // This part only adds to the label and the cost.
+    // The patch above sets both flags. This empty one makes the label mention the second flag too.
     makeChange([], 'gpuAgents', facts, { cost: 0.1 }),
   ])
   return [makeChange(enableWith({}), 'gpuSupport', facts), forAllApps]
@@ -92,7 +98,7 @@ function enableGpuFeature(problem: WaitProblem): readonly Change[] {
 /** Gets the framework offers of agents with GPUs: by its own capability, or by turning off the master's filter. */
 export function gpuSupport(problem: WaitProblem): readonly Change[] {
   const isMarathon = problem.workload.kind === 'marathon'
-  const inFramework = isMarathon ? enableGpuFeature(problem) : withCapability(problem, 'GPU_RESOURCES', 'gpuSupport')
+  const inFramework = isMarathon ? enableGpuFeature(problem) : addCapability(problem, 'GPU_RESOURCES', 'gpuSupport')
   const turnOffFilter = setValueOp(problem.document, ['master', 'filterGpuResources'], false)
   return [...inFramework, makeChange([turnOffFilter], 'gpuOffers', {})]
 }
@@ -104,7 +110,7 @@ function dropFrameworkKey(problem: WaitProblem, key: string, labelKey: FixKind, 
   return key in entry ? [makeChange([remove], labelKey, { framework: problem.workload.framework, ...facts })] : []
 }
 
-/** Drops the framework's own minimum offer size, or lowers the master's. `how` selects a variant of the label. */
+/** Drops the framework's own minimum offer size, or lowers the master's. `how: 'own'` labels the former. */
 function smallerOffers(problem: WaitProblem): readonly Change[] {
   const inFramework = dropFrameworkKey(problem, 'offerFilters', 'smallerOffers', { how: 'own' })
   const lowerMinimum = setValueOp(problem.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])
@@ -131,7 +137,7 @@ export const SCHEDULER_CHANGES: ChangesByCause = {
   OtherRole: [joinRole],
   Gpus: [gpuSupport],
   Region: [
-    (problem) => (problem.workload.kind === 'batch' ? withCapability(problem, 'REGION_AWARE', 'regionSupport') : []),
+    (problem) => (problem.workload.kind === 'batch' ? addCapability(problem, 'REGION_AWARE', 'regionSupport') : []),
   ],
   OfferConstraints: [(problem) => dropFrameworkKey(problem, 'offerConstraints', 'dropOfferConstraints')],
   MinAllocatable: [smallerOffers],

@@ -1,13 +1,13 @@
 /**
- * Writes the Overview's texts about a rolling upgrade, in which instances of a new version replace the old ones:
+ * Writes texts about a rolling upgrade for the Overview, which tells a run in chapters (episodes):
  *
  *     at the request   "mem 128 → 256"
  *     under way        "2 of 5 replaced"
  *     if it stalls     "Version 1 keeps serving", "There is room for 2 of 5 new instances beside the old ones"
  *     afterwards       "At least 3 instances of /web kept serving throughout."
  *
- * The texts describe the app (`workload`) at `moment`, whose trace record has the index `cursor`. A text is empty if
- * there is nothing to say. A chapter is an episode of the run, and a step is one state in a task's history.
+ * The request is the user's API call that creates the new version. The texts describe the app (`workload`) at `cursor`,
+ * the index (ordinal) of the current trace record. A text is empty if there is nothing to say.
  *
  * An instance "serves" if it runs and has passed its checks, as far as the master knows. It is "confirmed" if the
  * master is right, that is, if the instance is not in fact cut off or dead.
@@ -51,13 +51,13 @@ export function mentionedVersion(context: WorkloadContext): number | null {
 
 /**
  * The 2 in "2 of 5 running": the serving instances of the newest version. While a workload waits, this number must
- * agree with the explanation of the wait, which counts in its own way.
+ * agree with the text that explains why it waits, so we count as that explanation does.
  */
 export function shownRunningCount(context: WorkloadContext): number {
   return context.state === 'waiting' ? runningCountOfExplanation(context) : context.counts.running
 }
 
-/** The explanation counts only confirmed instances. For an app, it asks the scheduler rather than the master. */
+/** Counts only confirmed instances: a batch job's as the master sees them, any other's as its scheduler does. */
 function runningCountOfExplanation({ scan, workload, moment, counts }: WorkloadContext): number {
   if (!workload.isAppOrBcsProcess) return counts.confirmedRunning
   const appInScheduler = pendingWorkloadOf(scan.traceMomentAt(moment), explainSubjectOf(workload))
@@ -68,17 +68,17 @@ function runningCountOfExplanation({ scan, workload, moment, counts }: WorkloadC
 export function progressText(context: WorkloadContext): string {
   const [running, wanted] = [shownRunningCount(context), context.counts.wanted]
   // With fewer old instances than are wanted, some of the new ones replace nothing, so we say "running".
-  if (instanceCount(replacedTasks(context)) >= wanted) return context.phrases.t('remark.replaced', { running, wanted })
+  if (instanceCount(tasksToReplace(context)) >= wanted) return context.phrases.t('remark.replaced', { running, wanted })
   return running > 0 ? context.phrases.t('remark.running', { running, wanted }) : ''
 }
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
-function replacedTasks({ workload, chapter, cursor }: WorkloadContext): readonly Task[] {
+function tasksToReplace({ workload, chapter, cursor }: WorkloadContext): readonly Task[] {
   if (!versionCreatedBy(chapter, cursor)) return []
   return oldTasks(workload, cursor).filter((task) => {
     // A stalled upgrade fills several chapters. The first of them, the `root`, begins with the request.
-    const atRequest = taskStepAt(task, chapter.root.firstOrdinal)
-    return atRequest !== undefined && atRequest.state !== 'ended'
+    const stepAtRequest = taskStepAt(task, chapter.root.firstOrdinal)
+    return stepAtRequest !== undefined && stepAtRequest.state !== 'ended'
   })
 }
 
@@ -100,6 +100,7 @@ export function oldServingTasks({ workload, cursor }: WorkloadContext): readonly
   })
 }
 
+/** The text parameters that name the tasks' versions, such as "1 and 2". `count` selects the plural. */
 function versionParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
   const numbers = unique(tasks.map(({ version }) => version)).sort((a, b) => a - b)
   return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
@@ -107,14 +108,14 @@ function versionParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
 
 /** Says when the last old instance was stopped, if the deployment has stopped all of them. */
 export function noOldInstanceLeftText(context: WorkloadContext): string {
-  const steps = replacedTasks(context).flatMap((task) => taskStepAt(task, context.cursor) ?? [])
-  const wereAllStoppedOnPurpose = steps.every((step) => step.state === 'ended' && step.end.planned)
-  if (steps.length === 0 || !wereAllStoppedOnPurpose) return ''
-  const lastMs = steps.reduce((latest, { atMs }) => Math.max(latest, atMs), 0)
+  const latestSteps = tasksToReplace(context).flatMap((task) => taskStepAt(task, context.cursor) ?? [])
+  const wereAllStoppedOnPurpose = latestSteps.every((step) => step.state === 'ended' && step.end.planned)
+  if (latestSteps.length === 0 || !wereAllStoppedOnPurpose) return ''
+  const lastMs = latestSteps.reduce((latest, { atMs }) => Math.max(latest, atMs), 0)
   return context.phrases.t('tell.oldGone', { at: context.phrases.timestamp(lastMs) })
 }
 
-/** For a replacement that lacks resources: how many new instances have found room beside the old ones. */
+/** For an upgrade that lacks resources: how many new instances have found room beside the old ones. */
 export function blockedByOldText({ phrases, workload, cursor, counts, diagnosis }: WorkloadContext): string {
   const lacksResources = insufficientResource(diagnosis?.why ?? '') !== undefined
   const agentFilledByOld = diagnosis?.facts.oldOn
@@ -126,13 +127,13 @@ export function blockedByOldText({ phrases, workload, cursor, counts, diagnosis 
   return count > 0 ? phrases.t('tell.roomBeside', { count, wanted: counts.wanted }) : ''
 }
 
-/** After a replacement: whether the app stayed available, which version a rollback restored, which were replaced. */
+/** After an upgrade: whether the app stayed available, which version a rollback restored, which were replaced. */
 export function replacementSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, chapter, cursor } = context
   const version = versionCreatedBy(chapter, cursor)
   if (!version) return []
   const { number, restores, cause } = version
-  const replaced = replacedTasks(context)
+  const replaced = tasksToReplace(context)
   return [
     availabilityText(context),
     restores !== undefined && phrases.t('tell.restores', { number, restores }),
@@ -140,7 +141,7 @@ export function replacementSentences(context: WorkloadContext): OptionalTexts {
   ]
 }
 
-/** How many instances served during a replacement, or for how long none did. */
+/** How many instances served during an upgrade, or for how long none did. */
 function availabilityText(context: WorkloadContext): string {
   const { phrases, workload } = context
   const [name, count] = [phrases.nameOf(workload), minServingCount(context)]
@@ -149,14 +150,14 @@ function availabilityText(context: WorkloadContext): string {
   return phrases.t('tell.outage', { name, time: phrases.duration(outageMs(context)) })
 }
 
-/** @internal Exported for tests. The fewest confirmed instances that served during the replacement. */
+/** @internal Exported for tests. The fewest confirmed instances that served during the upgrade. */
 export function minServingCount(context: WorkloadContext): number | null {
-  const served = countsOfReplacement(context).map(confirmedServingCount)
+  const served = countsDuringUpgrade(context).map(confirmedServingCount)
   return served.length === 0 ? null : served.reduce((least, count) => Math.min(least, count))
 }
 
-/** The counts during the replacement that a chapter covers; empty if it covers none, or nothing served before it. */
-function countsOfReplacement({ workload, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
+/** The counts during the upgrade that a chapter covers; empty if it covers none, or nothing served before it. */
+function countsDuringUpgrade({ workload, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
   const { history } = workload // The app's counts over time; null until its scheduler has stored the app.
   if (!history || !versionCreatedBy(chapter, cursor)) return []
   const during = countsDuring(history, chapter.root.firstOrdinal, cursor)
@@ -165,7 +166,7 @@ function countsOfReplacement({ workload, chapter, cursor }: WorkloadContext): re
 
 /** The total time for which no instance served. Each entry of the counts holds until the next one. */
 function outageMs(context: WorkloadContext): number {
-  const timeline = countsOfReplacement(context)
+  const timeline = countsDuringUpgrade(context)
   return timeline.reduce((totalMs, counts, index) => {
     const untilMs = timeline[index + 1]?.atMs ?? context.moment.atMs
     return confirmedServingCount(counts) === 0 ? totalMs + untilMs - counts.atMs : totalMs

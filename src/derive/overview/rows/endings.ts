@@ -1,5 +1,5 @@
 /**
- * Explains in a few words why a task ended or is being stopped, for the Overview. There are two sources:
+ * Explains in a few words why a task ended or is being stopped, for the Overview (the summary of a run). Sources:
  *
  * - The task's history, a list of steps (its states over time), knows the cause of an end, such as 'upgrade'.
  * - Mesos' status update has a report: a state, a reason and a message, such as "Command exited with status 1".
@@ -31,7 +31,7 @@ interface UpdateBody {
 
 const VAGUE_CAUSES = new Set<EndCause>(['failed', 'finished', 'invalid', 'lost'])
 
-/** Why a task does not serve at a step of the history. Never empty: "killed" stands in if nothing is known. */
+/** Why a task is not running and healthy at a step. Never empty: "killed" stands in if nothing is known. */
 export function notServingReason(context: OverviewContext, task: Task, step: TaskStep | undefined): string {
   const { phrases } = context
   if (!step) return phrases.t('end.killed')
@@ -72,7 +72,8 @@ function reportText(context: OverviewContext, task: Task, report: Report, ordina
 
 /** "Command exited with status 1" becomes "exited with code 1". Other errors are quoted by their first line. */
 function messageText({ phrases }: OverviewContext, task: Task, { state, message = '' }: Report): string {
-  // A task's id is too long for a label. Tencent's scheduler BCS puts it into the message when a 'process' exits.
+  // A task's id is too long for a label. So we use our own text for workloads of the kind 'process', whose
+  // scheduler (Tencent's BCS) has the id in the message of an exit.
   const mentionsTaskId = message.includes(task.id)
   if (state === 'TASK_FAILED' && task.workload.kind === 'process' && mentionsTaskId)
     return phrases.t('end.processExits')
@@ -89,19 +90,19 @@ function isHiddenByExercise({ words }: OverviewContext['phrases'], report: Repor
 
 /** Says that the task's agent is in maintenance, shut down or unreachable at a record; otherwise empty. */
 function agentOutageText({ scan, phrases }: OverviewContext, { agent }: Task, ordinal: number): string {
-  const outage = stepAt(scan.history.component(agent)?.steps ?? [], ordinal)
-  if (outage?.states.includes('maintenance')) return phrases.t('end.maintenance')
+  const agentStep = stepAt(scan.history.component(agent)?.steps ?? [], ordinal)
+  if (agentStep?.states.includes('maintenance')) return phrases.t('end.maintenance')
   // An agent that shuts down unregisters first, so its tasks may end before its history shows it as down.
-  if (outage?.down === 'shutdown' || isUnregistered(scan, agent, ordinal)) return phrases.t('end.shutdown')
-  return outage?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
+  if (agentStep?.down === 'shutdown' || isUnregistered(scan, agent, ordinal)) return phrases.t('end.shutdown')
+  return agentStep?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
 }
 
-/** Whether an agent has unregistered from the master, and has not come back since. */
+/** Whether an agent has unregistered and not come back. An agent's `states` list its troubles; empty means well. */
 function isUnregistered(scan: OverviewContext['scan'], agent: string, ordinal: number): boolean {
-  const leftOrdinal = ordinalsUntil(scan.unregisterOrdinals.get(agent) ?? [], ordinal).at(-1)
-  if (leftOrdinal === undefined) return false
+  const unregisterOrdinal = ordinalsUntil(scan.unregisterOrdinals.get(agent) ?? [], ordinal).at(-1)
+  if (unregisterOrdinal === undefined) return false
   const steps = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
-  const hasComeBack = steps.some((step) => step.ordinal > leftOrdinal && step.states.length === 0) // No outage is left.
+  const hasComeBack = steps.some((step) => step.ordinal > unregisterOrdinal && step.states.length === 0)
   return !hasComeBack
 }
 
@@ -118,7 +119,7 @@ export function updateCauseText(context: OverviewContext, task: Task, update: Tr
   return reportText(context, task, report, latestHopOrdinal(context, update))
 }
 
-/** An update has one message for each hop: executor → agent → master → scheduler → the user's client. */
+/** An update travels executor → agent → master → scheduler → the user's client. `messages` has each hop's ordinal. */
 function latestHopOrdinal({ cursor }: OverviewContext, { messages }: TrackedUpdate): number {
   return ordinalsUntil(messages, cursor).at(-1) ?? cursor
 }
@@ -130,6 +131,7 @@ export function taskStepAtUpdate(context: OverviewContext, task: Task, update: T
 /** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
 export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
   // We leave out the hop to the client, because that is an event of Marathon, which lacks Mesos' status object.
+  // `trace.stepOf` numbers the hops in their order; it has nothing to do with the steps of a task's history.
   const isMesosMessage = (ordinal: number): boolean => trace.stepOf(ordinal) < LAUNCH_STEP.updateToClient
   const latestOrdinal = ordinalsUntil(messages, cursor).findLast(isMesosMessage) as number
   const { update, status } = trace.body(latestOrdinal) as UpdateBody

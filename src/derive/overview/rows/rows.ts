@@ -1,7 +1,10 @@
 /**
- * Builds the sequence diagram of an Overview chapter (one cause and its outcome) up to the playback position, `cursor`.
- * `planRows` groups the chapter's events into plans, one per row. Here each row gets its texts, its arrows and its
- * colour. An ordinal is the index of a trace record. A round is one offers message and its answers.
+ * Builds the sequence diagram of one chapter of the Overview, the summary of a run. A chapter is one cause and its
+ * outcome. `planRows` groups the chapter's events into plans, usually one per row. Here each row gets its texts, its
+ * arrows and its colour. A row without arrows is a note.
+ *
+ * An ordinal is the index of a trace record, and `cursor` is that of the playback position, where the diagram ends.
+ * `scan` is what we have read from the whole trace. A `round` is one message with offers, and its answers.
  */
 import type { Owner } from '../../trace/owners.ts'
 import type { Caption, LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
@@ -28,7 +31,8 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
     const rowContext = { ...context, plan, kind, firstEvent: events[0], tasks: unique(tasksOf(events)) }
     return rowsOfPlan(rowContext, plans, completeOrdinal <= cursor ? completeOrdinal : Infinity)
   })
-  rows.sort((a, b) => a.completeOrdinal - b.completeOrdinal || 0) // Infinity minus Infinity is NaN.
+  // Two rows in flight both have Infinity. Their difference is NaN, which we count as a tie.
+  rows.sort((a, b) => a.completeOrdinal - b.completeOrdinal || 0)
   return hideUnorderedStepNumbers(rows, chapter)
 }
 
@@ -49,7 +53,7 @@ function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeO
   const arrows = arrowsOf(context)
   const hasLostMessage = arrows.some(({ fate }) => fate === 'lost')
   // The row also stands for the `folded` events, which repeat its own and get no rows.
-  const records = [...plan.events, ...plan.folded].flatMap((event) => recordsOfEvent(event, cursor))
+  const records = [...plan.events, ...plan.folded].flatMap((event) => ordinalsOfEvent(event, cursor))
   const commonFields = {
     shape: shapeOf(context, arrows),
     hops: arrows,
@@ -74,8 +78,8 @@ function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeO
 }
 
 /** The ordinals of the records that an event stands for. */
-function recordsOfEvent({ ordinal, messages, kind, round }: ChapterEvent, cursor: number): readonly number[] {
-  // These notes (rows without arrows) point back to the allocation or the offer that they explain.
+function ordinalsOfEvent({ ordinal, messages, kind, round }: ChapterEvent, cursor: number): readonly number[] {
+  // These notes point back to the allocation or the offer that they explain.
   if (round && kind === 'shareComparison') return [round.allocation.ordinal]
   if (round && kind === 'heldOffer') return [round.sentOrdinal]
   return messages.length > 0 ? ordinalsUntil(messages, cursor) : [ordinal]
@@ -94,9 +98,10 @@ function ownerOfRow({ chapter: { workload }, tasks, firstEvent: { round }, kind 
     const isOneApp = task.app !== '' && tasks.every(({ app }) => app === task.app)
     return { framework: task.framework, app: isOneApp ? task.app : null }
   }
-  // Rows about offers are neutral: they concern the framework, not the chapter's app or job.
-  if (workload) return isKind(kind, 'offer', 'decline', 'offerWait', 'offerTimeout') ? null : ownerOfWorkload(workload)
-  // Colours tell offers apart only if several frameworks compete for them.
+  // In a chapter about an app or job (`workload`), offers are neutral, because they go to the whole framework.
+  const isAboutOffer = isKind(kind, 'offer', 'decline', 'offerWait', 'offerTimeout')
+  if (workload) return isAboutOffer ? null : ownerOfWorkload(workload)
+  // In other chapters, an offer has its framework's colour if several frameworks compete for it.
   return round?.allocation.isContested ? { framework: round.framework, app: null } : null
 }
 

@@ -1,4 +1,8 @@
-/** The cluster at the cursor: agents with their tasks as blocks, free and offered resources, waiting instances. */
+/**
+ * The cluster at the playback position: agents with their tasks as blocks, free and offered resources, and waiting
+ * instances. A block has the colour of its owner, an app or framework. As the cluster grows, agents are drawn as cards,
+ * then as small tiles, then in groups. A scene is such a drawing as a list of boxes and labels.
+ */
 import { reachableAgents } from '#derive/cluster/agents.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { machineStateAt } from '#derive/why/connections.ts'
@@ -21,17 +25,17 @@ import { selectTarget, useSceneContext } from './useCluster.ts'
 
 const MAX_IN_LEGEND = 12
 /** A name of up to 5 letters needs a block of a fifth of the largest agent's CPUs; a longer one, more in proportion. */
-const NARROW_FRACTION = 0.2
+const MIN_CPU_SHARE_FOR_LABEL = 0.2
 const SHORT_NAME_LENGTH = 5
 
 /** Returns the apps and frameworks that need a legend because their blocks may be too small for a label. */
 function ownersNeedingLegend({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
-  // As the cluster grows, agents are drawn as cards, then as small tiles, then in groups coloured by framework.
+  // Groups of agents are coloured by framework.
   if (agents.length >= MIN_AGENTS_FOR_GROUPS)
     return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
   const maxAgentCpus = Math.max(...agents.map(({ total }) => total.cpus))
   const isTooNarrow = (cpus: number, owner: Owner): boolean =>
-    cpus / maxAgentCpus < NARROW_FRACTION * Math.max(1, ownerName(owner).length / SHORT_NAME_LENGTH)
+    cpus / maxAgentCpus < MIN_CPU_SHARE_FOR_LABEL * Math.max(1, ownerName(owner).length / SHORT_NAME_LENGTH)
   const isTiled = agents.length >= MIN_AGENTS_FOR_TILES // Tiles have no labels.
   const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isTiled || isTooNarrow(amounts.cpus, owner))
   const mostTasksFirst = groups(tasks, ({ owner }) => ownerKey(owner)).sort(([, a], [, b]) => b.length - a.length)
@@ -63,15 +67,17 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
 }
 
 export function Cluster(): ReactNode {
-  const { highlight, playback } = useApp()
+  const { highlight: highlightStore, playback } = useApp()
   // The app or framework whose part of the run the sequence diagram is playing.
   const playingOwner = useStore(playback.status, (status) => status.owner)
-  const context = useSceneContext()
-  const { words } = context
+  const sceneContext = useSceneContext()
+  const { words } = sceneContext
   const { t } = words
   const moment = useShownMoment()
   const [openGroup, setOpenGroup] = useState<string | null>(null)
-  const modelWithFit = clusterModel(moment, context.highlight.owner ?? playingOwner)
+  const focusedOwner = sceneContext.highlight.owner ?? playingOwner
+  // The model's `fit` says, for each agent, whether a waiting instance of the focused owner fits there.
+  const modelWithFit = clusterModel(moment, focusedOwner)
   // While a lesson asks why an app waits, hide the notes on whether it fits: they give the answer away.
   const model = useHidesCauses() ? { ...modelWithFit, fit: null } : modelWithFit
   const { agents } = model
@@ -80,12 +86,12 @@ export function Cluster(): ReactNode {
   const reachable = reachableAgents(agents)
   const [used, total] = [sum(reachable, (agent) => agent.used.cpus), sum(reachable, (agent) => agent.total.cpus)]
   const layout = (width: number) => {
-    const view = { ...model, ...context, width }
+    const view = { ...model, ...sceneContext, width }
     return agents.length < MIN_AGENTS_FOR_TILES ? cardsScene(view) : tilesScene(view, openGroup)
   }
   const onSelect = (target: Target): void => {
     if (target.kind === 'group') setOpenGroup(target.key === openGroup ? null : target.key)
-    else selectTarget(highlight, target)
+    else selectTarget(highlightStore, target)
   }
   return (
     <section className={styles.section} aria-label={t('title')}>

@@ -3,6 +3,9 @@
  *
  *     agent-1            1 CPU, 2 GB free     head: title and summary
  *     4 CPUs [/web][/web][/db ][         ]    a bar per resource (`measure`), at the same scale in all cards
+ *
+ * A waiting instance is drawn as bars at the same scale, so that one sees where it would fit. Its `owner` is its app,
+ * or its framework for a batch task. Lengths are in px.
  */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import type { Amounts, Measure } from '#derive/cluster/amounts.ts'
@@ -30,7 +33,7 @@ import {
 } from './scene.ts'
 
 const CARD_GAP = 6
-const WAITING = { headHeight: 20, headTextY: 14, gap: 8 }
+const WAITING_SECTION = { headHeight: 20, headTextY: 14, gap: 8 }
 const BAR_GAP = 3
 const HEAD_HEIGHT = 28
 const HEAD_TEXT_Y = 15
@@ -40,8 +43,9 @@ const BOTTOM_PADDING = 5
 /** Width of a title relative to the normal text that `truncate` measures. */
 const TITLE_WIDTH_FACTOR = 1.15
 /** The full width of a bar stands for at most this many times the largest agent. */
-const MAX_OVERSIZE = 3
+const MAX_NEED_TO_AGENT_RATIO = 3
 
+/** The CPU bar is tall enough for task names. */
 const barHeight = (measure: Measure): number => (measure === 'cpus' ? 28 : 14)
 
 type Scales = ReadonlyMap<Measure, Bar['scale']>
@@ -50,7 +54,7 @@ type Scales = ReadonlyMap<Measure, Bar['scale']>
 export function cardsScene(view: ClusterView, agentsWithCard = view.agents): Scene {
   const scales = scalesOf(view)
   const cards = agentsWithCard.map((agent) => agentCardScene(view, scales, agent))
-  return stackVertically(view.waiting.length > 0 ? [...cards, waitingScene(view, scales)] : cards, CARD_GAP)
+  return stackVertically(view.waiting.length > 0 ? [...cards, waitingSectionScene(view, scales)] : cards, CARD_GAP)
 }
 
 /** One scale for each resource, shared by all agents and the waiting instances. */
@@ -65,13 +69,13 @@ function scalesOf(view: ClusterView): Scales {
     const largestAgent = max(view.agents, ({ total }) => total[measure]) ?? 0
     const largestNeed = max(view.waiting, (waiting) => waiting.need[measure]) ?? 0
     // An instance that fits no agent should be seen to be larger, but must not shrink the agents to slivers.
-    const shownNeed = largestAgent > 0 ? Math.min(largestNeed, largestAgent * MAX_OVERSIZE) : largestNeed
+    const shownNeed = largestAgent > 0 ? Math.min(largestNeed, largestAgent * MAX_NEED_TO_AGENT_RATIO) : largestNeed
     return barScale(Math.max(largestAgent, shownNeed), [left, width - CARD_PADDING])
   }
   return new Map(measures.map((measure) => [measure, scaleOf(measure)]))
 }
 
-/** A bar for each resource (`measure`) in `size`. The first, for CPUs, is tall enough for task names. */
+/** Empty bars for CPUs, memory and any other resource in `size`. Their `y` is 0 until the rows are stacked. */
 function barsFor(scales: Scales, key: string, size: Amounts): Bar[] {
   return [...scales]
     .filter(([measure]) => measure === 'cpus' || measure === 'mem' || size[measure] > 0)
@@ -89,7 +93,7 @@ export function agentSummary({ words }: ClusterView, { status, unused }: AgentVi
   return words.t('free', { amount: amountsText(words, unused, CPUS_AND_MEM) })
 }
 
-/** The properties that turn a box into a button that selects an agent. Screen readers get the `facts`. */
+/** The properties that turn a box into a button that selects an agent. Screen readers read out `facts`. */
 export function agentButtonProps({ words, highlight }: ClusterView, agent: string, facts: readonly string[]) {
   const ariaLabel = agent + words.colon + facts.join('; ')
   return { ariaLabel, target: { kind: 'agent', agent }, isSelected: highlight.agent === agent } as const
@@ -133,7 +137,7 @@ function labelBeside(key: string, rect: Rect, text: string, shortText: string, r
 }
 
 /** What one waiting instance of an app or framework needs, as bars. A title that does not fit goes beside its bar. */
-function waitingRows(view: ClusterView, scales: Scales, { owner, count, need }: Waiting): Scene {
+function waitingInstanceScene(view: ClusterView, scales: Scales, { owner, count, need }: Waiting): Scene {
   const { words, width } = view
   const key = `waiting ${ownerKey(owner)}`
   const nameWithCount = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
@@ -146,24 +150,28 @@ function waitingRows(view: ClusterView, scales: Scales, { owner, count, need }: 
   const appearance = { variant: 'pending', color: view.color(owner), isDimmed: isDimmed(view, owner) } as const
   const target = { kind: 'owner', owner } as const
   const bars = barsFor(scales, key, need)
-  const shownBars = isFrameworkQueue ? bars.slice(0, 1) : bars
+  const shownBars = isFrameworkQueue ? bars.filter(({ measure }) => measure === 'cpus') : bars
   const rows = shownBars.map((bar) => {
     const rect = barSegment(bar, 0, need[bar.measure])
-    const label = firstTextThatFits([title], rect) // Undefined if the box is too narrow or too low.
-    const box = { key: waitingKey(owner, bar.measure), ...rect, ...appearance, label, tip, target }
+    const innerTitle = firstTextThatFits([title], rect) // Undefined if the box is too narrow or too low.
+    const box = { key: waitingKey(owner, bar.measure), ...rect, ...appearance, label: innerTitle, tip, target }
     if (bar.measure !== 'cpus') return labelledRow(view, bar, need, [box])
     // The CPU bar stands for the instance: screen readers name it, and its title is always shown.
     const row = labelledRow(view, bar, need, [{ ...box, ariaLabel: tip }])
-    return label ? row : { ...row, labels: [...row.labels, labelBeside(key, rect, title, nameWithCount, width)] }
+    if (innerTitle) return row
+    return { ...row, labels: [...row.labels, labelBeside(key, rect, title, nameWithCount, width)] }
   })
   return stackVertically(rows, BAR_GAP)
 }
 
-function waitingScene(view: ClusterView, scales: Scales): Scene {
+function waitingSectionScene(view: ClusterView, scales: Scales): Scene {
   const { t } = view.words
   const text = view.moreWaiting > 0 ? t('waiting.more', { count: view.moreWaiting }) : t('waiting.size')
-  const title: Label = { key: 'waiting', x: 0, y: WAITING.headTextY, text: t('waiting.title'), tone: 'title' }
-  const caption: Label = { key: 'waiting size', x: view.width, y: WAITING.headTextY, text, anchor: 'end' }
-  const rows = view.waiting.map((waiting) => waitingRows(view, scales, waiting))
-  return stackVertically([{ height: WAITING.headHeight, boxes: [], labels: [title, caption] }, ...rows], WAITING.gap)
+  const title: Label = { key: 'waiting', x: 0, y: WAITING_SECTION.headTextY, text: t('waiting.title'), tone: 'title' }
+  const caption: Label = { key: 'waiting size', x: view.width, y: WAITING_SECTION.headTextY, text, anchor: 'end' }
+  const rows = view.waiting.map((waiting) => waitingInstanceScene(view, scales, waiting))
+  return stackVertically(
+    [{ height: WAITING_SECTION.headHeight, boxes: [], labels: [title, caption] }, ...rows],
+    WAITING_SECTION.gap,
+  )
 }

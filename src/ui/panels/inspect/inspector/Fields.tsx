@@ -1,4 +1,4 @@
-/** The body of a message as a list of fields, and completely as JSON. */
+/** Two sections of the inspector: the main fields of a message's body, and the whole trace record as JSON. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import { Fragment, type ReactNode } from 'react'
@@ -17,12 +17,13 @@ const HIDDEN_FIELDS = /(?:^|\.)(?:frameworkId|slaveId|executorId|uuid|timestamp|
 
 type Field = readonly [name: string, value: string]
 
-/** Flattens JSON: `{a: {b: 1}, c: [2, 3], d: [{e: 4}]}` gives the fields `a.b` = 1, `c` = 2, 3 and `d 1.e` = 4. */
+/** Flattens JSON: `{a: {b: 1}, c: [2, 3], d: [{e: 4}]}` gives ['a.b', '1'], ['c', '2, 3'] and ['d 1.e', '4']. */
 function fieldsOf(value: unknown, path = '', depth = 0): readonly Field[] {
   if (value === undefined || value === null || depth > MAX_DEPTH) return []
   if (typeof value !== 'object') return HIDDEN_FIELDS.test(path) ? [] : [[path, String(value)]]
   if (!Array.isArray(value))
     return Object.entries(value).flatMap(([name, item]) => fieldsOf(item, path ? `${path}.${name}` : name, depth + 1))
+  // A list of plain values becomes one field. In any other list, the items are numbered from 1.
   const joined = value.every((item) => typeof item !== 'object') ? value.join(', ') : ''
   if (joined !== '') return fieldsOf(joined, path, depth)
   return value.slice(0, MAX_LIST_ITEMS).flatMap((item, i) => fieldsOf(item, `${path} ${i + 1}`, depth + 1))
@@ -40,7 +41,7 @@ function ShortName({ name }: { readonly name: string }): ReactNode {
   ))
 }
 
-/** Shortens ids: `MASTER_UUID-O0` becomes `…-O0`, and other uuids keep only their first part. */
+/** Drops the master's UUID from offer, agent and framework ids (`…-O0`). Other UUIDs keep only their first part. */
 function shortIds(value: string): string {
   return value
     .replace(/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}-([OS]?\d+)\b/g, '…-$1')

@@ -21,6 +21,7 @@ import styles from './machine.module.css'
 interface MachineProps {
   readonly chart: Chart
   readonly drawing: Drawing
+  /** The machine's latest change of state, which also gives its current state. */
   readonly last: MachineStep | undefined
 }
 
@@ -35,10 +36,12 @@ function exitLabel(words: Words, { chart, drawing }: MachineProps, moves: readon
   const arrow = drawing.arrows.find((drawn) => drawn.moves.some((move) => move.transition === first.transition))
   if (!arrow) return movesText(words, moves)
   const leadsToSeveralStates = moves.some(({ to }) => to !== first.to)
+  // Such an exit stands for a whole box, as the arrow does.
   if (leadsToSeveralStates) return arrowText(words, chart, arrow)
   // Some arrows have a hand-written name. It describes entering the box, and would be wrong for one state of a group.
-  const entersPartOfBox = groupBy === 'state' && boxWithState(drawing, first.to)?.kind !== 'state'
-  return arrow.name === null || entersPartOfBox ? movesText(words, moves) : arrowText(words, chart, arrow)
+  const entersStateOfGroup = groupBy === 'state' && boxWithState(drawing, first.to)?.kind !== 'state'
+  const hasFittingName = arrow.name !== null && !entersStateOfGroup
+  return hasFittingName ? arrowText(words, chart, arrow) : movesText(words, moves)
 }
 
 function exitsOf(words: Words, machine: MachineProps, state: string, groupBy: GroupBy): Exit[] {
@@ -51,6 +54,7 @@ function exitsOf(words: Words, machine: MachineProps, state: string, groupBy: Gr
   return movesByTarget.map(([target, moves]) => ({ events: exitLabel(words, machine, moves, groupBy), target }))
 }
 
+/** Lists exits as "events → target", or only as the target if both read the same. */
 function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
   const { t } = useWords(MACHINE_TEXTS)
   if (exits.length === 0) return t('machine.nothing')
@@ -69,13 +73,13 @@ function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
 /** The state '' means that the machine has not begun or has ended. */
 function stepText(words: Words, { before, state, event, atMs }: MachineStep): string {
   const { t } = words.with(MACHINE_TEXTS)
-  const facts = { from: stateText(words, before), to: stateText(words, state), s: words.seconds(atMs) }
-  if (before === '') return t('machine.began', facts)
-  if (state === '') return t('machine.ended', facts)
+  const params = { from: stateText(words, before), to: stateText(words, state), s: words.seconds(atMs) }
+  if (before === '') return t('machine.began', params)
+  if (state === '') return t('machine.ended', params)
   const text = eventText(words, event)
-  // A message also gets its original name, as in the diagram and the logs.
+  // Only messages have capitalized names. We add that name to the text, because the diagram and the logs use it.
   const isMessage = /^[A-Z]/.test(event)
-  return t('machine.last', { ...facts, event: isMessage && text !== event ? `${text} (${event})` : text })
+  return t('machine.last', { ...params, event: isMessage && text !== event ? `${text} (${event})` : text })
 }
 
 export function LastAndNext(machine: MachineProps): ReactNode {

@@ -1,6 +1,7 @@
 /**
- * Labels of a state chart. A move is one transition between two states; an arrow draws one or more moves. A box is a
- * state or a group of states; a `fold` is a group that a click expands.
+ * Labels of a state chart. A transition has an event and perhaps a guard (a condition). It may apply in several
+ * states, and is one move from each. An arrow draws one or more moves. A box draws a state or a group of states; a
+ * `fold` is a group that a click expands. `words` holds the translations.
  */
 import { CHART_WORDS_TEXTS } from '#content/locales/features/chartWords.ts'
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
@@ -50,9 +51,9 @@ export function boxName(words: Words, { id, kind, states }: Box): string {
 export function movesText(words: Words, moves: readonly Move[]): string {
   const { t } = words.with(MACHINE_TEXTS)
   const nameOf = ({ transition }: Move): string => eventText(words, eventOf(transition))
-  const unguarded = new Set(moves.filter(({ transition }) => transition.guard === null).map(nameOf))
+  const unguardedNames = new Set(moves.filter(({ transition }) => transition.guard === null).map(nameOf))
   // A guard is not worth naming if the same event also makes a move without it.
-  const relevantGuard = (move: Move) => (unguarded.has(nameOf(move)) ? null : move.transition.guard)
+  const relevantGuard = (move: Move) => (unguardedNames.has(nameOf(move)) ? null : move.transition.guard)
   return groups(moves, relevantGuard)
     .map(([guard, movesWithGuard]) => {
       const event = [...new Set(movesWithGuard.map(nameOf))].join(' / ')
@@ -69,17 +70,18 @@ function moveLabel(words: Words, chart: Chart, move: Move): string {
   const toOtherStates = movesFrom(chart, move.from).filter(({ to }) => to !== move.to)
   const isAmbiguous = toOtherStates.some(({ transition }) => eventOf(transition) === event)
   if (guard !== null && (isAmbiguous || event === EVENTLESS)) return t('machine.if', { guard: guardText(words, guard) })
+  // An eventless move without a guard is taken when the guards of all its rivals fail.
   return isAmbiguous && event === EVENTLESS ? t('machine.otherwise') : eventText(words, event)
 }
 
-/** The unguarded moves, then the guarded ones whose event has no unguarded move. */
+/** The moves worth naming, unguarded first. A guarded one adds nothing if its event also has an unguarded move. */
 function movesToName(moves: readonly Move[]): readonly Move[] {
   const unguarded = moves.filter(({ transition }) => transition.guard === null)
   const unguardedEvents = new Set(unguarded.map(({ transition }) => eventOf(transition)))
   return [...unguarded, ...moves.filter(({ transition }) => !unguardedEvents.has(eventOf(transition)))]
 }
 
-/** The short label on an arrow: its hand-written name, else one move, two short ones, or the first of several. */
+/** An arrow's hand-written name, if any. Otherwise names its moves, or only the first if they are too long or many. */
 export function arrowText(words: Words, chart: Chart, { name, moves }: Arrow): string {
   if (name !== null) return eventText(words, name)
   const { t } = words.with(MACHINE_TEXTS)
@@ -98,6 +100,7 @@ export function chartTexts(words: Words, chart: Chart): ChartTexts {
   return {
     name: (box) => (box.kind === 'fold' ? t('machine.fold', { name: boxName(words, box) }) : boxName(words, box)),
     members: ({ states }) => states.map((state) => stateText(words, state)).join(STATE_SEPARATOR),
+    // The heading of a frame around a group of boxes.
     title: ({ name, isAnyOrder }) =>
       isAnyOrder ? t('machine.anyOrder', { name: groupText(words, name) }) : groupText(words, name),
     label: (arrow) => arrowText(words, chart, arrow),
