@@ -30,7 +30,8 @@ export interface Baseline {
 
 /**
  * Yields one period per snapshot of the app with improved counts, from the question on. Each starts where the
- * improvement began: better snapshots at 10 s and 12 s, and a worse one at 15 s, give 10–12 s and 10–15 s.
+ * improvement began: better snapshots at 10 s and 12 s, and a worse one at 15 s, give 10–12 s and 10–15 s. A snapshot
+ * is better if more instances serve than in the baseline, or all wanted ones do.
  */
 export function* appPeriods(
   run: Replay,
@@ -39,6 +40,7 @@ export function* appPeriods(
 ): Generator<Period> {
   const series = run.trace.series.get(appSeries(workload.framework, app))
   if (!series) return
+  // The index after the last snapshot stands for the end of the run.
   const timeOf = (index: number): number => series.timesMs[index] ?? lastRecordMs(run)
   const countsAreBetter = (index: number): boolean => {
     const counts = servingCountsAt(run.trace, series, index)
@@ -57,10 +59,11 @@ export function* appPeriods(
 /** Changes of the number of a framework's running tasks, as the master recorded them. */
 function runningCountChanges({ trace }: Replay, framework: string) {
   const changes: { atMs: number; delta: number }[] = []
+  // Each task has a time series, whose name begins with the key of its framework's registration. We take the latest.
   const frameworkKey = registrationAt(trace, 'framework', framework, trace.count - 1)?.key ?? framework
-  const prefix = taskSeries(frameworkKey, '')
+  const taskSeriesPrefix = taskSeries(frameworkKey, '')
   for (const [name, series] of trace.series) {
-    if (!name.startsWith(prefix)) continue
+    if (!name.startsWith(taskSeriesPrefix)) continue
     let wasRunning = false
     for (const [index, atMs] of series.timesMs.entries()) {
       const isRunning = (trace.pointBody(series, index) as TaskPoint | null)?.state === 'TASK_RUNNING'

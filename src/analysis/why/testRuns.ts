@@ -1,7 +1,8 @@
 /**
- * Supplies the runs in which proposed fixes are tested. Until an edit takes effect, its run equals the original one, so
- * it resumes from a checkpoint taken just before the first difference. "The question" is the virtual time at which the
- * user asks why an app waits. The generators yield while they simulate, so that the caller stays responsive.
+ * Supplies the simulations (`Replay`) in which proposed fixes are tested. A fix is an edited copy of the scenario's
+ * document. Until the edit takes effect, its run equals the unchanged one, so it resumes from a checkpoint taken just
+ * before the first difference. "The question" is the virtual time at which the user asks why an app waits. The
+ * generators yield while they simulate, so that the caller stays responsive.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
@@ -12,7 +13,7 @@ import { type EventMeter, type RunAtQuestion, Replay, scenarioOf } from './repla
 /** Maximum number of checkpoints, each of which is a copy of the simulation's state. */
 const MAX_CHECKPOINTS = 6
 
-/** Source of the runs of a search. `meter` counts their events, for its budget. */
+/** The runs of one search for fixes. `meter` counts their simulated events, so that the search can limit its work. */
 export interface TestRuns {
   readonly meter: EventMeter
   unchanged(): Replay
@@ -26,33 +27,37 @@ interface TestRunOptions {
   readonly untilMs: number
   /** Limits the recording to one app. */
   readonly focus?: Focus | null
-  /** A run that the caller has already, and that is reused if possible. */
+  /** An unchanged run that the caller has already, with a checkpoint `before` the question. Reused if possible. */
   readonly existing?: RunAtQuestion | undefined
 }
 
-/** Takes a checkpoint before each edit takes effect, at the question at the latest. Null if the document is invalid. */
+/** Takes a checkpoint before each edit, or before the question if that comes first. Null if the document is invalid. */
 export function* prepareTestRuns(
   document: ScenarioDocument,
-  edits: readonly ScenarioDocument[],
+  editedDocuments: readonly ScenarioDocument[],
   options: TestRunOptions,
 ): Generator<void, TestRuns | null> {
   const { questionMs, untilMs, focus = null } = options
-  const divergenceTimes = new Set(edits.map((edited) => Math.min(identicalUntilMs(document, edited), questionMs)))
+  const divergenceTimes = new Set(
+    editedDocuments.map((edited) => Math.min(identicalUntilMs(document, edited), questionMs)),
+  )
   const checkpointTimes = [...divergenceTimes].filter((ms) => ms > 0).sort((a, b) => a - b)
-  const base = yield* runWithCheckpoints(document, checkpointTimes, options)
-  if (!base) return null
-  const { meter } = base.replay
+  const unchangedRun = yield* runWithCheckpoints(document, checkpointTimes, options)
+  if (!unchangedRun) return null
+  const { meter } = unchangedRun.replay
   const changed = (edited: ScenarioDocument): Replay | null => {
     const scenario = scenarioOf(edited, untilMs)
     if (!scenario) return null
     const divergesAtMs = identicalUntilMs(document, edited)
-    const last = base.checkpoints.findLast(({ at }) => at < divergesAtMs)
-    return last ? base.replay.resumeFrom(last, scenario, { meter, focus }) : Replay.start(scenario, { meter, focus })
+    const checkpoint = unchangedRun.checkpoints.findLast(({ at }) => at < divergesAtMs)
+    return checkpoint
+      ? unchangedRun.replay.resumeFrom(checkpoint, scenario, { meter, focus })
+      : Replay.start(scenario, { meter, focus })
   }
-  return { meter, unchanged: () => base.replay, changed }
+  return { meter, unchanged: () => unchangedRun.replay, changed }
 }
 
-/** The unchanged run, with a checkpoint just before each of the latest times. Null if the document is invalid. */
+/** The unchanged run, with checkpoints just before the last `MAX_CHECKPOINTS` times. Null for an invalid document. */
 function* runWithCheckpoints(document: ScenarioDocument, checkpointTimes: readonly number[], options: TestRunOptions) {
   const { existing, questionMs, untilMs, focus = null } = options
   // An existing run has only the checkpoint before the question, so it is of no use for an earlier edit.

@@ -59,8 +59,9 @@ export interface Drawing {
   readonly arrows: readonly Arrow[]
 }
 
+/** The path of the state that contains all others. */
 const ROOT_PATH = ''
-const EXTRA_ROW_COLUMNS = 4
+const UNPLACED_STATES_PER_ROW = 4
 /** A box that leads to at least this many boxes of a frame gets a single arrow, to the frame. */
 const MIN_TARGETS_FOR_FRAME_ARROW = { wholeChart: 2, openFold: 3 }
 
@@ -77,7 +78,7 @@ export function buildDrawing(chart: Chart, openFold: string | null = null): Draw
 function drawWholeChart(chart: Chart, plan: Plan): Drawing {
   const boxes = boxesInGrid(plan, plan.grid, (id) => wholeChartCell(chart, plan, id))
   const frames = framesOf(plan, boxes)
-  // A note replaces the arrows that it describes, but the machine's usual path is always drawn in full.
+  // A note replaces the arrows that it describes, except along the sequence of states that the plan calls usual.
   const needsArrow = (link: Link): boolean => isOnUsualPath(plan, link) || !isCoveredByNote(frames, link)
   const links = linksBetween(chart, boxes).filter(needsArrow)
   return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_TARGETS_FOR_FRAME_ARROW.wholeChart) }
@@ -118,9 +119,9 @@ function wholeChartCell(chart: Chart, plan: Plan, id: string): CellContent {
 function openFoldCell(chart: Chart, plan: Plan, id: string, openStates: readonly string[]): CellContent {
   const state = openStates.find((path) => pathEndsWith(path, id))
   if (state) return { kind: 'state', states: [state] }
-  const frame = plan.frames?.[id]
-  if (!frame) return wholeChartCell(chart, plan, id)
-  const states = splitNames(frame).flatMap((name) => wholeChartCell(chart, plan, name).states)
+  const frameMembers = plan.frames?.[id]
+  if (!frameMembers) return wholeChartCell(chart, plan, id)
+  const states = splitNames(frameMembers).flatMap((name) => wholeChartCell(chart, plan, name).states)
   return { kind: 'collapsedFrame', states }
 }
 
@@ -130,13 +131,14 @@ function boxesInGrid(plan: Plan, grid: Grid, contentOf: (id: string) => CellCont
   grid.forEach((cells, row) =>
     splitNames(cells).forEach((id, column) => {
       if (id === '.') return
-      const earlier = boxes.get(id)
+      const boxSoFar = boxes.get(id)
       boxes.set(id, {
         id,
         ...contentOf(id),
+        // `plan.restores` and `plan.fromAny` each name the box that gets that note.
         note: (['restores', 'fromAny'] as const).find((note) => plan[note] === id) ?? null,
-        rows: { first: earlier?.rows.first ?? row, last: row },
-        columns: { first: earlier?.columns.first ?? column, last: column },
+        rows: { first: boxSoFar?.rows.first ?? row, last: row },
+        columns: { first: boxSoFar?.columns.first ?? column, last: column },
       })
     }),
   )
@@ -149,8 +151,8 @@ function completePlan(chart: Chart): Plan {
   const boxes = boxesInGrid(plan, plan.grid, (id) => wholeChartCell(chart, plan, id))
   const placed = boxes.flatMap(({ states }) => states)
   const unplaced = allLeafStates(chart).filter((path) => !placed.includes(path))
-  const rows = Array.from({ length: Math.ceil(unplaced.length / EXTRA_ROW_COLUMNS) }, (_, row) =>
-    unplaced.slice(row * EXTRA_ROW_COLUMNS, (row + 1) * EXTRA_ROW_COLUMNS).join(' '),
+  const rows = Array.from({ length: Math.ceil(unplaced.length / UNPLACED_STATES_PER_ROW) }, (_, row) =>
+    unplaced.slice(row * UNPLACED_STATES_PER_ROW, (row + 1) * UNPLACED_STATES_PER_ROW).join(' '),
   )
   return { ...plan, grid: [...plan.grid, ...rows] }
 }
@@ -177,8 +179,9 @@ function linksBetween(chart: Chart, boxes: readonly Box[]): readonly Link[] {
 }
 
 /**
- * The arrow for a state change of the run. If only a note, a title or a frame's arrow covers the change, returns a new
- * box-to-box arrow without moves. Null if the change stays within one box, or one of its states is not drawn.
+ * The arrow to highlight for a state change (`step`) in the run. The drawing may have no arrow between the two boxes,
+ * because a note or a frame stands for it; we then return a new one without moves. Null if the change stays within one
+ * box, or one of its states is not drawn.
  */
 export function arrowForStep(chart: Chart, drawing: Drawing, step: MachineStep): Arrow | null {
   // `before` is '' in a machine's first record, by which time the machine may have left its initial state.

@@ -1,6 +1,7 @@
 /**
  * Turns the grid positions of a state chart's boxes into pixel rectangles: first the columns, then the height of each
- * box, then the rows. A box shows one state, or a group of states, which it lists if there is space.
+ * box, then the rows. A box shows one state, or a group of states, which it lists if there is space. A `Span` is a
+ * range of columns or rows in the grid, and an `Extent` a range in pixels.
  */
 import { clamp } from '#base/clamp.ts'
 import { sum } from 'd3'
@@ -28,11 +29,11 @@ const MIN_COLUMN_WIDTH = 140
 /** A group extends this far beyond its cells on each side, to fit the list of its states. */
 const GROUP_OVERHANG = 14
 /** Line limits for a group's list of states, tried in order until the rows are far enough apart for the arrows. */
-const LIST_LINES = [5, 3, 2]
+const LIST_LINE_LIMITS = [5, 3, 2]
 
-/** Distance of the outermost channel (a free track along which arrows run) from the grid. */
+/** A channel is a free track along which arrows run. In a margin, the main channel is this far from the grid. */
 const OUTER_CHANNEL_DISTANCE = 24
-/** Distances of the arrow channels from the middle of their gap. */
+/** Distances of a gap's channels from its main one, which between two cells is in the middle. */
 const CHANNEL_OFFSETS = [0, -10, 10, -22, 22]
 
 type Extent = { readonly start: number; readonly end: number }
@@ -54,16 +55,17 @@ export function placeBoxes(drawing: Drawing, area: Size, texts: BoxTexts) {
   // A frame (an outline around related boxes) in the top row needs space for its title.
   const framedIds = drawing.frames.flatMap((frame) => frame.boxes.map(({ id }) => id))
   const titleHeight = boxes.some((box) => box.rows.first === 0 && framedIds.includes(box.id)) ? SMALL_TEXT.line : 0
-  const tryListLines = (listLines: number) => {
+  const layOutWithLineLimit = (listLines: number) => {
     const sized = boxes.map((box) => sizeBox(box, columns, texts, listLines))
     return { sized, rows: placeRows(sized, area.height, titleHeight) }
   }
-  const { sized, rows } = LIST_LINES.map(tryListLines).find((fit) => fit.rows.gap >= ROW_GAP.wanted) ?? tryListLines(1)
+  const firstWithWideGaps = LIST_LINE_LIMITS.map(layOutWithLineLimit).find(({ rows }) => rows.gap >= ROW_GAP.wanted)
+  const { sized, rows } = firstWithWideGaps ?? layOutWithLineLimit(1)
   return {
     size: { width: columns.totalPx, height: rows.totalPx },
     rects: new Map(sized.map((box) => [box.id, rectOf(box, rows)])),
     channels: { x: arrowChannels(columns), y: arrowChannels(rows) },
-    groupsListingStates: new Set(sized.filter(({ isListing }) => isListing).map(({ id }) => id)),
+    groupsListingStates: new Set(sized.filter(({ listsStates }) => listsStates).map(({ id }) => id)),
   }
 }
 
@@ -91,15 +93,16 @@ function sizeBox(box: Box, columns: Axis, texts: BoxTexts, listLinesPerRow: numb
   return { ...box, left, right, ...measureBox(box, texts, right - left, listLinesPerRow * cellCount(box.rows)) }
 }
 
-/** Height of a box: its name, a line for its time in the run, and in a group its states or else their number. */
+/** Height of a box: its name, a line for when it was last visited, and in a group its states or else their number. */
 function measureBox(box: Box, texts: BoxTexts, width: number, maxListLines: number) {
   const textWidth = width - 2 * BOX_INSET
-  const memberLines = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, textWidth).length
-  const isListing = memberLines > 0 && memberLines <= maxListLines
-  const linesForStateCount = memberLines > 0 ? 1 : 0
-  const smallLines = 1 + (isListing ? memberLines : linesForStateCount)
+  const linesForStateList =
+    box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, textWidth).length
+  const listsStates = linesForStateList > 0 && linesForStateList <= maxListLines
+  const linesForStateCount = linesForStateList > 0 ? 1 : 0
+  const smallLines = 1 + (listsStates ? linesForStateList : linesForStateCount)
   const nameLines = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD_WIDTH_FACTOR, textWidth).length
-  return { height: nameLines * NAME_TEXT.line + smallLines * SMALL_TEXT.line + 2 * BOX_INSET, isListing }
+  return { height: nameLines * NAME_TEXT.line + smallLines * SMALL_TEXT.line + 2 * BOX_INSET, listsStates }
 }
 
 /** A row is as high as its highest box. The gaps share the remaining height, with half a gap left as margin. */
@@ -120,7 +123,7 @@ function rectOf(box: SizedBox, rows: Axis): Rect {
   return { left: box.left, right: box.right, top: start + spare, bottom: end - spare }
 }
 
-/** Centres cells of these sizes, and `spaceBefore` them, in the available length. The axis grows if they do not fit. */
+/** Centres the cells, together with the space before them, in the available length, which grows if they do not fit. */
 function centredAxis(sizes: readonly number[], gap: number, available: number, spaceBefore = 0): Axis {
   const used = spaceBefore + sum(sizes) + (sizes.length - 1) * gap
   const totalPx = Math.max(available, Math.ceil(used) + 2 * MARGIN)
@@ -140,9 +143,10 @@ function arrowChannels({ cells, totalPx }: Axis): readonly number[] {
   const gapEnds = [...cells.map((cell) => cell.start), totalPx]
   return gapEnds.flatMap((end, i) => {
     const start = cells[i - 1]?.end ?? 0
-    let middle = Math.round((start + end) / 2)
-    if (i === 0) middle = end - OUTER_CHANNEL_DISTANCE
-    else if (i === cells.length) middle = start + OUTER_CHANNEL_DISTANCE
-    return CHANNEL_OFFSETS.map((by) => middle + by).filter((at) => at > start + CLEARANCE && at < end - CLEARANCE)
+    let mainChannel = Math.round((start + end) / 2)
+    if (i === 0) mainChannel = end - OUTER_CHANNEL_DISTANCE
+    else if (i === cells.length) mainChannel = start + OUTER_CHANNEL_DISTANCE
+    const channels = CHANNEL_OFFSETS.map((offset) => mainChannel + offset)
+    return channels.filter((px) => px > start + CLEARANCE && px < end - CLEARANCE)
   })
 }

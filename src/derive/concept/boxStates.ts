@@ -1,7 +1,9 @@
 /**
  * The state of each box in the concept figure, an animated architecture diagram, at the playback cursor. A box stands
- * for one component, or for all tasks or all executors of an agent. The trace has a time series for each offer, task
- * and agent, whose points each have a number (`value`) and a JSON `body`. An ordinal is the index of a trace record.
+ * for one component, or for all tasks or all executors of an agent. Its `role` is the type of component.
+ *
+ * The trace is the run's list of records, and an ordinal is an index in it. The trace also has a time series for each
+ * offer, task and agent (the series' topic), whose points each have a number (`value`) and a JSON `body`.
  */
 import { resourcesOf, scalarMilli } from '#model/resources.ts'
 import { agentSeries, updatesSeries, type AgentPoint } from '#model/trace/series.ts'
@@ -19,7 +21,7 @@ const ENDED = ''
 
 export interface BoxState {
   readonly box: Box
-  /** Dotted path of the state; null if no component of the box has started, `ENDED` if all have ended. */
+  /** The state machine's state, as `parent.child`; null if no component has started, `ENDED` if all have ended. */
   readonly state: string | null
   /** State of the newest task, TASK_…; null for other boxes. */
   readonly taskState: string | null
@@ -46,9 +48,10 @@ function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial
   if (agent !== null && role === 'executor') return executorBoxState(moment, agent)
   const recorded = component !== null && stateIndex(trace).at(component, ordinal)
   if (!recorded) return {}
-  const shared = { state: recorded.state, alive: recorded.state === ENDED ? 0 : 1 }
-  if (role === 'master') return { ...shared, offers: sumOfValuesAt(moment, seriesIndex(trace).withTopic('offer')) }
-  return agent === null ? shared : { ...shared, ...agentBoxState(moment, agent) }
+  const componentState = { state: recorded.state, alive: recorded.state === ENDED ? 0 : 1 }
+  if (role === 'master')
+    return { ...componentState, offers: sumOfValuesAt(moment, seriesIndex(trace).withTopic('offer')) }
+  return agent === null ? componentState : { ...componentState, ...agentBoxState(moment, agent) }
 }
 
 function agentBoxState(moment: TraceMoment, agent: string): Partial<BoxState> {
@@ -66,10 +69,10 @@ function sumOfValuesAt({ trace, ordinal }: Pick<TraceMoment, 'trace' | 'ordinal'
 function cpusOf({ trace, ordinal }: TraceMoment, agent: string): BoxState['cpus'] {
   const series = trace.series.get(agentSeries(agent))
   const point = series && readSeriesAt<AgentPoint>(trace, series, ordinal)
-  const isActive = point && point.value > 0
+  const isActive = point && point.value > 0 // An agent's value says whether it is active.
   if (!isActive) return null
-  const parseAll = (texts: string[]) => texts.flatMap((text) => resourcesOf(text))
-  const cpusIn = (...texts: string[]): number => scalarMilli(parseAll(texts), 'cpus') / 1000
+  const parseResources = (texts: string[]) => texts.flatMap((text) => resourcesOf(text))
+  const cpusIn = (...texts: string[]): number => scalarMilli(parseResources(texts), 'cpus') / 1000
   return { used: cpusIn(...Object.values(point.body.used)), total: cpusIn(point.body.total) }
 }
 
@@ -81,19 +84,21 @@ function tasksLaunchedOn(moment: TraceMoment, agent: string): readonly Task[] {
 function taskBoxState({ trace, ordinal }: TraceMoment, agent: string): Partial<BoxState> {
   const isLaunched = (series: Series) => trace.pointIndexAt(series, ordinal) >= 0
   const firstPoint = (series: Series) => taskPoint(trace, series, 0)
-  const allTasks = seriesIndex(trace).withTopic('task')
-  const tasks = allTasks.filter((series) => isLaunched(series) && firstPoint(series).agent === agent)
-  const newest = tasks.at(-1)
+  const taskSeries = seriesIndex(trace).withTopic('task')
+  const seriesOnAgent = taskSeries.filter((series) => isLaunched(series) && firstPoint(series).agent === agent)
+  const newest = seriesOnAgent.at(-1)
   if (!newest) return {}
-  const { task, state } = taskPoint(trace, newest, trace.pointIndexAt(newest, ordinal))
-  const alive = sumOfValuesAt({ trace, ordinal }, tasks)
-  return { state: alive > 0 ? 'running' : ENDED, taskState: state, alive, newest: task }
+  const { task: taskId, state } = taskPoint(trace, newest, trace.pointIndexAt(newest, ordinal))
+  const alive = sumOfValuesAt({ trace, ordinal }, seriesOnAgent)
+  return { state: alive > 0 ? 'running' : ENDED, taskState: state, alive, newest: taskId }
 }
 
-/** The daemon of BCS (Tencent's framework), which starts its processes, shares the box of the executors. */
+/** The executors of an agent. Their box also holds the daemon with which BCS (Tencent's framework) starts processes. */
 function executorBoxState(moment: TraceMoment, agent: string): Partial<BoxState> {
-  const ids = new Set(tasksLaunchedOn(moment, agent).map(({ executor }) => `executor:${executor}@${agent}`))
-  const started = [`daemon:${agent}`, ...ids].flatMap((id) => stateIndex(moment.trace).at(id, moment.ordinal) ?? [])
+  const executorIds = new Set(tasksLaunchedOn(moment, agent).map(({ executor }) => `executor:${executor}@${agent}`))
+  const started = [`daemon:${agent}`, ...executorIds].flatMap(
+    (id) => stateIndex(moment.trace).at(id, moment.ordinal) ?? [],
+  )
   const alive = started.filter(({ state }) => state !== ENDED)
   const newest = alive.at(-1) ?? started.at(-1)
   if (!newest) return {}

@@ -4,6 +4,8 @@
  * A row has arrows (`hops`), or is a note on one lifeline (`lane`). It may also show state changes (`marks`). Each
  * regular row summarizes several trace records. We add extra rows for single records that these leave out: restarts,
  * some acknowledgements, and what the user asked to see. A `record` or an `ordinal` is an index into the trace.
+ * A row's `completeOrdinal` is the record that completes it, and `cursor` is the record that playback has reached.
+ * `run.from(record)` is a message's sender, or the component in which any other record happened.
  */
 import { RECORD } from '#model/trace/records.ts'
 import type { OverviewRow } from '../overview/chapter.ts'
@@ -32,8 +34,8 @@ export function overviewBody(
     indexOf: (record) => {
       if (record < 0 || record >= run.trace.count) return -1
       // A note may cite the message that it is about; the message's own row is preferred.
-      const messageRow = rows.findIndex((row) => row.hops.length > 0 && showsRecord(context, row, record))
-      return messageRow >= 0 ? messageRow : rows.findIndex((row) => showsRecord(context, row, record))
+      const messageRowIndex = rows.findIndex((row) => row.hops.length > 0 && showsRecord(context, row, record))
+      return messageRowIndex >= 0 ? messageRowIndex : rows.findIndex((row) => showsRecord(context, row, record))
     },
     newest: rows.findLastIndex(({ completeOrdinal }) => completeOrdinal <= cursor),
     markOf: (record) => buildStateMark(run, words, record, overviewLane(run.from(record))),
@@ -59,7 +61,8 @@ function showsRecord({ run }: OverviewDiagramContext, row: DiagramRow, record: n
   if (row.records.includes(record) || row.marks?.some(({ ordinal }) => ordinal === record)) return true
   const needsOwnRow = run.trace.type[record] === RECORD.timer || run.restarts.has(record)
   if (needsOwnRow) return false
-  // A row lists only the sending of a message, but also stands for its arrival and for what the arrival causes.
+  // A row lists only the sending of a message, but also stands for its arrival and for what the arrival causes. So we
+  // go back from the record to the arrival that caused it, and from there to the sending.
   const arrival = rowEventOf(run, record, DEPTH.messages)
   return row.records.includes(run.sentRecordOf(arrival))
 }
@@ -84,7 +87,7 @@ function withoutOutOfOrderMarks(row: DiagramRow, regularRows: readonly DiagramRo
   return { ...row, marks: (row.marks ?? []).filter(isInOrder) }
 }
 
-/** Marks each state on its first row only. A new offer is never marked, because it has a row of its own. */
+/** Shows each state change on its first row only. A new offer is never marked, because it has a row of its own. */
 function withUniqueMarks({ run }: OverviewDiagramContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const marked = new Set<number>()
   // 'outstanding' is the first state of an offer.

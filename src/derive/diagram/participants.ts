@@ -1,7 +1,8 @@
 /**
  * Parses the id of a component or state machine in the trace into a participant of the sequence diagram. A program is
  * an OS process, such as the master. Its components, such as the allocator, share its lane (lifeline) until the user
- * zooms in. A component may contain one state machine for each task or offer.
+ * zooms in. A component may contain one state machine for each task or offer. A role in this file is the type
+ * of a component, not a Mesos role.
  *
  * A component's id is a name or `ROLE:NAME`. A machine's id is `COMPONENT/KIND` or `COMPONENT/KIND:KEY`:
  *
@@ -18,7 +19,7 @@ import type { Depth } from '#model/trace/records.ts'
 import { DEPTH } from './depths.ts'
 import type { LaneGroup } from './types.ts'
 
-/** The part of the cluster that each role belongs to. A role here is a kind of component, not a Mesos role. */
+/** The part of the cluster that each role belongs to. */
 export const GROUP_BY_ROLE: Readonly<Record<Role, LaneGroup>> = {
   client: 'client',
   scheduler: 'scheduler',
@@ -28,7 +29,7 @@ export const GROUP_BY_ROLE: Readonly<Record<Role, LaneGroup>> = {
   observer: 'master', // Pings one agent.
   agent: 'agent',
   updates: 'agent',
-  execdriver: 'executor',
+  execdriver: 'executor', // The executor's driver library.
   executor: 'executor',
   task: 'executor',
   daemon: 'executor', // This and the next two belong to BCS, Tencent's framework.
@@ -58,12 +59,13 @@ export interface TraceParticipant {
 
 /** A Marathon pod's executor is `instance-POD.UUID`; its instance is `POD.instance-UUID`. */
 const POD_EXECUTOR = /^instance-(.+)\.([0-9a-f-]{36})$/
+const KIND_AND_KEY = /^\/([^:]+):?(.*)$/
 
 export function parseParticipant(id: string, agents: ReadonlySet<string>): TraceParticipant {
-  // A machine is owned by the component that contains it.
+  // `ownerOf` gives the COMPONENT part of a state machine's id.
   const component = ownerOf(id) ?? id
   const role = roleOf(component, (name) => agents.has(name))
-  const [, kindInId, key = ''] = /^\/([^:]+):?(.*)$/.exec(id.slice(component.length)) ?? []
+  const [, kindInId, key = ''] = KIND_AND_KEY.exec(id.slice(component.length)) ?? []
   return {
     component,
     role,
@@ -92,8 +94,8 @@ function programOf(role: Role, component: string): string {
 }
 
 function instanceOfMachine(kind: string, key: string): string | null {
-  const keyNamesInstance = kind === 'task' || kind === 'executor' || appOfId(key) !== null
-  return keyNamesInstance ? toInstanceId(key) : null
+  const isAboutOneInstance = kind === 'task' || kind === 'executor' || appOfId(key) !== null
+  return isAboutOneInstance ? toInstanceId(key) : null
 }
 
 function instanceOfComponent(role: Role, component: string): string | null {
@@ -111,7 +113,7 @@ function kindOf(role: Role, kindInId: string | undefined): string {
 
 export const isPartOfAgent = ({ role }: TraceParticipant): boolean => role === 'agent' || role === 'updates'
 
-/** The zoom level `messages` has one lane per program. `inside` adds most components, and `wire` the rest. */
+/** A depth is a zoom level: `messages` has one lane per program, `inside` adds most components, `wire` the rest. */
 export function laneIdAtDepth({ role, program, component }: TraceParticipant, depth: Depth): string {
   const isOnlyAtWire = role === 'observer' || role === 'updates'
   if (depth === DEPTH.messages || (depth === DEPTH.inside && isOnlyAtWire)) return program

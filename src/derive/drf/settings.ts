@@ -14,7 +14,7 @@ export type TaskSetting = (typeof TASK_SETTINGS)[number]
 
 export type Setting = RoleSetting | TaskSetting
 
-/** Values of the settings that apply; a quota is in CPUs, or null. */
+/** Values of the settings that a framework has. A guarantee or limit is in CPUs, and null if it is not set. */
 export type Settings = Readonly<Partial<Record<Setting, number | null>>>
 
 /** Mesos has no quota for the default role and for nested roles. */
@@ -26,6 +26,7 @@ export function canHaveQuota(role: string): boolean {
 function roleSettingsAt(moment: TraceMoment, role: string) {
   const { roles, actions } = moment.scenario
   const { weight = 1, quota = null } = (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? {}
+  // The scenario lists all planned actions. The run's history marks those that were refused as `impossible`.
   const refused = historyOf(moment).actions.filter(
     ({ action }) => action.impossible !== undefined && 'role' in action && action.role === role,
   )
@@ -67,8 +68,8 @@ function withCpus(quantities: string, cpus: number | null): string {
 }
 
 /**
- * The action that changes a role's setting. If the guarantee would exceed the limit, both get the new value. `force` is
- * needed for a limit below current usage.
+ * The action that changes a role's setting. If the guarantee would exceed the limit, both get the new value. Mesos
+ * needs `force` for a limit below current usage.
  */
 export function roleSettingAction(moment: TraceMoment, role: string, setting: RoleSetting, value: number | null) {
   if (setting === 'weight') return { do: 'setWeight', role, weight: value ?? 1 } as const

@@ -1,7 +1,10 @@
 /**
  * Builds the sequence diagram of a task from real logs. Rows follow the numbered messages of a launch (`STEP`), not the
  * printed times, which come from different clocks. A row's `hops` are its arrows; `say` translates a text key.
- * A finding is a diagnosed problem. `steps` holds the log line that shows each step, if there is one.
+ *
+ * A `LogCase` is what one diagram shows: a task, a diagnosed problem (`finding`), or both. Its `steps` hold the log
+ * line that shows each step, if there is one. Steps 1 to 8 lead up to the task's start and get one row each. Steps 9
+ * to 12 are the path of a status update, and share one row for each update.
  */
 import { CAUSES, STEP, type Step } from '#model/logs/causes.ts'
 import { FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, type Finding } from '#model/logs/report.ts'
@@ -14,8 +17,10 @@ export interface LogRow extends OverviewRow {
 
 const SCHEDULER = 'framework:scheduler'
 const UPDATE_STEPS = [STEP.updateToAgent, STEP.updateToMaster, STEP.updateToScheduler, STEP.updateToClient]
-type LaunchStep = Exclude<Step, (typeof UPDATE_STEPS)[number]>
-const LAUNCH_STEPS = Object.values(STEP).filter((step): step is LaunchStep => step <= STEP.taskToExecutor)
+type StepBeforeUpdates = Exclude<Step, (typeof UPDATE_STEPS)[number]>
+const STEPS_BEFORE_UPDATES = Object.values(STEP).filter(
+  (step): step is StepBeforeUpdates => step <= STEP.taskToExecutor,
+)
 
 /** The sender and the receiver of each step. */
 const STEP_ENDPOINTS: Readonly<Record<Step, readonly [from: LaneId, to: LaneId]>> = {
@@ -38,13 +43,13 @@ export function logRows(say: SayLogs, logCase: LogCase): readonly LogRow[] {
   const app = task?.app ?? finding?.app
   const name = app ?? task?.id ?? say('theApp')
   const failedStep = failedLaunchStep(logCase)
-  const launchRows = LAUNCH_STEPS.filter((step) => failedStep === null || step <= failedStep).map((step) =>
+  const stepRows = STEPS_BEFORE_UPDATES.filter((step) => failedStep === null || step <= failedStep).map((step) =>
     finding && step === failedStep
       ? failedStepRow(say, name, step, finding)
       : ordinaryStepRow(say, name, step, steps[step]),
   )
-  const owner = app ? { framework: 'scheduler', app } : null
-  return [...launchRows, ...updateAndCauseRows(say, logCase, failedStep)].map((row) => ({ ...row, owner }))
+  const owner = app ? { framework: 'scheduler', app } : null // Chooses the rows' colour.
+  return [...stepRows, ...updateAndCauseRows(say, logCase, failedStep)].map((row) => ({ ...row, owner }))
 }
 
 /** The status updates in lifecycle order. The cause goes before the first update that kills or ends the task. */
@@ -76,6 +81,7 @@ function buildRow(say: SayLogs, text: string, fields: RowFields): LogRow {
   const [line] = fields.lines
   const time = line ? printedTime(line) : ''
   const textWithTime = time ? say('row.time', { label: text, time }) : text
+  // A row without a log line says so in its label, unless it shows a failure.
   const label = line || fields.isTrouble ? textWithTime : say('row.unseen', { label: text })
   // Rows have the type of a simulated run's rows. Logs have no trace records, so those fields stay empty.
   const traceFields = { agents: [], tasks: [], records: [], completeOrdinal: 0, repeat: null }
@@ -92,7 +98,7 @@ function statusRow(say: SayLogs, { state, steps, firstStep, firstLine }: LoggedU
 }
 
 /** `name`: the app or task that is launched. */
-function ordinaryStepRow(say: SayLogs, name: string, step: LaunchStep, line: LogLine | undefined): LogRow {
+function ordinaryStepRow(say: SayLogs, name: string, step: StepBeforeUpdates, line: LogLine | undefined): LogRow {
   return buildRow(say, say(`step.${step}`, { name }), {
     id: `step ${step}`,
     shape: step === STEP.decline ? 'decline' : 'message',
@@ -102,7 +108,7 @@ function ordinaryStepRow(say: SayLogs, name: string, step: LaunchStep, line: Log
 }
 
 /** The message of a failed step is drawn as lost, unless Marathon has sent a DECLINE in its place. */
-function failedStepRow(say: SayLogs, name: string, step: LaunchStep, { cause, line }: Finding): LogRow {
+function failedStepRow(say: SayLogs, name: string, step: StepBeforeUpdates, { cause, line }: Finding): LogRow {
   const { isDecline } = CAUSES[cause]
   const hops = [stepArrow(step, isDecline ? 'arrived' : 'lost')]
   const fields = { id: `step ${step}`, hops, lines: [line], isTrouble: true }

@@ -15,7 +15,7 @@ export type Condition =
   | { readonly kind: 'share'; readonly framework: string; readonly above: number }
   /** One of the simulation's invariants is violated. */
   | { readonly kind: 'broken' }
-  /** A message that contains the text is sent or lost, of one kind or of any. */
+  /** A message that contains the text is sent or lost. A `messageKind` of null allows any kind. */
   | { readonly kind: 'message'; readonly text: string; readonly messageKind: MessageKind | null }
 
 export const CONDITIONS: readonly Condition['kind'][] = ['running', 'declined', 'share', 'broken', 'message']
@@ -30,7 +30,7 @@ export function findFirstRecordWhere(
   [from, to]: readonly [number, number],
 ): number {
   const holds = conditionMatcher(run, condition)
-  for (let i = from; i < Math.min(to, run.trace.count); i += 1) if (holds(i)) return i
+  for (let ordinal = from; ordinal < Math.min(to, run.trace.count); ordinal += 1) if (holds(ordinal)) return ordinal
   return -1
 }
 
@@ -51,28 +51,30 @@ function conditionMatcher(run: SearchedRun, condition: Condition): Matcher {
   }
 }
 
-/** `what`: the id of a workload or of a task. */
+/** `what`: the id of a workload (an app or job) or of a task; null for any task. */
 function runningMatcher(run: SearchedRun, what: string | null): Matcher {
   const { trace } = run
   const history = historyOf(run)
   const isRunning = recordTypeMatcher(trace, 'task', 'TASK_RUNNING')
   const isWantedTask = (task: string): boolean => what === null || task === what || workloadOfId(history, task) === what
-  return (i) => isRunning(i) && isWantedTask(trace.taskIdAt(i))
+  return (ordinal) => isRunning(ordinal) && isWantedTask(trace.taskIdAt(ordinal))
 }
 
 function declineMatcher(trace: TraceStore, framework: string | null): Matcher {
   const isDecline = recordTypeMatcher(trace, 'sent', 'DECLINE')
   // Drops the suffix of a later registration: `driver:marathon~2` becomes `driver:marathon`.
-  const senderOf = (i: number): string => trace.fromAt(i).replace(/~\d+$/, '')
-  return (i) => isDecline(i) && (framework === null || senderOf(i) === `driver:${framework}`)
+  const senderOf = (ordinal: number): string => trace.fromAt(ordinal).replace(/~\d+$/, '')
+  return (ordinal) => isDecline(ordinal) && (framework === null || senderOf(ordinal) === `driver:${framework}`)
 }
 
+/** The trace has a time series of DRF shares for each framework and role. We match the points that cross the limit. */
 function shareRiseMatcher(trace: TraceStore, framework: string, above: number): Matcher {
-  const rises = new Set<number>()
+  const riseOrdinals = new Set<number>()
   for (const series of seriesIndex(trace).withTopic('share')) {
     if (shareOwner(trace, series).framework !== framework) continue
-    const isAbove = (k: number): boolean => k >= 0 && (series.values[k] as number) > above
-    for (const [k, ordinal] of series.ordinals.entries()) if (isAbove(k) && !isAbove(k - 1)) rises.add(ordinal)
+    const isAbove = (point: number): boolean => point >= 0 && (series.values[point] as number) > above
+    for (const [point, ordinal] of series.ordinals.entries())
+      if (isAbove(point) && !isAbove(point - 1)) riseOrdinals.add(ordinal)
   }
-  return (i) => rises.has(i)
+  return (ordinal) => riseOrdinals.has(ordinal)
 }

@@ -10,7 +10,10 @@ export function frameworkName(id: string): string {
   return id.replace(/^marathon(?=$|~)/, 'Marathon')
 }
 
-/** Name of any component. An agent is named by its id. */
+/**
+ * Name of any component. Each agent has an `observer` (the master's pinger) and `updates` (its status update manager).
+ * `registry`, `daemon` and `process` belong to BCS, Tencent's framework. An `execdriver` is named like its executor.
+ */
 export function componentName(words: Words, id: string): string {
   const { t } = words
   const owner = ownerOf(id)
@@ -21,7 +24,7 @@ export function componentName(words: Words, id: string): string {
   if (kind === 'observer' || kind === 'updates' || kind === 'daemon') return t(`name.${kind}Of`, { name: rest })
   if (kind === 'execdriver') return objectName(words, `executor:${rest}`)
   if (kind === 'executor' || kind === 'task' || kind === 'process') return objectName(words, id)
-  return frameworkName(id)
+  return frameworkName(id) // A framework or an agent, whose id stays as it is.
 }
 
 /** Name of an object that a component keeps, such as `offer:O1`, `task:ID`, `framework:F`. */
@@ -34,7 +37,7 @@ function objectName(words: Words, id: string): string {
   if (kind === 'process') return words.t('name.process', { name: shortTask(rest) })
   if (kind === 'executor') return words.t('name.executorOf', { name: shortExecutor(rest) })
   const kindName = words.maybe(`name.${kind}`, {}, kind)
-  if (kind === 'deployment') return `${kindName} ${rest.slice(0, 4)}`
+  if (kind === 'deployment') return `${kindName} ${rest.slice(0, 4)}` // The start of its UUID.
   return `${kindName} ${kind === 'connection' ? frameworkName(rest) : shortTask(rest)}`
 }
 
@@ -62,9 +65,10 @@ export function shortTask(id: string): string {
 
 /** Drops the `@AGENT` at the end of an executor's id, and shortens the rest like a task's. */
 function shortExecutor(id: string): string {
-  const at = id.lastIndexOf('@')
+  const atSignIndex = id.lastIndexOf('@')
+  const withoutAgent = atSignIndex < 0 ? id : id.slice(0, atSignIndex)
   // A pod's executor is `instance-POD.UUID`, which we reorder to `POD.instance-UUID`.
-  return shortTask((at < 0 ? id : id.slice(0, at)).replace(/^instance-(.+)\.([0-9a-f-]{36})$/, '$1.instance-$2'))
+  return shortTask(withoutAgent.replace(/^instance-(.+)\.([0-9a-f-]{36})$/, '$1.instance-$2'))
 }
 
 /** An offer's id `…-O13` becomes `O-13`. Mesos' agent ids, `…-S2`, are shortened alike. */

@@ -7,6 +7,8 @@
  * - `running`: the serving instances that have the newest version and are not about to be killed
  * - `unconfirmed`: the serving instances that are in fact cut off or dead, which the master does not know yet
  * - `old`: live instances of older versions, whether they serve or not
+ *
+ * A `SeenRun` is the simulated run as far as the user has played it, with the translated texts (`words`, `names`).
  */
 import type { Wait, Workload } from '../history/types.ts'
 import type { Segment } from './servingBars.ts'
@@ -18,7 +20,7 @@ import type { Bar, BarVariant, SeenRun } from './types.ts'
 export function barTextOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar['text'] {
   return (durationMs) => {
     const causes = causeTexts(run, segment.wait, workload)
-    const isJob = workload?.kind === 'job' || workload?.kind === 'tasks' // `tasks`: of an external scheduler.
+    const isJob = workload?.kind === 'job' || workload?.kind === 'tasks' // `tasks` is an external scheduler's job.
     const labels = isJob ? jobLabels(run, segment, causes) : appLabels(run, segment, variant, causes, durationMs)
     return { labels, detail: labels[0] ?? '' }
   }
@@ -28,15 +30,16 @@ export function barTextOf(run: SeenRun, segment: Segment, variant: BarVariant, w
 function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Workload | null): readonly string[] {
   const cause = wait && workload ? names.cause(wait, workload) : null
   if (cause === null) return []
-  const isOnePerHost = /^hostname\W+UNIQUE$/.test(String(wait?.facts['needed'])) // This constraint has a short text.
+  // For an unmet constraint, the fact `needed` is its text. Only hostname:UNIQUE has a second, shorter label.
+  const isOnePerHost = /^hostname\W+UNIQUE$/.test(String(wait?.facts['needed']))
   return isOnePerHost ? [cause, words.t('count.unique')] : [cause]
 }
 
 /** The alternative labels of a job's bar, longest first. */
 function jobLabels({ words: { t, colon } }: SeenRun, { serving, wanted }: Segment, causes: readonly string[]) {
-  const onlyRunning = t('count.running', { serving })
-  const counts = serving < wanted ? t('count.job', { serving, waiting: wanted - serving }) : onlyRunning
-  return [...causes.map((cause) => counts + colon + cause), counts, onlyRunning, String(serving)]
+  const servingText = t('count.running', { serving }) // For a job, the text calls serving tasks “running”.
+  const counts = serving < wanted ? t('count.job', { serving, waiting: wanted - serving }) : servingText
+  return [...causes.map((cause) => counts + colon + cause), counts, servingText, String(serving)]
 }
 
 /** The alternative labels of an app's bar, longest first. */
@@ -46,7 +49,7 @@ function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: 
   const counts = t('count.short', { serving, wanted }) // “2 of 4”
   if (unconfirmed > 0) {
     const params = { counted: counts, count: unconfirmed, who: whoCountsAsRunning(run, segment.toMs) }
-    return [t('count.doubted', params), t('count.doubtedShort', params)] // “… counts 4 of 4; 1 out of contact”
+    return [t('count.doubted', params), t('count.doubtedShort', params)] // “the master counts 4 of 4; 1 out of contact”
   }
   // These instances still serve, but an upgrade or a kill is about to stop them.
   const outgoing = serving - running
@@ -57,7 +60,7 @@ function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: 
   }
   if (outgoing > 0 || serving > wanted) return [t('count.surplus', { serving, wanted })] // “5 serving, 4 wanted”
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
-  // A past bar labelled “0 of 4” would seem to contradict the list of apps, which says “4 of 4” by now.
+  // The bar stays visible after the app has started, when “0 of 4” could be mistaken for the current count.
   if (serving === 0 && variant === 'starting') return [t('count.starting')] // “not serving yet”
   return shortageLabels(run, counts, causes, durationMs)
 }
@@ -65,9 +68,10 @@ function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: 
 /** “2 of 4 for 30 s: CAUSE”. The duration is dropped before the cause, because the bar's length shows it too. */
 function shortageLabels({ words }: SeenRun, counts: string, causes: readonly string[], durationMs: number) {
   const { t, colon } = words
-  const countsAndTime = durationMs < 1000 ? counts : t('lasting', { what: counts, time: lengthText(words, durationMs) })
+  const countsWithDuration =
+    durationMs < 1000 ? counts : t('lasting', { what: counts, time: lengthText(words, durationMs) })
   const shortestCause = causes.at(-1)
-  if (shortestCause === undefined) return [countsAndTime, counts]
-  const fullLabels = causes.map((cause) => countsAndTime + colon + cause)
-  return [...fullLabels, counts + colon + shortestCause, countsAndTime, counts]
+  if (shortestCause === undefined) return [countsWithDuration, counts]
+  const fullLabels = causes.map((cause) => countsWithDuration + colon + cause)
+  return [...fullLabels, counts + colon + shortestCause, countsWithDuration, counts]
 }

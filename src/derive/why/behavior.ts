@@ -25,7 +25,7 @@ interface PodDocument {
   }[]
 }
 
-/** An app's process on any agent. Inherited: the launch `steps` that fail, its `exit`, and its peak `memoryMb`. */
+/** How an app's process behaves on every agent. Also has the launch `steps` that fail, `exit` and peak `memoryMb`. */
 export interface Behavior extends LaunchFailures {
   /** Ms from the start until the process is healthy and ready; null for never. */
   readonly startupMs: number | null
@@ -33,27 +33,27 @@ export interface Behavior extends LaunchFailures {
   readonly failsWithinMs: number
 }
 
-/** A pod fails with the first container that fails, and finishes with the last. */
+/** Combines an instance's processes: a pod fails with the first container that fails, and finishes with the last. */
 export function instanceBehavior(moment: TraceMoment, appState: AppPoint): Behavior {
   const processes = behaviorPerProcess(moment, appState)
   const exits = processes.flatMap(({ exit }) => exit ?? []).sort((a, b) => a.afterMs - b.afterMs)
-  const memory = processes.flatMap(({ memoryMb }) => memoryMb ?? [])
-  const startups = processes.flatMap(({ startupMs }) => startupMs ?? [])
+  const peakMemories = processes.flatMap(({ memoryMb }) => memoryMb ?? [])
+  const startupTimes = processes.flatMap(({ startupMs }) => startupMs ?? [])
   const firstFailure = exits.find(({ exitCode }) => exitCode !== 0)
   const lastFinish = exits.length === processes.length ? exits.at(-1) : undefined
   return {
     steps: [...new Set(processes.flatMap(({ steps }) => steps))],
     exit: firstFailure ?? lastFinish ?? null,
-    memoryMb: memory.length > 0 ? Math.max(...memory) : null,
-    startupMs: startups.length === processes.length ? Math.max(...startups) : null,
+    memoryMb: peakMemories.length > 0 ? Math.max(...peakMemories) : null,
+    startupMs: startupTimes.length === processes.length ? Math.max(...startupTimes) : null,
     failsWithinMs: Math.max(...processes.map(({ failsWithinMs }) => failsWithinMs)),
   }
 }
 
 /** One for each process: that of an app, or those of a pod's containers. */
-export function behaviorPerProcess(moment: TraceMoment, { id, app }: AppPoint): readonly Behavior[] {
-  const pod = embeddedPod(app) as PodDocument | null
-  if (!pod) return [behaviorOf(moment, id, app ?? {})]
+export function behaviorPerProcess(moment: TraceMoment, { id, app: definition }: AppPoint): readonly Behavior[] {
+  const pod = embeddedPod(definition) as PodDocument | null
+  if (!pod) return [behaviorOf(moment, id, definition ?? {})]
   return pod.containers.map(({ environment, exec, image }) => {
     const { shell = null, argv = [] } = exec?.command ?? {}
     // Without an image, Mesos runs `argv` only with `overrideEntrypoint`. Otherwise the task fails, like `exit 1`.
@@ -62,13 +62,13 @@ export function behaviorPerProcess(moment: TraceMoment, { id, app }: AppPoint): 
   })
 }
 
-/** Reads the command, the variables that script a simulated process, and the scenario's `failLaunches` actions. */
+/** Reads the command, the environment variables that script a simulated process, and `failLaunches` actions. */
 function behaviorOf({ scenario, at }: TraceMoment, id: string, { cmd, args = [], env = {} }: AppDocument): Behavior {
-  const plainVariables = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
-  const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(plainVariables) }
+  const textVariables = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
+  const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(textVariables) }
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
-  // Only faults injected for an app count here, so no agent is named.
-  const injected = failuresOfLaunch(faults, '', environment)
+  // A fault finds its app by MARATHON_APP_ID. Faults of one agent do not count here, so we name no agent.
+  const injected = failuresOfLaunch(faults, /* agent */ '', environment)
 
   // The process ends with its command (`sleep 5; exit 1`), unless an injected exit comes first.
   const { runMs, exitCode } = parseCommand((cmd ?? args.join(' ')) || 'sleep infinity')
@@ -78,6 +78,6 @@ function behaviorOf({ scenario, at }: TraceMoment, id: string, { cmd, args = [],
   const { healthyAfterMs, readyAfterMs } = behaviourInEnvironment(environment)
   const startupMs = healthyAfterMs === null || readyAfterMs === null ? null : Math.max(healthyAfterMs, readyAfterMs)
   const outOfMemoryMs = injected.memoryMb === null ? 0 : MEMORY_GROWTH_MS
-  const errorExitMs = exit && exit.exitCode !== 0 ? exit.afterMs + 1 : 0 // Above 0 even for an immediate exit.
+  const errorExitMs = exit && exit.exitCode !== 0 ? exit.afterMs + 1 : 0 // + 1, because 0 means no failure.
   return { ...injected, exit, startupMs, failsWithinMs: Math.max(outOfMemoryMs, errorExitMs) }
 }

@@ -18,22 +18,22 @@ import { type Inflate, LINK_VERSION, type LinkProblem, type DecodedLink } from '
 /** Returns the document of the built-in scenario with this id, if there is one. */
 export type BuiltIn = (id: string) => ScenarioDocument | null | undefined
 
-function failed(code: LinkProblem['code'], about: string, message: string): DecodedLink {
+function unreadableLink(code: LinkProblem['code'], about: string, message: string): DecodedLink {
   return { view: {}, problems: [linkProblem(code, about, message)] }
 }
 
 /** Decodes a fragment, with or without its `#`, or a whole address. */
 export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltIn): Promise<DecodedLink> {
-  if (/^\s*#?\s*$/.test(link)) return failed('empty', '', 'this link names no scenario')
-  const found = parseFragment(link)
-  if (!found) return failed('shape', '', 'this is not a link of ours: expected #/s/NAME or #/d/DATA')
-  const version = found.params['v'] ?? '1'
+  if (/^\s*#?\s*$/.test(link)) return unreadableLink('empty', '', 'this link names no scenario')
+  const rawLink = parseFragment(link)
+  if (!rawLink) return unreadableLink('shape', '', 'this is not a link of ours: expected #/s/NAME or #/d/DATA')
+  const version = rawLink.params['v'] ?? '1'
   if (!/^[1-9]\d{0,5}$/.test(version) || Number(version) > LINK_VERSION) {
     const about = version.slice(0, 20)
     const message = `this link is of version "${about}"; this page reads links up to version ${LINK_VERSION}`
-    return failed('version', about, message)
+    return unreadableLink('version', about, message)
   }
-  return decodeParts(found, inflate, builtIn)
+  return decodeParts(rawLink, inflate, builtIn)
 }
 
 /** The value of one part of a link. Undefined if the part is absent or has an error, which is added to `problems`. */
@@ -48,24 +48,24 @@ async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): P
   const view = readView(params, problems)
   const position = readPosition(params, problems)
   const briefing = readBriefing(params) // The author's title, note and question.
-  const settings = { ...(briefing && { briefing }), ...(position && { position }), view }
+  const plainParts = { ...(briefing && { briefing }), ...(position && { position }), view }
   const scenario = await scenarioOrReport(link, inflate, builtIn, problems)
-  if (!scenario) return { ...settings, problems }
-  const packedVariant = params['c'] // A variant of the scenario, to compare it with.
-  const variant = packedVariant ? await readCompared(scenario.document, packedVariant, inflate) : null
-  const compared = valueOrReport(variant, problems)
+  if (!scenario) return { ...plainParts, problems }
+  const packedCompared = params['c'] // A variant of the scenario, to compare it with.
+  const comparedResult = packedCompared ? await readCompared(scenario.document, packedCompared, inflate) : null
+  const compared = valueOrReport(comparedResult, problems)
   const lesson = valueOrReport(await readLesson(scenario.document, params, inflate), problems)
-  return { scenario, ...(lesson && { lesson }), ...(compared && { compared }), ...settings, problems }
+  return { scenario, ...(lesson && { lesson }), ...(compared && { compared }), ...plainParts, problems }
 }
 
 /** Validates a document, or passes on an earlier error. `base` names the built-in scenario that it comes from. */
 function parseDocument(document: Result<unknown, LinkProblem>, base: string | null) {
   if (!document.ok) return document
-  const read = readScenario(document.value)
-  if (read.ok) return ok({ ...read.value, base })
-  const mistakes = read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`
+  const parsed = readScenario(document.value)
+  if (parsed.ok) return ok({ ...parsed.value, base })
+  const mistakes = parsed.error.length === 1 ? 'a mistake' : `${parsed.error.length} mistakes`
   const message = `the scenario in this link has ${mistakes}`
-  return err({ ...linkProblem('scenario', String(read.error.length), message), issues: read.error })
+  return err({ ...linkProblem('scenario', String(parsed.error.length), message), issues: parsed.error })
 }
 
 async function scenarioOrReport(link: RawLink, inflate: Inflate, builtIn: BuiltIn, problems: LinkProblem[]) {

@@ -1,10 +1,9 @@
-/** Converts the cursor position and the view settings to the query parameters of a link, and back. */
+/** Converts the playback position and the view settings to the query parameters of a link, and back. */
 import type { Params } from './fragment.ts'
 import { type LinkPosition, type LinkProblem, type LinkView, UNTIMED } from './types.ts'
 import { linkProblem } from './pack.ts'
 
-/** Maximum length of a key's value. */
-const MAX_VALUE = 2000
+const MAX_VALUE_LENGTH = 2000
 const BAD_POSITION = 'the moment that this link names cannot be read; the run opens at its start'
 
 /** Converts values to strings and drops the undefined ones. */
@@ -14,10 +13,18 @@ export function paramsOf(values: Readonly<Record<string, string | number | undef
   )
 }
 
-/** Parameters: `at` is the trace record's index, `t` its time in ms, `n` its name, `r` its type, `k` a checksum. */
-export function positionParams({ ordinal, at: timeMs, name, type, checksum }: LinkPosition): Params {
-  const t = timeMs === UNTIMED ? undefined : timeMs
-  return paramsOf({ at: ordinal, t, n: name || undefined, r: type, k: checksum ?? undefined })
+/**
+ * A position is one record of the simulated run, and the parameter `at` is its index (ordinal). Whoever opens the link
+ * simulates the run again, and a newer release may number the records differently. So the link also has:
+ * - `k`: a checksum of all records up to this one, which shows whether the run has changed;
+ * - `t`, `n` and `r`: the record's time in ms, name and type, by which it can be found again.
+ *
+ * A link written by hand may have only the index. Its time is then `UNTIMED`.
+ */
+export function positionParams(position: LinkPosition): Params {
+  const { ordinal, name, type, checksum } = position
+  const timeMs = position.at === UNTIMED ? undefined : position.at // Unlike the URL's `at`, this field is a time.
+  return paramsOf({ at: ordinal, t: timeMs, n: name || undefined, r: type, k: checksum ?? undefined })
 }
 
 function parseWholeNumber(text: string | undefined): number | null {
@@ -30,7 +37,7 @@ export function readPosition(params: Params, problems: LinkProblem[]): LinkPosit
   if (ordinalText === undefined && timeText === undefined) return null
   const ordinal = parseWholeNumber(ordinalText)
   const timeMs = timeText === undefined ? UNTIMED : parseWholeNumber(timeText)
-  if (ordinal === null || timeMs === null || name.length > MAX_VALUE) {
+  if (ordinal === null || timeMs === null || name.length > MAX_VALUE_LENGTH) {
     problems.push(linkProblem('position', ordinalText ?? '', BAD_POSITION))
     return null
   }
@@ -43,26 +50,31 @@ export function readPosition(params: Params, problems: LinkProblem[]): LinkPosit
   }
 }
 
+/**
+ * `view` is the kind of diagram, `depth` its level of detail (1 to 3), and `hidden` lists its hidden lanes. `follow` is
+ * `all` if it shows the messages of all app instances instead of one. `markers` are the user's encoded bookmarks.
+ */
 export function viewParams(settings: LinkView): Params {
   const { depth, lang, view, timeScale, selection, hidden = [], follow, markers } = settings
   const hide = hidden.length === 0 ? undefined : hidden.join(',')
   return paramsOf({ depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers || undefined })
 }
 
-/** The inverse of `viewParams`; appends invalid values to `problems`. `depth` is the level of detail, 1 to 3. */
+/** The inverse of `viewParams`; appends invalid values to `problems`. */
 export function readView(params: Params, problems: LinkProblem[]): LinkView {
   const { depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers } = params
   const isValidDepth = depth === '1' || depth === '2' || depth === '3'
   if (depth !== undefined && !isValidDepth)
     problems.push(linkProblem('view', 'depth', `there is no depth "${depth.slice(0, 20)}"`))
-  const texts: Record<string, string> = {}
+  const textSettings: Record<string, string> = {}
   for (const [name, value = ''] of Object.entries({ lang, view, timeScale, selection, follow, markers })) {
-    if (value.length > MAX_VALUE) problems.push(linkProblem('view', name, `the ${name} in this link is too long`))
-    else if (value !== '') texts[name] = value
+    if (value.length > MAX_VALUE_LENGTH)
+      problems.push(linkProblem('view', name, `the ${name} in this link is too long`))
+    else if (value !== '') textSettings[name] = value
   }
   return {
     ...(isValidDepth ? { depth: Number(depth) as 1 | 2 | 3 } : {}),
-    ...texts,
-    ...(hide ? { hidden: hide.slice(0, MAX_VALUE).split(',') } : {}),
+    ...textSettings,
+    ...(hide ? { hidden: hide.slice(0, MAX_VALUE_LENGTH).split(',') } : {}),
   }
 }

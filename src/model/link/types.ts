@@ -1,6 +1,9 @@
 /**
  * Contents of a shared link: a scenario, a position in its run, and the view. `LinkParts` is written to the URL,
  * and `DecodedLink` is read from it. The link does not contain the run's records: its reader simulates them again.
+ *
+ * A document is a scenario as its JSON is written, and a `Scenario` is the parsed form. Documents in a link are
+ * "packed": deflated and encoded as base64url.
  */
 import type { Lesson } from '../lesson/document.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
@@ -39,7 +42,7 @@ export interface LinkView {
   readonly selection?: string
   /** Hidden lanes of the sequence diagram. */
   readonly hidden?: readonly string[]
-  /** Markers of the user: `ORDINAL@MS:name`, joined by `~`. */
+  /** The user's bookmarks: `ORDINAL@MS:name`, joined by `~`. */
   readonly markers?: string
 }
 
@@ -50,16 +53,16 @@ export interface LinkCompared {
   readonly names: readonly [own: string | null, other: string | null]
 }
 
-/** The author's texts for whoever opens the link; all may be empty. We read them from links, but never write them. */
+/** The author's texts for whoever opens the link; all may be empty. Only links of earlier releases have them. */
 export interface LinkBriefing {
   readonly title: string
   readonly note: string
   readonly question: string
-  /** Record up to which the run plays from the link's moment; null if it does not play. */
+  /** Record up to which the run plays from the link's position; null if it does not play. */
   readonly until: LinkPosition | null
 }
 
-/** The lesson that plays on the link's run. */
+/** The lesson that plays on the link's run. `L` is `Lesson` when writing, and unvalidated JSON when reading. */
 export interface LinkLesson<L extends object> {
   /** A lesson, or the id of a built-in one. */
   readonly source: L | string

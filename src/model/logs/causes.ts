@@ -20,7 +20,10 @@ export type Step = (typeof STEP)[keyof typeof STEP]
 interface CauseFacts {
   /** The step at which the cause stops a launch; null if it comes after the launch. */
   readonly step: Step | null
-  /** The log or page that the user should read next. */
+  /**
+   * What the user should read next, mostly a program's log. `masters`: the other masters' logs. `flags`: --ip and the
+   * like. `queue`: Marathon's /v2/queue. `check`: Marathon's answer to the app's definition.
+   */
   readonly nextLog: (typeof TABLE)[LogCause]['nextLog']
   /** Set if Marathon declines an offer for this reason. */
   readonly isDecline?: true
@@ -91,13 +94,13 @@ interface SuspectedCause {
 const positionOf = (cause: LogCause): number => LOG_CAUSES.indexOf(cause)
 
 /** The causes above the generic `task-failed` in the table each name a specific failure. */
-const isCertainFailure = ({ cause, isGuess }: SuspectedCause): boolean =>
+const isProvenSpecificFailure = ({ cause, isGuess }: SuspectedCause): boolean =>
   !isGuess && positionOf(cause) < positionOf('task-failed')
 
-/** Sorts the main cause first: certain failures before all else, then by the table, then a guess last. */
+/** Sorts the main cause first: proven, specific failures lead, then the table decides, and a guess loses a tie. */
 export function byPriority(a: SuspectedCause, b: SuspectedCause): number {
   return (
-    Number(isCertainFailure(b)) - Number(isCertainFailure(a)) ||
+    Number(isProvenSpecificFailure(b)) - Number(isProvenSpecificFailure(a)) ||
     positionOf(a.cause) - positionOf(b.cause) ||
     Number(a.isGuess) - Number(b.isGuess)
   )

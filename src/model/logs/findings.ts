@@ -2,7 +2,8 @@
  * Part of the diagnosis of real Mesos and Marathon logs: removes a problem when a later line shows that it is over.
  *
  * The line "Agent S1 disconnected" gives a *finding* with the cause `agent-lost` and the *subject* `S1`. The later line
- * "Re-registered agent S1" is a *recovery*, which resolves that finding. A finding that `isFinal` outlasts recoveries.
+ * "Re-registered agent S1" is a *recovery*, which resolves that finding. A finding that `isFinal` outlasts recoveries,
+ * as when a failed health check has already led to a kill.
  *
  * A finding about a known task is stored in `task.finding`. All others are stored in `unattributed`.
  */
@@ -18,7 +19,7 @@ const TASK_FAILURES = LOG_CAUSES.filter((cause) => CAUSES[cause].failsTask)
 interface RecoveryLine {
   /** Index of the log file. */
   readonly file: number
-  /** Says who has recovered, and is searched for each finding's subject. Null if the recovery holds for everyone. */
+  /** The text that must mention a finding's subject to resolve it. Null if the recovery holds for all subjects. */
   readonly text: string | null
 }
 
@@ -36,7 +37,8 @@ function appIdsIn(text: string): readonly string[] {
  * UUID alone, so that a line about an instance also mentions its task.
  */
 function mentions(text: string, subject: string): boolean {
-  if (subject.startsWith('/')) return appIdsIn(text).includes(subject)
+  const isAppId = subject.startsWith('/')
+  if (isAppId) return appIdsIn(text).includes(subject)
   const id = uuidOfMarathonId(subject) ?? subject
   for (let at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1)) {
     const isPartOfLongerId = /\w/.test(text.charAt(at + id.length))
@@ -113,7 +115,7 @@ export class Findings {
     if (isTerminal(state)) this.applyRecovery('taskEnded', line, [task])
     if (state !== 'TASK_RUNNING') return
     this.resolveForApp('taskRunning', task.app)
-    // A task that runs and has never ended is back, for example from an agent that was lost.
+    // A task with a finding that runs and has never ended has come back, for example from an agent that was lost.
     if (task.finding && !task.updates.some((update) => isTerminal(update.state)))
       this.applyRecovery('taskBack', line, [task])
     if (isHealthy) this.applyRecovery('taskHealthy', line, [task])

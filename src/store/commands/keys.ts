@@ -23,17 +23,18 @@ const FULL_WIDTH_SIGNS: Readonly<Record<string, string>> = {
 
 /** Chords that match a key press, most specific first. None with Alt, which the browser and keyboard layout use. */
 export function chordsOf(press: KeyPress): readonly string[] {
-  if (press.altKey || press.key === 'Dead' || press.key === 'Process') return []
+  const isComposing = press.key === 'Dead' || press.key === 'Process' // An accent key, or an input method at work.
+  if (press.altKey || isComposing) return []
   const isPrintable = press.key.length === 1
   const shift = press.shiftKey ? 'Shift+' : ''
   if (press.ctrlKey || press.metaKey) return [`Mod+${shift}${isPrintable ? press.key.toLowerCase() : press.key}`]
   if (press.key === ' ') return [`${shift}Space`]
   if (!isPrintable) return [`${shift}${press.key}`]
-  return [`${shift}code:${press.code}`, FULL_WIDTH_SIGNS[press.key] ?? letterOf(press)]
+  return [`${shift}code:${press.code}`, FULL_WIDTH_SIGNS[press.key] ?? characterOf(press)]
 }
 
 /** The printed character; Caps Lock does not change a Latin letter, so that commands depend on Shift only. */
-function letterOf(press: KeyPress): string {
+function characterOf(press: KeyPress): string {
   const { key, shiftKey } = press
   if (!/^[a-z]$/i.test(key) || !press.getModifierState?.('CapsLock')) return key
   return shiftKey ? key.toUpperCase() : key.toLowerCase()
@@ -53,10 +54,10 @@ const KEY_CAPS: Readonly<Record<string, string>> = {
   Shift: '⇧',
 }
 
-/** Text of a chord or sequence as on the key caps; `mac`: with the symbols of macOS. */
-export function chordText(chord: string, mac: boolean): string {
+/** Text of a chord or sequence as on the key caps; `isMac`: with the symbols of macOS. */
+export function chordText(chord: string, isMac: boolean): string {
   const keyCap = (key: string): string => {
-    if (key === 'Mod') return mac ? '⌘' : 'Ctrl'
+    if (key === 'Mod') return isMac ? '⌘' : 'Ctrl'
     if (key.startsWith('code:')) return key.replace(/^code:(Key|Digit)?/, '').toLowerCase()
     return KEY_CAPS[key] ?? key
   }

@@ -1,7 +1,8 @@
 /**
  * Keyboard and palette commands for playback, and for selecting rows of the sequence diagram. The rows show records of
  * the trace, the log of the simulated run. An ordinal is a record's index, or -1 for none. The cursor is the position
- * of playback. The diagram is divided into chapters, of which one is open.
+ * of playback. The diagram is divided into chapters (episodes, such as a launch), of which one is open. Its code loads
+ * lazily, so a command may run before there are any rows.
  */
 import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
@@ -25,17 +26,18 @@ function selectRecord({ intents }: App, ordinal: number): void {
 function selectNeighbour(app: App, by: 1 | -1): void {
   const shownRows = diagramModuleIfLoaded()?.rowsOfOpenChapter(app.store.getState())
   if (!shownRows) return
-  const selectedRow = shownRows.indexOf(selectedOrdinal(app)) // -1 if no row shows the record.
+  const selectedIndex = shownRows.indexOf(selectedOrdinal(app)) // -1 if no row shows the record.
   const { start, direction } =
-    selectedRow < 0 ? { start: shownRows.newest, direction: -1 } : { start: selectedRow + by, direction: by }
+    selectedIndex < 0 ? { start: shownRows.newest, direction: -1 } : { start: selectedIndex + by, direction: by }
   for (let index = start; index >= 0 && index < shownRows.count; index += direction) {
-    const [row] = shownRows.slice(index, index + 1)
+    const [row] = shownRows.slice(index, index + 1) // `shownRows` is no array, and gives out rows only in slices.
     // Folds (collapsed repetitions) and rows without a record are skipped.
-    const record = row?.fold ? undefined : row?.records[0]
-    if (record !== undefined) return selectRecord(app, record)
+    const ordinal = row?.fold ? undefined : row?.records[0]
+    if (ordinal !== undefined) return selectRecord(app, ordinal)
   }
 }
 
+/** Selects the record that led to the selected one, or that follows from it, skipping records without a row. */
 function selectCauseOrEffect(app: App, which: 'cause' | 'effect'): void {
   const session = app.store.getState()
   const { trace } = currentBranch(session)
@@ -53,10 +55,11 @@ const hasSelectedRecord = (app: App): boolean => selectedOrdinal(app) >= 0
 /** Moves the cursor to the selected record. For a message, moves to its delivery or loss, if that is known. */
 function goToSelection(app: App): void {
   const { trace } = currentBranch(app.store.getState())
-  const record = trace.sentRecordOf(selectedOrdinal(app)) // A record that is not about a message stays the same.
-  const isMessage = trace.type[record] === RECORD.sent
-  const deliveryOrLoss = isMessage ? (trace.outcomeOrdinal[record] as number) : -1
-  app.playback.jumpToRecord(deliveryOrLoss >= 0 ? deliveryOrLoss : record)
+  // Any record about a message leads to the record of its sending. Other ordinals are returned unchanged.
+  const ordinal = trace.sentRecordOf(selectedOrdinal(app))
+  const isMessage = trace.type[ordinal] === RECORD.sent
+  const deliveryOrLoss = isMessage ? (trace.outcomeOrdinal[ordinal] as number) : -1
+  app.playback.jumpToRecord(deliveryOrLoss >= 0 ? deliveryOrLoss : ordinal)
 }
 
 /** The ids cannot change, because users' key bindings are stored under them. */

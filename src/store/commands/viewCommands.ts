@@ -1,6 +1,7 @@
 /**
  * Commands that change how a run is shown, or open the page's dialogs. The user runs a command by one of its `keys` or
  * from the command palette, while its `when` is true. `intents` has the operations that change the page's `store`.
+ * The commands' ids cannot change, because users' key bindings are stored under them.
  */
 import { LANGS } from '#content/locales/languages.ts'
 import { type Dialect, DIALECTS } from '#derive/view.ts'
@@ -71,7 +72,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
   }),
 ]
 
-/** Sets and saves how messages are named: as in the DC/OS figure, the driver API or the HTTP API. */
+/** Sets and saves how messages are named: as in DC/OS' diagram of a task launch, the driver API or the HTTP API. */
 export function chooseDialect({ intents }: App, dialect: Dialect): void {
   intents.setView({ dialect })
   intents.setSettings({ dialect })
@@ -102,6 +103,7 @@ async function copyLink({ store, intents, panels, opener: { storage } }: App): P
   const pageUrl = sharedAddress(readPublicAddress(storage), globalThis.location)
   const copied = fragment !== null && (await copyText(`${pageUrl}${fragment}`))
   if (!copied) return intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
+  // The notices say if secrets were left out of the link, and if its address is a local one.
   const key = isRedacted(session, lesson) ? 'notice.copiedRedacted' : 'notice.copied'
   intents.notify({ key, params: {}, tone: 'info' })
   if (isLocalAddress(pageUrl)) intents.notify({ key: 'notice.copiedLocal', params: {}, tone: 'info' })
@@ -113,11 +115,12 @@ function openMessageSearch({ panels }: App): void {
 
 /** Closes the topmost dialog, menu or search; else clears the selection; else stops comparing two runs. */
 function closeTopmost({ panels, intents, store }: App): void {
-  const { dialog, menu, find } = panels.getState()
+  const { dialog, menu, find: messageSearch } = panels.getState()
+  const { selection: comparisonSelection, with: comparedRun } = comparisonStore.getState()
   if (dialog) closeDialog(panels)
   else if (menu) panels.setState({ menu: null })
-  else if (find.open) panels.setState({ find: { open: false, text: '' } })
-  else if (comparisonStore.getState().selection) comparisonStore.setState({ selection: null })
+  else if (messageSearch.open) panels.setState({ find: { open: false, text: '' } })
+  else if (comparisonSelection) comparisonStore.setState({ selection: null })
   else if (store.getState().selection) intents.select(null)
-  else if (comparisonStore.getState().with !== null) compareWith(null)
+  else if (comparedRun !== null) compareWith(null)
 }

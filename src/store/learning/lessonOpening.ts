@@ -20,7 +20,7 @@ import { goToPart } from './lessonPlay.ts'
 /** Stops the subscription that ends the open lesson when another workspace is opened. */
 const UNSUBSCRIBE_BY_APP = new WeakMap<App, () => void>()
 
-/** A built-in lesson or challenge; null if none has the id. */
+/** A built-in lesson, from the main list or the gallery of incidents; null if none has the id. */
 export async function loadLesson(id: string): Promise<Lesson | null> {
   const entry = LESSONS.find((lesson) => lesson.id === id)
   if (entry) return entry.load()
@@ -33,7 +33,8 @@ export async function loadLesson(id: string): Promise<Lesson | null> {
  * that name is unknown.
  *
  * Progress is stored by lesson id, and playing an edited copy of a built-in lesson must not count for the original.
- * Therefore only an exact copy keeps its id. The originals contain their scenario, so one that names it is not exact.
+ * Therefore only an exact copy keeps its id. A document that only names its scenario always loses its id, because
+ * every built-in lesson contains its scenario.
  */
 export async function resolveLesson(document: LessonDocument): Promise<Lesson | null> {
   const { id, scenario: scenarioOrId, ...withoutId } = document
@@ -52,15 +53,15 @@ function isLessonScenarioOpen(app: App, lesson: Lesson): boolean {
 }
 
 /** Shows a part, and remembers the lesson for a reload. `isSeekingPart`: playback is not yet at the part's moment. */
-function showLessonCard(app: App, lesson: Lesson, part: number, { isSeekingPart = false } = {}): void {
+function showLessonCard(app: App, lesson: Lesson, partIndex: number, { isSeekingPart = false } = {}): void {
   const { panels, store } = app
   const { workspace } = store.getState()
   learnerProgressStore(app).setState({ current: lesson.id ?? null })
   if (lesson.id !== undefined) saveLessonWorkspace(learnerProgressStore(app), lesson.id, workspace)
-  // Only the `learn` dialog is closed: the user may have opened another one while the lesson was loading.
+  // We close only the list of lessons (`learn`): the user may have opened another dialog while the lesson was loading.
   panels.setState(({ dialog, sheet }) => ({
     lesson,
-    part,
+    part: partIndex,
     isSeekingPart,
     answer: null,
     sheet: { ...sheet, size: 'closed' }, // A phone's bottom sheet would cover the card.
@@ -87,7 +88,7 @@ export interface PlayOptions {
 /** Opens a lesson's scenario and goes to a part. If the scenario is invalid, returns its errors instead. */
 export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {}): readonly ParseIssue[] {
   const { intents, store } = app
-  const part = Math.max(0, Math.min(options.part ?? 0, lesson.parts.length - 1))
+  const partIndex = Math.max(0, Math.min(options.part ?? 0, lesson.parts.length - 1))
   const { lang, view: viewBefore, settings } = store.getState()
   intents.setPlaying(false)
   if (!options.keepWorkspace) {
@@ -95,17 +96,18 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
     const issues = intents.openDocument(lesson.scenario, { name, base: null }) // Based on no built-in scenario.
     if (issues.length > 0) return issues
     // Resets the diagram: the lowest level of detail (`depth`), and nothing folded, hidden, expanded or filtered.
+    // `dialect`, the way in which messages are named, returns to the user's setting.
     intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [], follow: null })
   }
   // The reset may have switched the kind of diagram (`figure`). We restore it, then apply the part's own settings.
-  intents.setView({ figure: viewBefore.figure, ...viewOfPart(lesson, part) })
+  intents.setView({ figure: viewBefore.figure, ...viewOfPart(lesson, partIndex) })
   intents.select(null)
-  showLessonCard(app, lesson, part, { isSeekingPart: true })
-  void goToPart(app, part)
+  showLessonCard(app, lesson, partIndex, { isSeekingPart: true })
+  void goToPart(app, partIndex)
   return []
 }
 
-/** Shows the lesson from before a reload. Part 0 is only a start: the card then follows the playback position. */
+/** Shows the lesson from before a reload. The card opens at part 0, and then follows the playback position. */
 export async function restoreLessonAfterReload(app: App): Promise<void> {
   const { current: lessonId } = learnerProgressStore(app).getState()
   if (lessonId === null) return
@@ -117,8 +119,8 @@ export async function restoreLessonAfterReload(app: App): Promise<void> {
 
 /** Continues at the last part reached: in the user's stored workspace, or in a new one if the browser has lost it. */
 export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
-  const { lessons } = learnerProgressStore(app).getState()
-  const { run: workspace, reached: partsReached = 1 } = lessons[lesson.id ?? ''] ?? {}
+  const { lessons: progressByLessonId } = learnerProgressStore(app).getState()
+  const { run: workspace, reached: partsReached = 1 } = progressByLessonId[lesson.id ?? ''] ?? {}
   const wasReopened = workspace !== undefined && (await openStoredWorkspace(app.opener, workspace))
   beginLesson(app, lesson, { part: partsReached - 1, keepWorkspace: wasReopened && isLessonScenarioOpen(app, lesson) })
 }

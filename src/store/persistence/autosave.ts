@@ -1,4 +1,7 @@
-/** Saves the open workspace (a scenario with the user's changes): edits at once, the playback cursor after a delay. */
+/**
+ * Saves the open workspace (a scenario with the user's changes): edits at once, the playback cursor after a delay.
+ * `store` holds the page's state (the session), in which `workspace` is an id. `workspaceStore` writes to storage.
+ */
 import { combineCallbacks } from '#base/collections.ts'
 import type { Session, SessionStore } from '../session/session.ts'
 import type { WorkspaceStore } from './workspaceStore.ts'
@@ -12,6 +15,8 @@ const BACKOFF_FACTOR = 10
 /** The parts of a session in which the user's work can change. */
 const USER_WORK_KEYS = ['branches', 'drafts', 'branchSteps', 'isImported'] as const
 
+const hasOpenScenario = (session: Session): boolean => session.branchIds.length > 0
+
 export interface Autosave {
   /** Resolves when all previous changes are stored. */
   readonly flush: () => Promise<void>
@@ -19,14 +24,14 @@ export interface Autosave {
 }
 
 /**
- * Returns a function that asks the browser, once, not to evict the stored work. Firefox asks the user in turn, so it is
- * called only when the user has made or imported something.
+ * Returns a function that asks the browser, once, not to evict the stored work. Firefox asks the user in turn, so we
+ * ask only when the user has made or imported something, and never in a page that is embedded in another.
  */
 function createEvictionGuard(page: Window): (session: Session) => void {
-  let isAsked = false
+  let hasAsked = false
   return (session) => {
-    if (isAsked || session.embed || !isWorthKeeping(session)) return
-    isAsked = true
+    if (hasAsked || session.embed || !isWorthKeeping(session)) return
+    hasAsked = true
     // Pages without HTTPS lack the API. Without the grant the work is stored all the same.
     void page.navigator?.storage?.persist?.().catch(() => false)
   }
@@ -67,12 +72,12 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   const onWorkspaceSwitch = (session: Session, before: Session): void => {
     const hasOnlyIdChanged = workspaceStore.currentIdOf(before.workspace) === session.workspace
     if (hasOnlyIdChanged) return
-    if (before.branchIds.length > 0) void save(before)
+    if (hasOpenScenario(before)) void save(before)
     workspaceStore.recordOpenedState(session) // Later changes are compared with this state.
     schedule(0)
   }
   const onChange = (session: Session, before: Session): void => {
-    if (session.branchIds.length === 0) return // No scenario is open yet.
+    if (!hasOpenScenario(session)) return
     if (session.workspace !== before.workspace) return onWorkspaceSwitch(session, before)
     const mayBeEdited = USER_WORK_KEYS.some((key) => session[key] !== before[key])
     if (mayBeEdited && !isSameWork(userWork(session), userWork(before))) {
@@ -81,11 +86,12 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_SAVE_MS : CURSOR_SAVE_MS)
   }
   workspaceStore.recordOpenedState(store.getState())
-  if (store.getState().branchIds.length > 0) schedule(0)
+  if (hasOpenScenario(store.getState())) schedule(0)
   if (store.getState().isImported) preventEviction(store.getState())
   const unsubscribe = store.subscribe(onChange)
   workspaceStore.flushBeforeRead = flush // So that a read never misses a write that we have delayed.
   const onLeave = (): void => {
+    // The asynchronous write may not finish, so unsaved work is first copied to `localStorage`.
     workspaceStore.backUpOnUnload(store.getState())
     void flush()
   }

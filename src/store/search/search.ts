@@ -3,7 +3,7 @@
  * terms of the search text. `web lane:master is:unanswered` has one of each sort:
  * - a word, which may occur anywhere in the message;
  * - a filter, which tests one property of the message;
- * - a preset, which depends on other records too: here, on whether the offer was answered.
+ * - a preset, which depends on other records too: here, on whether an offer is unanswered at the playback cursor.
  *
  * We first search the messages that the diagram shows at its depth (level of detail). If none matches, we search all.
  * The caller calls `scan` repeatedly, so that a long trace does not block the page, and again when the trace grows.
@@ -25,6 +25,7 @@ type RecordTest = (ordinal: number) => boolean
 type Labeller = (type: MessageType) => string
 
 export class Search {
+  /** Whether the search text has no terms. */
   readonly isEmpty: boolean
   /** Ordinals (indexes in the trace) of the matching records: in order, and as a set for fast lookup. */
   private matches: number[] = []
@@ -113,21 +114,22 @@ function wordTest(run: RunIndex, words: readonly string[], label: Labeller): Rec
 function messageNameReader(run: RunIndex, label: Labeller): (ordinal: number) => readonly string[] {
   const { trace } = run
 
-  // The trace's columns hold ids of strings. For a component, we add the name that it has in the real source code.
+  // `trace.name`, `trace.from` and `trace.to` hold indexes into a table of strings. A sender or receiver can also be
+  // found by the name that it has in the source code of the real program.
   const textCache: string[] = []
-  const textOf = (id: number): string =>
-    (textCache[id] ??= `${trace.text(id)} ${sourceNameOf(trace.text(id))}`.toLowerCase())
+  const searchableTextOf = (stringIndex: number): string =>
+    (textCache[stringIndex] ??= `${trace.text(stringIndex)} ${sourceNameOf(trace.text(stringIndex))}`.toLowerCase())
 
-  // A message's `entry` in the catalogue has its names in the v0 driver and in the v1 HTTP API.
+  // A message's `entry` in the catalogue of message types has its names in the v0 driver and in the v1 HTTP API.
   const labelCache = new Map<MessageType, string>()
   const labelsOf = (type: MessageType): string =>
     getOrAdd(labelCache, type, () => [label(type), type.entry?.driver, type.entry?.http].join(' ').toLowerCase())
 
   return (ordinal) => [
     labelsOf(run.messageTypeOf(ordinal)),
-    textOf(trace.name[ordinal] as number),
-    textOf(trace.from[ordinal] as number),
-    textOf(trace.to[ordinal] as number),
+    searchableTextOf(trace.name[ordinal] as number),
+    searchableTextOf(trace.from[ordinal] as number),
+    searchableTextOf(trace.to[ordinal] as number),
     bcsMethodNameOf(trace, ordinal)?.toLowerCase() ?? '', // The method that it calls in the BCS framework, if any.
   ]
 }

@@ -4,6 +4,8 @@
  *
  * Editing the scenario renumbers the records, but leaves the markers as they are. A marker set on record 37 at 12 s is
  * stale if record 37 now has another time. It is then shown on the last record up to 12 s.
+ *
+ * Each branch (a variant of the scenario) has its own markers. A cursor is a playback position.
  */
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Branch, type Cursor, type Marker, type Session } from './session.ts'
@@ -61,13 +63,13 @@ export function adjacentMarker(session: Session, direction: 1 | -1): Marker | nu
   return (direction === 1 ? markers.find(isBeyond) : markers.findLast(isBeyond)) ?? null
 }
 
-/** Merges two lists with one marker for each record; names of the second list win. */
+/** Merges two lists. An added marker replaces one with the same ordinal. */
 export function mergeMarkers(markers: readonly Marker[], added: readonly Marker[]): readonly Marker[] {
   const others = markers.filter(({ ordinal }) => added.every((marker) => marker.ordinal !== ordinal))
   return sortedByTime([...others, ...added]).slice(0, MAX_MARKERS)
 }
 
-/** Longest text of markers in a link. Source: `model/link/keys.ts`. */
+/** A longer text would be rejected when the link is read (`model/link/keys.ts`). */
 const MAX_TEXT_LENGTH = 2000
 
 /** Markers for a link: `37@12104:name`, joined by `~` (replaced in names). Those that do not fit are left out. */

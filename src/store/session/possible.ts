@@ -1,7 +1,7 @@
 /**
- * Decides which entries of the fault menus are disabled at the cursor, and why: a crashed agent cannot crash again. The
- * simulator checks each action itself; this only spares the user actions without effect. The trace is the run's list of
- * records, and an ordinal is an index in it.
+ * Decides which entries of the fault menus are disabled at the cursor (the playback position), and why: a crashed agent
+ * cannot crash again. The simulator checks each action itself; this only spares the user actions without effect. The
+ * trace is the run's list of records, and an ordinal is an index in it.
  */
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
@@ -15,7 +15,7 @@ import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { addedAgents } from './scenarioFacts.ts'
 
-/** An action without its time. */
+/** An action, such as `{ do: 'crashAgent', agent: 'agent-1' }`, without its time. */
 export type ActionDraft = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
 export type ClusterStatus = ReturnType<typeof clusterStatusAt>
@@ -44,15 +44,15 @@ function flagsAt({ kind, steps }: Component, ordinal: number) {
 
 /** State of the cluster at the end of the cursor's millisecond, where a new action would be inserted. */
 export function clusterStatusAt(moment: TraceMoment) {
-  const { trace, scenario, at } = moment
-  const ordinal = Math.max(moment.ordinal, trace.ordinalAt(at)) // Several records may share that millisecond.
+  const { trace, scenario, at: timeMs } = moment
+  const ordinal = Math.max(moment.ordinal, trace.ordinalAt(timeMs)) // Several records may share that millisecond.
   const { components, links } = historyOf(moment)
   const flagged = components.map((component) => ({ id: component.id, flags: flagsAt(component, ordinal) }))
   const idsThatAre = (name: keyof ReturnType<typeof flagsAt>) =>
     new Set(flagged.filter(({ flags }) => flags[name]).map(({ id }) => id))
   return {
     scenario,
-    agents: [...scenario.agents.map(({ id }) => id), ...addedAgents(scenario, at)],
+    agents: [...scenario.agents.map(({ id }) => id), ...addedAgents(scenario, timeMs)],
     down: idsThatAre('down'),
     draining: idsThatAre('draining'),
     deactivated: idsThatAre('deactivated'),
@@ -97,10 +97,12 @@ export function noEffectReason(draft: ActionDraft, status: ClusterStatus): NoEff
     case 'crashScheduler':
       return down.has(draft.framework) ? 'isDown' : null
     case 'restartScheduler':
+      // In a takeover, a second scheduler replaces one that may still be running.
       return down.has(draft.framework) || draft.takeover === true ? null : 'isUp'
     case 'healLink':
       return [draft.between, draft.between.toReversed()].some(isCut) ? null : 'isWhole'
     default: {
+      // Only an action that cuts links has directions to block.
       const directions = blockedDirections(draft)
       return directions.length > 0 && directions.every(isCut) ? 'isCut' : agentNoEffectReason(draft, status)
     }
@@ -112,13 +114,13 @@ const MAX_EXECUTORS = 24
 /** The executors that the menus offer to crash: the newest ones that are alive at a record, as `ID@AGENT`. */
 export function executorsAt(trace: TraceStore, ordinal: number): readonly string[] {
   const alive = new Set<string>()
-  const end = Math.min(ordinal, trace.count - 1)
-  for (let i = 0; i <= end; i += 1) {
+  const lastOrdinal = Math.min(ordinal, trace.count - 1)
+  for (let i = 0; i <= lastOrdinal; i += 1) {
     if (trace.type[i] !== RECORD.state) continue
-    const machineId = trace.machineAt(i)
-    if (!machineId.startsWith('executor:')) continue
-    const id = machineId.slice('executor:'.length)
-    if (agentOf(machineId) === null) continue // The id lacks `@AGENT`.
+    const stateMachineId = trace.machineAt(i)
+    if (!stateMachineId.startsWith('executor:')) continue
+    const id = stateMachineId.slice('executor:'.length)
+    if (agentOf(stateMachineId) === null) continue // The id lacks `@AGENT`.
     // An empty new state means that the executor has exited.
     if (trace.newStateAt(i) === '') alive.delete(id)
     else alive.add(id)

@@ -5,6 +5,7 @@
  * - A run's trace is a list of records, one per simulated event. An `ordinal` is an index into that list.
  * - The cursor is the ordinal up to which the user has played the run.
  * - The diagram draws records as rows, and groups them into chapters, such as "launch /web". One chapter is open.
+ *   `Sections` finds the rows of each chapter, and a `DiagramBody` holds those of one chapter, ready to be drawn.
  * - `view.figure` is the kind of diagram: the Overview is a summary, and the sequence diagram shows the messages.
  * - `view.depth` is the sequence diagram's level of detail, from 1 (least) to 3.
  */
@@ -43,8 +44,8 @@ export function makeHasRowPredicate(session: Session): (ordinal: number) => bool
   const view = session.view.figure === 'overview' ? { ...session.view, depth: 1 as const } : session.view
   return (ordinal) => {
     if (trace.typeOf(ordinal) !== 'sent') return true
-    const chapters = new Sections(trace, scenario, view)
-    const rowsOfChapter = chapters.rowListAt(ordinal)
+    const sections = new Sections(trace, scenario, view)
+    const rowsOfChapter = sections.rowListAt(ordinal)
     return rowsOfChapter?.visibility.showsMessage(ordinal) ?? true // Outside any chapter, no filter applies.
   }
 }
@@ -79,8 +80,8 @@ export function followInstanceAtCursor(session: Session, intents: Intents): void
   const { view, cursor, branchIds } = session
   const isScenarioOpen = branchIds.length > 0
   // The filters that we set here name the chapter for which they hold. The user's filters name none.
-  const isOurFilter = view.follow?.kind === 'instance' && view.follow.chapter !== undefined
-  const isUsersFilter = Boolean(view.follow) && !isOurFilter
+  const isAutomaticFilter = view.follow?.kind === 'instance' && view.follow.chapter !== undefined
+  const isUsersFilter = Boolean(view.follow) && !isAutomaticFilter
   if (!isScenarioOpen || isUsersFilter) return
   const { trace, scenario } = currentBranch(session)
   const follow = instanceToFollowAt(trace, scenario, view, cursor.ordinal)

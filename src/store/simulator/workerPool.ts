@@ -1,6 +1,7 @@
 /**
- * Additional simulation workers for questions that need many runs. Each worker answers one question at a time, so the
- * request number `n` is arbitrary. A worker that crashes or hangs is replaced, and its question is retried once.
+ * A pool of web workers for analyses that need many simulated runs. A question is one request to a worker. The protocol
+ * matches replies to requests by a number `n`, which is arbitrary here, because each worker answers one question at a
+ * time. A worker that crashes or hangs is replaced, and its question is retried once.
  */
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { Question, QuestionKind, QuestionMap, Reply } from '#model/questions.ts'

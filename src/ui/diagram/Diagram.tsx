@@ -3,7 +3,7 @@
  * one shows its rows (`body`). This file chooses the content and handles clicks; `Sequence` draws.
  *
  * Trace records are given by their index, the ordinal. The main inherited props are:
- * - `ordinal`: the last record to show, and `selection`: the selected record;
+ * - `ordinal`: the last record to show (the playback cursor), and `selection`: the selected record;
  * - `view`: the user's settings, such as whether to show a summary (the Overview) or single messages;
  * - `subjects`: the records, lanes and state changes that a lesson points at;
  * - `image`: set for a static picture, which has only the open chapter and no controls.
@@ -53,19 +53,19 @@ export interface DiagramProps extends ContentRequest, Highlights {
 export function Diagram(props: DiagramProps): ReactNode {
   const { scenario, ordinal, view, image, subjects, flight, transition, onLane, onView } = props
   const words = useWords(OVERVIEW_TEXTS)
-  const { model, chapters, openId, body, lanes } = diagramContent(props, words)
+  const { model, chapters, openId: openChapterId, body, lanes } = diagramContent(props, words)
   const isOverview = view.figure === 'overview'
   const isSelectionNew = useIsSelectionNew(props.selection ?? null, ordinal)
   const colorOf = (owner: Owner | null): string => `var(--owner-${owner ? ownerColorIndex(scenario, owner) : 'none'})`
-  const markers = props.markers?.filter(
-    (marker) => marker.ordinal <= ordinal && model.defaultChapterAt(marker.ordinal) === openId,
+  const markersInOpenChapter = props.markers?.filter(
+    (marker) => marker.ordinal <= ordinal && model.defaultChapterAt(marker.ordinal) === openChapterId,
   )
   const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
   return (
     <Sequence
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
-      chapters={image ? chapters.filter(({ id }) => id === openId) : withPlaceholders(chapters, props)}
-      open={openId}
+      chapters={image ? chapters.filter(({ id }) => id === openChapterId) : withPlaceholders(chapters, props)}
+      open={openChapterId}
       lanes={lanes}
       folded={view.folded}
       isDetailed={!isOverview}
@@ -85,9 +85,9 @@ export function Diagram(props: DiagramProps): ReactNode {
           transition,
           body,
           flight,
-          markers,
-          fromMs: chapters.find(({ id }) => id === openId)?.fromMs,
-          times: isOverview ? 'gaps' : 'all',
+          markers: markersInOpenChapter,
+          fromMs: chapters.find(({ id }) => id === openChapterId)?.fromMs,
+          times: isOverview ? 'gaps' : 'all', // With `gaps`, only a row after a pause shows its time.
         }
       }
       colorOf={colorOf}
@@ -108,14 +108,17 @@ function withPlaceholders(chapters: readonly Chapter[], { placeholders = [] }: D
 type MenuPosition = Omit<ContextMenuState, 'what'>
 
 function rowHandlers({ trace, view, selection, selectedRow, onSelect, onSeek, onState, onView, onMenu }: DiagramProps) {
-  const recordOf = ({ records }: DiagramRow) => records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
-  const select = (row: DiagramRow): void => onSelect?.(recordOf(row) ?? null, row)
-  // A `Fold` is a row of collapsed repetitions; `view.open` lists the expanded ones.
+  // A row can stand for several records, such as a message's sending and its delivery. We prefer the sending.
+  const mainOrdinalOf = ({ records }: DiagramRow) =>
+    records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
+  const select = (row: DiagramRow): void => onSelect?.(mainOrdinalOf(row) ?? null, row)
+  // A `Fold` is a row of collapsed repetitions; `view.open` lists the ordinals of the expanded ones.
   const toggleRepetitions = ({ ordinal, isOpen }: Fold): void => {
     const others = view.open.filter((other) => other !== ordinal)
     onView?.({ open: isOpen ? others : [...others, ordinal] })
   }
   const handleClick = (row: DiagramRow): void => {
+    // Several rows may show the selected record. `selectedRow` then has the id of the one that is meant.
     const isSelected = selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)
     if (row.fold) toggleRepetitions(row.fold)
     else if (isSelected) onSelect?.(null, row)
@@ -123,7 +126,7 @@ function rowHandlers({ trace, view, selection, selectedRow, onSelect, onSeek, on
   }
   const openMenu = (row: DiagramRow, position: MenuPosition): void => {
     select(row)
-    onMenu?.({ what: { kind: 'message', ordinal: recordOf(row) ?? -1 }, ...position })
+    onMenu?.({ what: { kind: 'message', ordinal: mainOrdinalOf(row) ?? -1 }, ...position })
   }
   return { onRow: handleClick, onSelectRow: select, onRowMenu: onMenu && openMenu, onSeek, onState }
 }

@@ -18,10 +18,12 @@ import { LaneHeaders, type LaneHeadersProps } from './LaneHeaders.tsx'
 import { Rows, type RowsProps } from './Rows.tsx'
 import { focusRowsOnArrowKey } from './useRowEvents.ts'
 
+// Constant defaults, so that `useMemo` does not see a new object on each render.
 const NO_LANES = [] as const
 const NOT_FOLDED = {}
 
 interface SequenceProps<C> extends ChaptersProps<C> {
+  /** What a screen reader calls the diagram. */
   readonly name: string
   readonly lanes: readonly Lane[]
   /** By program: true puts all its lanes into one column, false unfolds them. */
@@ -44,29 +46,29 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
   const area = useRef<HTMLDivElement>(null)
   const size = useSize(area)
   const width = fixedWidth ?? size.width
-  // The lanes that a lesson points at keep a column of their own.
+  // `subjects` are the lanes that a lesson points at. They keep a column of their own.
   const highlighted = headers.subjects ?? NO_LANES
-  const columns = useMemo(
+  const layout = useMemo(
     () => fitColumns(lanes, { width, hasGutter: isDetailed, folded, highlighted }),
     [lanes, width, isDetailed, folded, highlighted],
   )
   const { colorOf } = props
   const title = props.chapters.find(({ id }) => id === props.open)?.label ?? t('title')
-  /** The trace record at which the column's program went down, according to its header; undefined if it is up. */
+  /** The index of the trace record at which the column's program went down; undefined if it is up. */
   const downSince = (column: Column): number | undefined => {
-    const head = columns.heads.find((candidate) => candidate.columns.includes(column))
-    return head && headers.statusOf(head.lane, head.kind).downSince
+    const header = layout.heads.find((candidate) => candidate.columns.includes(column))
+    return header && headers.statusOf(header.lane, header.kind).downSince
   }
-  // Whenever this key changes, the target rows are scrolled into view again.
+  // `Rows` scrolls to its `target` rows whenever their key changes. Another chapter or size must scroll again too.
   const scrollKey = `${props.open} ${rows?.target.key} ${width} ${size.height}`
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys lead to the rows
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys focus the rows
     <section
       className={styles.diagram}
       style={fixedWidth === undefined ? undefined : { width }}
       aria-label={name}
       aria-busy={isBusy || width === 0}
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a closing dialog gives the focus to a tab stop
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- takes the focus when a dialog closes
       tabIndex={0}
       onKeyDown={focusRowsOnArrowKey}
       data-diagram
@@ -75,13 +77,13 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
       data-narrow={width < NARROW_PX || undefined}
       data-export={fixedWidth === undefined ? undefined : ''}
     >
-      <LaneHeaders {...headers} {...{ columns, colorOf }} />
+      <LaneHeaders {...headers} columns={layout} colorOf={colorOf} />
       <div className={styles.area} ref={area}>
         <Chapters {...props}>
           {rows && width > 0 ? (
             <Rows
               {...rows}
-              {...{ title, columns, colorOf, downSince, area }}
+              {...{ title, columns: layout, colorOf, downSince, area }}
               target={{ ...rows.target, key: scrollKey }}
               height={size.height}
             />

@@ -1,7 +1,8 @@
 /**
  * Proposes changes of how a waiting app is checked, stopped and replaced. Each change is a JSON Patch of the scenario,
  * with a label for the user and a cost for sorting (default 1). `settings` has the app's values and their paths in the
- * scenario; `podPath` is set only for a pod. `appState` is what the scheduler recorded about the app.
+ * scenario; `podPath` is set only for a pod. `appState` is what the scheduler recorded about the app (`workload`).
+ * `makeChange` takes the patch, the label's key and the label's parameters.
  */
 import { instanceBehavior } from '#derive/why/behavior.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -13,9 +14,9 @@ import { removeValueOp, setValueOp } from './patchOps.ts'
 const SHORT_KILL_GRACE_S = 3
 
 /** Marathon's default grace period of a health check. No shorter one is proposed. */
-const DEFAULT_GRACE_S = 300
+const DEFAULT_HEALTH_GRACE_S = 300
 
-interface CheckDocument {
+interface HealthCheck {
   readonly gracePeriodSeconds?: number
 }
 
@@ -38,10 +39,10 @@ export function cancelUpgrade(problem: WaitProblem): readonly Change[] {
 
 /** Health checks of an app, or of a pod's containers. */
 function healthChecksOf(settings: AppSettings) {
-  const ofApp = (settings.values['healthChecks'] ?? []) as readonly CheckDocument[]
+  const ofApp = (settings.values['healthChecks'] ?? []) as readonly HealthCheck[]
   if (!settings.podPath) return ofApp.map((check, i) => ({ ...check, path: [...settings.pathOf('healthChecks'), i] }))
   return containersOf(settings).flatMap(({ values: { healthCheck }, path }) =>
-    healthCheck ? [{ ...(healthCheck as CheckDocument), path: [...path, 'healthCheck'] }] : [],
+    healthCheck ? [{ ...(healthCheck as HealthCheck), path: [...path, 'healthCheck'] }] : [],
   )
 }
 
@@ -52,13 +53,15 @@ export function relaxHealthChecks({ document, moment, settings, workload }: Wait
   const app = appIdOf(workload)
   const startupMs = workload.appState ? (instanceBehavior(moment, workload.appState).startupMs ?? 0) : 0
   // 1.5 times the startup time, rounded up to whole minutes.
-  const seconds = Math.max(DEFAULT_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
-  const graceOperations = checks.flatMap(({ gracePeriodSeconds = DEFAULT_GRACE_S, path }) =>
-    gracePeriodSeconds < seconds ? [setValueOp(document, [...path, 'gracePeriodSeconds'], seconds)] : [],
+  const graceSeconds = Math.max(DEFAULT_HEALTH_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
+  const graceOperations = checks.flatMap(({ gracePeriodSeconds = DEFAULT_HEALTH_GRACE_S, path }) =>
+    gracePeriodSeconds < graceSeconds ? [setValueOp(document, [...path, 'gracePeriodSeconds'], graceSeconds)] : [],
   )
   const checkPaths = settings.podPath ? checks.map(({ path }) => path) : [settings.pathOf('healthChecks')]
   return [
-    ...(graceOperations.length > 0 ? [makeChange(graceOperations, 'longerGrace', { app, ms: seconds * 1000 })] : []),
+    ...(graceOperations.length > 0
+      ? [makeChange(graceOperations, 'longerGrace', { app, ms: graceSeconds * 1000 })]
+      : []),
     makeChange(checkPaths.map(removeValueOp), 'dropHealthChecks', { app }, { cost: 2, isLastResort: true }),
   ]
 }

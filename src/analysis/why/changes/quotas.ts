@@ -1,6 +1,7 @@
 /**
  * Proposes quotas that leave room for waiting instances. Each change is a JSON Patch of the scenario, with a label for
- * the user and a cost for sorting (default 1).
+ * the user and a cost for sorting (default 1). A `WaitProblem` holds the app or job that waits (`workload`), the
+ * diagnosed cause (`explanation`), and the `moment` of the simulated run that the user asks about.
  */
 import { quotasAt } from '#derive/why/quota.ts'
 import type { Demand } from '#model/demand.ts'
@@ -29,11 +30,11 @@ function formatAmounts(amounts: Amounts): string {
 }
 
 /** What all instances that wait for an offer need of a resource. */
-function awaitedMilli({ workload }: WaitProblem, resource: string): number {
+function waitingDemandMilli({ workload }: WaitProblem, resource: string): number {
   return (workload.demand?.scalars[resource as keyof Demand['scalars']] ?? 0) * workload.awaitingOfferCount
 }
 
-/** Raises the role's limits to what it uses plus what waits. This is also tried when the cause is a lack of room. */
+/** Raises the role's limits to what it uses plus what waits. If no limit was diagnosed, tries the first role. */
 export function raiseLimit(problem: WaitProblem): readonly Change[] {
   const { moment, workload, document, explanation } = problem
   const role = (explanation.why === 'QuotaLimit' ? explanation.facts.role : workload.roles[0]) ?? ''
@@ -42,17 +43,17 @@ export function raiseLimit(problem: WaitProblem): readonly Change[] {
   const raised: Amounts = {}
   let cost = 0
   for (const [name, limit] of Object.entries(quota.limits)) {
-    const needed = (quota.allocated[name] ?? 0) + awaitedMilli(problem, name)
-    if (awaitedMilli(problem, name) === 0 || needed <= limit) continue
+    const needed = (quota.allocated[name] ?? 0) + waitingDemandMilli(problem, name)
+    if (waitingDemandMilli(problem, name) === 0 || needed <= limit) continue
     raised[name] = needed
-    // Doubling a limit costs 1.
+    // Doubling a limit costs 1. We divide by at least one unit, because a limit may be 0.
     cost += (needed - limit) / Math.max(limit, MILLI_PER_UNIT)
   }
   if (Object.keys(raised).length === 0) return []
   const limits = formatAmounts({ ...quota.limits, ...raised })
   const operations = [setValueOp(document, [...quotaPath(problem, role), 'limits'], limits)]
   const raise = makeChange(operations, 'raiseLimit', { role, resources: formatAmounts(raised) }, { cost })
-  // The cluster may be too small for the higher limit.
+  // The cluster may be too small for the higher limit, so we also propose it together with a new agent.
   return [raise, ...anotherAgent(problem).map((agent) => withAddedAgent(raise, agent))]
 }
 
@@ -63,10 +64,10 @@ function lowerGuarantee(problem: WaitProblem, role: string): readonly Change[] {
   const lowered: Amounts = {}
   let cost = 0
   for (const [name, guaranteed] of Object.entries(quota.guarantees)) {
-    const remaining = Math.max(quota.allocated[name] ?? 0, guaranteed - awaitedMilli(problem, name))
+    const remaining = Math.max(quota.allocated[name] ?? 0, guaranteed - waitingDemandMilli(problem, name))
     if (remaining >= guaranteed) continue
     lowered[name] = remaining
-    cost += 1 - remaining / guaranteed
+    cost += 1 - remaining / guaranteed // Giving up a whole guarantee costs 1.
   }
   if (Object.keys(lowered).length === 0) return []
   const guarantees = formatAmounts({ ...quota.guarantees, ...lowered })

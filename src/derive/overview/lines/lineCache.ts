@@ -1,5 +1,6 @@
 /**
- * Caches the summaries of the Overview's chapters, such as "Submit /api: running after 7.1 s". There are three types:
+ * The Overview tells a run in chapters, each one cause and its outcome. This file caches their summaries, such as
+ * "Submit /api: running after 7.1 s". A chapter passes through three types:
  *
  *     ChapterLog    the events that the scan of the trace has collected for a chapter
  *     ChapterLine   the texts that summarize a log at a playback position (`cursor`); costly to write
@@ -67,7 +68,8 @@ export class ChapterLineCache {
     const { scan, phrases } = this
     const { cursor } = entry
     const context = { scan, phrases, cursor, chapter: log, events: eventsUntil(log.events, cursor) }
-    entry.line = writeLine(context, (child) => this.lineAt(child, cursor))
+    // A line may draw on the lines of other chapters, which are cached here too.
+    entry.line = writeLine(context, (otherLog) => this.lineAt(otherLog, cursor))
     return entry.line
   }
 

@@ -1,12 +1,13 @@
 /**
- * Describes, for the Overview, what happens to the tasks of an agent that crashes or is cut off. They die or keep
- * running before the master knows. If they keep running, they duplicate their replacements, and are killed when the
+ * Describes, for the Overview, what happens to the tasks of an agent that crashes or is cut off. Unknown to the
+ * master, they die or run on. If they keep running, they duplicate their replacements, and are killed when the
  * agent returns.
  *
  * A chapter of the Overview tells one such fault or return. Its summary lists `Consequence`s, each as a sentence
  * (`text`) and in a few words (`brief`).
  *
- * A step is one state in a task's history; its `discrepancy` says what is really true where the master is wrong.
+ * A step is one state in a task's history; its `discrepancy` says what is really true where the master is wrong:
+ * the task is `dead` although it counts as running, or `stillRunning` although it counts as unreachable or lost.
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import { TRAITS } from '#model/actions/traits.ts'
@@ -28,23 +29,23 @@ export function taskFateConsequences({ phrases, cursor, scan, chapter }: LineCon
   if (ordinal === undefined) return []
   // A fault hits all its tasks within `SAME_FAULT_MS`. We look at them then, because later changes have other causes.
   const faultOverMs = scan.timeOf(chapter.firstOrdinal) + SAME_FAULT_MS
-  const justAfterFault = Math.min(cursor, scan.trace.ordinalAt(faultOverMs - 1))
+  const afterFaultOrdinal = Math.min(cursor, scan.trace.ordinalAt(faultOverMs - 1))
   // Tasks that the master knows to have ended by then are reported with their status updates instead.
   const steps = unique(tasksOf(losses))
-    .flatMap((task) => taskStepAt(task, justAfterFault) ?? [])
+    .flatMap((task) => taskStepAt(task, afterFaultOrdinal) ?? [])
     .filter(({ state }) => state !== 'ended')
   const deadCount = steps.filter(({ discrepancy }) => discrepancy === 'dead').length
   const aliveCount = steps.length - deadCount
-  const texts = (key: 'keepRunning' | 'dead', count: number) => ({
+  const textAndBrief = (key: 'keepRunning' | 'dead', count: number) => ({
     text: phrases.t(`result.${key}`, { count }),
     brief: phrases.t(`brief.${key}`, { count }),
   })
   // A cut link kills no task, so a death behind one is a coincidence, and we do not report it.
   const isCutLink = chapter.action !== null && TRAITS[chapter.action.do].fault === 'cut'
   const consequences: Consequence[] = []
-  if (aliveCount > 0) consequences.push({ kind: 'tasksSurvive', ...texts('keepRunning', aliveCount), ordinal })
+  if (aliveCount > 0) consequences.push({ kind: 'tasksSurvive', ...textAndBrief('keepRunning', aliveCount), ordinal })
   if (deadCount > 0 && !isCutLink)
-    consequences.push({ kind: 'tasksDie', ...texts('dead', deadCount), isTrouble: true, ordinal })
+    consequences.push({ kind: 'tasksDie', ...textAndBrief('dead', deadCount), isTrouble: true, ordinal })
   return consequences
 }
 
@@ -65,7 +66,7 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
   return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: lastKill.ordinal }]
 }
 
-/** Sentences about the apps that ran twice while an agent was unreachable. */
+/** Sentences about the apps whose tasks ran beside their replacements while an agent was unreachable. */
 export function ranTwiceSentences(context: LineContext): readonly string[] {
   const { events } = context
   // An agent has returned if it asked to reregister, and the master took it back. `subject` is the agent's id.
@@ -88,9 +89,10 @@ function duplicateProcessText(context: OverviewContext, workload: WorkloadLog, r
   const { phrases } = context
   const running = workload.tasks.filter((task) => isProcessRunning(task, returnOrdinal))
   if (!running.some((task) => taskStepAt(task, returnOrdinal)?.discrepancy === 'stillRunning')) return null
-  const { wanted, old } = countsAt(workload, returnOrdinal) ?? NO_COUNTS
+  // During a stop or an upgrade, extra processes are normal and prove no duplicate.
+  const { wanted, old: oldVersionCount } = countsAt(workload, returnOrdinal) ?? NO_COUNTS
   const count = instanceCount(running)
-  const isStoppingOrUpgrading = wanted === 0 || old > 0
+  const isStoppingOrUpgrading = wanted === 0 || oldVersionCount > 0
   if (count <= wanted || isStoppingOrUpgrading) return null
   const time = phrases.duration(overlapMs(context, running, returnOrdinal))
   return phrases.t('tell.doubled', { time, name: phrases.nameOf(workload), count, wanted })
@@ -98,12 +100,12 @@ function duplicateProcessText(context: OverviewContext, workload: WorkloadLog, r
 
 /** For how long the processes that run at a record all ran together: from the latest start to the earliest end. */
 function overlapMs({ scan, cursor }: OverviewContext, tasks: readonly Task[], ordinal: number): number {
-  let [latestStart, earliestEnd] = [0, cursor]
+  let [latestStartOrdinal, earliestEndOrdinal] = [0, cursor]
   for (const task of tasks) {
     const start = task.steps.find((step) => isProcessRunning(task, step.ordinal))
     const end = task.steps.find((step) => step.ordinal > ordinal && !isProcessRunning(task, step.ordinal))
-    latestStart = Math.max(latestStart, start?.ordinal ?? ordinal)
-    earliestEnd = Math.min(earliestEnd, end?.ordinal ?? cursor)
+    latestStartOrdinal = Math.max(latestStartOrdinal, start?.ordinal ?? ordinal)
+    earliestEndOrdinal = Math.min(earliestEndOrdinal, end?.ordinal ?? cursor)
   }
-  return scan.timeOf(earliestEnd) - scan.timeOf(latestStart)
+  return scan.timeOf(earliestEndOrdinal) - scan.timeOf(latestStartOrdinal)
 }

@@ -3,6 +3,7 @@
  *
  * In one allocation, the allocator makes several grants, each of which gives an agent's resources to a framework. A
  * `GrantOrder` ranks the frameworks for one grant. A round is the offers message with all grants to one framework.
+ * An allocation is identified by its ordinal, the index of its record in the trace (the log of the simulated run).
  *
  * The DRF sorters form a tree, with roles as inner nodes and frameworks as leaves. So the shares that decide between
  * two frameworks are those of their roles, unless both are in the same role.
@@ -33,10 +34,11 @@ const MAX_EXPLAINED_SKIPS = 2
 const GRANT_INDEXES_BY_ROUND = new WeakMap<OfferRound, readonly number[]>()
 
 export interface OrderExplanation {
-  /** `cpu-hungry has the lower share (33 % < 44 %)` */
+  /** The reason in brief: `cpu-hungry has the lower share (33 % < 44 %)` */
   readonly clause: string
-  /** `33 % < 44 %` */
+  /** Its shortest form: `33 % < 44 %`, or a few words if no shares were compared. */
   readonly figures: string
+  /** The full explanation. */
   readonly sentences: readonly string[]
 }
 
@@ -70,8 +72,8 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
     const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
     return { clause: phrases.t('share.by.share', { who, figures }), figures, sentences: [...holdings, rule] }
   }
-  const comparedName = winnerNode.kind === 'role' ? 'roleName' : 'frameworkId'
-  const tieBreaker = criterion === 'count' ? 'count' : comparedName
+  const alphabeticalTieBreaker = winnerNode.kind === 'role' ? 'roleName' : 'frameworkId'
+  const tieBreaker = criterion === 'count' ? 'count' : alphabeticalTieBreaker
   const earlierGrants = { own: winnerNode.count, others: rivalNode.count }
   const rule = phrases.t(`tell.tie.${tieBreaker}`, earlierGrants)
   return { clause: phrases.t(`share.by.${tieBreaker}`, { who, figures }), figures, sentences: [...holdings, rule] }
@@ -101,12 +103,12 @@ function holdingsSentence(phrases: Phrases, node: SorterNodeShare, ranked: Ranke
   const who = isFrameworkShare ? phrases.framework(ranked.framework) : phrases.t('role', { name })
   if (dominant === null) return phrases.t('share.nothing', { who })
   const resourceName = (resource: string): string => phrases.tOrEmpty(`resource.${resource}`) || resource
-  const parts = amounts
-    .filter(({ resource, held }) => resource === dominant || (held > 0 && /^(?:cpus|mem)$/.test(resource)))
+  const percentages = amounts
+    .filter(({ resource, held }) => resource === dominant || (held > 0 && ['cpus', 'mem'].includes(resource)))
     .map(({ resource, held, total }) =>
       phrases.t('share.part', { share: phrases.percent(held / total), resource: resourceName(resource) }),
     )
-  return phrases.t('share.holds', { who, parts: phrases.words.list(parts), resource: resourceName(dominant) })
+  return phrases.t('share.holds', { who, parts: phrases.words.list(percentages), resource: resourceName(dominant) })
 }
 
 export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry[] {
@@ -119,8 +121,10 @@ export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry
 export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): readonly number[] {
   return getOrAdd(GRANT_INDEXES_BY_ROUND, round, () => {
     const allocation = indexedAllocationAt(scan.trace, round.allocation.ordinal)
-    const name = scan.history.frameworkName(round.framework)
-    return allocation?.grantOrder.filter((index) => allocation.record.grants[index]?.framework === name) ?? []
+    const nameInAllocator = scan.history.frameworkName(round.framework)
+    return (
+      allocation?.grantOrder.filter((index) => allocation.record.grants[index]?.framework === nameInAllocator) ?? []
+    )
   })
 }
 
@@ -132,6 +136,7 @@ export function orderForGrant({ scan }: OverviewContext, allocationOrdinal: numb
   return { ...order, entries }
 }
 
+/** A round is explained by the order for its first grant. */
 export function orderForRound(context: OverviewContext, round: OfferRound): GrantOrder | null {
   const [firstIndex] = grantIndexesOf(context, round)
   return firstIndex === undefined ? null : orderForGrant(context, round.allocation.ordinal, firstIndex)

@@ -3,7 +3,8 @@
  * caption with a headline (`head.*`) and sentences (`tell.*`). One row merges updates with the same state.
  *
  * An update travels from the executor over the agent and the master to the scheduler, in one message for each hop.
- * The texts depend on how far it has got at the playback position (`cursor`).
+ * The texts depend on how far it has got at the playback position (`cursor`), which is an ordinal: the index of a
+ * record in the run's trace. Each of a row's events has one task and one update.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
@@ -20,7 +21,7 @@ const MAX_SAMPLED_UPDATES = 20
 
 export function statusRow(context: RowContext<'status'>): RowTexts {
   const update = context.firstEvent.update as TrackedUpdate
-  return ACTIVE_STATES.has(update.state) ? activeStatusRow(context, update) : endStatusRow(context, update)
+  return ACTIVE_STATES.has(update.state) ? activeStatusRow(context, update) : inactiveStatusRow(context, update)
 }
 
 /** An update about a task that is being launched, runs or is being killed. */
@@ -33,17 +34,18 @@ function activeStatusRow(context: RowContext, { state, messages, firstHop }: Tra
   // If the first hop goes to the scheduler, the master has made the update itself, because the task's agent is back.
   const isFromMaster = firstHop === 'toScheduler'
   const explanation = phrases.tOrEmpty(isFromMaster ? 'tell.back' : `tell.${state}`, params)
-  const mentionsOngoingPulls = state === 'TASK_RUNNING'
+  // The caption may add that another task still pulls its image. That changes later, so the text must not be cached.
+  const mayMentionImagePulls = state === 'TASK_RUNNING'
   return {
     label: phrases.t('row.statusOn', params), // Also names the agents.
     shortLabel: phrases.t('row.status', params),
-    caption: phrases.caption(headline, mentionsOngoingPulls && stillPullingText(context), explanation),
-    dependsOnLaterEvents: mentionsOngoingPulls,
+    caption: phrases.caption(headline, mayMentionImagePulls && stillPullingText(context), explanation),
+    dependsOnLaterEvents: mayMentionImagePulls,
   }
 }
 
 /** An update about a task that has ended or is out of reach. */
-function endStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
+function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
   const { phrases, scan, firstEvent, cursor } = context
   const { state, messages } = update
   const params = taskTextParams(context)
@@ -60,7 +62,7 @@ function endStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
   const labelWithCauses = phrases.withDetail(plainLabel, causes)
   if (!isPlannedEnd(context, firstEvent))
     return { label: labelWithCauses, shortLabel: causes, caption, isTrouble: true }
-  // If the task was killed, the row of that kill has given the cause already.
+  // If the task was killed before this update, the row of that kill has given the cause already.
   const killOrdinals = scan.taskLog(firstEvent.task as Task).killOrdinals ?? []
   const hasKillRow = ordinalsUntil(killOrdinals, firstEvent.ordinal).length > 0
   return { label: hasKillRow ? plainLabel : labelWithCauses, shortLabel: plainLabel, caption }
@@ -75,9 +77,10 @@ function causesText(context: RowContext): string {
 
 /** Whether the task was meant to end, as in a scale-down or when a job is done. */
 function isPlannedEnd(context: OverviewContext, { task, update }: ChapterEvent): boolean {
+  // The master's view of the task, which has the end only if the update has arrived there.
   const masterView = task && update && taskStepAtUpdate(context, task, update)
   if (masterView?.state === 'ended') return masterView.end.planned
-  // The update has not reached the master, so we judge by its state. Only an app's tasks are not meant to finish.
+  // The update has not reached the master, so we judge by its state. A job's task should finish, an app's should not.
   if (update?.state === 'TASK_FINISHED') return task?.workload.kind !== 'app'
   if (update?.state !== 'TASK_KILLED') return false
   // A kill is planned unless the task has failed its health check, or its launch took too long (`overdue`).

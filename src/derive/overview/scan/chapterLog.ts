@@ -3,8 +3,8 @@
  * cause and its outcome. Each workload (an app or job) has one current chapter, which gets the workload's new events.
  *
  * Positions in the run are ordinals: indexes of trace records. The scan reads ahead of the user's playback position
- * (`cursor`), but playback must not reveal the future. So we store both where something happened and from where on it
- * may be shown. Here are two consecutive chapters of one app:
+ * (`playbackOrdinal`), but playback must not reveal the future. So we store both where something happened and from
+ * where on it may be shown. Here are two consecutive chapters of one app:
  *
  *     chapter                  ordinal   record                            stored in
  *     "Scale /web to 5"          100     the user's action                 `firstOrdinal`, `visibleFromOrdinal`
@@ -53,23 +53,23 @@ export class ChapterLog {
   readonly events: ChapterEvent[] = []
   /** The records at which the chapter's one-line summary may change. */
   readonly changeOrdinals: number[]
-  /** The chapters of the apps that it changes or harms. */
+  /** The chapters of the apps that this chapter's cause changes or harms, such as those on a crashed agent. */
   readonly affectedChapters: ChapterLog[] = []
-  /** Tasks of the newest version that ended by themselves although they should run. */
+  /** Crashes and failed starts: tasks of the workload's newest version that ended by themselves but should run. */
   readonly failures: TaskIncident[] = []
-  /** Running tasks that its workload lost, or that its fault cut off. */
+  /** Running tasks that the workload lost or, in the chapter of a fault, that the fault cut off. */
   readonly losses: TaskIncident[] = []
   /**
    * A chapter can end more than once: if its app fails a few seconds after all instances ran, it is reopened by an
    * entry whose `end` is null. Older entries are kept, because playback may be at an earlier position.
    */
   readonly endHistory: { readonly visibleFromOrdinal: number; readonly end: ChapterEnd | null }[] = []
-  /** A chapter reports at most one cause of waiting. Another cause begins a sequel. */
+  /** Why the workload waits, such as too few CPUs. A chapter holds one such reason; another one begins a sequel. */
   recordedWait: RecordedWait | null = null
   /** Whether the instances came up only to fail again. If they stay up later, that recovery gets a sequel. */
   hadCrashLoop = false
   /**
-   * How long the workload must wait before we look for the cause. That search is costly, so progress.ts chooses a
+   * How long the workload must wait before we look for the reason. That search is costly, so progress.ts chooses a
    * longer time in a large, busy cluster. While this is null, the default time applies.
    */
   diagnoseAfterMs: number | null = null
@@ -108,7 +108,7 @@ export class ChapterLog {
     return Math.max(this.visibleFromOrdinal, this.currentSinceOrdinal)
   }
 
-  /** Null while it is under way. A workload's chapter still gets events after its end, until the next one begins. */
+  /** The outcome; null while under way. An ended chapter still gets its workload's events until the next one begins. */
   get end(): ChapterEnd | null {
     return this.endHistory.at(-1)?.end ?? null
   }
@@ -117,28 +117,28 @@ export class ChapterLog {
     return this.end !== null
   }
 
-  endAt(cursor: number): ChapterEnd | null {
-    return this.endHistory.findLast((entry) => entry.visibleFromOrdinal <= cursor)?.end ?? null
+  endAt(playbackOrdinal: number): ChapterEnd | null {
+    return this.endHistory.findLast((entry) => entry.visibleFromOrdinal <= playbackOrdinal)?.end ?? null
   }
 
-  nextChapterAt(cursor: number): ChapterLog | null {
-    return this.next && this.next.takeoverOrdinal <= cursor ? this.next : null
+  nextChapterAt(playbackOrdinal: number): ChapterLog | null {
+    return this.next && this.next.takeoverOrdinal <= playbackOrdinal ? this.next : null
   }
 
-  /** The events up to the cursor, without those that a backdated next chapter has taken over. */
-  ownEventsUntil(cursor: number): readonly ChapterEvent[] {
-    const next = this.nextChapterAt(cursor)
-    return eventsUntil(this.events, next?.isBackdated ? next.firstOrdinal - 1 : cursor)
+  /** The events played back so far, without those that a backdated next chapter has taken over. */
+  ownEventsUntil(playbackOrdinal: number): readonly ChapterEvent[] {
+    const next = this.nextChapterAt(playbackOrdinal)
+    return eventsUntil(this.events, next?.isBackdated ? next.firstOrdinal - 1 : playbackOrdinal)
   }
 
   /**
    * Returns one failure for each attempt to launch, up to `limit`. Three tasks that are launched together and all fail
    * are one attempt. A task whose ACCEPT comes after the first of those failures belongs to the next attempt.
    */
-  firstFailurePerAttempt(cursor: number, limit: number): readonly TaskIncident[] {
+  firstFailurePerAttempt(playbackOrdinal: number, limit: number): readonly TaskIncident[] {
     const firstFailures: TaskIncident[] = []
     for (const failure of this.failures) {
-      if (firstFailures.length === limit || failure.ordinal > cursor) break
+      if (firstFailures.length === limit || failure.ordinal > playbackOrdinal) break
       const previous = firstFailures.at(-1)
       const isNewAttempt = !previous || failure.task.acceptOrdinal > previous.ordinal
       if (isNewAttempt) firstFailures.push(failure)
@@ -146,8 +146,8 @@ export class ChapterLog {
     return firstFailures
   }
 
-  hasFailedRepeatedly(cursor: number): boolean {
-    return this.firstFailurePerAttempt(cursor, 2).length === 2
+  hasFailedRepeatedly(playbackOrdinal: number): boolean {
+    return this.firstFailurePerAttempt(playbackOrdinal, 2).length === 2
   }
 
   addEvent(event: NewEvent): void {

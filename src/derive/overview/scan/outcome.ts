@@ -5,8 +5,8 @@
  * The counts are the master's. In an upgrade with two old instances and one new one, all healthy, `serving`
  * is 3, `old` is 2, and `running` is 1: it counts only the newest version, and no instance that is about to be killed.
  *
- * An ordinal is the index of a trace record, and a step is a state in a history. At the end of the run, we no longer
- * wait for tasks to stop.
+ * An ordinal is the index of a record in the run's trace. `stepAt` and `taskStepAt` look up the state at an ordinal. At
+ * the end of the run, we no longer wait for tasks to stop, because no later check could end the chapter.
  */
 import { stepAt } from '../../history/steps.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -36,7 +36,7 @@ export function outcomeOf(check: ProgressCheck, chapter: WorkloadChapter): Outco
   }
   if (!hasEnoughInstances(check, chapter, counts)) return null
   if (!isEndOfRun && awaitsStops(check, chapter, counts)) return null
-  // The counts are the master's. The chapter must not say "running" while the scheduler still waits.
+  // The scheduler may know less than the master. The chapter must not say "running" while it still waits for tasks.
   if (waitsInSchedulerView(scan, workload, moment)) return null
   return isInCrashLoop(check, chapter) ? 'crashLoop' : 'running'
 }
@@ -46,8 +46,8 @@ function hasEnoughInstances({ isEndOfRun }: ProgressCheck, chapter: WorkloadChap
   // An instance no longer counts as `running` once Marathon decides to kill it. If the kill never arrives, the instance
   // serves on, and the chapter would never end. So after a long wait or at the end of the run, serving is enough.
   const hasWaitedLong = chapter.recordedWait !== null // A wait is recorded once it has lasted several seconds.
-  const areKillsStuck = hasWaitedLong || isEndOfRun
-  return areKillsStuck && counts.old === 0 && counts.serving >= counts.wanted
+  const isServingEnough = hasWaitedLong || isEndOfRun
+  return isServingEnough && counts.old === 0 && counts.serving >= counts.wanted
 }
 
 /** Whether some of the running instances have yet to stop: after a scale-down, a destroy, or an action on a task. */
@@ -56,7 +56,8 @@ function awaitsStops({ scan, moment }: ProgressCheck, chapter: WorkloadChapter, 
   const isDeletion = action?.do === 'destroyApp' || action?.do === 'stopProcess'
   if (isDeletion || counts.running > counts.wanted) return true
   // Right after the user kills a task, the counts still look complete. We wait until the app has lost a task.
-  if (losses.length > 0) return false
+  const hasLostTask = losses.length > 0
+  if (hasLostTask) return false
   return workload.tasks.some((task) => {
     const isTargetOfAction = scan.taskLog(task).actionChapter === chapter
     return isTargetOfAction && isServing(taskStepAt(task, moment.ordinal))
@@ -76,9 +77,9 @@ function isInCrashLoop({ scan, moment }: ProgressCheck, chapter: WorkloadChapter
 function hasStopped({ moment }: ProgressCheck, chapter: WorkloadChapter, { presence }: Counts): boolean {
   if (presence !== 'present' && isJustResubmitted(chapter, moment.ordinal)) return false
   const states = chapter.workload.tasks.flatMap((task) => taskStepAt(task, moment.ordinal)?.state ?? [])
-  const liveStates = states.filter((state) => state !== 'ended')
+  const unfinishedStates = states.filter((state) => state !== 'ended')
   // Unreachable tasks cannot be killed, so they are not awaited.
-  if (liveStates.length > 0) return liveStates.every((state) => state === 'unreachable')
+  if (unfinishedStates.length > 0) return unfinishedStates.every((state) => state === 'unreachable')
   const isBeingRemoved = presence === 'deleted'
   return !isBeingRemoved
 }

@@ -8,7 +8,8 @@
  *    simulated second (a tick), because time alone can make a wait worth reporting.
  * 3. A check finds that 5 instances run. It ends the chapter, and hands /web over to `finishedWatcher`.
  *
- * An `ordinal` is the index of a trace record. A sequel is a chapter that continues the previous one.
+ * An `ordinal` is the index of a trace record. A sequel is a chapter that continues the previous one. To diagnose
+ * is to search for the reason why a workload waits. That is costly, so it is put off or skipped if many are waiting.
  */
 import { pushTo } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -41,7 +42,7 @@ export class ChapterProgress {
 
   /** The simulation has appended records, which may contain the next snapshots of the unfinished workloads. */
   onTraceGrown(firstNewOrdinal: number): void {
-    for (const workload of this.unfinished) this.checkAtNextSnapshot(workload, firstNewOrdinal - 1)
+    for (const workload of this.unfinished) this.scheduleCheckAtNextSnapshot(workload, firstNewOrdinal - 1)
   }
 
   beforeRecord(ordinal: number): void {
@@ -77,7 +78,7 @@ export class ChapterProgress {
     this.finishedWatcher.beginChapters(check)
     for (const workload of this.unfinished) {
       this.finishIfDone(check, workload)
-      const chapter = openChapterOf(workload)
+      const chapter = unfinishedChapterOf(workload)
       if (!chapter) continue
       const ageMs = check.moment.atMs - this.scan.timeOf(chapter.firstOrdinal)
       chapter.diagnoseAfterMs ??= diagnosisDelayMs(this.scan, this.unfinished.size, ageMs)
@@ -89,10 +90,10 @@ export class ChapterProgress {
     const { scan } = this
     const check = this.newCheck(ordinal)
     for (const workload of scan.workloads.dueForCheck) {
-      if (!openChapterOf(workload)) continue
+      if (!unfinishedChapterOf(workload)) continue
       this.unfinished.add(workload)
       this.finishIfDone(check, workload)
-      if (this.unfinished.has(workload)) this.checkAtNextSnapshot(workload, ordinal)
+      if (this.unfinished.has(workload)) this.scheduleCheckAtNextSnapshot(workload, ordinal)
     }
     scan.workloads.dueForCheck.clear()
     this.workloadsBySnapshotOrdinal.delete(ordinal)
@@ -104,22 +105,23 @@ export class ChapterProgress {
     const check = { ...this.newCheck(ordinal), isEndOfRun: true }
     this.finishedWatcher.beginChapters(check)
     for (const workload of scan.workloads.all()) {
-      if (openChapterOf(workload)) this.finishIfDone(check, workload)
+      if (unfinishedChapterOf(workload)) this.finishIfDone(check, workload)
       if (workload.currentChapter) recordFinalWait(check, workload.currentChapter)
     }
   }
 
   /** Ends the workload's chapter if it has reached its outcome. */
   private finishIfDone(check: ProgressCheck, workload: WorkloadLog): void {
-    const chapter = openChapterOf(workload)
+    const chapter = unfinishedChapterOf(workload)
     if (chapter) endIfOutcomeReached(check, chapter)
-    const isStillUnderWay = openChapterOf(workload) !== null
+    // We look the chapter up again, because the call above may have ended it.
+    const isStillUnderWay = unfinishedChapterOf(workload) !== null
     if (isStillUnderWay) return
     this.unfinished.delete(workload)
     this.finishedWatcher.onChapterEnded(workload, check.scanOrdinal)
   }
 
-  private checkAtNextSnapshot(workload: WorkloadLog, afterOrdinal: number): void {
+  private scheduleCheckAtNextSnapshot(workload: WorkloadLog, afterOrdinal: number): void {
     const snapshots = appSnapshotsOf(this.scan, workload)
     if (!snapshots) return
     const currentIndex = this.scan.trace.pointIndexAt(snapshots, afterOrdinal)
@@ -147,6 +149,7 @@ export class ChapterProgress {
   private onAction(ordinal: number): void {
     const { scan } = this
     const { actionChapter } = scan.latest
+    // The action has begun a chapter, and is about the cluster rather than one workload.
     const isNewClusterAction = actionChapter?.firstOrdinal === ordinal && actionChapter.workload === null
     if (!isNewClusterAction || !canDiagnoseAll(scan, this.unfinished.size)) return
     const justBefore = scan.momentAtTime(scan.timeOf(ordinal) - 1)
@@ -165,9 +168,9 @@ export class ChapterProgress {
     scan.workloads.dueForCheck.add(workload)
   }
 
-  private onWorkloadChange(history: Workload, ordinal: number): void {
-    const workload = this.scan.workloads.linkHistory(history, ordinal) // The scan's own entry for that workload.
-    // The progress of a job is followed by its tasks alone.
+  private onWorkloadChange(workloadHistory: Workload, ordinal: number): void {
+    const workload = this.scan.workloads.linkHistory(workloadHistory, ordinal) // Returns the scan's entry for it.
+    // For a batch job, only the changes of its tasks count.
     if (!workload.isAppOrBcsProcess) return
     this.scan.workloads.dueForCheck.add(workload)
     if (!workload.currentChapter) return
@@ -176,6 +179,6 @@ export class ChapterProgress {
   }
 }
 
-function openChapterOf({ currentChapter }: WorkloadLog): WorkloadChapter | null {
+function unfinishedChapterOf({ currentChapter }: WorkloadLog): WorkloadChapter | null {
   return currentChapter?.hasEnded ? null : currentChapter
 }

@@ -21,7 +21,7 @@ import { addLaunchEvent, addMinorTaskEvent, addTaskEvent, isStartingOrRunning, t
 import { findFrameworkTask, findTaskOnAgent } from './tasks.ts'
 import type { ChapterLog, TrackedUpdate, UpdateHop } from './types.ts'
 
-/** The trace tags each hop with a `LAUNCH_STEP`. The hop to the client is Marathon's `status_update_event`. */
+/** The trace tags hops with a `LAUNCH_STEP`, even after a launch. `toClient` is Marathon's `status_update_event`. */
 const HOP_BY_STEP: Readonly<Record<number, UpdateHop>> = {
   [LAUNCH_STEP.updateToAgent]: 'toAgent',
   [LAUNCH_STEP.updateToMaster]: 'toMaster',
@@ -76,7 +76,7 @@ function taskOfHop(scan: Scan, hop: UpdateHop, ordinal: number): Task | undefine
 
 function beginUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): void {
   const { task, messages } = update
-  const kind = classifyUpdate(scan, update, ordinal)
+  const kind = classifyUpdate(scan, update, ordinal) // Before it joins the updates that it is compared with.
   scan.taskLog(task).updates.push(update)
   addHop(scan, update, update.firstHop, ordinal)
   // The event shares the list of messages with the update, and so also gets the later hops.
@@ -86,10 +86,10 @@ function beginUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): void {
 /** Compares a new update with the earlier updates of its task. */
 function classifyUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): TaskEventKind {
   const { task, state } = update
-  const { updates: earlierUpdates, reportedState } = scan.taskLog(task)
+  const { updates: earlierUpdates, reportedState: lastStateSentToScheduler } = scan.taskLog(task)
   if (isFromMaster(update)) {
     // A scheduler knows without any update that its new task is staging.
-    const isKnownToScheduler = state === reportedState || state === 'TASK_STAGING'
+    const isKnownToScheduler = state === lastStateSentToScheduler || state === 'TASK_STAGING'
     return isKnownToScheduler ? 'confirm' : 'status'
   }
   const hasSameState = (earlier: TrackedUpdate): boolean => earlier.state === state
@@ -120,18 +120,19 @@ function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): rea
   if (event.kind === 'confirm') return addConfirmation(scan, event, update)
   const isNewState = event.kind === 'status'
   const saysAlive = isStartingOrRunning(state)
+  // The agent's or executor's word that the task starts or runs concerns only the app, unless the task is stopping.
   if (saysAlive && !isFromMaster(update)) {
     if (isNewState) return addLaunchEvent(scan, event)
     const isStoppingOrEnded = endCauseOf(task, event.ordinal) !== null
     if (!isStoppingOrEnded) return addMinorTaskEvent(scan, event)
   }
   // Any other update may be due to a fault or a repair, such as "Crash agent-1", whose chapter then shows it too.
-  const faultChapter = findCauseChapter(scan, task, event.ordinal)
-  if (isNewState && !saysAlive) return addTaskEvent(scan, event, faultChapter)
-  return addMinorTaskEvent(scan, event, faultChapter)
+  const causeChapter = findCauseChapter(scan, task, event.ordinal)
+  if (isNewState && !saysAlive) return addTaskEvent(scan, event, causeChapter)
+  return addMinorTaskEvent(scan, event, causeChapter)
 }
 
-/** A confirmation is shown only in the chapter of the repair or the call that prompted it. */
+/** A confirmation is shown only in the chapter of what prompted it, such as an agent's return. */
 function addConfirmation(scan: Scan, event: TaskEvent, { task, state }: TrackedUpdate): readonly ChapterLog[] {
   const chapter = findCauseChapter(scan, task, event.ordinal)
   if (!chapter) return []

@@ -15,13 +15,16 @@ import type { Scan } from './scan.ts'
 import { isInstanceFailing } from './taskFailures.ts'
 import type { ChapterLog, WorkloadChapter } from './types.ts'
 
-/** A request asked for these kills, or an unreachable task came back and was one too many (`givenUp`, `surplus`). */
+/**
+ * Kills that are no loss. The first four follow from a user's request. `givenUp` and `surplus` remove a task that was
+ * unreachable, has come back and is now one too many.
+ */
 const INTENDED_KILLS = new Set<EndCause | null>(['upgrade', 'scale', 'destroy', 'user', 'givenUp', 'surplus'])
 
 export function isLoss(scan: Scan, task: Task, step: TaskStep, previous: TaskStep): boolean {
   // A state that did not last a millisecond was only the master's bookkeeping, and does not count.
-  const hasServed = isServing(previous) && previous.atMs !== step.atMs
-  if (!hasServed || isServing(step)) return false
+  const wasServing = isServing(previous) && previous.atMs !== step.atMs
+  if (!wasServing || isServing(step)) return false
   const hasCompletedWork = step.state === 'ended' && step.end.cause === 'finished' && step.end.planned
   if (hasCompletedWork) return false
   // If the user has aimed an action at this very task, even an intended kill counts, so that its recovery is told.
@@ -31,12 +34,12 @@ export function isLoss(scan: Scan, task: Task, step: TaskStep, previous: TaskSte
 export function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   const { workload, actionChapter } = scan.taskLog(task)
   const { ordinal } = step
-  const outage = outageChapterBehind(scan, task, step)
+  const outageChapter = outageChapterBehind(scan, task, step)
   // A batch job does not replace its tasks, so there is no recovery to tell, and the chapter of the cause is enough.
-  // Only a job that already has a chapter also shows there what it loses in an outage.
+  // The exception is an outage that hits a job which already has a chapter: that loss is recorded like an app's.
   const isBatchJob = !workload.isAppOrBcsProcess
   if (isBatchJob && actionChapter) return
-  if (isBatchJob && outage && !workload.currentChapter) return
+  if (isBatchJob && outageChapter && !workload.currentChapter) return
 
   let chapter = resolveCurrentChapter(scan, workload, ordinal)
   if (!chapter || !belongsToChapter(scan, chapter, task, step))
@@ -44,14 +47,17 @@ export function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   else if (chapter.hasEnded) chapter.reopen(ordinal)
   chapter.losses.push({ ordinal, task })
   chapter.invalidateSummary(ordinal)
-  if (outage && !isBatchJob && !outage.affectedChapters.includes(chapter)) outage.affectedChapters.push(chapter)
+  if (outageChapter && !isBatchJob && !outageChapter.affectedChapters.includes(chapter))
+    outageChapter.affectedChapters.push(chapter)
 }
 
+/** The chapter of the outage that caused this step, if any. */
 function outageChapterBehind(scan: Scan, task: Task, step: TaskStep): ChapterLog | null {
   // Marathon's own health checks fail when its link to the agent is cut.
   const linkId = linkIdOf({ kind: 'agent', id: task.agent }, { kind: 'framework', id: task.framework })
   const linkChapter = scan.latest.chapterAbout('link', linkId)
-  if (step.state === 'unhealthy' && linkChapter?.kind === 'fault') return linkChapter
+  const hasLinkFault = linkChapter?.kind === 'fault'
+  if (step.state === 'unhealthy' && hasLinkFault) return linkChapter
   return findCauseChapter(scan, task, step.ordinal)
 }
 

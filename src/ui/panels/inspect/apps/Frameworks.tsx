@@ -1,4 +1,7 @@
-/** The app list's rows for frameworks that have no apps, with their tasks as the master counts them. */
+/**
+ * The app list's rows for frameworks that have no apps, with their tasks as the master counts them. A workload is an
+ * app, a batch job or an external scheduler's tasks. `moment` is the playback position in the simulated run.
+ */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
@@ -33,6 +36,7 @@ function frameworkStatus(
   showsCause: boolean,
 ): { status: AppStatus; text: string } {
   const { t } = words.with(APP_TEXTS)
+  // `counts` is a history, and `stepAt` picks its entry for the moment. We show serving tasks as "running".
   const countOf = ({ counts }: Workload, name: 'serving' | 'wanted'): number =>
     stepAt(counts, moment.ordinal)?.[name] ?? 0
   const running = sum(workloads, (workload) => countOf(workload, 'serving'))
@@ -42,7 +46,8 @@ function frameworkStatus(
   const withRemark = (remark: string): string => t('and', { first: countText, rest: remark })
   const outage = schedulerOutageAt(moment, spec.id)
   // A batch framework leaves by itself once its tasks are done, which is no outage.
-  if (outage !== null && (wanted > 0 || spec.kind !== 'batch'))
+  const isFinishedBatch = spec.kind === 'batch' && wanted === 0
+  if (outage !== null && !isFinishedBatch)
     return { status: 'unhealthy', text: withRemark(t(`scheduler.${outage}`, { framework: frameworkName(spec.id) })) }
   const waiting = workloads.find((workload) => countOf(workload, 'serving') < countOf(workload, 'wanted'))
   if (!waiting) return { status: running > 0 ? 'runs' : 'stopped', text: countText }
@@ -52,9 +57,9 @@ function frameworkStatus(
 
 function FrameworkRow(props: FrameworkRowProps): ReactNode {
   const { spec, moment } = props
-  const hasRivals = moment.scenario.frameworks.length > 1
+  const hasOtherFrameworks = moment.scenario.frameworks.length > 1
   const roleRepeatsName = spec.roles.join() === spec.id
-  const drf = useWords(DRF_TEXTS)
+  const drfWords = useWords(DRF_TEXTS)
   const owner = { framework: spec.id, app: null }
   const { status, text } = frameworkStatus(useWords(), props, useShowsCause(owner))
   const framework = frameworkName(spec.id)
@@ -64,7 +69,9 @@ function FrameworkRow(props: FrameworkRowProps): ReactNode {
       <div className={styles.state}>
         <p>
           {text}{' '}
-          {hasRivals && !roleRepeatsName ? <small>{drf.t('role', { role: drf.series(spec.roles) })}</small> : null}
+          {hasOtherFrameworks && !roleRepeatsName ? (
+            <small>{drfWords.t('role', { role: drfWords.series(spec.roles) })}</small>
+          ) : null}
         </p>
         {hasWhyButton ? <WhyButton id={spec.id} name={framework} /> : null}
       </div>
@@ -76,6 +83,7 @@ export function Frameworks({ moment }: { readonly moment: TraceMoment }): ReactN
   const { t } = useWords(APP_TEXTS)
   const { frameworks } = moment.scenario
   const byFramework = group(workloadsUntil(historyOf(moment), moment.ordinal), ({ framework }) => framework)
+  // A framework without workloads is listed only if the cluster has several frameworks.
   const rows = frameworks
     .map((spec) => ({ spec, workloads: byFramework.get(spec.id) ?? [] }))
     .filter(({ workloads }) => !workloads.some(hasOwnRow) && (frameworks.length > 1 || workloads.length > 0))

@@ -27,37 +27,37 @@ function StatusIcon({ status }: { readonly status: AppStatus }): ReactNode {
 }
 
 /** A path segment longer than this may wrap at any letter. */
-const MAX_LETTERS = 28
+const MAX_UNBROKEN_LENGTH = 28
 
 /** A name that wraps only after slashes. */
 export function BreakableName({ text }: { readonly text: string }): ReactNode {
   return splitAfterSlashes(text).map((part, i) => (
     <Fragment key={`${i} ${part}`}>
       {i === 0 ? null : <wbr />}
-      <span className={part.length > MAX_LETTERS ? undefined : styles.part}>{part}</span>
+      <span className={part.length > MAX_UNBROKEN_LENGTH ? undefined : styles.part}>{part}</span>
     </Fragment>
   ))
 }
 
-/** Opens “Why is it waiting?”. */
+/** Opens the dialog “Why is it waiting?” for the app or framework `id`. */
 export function WhyButton({ id, name = id }: { readonly id: string; readonly name?: string }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const label = t('apps.whyOf', { name })
-  const chord = useShortcut('why')
+  const shortcut = useShortcut('why')
   const open = (): void => openDialog(panels, 'why', id)
   return (
-    <Button className={styles.why} aria-label={label} data-tip={label} data-chord={chord} onClick={open}>
+    <Button className={styles.why} aria-label={label} data-tip={label} data-chord={shortcut} onClick={open}>
       {t('apps.why')}
     </Button>
   )
 }
 
-/** Whether a row says why its owner waits: not if a lesson asks for that, or the diagram's caption says it. */
+/** Whether a row says why its owner waits: not if the learner is to find that out, or the diagram's caption says it. */
 export function useShowsCause(owner: Owner): boolean {
-  const isInCaption = useStore(useApp().playback.status, (status) => isHighlighted(status.owner, owner))
-  const hasCaption = useOpenPanels(({ lesson }) => lesson === null)
-  return !useHidesCauses() && !(hasCaption && isInCaption)
+  const isCaptionAboutOwner = useStore(useApp().playback.status, (status) => isHighlighted(status.owner, owner))
+  const hasCaption = useOpenPanels(({ lesson }) => lesson === null) // There is no caption during a lesson.
+  return !useHidesCauses() && !(hasCaption && isCaptionAboutOwner)
 }
 
 interface OwnerRowProps extends ComponentProps<'li'> {

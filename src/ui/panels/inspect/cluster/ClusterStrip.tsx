@@ -1,4 +1,8 @@
-/** The cluster on a phone: a CPU bar per agent (two columns from 4 agents), or only totals from 7 agents. */
+/**
+ * The cluster on a phone: a CPU bar per agent (two columns from 4 agents), or only totals from 7 agents. A `Scene` is
+ * the boxes and labels to draw, and a box's `target` is what a tap on it selects. A `ClusterView` joins the cluster's
+ * state (`model`), the texts and colours (`context`) and the available width.
+ */
 import { type AgentView, reachableAgents, sumUsage } from '#derive/cluster/agents.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import type { ReactNode } from 'react'
@@ -18,9 +22,9 @@ import { statusTone } from './notes.ts'
 const MAX_ROWS = 3
 const COLUMN_GAP = 12
 const ROW_GAP = 4
-const PAD = 6
+const TEXT_PADDING = 6
 const TOTAL_BAR = { height: 14, widthFraction: 0.55 }
-const HEIGHT = 24
+const ROW_HEIGHT = 24
 const NAME_WIDTH = 56
 
 /** `agent-1 [task][task]   2 CPUs free`. An inactive agent has its status in place of the free amount. */
@@ -29,23 +33,24 @@ function agentRow(view: ClusterView, agent: AgentView): Scene {
   const key = `agent ${agent.id}`
   const maxAgentCpus = max(view.agents, ({ total }) => total.cpus)
   const scale = barScale(maxAgentCpus, [NAME_WIDTH, width])
-  const bar = agentBar(view, { key, measure: 'cpus', scale, y: 0, height: HEIGHT }, agent)
+  const bar = agentBar(view, { key, measure: 'cpus', scale, y: 0, height: ROW_HEIGHT }, agent)
   const isActive = agent.status === 'active'
   const tone = statusTone(agent.status)
-  const textRight = scale(agent.total.cpus) - PAD
+  const textRight = scale(agent.total.cpus) - TEXT_PADDING
   const amount = amountText(words, 'cpus', agent.unused.cpus)
   // Omit a text that would cover a task. An agent in trouble is still recognizable by its red name.
   const taskBoxes = bar.filter((box) => box.label !== undefined || box.target)
-  const hasSpace = (text: string) => taskBoxes.every((box) => box.x + box.width <= textRight - textWidth(text) - PAD)
+  const hasSpace = (text: string) =>
+    taskBoxes.every((box) => box.x + box.width <= textRight - textWidth(text) - TEXT_PADDING)
   const textsLongestFirst = isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(view, agent)]
   const text = textsLongestFirst.find(hasSpace)
-  const labels: Label[] = [{ key, x: 0, y: HEIGHT / 2, text: truncate(agent.id, NAME_WIDTH - 2), tone }]
+  const labels: Label[] = [{ key, x: 0, y: ROW_HEIGHT / 2, text: truncate(agent.id, NAME_WIDTH - 2), tone }]
   if (text)
-    labels.push({ key: `${key} free`, x: textRight, y: HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
+    labels.push({ key: `${key} free`, x: textRight, y: ROW_HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
   const ariaLabel = `${agent.id}${words.colon}${agentSummary(view, agent)}`
-  const frame = { key, x: 0, y: 0, width, height: HEIGHT, ariaLabel }
-  const area: Box = { ...frame, variant: 'area', target: { kind: 'agent', agent: agent.id } }
-  return { height: HEIGHT, boxes: [area, ...bar], labels }
+  const wholeRow = { key, x: 0, y: 0, width, height: ROW_HEIGHT, ariaLabel }
+  const area: Box = { ...wholeRow, variant: 'area', target: { kind: 'agent', agent: agent.id } }
+  return { height: ROW_HEIGHT, boxes: [area, ...bar], labels }
 }
 
 function column(view: ClusterView, agents: readonly AgentView[]): Scene {
@@ -57,16 +62,16 @@ function stripScene(view: ClusterView): Scene {
   const { agents, width } = view
   if (agents.length <= MAX_ROWS) return column(view, agents)
   if (agents.length > 2 * MAX_ROWS) return totalBars(view)
-  const half = { ...view, width: (width - COLUMN_GAP) / 2 }
-  const right = shifted(column(half, agents.slice(MAX_ROWS)), half.width + COLUMN_GAP, 0)
-  return combined([column(half, agents.slice(0, MAX_ROWS)), right])
+  const halfWidthView = { ...view, width: (width - COLUMN_GAP) / 2 }
+  const right = shifted(column(halfWidthView, agents.slice(MAX_ROWS)), halfWidthView.width + COLUMN_GAP, 0)
+  return combined([column(halfWidthView, agents.slice(0, MAX_ROWS)), right])
 }
 
 function totalBars(view: ClusterView): Scene {
   const { agents, words, width } = view
   const usage = sumUsage(reachableAgents(agents))
   const { height, widthFraction } = TOTAL_BAR
-  const sums = (['cpus', 'mem'] as const).map((measure): Scene => {
+  const barScenes = (['cpus', 'mem'] as const).map((measure): Scene => {
     const scale = barScale(usage.total[measure], [0, width * widthFraction])
     const used = amountText(words, measure, usage.used[measure])
     const text = words.t('strip.used', { used, total: amountText(words, measure, usage.total[measure]) })
@@ -75,7 +80,7 @@ function totalBars(view: ClusterView): Scene {
     const label: Label = { key: measure, x: width, y: height / 2, text, anchor: 'end' }
     return { height, boxes: [area, ...boxes], labels: [label] }
   })
-  return stackVertically(sums, ROW_GAP)
+  return stackVertically(barScenes, ROW_GAP)
 }
 
 /** A tap selects a task or an agent and opens the full cluster picture in the bottom sheet. */

@@ -1,6 +1,7 @@
 /**
  * Draws a scene (boxes and labels, see scene.ts) into an SVG with D3's keyed joins. Only positions and sizes are
- * animated. Everything else is set at once, so an interrupted animation never leaves stale content.
+ * animated. Everything else is set at once, so an interrupted animation never leaves stale content. A box's `target`
+ * is what a click on it selects. The backgrounds of cards and of bars (`track`) lie under all other boxes.
  */
 import { group, local, select, type Selection } from 'd3'
 import { moveAttributes } from '../../../widgets/tween.ts'
@@ -23,7 +24,7 @@ const destination = local<string>()
 const drawnJson = local<string>()
 
 /** A D3 filter for the nodes whose datum differs from the one they show. Records the new datum as shown. */
-function needsRedraw(this: Element, datum: Box | Label): boolean {
+function recordIfChanged(this: Element, datum: Box | Label): boolean {
   const json = JSON.stringify(datum)
   if (drawnJson.get(this) === json) return false
   drawnJson.set(this, json)
@@ -54,6 +55,11 @@ function isButton({ ariaLabel, target }: Box): boolean {
   return ariaLabel !== undefined && target !== undefined
 }
 
+function ariaRoleOf(box: Box): string | null {
+  if (isButton(box)) return 'button'
+  return box.ariaLabel === undefined ? null : 'img'
+}
+
 function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, durationMs: number): void {
   const existing = layer.selectChildren<SVGGElement, Box>()
   const previousBoxes = new Map(existing.data().map((box) => [box.key, box]))
@@ -70,18 +76,19 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, duratio
       })
     })
   const changed = all
-    .filter(needsRedraw)
+    .filter(recordIfChanged)
     .attr('data-variant', ({ variant }) => variant)
     .attr('data-kind', ({ target }) => target?.kind ?? null)
     .attr('data-agent', ({ target }) => (target?.kind === 'agent' ? target.agent : null))
+    // A task has a box in the bar of each resource. Only those that a screen reader names get this attribute.
     .attr('data-task', ({ target, ariaLabel }) => (target?.kind === 'task' && ariaLabel ? target.task : null))
-    .attr('data-share', ({ framework }) => framework ?? null)
+    .attr('data-share', ({ framework }) => framework ?? null) // Set if the box shows a framework's DRF share.
     .attr('data-selected', ({ isSelected }) => booleanAttribute(isSelected))
     .attr('data-dimmed', ({ isDimmed }) => booleanAttribute(isDimmed))
     .attr('data-trouble', ({ isTrouble }) => booleanAttribute(isTrouble))
     .attr('data-overlay', ({ isOverlay }) => booleanAttribute(isOverlay))
     .attr('data-tip', ({ tip }) => tip ?? null)
-    .attr('role', (box) => (isButton(box) ? 'button' : box.ariaLabel === undefined ? null : 'img'))
+    .attr('role', ariaRoleOf)
     .attr('aria-label', ({ ariaLabel }) => ariaLabel ?? null)
     .attr('aria-pressed', (box) => (isButton(box) ? box.isSelected === true : null))
     .style('--color', ({ color }) => color ?? null)
@@ -107,7 +114,7 @@ function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number):
     .selectChildren<SVGTextElement, Label>()
     .data(labels, ({ key }) => key)
     .join('text')
-    .filter(needsRedraw)
+    .filter(recordIfChanged)
     .text(({ text }) => text)
     .attr('x', ({ x }) => x)
     .attr('text-anchor', ({ anchor }) => anchor ?? null)

@@ -1,7 +1,8 @@
 /**
  * Lays out one resource (`measure`) of one agent as a bar: `[/web][/web][/db × 9][executors][offered]   [reserved]`.
  * Tasks are grouped by `owner` (their app or framework) and version. A task's `marks` give its health, its `version`
- * (old or new during an upgrade, else none), and any discrepancy with the master's view.
+ * (old or new during an upgrade, else none), and any discrepancy with the master's view. Each part of the bar is a
+ * `Box`, a labelled rectangle. Its start, `from`, is the amount of the resource to its left, not a number of pixels.
  */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import { taskMarksAt, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
@@ -14,7 +15,7 @@ import { nonZeroAmountsText, ownerName, taskRemarks, taskStateLabel } from './cl
 import type { ClusterView } from './model.ts'
 import type { Box } from './scene.ts'
 
-const MAX_ABBREVIATION = 16
+const MAX_ABBREVIATION_LENGTH = 16
 const OVERLAY_HEIGHT = 16
 const ROUNDING_ERROR = 0.0005
 
@@ -22,39 +23,41 @@ export function agentBar(view: ClusterView, bar: bars.Bar, agent: AgentView): Bo
   const tasks = view.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
   const taskGroups = groups(tasks, (task) => `${ownerKey(task.owner)} ${taskMarksAt(view.moment, task).version}`)
   const placed = bars.endToEnd(taskGroups, ([, group]) => bars.sumOfTaskAmounts(group, bar))
-  const blocks = placed.flatMap(({ item: [, group], from }) => groupBoxes(view, bar, group, from))
+  const usedBoxes = placed.flatMap(({ item: [, group], from }) => groupBoxes(view, bar, group, from))
   const taskAmount = placed.at(-1)?.to ?? 0
   const executorAmount = agent.used[bar.measure] - taskAmount
   if (executorAmount > ROUNDING_ERROR) {
     const tip = view.words.t('executors', { amount: amountText(view.words, bar.measure, executorAmount) })
     const rect = bars.barSegment(bar, taskAmount, executorAmount)
-    blocks.push({ key: `${bar.key} executors`, ...rect, variant: 'faded', color: view.color(null), tip })
+    usedBoxes.push({ key: `${bar.key} executors`, ...rect, variant: 'faded', color: view.color(null), tip })
   }
-  return [...bars.backgroundTrack(bar, agent), ...blocks, ...bars.unusedBoxes(view, bar, agent, taskAmount)]
+  return [...bars.backgroundTrack(bar, agent), ...usedBoxes, ...bars.unusedBoxes(view, bar, agent, taskAmount)]
 }
 
 /**
- * A group as one merged block if its tasks are too narrow to tell apart. Else as a block for each task, with one label
- * across them all if no block has room for a full label.
+ * Draws a group as one merged box if its tasks are too narrow to tell apart. Otherwise each task gets its own box, and
+ * if none of those has room for a full label, one label is laid across them all.
  */
-function groupBoxes(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[], start: number): Box[] {
-  const merged = mergedBox(view, bar, tasks, start)
+function groupBoxes(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[], groupFrom: number): Box[] {
+  const merged = mergedBox(view, bar, tasks, groupFrom)
   if (tasks.length > 1 && merged.width < tasks.length * bars.MIN_BLOCK_PX) {
     const isSelected = tasks.some(({ id }) => id === view.highlight.task)
     return [{ ...merged, isSelected, isTrouble: tasks.some((task) => hasTrouble(taskMarksAt(view.moment, task))) }]
   }
-  const placed = bars.endToEnd(tasks, ({ amounts }) => amounts[bar.measure], start)
+  const placed = bars.endToEnd(tasks, ({ amounts }) => amounts[bar.measure], groupFrom)
   const boxes = placed.map(({ item, from }) => taskBox(view, bar, item, from))
   const marks = taskMarksAt(view.moment, tasks[0] as TaskView)
   return boxes.some((box) => hasFullLabel(view, box, marks)) ? boxes : withOverlayLabel(boxes, merged)
 }
 
-function hasFullLabel({ words }: ClusterView, { label }: Box, { version: upgradeSide }: TaskMarks): boolean {
+/** A full label has an unabbreviated name and, during an upgrade, says "old" or "new". */
+function hasFullLabel({ words }: ClusterView, { label }: Box, { version }: TaskMarks): boolean {
   const isMissingOrAbbreviated = label === undefined || label.endsWith('…')
   if (isMissingOrAbbreviated) return false
-  return !upgradeSide || label.includes(words.t(`version.${upgradeSide}`))
+  return !version || label.includes(words.t(`version.${version}`))
 }
 
+/** `dead`: the process has ended unknown to the master. `stillRunning`: it runs, but is unreachable or lost. */
 const hasTrouble = ({ health, discrepancy }: TaskMarks): boolean =>
   health === 'unhealthy' || discrepancy === 'dead' || discrepancy === 'stillRunning'
 
@@ -80,24 +83,25 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
     isSelected: highlight.task === id,
     isDimmed: bars.isDimmed(view, owner),
     isTrouble: hasTrouble(marks),
-    animatesFromKey: bars.waitingKey(owner, bar.measure),
+    animatesFromKey: bars.waitingKey(owner, bar.measure), // A new task moves in from its waiting instance.
   }
 }
 
-/** One block for a group (the tasks of one owner and version), labelled like “/web × 3”. */
+/** One box for a group (the tasks of one owner and version), labelled like “/web × 3”. */
 function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[], from: number): Box {
   const { words } = view
-  const typical = tasks.find((task) => taskMarksAt(view.moment, task).isServing) ?? (tasks[0] as TaskView)
-  const { owner } = typical
-  const marks = taskMarksAt(view.moment, typical)
+  const representative = tasks.find((task) => taskMarksAt(view.moment, task).isServing) ?? (tasks[0] as TaskView)
+  const { owner } = representative
+  const marks = taskMarksAt(view.moment, representative)
   const rect = bars.barSegment(bar, from, bars.sumOfTaskAmounts(tasks, bar))
-  const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
-  const nameWithCount = `${ownerName(owner)} × ${instances}`
+  // The tasks of one pod instance count once.
+  const instanceCount = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
+  const nameWithCount = `${ownerName(owner)} × ${instanceCount}`
   const withVersion = marks.version ? [words.series([nameWithCount, words.t(`version.${marks.version}`)])] : []
   return {
     key: `${bar.key} ${ownerKey(owner)} ${marks.version}`,
     ...rect,
-    variant: variantOf(typical.state, marks),
+    variant: variantOf(representative.state, marks),
     color: view.color(owner),
     label: bars.firstTextThatFits([...withVersion, nameWithCount, ownerName(owner)], rect),
     tip: nameWithCount,
@@ -106,7 +110,7 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
   }
 }
 
-/** Replaces the labels of a group's blocks with that of its merged block, centred across them. */
+/** Replaces the labels of a group's boxes with that of its merged box, centred across them. */
 function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged }: Box): Box[] {
   if (merged.label === undefined) return boxes
   const [width, height] = [bars.labelWidth(merged.label), OVERLAY_HEIGHT]
@@ -116,12 +120,12 @@ function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged 
 
 /** Ever shorter forms of a name: `/shop/cart`, `cart`, `car…`. An abbreviation keeps at least three letters. */
 function shortForms(name: string): string[] {
-  const last = name.slice(name.lastIndexOf('/') + 1)
-  const lengths = range(Math.min(last.length - 1, MAX_ABBREVIATION), 2, -1)
-  return [name, last, ...lengths.map((length) => `${last.slice(0, length)}…`)]
+  const lastSegment = name.slice(name.lastIndexOf('/') + 1)
+  const lengths = range(Math.min(lastSegment.length - 1, MAX_ABBREVIATION_LENGTH), 2, -1)
+  return [name, lastSegment, ...lengths.map((length) => `${lastSegment.slice(0, length)}…`)]
 }
 
-/** As in the timeline, a task that counts as serving is solid, and other tasks are pale. */
+/** Only a serving task, which has passed its checks and really runs, is drawn solid. */
 function variantOf(state: string, { isServing }: TaskMarks): Box['variant'] {
   if (state === 'TASK_STAGING' || state === 'TASK_STARTING') return 'pending'
   return isServing ? 'solid' : 'faded'

@@ -1,4 +1,7 @@
-/** The allocator's decisions in one allocation run: what it granted, and which check refused the rest. */
+/**
+ * Lists the allocator's decisions in one allocation run. A grant offers an agent's `resources` to a framework. A
+ * refusal gives the `reason` for which the allocator skipped that agent for a framework.
+ */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
@@ -22,9 +25,10 @@ const MAX_ROWS = 60
 
 export function DecisionList({ record }: { readonly record: AllocationRecord }): ReactNode {
   const words = useWords(ALLOCATION_TEXTS)
-  const { t, maybe } = words
+  const { t, maybe: translateOrFallback } = words
   const rows = [...record.refusals, ...record.grants].sort((a, b) => naturalOrder(a.agent, b.agent))
-  const omitted = Math.max(0, rows.length - MAX_ROWS) + record.refusalsOmitted
+  // The record itself keeps only the first refusals, and counts the others.
+  const omittedCount = Math.max(0, rows.length - MAX_ROWS) + record.refusalsOmitted
   if (rows.length === 0) return <p>{t('allocation.nothing')}</p>
   return (
     <>
@@ -38,32 +42,32 @@ export function DecisionList({ record }: { readonly record: AllocationRecord }):
                 {words.colon}
                 {'resources' in row
                   ? t('allocation.offered', { what: offerText(words, parseAmounts(row.resources)) })
-                  : maybe(`check.${row.reason}`, {}, row.reason)}
+                  : translateOrFallback(`check.${row.reason}`, {}, row.reason)}
               </dd>
             ))}
           </Fragment>
         ))}
       </dl>
-      {omitted > 0 ? <p>{t('reason.more', { count: omitted })}</p> : null}
+      {omittedCount > 0 ? <p>{t('reason.more', { count: omittedCount })}</p> : null}
     </>
   )
 }
 
 /** Shows the last allocation run up to index `ordinal` of the event log (`trace`), with buttons for earlier ones. */
-function Run({ trace, scenario, ordinal }: TraceMoment): ReactNode {
+function AllocationRunBrowser({ trace, scenario, ordinal }: TraceMoment): ReactNode {
   const { t, seconds } = useWords(ALLOCATION_TEXTS)
-  const [runsBack = 0, setRunsBack] = useKeyedState<number>(ordinal)
+  const [runsBack = 0, setRunsBack] = useKeyedState<number>(ordinal) // Resets when `ordinal` changes.
   const { allocations } = historyOf({ trace, scenario })
-  const index = countStepsUntil(allocations, ordinal) - 1 - runsBack
+  const runsSoFar = countStepsUntil(allocations, ordinal)
+  const index = runsSoFar - 1 - runsBack
   const shown = allocations[index]
   if (!shown) return <p>{t('allocation.none')}</p>
   const record = recordAt(trace, shown.ordinal) as AllocationRecord
-  const { run, at } = record
   const [showEarlier, showLater] = [() => setRunsBack(runsBack + 1), () => setRunsBack(runsBack - 1)]
   return (
     <>
       <div className={styles.turns}>
-        <p>{t('allocation.run', { run, s: seconds(at) })}</p>
+        <p>{t('allocation.run', { run: record.run, s: seconds(record.at) })}</p>
         <IconButton icon="left" label={t('allocation.previous')} disabled={index === 0} onClick={showEarlier} />
         <IconButton icon="right" label={t('allocation.nextRun')} disabled={runsBack === 0} onClick={showLater} />
       </div>
@@ -78,7 +82,7 @@ export function Decisions(moment: TraceMoment): ReactNode {
   return (
     <details open={isOpen} onToggle={({ currentTarget }) => decisionsShownStore.setState(currentTarget.open)}>
       <summary className="secondary">{t('command.allocation')}</summary>
-      {isOpen ? <Run {...moment} /> : null}
+      {isOpen ? <AllocationRunBrowser {...moment} /> : null}
     </details>
   )
 }

@@ -45,7 +45,7 @@ function isValid(setting: Setting, value: number | null): boolean {
   return value > 0 && (setting === 'count' ? Number.isInteger(value) : Number.isFinite(value))
 }
 
-/** False for a text such as ``, `0`, `1.` or `1.0`, which is probably still being typed. */
+/** True for a positive integer or a last digit of 1 to 9. `0`, `1.` and `1.0` are probably still being typed. */
 const looksComplete = (text: string): boolean => /[1-9]$|^[1-9]\d*$/.test(text)
 
 export function SettingStepper({ setting, label, value, onChange }: StepperProps): ReactNode {

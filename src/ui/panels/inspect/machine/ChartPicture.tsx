@@ -24,8 +24,9 @@ interface PictureProps {
   readonly chart: Chart
   /** The boxes and arrows to show, on a grid. A `Layout` gives them positions in pixels. */
   readonly drawing: Drawing
-  /** The transitions that the machine has taken so far. */
+  /** The transitions that the machine has taken so far, each from the state `before` to `state`. */
   readonly steps: readonly MachineStep[]
+  /** The machine's name, for screen readers. */
   readonly name: string
   /** Opens a fold; null returns to the whole chart. */
   readonly onOpen: (fold: string | null) => void
@@ -43,6 +44,7 @@ function styleOf({ left, top, right, bottom }: Rect): CSSProperties {
   return { left, top, width: right - left, height: bottom - top }
 }
 
+/** A `MarkedLine` is an arrow with its route in pixels, its role and its label. */
 const pathOf = ({ points }: MarkedLine): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`
 const keyOf = (arrow: Arrow): string => `${arrow.from}>${arrow.to}`
 
@@ -53,18 +55,19 @@ interface BoxProps extends Pick<PictureProps, 'chart' | 'steps' | 'onOpen'> {
 }
 
 /**
- * The last line of a box says when and how often the machine was in it. Until then it may show the box's `note`, which
- * stands for many arrows: every state leads here (`fromAny`), or this one leads to any saved state (`restores`).
+ * The last line of a box says when and how often the machine was in it. A box that was never visited may show its
+ * `note` instead, which stands for many arrows: every state leads here (`fromAny`), or this one leads to any saved
+ * state (`restores`).
  */
 function Footnote({ box: { states, note }, chart, steps }: BoxProps): ReactNode {
   const { t, seconds, number } = useWords(MACHINE_TEXTS)
   const lastVisit = steps.findLast(({ state }) => states.includes(state))
   if (!lastVisit && note) return t(note === 'restores' ? 'machine.restores' : 'machine.fromAny')
   if (!lastVisit) return states.includes(initialLeafState(chart, ROOT_STATE)) ? t('machine.start') : null
-  const s = lastVisit.atMs < PRECISE_UNTIL_MS ? seconds(lastVisit.atMs) : number(lastVisit.atMs / 1000, 1)
-  if (lastVisit === steps.at(-1)) return t('machine.since', { s })
+  const secondsText = lastVisit.atMs < PRECISE_UNTIL_MS ? seconds(lastVisit.atMs) : number(lastVisit.atMs / 1000, 1)
+  if (lastVisit === steps.at(-1)) return t('machine.since', { s: secondsText })
   const arrivals = steps.filter(({ before, state }) => !states.includes(before) && states.includes(state))
-  return t(arrivals.length > 1 ? 'machine.times' : 'machine.at', { s, count: arrivals.length })
+  return t(arrivals.length > 1 ? 'machine.times' : 'machine.at', { s: secondsText, count: arrivals.length })
 }
 
 function StateBox(props: BoxProps): ReactNode {
@@ -92,7 +95,7 @@ function StateBox(props: BoxProps): ReactNode {
       </span>
     </>
   )
-  const boxProps = {
+  const attributes = {
     className: styles.box,
     style: styleOf(layout.rects.get(box.id) as Rect),
     'data-chart-state': states.join(' '),
@@ -101,21 +104,21 @@ function StateBox(props: BoxProps): ReactNode {
     'aria-current': isCurrent || undefined,
   }
   const definition = chart.picture.states.find(({ path }) => path === states[0])
-  if (kind === 'state') return <div {...boxProps} data-kind={definition?.kind} />
+  if (kind === 'state') return <div {...attributes} data-kind={definition?.kind} />
   return (
-    <button type="button" {...boxProps} data-kind="group" onClick={() => onOpen(kind === 'fold' ? box.id : null)} />
+    <button type="button" {...attributes} data-kind="group" onClick={() => onOpen(kind === 'fold' ? box.id : null)} />
   )
 }
 
 /** A dot travels along the arrow of the `last` step. Its `key` restarts that CSS animation at each new step. */
 function Arrows({ lines, size, last }: { lines: readonly MarkedLine[]; size: Size; last: MachineStep | undefined }) {
-  const marker = useId()
+  const markerIdPrefix = useId()
   const lastLine = lines.find(({ role }) => role === 'last')
   return (
     <svg {...size} aria-hidden="true" data-picture>
       <defs>
         {Object.entries(ARROWHEAD_PX).map(([role, px]) => (
-          <marker key={role} id={`${marker}${role}`} {...ARROWHEAD_MARKER} markerWidth={px} markerHeight={px}>
+          <marker key={role} id={`${markerIdPrefix}${role}`} {...ARROWHEAD_MARKER} markerWidth={px} markerHeight={px}>
             <path className={styles.head} data-role={role} d="M0 0.5L8 4L0 7.5z" />
           </marker>
         ))}
@@ -126,7 +129,7 @@ function Arrows({ lines, size, last }: { lines: readonly MarkedLine[]; size: Siz
           className={styles.arrow}
           data-role={line.role}
           d={pathOf(line)}
-          markerEnd={`url(#${marker}${line.role})`}
+          markerEnd={`url(#${markerIdPrefix}${line.role})`}
         />
       ))}
       {lastLine && last ? (
@@ -142,7 +145,7 @@ function SizedChart({ width, height, ...props }: PictureProps & Size) {
   const texts = useMemo(() => chartTexts(words, chart), [words, chart])
   const layout = useMemo(() => layOutChart(drawing, { width, height }, texts), [drawing, width, height, texts])
   const lines = useMemo(() => {
-    // No event leads to the state in which a machine begins, so an arrow to that state is labelled `recover`.
+    // A machine's first step has no state `before` and no event of its own, so its arrow is labelled `recover`.
     const labelOf = ({ before, event }: MachineStep): string => eventText(words, before ? event : 'recover')
     return markedLines(chart, drawing, layout, steps, labelOf)
   }, [chart, drawing, layout, steps, words])
@@ -176,8 +179,12 @@ export function ChartPicture(props: PictureProps): ReactNode {
   const area = useRef<HTMLElement>(null)
   const size = useSize(area)
   const state = props.steps.at(-1)?.state
-  const now = state ? words.t('machine.now', { state: stateText(words, state) }) : words.t('machine.gone')
-  const label = words.t('machine.chart', { name: props.name, count: allLeafStates(props.chart).length, now })
+  const currentStateText = state ? words.t('machine.now', { state: stateText(words, state) }) : words.t('machine.gone')
+  const label = words.t('machine.chart', {
+    name: props.name,
+    count: allLeafStates(props.chart).length,
+    now: currentStateText,
+  })
   return (
     <figure ref={area} className={styles.figure} aria-label={label} data-chart>
       {size.width > 0 ? <SizedChart {...props} {...size} /> : null}

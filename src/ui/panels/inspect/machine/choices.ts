@@ -3,6 +3,9 @@
  * - a component: `master`, `agent-1`, `task:ID`, `observer:AGENT` (the master's pinger of that agent), `updates:AGENT`
  *   (its status update manager), `driver:FRAMEWORK` (scheduler driver) or `execdriver:…` (executor driver);
  * - an object inside a component, which is its owner: `master/task:ID` is the master's view of a task.
+ *
+ * `shown` is the id of the machine whose chart is open. `ordinal` is the playback position, as the index of a record in
+ * the run's trace.
  */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -16,12 +19,12 @@ const MAX_COMPONENTS = 80
 /** Of the machines within one component, only those that changed last are considered. */
 const MAX_MACHINES_PER_COMPONENT = 24
 /** Number of listed machines of the shown machine's kind, such as the other agents. */
-const MAX_SIBLINGS = 4
-/** Low-level machines, listed only while one of their kind is shown. The diagram can still open them. */
+const MAX_OF_SHOWN_KIND = 4
+/** Low-level machines, listed only while one of their kind is shown. The sequence diagram can still open them. */
 const LOW_LEVEL_ID = /^(?:client$|observer:|driver:|execdriver:|updates:[^/]*$)/
 const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/
 
-/** The component that a machine is listed under: its process, or the agent on which it runs. */
+/** The component that a machine is listed under: its process or its agent. All `task:ID` share the group `task`. */
 function groupOf(id: string): string {
   const component = ownerOf(id) ?? id
   if (component === 'allocator' || component.startsWith('observer:')) return 'master'
@@ -47,10 +50,10 @@ function kindOf(id: string, agents: ReadonlySet<string>): string {
 }
 
 /** The machines that exist at a record, and `shown` even if it has ended. */
-function liveAt(trace: TraceStore, ordinal: number, shown: string): readonly string[] {
+function liveMachinesAt(trace: TraceStore, ordinal: number, shown: string): readonly string[] {
   const index = stateIndex(trace)
   const components = new Set([...index.components(ordinal, MAX_COMPONENTS), ownerOf(shown) ?? shown])
-  const objects = index.childMachineStates([...components], ordinal, MAX_MACHINES_PER_COMPONENT).map(({ of }) => of)
+  const objects = index.childMachineStates([...components], ordinal, MAX_MACHINES_PER_COMPONENT).map(({ of: id }) => id)
   return [...new Set([...components, ...objects, shown])]
 }
 
@@ -63,9 +66,9 @@ function isRelated(id: string, shown: string): boolean {
 /** The live machines: first `shown`, then related ones, then those of the same agent, then the rest. */
 function byRelevance(trace: TraceStore, agents: ReadonlySet<string>, ordinal: number, shown: string): Set<string> {
   const index = stateIndex(trace)
-  const live = liveAt(trace, ordinal, shown)
-  const lastChange = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
-  const newestFirst = live.toSorted((a, b) => lastChange(b) - lastChange(a))
+  const live = liveMachinesAt(trace, ordinal, shown)
+  const lastChangeOrdinal = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
+  const newestFirst = live.toSorted((a, b) => lastChangeOrdinal(b) - lastChangeOrdinal(a))
   const related = newestFirst.filter((id) => isRelated(id, shown))
   const relatedGroups = live.filter((id) => isRelated(id, shown)).map(groupOf)
   const agent = relatedGroups.find((group) => agents.has(group))
@@ -81,14 +84,14 @@ function byRelevance(trace: TraceStore, agents: ReadonlySet<string>, ordinal: nu
 export function machineShortlist(trace: TraceStore, agents: ReadonlySet<string>, ordinal: number, shown: string) {
   const idsByKind = groups(byRelevance(trace, agents, ordinal, shown), (id) => kindOf(id, agents))
   return idsByKind.flatMap(([, ids]) => {
-    if (ids.includes(shown)) return ids.slice(0, MAX_SIBLINGS)
+    if (ids.includes(shown)) return ids.slice(0, MAX_OF_SHOWN_KIND)
     return ids.slice(0, 1).filter((id) => !LOW_LEVEL_ID.test(id))
   })
 }
 
 /** All live machines, for the author of a lesson. */
 export function allMachineChoices(words: Words, trace: TraceStore, ordinal: number, shown = 'master') {
-  return groupMachineChoices(words, liveAt(trace, ordinal, shown))
+  return groupMachineChoices(words, liveMachinesAt(trace, ordinal, shown))
 }
 
 /** Groups the machines by component. No two choices have the same name. */

@@ -6,7 +6,8 @@
  * 3. the component selected in the diagram, or the app, task or agent that the user highlighted in any view;
  * 4. the machine with which the chart opened.
  *
- * An ordinal is the index of a trace record. A state change names its machine in the field `of`.
+ * An ordinal is the index of a trace record, and the cursor is the playback position. A branch is one variant of the
+ * scenario with its run. A state change names its machine in the field `of`.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import {
@@ -45,7 +46,7 @@ export function useShownMachine(): ShownMachine {
   const highlight = useHighlight()
   const selection = useSession((session) => session.selection)
   const { trace, scenario } = useGrowingBranch()
-  // The cursor stops at the arrival of a message; advance over its effects, which the chart should show.
+  // The cursor stops at a message's arrival. The state changes that it causes are later records, which we include.
   const ordinal = endOfEvent(trace, Math.min(cursor.ordinal, trace.count - 1))
   const initialMachineId = useInitialMachine(trace, ordinal)
 
@@ -56,16 +57,16 @@ export function useShownMachine(): ShownMachine {
   if (chosenId === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: initialMachineId, ordinal }
 
   const selectedId = selection?.kind === 'component' ? selection.id : null
-  const id = chosenId ?? selectedId ?? highlightedMachineId(trace, highlight, ordinal) ?? initialMachineId
-  // `id` may name a whole lane (column) of the diagram, such as `agents`. We then show its machine that changed last.
+  const machineOrLaneId = chosenId ?? selectedId ?? highlightedMachineId(trace, highlight, ordinal) ?? initialMachineId
+  // The id may name a whole lane (column) of the diagram, such as `agents`. We then show its machine that changed last.
   const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, cursor.at)])
-  return { machineId: resolveLaneToMachine(trace, id, ordinal, agents), ordinal }
+  return { machineId: resolveLaneToMachine(trace, machineOrLaneId, ordinal, agents), ordinal }
 }
 
 /** In follow mode: the machine of the selected record, else the one that changed last. */
 function followedMachine(trace: TraceStore, selection: Session['selection'], nowOrdinal: number): ShownMachine | null {
-  const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
-  const selectedMachine = isRecord ? machineOfRecord(trace, selection.ordinal, nowOrdinal) : null
+  const isRecordSelected = selection?.kind === 'record' && selection.ordinal < trace.count
+  const selectedMachine = isRecordSelected ? machineOfRecord(trace, selection.ordinal, nowOrdinal) : null
   return selectedMachine ?? machineOfChange(latestChange(trace, nowOrdinal))
 }
 
@@ -103,7 +104,8 @@ function highlightedMachineId(trace: TraceStore, { task, agent, owner }: Highlig
   if (owner === null) return null
   const { framework, app } = owner
   if (app === null) return framework
-  // An instance of `/shop/web` has the machine `marathon/instance:shop_web.ID`. A BCS process has `…/app:NAME`.
+  // An instance of `/shop/web` has the machine `marathon/instance:shop_web.ID`. In BCS, Tencent's framework, the app
+  // itself has one: `…/app:NAME`.
   const instancePart = `/instance:${app.slice(1).replaceAll('/', '_')}.`
   const isOfApp = (id: string): boolean => id.includes(instancePart) || id.endsWith(`/app:${app}`)
   const changesNewestFirst = stateIndex(trace).childMachineStates([framework], ordinal)
@@ -111,6 +113,7 @@ function highlightedMachineId(trace: TraceStore, { task, agent, owner }: Highlig
 }
 
 /**
+ * Returns the chosen machine's `id`, and the ordinal of the clicked transition (`pinned`).
  * Forgets the user's choice when another app, task or component is selected, or another scenario (`workspace`) opens.
  * Releases a clicked transition when the cursor, the `current` branch or the selection changes.
  */
