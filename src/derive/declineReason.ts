@@ -29,41 +29,45 @@ export interface DeclinedOffer {
   readonly resources: string
 }
 
-/** The workload that a view asks about. `demand`: what its next instance needs; null if all are placed. */
+/** The app or job that a view asks about. `demand`: what its next instance needs; null if all are placed. */
 export interface Candidate {
   readonly id: string
   readonly demand: Demand | null
 }
 
 /** Null if the trace does not show the reason, as for an outside scheduler or a decline that the user chose. */
-type Finder = (offer: DeclinedOffer) => DeclineReason | null
+type ReasonFinder = (offer: DeclinedOffer) => DeclineReason | null
 
-const IDLE: Finder = () => ({ kind: 'idle' })
-const UNKNOWN: Finder = () => null
+const ALWAYS_IDLE: ReasonFinder = () => ({ kind: 'idle' })
+const ALWAYS_UNKNOWN: ReasonFinder = () => null
 const NO_PLACEMENT_INFO = {
   site: { hostname: '', attributes: {}, region: null, zone: null },
   placed: [],
   mastersRegion: null,
 }
 const MILLI_PER_UNIT = 1000
-/** A larger framework gets no reason, because finding it reads all its tasks. */
+/** A batch framework with more tasks gets no reason, because finding it reads all its tasks. */
 const MAX_BATCH_TASKS = 2000
 
 /** Finds why a framework declines offers at a moment; without `candidate`, for whatever it has waiting. */
-export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate): Finder {
+export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate): ReasonFinder {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (spec?.kind === 'marathon') return finderForMarathon(moment, spec, candidate)
   if (candidate) return finderForCandidate(candidate)
-  return spec?.kind === 'batch' ? finderForBatch(moment, spec) : UNKNOWN
+  return spec?.kind === 'batch' ? finderForBatch(moment, spec) : ALWAYS_UNKNOWN
 }
 
 /** If several apps wait, the first misfit is the reason. Without any misfit, it is the first other reason. */
-function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSpec, candidate?: Candidate): Finder {
+function finderForMarathon(
+  { trace, ordinal, at }: TraceMoment,
+  spec: MarathonSpec,
+  candidate?: Candidate,
+): ReasonFinder {
   const candidateApp = candidate && appAt(trace, spec.id, candidate.id, ordinal)
   const apps = candidateApp
     ? [candidateApp]
     : appsAt(trace, ordinal).filter((app) => app.framework === spec.id && waitsForOffer(app.point))
-  if (apps.length === 0) return IDLE
+  if (apps.length === 0) return ALWAYS_IDLE
   const finders = apps.map(({ point }) => finderForApp(point, spec, at))
   return (offer) => {
     const reasons = finders.flatMap((find) => find(offer) ?? [])
@@ -71,12 +75,12 @@ function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSp
   }
 }
 
-function finderForApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder {
-  const { id: subject, offers = [], tasks, delayUntilMs } = point
-  const recordedMisfits = new Map(offers.map(({ offer, reasons }) => [offer, reasons[0]]))
-  const demand = demandOfApp(point.app, spec.flags)
+function finderForApp(snapshot: AppPoint, spec: MarathonSpec, atMs: number): ReasonFinder {
+  const { id: subject, offers: unusedOffers = [], tasks, delayUntilMs } = snapshot
+  const recordedMisfits = new Map(unusedOffers.map(({ offer, reasons }) => [offer, reasons[0]]))
+  const demand = demandOfApp(snapshot.app, spec.flags)
   const firstMisfitOf = makeResourceCheck(demand)
-  const isBackingOff = waitsForOffer(point) && (delayUntilMs ?? 0) > atMs
+  const isBackingOff = waitsForOffer(snapshot) && (delayUntilMs ?? 0) > atMs
   const hasQueuedOldInstance = tasks.some(({ leaves: isOld, condition }) => isOld && condition === 'Scheduled')
   const reasonFor = (offer: DeclinedOffer, misfit: NoMatch): DeclineReason => {
     const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(misfit, demand, firstMisfitOf(offer))
@@ -89,18 +93,18 @@ function finderForApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder
     if (isBackingOff) return { kind: 'backoff', subject }
     const computed = firstMisfitOf(offer)
     if (computed) return reasonFor(offer, computed)
-    return waitsForOffer(point) ? null : { kind: 'idle' }
+    return waitsForOffer(snapshot) ? null : { kind: 'idle' }
   }
 }
 
-function finderForBatch(moment: TraceMoment, spec: BatchSpec): Finder {
-  if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_BATCH_TASKS) return UNKNOWN
+function finderForBatch(moment: TraceMoment, spec: BatchSpec): ReasonFinder {
+  if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_BATCH_TASKS) return ALWAYS_UNKNOWN
   const [next] = summarizeBatchTasks(moment, spec).missing
-  return next ? finderForCandidate({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : IDLE
+  return next ? finderForCandidate({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : ALWAYS_IDLE
 }
 
-function finderForCandidate({ id, demand }: Candidate): Finder {
-  if (!demand) return IDLE
+function finderForCandidate({ id, demand }: Candidate): ReasonFinder {
+  if (!demand) return ALWAYS_IDLE
   const firstMisfitOf = makeResourceCheck(demand)
   return (offer) => {
     const misfit = firstMisfitOf(offer)
@@ -122,8 +126,8 @@ function makeResourceCheck(demand: Demand): (offer: DeclinedOffer) => NoMatch | 
 }
 
 /**
- * A misfit such as "needs 4 CPUs" must be about an older version of the app if the newest version needs 2. So must an
- * unaccepted role, unless the newest version fails the same offer for that reason too (`newestMisfit`).
+ * Marathon does not record which version of an app a misfit is about, so we infer it. "Needs 4 CPUs" is about an older
+ * version if the newest needs 2. So is an unaccepted role, unless the newest version has the same misfit.
  */
 function isAboutOlderVersion(misfit: NoMatch, newestDemand: Demand, newestMisfit: NoMatch | undefined): boolean {
   if (misfit.reason === 'UnfulfilledRole') return newestMisfit?.reason !== 'UnfulfilledRole'

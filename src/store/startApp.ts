@@ -4,7 +4,7 @@
  * 2. Once the diagram is drawn, load autosave and `AddressBar`, which catch up on what the user did in between.
  *
  * The user may come from the "story", the introductory page. The session is the page's state. A workspace is a scenario
- * with the user's changes. It is stored in the browser, and each history entry holds the id of its workspace.
+ * with the user's changes. It is stored locally, and each browser history entry holds a workspace's id.
  */
 import { type App, type BrowserEnvironment, mayAutoplay } from './app.ts'
 import { saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
@@ -32,8 +32,9 @@ export async function startApp(
   continueFromStory: (() => Promise<void>) | null = null,
 ): Promise<void> {
   const { store, client: workerClient } = app
-  if (!store.getState().embed) recordVisits(store, storage)
-  reportCursorStops(store, workerClient) // The worker prepares a checkpoint wherever playback pauses.
+  const isEmbedded = store.getState().embed
+  if (!isEmbedded) recordVisits(store, storage)
+  reportCursorStops(store, workerClient) // The simulation's worker saves its state wherever playback pauses.
   const { hash } = window.location // Read before any `await`, during which the user may navigate.
   const isFromStory = continueFromStory !== null
   await openInitialLink(app, window, isFromStory)
@@ -52,6 +53,7 @@ function recordVisits(store: SessionStore, storage: LocalStorage): void {
   })
 }
 
+/** The first stage. `app.opener` bundles what opening a scenario needs, such as the browser's storage. */
 function openInitialLink(app: App, window: Window, isFromStory: boolean): Promise<void> {
   const { hash, search } = window.location
   // A reload keeps the playback position. It stays saved until the page is ready, in case of a second quick reload.
@@ -62,7 +64,7 @@ function openInitialLink(app: App, window: Window, isFromStory: boolean): Promis
     workspace: workspaceIdInHistory(window.history.state),
     isPageLoad: true,
     savedPosition: readSavedPosition(window),
-    // The story and lessons position the cursor themselves.
+    // The story and lessons (guided tours of a scenario) set the playback position themselves.
     autoplay: mayAutoplay(app) && !isFromStory && !new URLSearchParams(search).has('lesson'),
   })
 }
@@ -104,8 +106,9 @@ async function startAutosaveAndAddressBar(app: App, window: Window, firstStage: 
   function onNavigate(hash: string, workspaceId: string | null): void {
     if (isStoryAddress(hash)) return location.reload() // The user went back to the story, a separate page.
     // A workspace gets a new id when its changes conflict with another tab's; the history still has the old id.
-    const workspace = workspaceId && workspaceStore.currentIdOf(workspaceId)
-    const autoplay = workspace === null && mayAutoplay(app)
-    void openLink(opener, hash, { restore: true, workspace, autoplay }).finally(() => addressBar.finishNavigation())
+    const currentId = workspaceId && workspaceStore.currentIdOf(workspaceId)
+    const autoplay = currentId === null && mayAutoplay(app)
+    const opening = openLink(opener, hash, { restore: true, workspace: currentId, autoplay })
+    void opening.finally(() => addressBar.finishNavigation())
   }
 }

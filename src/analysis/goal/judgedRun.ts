@@ -1,4 +1,7 @@
-/** Simulates a lesson's scenario, or a learner's edit of it, for `judge.ts`, and reads apps and tasks from the run. */
+/**
+ * Simulates a lesson's scenario, or a learner's edit of it, so that judge.ts can check whether it meets the lesson's
+ * goal. Also reads apps from the run's trace, which has a series of snapshots (`AppPoint`s) for each app.
+ */
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { JsonDocument } from '#model/scenario/document.ts'
@@ -19,11 +22,11 @@ const MAX_RECORDS = 1_000_000
 const EVENTS_PER_SLICE = 2000
 
 /** Tasks that a batch framework has from the start or is given later. */
-export function batchTaskSpecs({ frameworks, actions }: Scenario, id: string): readonly TaskSpec[] {
+export function batchTaskSpecs({ frameworks, actions }: Scenario, frameworkId: string): readonly TaskSpec[] {
   return [
-    ...frameworks.flatMap((spec) => (spec.id === id && spec.kind === 'batch' ? spec.tasks : [])),
+    ...frameworks.flatMap((spec) => (spec.id === frameworkId && spec.kind === 'batch' ? spec.tasks : [])),
     ...actions.flatMap((action) =>
-      action.do === 'submitTasks' && action.framework === id ? submittedTasks(action) : [],
+      action.do === 'submitTasks' && action.framework === frameworkId ? submittedTasks(action) : [],
     ),
   ]
 }
@@ -41,13 +44,13 @@ export function lastScheduledMs(scenario: Scenario): number {
 
 /** Runs a scenario to `endMs`, whatever its own end, and yields between slices. Null if it has too many records. */
 export function* simulateForJudging(scenario: Scenario, endMs: number): Generator<void, JudgedRun | null> {
-  const run = startRun({ ...scenario, untilMs: endMs }, { bodies: false })
+  const run = startRun({ ...scenario, untilMs: endMs }, { bodies: false }) // Records no message bodies.
   const trace = new TraceStore()
   let hasMore = true
   while (hasMore) {
-    const eventLimit = run.events + EVENTS_PER_SLICE
+    const countAfterFullSlice = run.events + EVENTS_PER_SLICE
     // `advance` returns false once the run has halted. A slice with fewer events than its limit has reached `endMs`.
-    hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_SLICE }) && run.events === eventLimit
+    hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_SLICE }) && run.events === countAfterFullSlice
     trace.append(run.takeChunk())
     if (trace.count > MAX_RECORDS) return null
     yield
@@ -65,7 +68,7 @@ export function appVersions({ trace, scenario }: JudgedRun, app: string) {
   })
 }
 
-/** Apps that exist at the end of the run, with their documents, by id. */
+/** Apps that exist at the end of the run, each as its last snapshot, by id. */
 export function finalApps({ trace }: JudgedRun): ReadonlyMap<string, AppPoint> {
   const points = appsAt(trace, trace.count - 1).map(({ point }) => point)
   return new Map(points.filter(({ gone }) => gone !== true).map((point) => [point.id, point]))

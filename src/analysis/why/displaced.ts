@@ -1,6 +1,7 @@
 /**
- * Finds the side effects of a fix by comparing its test run (trial) with the unchanged run. An app or a batch framework
- * (an owner of tasks) is displaced, or a loser, if it lastingly has fewer tasks with the fix than without it.
+ * Finds the side effects of a fix: a change to the scenario that should end an app's wait. We compare two simulated
+ * runs (`Trial`s), one `changed` by the fix and one `unchanged`. An owner of tasks, which is an app or a batch
+ * framework, is displaced if it lastingly has fewer tasks with the fix than without it.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { taskPoint } from '#derive/trace/seriesIndex.ts'
@@ -14,8 +15,7 @@ import type { Trial } from './trial.ts'
  * out an app that is merely late or keeps restarting. The last offset outlasts Marathon's decline filter of 120 s.
  */
 const CONFIRM_AFTER_MS = [0, 5000, 20_000, 60_000, 130_000]
-/** Duration of one round of offers. */
-const SAME_ROUND_MS = 1000
+const OFFER_ROUND_MS = 1000
 const PLACED: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
 /** A batch framework launches each task once, so that one which ran to its end counts too. */
 const PLACED_OR_DONE: ReadonlySet<string> = new Set([...PLACED, 'TASK_FINISHED', 'TASK_FAILED'])
@@ -23,7 +23,7 @@ const PLACED_OR_DONE: ReadonlySet<string> = new Set([...PLACED, 'TASK_FINISHED',
 export interface Comparison {
   readonly changed: Trial
   readonly unchanged: Trial
-  /** The apps or frameworks that the change is meant to help, by `ownerKey`. */
+  /** The apps or frameworks that the fix is meant to help, by `ownerKey`. */
   readonly helped: readonly string[]
   /** Virtual time from which the runs differ. */
   readonly divergedAtMs: number
@@ -56,21 +56,23 @@ export const ownerKey = (framework: string, app: string | null | undefined): str
 export function* findSideEffects(comparison: Comparison): Generator<void, SideEffects> {
   const { changed, unchanged, helped, divergedAtMs, atMs, confirmMs } = comparison
   const times = CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs).map((ms) => atMs + ms)
-  let losers: readonly Placements[] = []
+  let displaced: readonly Placements[] = []
   for (const ms of times) {
     yield* changed.runUntil(ms)
     yield* unchanged.runUntil(ms)
-    const previousLosers = losers.map(({ framework, app }) => ownerKey(framework, app))
-    const suspects = ms === times[0] ? affectedOwners(comparison) : previousLosers
-    losers = losersAt(comparison, suspects, ms)
-    if (losers.length === 0) return NO_SIDE_EFFECTS
+    const displacedSoFar = displaced.map(({ framework, app }) => ownerKey(framework, app))
+    const suspects = ms === times[0] ? affectedOwners(comparison) : displacedSoFar
+    displaced = displacedAt(comparison, suspects, ms)
+    if (displaced.length === 0) return NO_SIDE_EFFECTS
   }
   const inChanged = placementsAt(changed.replay.trace, Math.max(...times))
-  const winners = helped.flatMap((owner) => inChanged.get(owner) ?? [])
+  const helpedPlacements = helped.flatMap((owner) => inChanged.get(owner) ?? [])
   return {
-    displaces: losers.flatMap(({ app }) => app ?? []).sort(),
-    displacesTasksOf: losers.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
-    onlyWinsRace: losers.some((loser) => winners.some((winner) => isRaceBetween(winner, loser, divergedAtMs))),
+    displaces: displaced.flatMap(({ app }) => app ?? []).sort(),
+    displacesTasksOf: displaced.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
+    onlyWinsRace: displaced.some((loser) =>
+      helpedPlacements.some((winner) => isRaceBetween(winner, loser, divergedAtMs)),
+    ),
   }
 }
 
@@ -81,15 +83,15 @@ function affectedOwners({ changed, unchanged, helped, divergedAtMs }: Comparison
 }
 
 /** The unchanged run's placements of those suspects that have fewer instances in the changed run at a time. */
-function losersAt({ changed, unchanged }: Comparison, suspects: readonly string[], atMs: number): Placements[] {
-  // Most changes affect nobody else, and then nothing needs to be counted.
+function displacedAt({ changed, unchanged }: Comparison, suspects: readonly string[], atMs: number): Placements[] {
+  // Most fixes affect nobody else, and then nothing needs to be counted.
   if (suspects.length === 0) return []
   const inChanged = placementsAt(changed.replay.trace, atMs)
   const inUnchanged = placementsAt(unchanged.replay.trace, atMs)
   return suspects.flatMap((owner) => {
     const placements = inUnchanged.get(owner)
     if (!placements) return []
-    // An upgrade that the change lets finish ends with fewer instances, but none is missing.
+    // A stuck upgrade has surplus instances. If the fix lets it finish, their end is no loss.
     const wanted = placements.app === null ? null : changed.replay.wantedInstances(placements.framework, placements.app)
     const expectedCount = Math.min(placements.launchTimes.size, wanted ?? Infinity)
     return (inChanged.get(owner)?.launchTimes.size ?? 0) < expectedCount ? [placements] : []
@@ -97,14 +99,15 @@ function losersAt({ changed, unchanged }: Comparison, suspects: readonly string[
 }
 
 /**
- * Whether the loser was already waiting when a helped app launched: without the fix, it launches in that round of
- * offers or before it. Marathon matches an offer with its waiting apps in random order, so either could have won.
+ * Whether a displaced app (`loser`) was already waiting when a helped app (`winner`) launched: without the fix, it
+ * launches in that round of offers or before it. Marathon matches an offer with its waiting apps in random order, so
+ * either could have won.
  */
 function isRaceBetween(winner: Placements, loser: Placements, divergedAtMs: number): boolean {
   if (loser.app === null || loser.framework !== winner.framework) return false
   const loserLaunchMs = [...loser.launchTimes.values()].reduce((last, ms) => Math.max(last, ms), 0)
   if (loserLaunchMs < divergedAtMs) return false
-  return [...winner.launchTimes.values()].some((winnerLaunchMs) => loserLaunchMs <= winnerLaunchMs + SAME_ROUND_MS)
+  return [...winner.launchTimes.values()].some((winnerLaunchMs) => loserLaunchMs <= winnerLaunchMs + OFFER_ROUND_MS)
 }
 
 /** The recorded histories, named `task/<framework>/<task id>`, of the tasks that changed at or after a time. */
@@ -112,7 +115,7 @@ function* taskSeriesOf(trace: TraceStore, changedFromMs = 0) {
   for (const [name, series] of trace.series) {
     if (!name.startsWith('task/') || (series.timesMs.at(-1) ?? -1) < changedFromMs) continue
     const task = name.slice(name.indexOf('/', 'task/'.length) + 1)
-    const { app = null, instance = task } = ownerOfTaskId(task) ?? {}
+    const { app = null, instance = task } = ownerOfTaskId(task) ?? {} // A batch task's id names neither.
     yield { series, app, instance, owner: app ?? ownerKey(taskPoint(trace, series, 0).framework, null) }
   }
 }

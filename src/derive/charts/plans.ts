@@ -1,6 +1,7 @@
 /**
- * A plan is the hand-written layout of a state chart, read by drawing.ts: the position of each state, frames and folds.
- * These are for drawing only, and arrows come from the machine. Lists of names are separated by spaces.
+ * A plan is the hand-written layout of the chart of one simulated state machine; drawing.ts reads it. It places the
+ * states and groups them into frames and folds. The arrows are not listed, because they come from the machine's
+ * transitions. Lists of names are separated by spaces.
  */
 
 /**
@@ -19,7 +20,9 @@ export interface Fold {
 
 export interface Plan {
   readonly grid: Grid
-  /** Outlines around the listed boxes. A transition that all those boxes share is drawn once, from the frame. */
+  /**
+   * By the frame's name, the boxes that it outlines. A transition that they all share is drawn once, from the frame.
+   */
   readonly frames?: Readonly<Record<string, string>>
   readonly folds?: Readonly<Record<string, Fold>>
   /** The states of a run without failures, in order. Their arrows are always drawn from box to box. */
@@ -30,7 +33,7 @@ export interface Plan {
   readonly restores?: string
   /** A state that every state leads to. A note says so, in place of the arrows. */
   readonly fromAny?: string
-  /** Names of arrows that stand for many events, as `FROM>TO`: keys of `chartEvent.*` texts. */
+  /** Labels for arrows that stand for many events: `'a>b': 'x'` gives the arrow from a to b the text `chartEvent.x`. */
   readonly names?: Readonly<Record<string, string>>
 }
 
@@ -99,7 +102,7 @@ const MASTER_TASK: Plan = {
   },
 }
 
-const INSTANCE: Plan = {
+const MARATHON_INSTANCE: Plan = {
   grid: ['stored Staging . Killing', 'Scheduled Provisioned Starting Running', 'Scheduled ended outOfReach Expunged'],
   frames: { launched: 'Provisioned Staging Starting Running Killing' },
   folds: {
@@ -187,7 +190,7 @@ const PLAIN_SCHEDULER: Plan = {
   frames: { running: 'unregistered subscribing registered' },
 }
 
-/** By kind of machine: `COMPONENT`, or `COMPONENT/THING_IN_IT`. Without a plan, states are drawn in order. */
+/** By kind of machine: `master/task` is a task as the master sees it. Without a plan, states are drawn in order. */
 export const PLANS: Readonly<Record<string, Plan>> = {
   master: { grid: ['contending recovering leading'] },
   'master/framework': {
@@ -264,7 +267,7 @@ export const PLANS: Readonly<Record<string, Plan>> = {
     grid: ['starting registered', 'leaving abdicating'],
     frames: { leading: 'starting registered' },
   },
-  'marathon/instance': INSTANCE,
+  'marathon/instance': MARATHON_INSTANCE,
   'marathon/launcher': { grid: ['idle idle .', 'matching backingOff removed'], fromAny: 'removed' },
   'marathon/deployment': { grid: ['planned deploying failed', 'succeeded succeeded .'] },
   'marathon/scale': { grid: ['planned killing starting scaled', 'cancelled cancelled cancelled .'] },
@@ -274,6 +277,7 @@ export const PLANS: Readonly<Record<string, Plan>> = {
   'marathon/health': { grid: ['added checking', 'removed removed'] },
   'marathon/readiness': { grid: ['added checking ready', 'removed removed .'] },
   'client/connection': { grid: ['looking attaching listening', 'lost lost lost'] },
+  // Tencent's framework BCS: its scheduler, its executor, and the daemon that runs its processes.
   bcs: PLAIN_SCHEDULER,
   'bcs/taskgroup': {
     grid: ['staging starting running finish', '. restarting killing killed', '. lost fail error'],

@@ -20,7 +20,7 @@ export interface RoutingSpace {
 }
 
 /** Costs of a route, in px of length. A route is `blocked` if it runs along another line. */
-const COST = { bend: 45, crossing: 90, offCentre: 0.6, blocked: 5000, throughSolid: 50_000 }
+const COST = { bend: 45, crossing: 90, offCentrePerPx: 0.6, blocked: 5000, throughSolid: 50_000 }
 /** Arrows that run side by side keep this distance. */
 export const LINE_SPACING = 9
 /** Minimum length of a segment, so that an arrowhead fits. */
@@ -39,8 +39,8 @@ const point = (x: number, y: number): Point => ({ x, y })
 /** Yields the straight routes from `a` to `b`, then the bent ones, each by cost; if all are blocked, the least bad. */
 export function* routesBetween(a: Rect, b: Rect, space: RoutingSpace, hasReverse: boolean) {
   // If there is also an arrow from `b` to `a`, the two prefer opposite sides of the middle.
-  const reverseGap = hasReverse ? PORT_STEP : 0
-  const shift = (isForward: boolean): number => (isForward ? -reverseGap : reverseGap)
+  const shiftPx = hasReverse ? PORT_STEP : 0
+  const shift = (isForward: boolean): number => (isForward ? -shiftPx : shiftPx)
   const [flippedA, flippedB] = [flippedRect(a), flippedRect(b)]
   const flipBack = (routes: readonly Route[]): readonly Route[] =>
     routes.map(({ points, cost }) => ({ points: points.map(({ x, y }) => point(y, x)), cost }))
@@ -76,16 +76,18 @@ interface Route {
 
 /** The left or right edge of a box, whichever faces `x`; `x` itself if it lies within the box. */
 const edgeFacing = (box: Rect, x: number): number => clamp(x, box.left, box.right)
-const offCentre = (port: number, from: number, to: number): number => Math.abs(port - (from + to) / 2) * COST.offCentre
+const offCentreCost = (port: number, from: number, to: number): number =>
+  Math.abs(port - (from + to) / 2) * COST.offCentrePerPx
 
 /** Straight routes between boxes that stand side by side. `shift` moves the best one, to make room for its reverse. */
 function straightRoutes(a: Rect, b: Rect, shift: number): readonly Route[] {
   const [top, bottom] = [Math.max(a.top, b.top), Math.min(a.bottom, b.bottom)]
-  if (a.left < b.right && b.left < a.right) return []
+  const areSideBySide = a.left >= b.right || b.left >= a.right
+  if (!areSideBySide) return []
   const [from, to] = [edgeFacing(a, b.left), edgeFacing(b, a.left)]
   return ports(top, bottom).map((y) => ({
     points: [point(from, y), point(to, y)],
-    cost: Math.abs(to - from) + offCentre(y - shift, top, bottom),
+    cost: Math.abs(to - from) + offCentreCost(y - shift, top, bottom),
   }))
 }
 
@@ -96,12 +98,12 @@ function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Rou
   const topOrBottomPorts = ports(b.left, b.right).filter((x) => gapTo(a, x) >= MIN_SEGMENT)
   const usableChannels = channels.filter((x) => gapTo(a, x) >= MIN_SEGMENT && gapTo(b, x) >= MIN_SEGMENT)
   for (const y of ports(a.top, a.bottom)) {
-    const startCost = offCentre(y, a.top, a.bottom) + COST.bend
+    const startCost = offCentreCost(y, a.top, a.bottom) + COST.bend
     const toFirstBend = (x: number) => [point(edgeFacing(a, x), y), point(x, y)]
     // One bend: across to a port of the top or bottom of `b`, then to that edge.
     const edgeY = clamp(y, b.top, b.bottom)
     for (const x of Math.abs(edgeY - y) >= MIN_SEGMENT ? topOrBottomPorts : []) {
-      const cost = startCost + gapTo(a, x) + Math.abs(edgeY - y) + offCentre(x, b.left, b.right)
+      const cost = startCost + gapTo(a, x) + Math.abs(edgeY - y) + offCentreCost(x, b.left, b.right)
       routes.push({ points: [...toFirstBend(x), point(x, edgeY)], cost })
     }
     // Two bends: across to a channel, along it, and across to a port of the side of `b`.
@@ -109,7 +111,7 @@ function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Rou
     for (const x of usableChannels)
       for (const endY of sidePorts) {
         const cost =
-          startCost + COST.bend + gapTo(a, x) + Math.abs(endY - y) + gapTo(b, x) + offCentre(endY, b.top, b.bottom)
+          startCost + COST.bend + gapTo(a, x) + Math.abs(endY - y) + gapTo(b, x) + offCentreCost(endY, b.top, b.bottom)
         routes.push({ points: [...toFirstBend(x), point(x, endY), point(edgeFacing(b, x), endY)], cost })
       }
   }
@@ -124,6 +126,7 @@ function collisionCost(points: readonly Point[], { solids, segments }: RoutingSp
       isHorizontal(segment)
         ? { ...segment, top: segment.top - by, bottom: segment.bottom + by }
         : { ...segment, left: segment.left - by, right: segment.right + by }
+    // The last px of the line spacing comes from inflating the other line below.
     const [withClearance, withLineSpacing] = [widened(CLEARANCE), widened(LINE_SPACING - 1)]
     if (solids.some((solid) => overlaps(withClearance, solid))) return COST.throughSolid
     for (const line of segments) {

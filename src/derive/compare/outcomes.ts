@@ -1,6 +1,7 @@
 /**
- * Compares how two runs end, for the summary of a comparison. It covers each workload (an app, pod or job) and each
- * component (such as an agent). Their states are lists of steps; `stepAt` returns the step in force at a trace record.
+ * Compares how two runs (the sides `left` and `right`) end. It covers each workload (an app, pod or job) and each
+ * component (such as an agent). A run's history has their states over time as lists of steps, one for each change.
+ * `stepAt` returns the step in force at an ordinal, which is the index of a trace record.
  */
 import { sameJson } from '#base/json.ts'
 import { historyOf } from '../history/history.ts'
@@ -80,7 +81,9 @@ function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcom
   // A deleted app has no outcome, whereas a job keeps its outcome after it has finished.
   if (!counts || (counts.presence === 'gone' && workload.kind !== 'job')) return null
   const hasShortfall = ({ running, wanted }: InstanceCounts): boolean => running < wanted
-  const lastShortfallIndex = steps.findLastIndex(hasShortfall) // If there is none, both times are the first step's.
+  // With 3 wanted and 3, 1, 2, 3 running, the shortfall covers steps 1 and 2, and ends at the time of step 3.
+  // Without any shortfall, both searches give -1, so it starts and ends at step 0.
+  const lastShortfallIndex = steps.findLastIndex(hasShortfall)
   const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortfallIndex && !hasShortfall(step)) + 1
   const tasks = tasksUntil(workload, ordinal).map((task) => ({ agent: task.agent, step: stepAt(task.steps, ordinal) }))
   return {

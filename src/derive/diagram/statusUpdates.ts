@@ -7,6 +7,7 @@
  *     ACKNOWLEDGE  ←  update to the scheduler  ←  update to the master  ←  the update manager's retry timer
  *
  * An ordinal is the index of a record. A message has one record for its sending, and one for its arrival.
+ * `run.from` and `run.to` return a message's sender and receiver. For a timer, `run.from` returns its owner.
  */
 import { reportedState } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -30,13 +31,13 @@ export function acknowledgedState(run: RunIndex, sentOrdinal: number): string | 
 
 /** The task state of the update that the agent sends to the master when a message arrives, if it sends one. */
 export function forwardedState(run: RunIndex, arrivalOrdinal: number): string | undefined {
-  // At the zoom level `messages`, `effectsOf` follows the calls within the agent, and lists what leaves the agent.
+  // At the level of detail `messages`, `effectsOf` follows the calls within the agent, and lists what leaves it.
   return stateOfFirstUpdate(run, effectsOf(run, arrivalOrdinal, DEPTH.messages).sent)
 }
 
 /** Whether an executor's update, on arrival at the agent, reaches the update manager but is not forwarded yet. */
 export function isQueued(run: RunIndex, arrivalOrdinal: number): boolean {
-  // At the zoom level `wire`, `effectsOf` lists the calls within the agent themselves.
+  // At the finer level `wire`, `effectsOf` lists the calls within the agent themselves.
   const calls = effectsOf(run, arrivalOrdinal, DEPTH.wire).sent
   const hasArrived = (call: number): boolean => run.arrivalOrLossOf(call) >= 0
   const hasReachedManager = calls.some((call) => run.to(call).role === UPDATE_MANAGER && hasArrived(call))

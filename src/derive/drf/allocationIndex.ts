@@ -7,7 +7,7 @@
  *
  * The trace records the DRF sorters only at the end of an allocation, so we subtract the later grants. Example: a
  * framework ends with 7 CPUs, and was granted 2 at turn 0 and 4 at turn 3. Before turn 1 it held 7 - 4 = 3.
- * Amounts are in thousandths, with one column per resource.
+ * A `SortersPoint` is that final snapshot. Amounts are arrays in thousandths, with one column per resource.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { partitionPoint } from '#base/search.ts'
@@ -54,10 +54,10 @@ function sorterPathsByFramework(roles: readonly SorterEntry[]): Map<string, read
 function groupByEntry(grantsByTurn: readonly Grant[], sorters: SortersPoint): Map<SorterEntry, GrantsToEntry> {
   const paths = sorterPathsByFramework(sorters.roles)
   const byEntry = new Map<SorterEntry, GrantsToEntry>()
-  const parsed = new Map<string, readonly number[]>()
+  const amountsByText = new Map<string, readonly number[]>()
   const parse = (resources: string) => sorters.resources.map(({ name }) => scalarMilli(resourcesOf(resources), name))
   for (const [turn, { role, framework, resources }] of grantsByTurn.entries()) {
-    const amounts = getOrAdd(parsed, resources, () => parse(resources))
+    const amounts = getOrAdd(amountsByText, resources, () => parse(resources))
     for (const entry of paths.get(`${role} ${framework}`) ?? []) {
       const { turns, sums } = getOrAdd(byEntry, entry, () => ({ turns: [], sums: [amounts.map(() => 0)] }))
       turns.push(turn)
@@ -101,7 +101,7 @@ export function indexedAllocationAt(trace: TraceStore, ordinal: number): Indexed
   if (cached) return cached
   const series = trace.series.get(sortersSeries())
   const snapshotIndex = series ? trace.pointIndexAt(series, ordinal) : -1
-  if (series?.ordinals[snapshotIndex] !== ordinal) return null
+  if (series?.ordinals[snapshotIndex] !== ordinal) return null // Only such allocations have a snapshot.
   const sorters = trace.pointBody(series, snapshotIndex) as SortersPoint
   const indexed = indexAllocation(trace.body(ordinal) as AllocationRecord, sorters)
   if (cache.size >= MAX_CACHED) cache.delete(cache.keys().next().value as number)
@@ -122,10 +122,10 @@ export function holdingBefore(allocation: IndexedAllocation, entry: SorterEntry,
   const grants = allocation.grantsByEntry.get(entry)
   if (!grants) return { count: entry.count, held: entry.held, granted: [] }
   const earlierCount = partitionPoint(0, grants.turns.length, (i) => (grants.turns[i] as number) < turn)
-  const [earlier = [], total = []] = [grants.sums[earlierCount], grants.sums.at(-1)]
+  const [earlierSum = [], totalSum = []] = [grants.sums[earlierCount], grants.sums.at(-1)]
   return {
     count: entry.count - (grants.turns.length - earlierCount),
-    held: entry.held.map((milli, column) => milli - (total[column] as number) + (earlier[column] as number)),
-    granted: earlier,
+    held: entry.held.map((milli, column) => milli - (totalSum[column] as number) + (earlierSum[column] as number)),
+    granted: earlierSum,
   }
 }

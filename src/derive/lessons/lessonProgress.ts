@@ -27,7 +27,7 @@ export interface LessonProgress {
   readonly part: number
   /** Where each part stops, and where its task is done. */
   readonly partPositions: readonly PartPosition[]
-  /** `none`: the part has no task; `ahead`: a record after the cursor completes it. */
+  /** `none`: the part has no task; `open`: it is unsolved; `ahead`: a record after the cursor completes it. */
   readonly task: 'none' | 'open' | 'ahead' | 'done'
   /** Where the next part stops; null if that is not simulated yet, or the task is open. */
   readonly next: Cursor | null
@@ -48,19 +48,21 @@ export interface ScreenState {
 export const TASK_EFFECT_MS = 1000
 
 export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: ScreenState): LessonProgress {
-  const { ordinal: cursor, shown: shownIndex, isPinned } = screen
+  const { ordinal: cursorOrdinal, shown: shownIndex, isPinned } = screen
   const { positions, strayActions } = scanParts(lesson, trace)
   // The user may play and rewind freely while working on a goal, so its part stays on the screen.
   const hasGoal = lesson.parts[shownIndex]?.goal !== undefined
   const followsCursor = !isPinned && !hasGoal && canFollowCursor(trace, positions, screen)
-  const index = followsCursor ? partAt(positions, cursor, shownIndex) : shownIndex
+  const index = followsCursor ? partIndexAt(positions, cursorOrdinal, shownIndex) : shownIndex
   const allowsAnyAction = isPinned || isFreePlay(lesson, index)
   return {
     part: index,
     partPositions: positions,
-    task: lesson.parts[index]?.task ? taskState(positions[index]?.done ?? null, cursor) : 'none',
+    task: lesson.parts[index]?.task ? taskState(positions[index]?.done ?? null, cursorOrdinal) : 'none',
     next: positions[index + 1]?.stop ?? null,
-    strayActions: allowsAnyAction ? [] : strayActions.filter((action) => shouldReportStray(trace, action, cursor)),
+    strayActions: allowsAnyAction
+      ? []
+      : strayActions.filter((action) => shouldReportStray(trace, action, cursorOrdinal)),
   }
 }
 
@@ -79,21 +81,21 @@ function canFollowCursor(trace: TraceStore, positions: readonly PartPosition[], 
  * The index of the last part that stops at or before a record. If several parts stop at the same record, we stay with
  * the shown part if it is one of them, and otherwise begin with the first.
  */
-function partAt(positions: readonly PartPosition[], ordinal: number, shown: number): number {
+function partIndexAt(positions: readonly PartPosition[], ordinal: number, shownIndex: number): number {
   const lastStopOrdinal = positions.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
   if (lastStopOrdinal === undefined) return 0
-  if (positions[shown]?.stop?.ordinal === lastStopOrdinal) return shown
+  if (positions[shownIndex]?.stop?.ordinal === lastStopOrdinal) return shownIndex
   return positions.findIndex(({ stop }) => stop?.ordinal === lastStopOrdinal)
 }
 
 /** Whether the user may change the run at a part: at the last one, and from the first goal on. */
-export function isFreePlay({ parts }: Lesson, part: number): boolean {
-  return part === parts.length - 1 || parts.slice(0, part + 1).some(({ goal }) => goal)
+export function isFreePlay({ parts }: Lesson, partIndex: number): boolean {
+  return partIndex === parts.length - 1 || parts.slice(0, partIndex + 1).some(({ goal }) => goal)
 }
 
-function taskState(doneOrdinal: number | null, cursor: number): LessonProgress['task'] {
+function taskState(doneOrdinal: number | null, cursorOrdinal: number): LessonProgress['task'] {
   if (doneOrdinal === null) return 'open'
-  return doneOrdinal <= cursor ? 'done' : 'ahead'
+  return doneOrdinal <= cursorOrdinal ? 'done' : 'ahead'
 }
 
 /** Whether to tell the user now that an action has left the lesson's script. */
@@ -174,17 +176,17 @@ class PartScanner {
     }
   }
 
-  /** `solution` is the action that the task expects of the user. */
+  /** `solution` is the action that the task expects of the user, and `do` the name of that action. */
   private isCausedBySolution({ solution }: Task, ordinal: number): boolean {
-    const action = causingAction(this.trace, ordinal)
-    if (action < 0 || this.trace.nameAt(action) !== solution.do) return false
+    const actionOrdinal = causingAction(this.trace, ordinal)
+    if (actionOrdinal < 0 || this.trace.nameAt(actionOrdinal) !== solution.do) return false
     // Built-in lessons are stricter: the action must change nothing beyond what the task asks for.
     const isBuiltIn = this.lesson.id !== undefined
-    return !isBuiltIn || !hasUnaskedChanges(this.trace, action, solution)
+    return !isBuiltIn || !hasUnaskedChanges(this.trace, actionOrdinal, solution)
   }
 }
 
-/** The action that caused a record, or -1. */
+/** The ordinal of the action that caused a record, or -1. */
 function causingAction(trace: TraceStore, ordinal: number): number {
   let i = ordinal
   while (i >= 0 && trace.typeOf(i) !== 'action') i = trace.cause[i] as number

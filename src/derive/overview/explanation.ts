@@ -1,5 +1,5 @@
 /**
- * Formats the output of `mesoscope explain`, in the language of `words`. In outline:
+ * Formats the output of the command `mesoscope explain`. `words` formats texts in the user's language. In outline:
  *
  *     /web has been waiting since 2 s: 1 of 3 running at 60 s.
  *     (the cause, and what happens next)
@@ -38,12 +38,13 @@ export function explanationLines(
     statusText(words, name, findings),
     // The cause leaves out Mesos' failure message, because the sentences about the failures quote it.
     findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
-    obstaclesText(words, findings),
+    obstaclesText(words, findings), // All unmet needs on the agent that comes closest.
     findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap),
     hasWaitBegun && findings.next !== undefined && nextText(words, findings.next),
     outlookWithoutFixText(words, findings),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
+    // Warnings about the app's constraints.
     ...hostWarningsAt(scenario, name, findings.at).map((warning) => warningSentence(words.lang, warning)),
   ])
 }
@@ -71,11 +72,11 @@ function translate(words: Formats, key: keyof typeof EXPLAIN_TEXTS.en, params: P
   return maskCredentials(words.say(EXPLAIN_TEXTS[words.lang][key], params))
 }
 
-/** Says when the app gets further by itself. Null if it never does, or if `nextText` has already named that time. */
+/** Says when the app launches without a fix. Null if it never does, or if `nextText` has already named that time. */
 function outlookWithoutFixText(words: Formats, findings: Findings & Remedies): string | null {
-  const progressMs = unmentionedLaunchMs(findings)
-  if (progressMs === null) return null
-  const at = timeText(words, progressMs)
+  const launchMs = unmentionedLaunchMs(findings)
+  if (launchMs === null) return null
+  const at = timeText(words, launchMs)
   const { running, wanted } = findings.instances
   if (running < wanted) return translate(words, 'anyway', { at }) // "… more instances are running at 70 s."
   return translate(words, 'endsAnyway', { at }) // "… the wait ends at 70 s."
@@ -98,7 +99,7 @@ function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & R
   ]
 }
 
-/** Says that none of the changes that were tried has helped, unless the wait ends by itself. */
+/** Says that no change has helped, unless the wait ends by itself. Some may launch tasks that then fail. */
 function noFixLines(words: Formats, remedies: Remedies): OptionalTexts {
   const { launchesAnywayAtMs, changesTried, failsAnyway: failureMessage } = remedies
   if (launchesAnywayAtMs !== null || changesTried === 0) return []

@@ -7,7 +7,7 @@
  * - The chapter is about the cluster: an agent crashes. It is settled when its sequence diagram gets no more rows (the
  *   agent is marked unreachable), and the affected workloads have reacted (their tasks are replaced).
  *
- * A workload's story may span several chapters, such as a long wait and then the launch. The first is the `root`, and
+ * One launch may span several chapters, such as a long wait and then the tasks' start. The first is the `root`, and
  * the others are sequels. Records are given by their index (ordinal), and null means "not in the trace so far".
  */
 import { eventsUntil } from './context.ts'
@@ -29,8 +29,8 @@ export function settledAt(scan: Scan, chapter: ChapterLog): number | null {
   const recordCount = scan.trace.count
   const cached = CACHE.get(chapter)
   if (cached?.recordCount === recordCount) return cached.ordinal
-  let ordinal = refusedAt(scan, chapter)
-  ordinal ??= chapter.workload ? findWorkloadSettledOrdinal(scan, chapter) : consequencesOverAt(scan, chapter)
+  let ordinal = findFailureOrdinal(scan, chapter)
+  ordinal ??= chapter.workload ? findWorkloadSettledOrdinal(scan, chapter) : findClusterSettledOrdinal(scan, chapter)
   // The end of the run settles whatever is still open.
   if (scan.isEndOfRun(recordCount - 1)) ordinal ??= recordCount - 1
   CACHE.set(chapter, { recordCount, ordinal })
@@ -38,7 +38,7 @@ export function settledAt(scan: Scan, chapter: ChapterLog): number | null {
 }
 
 /** The record at which the chapter's action proves impossible, refused or lost. */
-function refusedAt(scan: Scan, chapter: ChapterLog): number | null {
+function findFailureOrdinal(scan: Scan, chapter: ChapterLog): number | null {
   if (chapter.action?.impossible !== undefined) return chapter.firstOrdinal
   // If the action is an HTTP request, the chapter's first events are the user's action, the request's message (whose
   // kind is 'action' too) and, if the request is refused, the answer.
@@ -51,12 +51,14 @@ function refusedAt(scan: Scan, chapter: ChapterLog): number | null {
   return isRequestLost ? scan.arrivalOrLoss(request.ordinal) : null
 }
 
-function consequencesOverAt(scan: Scan, chapter: ChapterLog): number | null {
-  const lastOrdinal = lastRowBeforeSilence(scan, chapter)
+function findClusterSettledOrdinal(scan: Scan, chapter: ChapterLog): number | null {
+  const lastOrdinal = findLastRowOrdinal(scan, chapter)
   if (lastOrdinal === null) return null
   const affected = [...chapter.affectedChapters, ...chaptersUnblockedBy(scan, chapter)]
-  const reactions = affected.map((workloadChapter) => reactionOverAt(scan, workloadChapter, chapter.firstOrdinal))
-  return reactions.every((ordinal) => ordinal !== null) ? Math.max(lastOrdinal, ...reactions) : null
+  const reactionEnds = affected.map((workloadChapter) =>
+    findReactionEndOrdinal(scan, workloadChapter, chapter.firstOrdinal),
+  )
+  return reactionEnds.every((ordinal) => ordinal !== null) ? Math.max(lastOrdinal, ...reactionEnds) : null
 }
 
 /**
@@ -64,13 +66,13 @@ function consequencesOverAt(scan: Scan, chapter: ChapterLog): number | null {
  * as the last if none follows within `maxSilenceMs`. That limit depends on the events so far: after an agent's crash it
  * covers the ping timeouts, but only until the agent is marked unreachable.
  */
-function lastRowBeforeSilence(scan: Scan, chapter: ChapterLog): number | null {
+function findLastRowOrdinal(scan: Scan, chapter: ChapterLog): number | null {
   const seenKinds = new Set<EventKind>()
-  let lastOrdinal = chapter.visibleFromOrdinal
+  let lastOrdinal = chapter.visibleFromOrdinal // Without rows, the record at which the chapter appears.
   let deadlineMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, seenKinds)
   const { rows } = rowsAndStopsOf(scan, chapter)
   for (const row of rows.toSorted((a, b) => a.completeOrdinal - b.completeOrdinal)) {
-    if (!isComplete(row)) return null
+    if (!isComplete(row)) return null // Its message is still in flight.
     if (scan.timeOf(row.completeOrdinal) > deadlineMs) return lastOrdinal
     lastOrdinal = Math.max(lastOrdinal, row.completeOrdinal)
     for (const { kind } of eventsUntil(chapter.events, lastOrdinal)) seenKinds.add(kind)
@@ -93,14 +95,14 @@ function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog): readonly Ch
 }
 
 /** The record at which a workload has finished reacting to an action on the cluster. */
-function reactionOverAt(scan: Scan, workloadChapter: ChapterLog, actionOrdinal: number): number | null {
+function findReactionEndOrdinal(scan: Scan, workloadChapter: ChapterLog, actionOrdinal: number): number | null {
   const settledOrdinal = settledAt(scan, workloadChapter)
   if (settledOrdinal === null || settledOrdinal > actionOrdinal) return settledOrdinal
   // The chapter had settled before the action, with the outcome "waiting". If a sequel follows, that is the reaction.
   const { next } = workloadChapter
-  if (next?.isSequel && next.firstOrdinal > actionOrdinal) return reactionOverAt(scan, next, actionOrdinal)
-  // Otherwise the reaction has added rows to the chapter itself. A stop is a record that completes a row.
+  if (next?.isSequel && next.firstOrdinal > actionOrdinal) return findReactionEndOrdinal(scan, next, actionOrdinal)
+  // Otherwise the reaction has added rows to the chapter itself.
   const deadlineMs = scan.timeOf(actionOrdinal) + MAX_REACTION_MS
-  const { stops } = rowsAndStopsOf(scan, workloadChapter)
-  return stops.findLast(({ ordinal }) => scan.timeOf(ordinal) < deadlineMs)?.ordinal ?? settledOrdinal
+  const { stops: rowEnds } = rowsAndStopsOf(scan, workloadChapter)
+  return rowEnds.findLast(({ ordinal }) => scan.timeOf(ordinal) < deadlineMs)?.ordinal ?? settledOrdinal
 }

@@ -1,13 +1,13 @@
 /**
- * Answers the Overview's questions about why a workload (an app or job) waits for instances. The Overview tells a run
- * as chapters, and opens one only for a wait that matters. So it sorts the causes (`Why`) into three classes:
+ * Answers the Overview's questions about why a workload (an app or job) waits for instances. The Overview lists a run
+ * as chapters: episodes such as "Submit /web". It reports only waits that matter, so causes (`Why`) have three classes:
  *
- * - a launch phase, such as pulling an image, is progress, and begins a chapter only if it follows another wait
+ * - a launch phase, such as pulling an image, is progress
  * - a transient cause, such as a backoff, counts once it has lasted longer than a plain launch (`NORMAL_WAIT_MS`)
  * - an obstacle, such as too few CPUs, does not usually end by itself
  *
- * `scan` is the trace sorted into chapters, and a `WorkloadLog` its entry for a workload. The run's history diagnoses
- * each workload now and then, and joins these samples into waits. An ordinal is the index of a trace record.
+ * `scan` is the trace sorted into chapters, and a `WorkloadLog` its entry for a workload. A `WorkloadHistory` has
+ * samples of the diagnosis, joined into waits. A `Moment` is a time with the index (ordinal) of its trace record.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { Explanation, Subject, Why } from '#model/explanation.ts'
@@ -79,7 +79,8 @@ export function currentObstacle(scan: Scan, workload: WorkloadLog, moment: Momen
 export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly SampledWait[] {
   const { workload, firstOrdinal, diagnoseAfterMs } = chapter
   const startMs = scan.timeOf(firstOrdinal)
-  const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS) // Later in a large cluster.
+  // A diagnosis is costly in a large cluster, so there `diagnoseAfterMs` postpones it.
+  const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
   const history = workload && isDiagnosisDue ? historyToDiagnose(workload, moment) : undefined
   if (!history) return []
   return lastingWaitsOf(scan.traceMomentAt(moment), history).flatMap((wait) => {
@@ -109,7 +110,7 @@ export const explainAt = cachedPerWorkload<Explanation>(explain)
 /** Only the cause of the wait, which is cheaper. */
 export const diagnoseAt = cachedPerWorkload(diagnose)
 
-/** How `explain` and `diagnose` address a workload: an app by its id, and a batch job by its framework. */
+/** How `explain` and `diagnose` address a workload: a batch job by its framework, and all others by their id. */
 export function explainSubjectOf(workload: WorkloadLog): Subject {
   return workload.isAppOrBcsProcess ? { app: workload.id } : { framework: workload.framework }
 }

@@ -16,7 +16,10 @@ import { participantFor, leftToRight, type Participant } from './participants.ts
 export interface SequenceOptions {
   readonly components: Components
   readonly depth?: Depth
-  /** Message names of DC/OS' launch diagram (`figure`), the v0 API (`driver`) or v1 (`http`). Default: wire names. */
+  /**
+   * How to name messages: in plain words as in the launch diagram of the DC/OS documentation (`figure`), or as in the
+   * v0 API (`driver`) or the v1 API (`http`). By default they have their names on the wire.
+   */
   readonly dialect?: Dialect
   /** Translates the names of the dialect `figure`, which are text keys. Default: the keys are printed. */
   readonly words?: (key: string) => string
@@ -65,10 +68,12 @@ function* messagesBetweenLanes(trace: TraceStore, options: SequenceOptions): Gen
   }
 }
 
-/** The name in the chosen dialect. Each of the twelve steps of a launch also has its number: `7 RunTaskMessage`. */
-function nameOf(trace: TraceStore, { ordinal, from, to }: Message, { dialect, words }: SequenceOptions): string {
+/** The name in the chosen dialect. The twelve messages of a task's launch are numbered: `7 RunTaskMessage`. */
+function nameOf(trace: TraceStore, { ordinal, from, to }: Message, options: SequenceOptions): string {
+  const { dialect, words: translate } = options
   const wireName = trace.nameAt(ordinal)
   const name = (dialect && messageEntry(wireName, from.role, to.role)?.[dialect]) ?? wireName
-  const text = dialect === 'figure' && words ? words(name) : name
-  return trace.stepOf(ordinal) > 0 ? `${trace.stepOf(ordinal)} ${text}` : text
+  const text = dialect === 'figure' && translate ? translate(name) : name
+  const launchStep = trace.stepOf(ordinal)
+  return launchStep > 0 ? `${launchStep} ${text}` : text
 }

@@ -6,14 +6,15 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { LineWriter } from './lineWriter.ts'
 import { type TextOptions, type NumberWidths, RecordSelection } from './recordSelection.ts'
 
-/** Lines joined by line ends, without one at the end. */
+/** Prints a complete trace, without a final newline. */
 export function traceText(trace: TraceStore, options: TextOptions = {}): string {
   const selection = new RecordSelection(options)
   const wholeTrace = { records: trace, firstOrdinal: 0, start: 0, end: trace.count }
   selection.measureWidths(wholeTrace)
   const writer = selection.writer(trace.strings)
   selection.write(wholeTrace, writer)
-  return decodeText(writer.out.bytes, 0, Math.max(0, writer.out.used - 1))
+  const lengthWithoutLastNewline = Math.max(0, writer.out.used - 1)
+  return decodeText(writer.out.bytes, 0, lengthWithoutLastNewline)
 }
 
 const RECORDS_PER_BLOCK = 4096
@@ -23,31 +24,30 @@ const RECORDS_PER_BLOCK = 4096
  * printed at its end, like `traceText`.
  */
 export const WIDTH_SAMPLE_RECORDS = 20_000
-/** Minimum digits in a longer run: enough for any ordinal, and for times of up to 16 virtual minutes in ms. */
+/** Minimum digits in a longer run: enough for any record's index, and for times (`at`) up to 16 minutes in ms. */
 const LONG_RUN_WIDTHS: NumberWidths = { ordinal: 7, at: 6 }
 
 /** Prints a run chunk by chunk while it is computed, so that a large one is never stored completely. */
 export class TextLog {
+  /** Records refer to strings by their index in this table. Each chunk brings the strings that are new. */
   private readonly strings: string[] = []
   private readonly selection: RecordSelection
   /** The chunks that wait until the column widths are known. A piece is a chunk with the strings that it refers to. */
   private readonly pending: TracePiece[] = []
   private pendingRecordCount = 0
+  /** Null until the column widths are known. */
   private writer: LineWriter | null = null
 
   constructor(options: TextOptions = {}) {
     this.selection = new RecordSelection(options)
   }
 
-  /**
-   * Yields the printable lines as UTF-8 in large blocks, each line with its line end. A block is valid until the
-   * next one is requested.
-   */
+  /** Yields the lines as UTF-8 in large blocks. A block is valid only until the next one, which reuses its buffer. */
   *add(chunk: TraceChunk): Generator<Uint8Array> {
     for (const text of chunk.strings) this.strings.push(text)
     const piece = new TracePiece(chunk, this.strings)
     const { writer } = this
-    if (writer) return yield* this.lines(piece, writer)
+    if (writer) return yield* this.printBlocks(piece, writer)
     const end = Math.min(piece.count, WIDTH_SAMPLE_RECORDS - this.pendingRecordCount)
     this.selection.measureWidths({ records: piece, firstOrdinal: piece.first, start: 0, end })
     this.pending.push(piece)
@@ -62,10 +62,10 @@ export class TextLog {
 
   private *flushPending(minWidths?: NumberWidths): Generator<Uint8Array> {
     this.writer = this.selection.writer(this.strings, minWidths)
-    for (const piece of this.pending.splice(0)) yield* this.lines(piece, this.writer)
+    for (const piece of this.pending.splice(0)) yield* this.printBlocks(piece, this.writer)
   }
 
-  private *lines(piece: TracePiece, writer: LineWriter): Generator<Uint8Array> {
+  private *printBlocks(piece: TracePiece, writer: LineWriter): Generator<Uint8Array> {
     const { out } = writer
     for (let start = 0; start < piece.count; start += RECORDS_PER_BLOCK) {
       const end = Math.min(piece.count, start + RECORDS_PER_BLOCK)

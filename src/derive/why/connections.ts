@@ -12,12 +12,10 @@ import type { Cause } from './cause.ts'
 /** Maximum duration of a registration; after it, a scheduler without one is considered disconnected. */
 const REGISTRATION_MS = 1000
 
-interface StateSince {
-  /** Dotted path of the state; empty if the component has ended, null if it has not started. */
-  readonly state: string | null
-  readonly since: number
-}
+/** A state machine's state (a dotted path; null before its start, '' after its end), and when it was entered. */
+type StateSince = { readonly state: string | null; readonly since: number }
 
+/** Each simulated component is a state machine, with an id such as `master` or `driver:marathon`. */
 export function machineStateAt({ trace, ordinal }: TraceMoment, id: string): StateSince {
   const found = stateIndex(trace).at(id, ordinal)
   return found ? { state: found.state, since: trace.at[found.ordinal] as number } : { state: null, since: 0 }
@@ -79,16 +77,16 @@ function linkCutCause(moment: TraceMoment, framework: string, scheduler: string)
 
 /** The link works, but the master does not count the scheduler as connected, and a registration is overdue. */
 function notSubscribedCause(moment: TraceMoment, framework: string, scheduler: string): Cause | null {
-  const masterView = stateInMaster(moment, 'framework', framework)
+  const inMaster = stateInMaster(moment, 'framework', framework)
   const master = machineStateAt(moment, 'master')
   // A restarted master does not know a framework until it subscribes again.
-  if (masterView.state?.startsWith('connected') === true && masterView.since >= master.since) return null
-  const since = Math.max(masterView.since, machineStateAt(moment, `driver:${scheduler}`).since, master.since)
+  if (inMaster.state?.startsWith('connected') === true && inMaster.since >= master.since) return null
+  const since = Math.max(inMaster.since, machineStateAt(moment, `driver:${scheduler}`).since, master.since)
   if (moment.at - since < REGISTRATION_MS) return null
   return { why: 'MasterUnreachable', facts: { framework, how: 'unheard' }, since }
 }
 
-/** The first obstacle between a scheduler and its master. A missing master outranks the Marathon restart it causes. */
+/** Why a scheduler has no master. If Marathon only restarts because the master is gone, we blame the master. */
 export function schedulerDisconnectionCause(moment: TraceMoment, framework: string): Cause | null {
   const gone = schedulerGoneCause(moment, framework)
   if (gone && gone.facts.how !== 'restarting') return gone
@@ -113,6 +111,6 @@ export function unreachableSince(moment: TraceMoment, agent: string): number | n
   if (hasExited(moment, agent)) return machineStateAt(moment, agent).since
   const cutOrdinal = historyOf(moment).links.cutAt([agent], ['master'], ordinal)
   if (cutOrdinal !== null) return trace.at[cutOrdinal] as number
-  const masterView = stateInMaster(moment, 'agent', agent)
-  return masterView.state !== null && OUT_OF_REACH_STATES.test(masterView.state) ? masterView.since : null
+  const inMaster = stateInMaster(moment, 'agent', agent)
+  return inMaster.state !== null && OUT_OF_REACH_STATES.test(inMaster.state) ? inMaster.since : null
 }

@@ -70,34 +70,34 @@ const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {
 }
 
 /** An `AppPoint` lists at most 100 instances, so we cannot count anew. We subtract the wrong ones from its totals. */
-export function summarizeInstances(moment: TraceMoment, { framework, point }: AppSnapshot): InstanceSummary {
-  const listed = listedInstances(point)
+export function summarizeInstances(moment: TraceMoment, { framework, point: recorded }: AppSnapshot): InstanceSummary {
+  const listed = listedInstances(recorded)
   const isSchedulerConnected = schedulerDisconnectionCause(moment, framework) === null
   const realityOf = makeRealityCheck(moment, framework, isSchedulerConnected)
   const realities = listed.map(realityOf)
-  const whichAre = (...kinds: Reality[]) => listed.filter((_, index) => kinds.includes(realities[index] as Reality))
+  const withReality = (...kinds: Reality[]) => listed.filter((_, i) => kinds.includes(realities[i] as Reality))
   // The scheduler can be wrong in two ways: the master knows that an instance has ended, or the master lists it too,
   // although it is dead or cut off. Neither kind serves, but the second kind still counts in `running`.
-  const endedInMaster = whichAre('endKnownToMaster')
-  const deadOrCutOff = whichAre('endUnknownToMaster', 'agentUnreachable')
-  const liveInMaster = whichAre('asListed', 'endUnknownToMaster', 'agentUnreachable')
+  const endedInMaster = withReality('endKnownToMaster')
+  const deadOrCutOff = withReality('endUnknownToMaster', 'agentUnreachable')
+  const liveInMaster = withReality('asListed', 'endUnknownToMaster', 'agentUnreachable')
 
-  const running = Math.max(0, point.running - endedInMaster.filter(isRunning).length)
+  const running = Math.max(0, recorded.running - endedInMaster.filter(isRunning).length)
   const runningOld = liveInMaster.filter((instance) => isRunning(instance) && instance.isOutgoing).length
   const newestDeadOrCutOff = deadOrCutOff.filter((instance) => isRunning(instance) && !instance.isOutgoing).length
   const wronglyServing = [...endedInMaster, ...deadOrCutOff].filter(isServing).length
   return {
-    wanted: point.wanted,
-    serving: Math.max(0, (point.serving ?? point.running) - wronglyServing),
+    wanted: recorded.wanted,
+    serving: Math.max(0, (recorded.serving ?? recorded.running) - wronglyServing),
     running,
     runningNewest: Math.max(0, running - runningOld - newestDeadOrCutOff),
     runningOld,
-    isStuck: point.stopSinceMs !== undefined && moment.at >= point.stopSinceMs + STUCK_MS,
+    isStuck: recorded.stopSinceMs !== undefined && moment.at >= recorded.stopSinceMs + STUCK_MS,
     // A connected scheduler applies its constraints to the instances that it believes in, so ended ones stay listed.
     placed: isSchedulerConnected ? listed : liveInMaster,
     // A disconnected scheduler misses all news, so its disconnection is reported instead.
     endMissedByScheduler: isSchedulerConnected ? endedInMaster[0] : undefined,
-    endMissedByMaster: whichAre('endUnknownToMaster')[0],
+    endMissedByMaster: withReality('endUnknownToMaster')[0],
   }
 }
 
@@ -107,7 +107,7 @@ export function isWaiting(moment: TraceMoment, framework: string, instances: Ins
   return serving < wanted || isStuck || (!isDone && isSchedulerGone(moment, framework))
 }
 
-/** One entry per instance. BCS lists each task of a taskgroup, and we prefer a task that does not run, if any. */
+/** One entry per instance. BCS lists each task of a taskgroup, which counts as running only if all of them run. */
 function listedInstances({ tasks }: AppPoint): readonly PlacedInstance[] {
   const placed = new Map<string, PlacedInstance>()
   for (const task of tasks) {

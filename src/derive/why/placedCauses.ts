@@ -31,8 +31,8 @@ function bcsStop(moment: TraceMoment, { placed, framework }: PendingWorkload): C
   const instance = placed.find(({ stage }) => stage === 'stopping')
   if (!instance || unreachableSince(moment, instance.agent) !== null) return null
   const { agent, task } = instance
-  const step = taskHistoryStepAt(moment, framework, task)
-  const isRestart = step?.state !== 'ended' && !step?.stopping // The task itself lives on, and nobody is killing it.
+  const actual = taskHistoryStepAt(moment, framework, task)
+  const isRestart = actual?.state !== 'ended' && !actual?.stopping // The task lives on, and nobody is killing it.
   if (isRestart) return { why: 'Starting', facts: { agent, task, how: 'restarts' } }
   return { why: 'KillUnanswered', facts: { agent, task, how: 'slow' } }
 }
@@ -50,7 +50,7 @@ function whyCheckIsPending(moment: TraceMoment, framework: string, instance: Pla
   return failedHealthCheck ? 'fails' : 'silent' // 'silent': the health check has had no result yet.
 }
 
-export const canStillPassCheck = ({ check }: WhyFacts): boolean => check !== 'cutOff' && check !== 'ended'
+export const canStillPassCheck = ({ check: reason }: WhyFacts): boolean => reason !== 'cutOff' && reason !== 'ended'
 
 /** Cause for an instance that runs but has not passed a check. It counts the instances in the same situation. */
 export function pendingCheck(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
@@ -58,9 +58,9 @@ export function pendingCheck(moment: TraceMoment, { placed, framework }: Pending
   const instance = staying.find(({ lacks }) => lacks === 'health') ?? staying.find(({ lacks }) => lacks === 'readiness')
   if (!instance) return null
   const { agent, task, lacks } = instance
-  const check = whyCheckIsPending(moment, framework, instance)
-  const alike = staying.filter((peer) => peer.lacks === lacks && whyCheckIsPending(moment, framework, peer) === check)
-  const facts = { framework, agent, task, count: alike.length, ...(check && { check }) }
+  const reason = whyCheckIsPending(moment, framework, instance)
+  const alike = staying.filter((peer) => peer.lacks === lacks && whyCheckIsPending(moment, framework, peer) === reason)
+  const facts = { framework, agent, task, count: alike.length, ...(reason && { check: reason }) }
   return { why: lacks === 'health' ? 'Unhealthy' : 'NotReady', facts }
 }
 

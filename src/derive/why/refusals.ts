@@ -1,6 +1,7 @@
 /**
- * Reads from the trace why a framework gets no offers: the allocator's refusals, decline filters and suppression. An
- * ordinal is a record's index. A series is a recorded value over time, whose samples are called points.
+ * Reads from the trace why a framework gets no offers: decline filters, suppression, and refusals. A refusal is the
+ * allocator's reason for skipping an agent for a framework; it has nothing to do with `refuse_seconds`. An ordinal is a
+ * record's index. A series is a recorded value over time, whose samples are called points.
  */
 import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
 import { type FilterPoint, filterSeries, reviveSeries, suppressedSeries } from '#model/trace/series.ts'
@@ -10,10 +11,10 @@ import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import type { Findings } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 
-/** How many allocation runs we search for the last batch run, the only kind that considers every agent. */
+/** How many allocation runs we search for the last periodic (batch) one, which considers every agent. */
 const MAX_RUNS = 30
 
-/** The newest runs, back to the last batch. Their bodies may be megabytes long, and all frameworks share them. */
+/** The newest runs, back to the last batch. Cached, because their records may be megabytes long. */
 const recentAllocationRuns = memoizePerMoment(({ trace, ordinal }) => {
   const runs: { readonly at: number; readonly refusals: AllocationRecord['refusals'] }[] = []
   for (let i = ordinal; i >= 0 && runs.length < MAX_RUNS; i -= 1) {
@@ -25,7 +26,7 @@ const recentAllocationRuns = memoizePerMoment(({ trace, ordinal }) => {
   return runs
 })
 
-/** One refusal for each agent, as of the last batch. */
+/** The newest refusal for each agent since the last batch, sorted by agent. */
 export function allocatorRefusals(moment: TraceMoment, framework: string): Findings['refusals'] {
   const newest = new Map<string, Findings['refusals'][number]>()
   for (const { at, refusals } of recentAllocationRuns(moment))
@@ -38,14 +39,15 @@ export function allocatorRefusals(moment: TraceMoment, framework: string): Findi
 export function filtersOn(moment: TraceMoment, framework: string, role: string, agent: string) {
   const { trace, ordinal, at } = moment
   const filters: FilterPoint[] = []
-  const masterStartMs = machineStateAt(moment, 'master').since
+  const leadingSinceMs = machineStateAt(moment, 'master').since // `leading` is the last state that a master enters.
   // Simultaneous filters have numbered series in the trace.
   for (let filterNumber = 0; ; filterNumber += 1) {
     const series = trace.series.get(filterSeries(framework, role, agent, filterNumber))
     if (!series) return filters
     const index = trace.pointIndexAt(series, ordinal)
+    if (index < 0) continue
     const [setAtMs, expiresAtMs] = [series.timesMs[index] as number, series.values[index] as number]
-    if (index < 0 || expiresAtMs <= at || setAtMs < masterStartMs) continue
+    if (expiresAtMs <= at || setAtMs < leadingSinceMs) continue
     const body = trace.pointBody(series, index) as FilterPoint | null
     if (body) filters.push(body)
   }
@@ -61,13 +63,13 @@ export function isSuppressed(moment: TraceMoment, framework: string, roles: read
   return roles.length > 0 && roles.every((role) => valueAt(moment, suppressedSeries(framework, role)) === 1)
 }
 
-/** Whether a scheduler has asked for offers since the master suppressed them, and that message was lost. */
+/** Whether a request for offers was lost since the scheduler suppressed the role. It must still be suppressed. */
 export function isReviveLost({ trace, ordinal }: TraceMoment, framework: string, role: string): boolean {
   const sinceOrdinal = trace.series.get(suppressedSeries(framework, role))?.ordinals.findLast((i) => i <= ordinal) ?? 0
   const types = trace.type.subarray(0, ordinal + 1)
   for (let i = types.indexOf(RECORD.lost, sinceOrdinal); i >= 0; i = types.indexOf(RECORD.lost, i + 1)) {
-    const [name, from] = [trace.nameAt(i), trace.fromAt(i)]
-    if ((name === 'REVIVE' || name === 'UPDATE_FRAMEWORK') && baseComponentOf(from) === framework) return true
+    const [name, sender] = [trace.nameAt(i), trace.fromAt(i)]
+    if ((name === 'REVIVE' || name === 'UPDATE_FRAMEWORK') && baseComponentOf(sender) === framework) return true
   }
   return false
 }

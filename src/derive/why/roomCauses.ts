@@ -1,7 +1,7 @@
 /**
  * Finds out why the cluster has no room for a waiting instance. Each check returns null or a cause: a code (`why`) and
- * the `facts` for its sentence. The checks read `agentFits`, which has each agent's `free` resources and the needs that
- * it does not meet (`misfits`), both as they are now and `ifOffersReturn`: if other frameworks gave up their offers.
+ * the `facts` for its sentence. For each agent, `agentFits` has what is `free` for our framework's roles and the unmet
+ * needs (`misfits`), both as they are now and `ifOffersReturn`: if other frameworks gave up their offers.
  */
 import { ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { withoutLabels } from '#model/reservations.ts'
@@ -48,20 +48,16 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   const example = withRoom.find(({ snapshot }) => snapshot.availability !== 'unreachable') ?? withRoom[0]
   if (!example || withRoom.some(isActive)) return null
   const { agent, availability } = example.snapshot
-
   // If the role is at its quota limit, the agent's return would not help, so we blame the limit.
   const quota = blockingQuota(search, example.ifOffersReturn.free)
   if (quota?.why === 'QuotaLimit') return quota
-
-  // An unreachable agent may never return. So if an active agent has room but is excluded by a constraint such as
-  // hostname:UNIQUE, we blame the constraint.
+  // An unreachable agent may never return. So if only a spread constraint excludes an active agent, we blame that.
   const active = agentFits.filter(isActive)
-  const unmetOnActive = jointShortageFacts(active) // The resources and constraints that rule out these agents.
+  const unmetOnActive = jointShortageFacts(active) // Names the resources and constraints that rule them out.
   const { constraint = '' } = unmetOnActive
   const excludedAgent = active.find((fit) => failsOnly(fit, 'UnfulfilledConstraint'))?.snapshot.agent
   if (excludedAgent && availability === 'unreachable' && SPREAD_CONSTRAINT.test(constraint))
     return { why: 'UnfulfilledConstraint', facts: { agent: excludedAgent, needed: constraint, unreachable: agent } }
-
   const facts = { agent, standing: availability, framework: workload.framework, count: withRoom.length }
   const maintenance = availability === 'maintenance' ? windowFacts(moment, agent) : {}
   const exclusion = excludedAgent ? { excluded: excludedAgent } : {}
@@ -74,21 +70,24 @@ function otherRole(search: FitSearch): Cause | null {
   const snapshot = search.agentFits.find((fit) => isActive(fit) && needsOtherRoles(search, fit))?.snapshot
   if (!snapshot) return null
   const { roles } = search.workload
-  const unused = addResources(snapshot.freeInAnyRole, snapshot.held)
+  const { agent, freeInAnyRole, held: offeredToOthers } = snapshot
+  const unused = addResources(freeInAnyRole, offeredToOthers)
   const ours = allocatableToRoles(roles, unused)
   const otherRoles = [...new Set(unused.filter((entry) => !ours.includes(entry)).map(({ role }) => role))]
-  return { why: 'OtherRole', facts: { agent: snapshot.agent, role: roles.join(', '), others: otherRoles.join(', ') } }
+  return { why: 'OtherRole', facts: { agent, role: roles.join(', '), others: otherRoles.join(', ') } }
 }
 
+/** Whether the instance fits on this agent only if it may also use what is reserved for other roles. */
 function needsOtherRoles({ demand, workload, misfitsOn }: FitSearch, fit: AgentFit): boolean {
   const { freeInAnyRole, held: offeredToOthers } = fit.snapshot
-  // `fit.free` has those entries of `freeInAnyRole` that our roles may use.
+  // `fit.free` is the subset of `freeInAnyRole` that our roles may use, so equal lengths mean equal lists.
   const isAllOurs = fit.free.length === freeInAnyRole.length && offeredToOthers.length === 0
   if (isAllOurs || insufficientScalars(demand, fit.ifOffersReturn.free).length === 0) return false
   // A reservation with labels in one of our own roles belongs to another of Marathon's instances, so it stays excluded.
   const isUsable = ({ labels, role, revocable }: Resource) =>
     !revocable && !(labels && isOpenToRoles(workload.roles, role))
   const usable = withoutVolumes(withoutLabels(addResources(freeInAnyRole, offeredToOthers).filter(isUsable)))
+  // We ask only about room, so we lift Marathon's own rules on roles, GPU agents and regions.
   const lenientDemand = { ...demand, acceptedRoles: null, avoidsGpuAgents: false, staysInRegion: false }
   return misfitsOn(fit.snapshot, usable, lenientDemand).length === 0
 }
@@ -100,6 +99,7 @@ function clusterFull(search: FitSearch): Cause | null {
   if (kind !== 'batch') return null
   const active = agentFits.filter(isActive)
   const free = active.map(({ ifOffersReturn }) => ifOffersReturn.free)
+  // `ordinaryMilli` sums a resource in thousandths, leaving out revocable resources and path or mount disks.
   const resource = SCALARS.find((name) => {
     const isEnough = (resources: Resources): boolean => ordinaryMilli(resources, name) >= demand.scalars[name]
     return !free.some(isEnough) && active.some((fit) => isEnough(allocatableToRoles(roles, fit.snapshot.total)))

@@ -2,7 +2,7 @@
  * Splits a log into entries as it arrives, for `LogCollector`. An entry is one message of the program, which a terminal
  * or a mail program may have wrapped over several lines. We guess the kind of wrapping from the start of the file and
  * undo it: "Launching ta" and "sk t" become "Launching task t". Colour codes are removed, and long lines are cut.
- * Kinds of wrapping: `fixedWidth` (by a terminal), `words` (by a mail program), `stray` (a few breaks anywhere), `none`.
+ * Kinds of wrapping: `fixedWidth` (by a terminal), `words` (by a mail program), `stray` (a few odd breaks), `none`.
  */
 import { detectWrapping } from './detectWrapping.ts'
 import { MAX_ENTRY_LENGTH } from './report.ts'
@@ -14,7 +14,7 @@ const TAIL_LENGTH = 1000
 const SAMPLE_LENGTH = 32_768
 /** The slow search for stray breaks ends after this many lines: they come from pasting, and pasted logs are short. */
 const MAX_PASTED_LINES = 2000
-const SPACE = 32
+const SPACE_CHAR_CODE = 32
 
 // oxlint-disable-next-line no-control-regex -- colour codes begin with ESC
 const COLOUR = /(?:\u001B|#033|\^\[)\[[\d;]*[mK]/g
@@ -45,7 +45,7 @@ interface PendingEntry {
 export class EntryReader {
   linesRead = 0
   blankLinesRead = 0
-  private hasReadSample = false
+  private isWrappingKnown = false
   private wrapping: Wrapping = { kind: 'none' }
   private unprocessed = ''
   private pending: PendingEntry | null = null
@@ -57,7 +57,7 @@ export class EntryReader {
 
   write(chunk: string): void {
     this.unprocessed += chunk
-    if (this.hasReadSample || this.unprocessed.length >= SAMPLE_LENGTH) this.readCompleteLines()
+    if (this.isWrappingKnown || this.unprocessed.length >= SAMPLE_LENGTH) this.readCompleteLines()
   }
 
   end(): void {
@@ -67,19 +67,20 @@ export class EntryReader {
     this.flush()
   }
 
-  private readSample(): void {
+  private detectWrappingFromSample(): void {
     const sample = this.unprocessed.slice(0, SAMPLE_LENGTH)
     this.wrapping = detectWrapping(normalizeTypography(sample).replace(COLOUR, ''))
-    this.hasReadSample = true
+    this.isWrappingKnown = true
   }
 
   private readCompleteLines(): void {
-    if (!this.hasReadSample) this.readSample()
+    if (!this.isWrappingKnown) this.detectWrappingFromSample()
     const text = normalizeTypography(this.unprocessed)
-    // A carriage return at the end may be half of a line break.
+    // A carriage return at the end may be the first half of a CRLF, so it waits for the next chunk.
     const heldReturn = text.endsWith('\r') ? '\r' : ''
     const lines = text.slice(0, text.length - heldReturn.length).split(text.includes('\r') ? /\r\n?|\n/ : '\n')
     this.unprocessed = truncateMiddle(lines.pop() ?? '') + heldReturn
+    // Most logs have no colours, and this test is cheaper than running the regex on each line.
     const hasColours = COLOUR_STARTS.some((start) => text.includes(start))
     for (const line of lines.map(truncateMiddle)) this.readLine(hasColours ? line.replace(COLOUR, '') : line)
   }
@@ -90,7 +91,7 @@ export class EntryReader {
       this.flush()
       this.wrapping = { kind: 'none' }
     }
-    const hasText = line.charCodeAt(0) > SPACE || line.trim() !== '' // The first test only saves time.
+    const hasText = line.charCodeAt(0) > SPACE_CHAR_CODE || line.trim() !== '' // The first test only saves time.
     if (!hasText) this.blankLinesRead += 1
     const lineCount = hasText ? 1 : 0
     if (this.wrapping.kind === 'none') return this.onEntry(line, this.linesRead, lineCount)

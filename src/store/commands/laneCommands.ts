@@ -1,7 +1,7 @@
 /**
  * Keyboard commands for the first nine lanes of the sequence diagram. A lane is the column of one component, such as
- * the master. For the third lane, `3` hides or shows it, `Shift+3` shows only it and its partners, and `g` followed by
- * `3` selects its latest message.
+ * the master. For the third lane, `3` hides or shows it, `Shift+3` shows only it and the lanes it talks to, and `g`
+ * followed by `3` selects its latest message.
  *
  * The diagram divides a run into chapters, such as the launch of an app. These commands work on the open chapter.
  */
@@ -28,9 +28,10 @@ export const LANE_COMMANDS: readonly Command[] = LANE_NUMBERS.flatMap((laneNumbe
     lane: laneNumber,
     group,
     keys: [`${keyPrefix}code:Digit${laneNumber}`], // `code:` names the physical key, because Shift+3 types no "3".
-    when: (app) => showsSequenceDiagram(app) && laneNumber <= (openChapter(app, countsHiddenLanes)?.lanes.length ?? 0),
+    when: (app) =>
+      showsSequenceDiagram(app) && laneNumber <= (getOpenChapter(app, countsHiddenLanes)?.lanes.length ?? 0),
     run: (app) => {
-      const chapter = openChapter(app, countsHiddenLanes)
+      const chapter = getOpenChapter(app, countsHiddenLanes)
       const lane = chapter?.lanes[laneNumber - 1]
       if (lane) run(app, lane, chapter)
     },
@@ -39,10 +40,10 @@ export const LANE_COMMANDS: readonly Command[] = LANE_NUMBERS.flatMap((laneNumbe
 
 export const showsSequenceDiagram = ({ store }: App): boolean => store.getState().view.figure === 'sequence'
 
-/** Null until the diagram's code, which loads on demand, and the first messages have arrived. */
-function openChapter({ store }: App, includesHiddenLanes: boolean): DiagramBody | null {
+/** The open chapter's rows and lanes. Null until the diagram's code has loaded and the first messages exist. */
+function getOpenChapter({ store }: App, countsHiddenLanes: boolean): DiagramBody | null {
   const session = store.getState()
-  const hidden = includesHiddenLanes ? [] : session.view.hidden
+  const hidden = countsHiddenLanes ? [] : session.view.hidden
   return diagramModuleIfLoaded()?.rowsOfOpenChapter(session, { hidden }) ?? null
 }
 

@@ -6,9 +6,9 @@
  * - at an unsolved (`open`) exercise, it performs the solution;
  * - during a jump to a part (`isSeekingPart`), it waits for the jump first.
  *
- * `app.panels` has the open lesson and part. `app.store` has the run, whose trace is a list of records, and the cursor,
- * whose `ordinal` is the index of a record. A worker simulates the run on demand, so the user can press Next again or
- * go elsewhere during any `await` below.
+ * `app.panels` has the open lesson and part. `app.store` has the run (`currentBranch`) and the playback position
+ * (`cursor`), whose `ordinal` is the index of a trace record. A worker simulates the run on demand, so the user can
+ * press Next again or go elsewhere during any `await` below.
  */
 import { lessonProgress, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -45,17 +45,17 @@ export async function playToNextPart(app: App): Promise<NextResult> {
     app.playback.jumpToRecord(playUntil)
     return 'handled'
   }
-  const { part, task: exercise } = currentLessonProgress(app, lesson)
+  const { part: partIndex, task: exercise } = currentLessonProgress(app, lesson)
   if (exercise === 'open') return 'openExercise'
-  return part === lesson.parts.length - 1 ? 'handled' : playOnFrom(app, lesson, part)
+  return partIndex === lesson.parts.length - 1 ? 'handled' : playOnFrom(app, lesson, partIndex)
 }
 
 /** If the jump reveals an exercise, Next must not go on, because the user has had no chance to read it. */
 async function waitForJump(app: App, lesson: Lesson): Promise<'arrived' | 'userLeft' | 'revealedExercise'> {
-  const { part, task: exerciseBefore } = currentLessonProgress(app, lesson)
+  const { part: partIndex, task: exerciseBefore } = currentLessonProgress(app, lesson)
   const hasArrived = await new Promise<boolean>((resolve) => {
     const unsubscribe = app.panels.subscribe((panels) => {
-      const isSamePart = panels.lesson === lesson && panels.part === part
+      const isSamePart = panels.lesson === lesson && panels.part === partIndex
       if (isSamePart && panels.isSeekingPart) return
       unsubscribe()
       resolve(isSamePart)
@@ -66,18 +66,18 @@ async function waitForJump(app: App, lesson: Lesson): Promise<'arrived' | 'userL
   return hasRevealedExercise ? 'revealedExercise' : 'arrived'
 }
 
-/** Finds where the part after `part` pauses the run, simulating further if necessary, and plays to there. */
-async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextResult> {
-  // Pause first: while the run plays, `lessonPace.ts` would react to each change below by calling us again.
+/** Finds where the part after `partIndex` pauses the run, simulating further if necessary, and plays to there. */
+async function playOnFrom(app: App, lesson: Lesson, partIndex: number): Promise<NextResult> {
+  // Pause first: while the run plays, `lessonPace.ts` would call us again on each change below.
   app.intents.setPlaying(false)
   undoAnswer(app) // Returns to the lesson's own run, if the user's answer to a quiz has changed it.
-  closePanelsOverSubjects(app, lesson.parts[part + 1]) // Closes panels that hide what the next part points at.
+  closePanelsOverSubjects(app, lesson.parts[partIndex + 1]) // Closes panels that hide what the next part points at.
   const { next: stopIfSimulated } = currentLessonProgress(app, lesson)
-  const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, part + 1))
+  const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, partIndex + 1))
   if (stop === 'cancelled') return 'handled'
   if (stop === 'missing') return playToStrayAction(app, lesson)
-  if (wouldShowNextPart(app, lesson, part, stop)) playOrSkipTo(app, stop)
-  else await goToPart(app, part + 1)
+  if (wouldShowNextPart(app, lesson, partIndex, stop)) playOrSkipTo(app, stop)
+  else await goToPart(app, partIndex + 1)
   return 'handled'
 }
 
@@ -91,14 +91,14 @@ function playOrSkipTo(app: App, stop: Cursor): void {
  * The part on the screen normally follows the playback position, so playing to the next part's stop is enough to show
  * that part. This fails, for example, if two parts have the same stop.
  */
-function wouldShowNextPart({ store }: App, lesson: Lesson, shownPart: number, stop: Cursor): boolean {
+function wouldShowNextPart({ store }: App, lesson: Lesson, shownIndex: number, stop: Cursor): boolean {
   const { trace } = currentBranch(store.getState())
-  return lessonProgress(lesson, trace, { ordinal: stop.ordinal, shown: shownPart }).part === shownPart + 1
+  return lessonProgress(lesson, trace, { ordinal: stop.ordinal, shown: shownIndex }).part === shownIndex + 1
 }
 
 /**
  * Called if the run never reaches the next part. The reason may be a stray action: something that the user did to the
- * cluster although no exercise asked for it. Plays to the next such action.
+ * cluster although no exercise asked for it. Plays to the next such action, so that the lesson reports it.
  */
 function playToStrayAction(app: App, lesson: Lesson): NextResult {
   const session = app.store.getState()
@@ -127,10 +127,11 @@ export function isSimulatedPastCursor({ store }: App): boolean {
  */
 async function solveExercise(app: App, lesson: Lesson): Promise<void> {
   const { cursor } = app.store.getState()
+  // `simulateUntil` goes on until this function returns a position.
   const cursorOnceSimulated = () => (isSimulatedPastCursor(app) ? cursor : null)
   const reached = await simulateUntil(app, cursorOnceSimulated)
   if (reached === 'cancelled' || reached === 'missing') return
-  const { part, task: exercise } = currentLessonProgress(app, lesson)
+  const { part: partIndex, task: exercise } = currentLessonProgress(app, lesson)
   // Another press of Next may have performed the solution meanwhile, which restarts the simulation.
-  if (exercise === 'open' && isSimulatedPastCursor(app)) performSolution(app, lesson, part)
+  if (exercise === 'open' && isSimulatedPastCursor(app)) performSolution(app, lesson, partIndex)
 }

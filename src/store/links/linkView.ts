@@ -1,8 +1,10 @@
 /**
  * Converts between what the page shows and the `LinkView` of a shared link. The diagram's options are:
- * - `figure`: the kind of diagram (`overview`, `sequence` or `concept`). Links have it under the key `view`.
+ * - `figure`: the kind of diagram: `overview`, `sequence` or `concept` (the architecture). A link's key is `view`.
  * - `depth`: the sequence diagram's level of detail, 1 to 3. `hidden` lists its hidden lanes.
  * - `follow`: whether it shows the messages of one app instance, or all messages.
+ *
+ * The `Session` is the page's state, and markers are the user's bookmarks in the run.
  */
 import { DEFAULT_VIEW, type Figure, FIGURES, type Follow, type ViewOptions } from '#derive/view.ts'
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
@@ -30,8 +32,9 @@ export function linkViewOf(session: Session): LinkView {
   const markers = markersText(markersOf(session))
   const hasChosenLanguage = session.settings.lang !== null
   // Once playback has left the start, the link has a position, which implies `sequence` (see `impliesSequence`).
-  const isFigureImplied = figure === 'sequence' && session.cursor.ordinal >= 0
-  const showsAllByDefault = depth === 1
+  const hasPosition = session.cursor.ordinal >= 0
+  const isFigureImplied = figure === 'sequence' && hasPosition
+  const showsAllByDefault = depth === 1 // The more detailed levels follow one instance by default.
   return {
     ...(depth !== DEFAULT_VIEW.depth && { depth }),
     ...(hasChosenLanguage && { lang: session.lang }),

@@ -7,7 +7,7 @@
  * (`ordinal`) and a virtual time (`at`). A row's "stop" is the record on which the cursor lands.
  * Playing repeats these phases:
  *
- *     idle -> flying (the row's arrow is animated) -> the cursor moves to the stop -> resting -> idle
+ *     idle -> animating (the flight of the row's arrow) -> the cursor moves to the stop -> resting -> idle
  */
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
@@ -34,7 +34,7 @@ type Phase =
   | { readonly name: 'idle' }
   /** The user has asked for a single step forward, which waits here until the worker has simulated the next row. */
   | { readonly name: 'stepRequested' }
-  | { readonly name: 'flying'; readonly timer: Timer; readonly stop: PlaybackStop }
+  | { readonly name: 'animating'; readonly timer: Timer; readonly stop: PlaybackStop }
   | { readonly name: 'resting'; readonly timer: Timer }
 
 const hasRun = (session: Session): boolean => session.branchIds.length > 0
@@ -83,7 +83,7 @@ export class RowPlayer {
 
   step(direction: 1 | -1): void {
     this.app.intents.setPlaying(false)
-    this.finishFlight()
+    this.finishAnimation()
     if (direction === 1) {
       this.setPhase({ name: 'stepRequested' })
       return this.makeNextMove()
@@ -94,7 +94,7 @@ export class RowPlayer {
   /** Animates the row at the cursor again. */
   replay(): void {
     this.app.intents.setPlaying(false)
-    this.finishFlight()
+    this.finishAnimation()
     const session = this.app.store.getState()
     const stop = this.diagram.stopsIn(session).previousStop(session.cursor.ordinal + 1) // At or before the cursor.
     if (!stop) return
@@ -108,11 +108,11 @@ export class RowPlayer {
     const hasPaused = before.playing && !session.playing
     // An interruption abandons the row that is being animated. A pause or another view completes it at once.
     if (isInterrupted(session, before)) this.setPhase({ name: 'idle' })
-    else if (hasPaused || isViewChanged) this.finishFlight()
+    else if (hasPaused || isViewChanged) this.finishAnimation()
     if (isViewChanged || hasLoadingProgressed(session, before)) this.showInstanceAtCursor()
-    // An open lesson also subscribes to the store, and may want to pause at a record that has just arrived. The
+    // A lesson (guided tour) also watches the store, and may want to pause at a record that has just arrived. The
     // microtask lets it do so before we play past that record.
-    const mayHaveNewRecords = session.cursor === before.cursor
+    const mayHaveNewRecords = session.cursor === before.cursor // Arriving records do not move the cursor.
     if (session.playing && mayHaveNewRecords) queueMicrotask(() => this.makeNextMove())
     else this.makeNextMove()
   }
@@ -127,11 +127,11 @@ export class RowPlayer {
     const previous = this.phase
     this.phase = phase
     if ('timer' in previous) clearTimeout(previous.timer)
-    if (previous.name === 'flying') this.app.playback.status.setState({ flight: null })
+    if (previous.name === 'animating') this.app.playback.status.setState({ flight: null })
   }
 
-  private finishFlight(): void {
-    if (this.phase.name === 'flying') this.seek(this.phase.stop.ordinal)
+  private finishAnimation(): void {
+    if (this.phase.name === 'animating') this.seek(this.phase.stop.ordinal)
     this.setPhase({ name: 'idle' })
   }
 
@@ -159,11 +159,11 @@ export class RowPlayer {
   private animateRow(stop: PlaybackStop, speed: number): void {
     if (this.app.reducedMotion()) return this.arrive(stop, (FLIGHT_MS + REST_MS) / speed)
     const durationMs = FLIGHT_MS / speed
-    this.setPhase({ name: 'flying', stop, timer: setTimeout(() => this.arrive(stop, REST_MS / speed), durationMs) })
+    this.setPhase({ name: 'animating', stop, timer: setTimeout(() => this.arrive(stop, REST_MS / speed), durationMs) })
     this.app.playback.status.setState({ flight: { stop, durationMs } })
   }
 
-  /** Moves the cursor to a record. Then pauses if that is playback's target, or else rests. */
+  /** Moves the cursor to a row's stop. Then pauses if that reaches playback's target (`playUntil`), or else rests. */
   private arrive({ ordinal }: PlaybackStop, restMs: number): void {
     this.seek(ordinal)
     this.setPhase({ name: 'idle' })
@@ -204,7 +204,7 @@ export class RowPlayer {
         if (session.playing) this.rest(REST_MS)
         return
       case 'pauseInQuietRun':
-        // `isAutoPaused`: we have paused at this cursor before. The user has pressed Play again, so we skip ahead.
+        // If we have already paused at this cursor, the user has pressed Play again, so we skip ahead.
         if (playback.isAutoPaused) this.seek(trace.ordinalAt(cursor.at + QUIET_SKIP_MS), cursor.at + QUIET_SKIP_MS)
         return this.pauseAsQuiet()
       case 'pauseAtEnd':

@@ -1,4 +1,7 @@
-/** Searches a run ahead for a record that satisfies a condition; has the worker simulate as far as the search needs. */
+/**
+ * Searches a run's trace ahead for a record that satisfies a condition, and has the worker simulate as far as the
+ * search needs. An ordinal is a record's index. The page's state (session) may hold several runs, called branches.
+ */
 import { type Condition, findFirstRecordWhere } from '#derive/search/until.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
@@ -14,14 +17,15 @@ const TIME_SLICE_MS = 8
 const RECORDS_PER_REQUEST = 20_000
 
 export interface SearchProgress {
-  /** Index of the next record to search, and the virtual ms of the one before it. */
+  /** Number of records before the search's position, and so the ordinal from which to continue. */
   readonly records: number
+  /** Virtual ms of the last of those records. */
   readonly at: number
 }
 
 export type SearchOutcome =
   | { readonly how: 'found'; readonly ordinal: number }
-  /** The run ended; `until`: at the end time of its scenario. */
+  /** The run ended without a match. */
   | { readonly how: 'halted'; readonly why: Halt }
   /** `MAX_SEARCHED_RECORDS` were searched without a match. */
   | { readonly how: 'bound' }
@@ -43,37 +47,38 @@ export async function searchAhead(
 ): Promise<SearchOutcome & SearchProgress> {
   const { store } = app
   const branchId = store.getState().current
-  let next = Math.max(0, from)
+  let nextOrdinal = Math.max(0, from)
   const progress = (): SearchProgress => {
     const { trace } = currentBranch(store.getState())
-    return { records: next, at: trace.at[Math.min(next, trace.count) - 1] ?? 0 }
+    return { records: nextOrdinal, at: trace.at[Math.min(nextOrdinal, trace.count) - 1] ?? 0 }
   }
   for (;;) {
     const session = store.getState()
     if (signal.aborted || session.current !== branchId) return { how: 'stopped', ...progress() }
     const { trace, scenario, halted } = currentBranch(session)
     const deadline = performance.now() + TIME_SLICE_MS
-    while (next < trace.count && performance.now() < deadline) {
-      const end = Math.min(trace.count, next + RECORDS_PER_CLOCK_READ)
-      const ordinal = findFirstRecordWhere({ trace, scenario }, condition, [next, end])
+    while (nextOrdinal < trace.count && performance.now() < deadline) {
+      const end = Math.min(trace.count, nextOrdinal + RECORDS_PER_CLOCK_READ)
+      const ordinal = findFirstRecordWhere({ trace, scenario }, condition, [nextOrdinal, end])
       if (ordinal >= 0) return { how: 'found', ordinal, ...progress() }
-      next = end
+      nextOrdinal = end
     }
     onProgress(progress())
-    if (next - from >= MAX_SEARCHED_RECORDS) return { how: 'bound', ...progress() }
-    if (next < trace.count) await new Promise((resolve) => setTimeout(resolve, 0))
+    if (nextOrdinal - from >= MAX_SEARCHED_RECORDS) return { how: 'bound', ...progress() }
+    if (nextOrdinal < trace.count) await new Promise((resolve) => setTimeout(resolve, 0))
     else if (halted !== null) return { how: 'halted', why: halted, ...progress() }
-    else await waitForRecords(app, next, signal)
+    else await waitForRecords(app, nextOrdinal, signal)
   }
 }
 
 /** Resolves when the run has more than `count` records or has ended, or when the search was stopped. */
-function waitForRecords({ opener: { writer } }: App, count: number, signal: AbortSignal): Promise<void> {
-  const { current } = writer.session
+function waitForRecords(app: App, count: number, signal: AbortSignal): Promise<void> {
+  const { writer } = app.opener // Writes the worker's records into the session.
+  const branchId = writer.session.current
   writer.lookAhead.simulateUpTo(count + RECORDS_PER_REQUEST)
   const isWaitOver = (): boolean => {
     const { id, trace, halted } = currentBranch(writer.session)
-    return id !== current || trace.count > count || halted !== null
+    return id !== branchId || trace.count > count || halted !== null
   }
   return waitForSession(writer, isWaitOver, signal)
 }

@@ -26,9 +26,10 @@ export interface NamedMarker {
 type Appearance = Omit<Scene, 'layout' | 'first' | 'nameOf'>
 
 export interface RowsProps extends Appearance, RowHandlers {
-  /** The chapter's title, rows and start time. */
   readonly title: string
+  /** The chapter's rows. `slice` builds them on demand. */
   readonly body: Pick<DiagramBody, 'count' | 'slice'>
+  /** The chapter's start time. */
   readonly fromMs?: number | undefined
   /** Which rows show their time. If not `all` do, the times are rounded to whole seconds. */
   readonly times: RowLayoutContext['times']
@@ -45,10 +46,10 @@ export function Rows(props: RowsProps): ReactNode {
   const svg = useRef<SVGSVGElement>(null)
   const words = useWords(OVERVIEW_TEXTS)
   const rowWindow = useRowWindow(body.count, height, target)
-  const { first, end, above, below } = rowWindow
-  const rows = body.slice(first, end)
+  const { first, end, above: marginTop, below: marginBottom } = rowWindow
+  const drawnRows = body.slice(first, end)
   const hasRowsBelow = end < body.count
-  const layout = layoutRows(rows, {
+  const layout = layoutRows(drawnRows, {
     columns,
     times,
     fromMs,
@@ -57,9 +58,10 @@ export function Rows(props: RowsProps): ReactNode {
     smallWidthOf: textMeasurer('600 12px'),
     timeText: (ms) => words.t('time.s', { s: times === 'all' ? words.seconds(ms) : words.number(ms / 1000, 0) }),
     markersAfter: (row) =>
-      markers.filter((marker) => rowAboveMarker(marker, rows, hasRowsBelow) === row).map(({ name }) => name),
+      markers.filter((marker) => rowAboveMarker(marker, drawnRows, hasRowsBelow) === row).map(({ name }) => name),
   })
   useLayoutEffect(() => {
+    // A column of the diagram may hold several lanes.
     const lanes = columns.all.flatMap((column) => column.lanes)
     if (svg.current) drawRows(svg.current, { ...props, layout, first, nameOf: (row) => rowName(words, lanes, row) })
   })
@@ -70,7 +72,7 @@ export function Rows(props: RowsProps): ReactNode {
       ref={svg}
       {...events}
       className={styles.rows}
-      style={{ marginTop: above, marginBottom: below }}
+      style={{ marginTop, marginBottom }}
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing cannot be a fieldset
       role="group"
       aria-label={words.t('messages', { title })}
@@ -89,7 +91,7 @@ function rowAboveMarker({ ordinal }: NamedMarker, drawnRows: readonly DiagramRow
 
 /** A row's arrows (`hops`) and new states (`marks`) for screen readers: `Marathon to Master: accepts, task staging`. */
 function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): string {
-  // `Marathon`, or `Marathon (driver)` if that program has several lanes.
+  // A lane is the lifeline of a program (`Marathon`), or of one of its parts (`Marathon (driver)`).
   const laneName = (id: string): string => {
     const lane = lanes.find((candidate) => candidate.id === id)
     const hasSiblingLanes = lanes.some((other) => other !== lane && other.program === lane?.program)
@@ -97,11 +99,12 @@ function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): 
   }
   const { hops, label, remark, marks = [], repeat } = row
   const [from, to] = [hops[0]?.from, hops.at(-1)?.to]
+  const isInFlight = hops.some(({ fate }) => fate === 'sent')
   return words.series(
     [
       from && to ? words.t('row', { from: laneName(from), to: laneName(to), label }) : label,
       remark ?? '',
-      hops.some(({ fate }) => fate === 'sent') ? words.t('row.inFlight') : '',
+      isInFlight ? words.t('row.inFlight') : '',
       ...marks.map(({ of: machineName, state }) => `${machineName} ${state}`),
       repeat?.label ?? '',
     ].filter((part) => part !== ''),

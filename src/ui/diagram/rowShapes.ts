@@ -5,7 +5,7 @@
  *              (6)───────────────▶ ( task staging )      a badge with the step of the launch, a hop, and a mark
  *
  * A hop is an arrow, and its `fate` says whether the message arrived. A mark is a pill that names a new state. The row
- * comes with all positions, in px from its top left corner; `y` is the height of its arrows.
+ * comes with all positions, in px from its top left corner; `y` is the vertical position of its arrows.
  */
 import { clamp } from '#base/clamp.ts'
 import type { DiagramHop } from '#derive/diagram/types.ts'
@@ -31,34 +31,34 @@ export type PaintedRow = PlacedRow & { readonly name: string; readonly isBold: b
 
 export interface RowScene {
   readonly columns: Columns
-  /** Index in the trace of the state change that the open state chart shows. */
+  /** Index in the trace (ordinal) of the state change that the open state chart shows. */
   readonly transition?: number | null | undefined
-  /** Indexes of the state changes that a lesson points at. */
+  /** Ordinals of the state changes that the open lesson (a guided tour) points at. */
   readonly subjects?: readonly number[] | undefined
 }
 
 /** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
-export function rowShapes(placed: PaintedRow, progress: number, scene: RowScene): readonly SvgNode[] {
-  const { label, height, y, hops, marks } = placed
+export function rowShapes(painted: PaintedRow, progress: number, scene: RowScene): readonly SvgNode[] {
+  const { label, height, y, hops, marks } = painted
   const { width } = scene.columns
   const clickTarget = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
   const shapes = [
-    ...ruleShapes(placed, scene.columns),
-    ...timeShapes(placed, scene.columns),
-    ...labelShapes(label, { isBold: placed.isBold, attributes: { 'data-row-label': '' } }),
-    ...arrowShapes(placed, progress),
-    ...symbolShapes(placed),
+    ...dottedLineShapes(painted, scene.columns),
+    ...timeShapes(painted, scene.columns),
+    ...labelShapes(label, { isBold: painted.isBold, attributes: { 'data-row-label': '' } }),
+    ...arrowShapes(painted, progress),
+    ...symbolShapes(painted),
     ...marks.map((mark) => markShape(mark, y, markOpacity(mark, hops, progress), scene)),
   ]
   // Screen readers get one sentence instead of the scattered texts.
   return [
-    svgNode('rect', { ...clickTarget, role: 'img', 'aria-label': placed.name }),
+    svgNode('rect', { ...clickTarget, role: 'img', 'aria-label': painted.name }),
     ...shapes.map((shape) => ({ ...shape, attributes: { 'aria-hidden': 'true', ...shape.attributes } })),
   ]
 }
 
 /** A pause, or a row of collapsed repetitions (a fold), is a dotted line across the diagram, right of the time. */
-function ruleShapes({ row, time, y }: PlacedRow, { width, gutter }: Columns): readonly SvgNode[] {
+function dottedLineShapes({ row, time, y }: PlacedRow, { width, gutter }: Columns): readonly SvgNode[] {
   if (row.shape !== 'pause' && row.shape !== 'fold') return []
   const timeWidth = time === '' ? 0 : Math.max(gutter, TIME_WIDTH_PX)
   return [svgNode('path', { key: 'rule', class: 'rule', d: `M${timeWidth + EDGE_PX},${y}H${width - EDGE_PX}` })]
@@ -75,13 +75,13 @@ function timeShapes({ time, label, y, height }: PlacedRow, { gutter }: Columns):
 /** The hops of a row travel one after the other. */
 function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode[] {
   const timePerHop = ARROW_PHASE / hops.length
-  return hops.flatMap((placed, i) => {
+  return hops.flatMap((placedHop, i) => {
     const flown = progressInInterval(progress, i * timePerHop, timePerHop)
     const awaitsItsTurn = flown === 0 && i > 0
     const followsHopInFlight = hops.slice(0, i).some(({ hop }) => hop.fate === 'sent')
     if (awaitsItsTurn || followsHopInFlight) return []
-    const attributes = { key: `hop ${i}`, class: placed.hop.fate === 'unseen' ? 'hop assumed' : 'hop' }
-    return [svgNode('g', attributes, hopShapes(placed, y, flown))]
+    const attributes = { key: `hop ${i}`, class: placedHop.hop.fate === 'unseen' ? 'hop assumed' : 'hop' }
+    return [svgNode('g', attributes, hopShapes(placedHop, y, flown))]
   })
 }
 
@@ -140,8 +140,8 @@ function badgeShape(x: number, y: number, step: number): SvgNode {
 }
 
 /** A pill with a noun and its new state, such as "task staging". */
-function markShape(placed: PlacedMark, y: number, opacity: number, scene: RowScene) {
-  const { mark, left, width, height, lines } = placed
+function markShape(placedMark: PlacedMark, y: number, opacity: number, scene: RowScene) {
+  const { mark, left, width, height, lines } = placedMark
   const top = y - height / 2
   const spans = lines.flatMap(({ subject: noun, state }, i) => {
     const start = { x: middleOf(noun + state, left + width / 2), y: top + BASELINE_PX.belowMarkTop + i * MARK_LINE_PX }
@@ -150,12 +150,14 @@ function markShape(placed: PlacedMark, y: number, opacity: number, scene: RowSce
       ...(state ? [svgNode('tspan', noun ? {} : start, state)] : []),
     ]
   })
+  const isInStateChart = mark.ordinal === scene.transition
+  const isPointedAt = scene.subjects?.includes(mark.ordinal)
   const attributes = {
-    class: `mark${mark.isTrouble ? ' bad' : ''}${mark.ordinal === scene.transition ? ' open' : ''}`,
+    class: `mark${mark.isTrouble ? ' bad' : ''}${isInStateChart ? ' open' : ''}`,
     'data-transition': mark.ordinal,
     ...(opacity < 1 ? { opacity } : {}),
     // A mark that a lesson points at gets the same attributes as an arrived row that it points at.
-    ...(scene.subjects?.includes(mark.ordinal) ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
+    ...(isPointedAt ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
   }
   const pill = svgNode('rect', { x: left, y: top, width, height, rx: 9 })
   return svgNode('g', attributes, [pill, svgNode('text', {}, spans)])

@@ -1,4 +1,7 @@
-/** The landing page's sequence diagram, with a lane per component. Message n is always in row n, so nothing scrolls. */
+/**
+ * The sequence diagram of the story: the landing page's walk through the launch of one task. It has a lane for each
+ * component (`role`; not a Mesos role). A message's `step`, from 1, is its number and its row, so nothing scrolls.
+ */
 import type { StoryMessage, StoryRole } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../diagram/arrow.ts'
 import { type SvgNode, svgNode } from '../diagram/nodes.ts'
@@ -10,7 +13,7 @@ export const LANES: readonly StoryRole[] = ['client', 'scheduler', 'master', 'ag
 
 export interface Grid {
   readonly laneX: (role: StoryRole) => number
-  readonly rowY: (n: number) => number
+  readonly rowY: (row: number) => number
   /** Baseline of a lane's name. It depends on the lane only in `wholeLayout.ts`, which staggers close names. */
   readonly headY: (role: StoryRole) => number
   /** The y at which lifelines start and end. */
@@ -23,11 +26,11 @@ export interface Grid {
 }
 
 /** Radius of the dot before a lane's name, and the space for it, px. */
-const DOT = { radius: 4.5, room: 16 }
+const DOT = { radius: 4.5, spaceWidth: 16 }
 
 /** Width of a lane's head: its name and dot. In a tight grid, the dot is below the name and takes no width. */
-export function headWidth(role: StoryRole, isTight: boolean, { say }: StoryWords): number {
-  return isTight ? widthOf(say(role), '600 12px') : widthOf(say(role), '600 15px') + DOT.room
+export function headWidth(role: StoryRole, isTight: boolean, words: StoryWords): number {
+  return isTight ? widthOf(words.say(role), '600 12px') : widthOf(words.say(role), '600 15px') + DOT.spaceWidth
 }
 
 /** Distances from the top of the area, and the maximum height of a row, px. */
@@ -43,11 +46,11 @@ export function gridOf({ left, right, top, bottom }: Bounds, rowCount: number, w
   const firstRowY = top + sizes.firstRowY
   const rowHeight = Math.min(sizes.maxRowHeight, (bottom - BOTTOM_MARGIN - firstRowY) / (rowCount - 1))
   const isTight = rowHeight < MIN_ROW_HEIGHT_FOR_LABEL
-  const start = left + headWidth('client', isTight, words) / 2
-  const end = right - headWidth('executor', isTight, words) / 2
+  const firstLaneX = left + headWidth('client', isTight, words) / 2
+  const lastLaneX = right - headWidth('executor', isTight, words) / 2
   return {
-    laneX: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
-    rowY: (n) => firstRowY + (n - 1) * rowHeight,
+    laneX: (role) => firstLaneX + (LANES.indexOf(role) * (lastLaneX - firstLaneX)) / (LANES.length - 1),
+    rowY: (row) => firstRowY + (row - 1) * rowHeight,
     headY: () => top + sizes.headY,
     lifeTop: top + sizes.lifeTop,
     lifeEnd: Math.min(bottom, firstRowY + rowCount * rowHeight + (isTight ? 0 : 24)),
@@ -65,10 +68,10 @@ export function laneNode(
 ): SvgNode {
   const x = grid.laneX(role)
   const { isTight } = grid
-  const nameX = x - headWidth(role, isTight, words) / 2 + (isTight ? 0 : DOT.room)
+  const nameX = x - headWidth(role, isTight, words) / 2 + (isTight ? 0 : DOT.spaceWidth)
   const dot = isTight
     ? { cx: x, cy: grid.lifeTop, r: 3.5 }
-    : { cx: nameX - DOT.room + DOT.radius, cy: grid.headY(role) - 5 }
+    : { cx: nameX - DOT.spaceWidth + DOT.radius, cy: grid.headY(role) - 5 }
   return svgNode('g', { key: `lane ${role}`, class: `lane ${role}${isDimmed ? ' dim' : ''}` }, [
     svgNode('text', { x: nameX, y: grid.headY(role), class: isTight ? 'head small' : 'head' }, words.say(role)),
     svgNode('path', { d: `M${x} ${grid.lifeTop}V${solidUntilY}`, class: 'life' }),
@@ -77,6 +80,7 @@ export function laneNode(
   ])
 }
 
+/** `variant` is the arrow's style, and `turn` its position among arrows that are animated one after the other. */
 export interface StoryRow extends Pick<Arrow, 'key' | 'variant' | 'turn'> {
   readonly message: StoryMessage
   /** The row's position from 1; by default the message's step. */
@@ -88,7 +92,7 @@ export interface StoryRow extends Pick<Arrow, 'key' | 'variant' | 'turn'> {
 
 export function rowNode(spec: StoryRow, grid: Grid): SvgNode {
   const { key, message, variant, turn, label = '', row = message.step, hasNumber = true } = spec
-  const number = hasNumber ? message.step : 0
+  const number = hasNumber ? message.step : 0 // `arrow` draws no badge for 0.
   const [x1, x2] = [grid.laneX(message.from), grid.laneX(message.to)]
   const middleX = (x1 + x2) / 2
   const inset = x1 < x2 ? 5 : -5 // Keeps the arrow's ends off the dots on the lifelines.
@@ -106,10 +110,10 @@ export function rowNode(spec: StoryRow, grid: Grid): SvgNode {
 }
 
 /** A message that has not been sent yet, shown only by its number. */
-export function upcomingNumberNode({ from, to, step: n }: StoryMessage, grid: Grid): SvgNode {
+export function upcomingNumberNode({ from, to, step }: StoryMessage, grid: Grid): SvgNode {
   const x = (grid.laneX(from) + grid.laneX(to)) / 2
-  return svgNode('g', { key: `ghost ${n}`, class: 'n ghost', transform: `translate(${x} ${grid.rowY(n)})` }, [
+  return svgNode('g', { key: `ghost ${step}`, class: 'n ghost', transform: `translate(${x} ${grid.rowY(step)})` }, [
     svgNode('circle', { r: grid.radius }),
-    svgNode('text', { y: 4.3 }, String(n)),
+    svgNode('text', { y: 4.3 }, String(step)),
   ])
 }

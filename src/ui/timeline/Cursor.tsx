@@ -1,6 +1,7 @@
 /**
- * The timeline's cursor, and the ruler as a slider that moves it. Global shortcuts handle arrows, Home and End.
- * The timeline has a column of names, `left` px wide, and then the plot. `axis` maps times to an x within the plot.
+ * The timeline's cursor, which marks the simulated time that is shown (`at`, in ms), and the slider over the ruler that
+ * moves it. Global shortcuts handle the slider's keys. The timeline has a column of names, `left` px wide, and then the
+ * plot, with a row of bars (track) for each name. `axis` maps times to an x within the plot.
  */
 import { clamp } from '#base/clamp.ts'
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
@@ -90,12 +91,13 @@ export function MovingCursor(props: CursorProps): ReactNode {
 export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld: boolean) => void }): ReactNode {
   const { panels, playback } = useApp()
   const words = useWords()
-  const { ordinal, at } = useThrottledCursor('atOnce')
-  const branch = useGrowingBranch()
+  const { ordinal, at } = useThrottledCursor(/* seekMode */ 'atOnce')
+  const branch = useGrowingBranch() // The run that is shown: its scenario, and its trace so far.
   const seek = (event: PointerEvent): void => {
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left
     const [, windowEndMs] = axis.window
-    if (x >= axis.width && windowEndMs === branch.scenario.untilMs) playback.toEnd()
+    const isAtEndOfRun = x >= axis.width && windowEndMs === branch.scenario.untilMs
+    if (isAtEndOfRun) playback.toEnd()
     else playback.seekTime(Math.round(axis.timeAt(clamp(x, 0, axis.width))))
   }
   const setScrubbing = (scrubbing: boolean): void => {

@@ -1,8 +1,8 @@
 /**
  * Proposes changes against launches that fail before the process starts: longer timeouts, and the repair of agents.
- * Each change is a JSON Patch of the scenario, with the key of a label for the user ('repairAgent') and a cost for
- * sorting (default 1). `appState` is what the scheduler recorded about the waiting app. A change that
- * `preventsFailures` is shown even if the app starts no sooner.
+ * Each change is a JSON Patch of the scenario's `document`, with the key of a label for the user ('repairAgent') and a
+ * `cost` that says how drastic it is (default 1). A change that `preventsFailures` is shown even if the app starts no
+ * sooner. The problem's `workload` is the waiting app, and `appState` what the scheduler has recorded about it.
  */
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
@@ -23,7 +23,7 @@ import { type Path, setValueOps } from './patchOps.ts'
 
 const MINUTE_MS = 60_000
 /** The registration timeout that Marathon's documentation recommends for Docker images. */
-const USUAL_TIMEOUT_MS = 5 * MINUTE_MS
+const RECOMMENDED_TIMEOUT_MS = 5 * MINUTE_MS
 
 /** The document's entries for agents, each with its path: the initial ones, and those that actions add. */
 function agentEntries({ document }: WaitProblem) {
@@ -42,7 +42,7 @@ function shortAgentTimeouts(problem: WaitProblem, appState: AppPoint): readonly 
     (agent) => agent.flags.executorRegistrationTimeoutMs <= containerStartMs(appState, agent),
   )
   const ids = new Set(agents.map(({ id }) => id))
-  // The agents of an entry with a `count` are equal, so the first stands for all.
+  // An entry with a `count` expands to that many equal agents, so we check only the first one's id.
   return agentEntries(problem)
     .filter(({ agent: { id, count } }) => ids.has(expandedIds(id, count)[0] ?? id))
     .map(({ path }) => [...path, 'flags', 'executorRegistrationTimeoutMs'])
@@ -57,13 +57,13 @@ function shortMarathonTimeouts(problem: WaitProblem, { flags }: MarathonSpec, wi
 
 /**
  * Raises, in one change, every timeout that the slowest launch outlasts: to twice its time in whole minutes, and at
- * least to the usual one. For a pull of 200 s, the agents' 1 minute becomes 7, and Marathon's 5 minutes stay.
+ * least to the recommended one. For a pull of 200 s, the agents' 1 minute becomes 7, and Marathon's 5 minutes stay.
  */
 export function longerTimeouts(problem: WaitProblem): readonly Change[] {
   const { appState, framework, spec: marathon } = problem.workload
   if (!appState || marathon?.kind !== 'marathon') return []
   const slowestMs = slowestContainerMs(problem.moment, appState)
-  const ms = Math.max(USUAL_TIMEOUT_MS, Math.ceil((2 * slowestMs) / MINUTE_MS) * MINUTE_MS)
+  const ms = Math.max(RECOMMENDED_TIMEOUT_MS, Math.ceil((2 * slowestMs) / MINUTE_MS) * MINUTE_MS)
   const timeouts = [
     { labelKey: 'longerRegistration', paths: shortAgentTimeouts(problem, appState) },
     { labelKey: 'longerLaunch', paths: shortMarathonTimeouts(problem, marathon, slowestMs) },
@@ -88,15 +88,16 @@ export function repairLaunches(problem: WaitProblem): readonly Change[] {
   if (!appState || faults.length === 0) return []
   const isMarathon = problem.workload.kind === 'marathon'
   // After many failures, Marathon would wait for minutes before it tries the repaired agent.
-  const retry = actionChange(problem, 'resetDelay', { do: 'resetDelay', framework, app: appState.id }, { cost: 0 })
-  const withRetry = (change: Change): Change => (isMarathon ? combineChanges([change, retry]) : change)
-  const faulty = faults.map(({ agent }) => agent)
+  const resetDelay = actionChange(problem, 'resetDelay', { do: 'resetDelay', framework, app: appState.id }, { cost: 0 })
+  const withDelayReset = (change: Change): Change => (isMarathon ? combineChanges([change, resetDelay]) : change)
+  const faultyAgents = faults.map(({ agent }) => agent)
   // A fault that names no agent applies to all of them.
-  if (faulty.includes(undefined)) return [withRetry(actionChange(problem, 'repairLaunches', { do: 'repairLaunches' }))]
+  if (faultyAgents.includes(undefined))
+    return [withDelayReset(actionChange(problem, 'repairLaunches', { do: 'repairLaunches' }))]
   // Of several faulty agents, the one on which the app failed last.
-  const agent = faulty.find((id) => id === appState.failures?.agent) ?? faulty[0] ?? ''
+  const agent = faultyAgents.find((id) => id === appState.failures?.agent) ?? faultyAgents[0] ?? ''
   return [
     actionChange(problem, 'repairAgent', { do: 'repairLaunches', agent }),
     actionChange(problem, 'avoidAgent', { do: 'deactivateAgent', agent }, { cost: 2 }),
-  ].map(withRetry)
+  ].map(withDelayReset)
 }

@@ -1,4 +1,7 @@
-/** Locates a pod's settings in the scenario document, so that fixes can patch pods as well as apps. */
+/**
+ * Locates a Marathon pod's settings in the scenario document, so that proposed fixes can patch pods as well as apps.
+ * `AppSettings` has a definition's `values`, and `pathOf` gives the JSON path at which to patch one of its keys.
+ */
 import type { Fields } from '#base/json.ts'
 import type { ScalarName } from '#model/shortages.ts'
 import { objectAt, objectsAt, numberOf, textAt } from '#model/import/dump/values.ts'
@@ -28,7 +31,7 @@ function settingsOf(pod: Fields, path: Path): AppSettings {
   return { values, pathOf: (key) => [...path, ...(POD_KEYS[key] ?? [key])], podPath: path }
 }
 
-/** The newest document of a pod, up to a moment. `refusedActions`: indexes of actions without effect. */
+/** The newest definition of a pod up to a time. `refusedActions` are the indexes of actions that had no effect. */
 export function findPodSettings(
   { frameworks, actions = [] }: ScenarioDocument,
   id: string,

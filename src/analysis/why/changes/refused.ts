@@ -1,6 +1,8 @@
 /**
- * Proposes scenario patches for an app that its scheduler refused or never received, and for a removed framework.
- * `settings` has the app's values and their paths in the scenario. `makeChange` labels a patch for the user.
+ * Proposes changes to the scenario for an app that its scheduler refused or never received, and for a removed
+ * framework. A change is a JSON Patch of the scenario's `document`: `makeChange(operations, labelKey, labelParams)`.
+ * The problem's `workload` is the waiting app or batch job, and `settings` has its values and their paths in the
+ * document.
  */
 import { runningScheduler } from '#derive/why/connections.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange, setInFrameworkOp } from './change.ts'
@@ -23,7 +25,7 @@ function submissionOf({ document, settings }: WaitProblem): object | null {
   return submission
 }
 
-/** Repeats the newest submission to a running scheduler. */
+/** Submits the app again, after restarting the scheduler if that is down. */
 export function submitAgain(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.workload
   const submission = submissionOf(problem)
@@ -35,8 +37,8 @@ export function submitAgain(problem: WaitProblem): readonly Change[] {
 }
 
 /**
- * Restarts a framework that the master has removed and therefore refuses: it returns with an empty store, and
- * without its apps.
+ * The master refuses the id of a framework that it has removed. So the scheduler must restart with an empty store
+ * (`forgets`) to get a new id. That loses its apps too, so we submit the waiting one again.
  */
 export function restartAsNewFramework(problem: WaitProblem): readonly Change[] {
   const { moment, workload, explanation } = problem
@@ -45,13 +47,12 @@ export function restartAsNewFramework(problem: WaitProblem): readonly Change[] {
   const crash =
     runningScheduler(moment, framework) === null ? [] : [addActionOp(problem, { do: 'crashScheduler', framework })]
   const restart = addActionOp(problem, { do: 'restartScheduler', framework, forgets: true }, RESTART_DELAY_MS)
-  const facts = { framework }
   // A batch framework has no app to submit again.
-  if (!appState) return [makeChange([...crash, restart], 'restartAnew', facts)]
+  if (!appState) return [makeChange([...crash, restart], 'restartAnew', { framework })]
   const submission = submissionOf(problem)
   if (!submission) return []
   const submit = addActionOp(problem, submission, RESTART_DELAY_MS + SUBMIT_DELAY_MS)
-  return [makeChange([...crash, restart, submit], 'restartAnewAndSubmit', facts)]
+  return [makeChange([...crash, restart, submit], 'restartAnewAndSubmit', { framework })]
 }
 
 /** Sets a role of its own for the framework, because volumes cannot be reserved for the unreserved role. */
@@ -62,10 +63,10 @@ function setOwnRole(problem: WaitProblem): readonly Change[] {
   return [makeChange(operations, 'joinRole', { framework, role })]
 }
 
-/** Removes the key that the refusal names, or enables the missing feature. */
+/** Enables GPUs or sets a role if the refusal asks for that. Otherwise removes a key that it names. */
 export function fixRefusedApp(problem: WaitProblem): readonly Change[] {
   const { explanation, settings } = problem
-  const { message = '', paths = '' } = explanation.facts
+  const { message = '', paths = '' } = explanation.facts // From Marathon's validation error.
   if (!settings) return []
   if (/gpu_resources/.test(message)) return gpuSupport(problem)
   if (/cannot have the role \*/.test(message)) return setOwnRole(problem)

@@ -1,5 +1,5 @@
 /**
- * The Overview summarizes each launch of an app in a chapter. Every launch lacks instances for a while, so the summary
+ * The Overview has a section (chapter) for each launch of an app. Any launch lacks instances at first, so its summary
  * says "launching" until the scan of the trace has recorded a lasting cause of waiting. This file finds the three
  * exceptions, in which the summary says "waiting" before any cause is recorded:
  *
@@ -22,18 +22,18 @@ const SLOW_PHASE_MS = 20_000
 export function isWaitReportedEarly(query: ChapterQuery): boolean {
   const { scan, chapter, now } = query
   const sampledWaits = sampledWaitsInChapter(scan, chapter, now)
-  if (scan.isEndOfRun(now.ordinal)) return currentCause(query, sampledWaits) !== null
+  if (scan.isEndOfRun(now.ordinal)) return reportableCause(query, sampledWaits) !== null
 
   const stuckPhase = stuckPhaseOf(query, sampledWaits.at(-1))
   // Most launches go well, so we pay for a diagnosis only if there is a sign of trouble.
   const hasSignOfTrouble = stuckPhase !== null || isSlowWithLateSampling(query) || hasDeclinedLatestOffers(query)
   if (!hasSignOfTrouble) return false
-  const why = currentCause(query, sampledWaits)
+  const why = reportableCause(query, sampledWaits)
   return why !== null && (why === stuckPhase || isObstacle(why))
 }
 
 /** Diagnoses the wait. Null if there is no cause that the summary could name. */
-function currentCause(query: ChapterQuery, sampledWaits: readonly SampledWait[]): Why | null {
+function reportableCause(query: ChapterQuery, sampledWaits: readonly SampledWait[]): Why | null {
   const { why } = diagnoseAt(query.scan, query.workload, query.now)
   // The summary of a chapter that is over speaks for the whole chapter, so it cannot name just one of several causes.
   const hadOtherCause = sampledWaits.some((wait) => wait.why !== why)

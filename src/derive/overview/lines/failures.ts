@@ -1,13 +1,14 @@
 /**
- * Writes the summary of a chapter (an episode of a run) in which the instances of an app fail. The summary's parts are:
+ * Writes the summary of a chapter (an episode of a run) in which the instances of an app fail:
  *
- *     result      "4 failures: exited with code 1"            the short form
- *     statement   "/web keeps failing: exited with code 1"    the title, followed by the `remark` in parentheses
- *     headline    "/web keeps failing"                        the start of the caption, followed by the `sentences`
+ *     part        text keys   example
+ *     result      brief.*     "4 failures: exited with code 1"
+ *     statement   line.*      "/web keeps failing: exited with code 1", followed by the `remark` in parentheses
+ *     headline    head.*      "/web keeps failing"
+ *     sentences   tell.*      the explanation below the headline
  *
- * The summary describes the app at `moment`. `cursor` is the index (ordinal) of the trace record at that moment, and a
- * step is one state in a task's history. `diagnoseAt` finds why the app lacks instances, and `explainAt` also analyses
- * its failures. Both are costly, so `why` and `sentences` are functions, to be called on demand.
+ * The summary describes the app at `moment`. `diagnoseAt` finds why the app lacks instances, and `explainAt` also
+ * analyses its failures. Both are costly, so `why` and `sentences` are functions, to be called on demand.
  */
 import { asList, listOf } from '#base/json.ts'
 import { isLaunchFailure } from '#model/failureKind.ts'
@@ -32,7 +33,7 @@ const MIN_FAILURES_ON_ONE_AGENT = 3
 /** Only for a chapter with at least one failure. */
 export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, cursor, workload, scan, moment, counts } = context
-  const failures = eventsUntil(chapter.failures, cursor)
+  const failures = eventsUntil(chapter.failures, cursor) // `cursor` is the index of the last trace record shown.
   const lastFailure = failures.at(-1) as TaskIncident
   const count = failures.length
   const cause = failureText(context, lastFailure)
@@ -71,7 +72,7 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   }
 }
 
-/** `exited with code 1` */
+/** Why a task failed, such as "exited with code 1". */
 export function failureText(context: WorkloadContext, { task, ordinal }: TaskIncident): string {
   return notServingReason(context, task, taskStepAt(task, ordinal))
 }
@@ -112,14 +113,16 @@ function placementReasonText(context: WorkloadContext, { task }: TaskIncident): 
 
 function lastFailureSentences(context: WorkloadContext, { task, ordinal }: TaskIncident): OptionalTexts {
   const { phrases, scan, workload, moment } = context
-  const step = taskStepAt(task, ordinal)
+  const taskState = taskStepAt(task, ordinal)
   const analysis = explainAt(scan, workload, moment).failures
   // The message of a kill names only the signal, so we do not quote it.
-  const isWorthQuoting = step?.state === 'ended' && step.end.status !== 'TASK_KILLED'
+  const isWorthQuoting = taskState?.state === 'ended' && taskState.end.status !== 'TASK_KILLED'
   // A task without an image shares its container, and so its memory limit, with its executor.
-  const hitSharedMemoryLimit = endCauseOfStep(step) === 'memory' && task.workload.kind === 'app' && task.image === null
+  const hitSharedMemoryLimit =
+    endCauseOfStep(taskState) === 'memory' && task.workload.kind === 'app' && task.image === null
   return [
-    isWorthQuoting && quoteTaskEnd(context, { ...step.end, message: step.end.message || (analysis?.message ?? '') }),
+    isWorthQuoting &&
+      quoteTaskEnd(context, { ...taskState.end, message: taskState.end.message || (analysis?.message ?? '') }),
     analysis?.broken && brokenText(phrases.words, analysis),
     noOldInstanceLeftText(context),
     outlookText(context),
@@ -134,7 +137,7 @@ function outlookText(context: WorkloadContext): string | null {
   const { why, facts } = diagnoseAt(scan, workload, moment)
   // All instances run at the moment, though not for long enough to call the app recovered.
   if (why === null) return phrases.t('tell.upForNow')
-  const hasDelayPassed = facts.how === 'over'
+  const hasDelayPassed = facts.how === 'over' // `how` is the variant of the cause.
   if (why === 'Backoff' && !hasDelayPassed)
     return phrases.t('tell.nextLaunch', { at: phrases.timestamp(Number(facts.untilMs)) })
   // We mention what will not end by itself (an obstacle), and the slow phases of a launch, such as pulling an image.

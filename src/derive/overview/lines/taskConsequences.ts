@@ -1,7 +1,7 @@
 /**
- * Describes what a user's action did to tasks: "2 instances of /web are unreachable". The Overview has a chapter for
- * each action, and builds the chapter's summary from such consequences. This one comes from the status updates among
- * the chapter's events. An ordinal is the index of a trace record, and `cursor` is that of the playback position.
+ * Describes what a user's action did to tasks: "2 instances of /web are unreachable". The Overview has a chapter
+ * (a section) for each action, and summarizes it by its consequences. We read the status updates among the chapter's
+ * events. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import { isTerminal } from '#model/taskState.ts'
 import { hasDied } from '../../history/steps.ts'
@@ -30,10 +30,10 @@ interface StateChange {
 export function statusConsequences(context: LineContext): readonly Consequence[] {
   const { phrases } = context
   const latest = latestChanges(context)
-  const ordinal = latest.reduce((last, change) => Math.max(last, change.ordinal), 0)
+  const lastChangeOrdinal = latest.reduce((last, change) => Math.max(last, change.ordinal), 0)
   // The master repeats the last acknowledged state, so it may say TASK_RUNNING of a task that has died. We omit that.
   const isStale = ({ task, state }: StateChange): boolean =>
-    state === 'TASK_RUNNING' && hasDied(taskStepAt(task, ordinal))
+    state === 'TASK_RUNNING' && hasDied(taskStepAt(task, lastChangeOrdinal))
   const changes = latest.filter((change) => !isStale(change))
   // The brief text has room for one state, and prefers a terminal one.
   const states = changes.map(({ state }) => state)
@@ -48,7 +48,7 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
       headline: clauses[0] ?? '',
       brief: phrases.t('brief.tasks', { tasks: countText, state: mesosStateText(context, mainState) }),
       isTrouble: !HARMLESS_STATE.test(mainState),
-      ordinal,
+      ordinal: lastChangeOrdinal,
     },
   ]
 }
@@ -79,7 +79,8 @@ function stateChangeOf({ scan, cursor }: OverviewContext, event: ChapterEvent): 
   // In a `confirm` event the master repeats a state that it already knew, as in a reconciliation. If that state is
   // terminal, the task had ended before, and so not because of this action.
   const confirmsLiveTask = kind === 'confirm' && !isTerminal(update.state)
-  if (kind !== 'status' && !confirmsLiveTask) return null
+  const reportsNewState = kind === 'status'
+  if (!reportsNewState && !confirmsLiveTask) return null
   // An old instance may be reported as running although an upgrade is about to kill it. We show it as being killed.
   const isStoppedByUpgrade = endCauseOf(task, event.ordinal) === 'upgrade'
   const state = update.state === 'TASK_RUNNING' && isStoppedByUpgrade ? 'TASK_KILLING' : update.state
@@ -99,7 +100,7 @@ function clausesOf(context: OverviewContext, changes: readonly StateChange[]): r
 /** `2 instances of /web are unreachable` */
 function stateClause(context: OverviewContext, state: string, tasks: readonly Task[]): string {
   const { phrases } = context
-  const count = instanceCount(tasks)
+  const count = instanceCount(tasks) // The tasks of a pod count as one instance.
   const app = tasks[0]?.app
   const who = count === 1 && app ? phrases.t('instancesOf', { count, name: app }) : phrases.tasksAsSubject(tasks)
   const params = { who, count, state: mesosStateText(context, state) }

@@ -4,6 +4,9 @@
  *
  * The caller has already diagnosed the wait: `why` is the code of the cause, such as `InsufficientCpus`, and `facts`
  * are its details. In an exercise in which the user must find the cause, `hidesCauses` keeps us from giving it away.
+ *
+ * The summary comes in several lengths: a short `result` (text keys `brief.*`), a full `statement` (`line.*`), and a
+ * `headline` (`head.*`) with explaining `sentences` (`tell.*`).
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Explanation } from '#model/explanation.ts'
@@ -61,12 +64,12 @@ function awaitedCheck({ diagnosis, phrases }: WorkloadContext): 'Unhealthy' | 'N
 
 /** Whether the deployment waits for an old instance that does not stop. */
 export function isDeploymentHanging({ diagnosis }: WorkloadContext): boolean {
-  return diagnosis?.facts.how === 'stuck'
+  return diagnosis?.facts.how === 'stuck' // `how` is the variant of the cause.
 }
 
 /** Whether a first launch has placed some instances. They may be why the rest wait, so we mention them. */
 function isPartlyLaunched(context: WorkloadContext): boolean {
-  // A sequel is a chapter that continues an earlier one.
+  // A sequel is a chapter that continues an earlier one, so it is not the first launch.
   const isFirstLaunch = context.chapter.kind === 'launch' && !context.chapter.isSequel
   return isFirstLaunch && shownRunningCount(context) > 0 && newRunningTasks(context).length > 0
 }
@@ -82,6 +85,7 @@ function shortResult(context: WorkloadContext, causeText: string, running: numbe
   // The chapter's diagram already shows a wait for a check, so we report the progress instead: "1 of 3 healthy".
   const check = awaitedCheck(context)
   if (check) return phrases.t(`brief.${check}`, { running, wanted: counts.wanted })
+  // The label of these chapters already says that the workload waits, so the cause alone is enough.
   const labelSaysWaiting = chapter.isSequel || chapter.events[0]?.kind === 'longWait'
   if (labelSaysWaiting) return causeText
   const isPastWait = isChapterOver || isCauseGone
@@ -92,14 +96,14 @@ function shortResult(context: WorkloadContext, causeText: string, running: numbe
 function remarkOf(context: WorkloadContext): string {
   const statementSaysWhatRuns = isPartlyLaunched(context) || isDeploymentHanging(context)
   const progress = !statementSaysWhatRuns && context.counts.wanted > 0 && progressText(context)
-  return context.phrases.words.series(nonEmptyTexts([progress, causeBeganText(context), endCountsText(context)]))
+  return context.phrases.words.series(nonEmptyTexts([progress, earlierCauseText(context), endCountsText(context)]))
 }
 
 /**
  * If a fault in the chapter's first seconds changed the cause of the wait, returns "another cause before 12 s", so that
  * the user does not blame the fault for the whole wait. Otherwise the text is empty.
  */
-function causeBeganText({ scan, chapter, workload, moment, phrases, diagnosis }: WorkloadContext): string {
+function earlierCauseText({ scan, chapter, workload, moment, phrases, diagnosis }: WorkloadContext): string {
   const startMs = scan.timeOf(chapter.firstOrdinal)
   const untilMs = Math.min(moment.atMs, startMs + NORMAL_WAIT_MS)
   const fault = scan.history.actions.find(
@@ -134,7 +138,7 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
     facts.oldOn, // The app's old instances hold the room.
     facts.withheld, // An agent has more, but does not offer it.
     facts.unaccepted, // The room is in a role that the app does not accept.
-    agents.find(({ closed }) => closed !== ''), // Free resources are reserved for other roles.
+    agents.find(({ closed: freeInOtherRoles }) => freeInOtherRoles !== ''),
   ]
   if (betterExplanations.some((reason) => reason !== undefined)) return false
   const free = totalFree(context, resource)
@@ -144,12 +148,12 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
 /** The unused amount of a resource on all active agents, in its own unit. */
 function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
   const sumMilli = (texts: readonly string[]): number => sumInThousandths(texts).get(resource) ?? 0
-  const agents = agentsAt(scan.trace, moment.ordinal).flatMap(({ active, point }) => (active ? [point] : []))
+  const agents = agentsAt(scan.trace, moment.ordinal).flatMap(({ active, point: state }) => (active ? [state] : []))
   const usedMilli = sumMilli(agents.flatMap(({ used }) => Object.values(used)))
   return (sumMilli(agents.map(({ total }) => total)) - usedMilli) / 1000
 }
 
-/** Says when the next filter expires, if the workload waits because its scheduler declines the offers. */
+/** Says when the next of Mesos' decline filters expires, if the wait is due to declined offers. */
 function nextOfferText({ phrases, isChapterOver }: WorkloadContext, { why, filters }: Explanation): string | false {
   const isDeclining = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
   const filterEndMs = filters.reduce((earliest, { untilMs }) => Math.min(earliest, untilMs), Infinity)

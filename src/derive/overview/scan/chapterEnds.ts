@@ -1,7 +1,7 @@
 /**
- * Ends the Overview's chapters about a workload (an app or job). A chapter's summary shows only its last state. So when
- * a lasting wait or a crash loop is over, the recovery goes into a follow-up chapter, a sequel; otherwise "running"
- * would overwrite the reason for the trouble:
+ * Ends the Overview's chapters (episodes of a run) about a workload (an app or job). A chapter's summary shows only its
+ * last state. So when a lasting wait or a crash loop is over, the recovery goes into a follow-up chapter, a sequel;
+ * otherwise "running" would overwrite the reason for the trouble:
  *
  *     /web is submitted                     an agent is added, /web is launched
  *     |-- "waits: no agent has 4 CPUs" -----|-- sequel: "3 of 3 running" --|
@@ -10,6 +10,7 @@
  *
  * Positions in the run are ordinals: indexes of trace records. The scan reads the records in order, and often notices
  * an end only afterwards. So `chapter.close` takes the record being read (`scanOrdinal`) and the moment of the end.
+ * A `ProgressCheck` has both: `scanOrdinal`, and the `moment` (an ordinal and a time) whose state is being checked.
  */
 import type { Task } from '../../history/types.ts'
 import { servingConditionSince } from '../../trace/seriesIndex.ts'
@@ -69,13 +70,13 @@ function addRecoverySequel(check: ProgressCheck, chapter: WorkloadChapter): void
   sequel.close(scanOrdinal, { ...recoveredAt, state: 'running' })
 }
 
-/** The moment after the failure since which all instances have served, or else the present. */
-function momentOfRecovery({ scan, moment: now }: ProgressCheck, workload: WorkloadLog, failureOrdinal: number): Moment {
-  const allServingOrdinal = servingConditionSince(scan.trace, appSnapshotsOf(scan, workload), now.ordinal, 'all')
-  if (allServingOrdinal === null || allServingOrdinal <= failureOrdinal) return now
+/** The moment after the failure since which all instances have served, or else the moment being checked. */
+function momentOfRecovery({ scan, moment }: ProgressCheck, workload: WorkloadLog, failureOrdinal: number): Moment {
+  const allServingOrdinal = servingConditionSince(scan.trace, appSnapshotsOf(scan, workload), moment.ordinal, 'all')
+  if (allServingOrdinal === null || allServingOrdinal <= failureOrdinal) return moment
   const allServingAt = scan.momentOfRecord(allServingOrdinal)
   // Even with all its instances, an app may still have been waiting, for example for a deployment that hung.
-  return waitsInSchedulerView(scan, workload, allServingAt) ? now : allServingAt
+  return waitsInSchedulerView(scan, workload, allServingAt) ? moment : allServingAt
 }
 
 /** Where the chapter's newest launch began: at its offer, or else its ACCEPT. Null if both are before `minOrdinal`. */
@@ -87,12 +88,12 @@ function lastLaunchSince({ events }: WorkloadChapter, minOrdinal: number): numbe
 }
 
 /** Called at each launch: the wait that a chapter has recorded is over once the last missing instance is placed. */
-export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, ordinal: number): void {
+export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, scanOrdinal: number): void {
   const chapter = workload.currentChapter
-  if (!chapter?.recordedWait || chapter.hasEnded || unplacedCountAt(scan, workload, ordinal) > 0) return
+  if (!chapter?.recordedWait || chapter.hasEnded || unplacedCountAt(scan, workload, scanOrdinal) > 0) return
   // The sequel begins with this launch, but not before the record at which the chapter first reports the wait.
-  const firstOrdinal = lastLaunchSince(chapter, chapter.recordedWait.visibleFromOrdinal) ?? ordinal
-  beginNextChapter(scan, workload, ordinal, { origin: 'sequel', firstOrdinal })
+  const firstOrdinal = lastLaunchSince(chapter, chapter.recordedWait.visibleFromOrdinal) ?? scanOrdinal
+  beginNextChapter(scan, workload, scanOrdinal, { origin: 'sequel', firstOrdinal })
 }
 
 /**
@@ -100,14 +101,14 @@ export function beginSequelIfWaitEnded(scan: Scan, workload: WorkloadLog, ordina
  * job's end normally needs a sequel. But a job that finishes within seconds does not deserve two chapters. In that
  * case we reopen its chapter, and `endIfOutcomeReached` then closes it as "ended".
  */
-export function beginSequelIfJobEnded(scan: Scan, task: Task, ordinal: number): void {
+export function beginSequelIfJobEnded(scan: Scan, task: Task, scanOrdinal: number): void {
   const { workload, actionChapter } = scan.taskLog(task)
   const chapter = workload.currentChapter
   const end = chapter?.end
   if (!chapter || end?.state !== 'running') return
-  if (countsAt(workload, ordinal)?.wanted !== 0) return // The job has tasks left.
-  const ranForMs = scan.timeOf(ordinal) - end.atMs
+  if (countsAt(workload, scanOrdinal)?.wanted !== 0) return // The job has tasks left.
+  const ranForMs = scan.timeOf(scanOrdinal) - end.atMs
   const hasEndedByItself = actionChapter === null // No action of the user, such as a kill, was aimed at the task.
-  if (hasEndedByItself && ranForMs < minStableRunMs(scan, chapter, ordinal)) chapter.reopen(ordinal)
-  else beginChapterAtIncident(scan, task, ordinal, 'sequel') // It begins at the first sign of the task's end.
+  if (hasEndedByItself && ranForMs < minStableRunMs(scan, chapter, scanOrdinal)) chapter.reopen(scanOrdinal)
+  else beginChapterAtIncident(scan, task, scanOrdinal, 'sequel') // It begins at the first sign of the task's end.
 }

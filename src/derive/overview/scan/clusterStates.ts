@@ -1,7 +1,10 @@
 /**
- * Sorts changes in the master's view of agents and frameworks, and changes of the leading master, into the Overview's
- * chapters. A change goes to the latest chapter about that component or about the master: "agent-1 is unreachable" goes
- * to "Crash agent-1". A departure without such a `cause` opens a chapter. `ordinal` is the index of a trace record.
+ * Sorts changes in the master's view of agents and frameworks, and changes of the leading master, into the chapters of
+ * the Overview. A chapter is a cause with its consequences: "agent-1 is unreachable" belongs to "Crash agent-1".
+ *
+ * A change goes to the latest chapter about its agent or framework, or about the master. If there is none, a departure
+ * (a disconnection or removal) opens its own chapter, and other changes are not shown: `addEventIfExplained` does
+ * nothing for a null chapter. `ordinal` is the index of the trace record with the change.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { type StateChange, stateChangeAt } from '../../history/records.ts'
@@ -32,6 +35,7 @@ export const MASTER_VIEW_STATES = [...Object.keys(EVENT_BY_AGENT_STATE), ...Obje
 
 const isConnected = (agentState: string): boolean => agentState.startsWith('registered.connected')
 
+/** Called when any state machine enters one of `MASTER_VIEW_STATES`. */
 export function scanMasterView(scan: Scan, ordinal: number): void {
   const change = stateChangeAt(scan.trace, ordinal)
   const [, memberKind, name = ''] = MASTER_VIEW_MACHINE.exec(change.machine) ?? []
@@ -43,36 +47,38 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
   const kind = EVENT_BY_AGENT_STATE[newState]
   const isFirstRegistration = oldState === 'registering' || oldState === 'unknown'
   if (kind === undefined || isFirstRegistration) return
-  const cause = scan.latest.chapterAboutMasterOrMember('agent', agent)
+  const causeChapter = scan.latest.chapterAboutMasterOrMember('agent', agent)
   const event = { ordinal, kind, subject: agent }
   if (!isConnected(newState)) {
-    addEventIfExplained(scan, cause ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
+    addEventIfExplained(scan, causeChapter ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
   } else if (isConnected(oldState)) {
     // An operator has drained, deactivated or reactivated the agent.
-    addEventIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent) ?? cause, event)
+    addEventIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent) ?? causeChapter, event)
   } else {
-    if (cause) scan.latest.agentReturnChapter = cause // It may explain later kills of tasks that are now surplus.
+    // The agent is back. Its tasks may have been replaced meanwhile, so this chapter may explain later kills.
+    if (causeChapter) scan.latest.agentReturnChapter = causeChapter
     // The agent may return as deactivated or draining, but we only show that it is back.
-    addEventIfExplained(scan, cause, { ordinal, kind: 'agentBack', subject: agent })
+    addEventIfExplained(scan, causeChapter, { ordinal, kind: 'agentBack', subject: agent })
   }
 }
 
 function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { oldState, newState }: StateChange): void {
   const kind = EVENT_BY_FRAMEWORK_STATE[newState]
   if (kind === undefined) return
-  const cause = scan.latest.chapterAboutMasterOrMember('framework', framework)
+  const causeChapter = scan.latest.chapterAboutMasterOrMember('framework', framework)
   if (kind === 'frameworkBack') {
     const isFirstSubscription = oldState === 'absent'
-    if (!isFirstSubscription) addEventIfExplained(scan, cause, { ordinal, kind, subject: framework })
+    if (!isFirstSubscription) addEventIfExplained(scan, causeChapter, { ordinal, kind, subject: framework })
   } else {
     // A chapter of the kind `other`, such as a join or a SUPPRESS, cannot explain why the framework has left. The
     // exception is the action `call`, which can send any call of the scheduler API.
-    const isExplained = cause && (cause.kind !== 'other' || cause.action?.do === 'call')
-    const chapter = isExplained ? cause : openDepartureChapter(scan, ordinal, 'framework', framework)
+    const canExplainLeaving = causeChapter && (causeChapter.kind !== 'other' || causeChapter.action?.do === 'call')
+    const chapter = canExplainLeaving ? causeChapter : openDepartureChapter(scan, ordinal, 'framework', framework)
     addEventIfExplained(scan, chapter, { ordinal, kind, subject: framework })
   }
 }
 
+/** Called when any state machine enters a state named `leading`. Only the Mesos master's is of interest. */
 export function scanMasterLeads(scan: Scan, ordinal: number): void {
   const subject = scan.trace.machineAt(ordinal)
   if (subject === 'master')

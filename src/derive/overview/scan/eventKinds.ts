@@ -1,14 +1,14 @@
 /**
- * Lists the kinds of events that a chapter of the Overview collects, and how the events of each kind are grouped into
- * the rows of the chapter's sequence diagram. Most kinds have a text `row.KIND`. BCS is Tencent's scheduler, whose
- * daemon on each agent runs its processes.
+ * The Overview lists a run as chapters: episodes such as "Scale /web to 5". This file lists the kinds of events that a
+ * chapter collects, and how they are grouped into the rows of its sequence diagram. Most kinds have a text `row.KIND`.
+ * A workload is an app or a job. BCS is Tencent's scheduler, whose daemon on each agent runs its processes.
  */
 
 interface EventTraits {
   /**
    * By default, events of a kind share a row only if they happen at about the same time: "launch /web × 3".
    *
-   * - `merge`: they also do if they are far apart, as in "agent-1, agent-2 and agent-3 register"
+   * - `merge`: they share a row even if they are far apart, as in "agent-1, agent-2 and agent-3 register"
    * - `fold`: only the first gets a row, and repetitions are counted on it, as for a ping that is lost 5 times
    */
   readonly onRepeat?: 'merge' | 'fold'
@@ -86,7 +86,9 @@ const OFFER_EVENTS = {
 
 /** Events whose rows tell what begins a chapter. */
 const OPENING_EVENTS = {
+  /** An action of the user or the scenario, or its request. */
   action: { onRepeat: 'merge' },
+  /** The scheduler or the master refuses the user's HTTP request. */
   refusal: { explainsPause: true, isTrouble: true },
   /** A scheduler wants to run tasks although the user has not asked for any. */
   demand: { lane: 'scheduler' },
@@ -136,6 +138,7 @@ const CLUSTER_EVENTS = {
   inverseOffer: { onRepeat: 'fold', subjectKind: 'framework' },
   inverseAccept: { onRepeat: 'fold', subjectKind: 'framework' },
   inverseDecline: { onRepeat: 'fold', subjectKind: 'framework' },
+  /** The master tells a framework that an agent is lost. */
   agentLost: { subjectKind: 'framework', isTrouble: true },
   frameworkDisconnected: { subjectKind: 'framework', isTrouble: true },
   abdicates: { subjectKind: 'framework', lane: 'scheduler' }, // Marathon exits because the leading master has changed.

@@ -1,6 +1,7 @@
 /**
- * Remembers the latest Overview chapter about each part of the cluster while a trace is read. That chapter gets the
- * part's later events: "agent-1 is unreachable" goes to "Crash agent-1", although more than a minute lies between them.
+ * The Overview lists a run as chapters: a cause, usually an action of the user or the scenario, with its consequences.
+ * While a trace is read, this file remembers the latest chapter about each part of the cluster. That chapter gets the
+ * part's later events: "agent-1 is unreachable" goes to "Crash agent-1", although over a minute lies between them.
  */
 import { agentOf, baseComponentOf } from '#model/roles.ts'
 import type { Scan } from './scan.ts'
@@ -9,26 +10,28 @@ import type { ActionBody, ChapterLog } from './types.ts'
 /** The two kinds of components that register with the master. */
 export type MemberKind = 'agent' | 'framework'
 
-/** One end of a network link. */
-interface LinkEnd {
+/** A program on the network. A link connects two of them. */
+interface Host {
   readonly kind: MemberKind | 'master' | 'client'
   readonly id: string
 }
 
 /** An agent counts as two parts: `operatorCall` for calls such as a drain, and `agent` for its outages. */
-type PartKind = LinkEnd['kind'] | 'link' | 'operatorCall'
+type PartKind = Host['kind'] | 'link' | 'operatorCall'
 
-/** Where a simulated component runs: the allocator in the master, an executor on its agent, and so on. */
-export function hostOfComponent(scan: Scan, component: string): LinkEnd {
-  const role = scan.role(component)
-  if (role === 'master' || role === 'allocator' || role === 'observer') return { kind: 'master', id: 'master' }
-  if (role === 'scheduler' || role === 'driver') return { kind: 'framework', id: baseComponentOf(component) }
-  if (role === 'client') return { kind: 'client', id: 'client' }
+/** Where a component runs: the allocator and the agents' observers in the master, an executor on its agent. */
+export function hostOfComponent(scan: Scan, component: string): Host {
+  const componentKind = scan.role(component)
+  if (componentKind === 'master' || componentKind === 'allocator' || componentKind === 'observer')
+    return { kind: 'master', id: 'master' }
+  if (componentKind === 'scheduler' || componentKind === 'driver')
+    return { kind: 'framework', id: baseComponentOf(component) }
+  if (componentKind === 'client') return { kind: 'client', id: 'client' }
   return { kind: 'agent', id: agentOf(component) ?? component }
 }
 
 /** The id of a link, such as `agent:agent-1 master:master`. Sorting makes it the same for both directions. */
-export function linkIdOf(...ends: readonly LinkEnd[]): string {
+export function linkIdOf(...ends: readonly Host[]): string {
   const names = ends.map(({ kind, id }) => `${kind}:${id}`)
   return names.sort().join(' ')
 }
@@ -48,17 +51,17 @@ export class LatestChapters {
   sideEffectChapter: ChapterLog | null = null
   /** The latest action on the master, such as a crash or a restart. */
   masterChapter: ChapterLog | null = null
-  /** The latest change of a role's weight or quota. */
+  /** The latest change of a componentKind's weight or quota. */
   roleChangeChapter: ChapterLog | null = null
   /** The latest chapter in which agents or frameworks joined without an action. */
   joinChapter: ChapterLog | null = null
   /** The chapter in which an agent last came back from an outage. */
   agentReturnChapter: ChapterLog | null = null
-  /** By framework: the chapter of an action that waits for an offer, to answer it by hand. */
+  /** By framework: the chapter in which the user has chosen the scheduler's answer to its next offer. */
   readonly manualAnswerChapters = new Map<string, ChapterLog>()
-  /** By call type and framework: the chapter that collects a real scheduler's ACKNOWLEDGE or DECLINE calls. */
+  /** By call type and framework: the chapter for the ACKNOWLEDGEs or DECLINEs of an external (real) scheduler. */
   readonly routineCallChapters = new Map<string, ChapterLog>()
-  /** The actions that wait for messages to lose, repeat or delay. */
+  /** The actions that drop, duplicate or delay the next `messagesLeft` matching messages. */
   readonly messageFaults: { readonly chapter: ChapterLog; readonly action: ActionBody; messagesLeft: number }[] = []
   private readonly chaptersByPart = new Map<string, ChapterLog>()
 

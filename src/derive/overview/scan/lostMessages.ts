@@ -1,6 +1,7 @@
 /**
- * Shows lost, repeated and delayed messages in the Overview chapter of the fault that is to blame, such as "Cut the
- * link between agent-1 and the master". `ordinal` is the index of the trace record being read.
+ * The Overview lists a run as chapters: a cause with its consequences. This file adds lost, duplicated and delayed
+ * messages to the chapter of the fault that is to blame, such as "Cut the link between agent-1 and the master". An
+ * event's `subject` is the agent or message that its text names. `ordinal` is the index of the trace record being read.
  */
 import { fieldOf } from '#base/json.ts'
 import { matchesComponent } from '#model/roles.ts'
@@ -25,17 +26,18 @@ export function scanLostMessage(scan: Scan, ordinal: number): void {
   if (observer) return scanLostPing(scan, ordinal, observer.slice(OBSERVER_PREFIX.length))
   if (to.startsWith(TASK_PREFIX)) return scanLostCheck(scan, ordinal, to.slice(TASK_PREFIX.length))
   const subject = scan.trace.nameAt(ordinal)
-  if (!REGISTRATION.test(subject)) showIfFault(scan, chapterOfLink(scan, from, to), { ordinal, kind: 'lost', subject })
+  if (!REGISTRATION.test(subject))
+    addIfFaultChapter(scan, chapterOfLink(scan, from, to), { ordinal, kind: 'lost', subject })
 }
 
 function scanLostPing(scan: Scan, ordinal: number, agent: string): void {
   // The master sends one more ping in the instant in which it gives up, and does not count it. Neither do we.
   if (scan.isAgentInState(agent, 'unreachable', ordinal)) return
-  showIfFault(scan, scan.latest.chapterAbout('agent', agent), { ordinal, kind: 'ping', subject: agent })
+  addIfFaultChapter(scan, scan.latest.chapterAbout('agent', agent), { ordinal, kind: 'ping', subject: agent })
 }
 
-/** Shows a loss only in the chapter of a fault, not of a repair. The event's `subject` is an agent or a message. */
-function showIfFault(scan: Scan, chapter: ChapterLog | null, event: NewEvent): void {
+/** The latest chapter about a link or an agent may be its repair, which is not to blame for a loss. */
+function addIfFaultChapter(scan: Scan, chapter: ChapterLog | null, event: NewEvent): void {
   if (chapter?.kind === 'fault') chapter.addEvent({ ...event, messages: [scan.trace.sentRecordOf(event.ordinal)] })
 }
 
@@ -46,14 +48,14 @@ function scanLostCheck(scan: Scan, ordinal: number, taskId: string): void {
   if (!chapter) return // Saves decoding the message.
   const checkId = String(fieldOf(scan.trace.body(scan.trace.sentRecordOf(ordinal)), 'check'))
   const kind = checkId.includes('/readiness:') ? 'readinessProbe' : 'probe'
-  showIfFault(scan, chapter, { ordinal, kind, subject: task?.agent ?? '' })
+  addIfFaultChapter(scan, chapter, { ordinal, kind, subject: task?.agent ?? '' })
 }
 
 function chapterOfLink(scan: Scan, from: string, to: string): ChapterLog | null {
   return scan.latest.chapterAbout('link', linkIdOf(hostOfComponent(scan, from), hostOfComponent(scan, to)))
 }
 
-/** Shows a message that is being sent in the chapter of the first action that waits to lose, repeat or delay it. */
+/** Called for each sent message. Adds it to the chapter of the first action that is set to tamper with it. */
 export function scanMessageFault(scan: Scan, ordinal: number): void {
   const armedFaults = scan.latest.messageFaults
   for (const fault of armedFaults) {
@@ -66,6 +68,7 @@ export function scanMessageFault(scan: Scan, ordinal: number): void {
   }
 }
 
+/** `deliverAt` names one message. The other actions have the optional filters `from`, `to` and `name`. */
 function isAimedAtMessage({ trace }: Scan, action: ActionBody, ordinal: number): boolean {
   if (action.do === 'deliverAt') return action['message'] === trace.messageId(ordinal)
   const { from, to, name } = action

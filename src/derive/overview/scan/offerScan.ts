@@ -49,7 +49,7 @@ export class OfferScan {
 
   onOffers(ordinal: number): void {
     const { scan } = this
-    if (scan.senderOf(ordinal) !== 'master') return // A driver only passes the master's offers on to its scheduler.
+    if (scan.senderOf(ordinal) !== 'master') return // Skips the copy that a driver passes on to its scheduler.
     const round = new OfferRound(scan, ordinal, this.latestAllocation, this.unsentOfferCount)
     this.unsentOfferCount = 0
     this.roundsByOrdinal.set(ordinal, round)
@@ -77,6 +77,7 @@ export class OfferScan {
     if (actionChapter && this.isFirstResultOf(actionChapter, round)) return showRound(actionChapter, round)
     if (!isClusterStarting(scan, round.sentOrdinal)) return
     const hasHadWorkload = scan.chapters.some(({ workload }) => workload?.framework === round.framework)
+    // Once the framework has had a workload, its offers are no longer part of the cluster's start.
     if (!hasHadWorkload) showRound(scan.startChapter, round)
   }
 
@@ -109,13 +110,13 @@ export class OfferScan {
 
   onRescind(ordinal: number): void {
     const { scan } = this
-    if (scan.senderOf(ordinal) !== 'master') return // As in `onOffers`.
+    if (scan.senderOf(ordinal) !== 'master') return // Skips the driver's copy.
     const framework = scan.receivingFramework(ordinal)
     // The rescind is also shown in the chapter of its cause: an action or a cluster event in the same instant, or a
     // recent change of a weight or quota. An offer that has merely timed out has no such chapter.
     const chapter = chapterOfSameInstant(scan, ordinal) ?? roleChangeChapterBehind(scan, ordinal)
     if (chapter) {
-      scan.rescindsShownWithCause.add(ordinal) // Makes Next skip the copy that is shown with the round.
+      scan.rescindsShownWithCause.add(ordinal) // The round's chapters show it too; Next skips it there.
       chapter.addEvent({ ordinal, kind: 'rescind', messages: [ordinal], subject: framework })
     }
     const { offerId } = scan.trace.body(ordinal) as MessageBodies['RESCIND']
@@ -132,7 +133,8 @@ export class OfferScan {
     const { scan } = this
     const framework = scan.sendingFramework(ordinal)
     const kind = scan.frameworks.get(framework)?.kind
-    // A shortcut that avoids decoding: these schedulers answer at once, so the offers are among the answer's causes.
+    // Each record points to the record that caused it. These schedulers answer at once, so that chain leads from the
+    // answer back to the offers, and we need not decode either message.
     if (kind === 'marathon' || kind === 'batch') {
       const round = scan.causes.lookUpByCause(ordinal, this.roundsByOrdinal)
       if (round?.framework === framework) return round
@@ -160,8 +162,8 @@ function showInWorkloadChapter(scan: Scan, workload: WorkloadLog, round: OfferRo
   const chapter = resolveCurrentChapter(scan, workload, round.sentOrdinal)
   if (!chapter) return
   // Next stops in the contest's chapter instead, unless the user has asked for this launch.
-  const isFollowedInContest = round.allocation.contestChapter !== null && !chapter.isBegunByUser
-  const isSkippedByNext = isFollowedInContest || hasUserMovedOn(scan, chapter, round.sentOrdinal)
+  const stopsInContest = round.allocation.contestChapter !== null && !chapter.isBegunByUser
+  const isSkippedByNext = stopsInContest || hasUserMovedOn(scan, chapter, round.sentOrdinal)
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }
 

@@ -1,6 +1,7 @@
 /**
- * Reads what the master offers, and what a workload (an app or job) needs. A round is one message with offers to a
- * framework, together with the answers. An ordinal is the index of a trace record.
+ * Reads what the master offers, and what a workload (an app or job) needs, for the chapters (episodes of a run) that
+ * the Overview lists. A round is one message with offers to a framework, together with the answers. An ordinal is the
+ * index of a trace record.
  */
 import { lastAtMost } from '#base/search.ts'
 import { type Demand, demandOfApp, demandOfTask, insufficientScalars } from '#model/demand.ts'
@@ -70,8 +71,9 @@ export class OfferRound {
   }
 
   /** The number of answers of one kind up to a record. */
-  count(answers: AnswerKind, ordinal: number): number {
-    return lastAtMost(this[answers], ordinal) + 1
+  count(kind: AnswerKind, untilOrdinal: number): number {
+    const lastIndex = lastAtMost(this[kind], untilOrdinal)
+    return lastIndex + 1
   }
 
   /** The offers that the first `declineCount` DECLINE calls answer. */
@@ -107,11 +109,12 @@ function lastTaskIdOf({ id, count }: TaskSpec): string {
 /** What one more instance of a workload needs at a record; null if only its scheduler knows. */
 export function demandAt(scan: Scan, workload: WorkloadLog, ordinal: number): Demand | null {
   const { kind, framework, id, jobParts, tasks } = workload
-  if (kind === 'process') return demandOfProcess(scan.traceMomentAt(ordinal), framework, id) // A BCS process.
+  // A 'process' is an app of Tencent's scheduler BCS.
+  if (kind === 'process') return demandOfProcess(scan.traceMomentAt(ordinal), framework, id)
   const scheduler = scan.frameworks.get(framework)
   if (scheduler?.kind === 'marathon')
     return demandOfApp(appAt(scan.trace, framework, id, ordinal)?.point.app, scheduler.flags)
-  // A job needs room for its first task spec that is not fully launched.
+  // A job has a part for each task spec. It needs room for the first part whose last task is not launched yet.
   const launchedIds = new Set(tasks.filter((task) => task.acceptOrdinal <= ordinal).map((task) => task.id))
   const nextSpec = jobParts.find(({ spec }) => !launchedIds.has(lastTaskIdOf(spec)))?.spec
   return nextSpec ? demandOfTask(nextSpec, nextSpec.count ?? 1) : null

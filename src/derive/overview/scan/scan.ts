@@ -1,7 +1,7 @@
 /**
- * The result of the scan: the single pass (scanner.ts) that sorts a trace's records into the Overview's chapters. A
- * chapter is one cause and its outcome, such as "Scale /web to 5: all running". The methods look up facts about a trace
- * record, which is given by its index, `ordinal`.
+ * Holds what scanner.ts collects in its single pass over a trace, and looks up facts about trace records. The scanner
+ * sorts the records into the chapters of the Overview, the summary of a run. A chapter is one cause and its outcome,
+ * such as "Scale /web to 5: all running". An ordinal is the index of a trace record.
  */
 import { baseComponentOf, type Role, roleOf } from '#model/roles.ts'
 import type { AgentSpec, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
@@ -15,7 +15,7 @@ import { LatestChapters } from './latestChapters.ts'
 import type { ChapterLog, Moment, TrackedUpdate } from './types.ts'
 import { type TaskLog, WorkloadLogs } from './workloads.ts'
 
-/** A plain launch may wait this long for an offer: Marathon takes up to 5 s to ask for one, the allocator 1 s. */
+/** A launch without problems may wait this long: Marathon asks for offers within 5 s, the allocator takes 1 s. */
 export const NORMAL_WAIT_MS = 7000
 export const NO_MESSAGES: readonly number[] = []
 
@@ -44,7 +44,7 @@ export class Scan {
   readonly reviveOrdinals = new Map<string, number[]>()
   /** The messages with which each agent has said that it shuts down. */
   readonly unregisterOrdinals = new Map<string, number[]>()
-  /** The first request to run an app and the first ACCEPT for one, whose captions introduce terms. */
+  /** The first request to run an app and the first ACCEPT for one. Only their texts explain Mesos' terms. */
   firstSubmitOrdinal: number | null = null
   firstAcceptOrdinal: number | null = null
 
@@ -57,10 +57,13 @@ export class Scan {
     this.frameworks = new Map(scenario.frameworks.map((spec) => [spec.id, spec]))
   }
 
-  /** Switches to an edited scenario of the same trace. Refuses, with false, if it adds agents or changes frameworks. */
+  /**
+   * Switches to an edited scenario of the same trace. Returns false instead if the edit adds agents or changes
+   * frameworks, because the maps `agents` and `frameworks` would be out of date.
+   */
   adoptScenario(scenario: Scenario): boolean {
-    const clusterOf = ({ agents, frameworks }: Scenario): string => JSON.stringify([agents.length, frameworks])
-    if (scenario !== this.scenario && clusterOf(scenario) !== clusterOf(this.scenario)) return false
+    const clusterKey = ({ agents, frameworks }: Scenario): string => JSON.stringify([agents.length, frameworks])
+    if (scenario !== this.scenario && clusterKey(scenario) !== clusterKey(this.scenario)) return false
     this.scenario = scenario
     return true
   }
@@ -102,7 +105,7 @@ export class Scan {
     return this.trace.toAt(ordinal)
   }
 
-  /** The framework whose scheduler or driver sends a message. */
+  /** The framework whose scheduler or driver sends a message: `marathon` for the sender `driver:marathon`. */
   sendingFramework(ordinal: number): string {
     return baseComponentOf(this.senderOf(ordinal))
   }
@@ -122,25 +125,29 @@ export class Scan {
     return endOrdinal < 0 ? Infinity : endOrdinal
   }
 
-  /** What has become of a message by the record `cursor`. 'sent' means that it is still in flight. */
-  deliveryAt(sentOrdinal: number, cursor = this.trace.count): 'sent' | 'arrived' | 'lost' {
+  /** What has become of a message by the record `untilOrdinal`. 'sent' means that it is still in flight. */
+  deliveryAt(sentOrdinal: number, untilOrdinal = this.trace.count): 'sent' | 'arrived' | 'lost' {
     const endOrdinal = this.arrivalOrLoss(sentOrdinal)
-    if (endOrdinal > cursor) return 'sent'
+    if (endOrdinal > untilOrdinal) return 'sent'
     return this.trace.typeOf(endOrdinal) === 'lost' ? 'lost' : 'arrived'
   }
 
-  /** Whether the master has forwarded the status update with these messages to the scheduler. */
-  isSentToScheduler(sentOrdinals: readonly number[], cursor: number): boolean {
-    return sentOrdinals.some((sent) => sent <= cursor && this.trace.stepOf(sent) === LAUNCH_STEP.updateToScheduler)
+  /** Given the messages that carry one status update, whether the master has sent it on to the scheduler. */
+  isSentToScheduler(sentOrdinals: readonly number[], untilOrdinal: number): boolean {
+    return sentOrdinals.some(
+      (sent) => sent <= untilOrdinal && this.trace.stepOf(sent) === LAUNCH_STEP.updateToScheduler,
+    )
   }
 
   /** The kind of a simulated component, such as `agent` or `scheduler`; not a Mesos role. */
   role(component: string): Role {
-    return roleOf(component, (id) => !this.frameworks.has(baseComponentOf(id)))
+    const isAgent = (id: string): boolean => !this.frameworks.has(baseComponentOf(id))
+    return roleOf(component, isAgent)
   }
 
   isAgentInState(agent: string, state: ComponentState, ordinal: number): boolean {
-    return stepAt(this.history.component(agent)?.steps ?? [], ordinal)?.states.includes(state) ?? false
+    const stateChanges = this.history.component(agent)?.steps ?? []
+    return stepAt(stateChanges, ordinal)?.states.includes(state) ?? false
   }
 
   /** The chapter about the start of the cluster. The scanner opens it before it reads a record. */

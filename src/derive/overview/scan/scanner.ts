@@ -1,7 +1,8 @@
 /**
- * Reads each record of a trace once, and passes it to the handlers that sort it into the Overview's chapters. They
- * collect their results in a `Scan`. Handlers are found by the name of the message, state or timer, so most records are
- * skipped without parsing their bodies. A handler gets the record's index, `ordinal`, and must not look ahead.
+ * Reads each record of a trace once, and passes it to the handlers that sort it into the Overview's chapters: episodes
+ * such as "Scale /web to 5". They collect their results in a `Scan`. Handlers are found by the name of the message,
+ * state or timer, so most records are skipped without parsing their bodies. A handler gets the record's index,
+ * `ordinal`. It must not look ahead, because the trace may still be growing.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -29,7 +30,7 @@ const HTTP_REQUEST = /^(?:POST|PUT|PATCH|DELETE) /
 /** An HTTP answer is named by its status code. */
 const HTTP_ANSWER = /^\d{3}$/
 
-/** The trace keeps each field of its records in an array (`column`). Calls the handlers for `column[ordinal]`. */
+/** Calls the handlers for a record's name. `column` has each record's name as an index into the string table. */
 type Dispatch = (scan: Scan, column: Int32Array, ordinal: number) => void
 
 export class Scanner {
@@ -45,7 +46,7 @@ export class Scanner {
     [['updateWeights', 'updateQuota'], scanRoleChangeArrival],
   ])
   private readonly dispatchEnteredState: Dispatch
-  private readonly dispatchExitedState = dispatcherFor([[['matching'], scanLauncher]])
+  private readonly dispatchExitedState = dispatcherFor([[['matching'], scanLauncher]]) // Marathon's launcher
   private readonly dispatchTimer = dispatcherFor([[['backoff'], scanBackoffTimer]])
   private recordsRead = 0
 
@@ -65,6 +66,7 @@ export class Scanner {
     if (this.recordsRead === trace.count) return
     progress.onTraceGrown(this.recordsRead)
     if (this.recordsRead === 0) {
+      // In a scenario made from a real cluster's state, the agents start with their ids and tasks.
       const isImportedCluster = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
       createChapter(scan, 0, { kind: isImportedCluster ? 'import' : 'start', origin: 'start', subject: null })
     }
@@ -128,7 +130,7 @@ function sentMessageRules(offerScan: OfferScan): readonly Rule[] {
     [['KILL', 'KillTaskMessage', 'SHUTDOWN', 'ShutdownExecutorMessage'], scanKill],
     [['SIGKILL'], handlerForProcessMessage('sigkill')],
     [['health_status_changed_event', 'failed_health_check_event'], scanHealthEvent],
-    // BCS: from the scheduler to the executor, from there to the daemon, and from the daemon to the process.
+    // Commands of the BCS framework go from its scheduler to the executor, to a daemon on the agent, to the process.
     [['MESSAGE', 'FrameworkToExecutorMessage'], scanFrameworkMessage],
     [
       ['PUT /process/{id}/reload', 'PUT /process/{id}/restart'],

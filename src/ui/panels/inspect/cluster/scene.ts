@@ -1,6 +1,7 @@
 /**
- * A picture as flat lists of boxes and texts. Layouts build each part with its top left corner at 0, 0, and combine the
- * parts with the functions here; `drawScene.ts` joins the result to the SVG.
+ * A scene is a picture of the Cluster panel, or a part of one, as flat lists of boxes and labels. Layouts build each
+ * part with its top left corner at 0, 0, and combine the parts with the functions here. `drawScene.ts` draws the result
+ * as SVG.
  */
 import type { Owner } from '#derive/trace/owners.ts'
 import { wrap } from '../../../diagram/wrap.ts'
@@ -23,7 +24,7 @@ export interface Rect {
 export interface Box extends Rect {
   /** Identifies the box from one scene to the next, so that the box moves and is not redrawn. */
   readonly key: string
-  /** `card` and `track` lie below all others. `area` is transparent. */
+  /** A `card` and a `track` (the background of a bar) lie below all others. An `area` is transparent. */
   readonly variant: 'card' | 'track' | 'area' | 'solid' | 'pending' | 'faded' | 'hatched' | 'outline'
   readonly color?: string | undefined
   readonly label?: string | undefined
@@ -62,6 +63,7 @@ export interface Scene {
 export const TEXT_LINE_HEIGHT = 16
 export const CARD_PADDING = 10
 
+/** A scene's height is measured from y = 0, so it grows by `dy`. */
 export function shifted({ height, boxes, labels }: Scene, dx: number, dy: number): Scene {
   const shift = <T extends Box | Label>(item: T): T => ({ ...item, x: item.x + dx, y: item.y + dy })
   return { height: height + dy, boxes: boxes.map(shift), labels: labels.map(shift) }

@@ -1,7 +1,7 @@
 /**
- * Texts of the boxes in the architecture diagram. A box may stand for several tasks or executors: `alive` counts them
- * and `newest` is the latest one's id. Agents or schedulers for which there is no room are collapsed into one box of
- * `members`.
+ * Texts of the boxes in the architecture diagram, which text keys call `concept`. A box's `role` is its kind of
+ * component, not a Mesos role. A box may stand for several tasks or executors: `alive` counts them and `newest` is the
+ * latest one's id. Agents or schedulers for which there is no room are collapsed into one box; `members` counts them.
  */
 import { memberAt } from '#base/json.ts'
 import type { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
@@ -13,10 +13,12 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { componentName, frameworkName, shortTask, stateText } from '../../../widgets/names.ts'
 
-/** Ids of tasks that run in a container from a Docker image, at a record. */
+/** Ids of tasks that run in a container from a Docker image, at the trace record with this index. */
 export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<string> {
-  const apps = appsAt(trace, ordinal).filter(({ point }) => memberAt(point.app, ['container', 'type']) === 'DOCKER')
-  return new Set(apps.flatMap(({ point }) => point.tasks.map(({ id }) => id)))
+  const apps = appsAt(trace, ordinal).filter(
+    ({ point: state }) => memberAt(state.app, ['container', 'type']) === 'DOCKER',
+  )
+  return new Set(apps.flatMap(({ point: state }) => state.tasks.map(({ id }) => id)))
 }
 
 export interface BoxTextContext {
@@ -26,7 +28,7 @@ export interface BoxTextContext {
   readonly docker: ReadonlySet<string>
 }
 
-/** The BCS scheduler calls its tasks processes. */
+/** The BCS framework calls its tasks processes. A daemon on the agent runs them, and shares the executor's box. */
 function hasOnlyBcsFrameworks({ scenario }: BoxTextContext): boolean {
   return scenario.frameworks.every(({ kind }) => kind === 'bcs')
 }
@@ -66,7 +68,7 @@ export function boxDetail(context: BoxTextContext, { box, newest, alive }: BoxSt
   return task === 'custom' ? t('concept.customExecutor') : t('concept.commandExecutor')
 }
 
-/** The lifecycle phase of what a box stands for. A collapsed box has no state of its own. */
+/** `state` is null before a box's components start, and empty once all have ended. A collapsed box has no state. */
 export function boxPhase({ box, state }: BoxState): 'collapsed' | 'notStarted' | 'alive' | 'ended' {
   if (box.members > 0) return 'collapsed'
   if (state === null) return 'notStarted'
@@ -77,7 +79,7 @@ export function boxPhase({ box, state }: BoxState): 'collapsed' | 'notStarted' |
 export function boxStateText({ words }: BoxTextContext, boxState: BoxState): string {
   const { t, number } = words
   const { box, state, cpus, taskState, alive } = boxState
-  const taskStateText = taskState && words.maybe(`task.${taskState}`, {}, taskState)
+  const taskStateText = taskState && words.maybe(`task.${taskState}`, {}, /* fallback */ taskState)
   switch (boxPhase(boxState)) {
     case 'collapsed':
       return ''
@@ -95,16 +97,16 @@ export function boxStateText({ words }: BoxTextContext, boxState: BoxState): str
 }
 
 /** Accessible name of a box: name, detail and state. */
-export function boxLabel(context: BoxTextContext, state: BoxState): string {
-  const { box, waiting, offers } = state
+export function boxLabel(context: BoxTextContext, boxState: BoxState): string {
+  const { box, waiting: unacknowledgedUpdates, offers } = boxState
   const { words } = context
   const hostAgent = box.agent !== null && box.role !== 'agent' ? box.agent : ''
   const parts = [
-    [boxName(context, state), boxDetail(context, state)].filter(Boolean).join(' '),
+    [boxName(context, boxState), boxDetail(context, boxState)].filter(Boolean).join(' '),
     hostAgent,
-    boxStateText(context, state),
+    boxStateText(context, boxState),
     offers > 0 ? words.t('concept.offers', { count: offers }) : '',
-    waiting > 0 ? words.t('diagram.waiting', { count: waiting }) : '',
+    unacknowledgedUpdates > 0 ? words.t('diagram.waiting', { count: unacknowledgedUpdates }) : '',
   ]
   return words.series(parts.filter(Boolean))
 }
@@ -118,6 +120,6 @@ export function messageEndpointName(context: BoxTextContext, box: Box): string {
     const part = words.t(box.role === 'task' ? 'lane.task' : 'lane.executor')
     return words.t('concept.partOn', { part, agent: box.agent })
   }
-  const size = { count: box.members }
-  return box.role === 'schedulers' ? words.t('concept.schedulers', size) : words.t('lane.agents', size)
+  const params = { count: box.members }
+  return box.role === 'schedulers' ? words.t('concept.schedulers', params) : words.t('lane.agents', params)
 }

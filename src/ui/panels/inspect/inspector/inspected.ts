@@ -1,6 +1,6 @@
 /**
- * Collects what the inspector shows of a trace record and its diagram row. An ordinal is a record's index. A receipt
- * is a citation of the real source code, and has nothing to do with receiving a message.
+ * Collects what the inspector panel shows of a trace record and of its row in the sequence diagram. An ordinal is a
+ * record's index in the trace (`record.i`). A `Branch` is one run: a scenario with its trace.
  */
 import type { Words } from '#content/locales/words.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
@@ -11,7 +11,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
 import { readStateRecord } from '#derive/trace/stateIndex.ts'
 import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
-import type { Role } from '#model/roles.ts'
+import type { Role as ComponentKind } from '#model/roles.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import { findShownCause } from '#store/playback/causeAndEffect.ts'
@@ -41,22 +41,26 @@ export function inspectRecord(session: Session, words: Words, cursorOrdinal: num
     messageType: trace.typeOf(i) === 'sent' ? run.messageTypeOf(i) : null,
   })
   const { record, messageType } = withMessageType(ordinal)
-  const cause = findShownCause(trace, ordinal)
-  const siblings = rowMessages.includes(ordinal) ? rowMessages : [ordinal]
-  const stateRecords = siblings.flatMap((i) => (trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, scenario, i)))
-  const receipts = receiptsOf(record, messageType, () => run.from(ordinal).role).filter((found) => found !== undefined)
+  const causeOrdinal = findShownCause(trace, ordinal)
+  const shownOrdinals = rowMessages.includes(ordinal) ? rowMessages : [ordinal]
+  const stateRecords = shownOrdinals.flatMap((i) =>
+    trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, scenario, i),
+  )
+  const timerOwnerKind = (): ComponentKind => run.from(ordinal).role
+  const citations = citationsOf(record, messageType, timerOwnerKind).filter((citation) => citation !== undefined)
   return {
     record,
     messageType,
     body: record.type === 'sent' ? record.body : null,
     ...arrivalOrLoss(branch, record),
     /** The messages of its row, in order; empty unless the row has several. */
-    siblings: siblings.length > 1 ? siblings.map(withMessageType) : [],
+    siblings: shownOrdinals.length > 1 ? shownOrdinals.map(withMessageType) : [],
     /** The message or action that caused it. */
-    cause: cause < 0 ? null : withMessageType(cause),
+    cause: causeOrdinal < 0 ? null : withMessageType(causeOrdinal),
     /** The changes of state that the messages of its row have caused. */
     states: [...new Set(stateRecords)].map((i) => readStateRecord(trace, i)),
-    receipts: [...new Map(receipts.map((receipt) => [receipt.source, receipt])).values()], // Each source once.
+    /** Citations of the real source code that the record simulates, each source once. */
+    receipts: [...new Map(citations.map((citation) => [citation.source, citation])).values()],
     /** Maps a component to the one whose lane represents it in this view. */
     standsFor: (id: string) => run.shownAs(id, session.view.depth),
     /** Whether the user selected the record; false if it is the one at the cursor. */
@@ -86,9 +90,10 @@ function rowOf(session: Session, words: Words, cursorOrdinal: number, selected: 
   const chapter =
     selected === null ? diagram.defaultChapterAt(cursorOrdinal) : diagram.chapterOf(selected, cursorOrdinal)
   if (chapter === null) return undefined
-  const rows = diagram.bodyAt(chapter, cursorOrdinal)
-  const index = selected === null ? rows.newest : rows.indexOf(selected)
-  return index < 0 ? undefined : rows.slice(index, index + 1)[0]
+  // A chapter may have thousands of rows, so they are built only on demand.
+  const { newest: newestRowIndex, indexOf: rowIndexOfRecord, slice: buildRows } = diagram.bodyAt(chapter, cursorOrdinal)
+  const index = selected === null ? newestRowIndex : rowIndexOfRecord(selected)
+  return index < 0 ? undefined : buildRows(index, index + 1)[0]
 }
 
 /** When the user had this message dropped: the last `loseNext` action whose `from`, `to` and `name` match it. */
@@ -110,10 +115,10 @@ function arrivalOrLoss(branch: Branch, record: TraceRecord) {
   return { endedAt: end.at, lost: end.why, droppedAtMs: isDropped ? droppedAtMs(branch, record) : null }
 }
 
-/** Sources of a record: the message's, the timer's, or those of the reasons in an allocation run or task state. */
-function receiptsOf(record: TraceRecord, messageType: MessageType | null, roleOf: () => Role) {
+/** Looks up the citations (receipts) of a message, a timer, or the reasons in an allocation run or task state. */
+function citationsOf(record: TraceRecord, messageType: MessageType | null, timerOwnerKind: () => ComponentKind) {
   if (record.type === 'sent') return [messageType?.entry?.receipt]
-  if (record.type === 'timer') return [timerReceipt(roleOf(), record.name)]
+  if (record.type === 'timer') return [timerReceipt(timerOwnerKind(), record.name)]
   if (record.type === 'task' && record.reason !== null) return [taskReasonReceipt(record.reason)]
   const refusals = record.type === 'allocation' ? record.refusals : []
   return [recordReceipt(record.type), ...refusals.map(({ reason }) => refusalReceipt(reason))]
