@@ -51,7 +51,7 @@ export class LatestChapters {
   sideEffectChapter: ChapterLog | null = null
   /** The latest action on the master, such as a crash or a restart. */
   masterChapter: ChapterLog | null = null
-  /** The latest change of a componentKind's weight or quota. */
+  /** The latest change of a role's weight or quota. */
   roleChangeChapter: ChapterLog | null = null
   /** The latest chapter in which agents or frameworks joined without an action. */
   joinChapter: ChapterLog | null = null
