@@ -16,7 +16,7 @@ import { lessonOwnTasks } from './ownTasks.ts'
 
 export type StateCondition = Extract<GoalCondition, { kind: 'instances' | 'deployed' | 'tasks' | 'drained' }>
 
-/** The time that the scenario's last event may take to break a condition. */
+/** A span that ends within this time after the scenario's last event counts as broken by that event. */
 const LAST_EVENT_EFFECT_MS = 5000
 
 export function isStateCondition(condition: GoalCondition): condition is StateCondition {
@@ -25,8 +25,9 @@ export function isStateCondition(condition: GoalCondition): condition is StateCo
 
 /** The count that a condition is about, over time, and the test that the count must pass. */
 interface Measurement {
+  /** The id of the app, framework or agent. */
   readonly name: string
-  /** Null if the scenario has nothing of that name. */
+  /** Each change of the count. Null if the scenario has nothing of that name. */
   readonly steps: readonly CountStep[] | null
   readonly holds: (count: number) => boolean
   /** Tells the learner what was counted, if the condition is never reached. */
@@ -62,6 +63,7 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
 function measure(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measurement {
   switch (condition.kind) {
     case 'instances': {
+      // `running` counts only the newest version, and `old` the earlier ones.
       const steps = appCounts(run, condition.app, ({ running }) => running)
       const oldInstancesAtEnd = appCounts(run, condition.app, ({ old }) => old).at(-1)?.count ?? 0
       const countKind = oldInstancesAtEnd > 0 ? 'newCount' : 'count'
@@ -104,29 +106,30 @@ function spansWhereMet(steps: readonly CountStep[], holds: Measurement['holds'])
   return spans
 }
 
+/** The verdict's `finding` selects the sentence that the learner is shown. */
 export function judgeState(condition: StateCondition, run: JudgedRun, original: JudgedRun): ItemVerdict {
   const { name, steps, holds, countKind = 'count' } = measure(condition, run, original)
-  const count = steps?.at(-1)?.count ?? null
-  if (!steps || count === null) return { met: false, finding: { is: 'missing', name } }
+  const finalCount = steps?.at(-1)?.count ?? null
+  if (!steps || finalCount === null) return { met: false, finding: { is: 'missing', name } }
   const spans = spansWhereMet(steps, holds)
-  const lasts = ({ fromMs, untilMs }: Span): boolean =>
+  const isLongEnough = ({ fromMs, untilMs }: Span): boolean =>
     Math.min(untilMs, run.endMs) >= Math.max(fromMs, run.lastEventMs) + HOLD_MS
-  const lasting = spans.find(lasts)
+  const longSpan = spans.find(isLongEnough)
   const defaultDeadlineMs = run.lastEventMs + SETTLE_MS
-  if (lasting) return judgeDeadline(lasting, spans, condition.byMs ?? defaultDeadlineMs)
+  if (longSpan) return judgeDeadline(longSpan, spans, condition.byMs ?? defaultDeadlineMs)
   // No span is long enough. We ignore those that did not survive the last event, because they were no solution at all.
-  const tooShort = spans.find(
+  const shortSpan = spans.find(
     ({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + LAST_EVENT_EFFECT_MS,
   )
-  if (!tooShort) return { met: false, finding: { is: countKind, count } }
+  if (!shortSpan) return { met: false, finding: { is: countKind, count: finalCount } }
   // A span that still holds is too short only because it began too close to the end of the run.
-  if (tooShort.untilMs === STILL_HOLDS) return { met: false, finding: { is: 'late', atMs: tooShort.fromMs } }
-  return { met: false, finding: { is: 'relapsed', atMs: tooShort.untilMs } }
+  if (shortSpan.untilMs === STILL_HOLDS) return { met: false, finding: { is: 'late', atMs: shortSpan.fromMs } }
+  return { met: false, finding: { is: 'relapsed', atMs: shortSpan.untilMs } }
 }
 
-function judgeDeadline(lasting: Span, spans: readonly Span[], dueMs: number): ItemVerdict {
-  if (lasting.fromMs <= dueMs) return { met: true, finding: { is: 'reached', atMs: lasting.fromMs } }
-  const spanAtDeadline = spans.find(({ fromMs, untilMs }) => fromMs <= dueMs && dueMs < untilMs)
+function judgeDeadline(longSpan: Span, spans: readonly Span[], deadlineMs: number): ItemVerdict {
+  if (longSpan.fromMs <= deadlineMs) return { met: true, finding: { is: 'reached', atMs: longSpan.fromMs } }
+  const spanAtDeadline = spans.find(({ fromMs, untilMs }) => fromMs <= deadlineMs && deadlineMs < untilMs)
   if (spanAtDeadline) return { met: false, finding: { is: 'interrupted', atMs: spanAtDeadline.untilMs } }
-  return { met: false, finding: { is: 'late', atMs: lasting.fromMs } }
+  return { met: false, finding: { is: 'late', atMs: longSpan.fromMs } }
 }

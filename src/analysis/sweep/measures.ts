@@ -1,6 +1,7 @@
 /**
- * Computes the measures of a run that a search such as `waits(/web) > 5s` can use (`model/sweep/measures.ts`). Each
- * returns a number and the ordinal (index) of the trace record that shows it. `args` are the measure's arguments.
+ * A sweep simulates many runs, and searches them for a condition such as `waits(/web) > 5s`. This file computes the
+ * measures in such conditions, here `waits` with the `args` ['/web']. Each returns a number, and the ordinal (index) of
+ * a trace record to show to the user.
  */
 import { memberAt } from '#base/json.ts'
 import type { MeasureName } from '#model/sweep/measures.ts'
@@ -11,7 +12,7 @@ import { periodsBelowWanted, seriesOfApp } from './waits.ts'
 
 export interface Measurement {
   readonly value: number
-  /** Ordinal of the record at which the value was reached, or the last one of the run. */
+  /** Where a maximum was reached, or the first record that was counted. Without either, the run's last record. */
   readonly ordinal: number
   /** Ordinal of the first record at which the value was above a bound, or else `ordinal`. Absent for counts. */
   readonly firstOrdinalAbove?: (bound: number) => number
@@ -22,20 +23,23 @@ type Measure = (trace: TraceStore, args: readonly string[]) => Measurement
 export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   waits: (trace, [app]) => longestWait(trace, app as string),
   share: maxShare,
-  count: (trace, [name]) => count(trace, recordTypeMatcher(trace, 'sent', name)),
+  count: (trace, [name]) => countRecords(trace, recordTypeMatcher(trace, 'sent', name)),
   lost: (trace, [name]) => countLost(trace, name),
-  task: (trace, [state]) => count(trace, recordTypeMatcher(trace, 'task', state)),
+  task: (trace, [state]) => countRecords(trace, recordTypeMatcher(trace, 'task', state)),
   timer: (trace, [name]) =>
-    count(trace, (i) => trace.typeOf(i) === 'timer' && trace.timerEventOf(i) === 'fired' && trace.nameAt(i) === name),
+    countRecords(
+      trace,
+      (i) => trace.typeOf(i) === 'timer' && trace.timerEventOf(i) === 'fired' && trace.nameAt(i) === name,
+    ),
   rescindedDuringAccept,
-  broken: (trace) => count(trace, recordTypeMatcher(trace, 'broken')),
+  broken: (trace) => countRecords(trace, recordTypeMatcher(trace, 'broken')), // Violated invariants.
   records: (trace) => ({ value: trace.count, ordinal: lastOrdinal(trace) }),
 }
 
 const lastOrdinal = (trace: TraceStore): number => trace.count - 1
 
 /** Number of matching records, with the first of them. */
-function count(trace: TraceStore, matches: Matcher): Measurement {
+function countRecords(trace: TraceStore, matches: Matcher): Measurement {
   let value = 0
   let firstOrdinal: number | undefined
   for (let i = 0; i < trace.count; i += 1) {
@@ -48,8 +52,8 @@ function count(trace: TraceStore, matches: Matcher): Measurement {
 
 /** Number of lost messages with a name, or of lost status updates with a state. */
 function countLost(trace: TraceStore, name: string | undefined): Measurement {
-  if (!name?.startsWith('TASK_')) return count(trace, recordTypeMatcher(trace, 'lost', name))
-  return count(trace, (i) => {
+  if (!name?.startsWith('TASK_')) return countRecords(trace, recordTypeMatcher(trace, 'lost', name))
+  return countRecords(trace, (i) => {
     if (trace.typeOf(i) !== 'lost') return false
     const body = trace.body(trace.sentRecordOf(i))
     // An internal message wraps the status in `update`; an event of the scheduler API does not.
@@ -81,19 +85,20 @@ function maxShare(trace: TraceStore, args: readonly string[]): Measurement {
 /** Number of ACCEPT calls with an offer that was rescinded while the call was in flight. */
 function rescindedDuringAccept(trace: TraceStore): Measurement {
   const isAccept = recordTypeMatcher(trace, 'sent', 'ACCEPT')
-  return count(trace, (i) => {
+  return countRecords(trace, (i) => {
     if (!isAccept(i)) return false
     const { offerIds } = trace.body(i) as { offerIds: readonly string[] }
     const arrivalOrdinal = trace.outcomeOrdinal[i] as number
-    return offerIds.some((offer) => endedBetween(trace, offer, i, arrivalOrdinal))
+    return offerIds.some((offer) => hasOfferEndedBetween(trace, offer, i, arrivalOrdinal))
   })
 }
 
 /** Whether an offer's time series went from 1 (outstanding) to 0 (ended) between two records. */
-function endedBetween(trace: TraceStore, offer: string, sentOrdinal: number, arrivalOrdinal: number): boolean {
+function hasOfferEndedBetween(trace: TraceStore, offer: string, sentOrdinal: number, arrivalOrdinal: number): boolean {
   // The offer `<master id>-O7` has the series `offer/O7`. `arrivalOrdinal` is negative while the call is in flight.
   const series = trace.series.get(`offer/${offer.slice(offer.lastIndexOf('-') + 1)}`)
   if (!series || arrivalOrdinal < 0) return false
   const valueAt = (ordinal: number) => series.values[lastAtMost(series.ordinals, ordinal)]
+  // The ACCEPT itself ends the offer when it arrives, so we look at the record before that.
   return valueAt(sentOrdinal) === 1 && valueAt(arrivalOrdinal - 1) === 0
 }

@@ -22,13 +22,14 @@ import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { Replay } from './replay.ts'
 import { appPeriods, batchPeriods, type Baseline, type Period, lastRecordMs } from './betterCounts.ts'
 
-/** A period counts only if it lasts this long beyond both its own start and the question. */
+/** A period must outlast both its own start and the question by this much, so that a mere flicker does not count. */
 const MIN_DURATION_MS = 10
 
-/** When the improvement starts for the waiting app or framework (`subject`); null if not within the run so far. */
+/** When the improvement starts in the test run (`run`); null if it has none in the part simulated so far. */
 export function improvedSinceMs(run: Replay, baseline: Baseline): number | null {
   const { subject } = baseline
   if ('app' in subject) return firstConfirmedStart(run, baseline, appPeriods(run, baseline, subject.app))
+  // Otherwise the subject is a batch framework, whose tasks are meant to finish.
   const periods = [...batchPeriods(run, baseline)]
   return firstConfirmedStart(run, baseline, periods) ?? finishedOrReconnectedStart(run, baseline, periods)
 }
@@ -37,7 +38,7 @@ export function improvedSinceMs(run: Replay, baseline: Baseline): number | null 
 function firstConfirmedStart(run: Replay, baseline: Baseline, periods: Iterable<Period>): number | null {
   for (const { startMs, endMs } of periods) {
     const earliestMs = Math.max(baseline.questionMs, startMs) + MIN_DURATION_MS
-    const lastMs = endMs - 1
+    const lastMs = endMs - 1 // A period excludes its `endMs`.
     if (lastMs < earliestMs) continue
     // The last ms is tested too, because a healed link or a restart helps without changing the recorded counts.
     const confirmedMs = [earliestMs, lastMs].find((ms) => isFixedAt(run, baseline, ms))
@@ -46,6 +47,7 @@ function firstConfirmedStart(run: Replay, baseline: Baseline, periods: Iterable<
   return null
 }
 
+/** `workload` holds the subject's instance counts at this moment of the test run. */
 function isImproved(moment: TraceMoment, workload: PendingWorkload, baseline: Baseline): boolean {
   if (workload.serving > baseline.workload.serving) return true
   // An app that is scaled to zero does not wait any more either, but that is no improvement.
@@ -90,9 +92,10 @@ function improvementStart(run: Replay, baseline: Baseline, fromMs: number, impro
 function finishedOrReconnectedStart(run: Replay, baseline: Baseline, periods: readonly Period[]): number | null {
   const endMs = lastRecordMs(run)
   if (endMs <= baseline.questionMs || !isFixedAt(run, baseline, endMs)) return null
-  const periodWithTasks = periods.find(({ startMs }) => isFixedAt(run, baseline, startMs))
-  if (periodWithTasks) return periodWithTasks.startMs // Case 1.
-  // A framework also stops waiting when its tasks are lost, which must not pass for case 2.
+  // Case 1: we accept a period although it did not outlast the question.
+  const earlierPeriod = periods.find(({ startMs }) => isFixedAt(run, baseline, startMs))
+  if (earlierPeriod) return earlierPeriod.startMs
+  // Case 2. A framework also stops waiting when its tasks are lost, so we check that it still has them.
   const atEnd = pendingWorkloadOf(run.momentAt(endMs), baseline.subject)
   const hasKeptTasks = atEnd !== null && atEnd.serving > 0 && atEnd.wanted === baseline.workload.wanted
   return hasKeptTasks ? improvementStart(run, baseline, baseline.questionMs, endMs) : null

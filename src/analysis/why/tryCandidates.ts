@@ -11,10 +11,11 @@ import { Trial } from './trial.ts'
 import { fixOf } from './verdict.ts'
 
 const MAX_FIXES = 5
-/** A fix does harm if it takes the room of other tasks. */
+/** A fix does harm if it takes the resources of other tasks. */
 const HARM = { none: 0, displacesBatchTasks: 1, displacesApps: 2 }
 
 export interface Search {
+  /** The candidates, and the launch that they should bring about (`goal`). */
   readonly plan: Plan
   readonly runs: TestRuns
   /** The run without any change. Each `findLaunch` continues it from where the last one stopped. */
@@ -24,7 +25,10 @@ export interface Search {
   readonly baseResult: Remedies
 }
 
-/** Tries the candidates in order until the budget is spent. Before each, it yields the result so far. */
+/**
+ * Tries the candidates in order until the budget is spent, but at least one. Before each, it yields the result so far,
+ * for a progress display. While it simulates, it also yields without a value, so that the caller can pause or cancel.
+ */
 export function* tryCandidates({ plan, runs, unchanged, isBudgetSpent, baseResult }: Search) {
   const fixes: Fix[] = []
   let changesTried = 0
@@ -32,18 +36,18 @@ export function* tryCandidates({ plan, runs, unchanged, isBudgetSpent, baseResul
   let lastFailure: string | undefined // Why a task that a candidate had launched did not stay up.
   for (const [index, candidate] of plan.candidates.entries()) {
     if (isRedundant(candidate.change, fixes)) continue
-    const remaining = plan.candidates.length - index
+    const candidatesLeft = plan.candidates.length - index
     if (changesTried > 0 && isBudgetSpent()) {
-      changesSkipped += remaining
+      changesSkipped += candidatesLeft
       break
     }
-    // A last resort is not proposed for a wait that ends by itself.
+    // A drastic change (a last resort) is not proposed if the unchanged run launches too, only later.
     if (candidate.change.isLastResort && (yield* unchanged.findLaunch(isBudgetSpent)) !== null) continue
-    yield { ...baseResult, fixes: leastHarmful(fixes), changesTried, changesPlanned: changesTried + remaining }
-    const replay = runs.changed(candidate.document)
-    if (!replay) continue // The change has made the scenario invalid.
-    const trial = new Trial(replay, plan.goal)
-    yield* trial.findLaunch(() => replay.events > MAX_EVENTS_PER_RUN)
+    yield { ...baseResult, fixes: leastHarmful(fixes), changesTried, changesPlanned: changesTried + candidatesLeft }
+    const changedRun = runs.changed(candidate.document)
+    if (!changedRun) continue // The change has made the scenario invalid.
+    const trial = new Trial(changedRun, plan.goal)
+    yield* trial.findLaunch(() => changedRun.events > MAX_EVENTS_PER_RUN)
     changesTried += 1
     lastFailure = trial.failureAfterLaunch?.message ?? lastFailure
     const fix = yield* fixOf(plan, candidate, trial, unchanged)
@@ -64,8 +68,9 @@ const leastHarmful = (fixes: readonly Fix[]) => fixes.toSorted((a, b) => harmOf(
 function isRedundant({ operations, supersededBy }: Change, fixes: readonly Fix[]): boolean {
   const harmless = fixes.filter((fix) => harmOf(fix) === HARM.none)
   if (harmless.length === MAX_FIXES) return true
+  // A change can name another kind of change that makes it unnecessary.
   if (harmless.some(({ does: kind }) => kind === supersededBy)) return true
-  // If a part of the patch is a fix by itself, the whole patch is needlessly large.
+  // A change is a JSON Patch. If some of its operations are a fix by themselves, it is needlessly large.
   const patch = new Set(operations.map((operation) => JSON.stringify(operation)))
-  return harmless.some((fix) => fix.change.every((operation) => patch.has(JSON.stringify(operation))))
+  return harmless.some(({ change: fixPatch }) => fixPatch.every((operation) => patch.has(JSON.stringify(operation))))
 }

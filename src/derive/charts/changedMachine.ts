@@ -13,9 +13,13 @@ const MAX_LOOKBACK_RECORDS = 20_000
 /** Ids of machines, best first, for an event that changes several: tasks, then whole components, then offers. */
 const PREFERRED_MACHINES = [/\/(?:task|instance|process|taskgroup):/, /^[^/]*$/, /\/offer:/]
 
+/** The state of a machine before its creation and after its end. */
+const NO_STATE = ''
+
 /** An event is one input, such as a delivered message. In the trace, its record is followed by those of its effects. */
 function beginsEvent(trace: TraceStore, i: number): boolean {
   const type = trace.typeOf(i)
+  // Effects take no time, so a record with a new time also begins an event, such as the firing of a timer.
   return type === 'delivered' || type === 'action' || type === 'exited' || trace.at[i] !== trace.at[i - 1]
 }
 
@@ -32,21 +36,21 @@ function rankOf({ of: machineId }: StateChange): number {
   return rank < 0 ? PREFERRED_MACHINES.length : rank
 }
 
-/** The best-ranked state change in a record's event. A machine's state is '' before its creation and after its end. */
+/** The most interesting state change of the event that a record belongs to. Machines that end are left out. */
 export function mainStateChange(trace: TraceStore, ordinal: number): StateChange | null {
   const changes: StateChange[] = []
   for (let i = endOfEvent(trace, ordinal); i >= 0; i -= 1) {
     if (trace.typeOf(i) === 'state') changes.push(readStateRecord(trace, i))
     if (beginsEvent(trace, i)) break
   }
-  const ranked = changes.filter(({ state }) => state !== '').toSorted((a, b) => rankOf(a) - rankOf(b))
-  return ranked.find(({ before }) => before !== '') ?? ranked[0] ?? null // A transition beats a mere creation.
+  const ranked = changes.filter(({ state }) => state !== NO_STATE).toSorted((a, b) => rankOf(a) - rankOf(b))
+  return ranked.find(({ before }) => before !== NO_STATE) ?? ranked[0] ?? null // A transition beats a mere creation.
 }
 
 /** The change of the event at a record, or else of the latest event before it that changed a state. */
 export function latestChange(trace: TraceStore, ordinal: number): StateChange | null {
   for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOKBACK_RECORDS); i -= 1) {
-    const entersState = trace.typeOf(i) === 'state' && trace.newStateAt(i) !== ''
+    const entersState = trace.typeOf(i) === 'state' && trace.newStateAt(i) !== NO_STATE
     if (entersState) return mainStateChange(trace, i)
   }
   return null
@@ -64,22 +68,23 @@ export function resolveLaneToMachine(
   ordinal: number,
   agents: ReadonlySet<string>,
 ): string {
-  const index = stateIndex(trace)
+  const machines = stateIndex(trace)
   if (id.startsWith('framework:')) return id.slice('framework:'.length)
   const role = ROLE_BY_LANE.get(id) ?? ROLE_LANES.find((lane) => lane === id)
   if (role === undefined) return id
   const hasRole = (machine: string): boolean => roleOf(machine, (name) => agents.has(name)) === role
-  const components = index.ids.filter((machine) => !machine.includes('/') && hasRole(machine))
-  return greatest(components, (component) => index.at(component, ordinal)?.ordinal ?? -1) ?? id
+  const components = machines.ids.filter((machine) => !machine.includes('/') && hasRole(machine))
+  const lastChangeOrdinal = (component: string): number => machines.at(component, ordinal)?.ordinal ?? -1
+  return greatest(components, lastChangeOrdinal) ?? id
 }
 
 /**
- * Returns the machine of the newest Marathon instance or BCS taskgroup at a record, or of the first one if none exists
- * yet. A run without either uses the master's tasks instead.
+ * Returns the machine of the newest instance at a record, or of the run's first one if none exists yet. The framework
+ * BCS calls an instance a taskgroup. A run without Marathon or BCS instances uses the master's tasks instead.
  */
 export function newestTaskMachine(trace: TraceStore, ordinal: number): string | null {
-  const index = stateIndex(trace)
-  const instances = index.ids.filter((id) => /\/(?:instance|taskgroup):/.test(id))
-  const ids = instances.length > 0 ? instances : index.ids.filter((id) => id.startsWith('master/task:'))
-  return ids.findLast((id) => index.at(id, ordinal) !== null) ?? ids[0] ?? null
+  const machines = stateIndex(trace)
+  const instances = machines.ids.filter((id) => /\/(?:instance|taskgroup):/.test(id))
+  const ids = instances.length > 0 ? instances : machines.ids.filter((id) => id.startsWith('master/task:'))
+  return ids.findLast((id) => machines.at(id, ordinal) !== null) ?? ids[0] ?? null
 }

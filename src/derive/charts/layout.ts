@@ -15,7 +15,7 @@ export interface ChartTexts extends BoxTexts {
   readonly label: (arrow: Arrow) => string
 }
 
-/** An arrow with its route and its label. */
+/** An arrow as it is drawn. The `Arrow` says what it connects, and `points` is its route. */
 export interface Line {
   readonly arrow: Arrow
   readonly points: readonly Point[]
@@ -31,7 +31,7 @@ export interface Layout {
   /** Titles of the frames, by id. */
   readonly titles: ReadonlyMap<string, Label>
   readonly lines: readonly Line[]
-  /** Ids of the groups (boxes of several states) that are large enough to list their states. */
+  /** A group is a single box that stands for several states. These are the ids of those with room to list them. */
   readonly groupsListingStates: ReadonlySet<string>
   /** Obstacles for routing: boxes, titles and frames, without the arrows. */
   readonly routingSpace: RoutingSpace
@@ -56,15 +56,15 @@ export function layOutChart(drawing: Drawing, area: Size, texts: ChartTexts): La
     rects.set(frame.id, rect)
     outlines.push(...outlineOf(rect))
   }
-  const whole = { left: 0, top: 0, right: size.width, bottom: size.height }
+  const chartBounds = { left: 0, top: 0, right: size.width, bottom: size.height }
   // Arrows run along `channels` between the boxes. They may cross `segments`, but not `solids`.
-  const routingSpace = { area: whole, solids: [...boxRects, ...titles.values()], segments: outlines, channels }
+  const routingSpace = { area: chartBounds, solids: [...boxRects, ...titles.values()], segments: outlines, channels }
   const lines = routeArrows({ rects, routingSpace }, drawing.arrows, texts)
   return { size, rects, titles, routingSpace, groupsListingStates, lines }
 }
 
 function routeArrows(boxes: BoxLayout, arrows: readonly Arrow[], texts: ChartTexts): readonly Line[] {
-  const distance = ({ from, to }: Arrow): number => {
+  const estimatedLength = ({ from, to }: Arrow): number => {
     const [a, b] = [boxes.rects.get(from) as Rect, boxes.rects.get(to) as Rect]
     const [dx, dy] = [Math.max(a.left - b.right, b.left - a.right, 0), Math.max(a.top - b.bottom, b.top - a.bottom, 0)]
     return dx + dy + (dx > 0 && dy > 0 ? DIAGONAL_PENALTY : 0)
@@ -72,8 +72,8 @@ function routeArrows(boxes: BoxLayout, arrows: readonly Arrow[], texts: ChartTex
   // True for the same box or frame, and for a box and the frame around it.
   const isSameEnd = (a: string, b: string): boolean => overlaps(boxes.rects.get(a) as Rect, boxes.rects.get(b) as Rect)
   const lines: Line[] = []
-  // Neighbours first: they get the straight lines.
-  for (const arrow of arrows.toSorted((a, b) => distance(a) - distance(b))) {
+  // Each line becomes an obstacle for the later ones, so short arrows go first and get the straight routes.
+  for (const arrow of arrows.toSorted((a, b) => estimatedLength(a) - estimatedLength(b))) {
     // An arrow in the opposite direction needs space beside this one.
     const hasReverse = arrows.some(({ from, to }) => isSameEnd(from, arrow.to) && isSameEnd(to, arrow.from))
     const [points = []] = routesFor(boxes, arrow, lines, hasReverse)
@@ -91,14 +91,17 @@ function routeArrows(boxes: BoxLayout, arrows: readonly Arrow[], texts: ChartTex
 }
 
 function frameAround(rects: readonly Rect[]): Rect {
-  const all = (side: keyof Rect): readonly number[] => rects.map((rect) => rect[side])
-  const [left, top] = [Math.min(...all('left')), Math.min(...all('top'))]
-  return inflateRect({ left, top, right: Math.max(...all('right')), bottom: Math.max(...all('bottom')) }, FRAME_PADDING)
+  const edgesAt = (side: keyof Rect): readonly number[] => rects.map((rect) => rect[side])
+  const [left, top] = [Math.min(...edgesAt('left')), Math.min(...edgesAt('top'))]
+  return inflateRect(
+    { left, top, right: Math.max(...edgesAt('right')), bottom: Math.max(...edgesAt('bottom')) },
+    FRAME_PADDING,
+  )
 }
 
 /** A frame's title, cut to what fits on one row of text. */
-function titleAbove(frame: Rect, title: string, picture: Size): Label {
-  const [text = ''] = wrapChartText(title, SMALL_TEXT.size, picture.width - frame.left - MARGIN)
+function titleAbove(frame: Rect, title: string, chartSize: Size): Label {
+  const [text = ''] = wrapChartText(title, SMALL_TEXT.size, chartSize.width - frame.left - MARGIN)
   const [left, bottom] = [frame.left + TITLE_INDENT, frame.top - 1]
   const right = left + estimateTextWidth(text, SMALL_TEXT.size)
   return { left, top: bottom - SMALL_TEXT.line, right, bottom, lines: [text] }
@@ -112,6 +115,7 @@ function withLinesAsObstacles(routingSpace: RoutingSpace, lines: readonly Line[]
   }
 }
 
+/** The possible routes of an arrow past the `others`, best first. */
 function routesFor({ rects, routingSpace }: BoxLayout, arrow: Arrow, others: readonly Line[], hasReverse = false) {
   const space = withLinesAsObstacles(routingSpace, others)
   return routesBetween(rects.get(arrow.from) as Rect, rects.get(arrow.to) as Rect, space, hasReverse)
@@ -119,6 +123,7 @@ function routesFor({ rects, routingSpace }: BoxLayout, arrow: Arrow, others: rea
 
 /** Returns the line with `text` as its label. The label is null if the other lines leave no space for it. */
 export function withPlacedLabel({ routingSpace }: BoxLayout, line: Line, text: string, others: readonly Line[]): Line {
+  // The label must avoid its own line too, but not the old label that it replaces.
   const space = withLinesAsObstacles(routingSpace, [...others, { ...line, label: null }])
   return { ...line, label: labelBeside(line.points, text, space) }
 }

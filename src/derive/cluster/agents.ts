@@ -1,4 +1,9 @@
-/** The agents at a playback position (`moment`): resources as the master counts them, and status. */
+/**
+ * Lists the agents at a playback position (`moment`), from two sources:
+ * - Their resources come from the trace, which has a time series for each agent. A point of it is a snapshot of the
+ *   master's accounts, in strings such as `cpus:4;mem:8192`.
+ * - Their status comes from the run's history, in which each step of an agent lists what is wrong with it (`states`).
+ */
 import { getOrAdd, pushTo } from '#base/collections.ts'
 import { resourcesOf, subtractResources } from '#model/resources.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
@@ -34,7 +39,7 @@ export interface AgentView extends Usage {
   readonly status: AgentStatus
 }
 
-function parseEach(texts: Readonly<Record<string, string>>): NamedAmounts {
+function parseAmountsByName(texts: Readonly<Record<string, string>>): NamedAmounts {
   return Object.entries(texts).map(([name, text]) => [name, parseAmounts(text)])
 }
 
@@ -50,13 +55,20 @@ function unusedReservations({ total, used }: AgentPoint): NamedAmounts {
 }
 
 function usageOf(point: AgentPoint): Usage {
-  const [total, usedBy] = [parseAmounts(point.total), parseEach(point.used)]
+  const [total, usedBy] = [parseAmounts(point.total), parseAmountsByName(point.used)]
   const used = sumAmounts(usedBy.map(([, amounts]) => amounts))
   const unused = subtractAmounts(total, used)
-  return { total, used, unused, usedBy, offeredTo: parseEach(point.offered), reservedFor: unusedReservations(point) }
+  return {
+    total,
+    used,
+    unused,
+    usedBy,
+    offeredTo: parseAmountsByName(point.offered),
+    reservedFor: unusedReservations(point),
+  }
 }
 
-/** Pairs of a state in the agent's history and a status. The first state that holds gives the status. */
+/** Pairs of [state in the history, status to show]. An agent can be in several states; the first listed here wins. */
 const STATUS_BY_STATE = [
   ['maintenance', 'maintenance'],
   ['removed', 'gone'],
@@ -76,9 +88,9 @@ function abnormalStatusOf(moment: TraceMoment, { id, steps }: Component): AgentS
 }
 
 interface CachedAgent {
-  /** The master's record of the agent's resources. */
+  /** Undefined until the simulation has recorded a first point for the agent. */
   series: Series | undefined
-  /** Index of the point (snapshot) of `series` that `view` shows; -1 before the agent has registered. */
+  /** Index of the point of `series` that `view` shows; -1 before the agent has registered. */
   pointIndex: number
   view: AgentView
 }
@@ -86,7 +98,7 @@ interface CachedAgent {
 /** The last view of each agent: most agents do not change between two frames. */
 const agentCache = memoizePerTrace(() => new Map<string, CachedAgent>())
 
-function unregistered({ id, resources }: AgentSpec): AgentView {
+function unregisteredView({ id, resources }: AgentSpec): AgentView {
   const total = amountsOf(resources)
   return { id, status: 'joining', total, used: NO_AMOUNTS, unused: total, usedBy: [], offeredTo: [], reservedFor: [] }
 }
@@ -96,11 +108,11 @@ export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
   const byId = agentCache(moment.trace)
   const history = historyOf(moment)
   return agentsStartedBy(moment).map((spec) => {
-    const cached = getOrAdd(byId, spec.id, () => ({ series: undefined, pointIndex: -1, view: unregistered(spec) }))
+    const cached = getOrAdd(byId, spec.id, () => ({ series: undefined, pointIndex: -1, view: unregisteredView(spec) }))
     updateUsage(cached, spec, moment)
-    const component = history.component(spec.id)
+    const agentHistory = history.component(spec.id)
     const isActive = cached.series?.values[cached.pointIndex] === 1 // The series' value flags an active agent.
-    const status = (component && abnormalStatusOf(moment, component)) ?? (isActive ? 'active' : 'joining')
+    const status = (agentHistory && abnormalStatusOf(moment, agentHistory)) ?? (isActive ? 'active' : 'joining')
     if (status !== cached.view.status) cached.view = { ...cached.view, status }
     return cached.view
   })
@@ -112,7 +124,8 @@ function updateUsage(cached: CachedAgent, spec: AgentSpec, { trace, ordinal }: T
   if (!cached.series) return
   const pointIndex = trace.pointIndexAt(cached.series, ordinal)
   if (pointIndex === cached.pointIndex) return
-  const usage = pointIndex < 0 ? unregistered(spec) : usageOf(trace.pointBody(cached.series, pointIndex) as AgentPoint)
+  const usage =
+    pointIndex < 0 ? unregisteredView(spec) : usageOf(trace.pointBody(cached.series, pointIndex) as AgentPoint)
   cached.view = { ...cached.view, ...usage }
   cached.pointIndex = pointIndex
 }

@@ -5,7 +5,7 @@
  *     left                       right
  *     11.006  ACCEPT             11.006  ACCEPT
  *     15.008  RunTaskMessage     11.008  RunTaskMessage     moved
- *     15.037  TASK_STARTING      11.039  TASK_STARTING      the same: as late as the row before it
+ *     15.037  TASK_STARTING      11.039  TASK_STARTING      not reported: the lag of 4 s is unchanged
  *     15.040  update: lost       11.041  update             changed
  *     25.037  retry                                         only on the left
  */
@@ -26,7 +26,7 @@ export interface ComparedRow {
   readonly isLost: boolean
   /** Such as "delayed by 4 s". */
   readonly remark: string | undefined
-  /** A record by which the diagram finds the row. */
+  /** The index of the row's first trace record, by which the diagram finds the row. */
   readonly record: number
   /** The index of the trace record at which the row is complete, and its virtual time. */
   readonly completeOrdinal: number
@@ -57,13 +57,14 @@ export interface Differences {
 }
 
 interface Scope {
+  /** The Overview is the least detailed level of the diagram. */
   readonly isOverview: boolean
-  /** Up to this time the runs are equal, although later events can group their rows differently. We skip those. */
+  /** When the runs diverge. Earlier differences are ignored: they only come from later events regrouping the rows. */
   readonly sameUntilMs: number
 }
 
 /** Limits of the compared rows on each side, which keep a large run from blocking the page. */
-const MAX_ROWS = { group: 2000, run: 10_000 }
+const MAX_ROWS = { perChapterGroup: 2000, perRun: 10_000 }
 /** Number of differing rows after which the search for the next equal pair gives up. */
 const MAX_SKIPPED_ROWS = 40
 /** A row counts as moved if the lag between the runs has changed by this much since the last equal row. */
@@ -72,13 +73,13 @@ const MIN_MOVE_MS = 250
 /** Matches a task's short uuid (the hex digits after the dot in `web.3fa9`) and an offer's number (`O12`). */
 const GENERATED_IDS = /(?<=\.)[0-9a-f]{4,}\b|\bO\d+\b/g
 
-/** Chapters whose outcomes differ are compared first, so that they are within the limit. */
+/** Chapters whose outcomes differ are compared first, so that `MAX_ROWS` does not cut them off. */
 export function findRowDifferences(runs: Both<ComparedRun>, pairs: readonly ChapterPair[], scope: Scope): Differences {
   // Rows after the end of the shorter run do not count as differences.
   const untilMs = Math.min(runs.left.at, runs.right.at)
   const sortRank = (group: readonly ChapterPair[]): number => (group.every(isSameOutcome) ? 1 : 0)
   const list: Difference[] = []
-  let rowBudget = MAX_ROWS.run
+  let rowBudget = MAX_ROWS.perRun
   let isComplete = true
   for (const group of groupChapters(pairs, scope.isOverview).toSorted((a, b) => sortRank(a) - sortRank(b))) {
     if (rowBudget <= 0) {
@@ -114,13 +115,14 @@ function collectRows(run: ComparedRun, chapters: readonly Chapter[]) {
   const rows: ComparedRow[] = []
   for (const { id } of chapters) {
     const body = run.diagram.bodyAt(id, run.ordinal)
-    const rowsLeft = MAX_ROWS.group - rows.length
-    rows.push(...body.slice(0, Math.min(body.count, rowsLeft)).flatMap((row) => comparedRow(run, id, row)))
-    if (body.count > rowsLeft) return { rows, isComplete: false }
+    const rowLimit = MAX_ROWS.perChapterGroup - rows.length
+    rows.push(...body.slice(0, Math.min(body.count, rowLimit)).flatMap((row) => comparedRow(run, id, row)))
+    if (body.count > rowLimit) return { rows, isComplete: false }
   }
   return { rows, isComplete: true }
 }
 
+/** Returns a list of one row, or of none for a row that shows no event, such as a pause. */
 function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: DiagramRow): ComparedRow[] {
   const [record] = row.records
   if (record === undefined || row.shape === 'pause') return []
@@ -152,8 +154,9 @@ function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readon
       lagMs = left.atMs - right.atMs
       nextIndex = { left: nextIndex.left + 1, right: nextIndex.right + 1 }
     } else {
-      const counts = rowsToSkipUntilEqual(rows, nextIndex) ?? { left: 1, right: 1 }
-      const skipped = forBothSides((side) => rows[side].slice(nextIndex[side], nextIndex[side] + counts[side]))
+      // The skipped rows are paired up as changes. Those left over exist on one side only.
+      const skipCounts = rowsToSkipUntilEqual(rows, nextIndex) ?? { left: 1, right: 1 }
+      const skipped = forBothSides((side) => rows[side].slice(nextIndex[side], nextIndex[side] + skipCounts[side]))
       for (let i = 0; skipped.left[i] || skipped.right[i]; i += 1)
         addDifference(skipped.left[i] ?? null, skipped.right[i] ?? null)
       nextIndex = { left: nextIndex.left + skipped.left.length, right: nextIndex.right + skipped.right.length }
@@ -166,8 +169,9 @@ function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readon
 function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, nextIndex: Both<number>): Both<number> | null {
   for (let total = 0; total <= MAX_SKIPPED_ROWS; total += 1)
     for (let left = 0; left <= total; left += 1) {
+      const right = total - left
       const row = rows.left[nextIndex.left + left]
-      if (row && row.key === rows.right[nextIndex.right + total - left]?.key) return { left, right: total - left }
+      if (row && row.key === rows.right[nextIndex.right + right]?.key) return { left, right }
     }
   return null
 }

@@ -16,7 +16,7 @@ import type { Components } from '../trace/components.ts'
 export const LAYERS = ['application', 'service', 'core'] as const
 export type Layer = (typeof LAYERS)[number]
 
-/** The place and colour of each role (kind of box). Plurals are groups. `registry` serves packages to BCS. */
+/** Place and colour by role (kind of box). Plurals are groups. `registry` is the BCS framework's package server. */
 const STYLE_BY_ROLE = {
   client: { layer: 'application', side: 'control', color: '--lane-client' },
   scheduler: { layer: 'service', side: 'control', color: '--owner-7' },
@@ -36,9 +36,9 @@ export interface Box {
   readonly side: 'control' | 'execution'
   /** Column within its side; `ALL_COLUMNS` if the box spans all of them. */
   readonly column: number
-  /** A token of `tokens.css`. */
+  /** The name of a CSS variable. */
   readonly color: string
-  /** Component or agent that the box represents, if it is a single one. */
+  /** The id of the simulated component behind the box. Null for groups, tasks and executors, which may be many. */
   readonly component: string | null
   /** Agent of a box on the execution side; null for the group of the remaining agents. */
   readonly agent: string | null
@@ -58,6 +58,8 @@ export interface ConceptOptions {
 
 /** Maximum number of columns on an expanded side; beyond it, a group remains. */
 const MAX_EXPANDED = 24
+/** A side is not reduced below one single column and the group. */
+const MIN_REDUCED_COLUMNS = 2
 const ALL_COLUMNS = -1
 
 export class ConceptComponents {
@@ -72,16 +74,22 @@ export class ConceptComponents {
     const frameworks = components.frameworks.map(({ id }) => id)
     const hasRegistry = components.frameworks.some(({ kind }) => kind === 'bcs')
     const columnLimits = columnsPerSide(frameworks.length, components.agents.length, columns - (hasRegistry ? 1 : 0))
-    const schedulers = columnsOf(frameworks, expanded.includes('schedulers') ? MAX_EXPANDED : columnLimits.control)
-    const agents = columnsOf(components.agents, expanded.includes('agents') ? MAX_EXPANDED : columnLimits.execution)
-    this.controlColumns = Math.max(1, schedulers.length)
-    this.executionColumns = Math.max(1, agents.length) + (hasRegistry ? 1 : 0)
+    const schedulerColumns = columnsOf(
+      frameworks,
+      expanded.includes('schedulers') ? MAX_EXPANDED : columnLimits.control,
+    )
+    const agentColumns = columnsOf(
+      components.agents,
+      expanded.includes('agents') ? MAX_EXPANDED : columnLimits.execution,
+    )
+    this.controlColumns = Math.max(1, schedulerColumns.length)
+    this.executionColumns = Math.max(1, agentColumns.length) + (hasRegistry ? 1 : 0)
     this.boxes = [
       makeBox('client', 'client', ALL_COLUMNS),
-      ...schedulers.map((id, column) => schedulerBox(id, column, frameworks.length - column)),
+      ...schedulerColumns.map((id, column) => schedulerBox(id, column, frameworks.length - column)),
       makeBox('master', 'master', ALL_COLUMNS),
-      ...agents.flatMap((id, column) => executionBoxes(id, column, components.agents.length - column)),
-      ...(hasRegistry ? [makeBox('registry', 'registry', agents.length)] : []),
+      ...agentColumns.flatMap((id, column) => executionBoxes(id, column, components.agents.length - column)),
+      ...(hasRegistry ? [makeBox('registry', 'registry', agentColumns.length)] : []),
     ]
     this.byId = new Map(this.boxes.map((box) => [box.id, box]))
   }
@@ -95,18 +103,20 @@ export class ConceptComponents {
    * The id of a task or process names no agent, so that comes from `agentOfTask` or from the message's `otherEnd`.
    */
   boxOf(component: string, otherEnd: string, agentOfTask: (task: string) => string | null): Box | null {
-    // Inner state machines share their owner's box, and so do further instances of a component (suffix `~2`).
+    // `master/task:web.1` shares the box of its owner, `master`. The suffix `~2` marks a component's second instance.
     const id = (ownerOf(component) ?? component).replace(/~\d+(?=$|@)/, '')
-    const role = roleOf(id, (name) => this.agents.has(name))
-    if (role === 'client' || role === 'registry') return this.box(role) ?? null
-    if (role === 'master' || role === 'allocator' || role === 'observer') return this.box('master') ?? null
-    if (role === 'scheduler' || role === 'driver') return this.boxOrGroup(id.replace(/^driver:/, ''), 'schedulers')
-    const taskAgent = (): string | null => (role === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
+    // The kinds of components are finer than those of boxes. For example, `observer` is the part of the master that
+    // pings an agent, and `updates` is an agent's status update manager.
+    const kind = roleOf(id, (name) => this.agents.has(name))
+    if (kind === 'client' || kind === 'registry') return this.box(kind) ?? null
+    if (kind === 'master' || kind === 'allocator' || kind === 'observer') return this.box('master') ?? null
+    if (kind === 'scheduler' || kind === 'driver') return this.boxOrGroup(id.replace(/^driver:/, ''), 'schedulers')
+    const taskAgent = (): string | null => (kind === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
     const agent = this.hostAgent(id) ?? taskAgent() ?? this.hostAgent(ownerOf(otherEnd) ?? otherEnd)
     if (agent === null) return null
-    if (role === 'agent' || role === 'updates') return this.boxOrGroup(agent, 'agents')
-    const part = role === 'task' || role === 'process' ? 'task' : 'executor'
-    return this.boxOrGroup(`${part}@${agent}`, `${part}@*`)
+    if (kind === 'agent' || kind === 'updates') return this.boxOrGroup(agent, 'agents')
+    const boxRole = kind === 'task' || kind === 'process' ? 'task' : 'executor'
+    return this.boxOrGroup(`${boxRole}@${agent}`, `${boxRole}@*`)
   }
 
   private hostAgent(id: string): string | null {
@@ -118,11 +128,11 @@ export class ConceptComponents {
   }
 }
 
-/** Columns for each side. The wider side is reduced first; each side keeps at least one column and a group. */
+/** Divides the available `columns` between the sides, by reducing the wider one until both fit. */
 function columnsPerSide(frameworks: number, agents: number, columns: number): { control: number; execution: number } {
   let control = Math.min(frameworks, SHOWN_COLUMNS)
   let execution = Math.min(agents, SHOWN_COLUMNS)
-  while (control + execution > columns && Math.max(control, execution) > 2) {
+  while (control + execution > columns && Math.max(control, execution) > MIN_REDUCED_COLUMNS) {
     if (execution >= control) execution -= 1
     else control -= 1
   }

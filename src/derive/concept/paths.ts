@@ -9,13 +9,13 @@ import { centre, type ConceptLayout, type Rect } from './layout.ts'
 const MESSAGE_OFFSET_PX = 8
 const SELF_LOOP = { inset: 18, width: 34, height: 18 }
 
-/** Path of a message between boxes, on the right-hand side of their wire (drawn line), or else straight. */
+/** A message travels beside the wire (the drawn line) that joins its two boxes. Without a wire, it goes straight. */
 export function messagePath(layout: ConceptLayout, from: Box, to: Box): readonly Point[] {
   const fromRect = layout.rects.get(from.id) as Rect
   if (from.id === to.id) return selfLoop(fromRect)
   const isEnd = (id: string): boolean => id === from.id || id === to.id
   // A logical wire only shows that two boxes belong to the same layer, so no message takes it.
-  const wire = layout.wires.find((line) => !line.logical && isEnd(line.a) && isEnd(line.b))
+  const wire = layout.wires.find(({ logical, a, b }) => !logical && isEnd(a) && isEnd(b))
   if (wire) return offsetPath(wire.a === from.id ? wire.points : wire.points.toReversed(), MESSAGE_OFFSET_PX)
   const toRect = layout.rects.get(to.id) as Rect
   return offsetPath([edgeTowards(fromRect, centre(toRect)), edgeTowards(toRect, centre(fromRect))], MESSAGE_OFFSET_PX)
@@ -44,17 +44,17 @@ function edgeTowards(rect: Rect, to: Point): Point {
 
 /** A path shifted to the right of its direction. Its corners must be right angles: they move along both normals. */
 export function offsetPath(points: readonly Point[], offsetPx: number): readonly Point[] {
-  const normals = pairs(points, normalOf)
+  const normals = pairs(points, rightUnitNormal)
   return points.map(({ x, y }, i) => {
-    const before = normals[Math.max(0, i - 1)] as Point
-    const after = normals[i] ?? before
-    const isCorner = before.x !== after.x || before.y !== after.y
-    const shift = isCorner ? { x: before.x + after.x, y: before.y + after.y } : after
+    const normalBefore = normals[Math.max(0, i - 1)] as Point
+    const normalAfter = normals[i] ?? normalBefore
+    const isCorner = normalBefore.x !== normalAfter.x || normalBefore.y !== normalAfter.y
+    const shift = isCorner ? { x: normalBefore.x + normalAfter.x, y: normalBefore.y + normalAfter.y } : normalAfter
     return { x: x + shift.x * offsetPx, y: y + shift.y * offsetPx }
   })
 }
 
-function normalOf(p: Point, q: Point): Point {
+function rightUnitNormal(p: Point, q: Point): Point {
   const length = Math.hypot(q.x - p.x, q.y - p.y) || 1
   return { x: (p.y - q.y) / length, y: (q.x - p.x) / length }
 }
@@ -69,16 +69,16 @@ export interface PathPoint extends Point {
 
 /** Position at a fraction, 0..1, of a path's length. */
 export function pointAlongPath(points: readonly Point[], fraction: number): PathPoint {
-  const lengths = pairs(points, (p, q) => Math.hypot(q.x - p.x, q.y - p.y))
-  let remaining = clamp(fraction, 0, 1) * sum(lengths)
+  const segmentLengths = pairs(points, (p, q) => Math.hypot(q.x - p.x, q.y - p.y))
+  let remainingPx = clamp(fraction, 0, 1) * sum(segmentLengths)
   let i = 0
-  while (i < lengths.length - 1 && remaining > (lengths[i] as number)) {
-    remaining -= lengths[i] as number
+  while (i < segmentLengths.length - 1 && remainingPx > (segmentLengths[i] as number)) {
+    remainingPx -= segmentLengths[i] as number
     i += 1
   }
   const [p, q] = [points[i] as Point, points[i + 1] as Point]
-  const length = lengths[i] || 1
+  const length = segmentLengths[i] || 1
   const [ux, uy] = [(q.x - p.x) / length, (q.y - p.y) / length]
-  const at = { x: p.x + ux * remaining, y: p.y + uy * remaining }
-  return { ...at, ux, uy, travelled: [...points.slice(0, i + 1), at] }
+  const position = { x: p.x + ux * remainingPx, y: p.y + uy * remainingPx }
+  return { ...position, ux, uy, travelled: [...points.slice(0, i + 1), position] }
 }

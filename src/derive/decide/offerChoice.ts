@@ -1,6 +1,7 @@
 /**
  * Data for the exercise "Now you decide", in which the user answers an offer in place of Marathon: the offered
- * resources, the waiting apps, and the answer that the simulated Marathon gave.
+ * resources, the waiting apps, and the answer that the simulated Marathon gave. An `ordinal` is the index of a
+ * record in the run's trace.
  */
 import type { Decision } from '#model/offerExplanations.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
@@ -18,7 +19,6 @@ export interface OfferChoice {
   readonly agent: string
   /** Last part of the offer's id, such as `O13`. */
   readonly offer: string
-  /** The offered resources. */
   readonly offered: CpusAndMemory
   readonly waiting: readonly WaitingApp[]
 }
@@ -29,16 +29,17 @@ export type LaunchedApps = readonly string[]
 /** Maximum number of waiting apps that the exercise shows. */
 const MAX_WAITING = 12
 
-/** An app's `point` is Marathon's snapshot of it, whose `app` is the definition. */
+/** The framework's apps that have instances in Marathon's launch queue. */
 function waitingApps(trace: TraceStore, ordinal: number, framework: string): readonly WaitingApp[] {
-  return appsAt(trace, ordinal).flatMap(({ framework: owner, point }) => {
-    const { cpus, mem } = (point.app ?? {}) as { readonly cpus?: number; readonly mem?: number }
-    const isWaiting = owner === framework && point.queued > 0 && cpus !== undefined && mem !== undefined
-    return isWaiting ? [{ id: point.id, cpus, memMb: mem }] : []
+  return appsAt(trace, ordinal).flatMap(({ framework: owner, point: snapshot }) => {
+    const { id, queued, app: definition } = snapshot
+    const { cpus, mem } = (definition ?? {}) as { readonly cpus?: number; readonly mem?: number }
+    const isWaiting = owner === framework && queued > 0 && cpus !== undefined && mem !== undefined
+    return isWaiting ? [{ id, cpus, memMb: mem }] : []
   })
 }
 
-/** `decision` describes the offer to answer, and `ordinal` is the index of the trace record at which it arrives. */
+/** Sets up the exercise for the offer that arrives at `ordinal`. `decision` names that offer and its resources. */
 export function offerChoice(trace: TraceStore, ordinal: number, decision: Decision): OfferChoice {
   const { framework, agent, offer = '', resources = '' } = decision
   const waiting = waitingApps(trace, ordinal, framework).slice(0, MAX_WAITING)
@@ -63,16 +64,16 @@ export function lackingResource({ cpus, memMb }: WaitingApp, leftover: CpusAndMe
 /** Number of records after an offer's arrival in which the answer is searched. */
 const MAX_SEARCHED_RECORDS = 4000
 
-interface AnswerBody {
+interface AcceptOrDeclineBody {
   readonly offerIds?: readonly string[]
   readonly operations?: readonly { readonly taskInfos?: readonly { readonly taskId: string }[] }[]
 }
 
-/** Actual answer of the scheduler; null if the run is not computed that far. */
+/** What the simulated Marathon launched on the offer that arrived at `ordinal`; null if it has not answered yet. */
 export function findSchedulerAnswer(trace: TraceStore, ordinal: number, choice: OfferChoice): LaunchedApps | null {
   for (let i = ordinal; i < Math.min(trace.count, ordinal + MAX_SEARCHED_RECORDS); i += 1) {
     if (trace.typeOf(i) !== 'sent' || !/^(ACCEPT|DECLINE)$/.test(trace.nameAt(i))) continue
-    const { offerIds, operations } = trace.body(i) as AnswerBody
+    const { offerIds, operations } = trace.body(i) as AcceptOrDeclineBody
     if (!offerIds?.some((id) => id.endsWith(`-${choice.offer}`) || id === choice.offer)) continue
     const tasks = (operations ?? []).flatMap(({ taskInfos }) => taskInfos ?? [])
     return tasks.map(({ taskId }) => parseTaskId(taskId)?.app ?? taskId)
@@ -85,6 +86,6 @@ export type AppStates = Readonly<Record<'running' | 'waiting', readonly string[]
 
 export function appStatesAt(trace: TraceStore, ordinal: number, framework: string): AppStates {
   const snapshots = appsAt(trace, ordinal).flatMap((app) => (app.framework === framework ? [app.point] : []))
-  const idsOf = (test: (point: (typeof snapshots)[number]) => boolean) => snapshots.filter(test).map(({ id }) => id)
+  const idsOf = (test: (snapshot: (typeof snapshots)[number]) => boolean) => snapshots.filter(test).map(({ id }) => id)
   return { running: idsOf(({ running }) => running > 0), waiting: idsOf(({ queued }) => queued > 0) }
 }

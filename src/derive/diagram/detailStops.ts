@@ -1,13 +1,16 @@
 /**
- * Finds where the Next and Back buttons land (the stops) in the detailed sequence diagram. Positions are indexes of
- * trace records, and `cursor` is the playback position. A row draws one or more events, such as a message's arrival,
- * and its stop is the last record that these cause:
+ * Finds where the Next and Back buttons land (the stops) in the detailed sequence diagram. Every position is an
+ * ordinal, the index of a trace record. A row draws one or more events, such as a message's arrival. Both buttons stop
+ * at the last effect of these events:
  *
- *     record 40   an offer arrives         the row's event
- *     record 41   a state changes          an effect
- *     record 42   ACCEPT is sent           the last effect, and so the row's stop
+ *     ordinal 40   an offer arrives         the row's event
+ *     ordinal 41   a state changes          an effect
+ *     ordinal 42   ACCEPT is sent           the last effect, and so the row's stop
  *
- * The diagram shows one section of the trace at a time, so we search the rows of one section after the other.
+ * The diagram shows one section of the trace at a time, so we search the rows of one section after the other. Each
+ * section belongs to a chapter, an episode such as "Submit /web".
+ *
+ * `launchStop` makes larger jumps, between the twelve messages that the diagram numbers as the steps of a launch.
  */
 import type { PlaybackStop } from '../overview/chapter.ts'
 import { effectsOf } from './effects.ts'
@@ -17,84 +20,91 @@ import type { Sections } from './sections.ts'
 
 /** Limits the search for a launch step, because a long run may have no further launch. */
 const MAX_SEARCHED_RECORDS = 100_000
+/** What `trace.stepOf` returns for a message that is not one of the numbered steps. */
+const NO_LAUNCH_STEP = 0
 
 interface ShownSection {
   readonly chapterId: string
   readonly list: RowList
-  /** The record at which the diagram turns to the next section; Infinity for the last. Later rows do not count. */
-  readonly end: number
+  /** Where the diagram turns to the next section; Infinity for the last. Later rows do not count. */
+  readonly endOrdinal: number
 }
 
-export function nextDetailStop(sections: Sections, cursor: number): PlaybackStop | null {
-  let section = sectionShownAt(sections, Math.max(0, cursor))
+export function nextDetailStop(sections: Sections, currentOrdinal: number): PlaybackStop | null {
+  let section = sectionShownAt(sections, Math.max(0, currentOrdinal))
   while (section) {
-    const { list, end } = section
+    const { list, endOrdinal } = section
+    const firstRow = firstUnfinishedRow(section, currentOrdinal)
     const rowCount = list.kinds.length
-    for (let row = firstUnfinishedRow(section, cursor); row < rowCount && list.firstEventOf(row) < end; row += 1) {
+    for (let row = firstRow; row < rowCount && list.firstEventOf(row) < endOrdinal; row += 1) {
       const stop = stopOfRow(section, row)
-      if (stop && stop.ordinal > cursor) return stop
+      if (stop && stop.ordinal > currentOrdinal) return stop
     }
-    section = end === Infinity ? null : sectionShownAt(sections, end)
+    section = endOrdinal === Infinity ? null : sectionShownAt(sections, endOrdinal)
   }
   return null
 }
 
-export function previousDetailStop(sections: Sections, cursor: number): PlaybackStop | null {
-  let lastUnsearched = cursor - 1
-  while (lastUnsearched >= 0) {
-    const section = sectionShownAt(sections, lastUnsearched)
+export function previousDetailStop(sections: Sections, currentOrdinal: number): PlaybackStop | null {
+  let searchOrdinal = currentOrdinal - 1
+  while (searchOrdinal >= 0) {
+    const section = sectionShownAt(sections, searchOrdinal)
     if (!section) return null
-    for (let row = section.list.lastRowUntil(lastUnsearched); row >= 0; row -= 1) {
+    for (let row = section.list.lastRowUntil(searchOrdinal); row >= 0; row -= 1) {
       const stop = stopOfRow(section, row)
-      if (stop && stop.ordinal < cursor) return stop
+      if (stop && stop.ordinal < currentOrdinal) return stop
     }
-    lastUnsearched = section.list.firstRecord - 1
+    searchOrdinal = section.list.firstRecord - 1
   }
   return null
 }
 
-function sectionShownAt(sections: Sections, record: number): ShownSection | null {
-  const section = sections.at(record)
+function sectionShownAt(sections: Sections, ordinal: number): ShownSection | null {
+  const section = sections.at(ordinal)
   if (!section) return null
-  const end = Math.min(section.end, sections.nextStart(record)) // Sections can overlap.
-  return { chapterId: section.chapter.id, list: sections.rowListOf(section), end }
+  const endOrdinal = Math.min(section.end, sections.nextStart(ordinal)) // Sections can overlap.
+  return { chapterId: section.chapter.id, list: sections.rowListOf(section), endOrdinal }
 }
 
-/** The first row with an event after the cursor. At record 40 above, the arrow is drawn, so Next skips that row. */
-function firstUnfinishedRow({ list, end }: ShownSection, cursor: number): number {
-  const currentRow = list.lastRowUntil(cursor)
+/** The first row with an event still to come. Next skips a row that is fully drawn, even if some effects are left. */
+function firstUnfinishedRow({ list, endOrdinal }: ShownSection, currentOrdinal: number): number {
+  const currentRow = list.lastRowUntil(currentOrdinal)
   if (currentRow < 0) return 0
-  const lastEvent = list.eventsOf(currentRow, /* up to */ end - 1).at(-1) as number
-  return lastEvent <= cursor ? currentRow + 1 : currentRow
+  const lastEventOrdinal = list.eventsOf(currentRow, /* up to */ endOrdinal - 1).at(-1) as number
+  return lastEventOrdinal <= currentOrdinal ? currentRow + 1 : currentRow
 }
 
-function stopOfRow({ chapterId, list, end }: ShownSection, row: number): PlaybackStop | null {
+function stopOfRow({ chapterId, list, endOrdinal }: ShownSection, row: number): PlaybackStop | null {
   const kind = list.kinds[row]
-  const firstEvent = list.firstEventOf(row)
-  if (firstEvent >= end || kind === 'pause' || kind === 'foldHeading') return null
+  const firstEventOrdinal = list.firstEventOf(row)
+  if (firstEventOrdinal >= endOrdinal || kind === 'pause' || kind === 'foldHeading') return null
   // A fold is a row of collapsed repetitions, such as pings. In an idle cluster it grows forever, so it has no stop.
-  const isLastRowOfRun = end === Infinity && row === list.kinds.length - 1
+  const isLastRowOfRun = endOrdinal === Infinity && row === list.kinds.length - 1
   if (kind === 'fold' && isLastRowOfRun) return null
-  return { ordinal: list.nextButtonStopOf(row, end), chapterId, rowId: rowId(firstEvent) }
+  return { ordinal: list.nextButtonStopOf(row, endOrdinal), chapterId, rowId: rowId(firstEventOrdinal) }
 }
 
-/** The stop at the next or previous launch step. The messages of a launch are steps 1 to 12; all others have step 0. */
-export function launchStop(sections: Sections, cursor: number, direction: 1 | -1) {
+/** The stop at the next (1) or previous (-1) launch step that the diagram shows, with the number of that step. */
+export function launchStop(sections: Sections, currentOrdinal: number, direction: 1 | -1) {
   const { trace } = sections.run
-  const start = Math.min(cursor + direction, trace.count - 1)
+  const start = Math.min(currentOrdinal + direction, trace.count - 1)
   for (let i = start; i >= 0 && i < trace.count && Math.abs(i - start) < MAX_SEARCHED_RECORDS; i += direction) {
-    if (trace.typeOf(i) !== 'delivered' || trace.stepOf(i) === 0) continue
+    if (trace.typeOf(i) !== 'delivered' || trace.stepOf(i) === NO_LAUNCH_STEP) continue
     const list = sections.rowListAt(i)
     if (!list?.hasOwnRow(i)) continue // The message is filtered out, or hidden in a fold.
-    const ordinal = lastRecordOfStep(list, i)
-    if (Math.sign(ordinal - cursor) === direction) return { ordinal, step: trace.stepOf(i) }
+    const ordinal = launchStepEndOrdinal(list, i)
+    if (Math.sign(ordinal - currentOrdinal) === direction) return { ordinal, step: trace.stepOf(i) }
   }
   return null
 }
 
-/** A step ends with its last effect, but before anything else is drawn or the next step is sent: at record 41 above. */
-function lastRecordOfStep(list: RowList, arrival: number): number {
-  const effects = effectsOf(list.run, arrival, list.visibility.depth)
-  const nextStepSent = effects.sent.find((sent) => list.run.trace.stepOf(sent) > 0) ?? Infinity
-  return Math.min(effects.last, list.eventAfter(arrival) - 1, nextStepSent - 1)
+/**
+ * A launch step ends with the last effect of its message, but before anything else is drawn or the next step is sent.
+ * For example, the step of an offer includes the scheduler's changes of state, but not the ACCEPT that it sends.
+ */
+function launchStepEndOrdinal(list: RowList, arrivalOrdinal: number): number {
+  const levelOfDetail = list.visibility.depth
+  const effects = effectsOf(list.run, arrivalOrdinal, levelOfDetail)
+  const nextStepOrdinal = effects.sent.find((sent) => list.run.trace.stepOf(sent) > NO_LAUNCH_STEP) ?? Infinity
+  return Math.min(effects.last, list.eventAfter(arrivalOrdinal) - 1, nextStepOrdinal - 1)
 }

@@ -17,7 +17,7 @@ import type { MessageType, RunIndex } from './runIndex.ts'
 import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 
 /** Events that are less than this virtual time apart belong to the same round or burst. */
-const GAP_MS = 200
+const MIN_PAUSE_MS = 200
 const SHOWN_ROUNDS = 2
 const SHOWN_PER_BURST = 5
 
@@ -59,10 +59,10 @@ export class Repetitions {
   observeMessage(event: number, depth: Depth): boolean {
     const { run } = this
     // A late message or a copy counts as a round like any other, but always keeps its row.
-    const isRepeated = this.countAndCheckRepeated(event)
+    const isRepeated = this.countAndCheckRound(event)
     if (isLateOrCopy(run, event)) return false
-    const repeatsToNoEffect = isRepeated && !effectsOf(run, event, depth).states.some(this.isSignificantChange)
-    if (repeatsToNoEffect) return true
+    const isRepeatWithoutEffect = isRepeated && !effectsOf(run, event, depth).states.some(this.isSignificantChange)
+    if (isRepeatWithoutEffect) return true
     // A loss is folded only if it repeats, never as noise or in a burst.
     if (run.trace.type[event] === RECORD.lost) return false
     return isClientNotification(run, event) || this.countAndCheckBurst(event)
@@ -82,10 +82,10 @@ export class Repetitions {
   private willArriveAsRepeat(sent: number): boolean {
     const arrival = this.run.arrivalOrLossOf(sent)
     const isInFlight = arrival < 0
-    return !isInFlight && this.countAndCheckRepeated(arrival)
+    return !isInFlight && this.countAndCheckRound(arrival)
   }
 
-  /** Changes of health and major changes are significant, except those of offers, which change in every round. */
+  /** Changes of health count, and those that the diagram ranks as major. Offers do not: they change in every round. */
   private readonly isSignificantChange = (stateRecord: number): boolean => {
     const machine = this.run.from(stateRecord) // A state record is "from" the state machine that has changed.
     if (machine.kind === 'offer') return false
@@ -103,11 +103,11 @@ export class Repetitions {
   }
 
   /** Counts an arrival or loss, and returns whether enough of its rounds have been shown. Of pings, we show none. */
-  private countAndCheckRepeated(event: number): boolean {
+  private countAndCheckRound(event: number): boolean {
     if (this.isBackgroundPing(event)) return true
     const now = this.run.timeOf(event)
     const counter = getOrAdd(this.roundCounts, messageKeyOf(this.run, event), () => ({ rounds: 1, lastMs: now }))
-    if (now - counter.lastMs >= GAP_MS) counter.rounds += 1
+    if (now - counter.lastMs >= MIN_PAUSE_MS) counter.rounds += 1
     counter.lastMs = now
     return counter.rounds > SHOWN_ROUNDS
   }
@@ -118,7 +118,7 @@ export class Repetitions {
     if (type === null) return false
     const now = this.run.timeOf(event)
     const counter = getOrAdd(this.burstSizes, type, () => ({ events: 0, lastMs: now }))
-    if (now - counter.lastMs >= GAP_MS) counter.events = 0
+    if (now - counter.lastMs >= MIN_PAUSE_MS) counter.events = 0
     counter.events += 1
     counter.lastMs = now
     return counter.events > SHOWN_PER_BURST
@@ -131,6 +131,7 @@ export class Repetitions {
  */
 function messageKeyOf({ trace }: RunIndex, event: number): number {
   const isLost = trace.type[event] === RECORD.lost
+  // The factors are arbitrary large odd numbers, which spread the bits.
   const route = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
   return (route + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
 }

@@ -19,7 +19,7 @@ import { laneIdAtDepth, type TraceParticipant, parseParticipant, ROLES, GROUP_BY
 
 export type { MessageType }
 
-/** A timer of up to this many ms only defers work, and may count as part of the step that armed it. */
+/** A timer of up to this many ms only defers work, and may count as part of the event that armed it. */
 export const SHORT_TIMER_MS = 1
 /** Records per entry of `latestDueMs`. */
 const BLOCK_SIZE = 256
@@ -35,7 +35,7 @@ export class RunIndex {
   readonly restarts = new Set<number>()
   private agents: ReadonlySet<string> = new Set()
   private readonly participants: (TraceParticipant | undefined)[] = []
-  private readonly types = new Map<number, MessageType>()
+  private readonly messageTypes = new Map<number, MessageType>()
   /** By `sent` record. A duplicated message has two outcomes, and `trace.outcomeOrdinal` keeps only the last. */
   private readonly firstOutcomes = new IntColumn()
   /** For each block of records, the latest time at which one of its messages is due. `inFlight` skips old blocks. */
@@ -54,7 +54,8 @@ export class RunIndex {
   /** Indexes the records that were appended since the last call. `memoizePerTrace` calls this on every access. */
   grow(): void {
     const { type, count } = this.trace
-    for (let i = this.firstOutcomes.length; i < count; i += 1) {
+    const indexedCount = this.firstOutcomes.length // It has an entry for every record.
+    for (let i = indexedCount; i < count; i += 1) {
       this.firstOutcomes.push(NO_RECORD)
       if (i % BLOCK_SIZE === 0) this.latestDueMs.push(0)
       if (type[i] === RECORD.sent) this.indexSending(i)
@@ -107,8 +108,8 @@ export class RunIndex {
 
   /** Whether a message has arrived or was lost at or before the record `cursor`. */
   hasEndedBy(sent: number, cursor: number): boolean {
-    const end = this.arrivalOrLossOf(sent)
-    return end >= 0 && end <= cursor
+    const outcome = this.arrivalOrLossOf(sent)
+    return outcome >= 0 && outcome <= cursor
   }
 
   isSent(i: number): boolean {
@@ -130,7 +131,7 @@ export class RunIndex {
     return this.trace.cause[i] as number
   }
 
-  /** The sender of a message, or the component or machine of another record. */
+  /** The sender of a message, or for any other record the component or state machine in which it happened. */
   from(i: number): TraceParticipant {
     return this.participant(this.trace.from[i] as number)
   }
@@ -147,6 +148,7 @@ export class RunIndex {
     return laneIdAtDepth(participant, depth) === participant.program ? participant.program : id
   }
 
+  /** The trace stores each name once, and refers to it by a number, the `stringId`. */
   private participant(stringId: number): TraceParticipant {
     // A write far beyond its end would turn the array into a slow dictionary.
     while (this.participants.length <= stringId) this.participants.push(undefined)
@@ -164,10 +166,10 @@ export class RunIndex {
     const to = this.to(sent)
     // Packs the name and both roles into one number, which is faster to look up than a string.
     const key = ((trace.name[sent] as number) * ROLES.length + from.roleIndex) * ROLES.length + to.roleIndex
-    const known = this.types.get(key)
+    const known = this.messageTypes.get(key)
     if (known) return known
     const type = classifyMessage(trace.nameAt(sent), trace.depthOf(sent), { from, to })
-    this.types.set(key, type)
+    this.messageTypes.set(key, type)
     return type
   }
 
@@ -180,11 +182,13 @@ export class RunIndex {
     // The scenario may give this link a latency of its own, and may name each end by any of these ids.
     const idsOf = (end: TraceParticipant) => [end.component, end.program, end.framework, agentOf(end.component)]
     const endpointIds = [this.from(sent), this.to(sent)].flatMap(idsOf)
-    const link = scenario.network.links.findLast(({ between }) => between.every((end) => endpointIds.includes(end)))
-    return link && transitMs <= link.latencyMs[1] ? 0 : transitMs
+    const networkLink = scenario.network.links.findLast(({ between }) =>
+      between.every((end) => endpointIds.includes(end)),
+    )
+    return networkLink && transitMs <= networkLink.latencyMs[1] ? 0 : transitMs
   }
 
-  /** The `sent` records of the messages that are in the network at a cursor, ascending. Instant ones never are. */
+  /** The `sent` records of the messages that are under way at the record `cursor`, ascending. */
   inFlight(cursor: number): readonly number[] {
     const { type, at, due } = this.trace
     const now = at[cursor] as number
@@ -192,6 +196,7 @@ export class RunIndex {
     for (let block = 0; block * BLOCK_SIZE <= cursor; block += 1) {
       if ((this.latestDueMs[block] as number) < now) continue
       for (let i = block * BLOCK_SIZE; i <= Math.min(cursor, (block + 1) * BLOCK_SIZE - 1); i += 1) {
+        // A message that is due as soon as it is sent is never under way.
         const mayBeInNetwork = type[i] === RECORD.sent && (due[i] as number) >= now && due[i] !== at[i]
         if (mayBeInNetwork && !this.hasEndedBy(i, cursor)) found.push(i)
       }

@@ -11,36 +11,38 @@ import { indexedAllocationAt } from './allocationIndex.ts'
 export interface LatestOffer {
   /** Ordinal of the `allocation` record. */
   readonly allocation: number
-  /** Indexes of the record's grants in the order of granting. */
+  /** The record lists its grants in another order than they were made. These are their indexes, in the true order. */
   readonly grants: readonly number[]
-  /** Index into `grants` of the one to explain: the first to the framework that last got or answered an offer. */
+  /** Which grant to explain. With `grants` [2, 0, 1], turn 0 is the first that was made: `record.grants[2]`. */
   readonly turn: number
 }
 
 const MAX_RECORDS_BACK = 2000
-/** Further allocations may take place while an offer is on its way. */
+/** How far we search for the allocation behind a message, since others may have run while its offer was under way. */
 const MAX_ALLOCATIONS_BACK = 6
+const ANY_FRAMEWORK = null
 const OFFER_OR_ANSWER = /^(?:ResourceOffersMessage|OFFERS|ACCEPT|DECLINE)$/
 
-/** The newest offer or answer in the records after `from`: its framework and its `sent` record. */
-function lastOfferOrAnswer(trace: TraceStore, from: number, to: number): { framework: string; sent: number } | null {
-  for (let i = to; i > Math.max(from, to - MAX_RECORDS_BACK); i -= 1) {
+/** The newest offer, ACCEPT or DECLINE in a range of records: which framework it concerns, and when it was sent. */
+function lastOfferOrAnswer(trace: TraceStore, afterOrdinal: number, lastOrdinal: number) {
+  for (let i = lastOrdinal; i > Math.max(afterOrdinal, lastOrdinal - MAX_RECORDS_BACK); i -= 1) {
     const type = trace.typeOf(i)
     if (type !== 'sent' && type !== 'delivered') continue
     if (!OFFER_OR_ANSWER.test(trace.nameAt(i))) continue
-    const peer = [trace.toAt(i), trace.fromAt(i)].find((name) => name !== 'master')
+    const schedulerEnd = [trace.toAt(i), trace.fromAt(i)].find((name) => name !== 'master')
     // `driver:marathon~2`, the driver of a second registration, gives `marathon`.
-    return { framework: baseComponentOf(peer ?? ''), sent: trace.sentRecordOf(i) }
+    return { framework: baseComponentOf(schedulerEnd ?? ''), sentOrdinal: trace.sentRecordOf(i) }
   }
   return null
 }
 
-/** Returns null if the allocation granted nothing to the framework. A null `framework` selects the first grant. */
-function findGrantTo(trace: TraceStore, allocationOrdinal: number, framework: string | null): LatestOffer | null {
+/** The first offer that an allocation made to a framework; null if it made none. */
+function firstOfferTo(trace: TraceStore, allocationOrdinal: number, framework: string | null): LatestOffer | null {
   const allocation = indexedAllocationAt(trace, allocationOrdinal)
   if (!allocation) return null
   const { grantOrder, record } = allocation
-  const turn = framework === null ? 0 : grantOrder.findIndex((index) => record.grants[index]?.framework === framework)
+  const turn =
+    framework === ANY_FRAMEWORK ? 0 : grantOrder.findIndex((index) => record.grants[index]?.framework === framework)
   return turn < 0 ? null : { allocation: allocationOrdinal, grants: grantOrder, turn }
 }
 
@@ -55,14 +57,14 @@ function recentAllocations(trace: TraceStore, ordinal: number): readonly number[
 
 /** The latest offer among competing frameworks at or before a record; null if there is none. */
 export function latestOffer(trace: TraceStore, ordinal: number): LatestOffer | null {
-  const [newest] = recentAllocations(trace, ordinal)
-  if (newest === undefined) return null
-  const message = lastOfferOrAnswer(trace, newest, ordinal)
-  if (!message) return findGrantTo(trace, newest, null)
+  const [newestAllocation] = recentAllocations(trace, ordinal)
+  if (newestAllocation === undefined) return null
+  const message = lastOfferOrAnswer(trace, newestAllocation, ordinal)
+  if (!message) return firstOfferTo(trace, newestAllocation, ANY_FRAMEWORK)
   // Prefer the allocation behind the offer or answer that the user saw last.
-  for (const allocationOrdinal of recentAllocations(trace, message.sent)) {
-    const offer = findGrantTo(trace, allocationOrdinal, message.framework)
+  for (const allocationOrdinal of recentAllocations(trace, message.sentOrdinal)) {
+    const offer = firstOfferTo(trace, allocationOrdinal, message.framework)
     if (offer) return offer
   }
-  return findGrantTo(trace, newest, null)
+  return firstOfferTo(trace, newestAllocation, ANY_FRAMEWORK)
 }

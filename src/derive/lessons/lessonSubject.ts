@@ -8,7 +8,8 @@
  *     track, bar        `/web`               timelineTargets    a track or a task in the timeline
  *
  * Records and the `cursor` (the playback position) are indexes into the trace. The diagram is divided into chapters,
- * each with a body of rows. The Overview is its least detailed level, in which one row sums up many messages.
+ * episodes such as "Submit /web", each with a body of rows. The Overview is the diagram's least detailed level, in
+ * which one row sums up many messages.
  */
 import type { RecordPattern, Subject } from '#model/lesson/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -38,7 +39,7 @@ export interface DiagramSubjects {
   /** The records whose rows are highlighted. If the level of detail hides one of them, the diagram adds its row. */
   readonly records: readonly number[]
   readonly lanes: readonly string[]
-  /** The `state` records that hold at the cursor. They may belong to earlier chapters. */
+  /** For each highlighted state machine, the record of its latest change, which may be in an earlier chapter. */
   readonly states: readonly number[]
 }
 
@@ -54,23 +55,24 @@ export function diagramSubjects(run: DisplayedRun, subjects: readonly Subject[])
     if (subject.kind === 'lane') lanes.push(...lanesOfSubject(run, subject.id))
     if (subject.kind === 'state' || subject.kind === 'chart') {
       const machine = machineOfSubject(trace, cursor, subject.id)
-      const state = machine === null ? null : stateIndex(trace).at(machine, cursor)
-      if (state) states.push(state.ordinal)
+      const lastChange = machine === null ? null : stateIndex(trace).at(machine, cursor)
+      if (lastChange) states.push(lastChange.ordinal)
       else lanes.push(...lanesOfSubject(run, subject.id)) // No such machine has started yet.
     }
   }
   return { records, lanes, states }
 }
 
-/** A `row` subject names its record by a pattern (`match`) or by its index (`ordinal`). The default is the cursor. */
-function recordOfSubject(run: DisplayedRun, { match, ordinal }: Subject & { readonly kind: 'row' }) {
+/** A `row` subject names its record by a pattern or by its index. The default is the cursor. */
+function recordOfSubject(run: DisplayedRun, subject: Subject & { readonly kind: 'row' }) {
+  const { match: pattern, ordinal: namedRecord } = subject
   const { trace, cursor, isOverview } = run
-  const record = match ? newestMatch(trace, cursor, match) : Math.min(cursor, ordinal ?? cursor)
+  const record = pattern ? newestMatch(trace, cursor, pattern) : Math.min(cursor, namedRecord ?? cursor)
   if (record < 0) return undefined
   const type = trace.typeOf(record)
   const isMessage = MESSAGE_TYPES.includes(type)
   // A pattern asks for one particular message or timer, so the diagram must show it, even if that takes an extra row.
-  if (match) return isMessage || type === 'timer' ? record : standInRecord(run, record)
+  if (pattern) return isMessage || type === 'timer' ? record : standInRecord(run, record)
   // An index only means "what happens here". In the Overview, that is the row which sums up the message with others.
   return isMessage && !isOverview ? record : standInRecord(run, record)
 }
@@ -107,10 +109,10 @@ function standInRecord({ trace, model, cursor }: DisplayedRun, record: number): 
   if (!shownBody) return undefined
   // The current row is the last one whose message has arrived (`newest`), or the first row if none has.
   const currentRowIndex = Math.max(0, shownBody.newest)
-  const ofCurrentRow = recordOfRow(shownBody, currentRowIndex)
-  // Playback pauses for a row at its `completeOrdinal`, so a lesson that points to that record means this row.
-  if (rowAt(shownBody, currentRowIndex)?.completeOrdinal === record) return ofCurrentRow
-  return recordOfCausingRow(trace, bodies, record) ?? ofCurrentRow
+  const currentRowRecord = recordOfRow(shownBody, currentRowIndex)
+  // Playback pauses at the record that completes a row, so a lesson that points to that record means this row.
+  if (rowAt(shownBody, currentRowIndex)?.completeOrdinal === record) return currentRowRecord
+  return recordOfCausingRow(trace, bodies, record) ?? currentRowRecord
 }
 
 /** Follows a record's chain of causes to a row, such as from a change of state to the message that triggered it. */
@@ -139,8 +141,8 @@ function overviewLane(scenario: Scenario, kind: string, name: string): string {
 function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, idPattern: string): readonly string[] {
   const [kind = '', name = kind] = idPattern.split(':')
   if (isOverview) return [overviewLane(scenario, kind, name)]
-  const openChapter = model.defaultChapterAt(cursor)
-  const ids = openChapter === null ? [] : model.bodyAt(openChapter, cursor).lanes.map(({ id }) => id)
+  const shownChapter = model.defaultChapterAt(cursor)
+  const ids = shownChapter === null ? [] : model.bodyAt(shownChapter, cursor).lanes.map(({ id }) => id)
   return ids.filter(
     (id) =>
       matchesValue(idPattern, id) || // `agent-*` finds `agent-1`.
@@ -158,9 +160,9 @@ export function timelineTargets(
   return subjects.flatMap((subject): readonly TimelineTarget[] => {
     if (subject.kind !== 'track' && subject.kind !== 'bar') return []
     const workloads = workloadsUntil(historyOf(run), cursor)
-    const isWanted = ({ id }: { readonly id: string }): boolean => matchesValue(subject.id, id)
-    if (subject.kind === 'track') return [{ track: workloads.findLast(isWanted)?.id ?? subject.id }]
-    const task = workloads.flatMap((workload) => tasksUntil(workload, cursor)).findLast(isWanted)
+    const matchesSubject = ({ id }: { readonly id: string }): boolean => matchesValue(subject.id, id)
+    if (subject.kind === 'track') return [{ track: workloads.findLast(matchesSubject)?.id ?? subject.id }]
+    const task = workloads.flatMap((workload) => tasksUntil(workload, cursor)).findLast(matchesSubject)
     return task ? [{ task: task.id }] : []
   })
 }

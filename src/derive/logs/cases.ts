@@ -50,7 +50,7 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
     .map((cases, index) => buildChapter(say, cases, index))
 }
 
-/** The chapter to show first: the last of those whose finding has the highest priority, or else the very last. */
+/** The chapter to show first: the one with the most important finding. With a tie or no findings, the last wins. */
 export function mainChapter(chapters: readonly LogChapter[]): LogChapter | undefined {
   const leastImportantFirst = chapters.flatMap(({ cases }) => cases[0].finding ?? []).sort((a, b) => byPriority(b, a))
   const mainFinding = leastImportantFirst.at(-1)
@@ -63,24 +63,24 @@ function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases']
   for (const task of tasks) {
     const { app, id, finding, steps, firstLine, lastState } = task
     const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, first: firstLine }
-    const outcome = [app, finding?.cause, finding && adviceFor(finding), lastState ?? furthestStep(logCase)]
-    pushTo(groups, JSON.stringify(outcome), logCase)
+    const groupKey = [app, finding?.cause, finding && adviceFor(finding), lastState ?? furthestStep(logCase)]
+    pushTo(groups, JSON.stringify(groupKey), logCase)
   }
   return [...groups.values()]
 }
 
-/** The diagram of such a case shows the steps that precede the one at which its cause stops a launch. */
+/** Each cause stops a launch at a known step. The diagram of this case shows only the logged steps before that one. */
 function caseWithoutTask(say: SayLogs, report: LogReport, finding: Finding): LogCase {
   const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
   const stepsBefore = Object.entries(report.steps).filter(([step]) => failedStep !== null && Number(step) < failedStep)
   // If an app is rejected or its offers are declined, no task exists yet, so we can only speak of "an app".
-  const appOrTask = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
-  const name = finding.app ?? say(isOfCluster ? 'cluster' : appOrTask)
+  const unknownNameKey = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
+  const name = finding.app ?? say(isOfCluster ? 'cluster' : unknownNameKey)
   return { name, task: null, finding, steps: Object.fromEntries(stepsBefore), first: finding.line }
 }
 
 function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): LogChapter {
-  const [logCase] = cases
+  const [logCase] = cases // The cases are alike, so the first speaks for all.
   const { name, task, finding } = logCase
   const app = task?.app ?? finding?.app ?? null
   const progressTitle = task?.lastState
@@ -114,13 +114,16 @@ export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCas
   const { name, finding } = logCase
   if (!finding) return progressCaption(say, report, logCase)
   const { cause, line, isGuess } = finding
-  const [step, trouble] = [failedLaunchStep(logCase), describeLogFinding(say, finding)]
+  const [step, findingText] = [failedLaunchStep(logCase), describeLogFinding(say, finding)]
   // For a failure without a logged reason, the usual advice is to read Marathon's log. If the line is from that very
   // log, we drop the advice and point to the task's sandbox instead.
   const isFromMarathonLog = report.files[line.file]?.programs.includes('scheduler')
   const onlySandboxCanTell = cause === 'reason-not-logged' && isFromMarathonLog
   return {
-    headline: step !== null ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
+    headline:
+      step !== null
+        ? say('stopped.at', { step, trouble: findingText })
+        : say('stopped.later', { name, trouble: findingText }),
     sentences: [
       say('quote', { place: formatLogLocation(say, report, line), quote: quoteLogLine(finding) }),
       ...(isGuess ? [say('guess')] : []),

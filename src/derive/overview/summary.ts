@@ -1,9 +1,13 @@
-/** Exports the chapters of a run (one cause and its outcome each) as the command's text summary and as JSON. */
+/**
+ * Formats the Overview for the command line, as text and as JSON. The Overview lists a run as chapters, each with one
+ * cause and its outcome, such as "Submit /api". `cursor` is the index of the last trace record that is considered.
+ */
 import type { Chapter, OrderEntry, Outcome, Overview, OverviewRow } from './chapter.ts'
 
 /** For a chapter that lasts at least this long, the summary prints the start and the end. */
 const MIN_PRINTED_PERIOD_MS = 2500
 
+/** The JSON form of one row in a chapter's sequence diagram. */
 export interface RowRecord {
   readonly label: string
   /** The indexes of the trace records that the row stands for, one for each message. */
@@ -11,7 +15,7 @@ export interface RowRecord {
   readonly shape: OverviewRow['shape']
   readonly agents: readonly string[]
   readonly tasks: readonly string[]
-  /** Only for a repeated exchange. */
+  /** How often the row's messages were exchanged, if they were repeated. */
   readonly repeats?: number
   /** Only for an offer among competing frameworks: their DRF order, and the allocator's stage (1 serves quota). */
   readonly order?: readonly OrderEntry[]
@@ -20,7 +24,7 @@ export interface RowRecord {
 
 export interface ChapterRecord {
   readonly fromMs: number
-  /** The time at which the texts, `outcome` and `why` hold. */
+  /** The moment that the texts, `outcome` and `why` describe. */
   readonly toMs: number
   /** The summary: `/api is running: 2 on agent-2, 1 on agent-3`. */
   readonly title: string
@@ -42,44 +46,44 @@ export interface ChapterRecord {
   readonly order?: readonly OrderEntry[] // The DRF order, if frameworks compete for offers.
 }
 
-/** The chapters as plain data (the output format `chapters`), as known at the trace record with index `cursor`. */
+/** The chapters as plain data, for the output format `chapters`. */
 export function chapterRecords(overview: Overview, cursor: number): readonly ChapterRecord[] {
   return overview.chaptersAt(cursor).map((chapter) => {
     const { id, fromMs, toMs, title, subject, outcome, why, kind, remark, label, result, order } = chapter
-    const head = { fromMs, toMs, title, subject, outcome, why, kind, remark, label, result }
+    const copiedFields = { fromMs, toMs, title, subject, outcome, why, kind, remark, label, result }
     const rows = overview.bodyAt(id, cursor).rows.map(rowRecord)
-    return { ...head, details: overview.detailsAt(id, cursor), rows, ...(order ? { order } : {}) }
+    return { ...copiedFields, details: overview.detailsAt(id, cursor), rows, ...(order ? { order } : {}) }
   })
 }
 
 function rowRecord({ label, records, shape, agents, tasks, repeat, order, stage }: OverviewRow): RowRecord {
-  const offer = order && stage ? { order, stage } : {}
-  return { label, records, shape, agents, tasks, ...(repeat ? { repeats: repeat.count } : {}), ...offer }
+  const drfFields = order && stage ? { order, stage } : {}
+  return { label, records, shape, agents, tasks, ...(repeat ? { repeats: repeat.count } : {}), ...drfFields }
 }
 
-/** One line for each chapter, and a second one with its cause or explanation; `gap` separates sentences. */
-export function summaryLines(overview: Overview, cursor: number, gap: string): readonly string[] {
+/** A heading for each chapter, and a second line with its explanation. A general rule is printed only once. */
+export function summaryLines(overview: Overview, cursor: number, sentenceSeparator: string): readonly string[] {
   const chapters = overview.chaptersAt(cursor)
-  const width = chapters.reduce((widest, chapter) => Math.max(widest, startTimeText(chapter).length), 0)
-  const printed = new Set<string>()
+  const timeWidth = chapters.reduce((widest, chapter) => Math.max(widest, startTimeText(chapter).length), 0)
+  const printedSentences = new Set<string>()
   return chapters.flatMap((chapter) => {
     const details: string[] = []
     for (const sentence of overview.detailsAt(chapter.id, cursor)) {
-      const isRepeatedRule = printed.has(sentence) && isGeneralRule(chapter, sentence)
+      const isRepeatedRule = printedSentences.has(sentence) && isGeneralRule(chapter, sentence)
       if (!isRepeatedRule) details.push(sentence)
-      printed.add(sentence)
+      printedSentences.add(sentence)
     }
-    const heading = `${startTimeText(chapter).padStart(width)}  ${chapterHeading(chapter)}${periodText(chapter)}`
-    return details.length === 0 ? [heading] : [heading, ' '.repeat(width + 4) + details.join(gap)]
+    const heading = `${startTimeText(chapter).padStart(timeWidth)}  ${chapterHeading(chapter)}${periodText(chapter)}`
+    return details.length === 0 ? [heading] : [heading, ' '.repeat(timeWidth + 4) + details.join(sentenceSeparator)]
   })
 }
 
 /** Simulated time in seconds with one decimal. */
 export function startTimeText({ fromMs }: Chapter): string {
-  return `${seconds(fromMs)} s`
+  return `${secondsText(fromMs)} s`
 }
 
-function seconds(ms: number, round = Math.floor): string {
+function secondsText(ms: number, round = Math.floor): string {
   return (round(ms / 100) / 10).toFixed(1)
 }
 
@@ -102,6 +106,7 @@ export function chapterHeading({ title, remark }: Chapter): string {
 /** ` [5.0–90.0 s]`; empty for a brief chapter. */
 function periodText({ fromMs, toMs, outcome }: Chapter): string {
   if (toMs - fromMs < MIN_PRINTED_PERIOD_MS) return ''
-  // We round the end of a launch to match "took 7.1 s". We floor other ends, so that a wait still holds at that time.
-  return ` [${seconds(fromMs)}–${seconds(toMs, outcome === 'running' ? Math.round : Math.floor)} s]`
+  // The end of a launch is rounded, to match "took 7.1 s". Other ends are rounded down, so that an app that is said to
+  // wait was really still waiting at the printed time.
+  return ` [${secondsText(fromMs)}–${secondsText(toMs, outcome === 'running' ? Math.round : Math.floor)} s]`
 }

@@ -19,8 +19,10 @@ import { endMark, taskEndAsOf } from './taskBars.ts'
 import type { Bar, BarVariant, Mark, RowContent, SeenRun } from './types.ts'
 
 /**
- * Numbers of instances from one moment on. `serving`: of any version; `running`: of the newest; `old`: of earlier
- * versions; `unconfirmed`: counted, but cut off or dead.
+ * The numbers of instances from one trace record on (its index is `ordinal`, and its time `atMs`):
+ * - `serving` counts those of any version that run and have passed their checks.
+ * - `running` is the part of these that has the newest version, and `old` counts live instances of earlier versions.
+ * - `unconfirmed` instances are believed to serve, but are in fact cut off or dead.
  */
 type CountsStep = RecordStamp & Pick<InstanceCounts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
 
@@ -33,8 +35,8 @@ export interface Segment extends CountsStep {
 /** Causes of waiting that occur in a normal launch, and do not mark instances as missing. */
 const NORMAL_LAUNCH_CAUSES = new Set<Why>(['OffersSuppressed', 'Starting', 'Pulling', 'Unhealthy', 'NotReady'])
 
-/** A span is the period in which one entry (`step`) of such a list holds. An open span has not ended yet. */
-const endOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (open ? Infinity : toMs)
+/** A span is the period in which one entry (`step`) of the counts or waits holds. An open span has not ended yet. */
+const endMsOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (open ? Infinity : toMs)
 
 const NO_WAIT = { wait: null, untilMs: Infinity }
 
@@ -54,9 +56,9 @@ function splitIntoSegments(run: SeenRun, countSteps: readonly CountsStep[], wait
   for (const span of stepsToSpans(countSteps, run)) {
     const counts = span.step
     let atMs = span.fromMs
-    while (atMs < endOf(span)) {
+    while (atMs < endMsOf(span)) {
       const { wait, untilMs } = counts.serving < counts.wanted ? waitAt(waits, atMs) : NO_WAIT
-      const segment = { ...counts, atMs, toMs: Math.min(endOf(span), untilMs), wait }
+      const segment = { ...counts, atMs, toMs: Math.min(endMsOf(span), untilMs), wait }
       const last = segments.at(-1)
       if (last && canMerge(last, segment)) segments[segments.length - 1] = { ...last, toMs: segment.toMs }
       else segments.push(segment)
@@ -68,10 +70,11 @@ function splitIntoSegments(run: SeenRun, countSteps: readonly CountsStep[], wait
 
 /** Why instances wait at a time (null if that is not known), and until when this answer holds. */
 function waitAt(waits: readonly Span<Wait>[], atMs: number): { wait: Wait | null; untilMs: number } {
-  const next = waits[partitionPoint(0, waits.length, (k) => endOf(waits[k] as Span<Wait>) <= atMs)]
-  if (!next) return NO_WAIT
-  if (next.fromMs > atMs) return { wait: null, untilMs: next.fromMs }
-  return { wait: next.step.why === null ? null : next.step, untilMs: endOf(next) }
+  // The first span that has not ended by then.
+  const span = waits[partitionPoint(0, waits.length, (k) => endMsOf(waits[k] as Span<Wait>) <= atMs)]
+  if (!span) return NO_WAIT
+  if (span.fromMs > atMs) return { wait: null, untilMs: span.fromMs }
+  return { wait: span.step.why === null ? null : span.step, untilMs: endMsOf(span) }
 }
 
 function canMerge(a: Segment, b: Segment): boolean {
@@ -88,9 +91,9 @@ function failureNotes({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
   if (!first) return []
   const areAllHealthKills = tasks.every((task) => taskEndAsOf(task, ordinal)?.end.cause === 'health')
   const note = t(areAllHealthKills ? 'failures.health' : 'failures.other', { count: tasks.length })
-  const namesVersion =
+  const shouldNameVersion =
     countStepsUntil(workload.versions, ordinal) > 1 && tasks.every(({ version }) => version === first.version)
-  return namesVersion ? [t('failures.version', { failures: note, n: first.version }), note] : [note]
+  return shouldNameVersion ? [t('failures.version', { failures: note, n: first.version }), note] : [note]
 }
 
 /**
@@ -134,7 +137,7 @@ function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Wo
   return { variant, fromMs: atMs, toMs, ordinal, text, level }
 }
 
-/** Replays the changes of the workloads' counts in order, and adds the difference that each makes to the totals. */
+/** The row that sums up several workloads. Each change of one's counts adds its difference to the totals. */
 export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowContent {
   const contributions = new Map(workloads.map((workload) => [workload, { wanted: 0, serving: 0, unconfirmed: 0 }]))
   const countSteps: CountsStep[] = []

@@ -1,7 +1,10 @@
 /**
- * Timeline bars of a task: one for each state (step) in the master's view. A step has a `discrepancy` if the master is
- * wrong: the task is in fact 'cutOff', 'dead' or 'stillRunning'. A bar draws the first of its `labels` that fits, and
- * `detail` is its tooltip. `SeenRun` is the run up to the furthest moment that the user has seen.
+ * Builds a task's bars in the timeline, and the mark at its end. There is a bar for each step of the task, which is a
+ * state as the master sees it. If the master is wrong, the step's `discrepancy` has the truth: 'cutOff', 'dead' or
+ * 'stillRunning'.
+ *
+ * A bar draws the first of its `labels` that fits, and `detail` is its tooltip. `SeenRun` is the run up to the furthest
+ * trace record that the user has seen, whose index is `run.ordinal`.
  */
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { stepsToSpans } from '../history/steps.ts'
@@ -33,6 +36,7 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
   return bars
 }
 
+/** The style of a step's bar; null if it gets none. A task that is lost but still runs is drawn as unreachable. */
 function variantOf(step: TaskStep): BarVariant | null {
   if (step.state === 'ended') return step.discrepancy === 'stillRunning' ? 'unreachable' : null
   return step.discrepancy !== null && step.state === 'running' ? 'unconfirmed' : VARIANT_BY_STATE[step.state]
@@ -41,15 +45,15 @@ function variantOf(step: TaskStep): BarVariant | null {
 function barText(run: SeenRun, task: Task, step: TaskStep, durationMs: number): ItemText {
   const texts = stateTexts(run, step, step.atMs + durationMs)
   const version = versionLabel(run, task)
-  const stateLabels = variantOf(step) === 'serving' ? [] : texts
+  const stateLabels = variantOf(step) === 'serving' ? [] : texts // The normal state needs no label.
   // Patterned bars get no version label: it would cover the pattern, and the previous bar names the version.
   const isPatterned = step.state === 'unhealthy' || step.discrepancy !== null
   const labels =
     version === null || isPatterned ? stateLabels : [...stateLabels.map((state) => `${version} · ${state}`), version]
-  return { labels, detail: detailOf(run, task, texts[0]) }
+  return { labels, detail: tooltipText(run, task, texts[0]) }
 }
 
-/** The state, longest text first. The texts `fact.*` describe a discrepancy, and who still counts the task. */
+/** Alternative texts for a state, longest first. For a discrepancy: "dead, but the master still counts it". */
 function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number): readonly [string, ...string[]] {
   const { t } = run.words
   // An ended task has a bar only if the master has lost it while its process still runs.
@@ -65,17 +69,18 @@ function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number
  * `toMs`: the end of the bar, whose label a later crash must not change.
  */
 export function whoCountsAsRunning({ history, ordinal, words }: SeenRun, toMs: number): string {
-  const crash = history.component('master')?.steps[0] // A component's steps begin with its first outage.
-  const hasFailedOver = crash !== undefined && crash.ordinal <= ordinal && crash.atMs < toMs
+  const firstOutage = history.component('master')?.steps[0] // A component's steps begin with its first outage.
+  const hasFailedOver = firstOutage !== undefined && firstOutage.ordinal <= ordinal && firstOutage.atMs < toMs
   return words.t(hasFailedOver ? 'counter.scheduler' : 'counter.master')
 }
 
-/** The task's version as a label; null while its workload has had only one. */
+/** The task's version as a label; null while its app or job has had only one. */
 function versionLabel({ ordinal }: SeenRun, { workload, version }: Task): string | null {
-  return (workload.versions[1]?.ordinal ?? Infinity) <= ordinal ? `v${version}` : null
+  const firstUpgradeOrdinal = workload.versions[1]?.ordinal ?? Infinity
+  return firstUpgradeOrdinal <= ordinal ? `v${version}` : null
 }
 
-function detailOf({ words, names }: SeenRun, { id, version, agent }: Task, state: string): string {
+function tooltipText({ words, names }: SeenRun, { id, version, agent }: Task, state: string): string {
   return words.t('task.detail', { task: names.task(id), n: version, agent: names.component(agent), state })
 }
 
@@ -93,14 +98,16 @@ export function endText({ words, names }: Pick<SeenRun, 'words' | 'names'>, { en
   return hasMessage && !names.hidesCauses ? `${cause}${words.colon}${maskCredentials(end.message)}` : cause
 }
 
+/** The mark at the task's end, as a list that is empty while the task lives. */
 export function endMark(run: SeenRun, task: Task): readonly Mark[] {
   const step = taskEndAsOf(task, run.ordinal)
   if (!step) return []
   const { cause, planned } = step.end
   const text = (): ItemText => {
     const [full, short] = [endText(run, step), run.words.t(`end.${cause}`)]
+    // Both are kills by the scheduler: of a task that it had given up as unreachable, and of an unhealthy one.
     const shortest = cause === 'givenUp' || cause === 'health' ? [run.words.t('end.short.killed')] : []
-    return { labels: [full, short, ...shortest], detail: detailOf(run, task, full) }
+    return { labels: [full, short, ...shortest], detail: tooltipText(run, task, full) }
   }
   const plannedVariant = cause === 'finished' ? 'finished' : 'stopped'
   return [{ variant: planned ? plannedVariant : 'failed', fromMs: step.atMs, ordinal: step.ordinal, task, text }]

@@ -1,6 +1,9 @@
 /**
- * Incremental index of the history for the timeline: times of changes, troubled workloads, and each task's row. An
- * ordinal is the index of a trace record. A task has a `discrepancy` while the master is wrong about whether it runs.
+ * Indexes a run's history for the timeline, as the history grows: when something changed, which workloads (apps and
+ * jobs) had trouble, and in which row each task is drawn.
+ *
+ * A step is one change, such as a task's new state, and its `ordinal` is the index of its trace record. A task has a
+ * `discrepancy` while the master is wrong about whether it runs.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { partitionPoint, lastAtMost } from '#base/search.ts'
@@ -22,9 +25,9 @@ export function timelineIndexOf(history: History): TimelineIndex {
 
 class TimelineIndex {
   private readonly changesMs: number[] = []
-  /** These two maps hold ordinals. A replacement is planned: an upgrade, a drain, maintenance or a user's kill. */
-  private readonly firstTrouble = new Map<Workload, number>()
-  private readonly firstReplacement = new Map<Workload, number>()
+  private readonly firstTroubleOrdinal = new Map<Workload, number>()
+  /** Only planned replacements count: an upgrade, a drain, maintenance or a user's kill. */
+  private readonly firstReplacementOrdinal = new Map<Workload, number>()
   private readonly packers = new Map<Workload, RowPacker>()
   private eventsRead = 0
 
@@ -34,10 +37,11 @@ class TimelineIndex {
       const { atMs, ordinal } = event.step
       if (atMs >= (this.changesMs.at(-1) ?? -Infinity) + CHANGE_GAP_MS) this.changesMs.push(atMs)
       const isUpgrade = event.kind === 'version' && event.step.number > 1
-      if (isUpgrade) getOrAdd(this.firstReplacement, event.workload, () => ordinal)
+      if (isUpgrade) getOrAdd(this.firstReplacementOrdinal, event.workload, () => ordinal)
       if (event.kind !== 'task') continue
-      if (isTrouble(event.step)) getOrAdd(this.firstTrouble, event.task.workload, () => ordinal)
-      else if (isPlannedReplacement(event.step)) getOrAdd(this.firstReplacement, event.task.workload, () => ordinal)
+      if (isTrouble(event.step)) getOrAdd(this.firstTroubleOrdinal, event.task.workload, () => ordinal)
+      else if (isPlannedReplacement(event.step))
+        getOrAdd(this.firstReplacementOrdinal, event.task.workload, () => ordinal)
     }
   }
 
@@ -48,15 +52,15 @@ class TimelineIndex {
 
   /** Whether a task of the workload has failed, was unhealthy or unreachable, or had a discrepancy, up to a record. */
   hadTrouble(workload: Workload, ordinal: number): boolean {
-    return (this.firstTrouble.get(workload) ?? Infinity) <= ordinal
+    return (this.firstTroubleOrdinal.get(workload) ?? Infinity) <= ordinal
   }
 
-  /** Whether the workload had trouble or planned replacements, so that its instance rows are worth unfolding. */
+  /** Whether the workload had trouble or planned replacements, so that the rows of its tasks are worth showing. */
   hadTroubleOrReplacement(workload: Workload, ordinal: number): boolean {
-    return this.hadTrouble(workload, ordinal) || (this.firstReplacement.get(workload) ?? Infinity) <= ordinal
+    return this.hadTrouble(workload, ordinal) || (this.firstReplacementOrdinal.get(workload) ?? Infinity) <= ordinal
   }
 
-  /** The rows that have begun up to a record. A task's row depends on no later record. */
+  /** The rows begun by `ordinal`. One packing serves all ordinals, because later events never move a task. */
   taskRowsUntil(workload: Workload, ordinal: number): readonly TaskRow[] {
     const packer = getOrAdd(this.packers, workload, () => new RowPacker())
     packer.grow(workload.tasks)
@@ -71,14 +75,14 @@ const launchOrdinalOf = (task: Task | undefined): number => task?.steps[0]?.ordi
 /** Assigns the tasks of one workload to rows. */
 class RowPacker {
   readonly rows: TaskRow[] = []
-  private readonly byAgent = new Map<string, [Task, ...Task[]][]>()
+  private readonly rowsByAgent = new Map<string, [Task, ...Task[]][]>()
   private tasksPlaced = 0
 
   grow(tasks: readonly Task[]): void {
     for (const task of tasks.slice(this.tasksPlaced)) {
-      const agentRows = getOrAdd(this.byAgent, task.agent, () => [])
-      const free = agentRows.find((row) => canReuseRow(row, task))
-      if (free) free.push(task)
+      const agentRows = getOrAdd(this.rowsByAgent, task.agent, () => [])
+      const freeRow = agentRows.find((row) => canReuseRow(row, task))
+      if (freeRow) freeRow.push(task)
       else {
         const row: [Task] = [task]
         agentRows.push(row)
@@ -90,14 +94,15 @@ class RowPacker {
 }
 
 /**
- * A row is free once its last task has ended. But if that task was lost, unreachable or still has a discrepancy, `next`
- * would look like its return. And if it ran in another version, a failure of `next` would look like its end.
+ * A row is free for the task `next` once its previous task has ended, except where one row would mislead:
+ * - The previous task was lost or unreachable, or still has a discrepancy. It would seem to have come back.
+ * - The previous task ran in another version. If `next` failed, the old version would seem to have failed.
  */
 function canReuseRow(row: TaskRow, next: Task): boolean {
   const { steps, version } = row.at(-1) as Task
   const ordinal = launchOrdinalOf(next)
-  const last = steps.findLast((step) => step.ordinal <= ordinal)
-  if (last?.state !== 'ended' || last.end.cause === 'lost' || last.discrepancy !== null) return false
+  const lastStep = steps.findLast((step) => step.ordinal <= ordinal)
+  if (lastStep?.state !== 'ended' || lastStep.end.cause === 'lost' || lastStep.discrepancy !== null) return false
   const was = (state: TaskState): boolean => steps.some((step) => step.state === state && step.ordinal <= ordinal)
   return !was('unreachable') && (version === next.version || !was('running'))
 }

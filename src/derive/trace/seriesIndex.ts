@@ -15,7 +15,8 @@ type Topic = (typeof TOPICS)[number]
 /** The series of a trace by topic. Memoized; rebuilt when an edit truncates the trace. */
 export const seriesIndex = memoizePerTrace((trace) => {
   const byTopic = new Map<Topic, Series[]>(TOPICS.map((topic) => [topic, []]))
-  // Never advanced past the last series, so that this Map iterator also yields the series that are added later.
+  // A Map iterator also yields entries that are added later, unless it has reported its end. So we count the series
+  // and never read past the last one.
   const unread = trace.series.values()
   let seriesRead = 0
   /** Reads the new series. `memoizePerTrace` calls it at every access. */
@@ -31,7 +32,7 @@ export const seriesIndex = memoizePerTrace((trace) => {
 /** Decoded bodies, because several panels list all apps and tasks at every step. Emptied if the trace is truncated. */
 const cachesOf = memoizePerTrace(() => ({
   /** The last definition found for each app, with the range of point indexes for which it is known to hold. */
-  definitions: new Map<Series, { readonly from: number; to: number; readonly definition: unknown }>(),
+  definitions: new Map<Series, { readonly first: number; last: number; readonly definition: unknown }>(),
   /** Each app at the point that was read last. */
   apps: new Map<Series, { readonly pointIndex: number; readonly app: AppSnapshot | null }>(),
   taskPoints: new Map<Series, TaskPoint[]>(),
@@ -46,6 +47,7 @@ export function readSeriesAt<T>(trace: TraceStore, series: Series, ordinal: numb
 
 export interface AppSnapshot {
   readonly framework: string
+  /** The body of the app's latest point, completed with the app's definition in `app`. */
   readonly point: AppPoint
 }
 
@@ -54,19 +56,20 @@ function definitionAt(trace: TraceStore, series: Series, pointIndex: number): un
   const { definitions } = cachesOf(trace)
   const cached = definitions.get(series)
   for (let i = pointIndex; i >= 0; i -= 1) {
-    if (cached && cached.from <= i && i <= cached.to) {
-      cached.to = Math.max(cached.to, pointIndex)
+    if (cached && cached.first <= i && i <= cached.last) {
+      // The points that we passed on the way here had no definition, so the cached one holds for them too.
+      cached.last = Math.max(cached.last, pointIndex)
       return cached.definition
     }
     const definition = appDocument(trace, series, i)
     if (definition === undefined) continue
-    definitions.set(series, { from: i, to: pointIndex, definition })
+    definitions.set(series, { first: i, last: pointIndex, definition })
     return definition
   }
   return undefined
 }
 
-function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppSnapshot | null {
+function cachedAppAt(trace: TraceStore, series: Series, ordinal: number): AppSnapshot | null {
   const pointIndex = trace.pointIndexAt(series, ordinal)
   const { apps } = cachesOf(trace)
   const cached = apps.get(series)
@@ -93,11 +96,13 @@ export interface ServingCounts {
 /** Wanted and serving instances at a point of an app; null if the app does not exist. */
 export function servingCountsAt(trace: TraceStore, series: Series, pointIndex: number): ServingCounts | null {
   // `readAppSummary` decodes only the counts and flags at the start of the body.
-  const head = readAppSummary(trace, series, pointIndex)
-  return head && head.gone !== true ? { wanted: head.wanted, serving: head.serving ?? head.running } : null
+  const summary = readAppSummary(trace, series, pointIndex)
+  return summary && summary.gone !== true
+    ? { wanted: summary.wanted, serving: summary.serving ?? summary.running }
+    : null
 }
 
-/** The record since which `condition` has held for an app's serving instances; null if it does not at `ordinal`. */
+/** The ordinal since which `all` of an app's wanted instances have served, or `tooFew`; null if that is not so now. */
 export function servingConditionSince(
   trace: TraceStore,
   series: Series | undefined,
@@ -105,28 +110,28 @@ export function servingConditionSince(
   condition: 'all' | 'tooFew',
 ): number | null {
   if (!series) return null
-  let since: number | null = null
+  let sinceOrdinal: number | null = null
   for (let pointIndex = trace.pointIndexAt(series, ordinal); pointIndex >= 0; pointIndex -= 1) {
     const counts = servingCountsAt(trace, series, pointIndex)
     if (!counts) break
-    const actual = counts.serving < counts.wanted ? 'tooFew' : 'all'
-    if (actual !== condition) break
-    since = series.ordinals[pointIndex] as number
+    const conditionAtPoint = counts.serving < counts.wanted ? 'tooFew' : 'all'
+    if (conditionAtPoint !== condition) break
+    sinceOrdinal = series.ordinals[pointIndex] as number
   }
-  return since
+  return sinceOrdinal
 }
 
-/** The apps at a record. A destroyed Marathon app is listed with `gone` set; a deleted BCS process is not listed. */
+/** The apps at a record. Marathon's destroyed apps stay listed, with `gone` set; those of the BCS framework do not. */
 export function appsAt(trace: TraceStore, ordinal: number): readonly AppSnapshot[] {
   return seriesIndex(trace)
     .withTopic('app')
-    .flatMap((series) => cachedApp(trace, series, ordinal) ?? [])
+    .flatMap((series) => cachedAppAt(trace, series, ordinal) ?? [])
 }
 
 /** One app of a framework with its definition, or null if the framework does not have it. */
 export function appAt(trace: TraceStore, framework: string, id: string, ordinal: number): AppSnapshot | null {
   const series = trace.series.get(appSeries(framework, id))
-  return series ? cachedApp(trace, series, ordinal) : null
+  return series ? cachedAppAt(trace, series, ordinal) : null
 }
 
 export function taskPoint(trace: TraceStore, series: Series, pointIndex: number): TaskPoint {
@@ -149,7 +154,7 @@ export interface RegisteredAgentSnapshot {
   readonly point: AgentPoint
 }
 
-/** Agents that the master knows at a record; at most `limit`. */
+/** At most `limit` of the agents that the master knows at a record. A series' value is 1 while its agent is active. */
 export function agentsAt(trace: TraceStore, ordinal: number, limit = Infinity): readonly RegisteredAgentSnapshot[] {
   const agents: RegisteredAgentSnapshot[] = []
   for (const series of seriesIndex(trace).withTopic('agent')) {

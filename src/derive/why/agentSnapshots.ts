@@ -26,8 +26,8 @@ export interface AgentSnapshot {
   readonly freeInAnyRole: Resources
   /** Resources offered to other frameworks that have not answered in time. */
   readonly held: Resources
-  readonly holders: readonly string[]
-  /** Resources offered to the framework itself; they count as free. */
+  readonly holders: readonly string[] // Those frameworks.
+  /** Resources offered to the framework itself, as a text such as `cpus:2;mem:512`. They count as free. */
   readonly offeredToSelf: string
   /** Resources of tasks and executors, by framework. */
   readonly used: AgentPoint['used']
@@ -62,7 +62,7 @@ const lastParsedPoints = new WeakMap<Series, { readonly pointId: number; readonl
 const siteBySpec = new WeakMap<AgentSpec, Site>()
 const amountsByText = new Map<string, AgentFacts['amounts']>()
 
-/** The agents in the scenario's order. With 'alsoRegistering', agents that are still registering count as active. */
+/** The agents in the scenario's order. Those still registering are omitted, or active with 'alsoRegistering'. */
 export const agentSnapshots = memoizePerMoment((moment, framework: string, scope: 'registered' | 'alsoRegistering') =>
   agentFactsAt(moment).flatMap((facts) => {
     const availability = availabilityOf(moment, facts, framework)
@@ -74,8 +74,8 @@ export const agentSnapshots = memoizePerMoment((moment, framework: string, scope
 const agentFactsAt = memoizePerMoment((moment): readonly AgentFacts[] => {
   // The history lists only components that have had an outage, with their abnormal `states`, such as ['down'].
   const history = historyOf(moment)
-  const masterTroubles = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states
-  const isMasterBack = masterTroubles !== undefined && masterTroubles.length === 0
+  const masterOutageStates = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states
+  const isMasterBack = masterOutageStates !== undefined && masterOutageStates.length === 0
   return agentsStartedBy(moment).flatMap((spec) => {
     const hadOutage = history.component(spec.id) !== undefined
     // We omit an agent that has left, unless it left for maintenance: that one is to be reported as 'down'.
@@ -109,12 +109,12 @@ function snapshotOf(facts: AgentFacts, framework: string, availability: AgentAva
 const sumResources = (texts: readonly string[]): Resources =>
   texts.map((text) => resourcesOf(text)).reduce(addResources, NO_RESOURCES)
 
-/** 'down' means shut down for maintenance. 'maintenance' means still up, but avoided because of its window. */
+/** 'down' means shut down for maintenance. 'maintenance' means still up, but avoided by Marathon ahead of it. */
 function availabilityOf(moment: TraceMoment, facts: AgentFacts, framework: string): AgentAvailability | 'registering' {
   const agent = facts.spec.id
-  const mayBeAway = facts.hadOutage || !facts.isActiveInMaster
-  if (mayBeAway && maintenanceOf(moment, agent).isDown) return 'down'
-  if (mayBeAway && unreachableSince(moment, agent) !== null) return 'unreachable'
+  const mayBeOffline = facts.hadOutage || !facts.isActiveInMaster
+  if (mayBeOffline && maintenanceOf(moment, agent).isDown) return 'down'
+  if (mayBeOffline && unreachableSince(moment, agent) !== null) return 'unreachable'
   if (!facts.isActiveInMaster) {
     const state = stateInMaster(moment, 'agent', agent).state ?? ''
     if (state.endsWith('deactivated')) return 'deactivated'
@@ -164,7 +164,7 @@ export function returningAgent(moment: TraceMoment): string | undefined {
   return unregistered.find(({ spec }) => unreachableSince(moment, spec.id) === null)?.spec.id
 }
 
-/** Agents that the scenario has started by that time, including those of actions. */
+/** Agents that the scenario has started by that time, including those that `addAgent` actions have added. */
 export function agentsStartedBy({ scenario, at }: TraceMoment): readonly AgentSpec[] {
   const additions = scenario.actions.filter((action) => action.do === 'addAgent').filter(({ atMs }) => atMs <= at)
   return [...scenario.agents.filter(({ startAtMs }) => startAtMs <= at), ...additions.map(addedAgent)]

@@ -48,7 +48,7 @@ export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
   return pending ? findCause(moment, pending).diagnosis : explainMissing(moment, subject)
 }
 
-/** Diagnoses a `Workload`: one app or batch job in the run's history. `diagnose` takes a framework's jobs together. */
+/** Diagnoses one app or batch job of the run's history, whereas `diagnose` treats all jobs of a framework as one. */
 export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
   const spec = moment.scenario.frameworks.find((candidate) => candidate.id === framework)
   if (spec?.kind === 'batch' && kind === 'job')
@@ -70,19 +70,19 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
   return spec.kind === 'batch' ? batchPendingWorkload(moment, spec) : allAppsPendingWorkload(moment, spec)
 }
 
-/** `cause` is null if nothing waits. If an instance needs an offer, `search` says how well it fits on each agent. */
+/** `cause` is null if nothing waits. If an instance needs an offer, `fitSearch` says how it fits on each agent. */
 function findCause(moment: TraceMoment, pending: PendingWorkload) {
   const { framework, appState, awaitingOfferCount, demand } = pending
   const waits = isWaiting(moment, framework, pending)
-  const search = waits && awaitingOfferCount > 0 && demand ? makeFitSearch(moment, pending, demand) : null
-  const cause = waits ? waitCause(moment, pending, search) : null
+  const fitSearch = waits && awaitingOfferCount > 0 && demand ? makeFitSearch(moment, pending, demand) : null
+  const cause = waits ? waitCause(moment, pending, fitSearch) : null
   const facts: WhyFacts = {
     ...(appState && failureFacts(moment, framework, appState)),
     ...cause?.facts,
-    ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }), // What takes up the room.
-    ...(search && appState?.outdated && { outdated: true }), // The instance was queued with an older definition.
+    ...(fitSearch && { ...leftoverFacts(fitSearch), ...oldInstanceFacts(fitSearch) }), // What occupies the agents.
+    ...(fitSearch && appState?.outdated && { outdated: true }), // The instance was queued with an old definition.
   }
-  return { cause, search, diagnosis: { why: cause?.why ?? null, facts } }
+  return { cause, fitSearch, diagnosis: { why: cause?.why ?? null, facts } }
 }
 
 /** The history knows since when too few instances run. Of several apps or jobs, the one that waits longest counts. */
@@ -94,7 +94,7 @@ function waitStartInHistory(moment: TraceMoment, { framework, appState }: Pendin
   return starts.length > 0 ? Math.min(...starts) : null
 }
 
-/** For other waits, we take the time since which too few instances serve, or the cause's start if that is earlier. */
+/** For a wait that the history lacks: since when too few instances serve, or the cause's start if that is earlier. */
 function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, pending: PendingWorkload, cause: Cause): number {
   const { framework, appState, isStuck } = pending
   // A deployment that only needs an old instance to stop counts as waiting once that has taken `STUCK_MS`.
@@ -107,10 +107,10 @@ function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, pending: Pendin
 
 function explainExisting(moment: TraceMoment, pending: PendingWorkload): Findings {
   const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = pending
-  const { cause, search, diagnosis } = findCause(moment, pending)
+  const { cause, fitSearch, diagnosis } = findCause(moment, pending)
   const offers = appState?.offers ?? []
   // Marathon counts an app's failures itself (`failuresAt`). For other schedulers, we count the failed tasks.
-  const countedFailures = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
+  const failedTasks = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
   return {
     at: moment.at,
     scheduler: framework,
@@ -124,18 +124,18 @@ function explainExisting(moment: TraceMoment, pending: PendingWorkload): Finding
       ...(runningOld > 0 ? { old: runningOld } : {}),
     },
     why: diagnosis.why,
-    facts: { ...diagnosis.facts, ...countedFailures?.facts },
-    ...obstaclesOnClosestAgent(search, cause),
-    failures: countedFailures?.failures ?? (appState && failuresAt(moment, framework, appState)),
+    facts: { ...diagnosis.facts, ...failedTasks?.facts },
+    ...obstaclesOnClosestAgent(fitSearch, cause),
+    failures: failedTasks?.failures ?? (appState && failuresAt(moment, framework, appState)),
     funnel: appState?.funnel ?? EMPTY_FUNNEL,
-    funnelLastOffers: appState?.funnelLastOffers ?? EMPTY_FUNNEL,
+    funnelLastOffers: appState?.funnelLastOffers ?? EMPTY_FUNNEL, // Counts only the last offer of each agent.
     offers: offers.map(({ agent, at, reasons }) => ({ agent, at, reasons: reasons.map(({ reason }) => reason) })),
-    refusals: allocatorRefusals(moment, framework),
+    refusals: allocatorRefusals(moment, framework), // Why the allocator skipped agents for this framework.
     filters: agentsStartedBy(moment)
       .flatMap(({ id: agent }) => roles.flatMap((role) => filtersOn(moment, framework, role, agent)))
       .map(({ agent, role, untilMs }) => ({ agent, role, untilMs })),
-    asks: search && demand ? formatDemand(demand) : '', // The resources that one instance needs.
-    agents: search ? bestFittingAgents(search, cause) : [],
+    asks: fitSearch && demand ? formatDemand(demand) : '', // The resources that one instance needs.
+    agents: fitSearch ? bestFittingAgents(fitSearch, cause) : [],
   }
 }
 

@@ -1,7 +1,7 @@
 /**
- * Checks whether an instance that its scheduler lists is really alive. The news of a task's end travels from the agent
- * to the master and on to the scheduler, and either of them can miss it. The run's history has the truth: a task's
- * `steps` are its states as the master knew them, marked with the `discrepancy` 'dead' if its process had ended.
+ * Checks whether an instance that its scheduler lists is really alive. The news of a task's end goes from the agent to
+ * the master and on to the scheduler, and either can miss it. A task's `steps` are its states as the master knew them,
+ * with the `discrepancy` 'dead' if in truth its process had ended. An ordinal is the index of a trace record.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -27,17 +27,17 @@ export const isServing = ({ stage, isOutgoing, lacks: pendingCheck }: PlacedInst
 
 /** Returns a function that finds the `Reality` of each instance. Its calls share their look-ups. */
 export function makeRealityCheck(moment: TraceMoment, framework: string, isSchedulerConnected: boolean) {
-  const taskInMaster = masterTaskLookup(moment, framework)
+  const findMasterEntry = masterTaskLookup(moment, framework)
   const isEndKnownOnlyToMaster = (listed: PlacedInstance): boolean => {
-    const task = representativeTask(moment, framework, listed.task)
-    const inMaster = taskInMaster(task)
+    const taskId = representativeTask(moment, framework, listed.task)
+    const inMaster = findMasterEntry(taskId)
     // A teardown ends tasks without status updates. If the framework later registers with a restarted master, it still
     // believes that these tasks serve, while the master has no entry for them.
-    if (!inMaster) return isServing(listed) && hasEndedBy('teardown', taskHistoryStepAt(moment, framework, listed.task))
+    if (!inMaster) return isServing(listed) && endedDueTo('teardown', taskHistoryStepAt(moment, framework, listed.task))
     if (!isTerminal(inMaster.state)) return false
     if (!isSchedulerConnected) return true
     // A connected scheduler will correct its own list in a moment, unless it has missed the status update.
-    return isServing(listed) && hasMissedEnd(moment, framework, task)
+    return isServing(listed) && hasMissedEnd(moment, framework, taskId)
   }
   const unreachableCache = new Map<string, boolean>()
   return (listed: PlacedInstance): Reality => {
@@ -53,19 +53,19 @@ export function masterTaskLookup({ trace, ordinal }: TraceMoment, framework: str
   const registration = registrationAt(trace, 'framework', framework, ordinal)
   if (!registration) return () => null
   const startOrdinal = registrationStartOrdinal(trace, registration)
-  return (task: string): TaskPoint | null => {
-    const series = trace.series.get(taskSeries(registration.key, task))
+  return (taskId: string): TaskPoint | null => {
+    const series = trace.series.get(taskSeries(registration.key, taskId))
     if (!series) return null
     const index = trace.pointIndexAt(series, ordinal) // The newest of the task's recorded states, or -1.
     return index >= 0 && (series.ordinals[index] as number) >= startOrdinal ? taskPoint(trace, series, index) : null
   }
 }
 
-export function taskHistoryStepAt(moment: TraceMoment, framework: string, task: string): TaskStep | undefined {
-  return stepAt(taskAt(historyOf(moment), framework, task, moment.ordinal)?.steps ?? [], moment.ordinal)
+export function taskHistoryStepAt(moment: TraceMoment, framework: string, taskId: string): TaskStep | undefined {
+  return stepAt(taskAt(historyOf(moment), framework, taskId, moment.ordinal)?.steps ?? [], moment.ordinal)
 }
 
-const hasEndedBy = (cause: EndCause, step?: TaskStep): boolean => step?.state === 'ended' && step.end.cause === cause
+const endedDueTo = (cause: EndCause, step?: TaskStep): boolean => step?.state === 'ended' && step.end.cause === cause
 
 /** The task that represents an instance. A pod outlives a container that finishes, so we then pick another one. */
 function representativeTask(moment: TraceMoment, framework: string, taskId: string): string {
@@ -73,15 +73,15 @@ function representativeTask(moment: TraceMoment, framework: string, taskId: stri
   const task = history.task(taskId, framework)
   if (task?.workload.kind !== 'pod') return taskId
   const containers = history.launchedBy(task.acceptOrdinal).filter(({ instance }) => instance === task.instance)
-  return containers.find(({ steps }) => !hasEndedBy('finished', stepAt(steps, moment.ordinal)))?.id ?? taskId
+  return containers.find(({ steps }) => !endedDueTo('finished', stepAt(steps, moment.ordinal)))?.id ?? taskId
 }
 
-/** Whether the processes of an instance that its scheduler still lists have ended without the master's knowledge. */
+/** Whether the processes of an instance that its scheduler still lists ended without the master noticing then. */
 export function isDeadUnnoticed(moment: TraceMoment, framework: string, listed: PlacedInstance): boolean {
   const task = historyOf(moment).task(representativeTask(moment, framework, listed.task), framework)
   if (!task) return false
   const [last, previous] = stepsUntil(task.steps, moment.ordinal).toReversed()
-  // If the master has learned of the death late, that counts too, because the scheduler has yet to hear of it.
+  // The master has caught up with a death that it had missed. The scheduler, which still lists the task, has not.
   if (last?.state === 'ended') return previous?.discrepancy === 'dead'
   if (last?.discrepancy !== 'dead') return false
   if (task.workload.kind !== 'pod') return true
@@ -92,8 +92,8 @@ export function isDeadUnnoticed(moment: TraceMoment, framework: string, listed: 
 }
 
 /** Whether the scheduler missed an end that the master knows: it was disconnected then, or the update is overdue. */
-function hasMissedEnd(moment: TraceMoment, framework: string, task: string): boolean {
-  const step = taskHistoryStepAt(moment, framework, task)
+function hasMissedEnd(moment: TraceMoment, framework: string, taskId: string): boolean {
+  const step = taskHistoryStepAt(moment, framework, taskId)
   if (step?.state !== 'ended') return false
   const atEnd = { ...moment, ordinal: step.ordinal, at: step.atMs }
   return moment.at - step.atMs > IN_FLIGHT_MS || schedulerDisconnectionCause(atEnd, framework) !== null

@@ -32,25 +32,24 @@ export function closeEditor(app: App): void {
   lessonEditorStore(app).setState(CLOSED_EDITOR)
 }
 
-/** Opens a draft in the editor and goes to its part `part`; null leaves the cursor where it is. */
-export async function openDraft(app: App, draft: Draft, part: number | null): Promise<void> {
+/** Opens a draft in the editor and goes to one of its parts. With null, the playback position stays as it is. */
+export async function openDraft(app: App, draft: Draft, partIndex: number | null): Promise<void> {
   closeEditor(app)
   endLesson(app)
   await openScenario(app, draft.lesson.scenario)
-  if (draft.isImported) markImported(app.opener.writer)
-  const wasEverSaved = draft.edition > 0
-  const saving = wasEverSaved ? 'saved' : 'new'
-  lessonEditorStore(app).setState({ ...CLOSED_EDITOR, draft, part, saving, run: 'scenario' })
+  if (draft.isImported) markImported(app.opener.writer) // Keeps an imported scenario out of the page's URL.
+  const wasEverSaved = draft.edition > 0 // `edition` counts the saves.
+  const saveStatus = wasEverSaved ? 'saved' : 'new'
+  lessonEditorStore(app).setState({ ...CLOSED_EDITOR, draft, part: partIndex, saving: saveStatus, run: 'scenario' })
   compareWith(null) // Ends a side-by-side comparison of two runs.
   app.panels.setState({ editor: 'writing', dialog: null })
   lessonEditorStore(app).unsubscribe = combineCallbacks(
     app.store.subscribe((session, before) => onSessionChange(app, session, before)),
     app.panels.subscribe((panels, before) => onPanelsChange(app, panels, before)),
   )
-  if (part !== null) openPart(app, part)
+  if (partIndex !== null) openPart(app, partIndex)
 }
 
-/** `edition` counts the saves. `isImported` marks an imported scenario, which must stay out of the page's URL. */
 function newDraft({ store }: App, lesson: Lesson, id = randomStorageId()): Draft {
   const isImported = store.getState().isImported === true
   return { id, edition: 0, savedAtMs: 0, lesson, isImported }
@@ -72,17 +71,18 @@ export function startNewDraft(app: App): Promise<void> {
 export async function openLessonEditor(app: App): Promise<void> {
   if (app.panels.getState().editor === 'preview') return endPreview(app)
   await lessonEditorStore(app).allSaved // Waits for pending saves, so that we read the latest drafts.
-  const storage = await app.opener.persistence.entries()
+  const draftStorage = await app.opener.persistence.entries()
   const session = app.store.getState()
   // Earlier releases had no lessons, but stored captioned pictures with a run: its storyboard. If this run has one, we
   // convert it once to a draft, which gets the storyboard's id.
   const storyboard = storyboardLesson(session, app.opener.storage)
-  const hasDraft = async (id: string): Promise<boolean> => (await loadDraft(storage, id).catch(() => null)) !== null
+  const hasDraft = async (id: string): Promise<boolean> =>
+    (await loadDraft(draftStorage, id).catch(() => null)) !== null
   if (storyboard && !(await hasDraft(storyboard.id))) {
     await openDraft(app, newDraft(app, storyboard.lesson, storyboard.id), null)
     return saveOpenDraft(app)
   }
-  const drafts = await listDrafts(storage).catch(() => [])
+  const drafts = await listDrafts(draftStorage).catch(() => [])
   const { document } = currentBranch(session)
   const existing = drafts.find(({ id, lesson }) => id === storyboard?.id || sameDocument(lesson.scenario, document))
   return existing ? openDraft(app, existing, null) : startNewDraft(app)
@@ -114,11 +114,11 @@ export async function presentDraft(app: App): Promise<void> {
   })
 }
 
-/** Plays the finished draft from a part on. What is done to the run meanwhile does not change the draft. */
-export function previewLesson(app: App, lesson: Lesson, part: number): void {
+/** Plays the draft's `lesson` from a part on. What is done to the run meanwhile does not change the draft. */
+export function previewLesson(app: App, lesson: Lesson, partIndex: number): void {
   showRunInEditor(app, lesson.scenario, 'detached')
   app.panels.setState({ editor: 'preview', dialog: null })
-  beginLesson(app, lesson, { part, keepWorkspace: true })
+  beginLesson(app, lesson, { part: partIndex, keepWorkspace: true }) // Plays on the open scenario.
 }
 
 /** Closes the player, whereupon `onPanelsChange` returns the editor to 'writing'. */
@@ -128,13 +128,13 @@ function endPreview(app: App): void {
 
 /** What the user does to the lesson's run while writing, such as crashing an agent, becomes part of the draft. */
 function onSessionChange(app: App, session: Session, before: Session): void {
-  const { draft, run } = lessonEditorStore(app).getState()
+  const { draft, run: runMode } = lessonEditorStore(app).getState()
   if (!draft || session.branches === before.branches) return
   const hasParts = draft.lesson.parts.length > 0
   // Parts refer to moments of their scenario, so they would make no sense in another one.
   if (hasParts && session.workspace !== before.workspace) return closeEditor(app)
   const { document } = currentBranch(session)
-  const isScenarioEdited = run === 'scenario' && document !== currentBranch(before).document
+  const isScenarioEdited = runMode === 'scenario' && document !== currentBranch(before).document
   if (!isScenarioEdited) return
   const lesson = { ...draft.lesson, scenario: document }
   // A draft without parts is not worth storing yet, so it changes only in memory.
@@ -155,10 +155,10 @@ function onPanelsChange(app: App, { lesson, editor }: OpenPanels, before: OpenPa
  * Continues writing at the part where the preview ended. The player also closes when the user opens another scenario.
  * `onSessionChange` is then about to close the editor, so we wait for a microtask and check that it is still open.
  */
-function resumeWriting(app: App, part: number): void {
+function resumeWriting(app: App, partIndex: number): void {
   queueMicrotask(() => {
     if (app.panels.getState().editor !== 'preview') return
     app.panels.setState({ editor: 'writing' })
-    openPart(app, part)
+    openPart(app, partIndex)
   })
 }

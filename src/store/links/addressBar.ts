@@ -1,8 +1,8 @@
 /**
- * Keeps the URL in step with the page. This class decides when to write; `HistoryWriter` builds and writes the URL.
+ * Keeps the URL in step with the app. This class decides when to write; `HistoryWriter` builds and writes the URL.
  * A workspace is an open scenario with its branches, which are the user's variants of it.
  * - Opening another workspace, or changing the `Screen`, adds a history entry, so that Back reverts the change.
- * - Smaller changes, such as the playback position or the page of a lesson, rewrite the current entry.
+ * - Smaller changes, such as the playback position or the current part of a lesson, rewrite the current entry.
  * - Changes that come from the URL itself, at page load or through Back and Forward, are not written.
  *
  * A newly opened workspace is loading (`session.opening`) until the simulator delivers its first events. We schedule
@@ -20,14 +20,14 @@ import { branchInComparison, comparisonStore } from '../compare/comparing.ts'
 import { markersOf } from '../session/markers.ts'
 import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
 
-/** What the user is looking at within a workspace. */
+/** What the user is looking at within a workspace. The values are only compared, to notice a change. */
 type Screen = Readonly<Record<string, unknown>>
 
 function screenOf(session: Session): Screen {
   const { depth, figure, hidden } = session.view
   return {
     branch: session.current,
-    // The document of a live cluster grows every second, which must not add entries.
+    // The scenario's JSON. For a live cluster (`mesoscope serve`) it grows every second, which must not add entries.
     document: isLive(session) ? null : currentBranch(session).document,
     comparedBranch: branchInComparison(session)?.id,
     levelOfDetail: depth,
@@ -50,14 +50,14 @@ type OnNavigate = (fragment: string, workspace: string | null) => void
 
 export class AddressBar {
   /** The workspace and screen that need no further history entry, because they have one or it is scheduled. */
-  private recordedWorkspace: string
-  private recordedScreen: Screen
+  private workspaceWithEntry: string
+  private screenWithEntry: Screen
   /** True from a press of Back or Forward until `finishNavigation`. */
   private isNavigating = false
   /** Whether the user has opened a workspace that has no history entry yet. It gets one once it has loaded. */
   private workspaceNeedsEntry = false
-  /** The playing lesson, which is part of the URL. It is kept here for a write that is pending when the user leaves. */
-  private playing: { readonly workspace: string; readonly lesson: PlayingLesson }
+  /** The lesson for the URL. We keep a copy, because a workspace's last write may come after the user has left it. */
+  private lastLesson: { readonly workspace: string; readonly lesson: PlayingLesson }
   private readonly writer: HistoryWriter
   private readonly unsubscribe: () => void
   private readonly store: SessionStore
@@ -69,18 +69,18 @@ export class AddressBar {
     this.store = app.store
     this.page = page
     this.writer = new HistoryWriter(app.store, page, (workspace) => this.lessonOf(workspace))
-    this.playing = { workspace: session.workspace, lesson: lessonForAddressBar(app.panels.getState()) }
+    this.lastLesson = { workspace: session.workspace, lesson: lessonForAddressBar(app.panels.getState()) }
     this.unsubscribe = this.subscribe(app, onNavigate)
 
     // The workspace id is stored at once, so that a reload finds the workspace.
     page.history.replaceState({ workspace: sessionInUrl.workspace }, '')
-    this.recordedWorkspace = sessionInUrl.workspace
+    this.workspaceWithEntry = sessionInUrl.workspace
     // Catch up on the changes that we have missed. Another workspace gets an entry as usual, but another screen only
     // rewrites the current entry.
-    this.recordedScreen = screenOf(session)
+    this.screenWithEntry = screenOf(session)
     this.onSessionChange(session, sessionInUrl)
     if (!isSameScreen(screenOf(session), screenOf(sessionInUrl))) this.scheduleUrlWrite()
-    this.hideSecretsInAddress()
+    this.hideSecretsInUrl()
   }
 
   private subscribe({ store, panels }: App, onNavigate: OnNavigate): () => void {
@@ -107,17 +107,17 @@ export class AddressBar {
     this.writer.schedule()
   }
 
-  /** Called after a scenario was opened from the address: it needs no new history entry. */
+  /** Called after a scenario was opened from the URL, so that it needs no new history entry. */
   finishNavigation(): void {
     const session = this.store.getState()
     this.isNavigating = false
-    this.markRecorded(session)
+    this.markAsHavingEntry(session)
     this.writer.setEntryWorkspace(session.workspace)
-    this.hideSecretsInAddress()
+    this.hideSecretsInUrl()
   }
 
-  /** Schedules a write that replaces a link with secrets by the workspace's id. */
-  private hideSecretsInAddress(): void {
+  /** The URL usually encodes the whole scenario. If that may hold secrets, the writer puts the workspace id instead. */
+  private hideSecretsInUrl(): void {
     if (workspaceIdInFragment(this.page.location.hash) === null && isPrivate(this.store.getState()))
       this.scheduleUrlWrite()
   }
@@ -125,12 +125,12 @@ export class AddressBar {
   private onLessonChange(lesson: PlayingLesson): void {
     const { workspace } = this.store.getState()
     if (lesson === null && this.lessonOf(workspace) === null) return
-    this.playing = { workspace, lesson }
+    this.lastLesson = { workspace, lesson }
     if (!this.isNavigating) this.scheduleUrlWrite()
   }
 
   private lessonOf(workspace: string): PlayingLesson {
-    return this.playing.workspace === workspace ? this.playing.lesson : null
+    return this.lastLesson.workspace === workspace ? this.lastLesson.lesson : null
   }
 
   private onSessionChange(session: Session, before: Session): void {
@@ -138,18 +138,18 @@ export class AddressBar {
     if (!isScenarioOpen || this.isNavigating) return
     if (session.workspace !== before.workspace) this.writer.onWorkspaceLeft(before)
     // A new id alone is not enough: with the same branches, the workspace was only saved under another id.
-    const isNewWorkspace = session.workspace !== this.recordedWorkspace && session.branches !== before.branches
+    const isNewWorkspace = session.workspace !== this.workspaceWithEntry && session.branches !== before.branches
     if (isNewWorkspace) this.workspaceNeedsEntry = true
 
     if (this.workspaceNeedsEntry) {
       if (session.opening) return // We are called again when it has loaded.
       this.scheduleNewEntry()
     } else if (!session.opening) this.onChangeWithinWorkspace(session, before)
-    this.markRecorded(session)
+    this.markAsHavingEntry(session)
   }
 
   private onChangeWithinWorkspace(session: Session, before: Session): void {
-    const isNewScreen = !isSameScreen(screenOf(session), this.recordedScreen)
+    const isNewScreen = !isSameScreen(screenOf(session), this.screenWithEntry)
     const isChosenByUser = !before.opening // Otherwise the screen has changed because the loading has just ended.
     if (isNewScreen && isChosenByUser) this.scheduleNewEntry()
     else if (isNewScreen || hasSmallChange(session, before)) this.scheduleUrlWrite()
@@ -160,9 +160,9 @@ export class AddressBar {
     this.writer.schedule()
   }
 
-  private markRecorded(session: Session): void {
-    this.recordedWorkspace = session.workspace
-    this.recordedScreen = screenOf(session)
+  private markAsHavingEntry(session: Session): void {
+    this.workspaceWithEntry = session.workspace
+    this.screenWithEntry = screenOf(session)
     this.workspaceNeedsEntry = false
   }
 

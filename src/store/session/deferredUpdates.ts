@@ -4,14 +4,16 @@
  * An edit updates the store several times: the document changes, the trace (the records of the simulated run) is cut
  * back to its still valid part, and a worker sends new records. The wrapper holds back notifications in two phases:
  * `awaitingRecords` lasts until the new records arrive, and `settling` a little longer, so that the diagram draws
- * first. `getState` is never delayed. The cursor is the moment that the panels show; a branch is a scenario's variant.
+ * first. `getState` is never delayed.
+ *
+ * A workspace is an open scenario, its branches are the user's variants of it, and `current` is the id of the shown
+ * one. The cursor is the moment that the panels show: a record's index (`ordinal`) and a time (`at`).
  */
 import { isLive } from '../live/live.ts'
 import type { Session, SessionStore } from './session.ts'
 
-/** Delay from the first new records to the notification, and the longest wait for those records. */
-const AFTER_RECORDS_MS = 100
-const MAX_WAIT_MS = 600
+const SETTLING_MS = 100
+const MAX_AWAITING_RECORDS_MS = 600
 
 /** Whether the record at the cursor has survived the edit, so that the panels are still correct. */
 function keepsShownRecord({ branches, current, cursor, workspace }: Session, before: Session): boolean {
@@ -20,13 +22,13 @@ function keepsShownRecord({ branches, current, cursor, workspace }: Session, bef
   return isSameScenario && cursor.ordinal < recordCount
 }
 
-/** Whether the document has changed while the cursor stood still. Changes of a live cluster are never deferred. */
+/** Whether the document changed while the cursor stood still. That of a live cluster changes without the user. */
 function isEdit(session: Session, before: Session): boolean {
-  const [now, earlier] = [session.branches[session.current], before.branches[before.current]]
-  return now?.document !== earlier?.document && session.cursor === before.cursor && !isLive(session)
+  const [branch, branchBefore] = [session.branches[session.current], before.branches[before.current]]
+  return branch?.document !== branchBefore?.document && session.cursor === before.cursor && !isLive(session)
 }
 
-/** Whether the worker has just reported (which raises `revision`) that the run has ended or passed the cursor. */
+/** Whether the worker has just reported that the run has ended or passed the cursor. Each report raises `revision`. */
 function haveRecordsArrived({ branches, current, cursor }: Session, before: Session): boolean {
   const branch = branches[current]
   if (!branch || current !== before.current || branch.revision === before.branches[current]?.revision) return false
@@ -55,8 +57,8 @@ export function withDeferredUpdates(store: SessionStore): SessionStore {
     const canDefer = belongsToEdit && keepsShownRecord(session, before)
     if (!canDefer) return notify()
     if (phase === 'settling') return
-    if (haveRecordsArrived(session, before)) defer('settling', AFTER_RECORDS_MS)
-    else if (phase === 'idle') defer('awaitingRecords', MAX_WAIT_MS)
+    if (haveRecordsArrived(session, before)) defer('settling', SETTLING_MS)
+    else if (phase === 'idle') defer('awaitingRecords', MAX_AWAITING_RECORDS_MS)
   })
   const subscribe: SessionStore['subscribe'] = (listener) => {
     listeners.add(listener)

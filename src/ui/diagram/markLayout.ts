@@ -17,7 +17,7 @@ import { wrap } from './wrap.ts'
 export const BADGE_RADIUS = 9
 export const MARK_LINE_PX = 13
 /** From the middle of a badge to whatever stands next to it. */
-const BADGE_REACH_PX = BADGE_RADIUS + 1
+const BADGE_CLEARANCE_PX = BADGE_RADIUS + 1
 /** An arrow gets its badge only if this much is left from the middle of the badge to the tip. */
 const MIN_ARROW_PX = 18
 const BORDER_MARGIN_PX = 2
@@ -51,7 +51,7 @@ export interface PlacedHop {
   /** The ends of the drawn arrow, which leave room for marks. */
   readonly tailX: number
   readonly tipX: number
-  /** The step's number; null if it has none or there is no room. */
+  /** The number in the badge: the message's place in a launch. Null if it has none, or the badge has no room. */
   readonly step: number | null
 }
 
@@ -62,18 +62,18 @@ export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext
   const markByX = oneMarkPerLifeline(row, columns)
   const arrowEnds = row.hops.flatMap(({ from, to }) => [columns.x(from), columns.x(to)]).filter((x) => x !== undefined)
   // The positions of the lifelines that this row uses.
-  const lifelines = [...new Set([...arrowEnds, ...markByX.keys()])].toSorted((a, b) => a - b)
+  const lifelineXs = [...new Set([...arrowEnds, ...markByX.keys()])].toSorted((a, b) => a - b)
   const roomTowards = (x: number, neighbourX: number | undefined, borderX: number): number => {
     if (neighbourX === undefined) return roomBefore('border', Math.abs(borderX - x), columns)
     return roomBefore(markByX.has(neighbourX) ? 'mark' : 'arrowEnd', Math.abs(neighbourX - x), columns)
   }
-  const marks = lifelines.flatMap((x, i) => {
+  const marks = lifelineXs.flatMap((x, i) => {
     const mark = markByX.get(x)
     if (!mark) return []
-    const maxWidth = maxMarkWidth(roomTowards(x, lifelines[i - 1], minX), roomTowards(x, lifelines[i + 1], maxX))
+    const maxWidth = maxMarkWidth(roomTowards(x, lifelineXs[i - 1], minX), roomTowards(x, lifelineXs[i + 1], maxX))
     return [centredMark(mark, x, maxWidth, context)]
   })
-  return spread(marks, lifelines, minX, maxX)
+  return pushApart(marks, lifelineXs, minX, maxX)
 }
 
 /** Of several marks on one lifeline, the first failure is shown, or else the last mark. */
@@ -86,6 +86,7 @@ function oneMarkPerLifeline({ marks }: DiagramRow, columns: Columns): ReadonlyMa
   return markByX
 }
 
+/** What a mark leaves free before the next lifeline, before the point halfway to another mark, and for an arrow. */
 const CLEARANCE_PX = { toNextColumn: 10, toMidpoint: 18, toArrowEnd: 32 }
 
 /** How far a mark may extend from its lifeline towards an obstacle. Two marks share the distance between them. */
@@ -110,10 +111,10 @@ const MIN_WRAP_PX = 84
 /** One line if it fits into `maxWidth`; else the subject above the state. */
 function centredMark(mark: StateMark, x: number, maxWidth: number, context: LayoutContext): PlacedMark {
   const { smallWidthOf, columns } = context
-  const { state } = mark
-  const subject = mark.of === '' ? '' : `${mark.of} `
+  const { of: subjectName, state } = mark
+  const subject = subjectName === '' ? '' : `${subjectName} `
   const wrapLines = (text: string) => (text ? wrap(text, Math.max(MIN_WRAP_PX, columns.columnWidth), smallWidthOf) : [])
-  const fitsOneLine = smallWidthOf(`${mark.of} ${state}`) + 2 * PADDING_PX.oneLine <= maxWidth
+  const fitsOneLine = smallWidthOf(`${subjectName} ${state}`) + 2 * PADDING_PX.oneLine <= maxWidth
   const lines = fitsOneLine
     ? [{ subject, state }]
     : [
@@ -125,20 +126,25 @@ function centredMark(mark: StateMark, x: number, maxWidth: number, context: Layo
   return { mark, x, lines, width, left: x - width / 2, height: lines.length * MARK_LINE_PX + PADDING_PX.vertical }
 }
 
-const PREFERRED_ARROW_PX = 30
+const PREFERRED_ARROW_LENGTH_PX = 30
 /** Leaves room for an arrow with its badge between two marks. */
-const MARK_GAP_PX = MIN_ARROW_PX + BADGE_REACH_PX + 1
+const MARK_GAP_PX = MIN_ARROW_PX + BADGE_CLEARANCE_PX + 1
 
 /** The mark's left edge, shifted to leave room for arrows to both neighbouring lifelines, if that is possible. */
-function preferredLeft(mark: PlacedMark, lifelines: readonly number[]): number {
-  const minLeft = (lifelines.findLast((x) => x < mark.x) ?? -Infinity) + PREFERRED_ARROW_PX
-  const maxLeft = (lifelines.find((x) => x > mark.x) ?? Infinity) - PREFERRED_ARROW_PX - mark.width
+function preferredLeft(mark: PlacedMark, lifelineXs: readonly number[]): number {
+  const minLeft = (lifelineXs.findLast((x) => x < mark.x) ?? -Infinity) + PREFERRED_ARROW_LENGTH_PX
+  const maxLeft = (lifelineXs.find((x) => x > mark.x) ?? Infinity) - PREFERRED_ARROW_LENGTH_PX - mark.width
   return minLeft > maxLeft ? mark.left : clamp(mark.left, minLeft, maxLeft)
 }
 
 /** Separates marks in two passes: pushes them right to leave room for arrows, then back left to end before `maxX`. */
-function spread(marks: readonly PlacedMark[], lifelines: readonly number[], minX: number, maxX: number): PlacedMark[] {
-  const moved = marks.map((mark) => ({ ...mark, left: preferredLeft(mark, lifelines) }))
+function pushApart(
+  marks: readonly PlacedMark[],
+  lifelineXs: readonly number[],
+  minX: number,
+  maxX: number,
+): PlacedMark[] {
+  const moved = marks.map((mark) => ({ ...mark, left: preferredLeft(mark, lifelineXs) }))
   let freeFromX = minX
   for (const mark of moved) {
     mark.left = Math.max(freeFromX, mark.left)
@@ -153,7 +159,7 @@ function spread(marks: readonly PlacedMark[], lifelines: readonly number[], minX
   return moved
 }
 
-/** The arrows between different columns. */
+/** Places the arrows of a row between its marks. A hop within one lifeline, or to a hidden one, gets no arrow. */
 export function placeHops(row: DiagramRow, marks: readonly PlacedMark[], columns: Columns): readonly PlacedHop[] {
   const placed = row.hops.flatMap((hop): PlacedHop[] => {
     const [senderX, receiverX] = [columns.x(hop.from), columns.x(hop.to)]
@@ -164,15 +170,18 @@ export function placeHops(row: DiagramRow, marks: readonly PlacedMark[], columns
     const startX = senderMark ? sideOfMark(senderMark, direction) : senderX
     const tipX = receiverMark ? sideOfMark(receiverMark, -direction) : receiverX
     // The badge sits on the sender's lifeline, or beside the mark that is there.
-    const badgeX = senderMark ? startX + direction * BADGE_REACH_PX : senderX
+    const badgeX = senderMark ? startX + direction * BADGE_CLEARANCE_PX : senderX
     const hasRoomForBadge = (tipX - badgeX) * direction >= MIN_ARROW_PX
     const step = hasRoomForBadge ? hop.step : null
     return [{ hop, senderX, receiverX, direction, tailX: step === null ? startX : badgeX, tipX, step }]
   })
   // In a chain A → B → C, the second arrow's badge would cover the tip of the first, so we shorten the first.
   const hasBadgeAt = (x: number): boolean => placed.some(({ tailX, step }) => step !== null && tailX === x)
-  return placed.map((hop) => (hasBadgeAt(hop.tipX) ? { ...hop, tipX: hop.tipX - hop.direction * BADGE_REACH_PX } : hop))
+  return placed.map((hop) =>
+    hasBadgeAt(hop.tipX) ? { ...hop, tipX: hop.tipX - hop.direction * BADGE_CLEARANCE_PX } : hop,
+  )
 }
 
+/** The x of a mark's right edge for direction 1, and of its left edge for -1. */
 export const sideOfMark = ({ left, width }: PlacedMark, direction: number): number =>
   direction > 0 ? left + width : left

@@ -29,15 +29,15 @@ const MAX_SIDE_LABEL_LINES = 2
 const HALF_ARROWHEAD_PX = 5
 const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText: 10 }
 /** A label that is longer than this many widths of the diagram is replaced by its short form. */
-const MAX_LABEL_WIDTHS = 2.8
+const MAX_LABEL_TO_DIAGRAM_RATIO = 2.8
 const MAX_ADDED_NAMES = 2
 
 export interface Label {
-  /** `remark` is drawn in red. */
+  /** A `remark`, such as "delayed by 4 s", follows the text and is drawn in red. */
   readonly lines: readonly { readonly text: string; readonly remark: string }[]
   readonly left: number
   readonly top: number
-  /** Width in bold, which the layout reserves so that emphasis keeps a row's height. `plainWidth`: when not bold. */
+  /** The width in bold. We always reserve it, so that a label does not wrap anew when it is highlighted. */
   readonly width: number
   readonly plainWidth: number
 }
@@ -45,7 +45,7 @@ export interface Label {
 /** Positions within a row are relative to its top. */
 export interface RowParts {
   readonly height: number
-  /** The line of the arrows and marks. */
+  /** The height at which the arrows and marks are centred. */
   readonly y: number
   readonly label: Label
   readonly marks: readonly PlacedMark[]
@@ -75,17 +75,19 @@ export function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): Ro
   const { gutter, width } = columns
   const timeWidth = time === '' ? 0 : ctx.smallWidthOf(time) + GAP_PX.normal
   const [minX, maxX] = [Math.max(gutter, timeWidth) + EDGE_PX, width - EDGE_PX]
+  // Without a gutter, marks may reach the left edge, because they can go on the line below the time.
   const marksMinX = gutter > 0 ? minX - GAP_PX.normal : GAP_PX.tight
   const marks = placeMarks(row, marksMinX, ctx)
   const hops = placeHops(row, marks, columns)
   const input: RowInput = { row, time, marks, hops, texts: labelTextOf(row, ctx), range: [minX, maxX] }
   if (hops.length > 0) return layoutArrowRow(input, ctx)
   const x = lifelineXOf(row, ctx)
+  // A pause says that time passes, a fold stands for collapsed rows, and a note is an event without a message.
   const isTextOnly = row.shape === 'pause' || row.shape === 'fold' || (row.shape === 'note' && marks.length === 0)
   if (x !== undefined && !isTextOnly) return layoutSingleLaneRow(input, x, ctx)
   const range: Range = [minX + GAP_PX.besideText, maxX - GAP_PX.besideText]
   const label = placeLabel(range, x ?? (gutter + width) / 2, input.texts, ctx)
-  return { marks: [], hops, ...labelOnLine(label) }
+  return { marks: [], hops, ...centreOnOneLine(label) }
 }
 
 /**
@@ -104,7 +106,7 @@ function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutCont
   const lateLabelMiddle = lateHop && lateHop.tipX + (lateHop.direction * unwrappedWidth(texts, ctx)) / 2
   const label = placeLabel(range, lateLabelMiddle ?? (left + right) / 2, texts, ctx)
   const hasBadge = hops.some(({ step }) => step !== null)
-  return { marks, hops, ...labelAbove(label, marks, hasBadge ? BADGE_RADIUS : HALF_ARROWHEAD_PX) }
+  return { marks, hops, ...stackLabelAbove(label, marks, hasBadge ? BADGE_RADIUS : HALF_ARROWHEAD_PX) }
 }
 
 /** A timer, a loop, or a note with a mark, on the lifeline at `x`. One line if that fits, else the label is on top. */
@@ -118,9 +120,9 @@ function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): Ro
     // `labelX` is an end of the range, so the label is pushed against that end, next to the symbol.
     const label = placeLabel([from, to], labelX, texts, ctx)
     const minHeight = Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - GAP_PX.normal))
-    if (label.lines.length <= MAX_SIDE_LABEL_LINES) return { ...parts, ...labelOnLine(label, minHeight) }
+    if (label.lines.length <= MAX_SIDE_LABEL_LINES) return { ...parts, ...centreOnOneLine(label, minHeight) }
   }
-  return { ...parts, ...labelAbove(placeLabel(range, x, texts, ctx), marks, SYMBOL_PX / 2) }
+  return { ...parts, ...stackLabelAbove(placeLabel(range, x, texts, ctx), marks, SYMBOL_PX / 2) }
 }
 
 /** Whether a mark, or the symbol at `x`, would overlap the row's time if all stood on one line. */
@@ -156,12 +158,12 @@ export function placeLabel([from, to]: Range, middle: number, texts: LabelText, 
   const { text, remark = '' } = texts
   const { widthOf, plainWidthOf } = ctx
   const maxWidth = Math.min(MAX_LABEL_PX, to - from)
-  const main = remark ? `${text} · ` : text
+  const leadText = remark ? `${text} · ` : text
   const lines =
-    widthOf(main + remark) <= maxWidth
-      ? [{ text: main, remark }]
+    widthOf(leadText + remark) <= maxWidth
+      ? [{ text: leadText, remark }]
       : [
-          ...wrap(main, maxWidth, widthOf).map((line) => ({ text: line, remark: '' })),
+          ...wrap(leadText, maxWidth, widthOf).map((line) => ({ text: line, remark: '' })),
           ...(remark ? wrap(remark, maxWidth, widthOf) : []).map((line) => ({ text: '', remark: line })),
         ]
   const widest = (measure: typeof widthOf): number =>
@@ -173,7 +175,7 @@ export function placeLabel([from, to]: Range, middle: number, texts: LabelText, 
 
 /** Where several agents or schedulers share a lifeline, the label names the one that is meant: `launch · agent-2`. */
 function labelTextOf(row: DiagramRow, { columns, widthOf }: LayoutContext): LabelText {
-  const label = widthOf(row.label) > MAX_LABEL_WIDTHS * columns.width ? row.shortLabel : row.label
+  const label = widthOf(row.label) > MAX_LABEL_TO_DIAGRAM_RATIO * columns.width ? row.shortLabel : row.label
   const lanes = [row.lane ?? '', ...row.hops.flatMap(({ from, to }) => [from, to])]
   const names = [...new Set(lanes.flatMap((lane) => columns.sharedName(lane) ?? []))]
   const missingNames = names.filter((name) => !label.includes(name)).slice(0, MAX_ADDED_NAMES)
@@ -182,14 +184,14 @@ function labelTextOf(row: DiagramRow, { columns, widthOf }: LayoutContext): Labe
 }
 
 /** The vertical layout of a row whose label is above the line of its arrows and marks. */
-function labelAbove(label: Label, marks: readonly PlacedMark[], minHalfHeight: number) {
+function stackLabelAbove(label: Label, marks: readonly PlacedMark[], minHalfHeight: number) {
   const halfHeight = Math.max(minHalfHeight, ...marks.map(({ height }) => height / 2))
   const y = bottomOf(label) + halfHeight
   return { label, y, height: y + halfHeight + 1 }
 }
 
 /** The vertical layout of a row in which the label and all else are centred on one line. */
-function labelOnLine(label: Label, minHeight = 0) {
+function centreOnOneLine(label: Label, minHeight = 0) {
   const height = Math.max(minHeight, textHeight(label)) + GAP_PX.aroundText
   return { label: { ...label, top: (height - textHeight(label)) / 2 }, y: height / 2, height }
 }

@@ -1,4 +1,7 @@
-/** Stacks the sequence diagram's rows from top to bottom, in px, and adds their times, frames and markers. */
+/**
+ * Stacks the sequence diagram's rows from top to bottom, in px. It also decides which rows show their time, frames the
+ * rows of a repeated exchange (such as offer and decline), and adds a line for each marker, a bookmark set by the user.
+ */
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { extent } from 'd3'
 import type { LayoutContext } from './markLayout.ts'
@@ -14,8 +17,8 @@ export interface PlacedRow extends RowParts {
   readonly time: string
 }
 
-/** A frame around a repeated exchange, or the line of a marker (a user's bookmark), which has no height. */
-export interface RowGroupFrame {
+/** A labelled rectangle: the frame of a repeated exchange, or a marker's line, for which `top` equals `bottom`. */
+export interface Decoration {
   readonly left: number
   readonly right: number
   readonly top: number
@@ -25,14 +28,14 @@ export interface RowGroupFrame {
 
 export interface RowLayout {
   readonly rows: readonly PlacedRow[]
-  readonly frames: readonly RowGroupFrame[]
+  readonly frames: readonly Decoration[]
   readonly height: number
 }
 
 export interface RowLayoutContext extends LayoutContext {
   /** Which rows show their time. `all`: whenever it has changed. `gaps`: after a long gap. */
   readonly times: 'all' | 'gaps' | 'none'
-  /** The time from which the first row's gap is measured, in either direction: a lesson can add earlier rows. */
+  /** The first row has no row above it, so its gap is measured from this time: the start of the episode shown. */
   readonly fromMs?: number | undefined
   readonly timeText: (ms: number) => string
   /** Names of the markers that follow a row. */
@@ -41,58 +44,62 @@ export interface RowLayoutContext extends LayoutContext {
 
 export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): RowLayout {
   const placed: PlacedRow[] = []
-  const frames: RowGroupFrame[] = []
+  const frames: Decoration[] = []
   let top = GAP_PX.normal
-  const addFrameAndAdvance = (frame: RowGroupFrame): void => {
+  const addDecorationAndAdvance = (frame: Decoration): void => {
     frames.push(frame)
     top = bottomOf(frame.label) + GAP_PX.aroundFrame
   }
-  for (const members of groupRepeats(rows)) {
-    const { repeat } = members.at(-1) as DiagramRow
+  for (const group of groupRepeats(rows)) {
+    const { repeat } = group.at(-1) as DiagramRow
     if (repeat) top += GAP_PX.aroundFrame
-    for (const row of members) {
+    for (const row of group) {
       const previousMs = placed.findLast((above) => above.row.atMs !== undefined)?.row.atMs
       const time = timeLabel(row, previousMs, ctx)
       const parts = layoutRow(row, time, ctx)
       placed.push({ ...parts, row, top, time })
       top += parts.height
     }
-    if (repeat) addFrameAndAdvance(frameAround(placed.slice(-members.length), repeat.label, ctx))
-    for (const name of members.flatMap((row) => ctx.markersAfter?.(row) ?? []))
-      addFrameAndAdvance(markerLine(name, top + GAP_PX.tight, ctx))
+    if (repeat) addDecorationAndAdvance(frameAround(placed.slice(-group.length), repeat.label, ctx))
+    for (const name of group.flatMap((row) => ctx.markersAfter?.(row) ?? []))
+      addDecorationAndAdvance(markerLine(name, top + GAP_PX.tight, ctx))
   }
   return { rows: placed, frames, height: top + GAP_PX.normal }
 }
 
 function timeLabel({ atMs }: DiagramRow, previousMs: number | undefined, ctx: RowLayoutContext): string {
   if (atMs === undefined || ctx.times === 'none' || atMs === previousMs) return ''
+  // The difference can be negative, because a lesson can add rows from before `fromMs`.
   const gapMs = Math.abs(atMs - (previousMs ?? ctx.fromMs ?? atMs))
   return ctx.times === 'all' || gapMs >= LONG_GAP_MS ? ctx.timeText(atMs) : ''
 }
 
-function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContext): RowGroupFrame {
+/** A frame around everything that the rows draw, with `text` centred below them, inside the frame. */
+function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContext): Decoration {
   const { width } = ctx.columns
-  const edges = rows.flatMap(({ label, hops, marks }) => [
+  const contentXs = rows.flatMap(({ label, hops, marks }) => [
     ...[label, ...marks].flatMap((box) => [box.left, box.left + box.width]),
     ...hops.flatMap(({ senderX, receiverX }) => [senderX, receiverX]),
   ])
-  const [from = 0, to = 0] = extent(edges)
+  const [contentLeft = 0, contentRight = 0] = extent(contentXs)
   const last = rows.at(-1) as PlacedRow
-  const top = last.top + last.height + GAP_PX.tight
-  const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], (from + to) / 2, { text }, ctx), top }
+  const centreX = (contentLeft + contentRight) / 2
+  const labelTop = last.top + last.height + GAP_PX.tight
+  const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], centreX, { text }, ctx), top: labelTop }
   return {
     label,
-    left: Math.max(GAP_PX.tight, Math.min(from, label.left) - GAP_PX.inFrame),
-    right: Math.min(width - GAP_PX.tight, Math.max(to, label.left + label.width) + GAP_PX.inFrame),
+    left: Math.max(GAP_PX.tight, Math.min(contentLeft, label.left) - GAP_PX.inFrame),
+    right: Math.min(width - GAP_PX.tight, Math.max(contentRight, label.left + label.width) + GAP_PX.inFrame),
     top: (rows[0] as PlacedRow).top - GAP_PX.normal,
     bottom: bottomOf(label) + GAP_PX.normal,
   }
 }
 
 /** A line across the diagram, with the marker's name at its right end. */
-function markerLine(name: string, top: number, ctx: LayoutContext): RowGroupFrame {
+function markerLine(name: string, top: number, ctx: LayoutContext): Decoration {
   const { width } = ctx.columns
-  const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], width, { text: `⚑ ${name}` }, ctx), top }
+  const centreX = width // `placeLabel` keeps the label within the range, so this aligns it to the right.
+  const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], centreX, { text: `⚑ ${name}` }, ctx), top }
   const y = top + LINE_PX / 2
   return { label, left: EDGE_PX, right: label.left - GAP_PX.normal, top: y, bottom: y }
 }

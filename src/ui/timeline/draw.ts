@@ -60,12 +60,12 @@ export interface Drawing extends SceneContext {
   readonly selectedTask: string | null
 }
 
-interface Text extends Pick<Label, 'x' | 'y' | 'text'> {
+interface StyledText extends Pick<Label, 'x' | 'y' | 'text'> {
   readonly variant: string
   readonly color?: string
 }
 
-interface Shape {
+interface StyledPath {
   readonly path: string
   readonly variant: string
   readonly at?: readonly [number, number]
@@ -77,13 +77,13 @@ export const isExpandable = (row: TrackRow): boolean => row.isOpen !== undefined
 
 export const layer = (name: string, children: readonly SvgNode[]) => svgNode('g', { 'data-layer': name }, children)
 
-/** Draws all rows, and a frame around each of `targetAreas`, which are the subject of the current lesson. */
+/** Draws all rows, and a frame around each of `targetAreas`, which the current lesson points to (its subject). */
 export function drawRows(group: Element, drawing: Drawing, targetAreas: readonly Area[]): void {
-  const tracks = drawing.scenes.map((scene) => rowNode(scene, drawing))
+  const rowNodes = drawing.scenes.map((scene) => rowNode(scene, drawing))
   const frames = targetAreas.map((area) =>
     svgNode('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
   )
-  renderSvgNodes(group, [layer('tracks', tracks), layer('subject', frames)])
+  renderSvgNodes(group, [layer('tracks', rowNodes), layer('subject', frames)])
 }
 
 function rowNode(scene: RowScene, drawing: Drawing): SvgNode {
@@ -98,16 +98,16 @@ function rowNode(scene: RowScene, drawing: Drawing): SvgNode {
   const texts = labels.map(({ owner, ...label }) =>
     owner ? { ...label, variant: 'owned', color: color(owner) } : { ...label, variant: label.background },
   )
-  const ids = {
+  const rowAttributes = {
     key: `${row.branchId} ${row.key}`,
     'data-kind': row.kind,
     ...(row.track && { 'data-track': row.track }),
   }
-  return svgNode('g', { ...ids, color: color(row.owner) }, [
+  return svgNode('g', { ...rowAttributes, color: color(row.owner) }, [
     layer('lines', lines.map(pathNode)),
     layer('bars', rowRectangles(scene, drawing).map(rectNode)),
-    layer('marks', symbolShapes(scene, drawing).map(pathNode)),
-    layer('texts', [...nameTexts(scene, drawing), ...texts].map(textNode)),
+    layer('marks', symbolPaths(scene, drawing).map(pathNode)),
+    layer('texts', [...nameColumnTexts(scene, drawing), ...texts].map(textNode)),
   ])
 }
 
@@ -115,16 +115,16 @@ export function rectNode({ variant, x, y, width, height, radius = 2, fill }: Sty
   return svgNode('rect', { 'data-variant': variant, x, y, width, height, rx: radius, ...(fill && { fill }) })
 }
 
-export function textNode({ variant, x, y, color, text }: Text): SvgNode {
+export function textNode({ variant, x, y, color, text }: StyledText): SvgNode {
   return svgNode('text', { 'data-variant': variant, x, y, ...(color && { color }) }, text)
 }
 
-export function pathNode({ variant, path, at, color }: Shape): SvgNode {
+export function pathNode({ variant, path, at, color }: StyledPath): SvgNode {
   const transform = at && { transform: `translate(${at.join(',')})` }
   return svgNode('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
 }
 
-/** A bar's layers, back to front. `level` fills it from below: 2/3 if two of three instances are serving. */
+/** A bar's rectangles, back to front. `level` fills it from below: 2/3 if two of three instances are serving. */
 export function barRectangles(
   area: Area,
   bar: { variant: BarVariant; level?: number; task?: Pick<Task, 'version'> },
@@ -133,12 +133,12 @@ export function barRectangles(
   const { variant, level = 0, task } = bar
   const shade = SHADED.has(variant) ? ((task?.version ?? 1) - 1) % VERSION_SHADES : 0
   const servingPx = clamp(level * area.height, MIN_PART_PX.filled, area.height - MIN_PART_PX.empty)
-  const layers: StyledRect[] = [{ ...area, variant }]
-  if (TRANSLUCENT.has(variant)) layers.unshift({ ...area, variant: 'plate' })
-  if (shade > 0) layers.push({ ...area, variant: `shade${shade}` })
-  if (PATTERNED.has(variant)) layers.push({ ...area, variant: 'pattern', fill: `url(#${patternIdPrefix}${variant})` })
-  if (level > 0) layers.push({ ...area, variant: 'serving', y: area.y + area.height - servingPx, height: servingPx })
-  return layers
+  const rects: StyledRect[] = [{ ...area, variant }]
+  if (TRANSLUCENT.has(variant)) rects.unshift({ ...area, variant: 'plate' })
+  if (shade > 0) rects.push({ ...area, variant: `shade${shade}` })
+  if (PATTERNED.has(variant)) rects.push({ ...area, variant: 'pattern', fill: `url(#${patternIdPrefix}${variant})` })
+  if (level > 0) rects.push({ ...area, variant: 'serving', y: area.y + area.height - servingPx, height: servingPx })
+  return rects
 }
 
 function rowRectangles({ row, boxes, labels }: RowScene, { patternIdPrefix, selectedTask }: Drawing): StyledRect[] {
@@ -155,15 +155,16 @@ function rowRectangles({ row, boxes, labels }: RowScene, { patternIdPrefix, sele
 /** Covers the pattern behind a label, so that the label is legible. Null if there is no pattern. */
 function plateBehind({ x, y, width, background }: Label, barHeight: number): StyledRect | null {
   const span = { x: x - PLATE_PX.padding, width: width + 2 * PLATE_PX.padding }
-  const plate = (variant: string, height: number) => ({ ...span, y: y - height / 2, height, variant })
+  const cover = (variant: string, height: number) => ({ ...span, y: y - height / 2, height, variant })
   // Dots above and below a text would blur it, so they are covered at full height, in the bar's own colour.
-  if (background === 'dots') return plate('serving', barHeight)
-  return background === 'pattern' ? plate('plate', PLATE_PX.height) : null
+  if (background === 'dots') return cover('serving', barHeight)
+  return background === 'pattern' ? cover('plate', PLATE_PX.height) : null
 }
 
 /** Margin at both sides of the column of names, which is narrow on a phone. */
 function nameMargin({ namesWidth }: Drawing): number {
-  return namesWidth < 100 ? 6 : 16
+  const isNarrow = namesWidth < 100
+  return isNarrow ? 6 : 16
 }
 
 /** Where the row's name begins. */
@@ -172,11 +173,12 @@ function namePosition({ row, top, height }: RowScene, drawing: Drawing): readonl
   return [nameMargin(drawing) + indent - drawing.namesWidth, top + height / 2]
 }
 
-/** The row's name and, after a bold name, the longest of its notes that fits. The variant `note` is right-aligned. */
-function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
+/** The row's name. A bold name is followed by the longest note that fits, such as "6 killed: health check". */
+function nameColumnTexts(scene: RowScene, drawing: Drawing): readonly StyledText[] {
   const { row } = scene
   const [x, y] = namePosition(scene, drawing)
   const right = -nameMargin(drawing)
+  // An instance's name is styled like a note, which is right-aligned.
   if (row.kind === 'instance') return [{ x: right, y, text: truncate(row.name, right - x), variant: 'note' }]
   if (row.kind === 'actions' || row.kind === 'shares')
     return [{ x, y, text: truncate(row.name, right - x), variant: 'heading' }]
@@ -186,10 +188,10 @@ function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
   return [{ x, y, text: name, variant: 'name' }, ...(note ? [{ x: right, y, text: note, variant: 'note' }] : [])]
 }
 
-function symbolShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
+function symbolPaths(scene: RowScene, drawing: Drawing): readonly StyledPath[] {
   const { row, glyphs } = scene
   const [x, y] = namePosition(scene, drawing)
-  const marks = glyphs.map(({ mark: { variant }, ...area }): Shape => {
+  const marks = glyphs.map(({ mark: { variant }, ...area }): StyledPath => {
     return { path: SYMBOLS[variant], variant, at: [area.x + area.width / 2, area.y + area.height / 2] }
   })
   if (!isExpandable(row)) return marks

@@ -40,22 +40,29 @@ const FURTHEST_BY_TRACE = new WeakMap<TraceStore, Cursor & { readonly truncation
 
 /** The current branch, and the compared one if there is one. */
 export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBranch[]] {
-  const idToCompareWith = useStore(comparisonStore, (state) => state.with)
+  const requestedId = useStore(comparisonStore, (state) => state.with)
   const id = useSession((session) => session.current)
-  const otherId = useSession((session) => comparedBranch(session, idToCompareWith))
-  const furthest = useFurthest()
+  const comparedId = useSession((session) => comparedBranch(session, requestedId))
+  const furthest = useFurthestPosition()
   const run = useSeenRun(id, furthest)
-  const otherRun = useSeenRun(otherId ?? id, furthest) // Unused without a comparison, but a hook cannot be skipped.
+  const comparedRun = useSeenRun(comparedId ?? id, furthest) // May be unused, but a hook cannot be skipped.
   const nameOf = useBranchName()
   const { colon } = useWords()
-  const [name, otherName] = [`A${colon}${nameOf(id)}`, `B${colon}${nameOf(otherId ?? id)}`]
+  // A comparison calls its sides A and B. The colon depends on the language.
+  const [name, comparedName] = [`A${colon}${nameOf(id)}`, `B${colon}${nameOf(comparedId ?? id)}`]
   return useMemo(
-    () => [{ id, name, run }, ...(otherId === null ? [] : [{ id: otherId, name: otherName, run: otherRun }])],
-    [id, name, run, otherId, otherName, otherRun],
+    () => [
+      { id, name, run },
+      ...(comparedId === null ? [] : [{ id: comparedId, name: comparedName, run: comparedRun }]),
+    ],
+    [id, name, run, comparedId, comparedName, comparedRun],
   )
 }
 
-/** `branchId`: the current one, which is read up to `furthest`, or the compared one, read up to the same time. */
+/**
+ * The part of a branch that the timeline may show. `furthest` is a position in the current branch. Its ordinal means
+ * nothing in another branch's trace, so a compared branch is read up to the same time instead.
+ */
 export function useSeenRun(branchId: string, furthest: Cursor): SeenRun {
   const words = useWords(TIMELINE_TEXTS)
   const names = useNames(words)
@@ -75,29 +82,30 @@ export function useSeenRun(branchId: string, furthest: Cursor): SeenRun {
   }, [snapshot, words, names])
 }
 
-/** The furthest moment seen. Changes only when the cursor passes it, at most a few times a second. */
-function useFurthest(): Cursor {
+/** The furthest position seen. Changes only when the cursor passes it, at most a few times a second. */
+function useFurthestPosition(): Cursor {
   const { store } = useApp()
-  // The values of these hooks are not needed. They render again when an input of `updateFurthest` changes.
+  // The values of these hooks are not needed. They re-render when an input of `advanceFurthestPosition` changes.
   useThrottledCursor()
   useSession((session) => session.current)
   useSession((session) => session.awaitedLinkOrdinal)
-  const { ordinal, at } = updateFurthest(store.getState())
+  const { ordinal, at } = advanceFurthestPosition(store.getState())
   useRerenderOnRecordsUpTo(ordinal)
   return useMemo(() => ({ ordinal, at }), [ordinal, at])
 }
 
 /** Moves the current branch's furthest position up to the cursor, and returns it. */
-function updateFurthest(session: Session): Cursor {
+function advanceFurthestPosition(session: Session): Cursor {
   // After a shared link is opened, nothing is shown until the worker reaches the record that the link points at.
   if (isAwaitingLink(session)) return START_CURSOR
-  const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
-  const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
+  const { trace, seen: furthestSeenOrdinal, halted: hasRunEnded, simulatedUntilMs } = currentBranch(session)
+  const ordinal = Math.min(Math.max(furthestSeenOrdinal, session.cursor.ordinal), trace.count - 1)
   const previous = FURTHEST_BY_TRACE.get(trace)
+  // The remembered time is obsolete once a later record is reached, or an edit has replaced the records.
   const isSameRecord = previous?.ordinal === ordinal && previous.truncationCount === trace.truncationCount
   const previousMs = isSameRecord ? previous.at : 0
   // The cursor's time counts only up to `simulatedUntilMs`, the time simulated so far, unless the run has ended.
-  const cursorMs = halted ? session.cursor.at : Math.min(session.cursor.at, simulatedUntilMs)
+  const cursorMs = hasRunEnded ? session.cursor.at : Math.min(session.cursor.at, simulatedUntilMs)
   const at = Math.max(trace.at[ordinal] ?? 0, previousMs, cursorMs)
   FURTHEST_BY_TRACE.set(trace, { ordinal, at, truncationCount: trace.truncationCount })
   return { ordinal, at }

@@ -1,7 +1,9 @@
 /**
  * Proposes other placement constraints for a waiting app or pod. Each change is a JSON Patch of the scenario, with a
- * label for the user and a cost for sorting (default 1). `settings` has the app's values and their paths in the
- * scenario; `podPath` is set only for a pod. A misfit is a need that an agent does not meet.
+ * label for the user and a cost for sorting (default 1).
+ *
+ * `settings` has the app's values and their paths in the scenario; `podPath` is set only for a pod. An app writes a
+ * constraint as [field, operator, value], and a pod as { fieldName, operator, value }.
  */
 import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
 import { listsConstraint } from '#derive/why/declineFacts.ts'
@@ -13,10 +15,9 @@ import { removeValueOp, setValueOp } from './patchOps.ts'
 
 const MAX_CORRECTIONS = 2
 const CORRECTION_COST = 0.1
-/** An app writes a constraint as [field, operator, value]. */
-const VALUE_INDEX = 2
+const APP_VALUE_INDEX = 2
 
-/** Each as [field, operator, value]; `values` has those of a pod in this form too. */
+/** The constraints in an app's form, to which `values` has already converted those of a pod. */
 const constraintsOf = ({ values }: AppSettings) => (values['constraints'] ?? []) as readonly (readonly string[])[]
 
 /** One change for each constraint. Its cost is the fraction of the app's constraints that it drops. */
@@ -27,10 +28,13 @@ export function dropConstraints(settings: AppSettings): readonly Change[] {
   })
 }
 
-/** Drops the constraints that the text `unmet` lists, the last one first: each removal moves the later ones. */
-export function dropUnmetConstraints(settings: AppSettings, unmet: string): readonly Change[] {
+/**
+ * One change for each constraint that `unmetText` lists, such as `hostname:UNIQUE`. They come in reverse order so that
+ * they can be applied together, because removing an array element shifts the indexes after it.
+ */
+export function dropUnmetConstraints(settings: AppSettings, unmetText: string): readonly Change[] {
   const isUnmet = constraintsOf(settings).map((parts) =>
-    listsConstraint(unmet.toLowerCase(), parts.join(':').toLowerCase()),
+    listsConstraint(unmetText.toLowerCase(), parts.join(':').toLowerCase()),
   )
   return dropConstraints(settings)
     .filter((_, index) => isUnmet[index])
@@ -40,16 +44,18 @@ export function dropUnmetConstraints(settings: AppSettings, unmet: string): read
 /** Corrects a constraint that no agent meets: `rack IS x` becomes `rack IS a` if an agent in rack a fits otherwise. */
 export function correctConstraints(problem: WaitProblem, settings: AppSettings): readonly Change[] {
   const { document, moment, explanation } = problem
-  const { field, needed: unmet = '' } = explanation.facts
+  const { field, needed: unmetText = '' } = explanation.facts
   const constraints = constraintsOf(settings)
-  const index = constraints.findIndex((parts) => parts[0] === field && listsConstraint(unmet, parts.join(':')))
+  const index = constraints.findIndex((parts) => parts[0] === field && listsConstraint(unmetText, parts.join(':')))
   const [, operator] = constraints[index] ?? []
   if (field === undefined || operator === undefined) return []
-  const nearMisses = new Set(explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])))
-  const sites = agentsStartedBy(moment).flatMap((spec) => (nearMisses.has(spec.id) ? siteOf(spec) : []))
-  const values = distinctFieldValues(field, sites, hostnamesAt(moment.scenario, moment.at))
-  const path = [...settings.pathOf('constraints'), index, settings.podPath ? 'value' : VALUE_INDEX]
-  return values.slice(0, MAX_CORRECTIONS).map((value) => {
+  // A misfit is a need that an agent does not meet. No agent meets the constraint, so a single misfit must be that.
+  const nearlyFitting = new Set(explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])))
+  // A site is what constraints can test: an agent's hostname, region, zone and attributes.
+  const sites = agentsStartedBy(moment).flatMap((spec) => (nearlyFitting.has(spec.id) ? siteOf(spec) : []))
+  const offeredValues = distinctFieldValues(field, sites, hostnamesAt(moment.scenario, moment.at))
+  const path = [...settings.pathOf('constraints'), index, settings.podPath ? 'value' : APP_VALUE_INDEX]
+  return offeredValues.slice(0, MAX_CORRECTIONS).map((value) => {
     const facts = { constraint: `${field} ${operator} ${value}` }
     return makeChange([setValueOp(document, path, value)], 'correctConstraint', facts, { cost: CORRECTION_COST })
   })
@@ -59,8 +65,8 @@ export function correctConstraints(problem: WaitProblem, settings: AppSettings):
 export function otherRegion({ document }: WaitProblem, settings: AppSettings, region: string): readonly Change[] {
   if (region === '') return []
   const all = [...constraintsOf(settings), ['@region', 'IS', region]]
-  const written = settings.podPath
+  const inScenarioForm = settings.podPath
     ? all.map(([fieldName, operator, value]) => ({ fieldName, operator, ...(value && { value }) }))
     : all
-  return [makeChange([setValueOp(document, settings.pathOf('constraints'), written)], 'allowRegion', { region })]
+  return [makeChange([setValueOp(document, settings.pathOf('constraints'), inScenarioForm)], 'allowRegion', { region })]
 }

@@ -1,13 +1,14 @@
 /**
- * Names a chapter (an episode of a run) about a workload (an app or job) after what began it, its `origin`:
+ * Names a chapter (an episode of a run) after what began it, its `origin`. The chapter is about a workload: a batch
+ * job, or an app, which the BCS framework calls a process.
  *
  *     action   the user does something                      "Scale /web from 2 to 4"
  *     loss     running instances end or become unreachable  "/web loses 2 instances on agent-1"
  *     demand   the scheduler launches without a user's action
  *     sequel   the previous chapter is continued after a wait
  *
- * The origin never changes, whereas `context.state` says how the workload is doing at the playback position.
- * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
+ * The origin never changes, whereas `context.state` says how the workload is doing at the described moment.
+ * An ordinal is the index of a trace record, and `cursor` is the ordinal of that moment.
  */
 import type { EndCause } from '../../history/types.ts'
 import { acceptedTasks, eventsUntil, tasksOf } from '../context.ts'
@@ -27,6 +28,7 @@ interface LossTexts {
   readonly label: string
   /** Why, for the caption; empty while the instances only fail their health check. */
   readonly sentence: string
+  /** The label followed by the cause, for the chapter's long title. */
   readonly labelWithCause: string
 }
 
@@ -37,7 +39,8 @@ export function chapterLabel(context: WorkloadContext, name: string): string {
   if (chapter.origin === 'sequel') return sequelLabel(context, name)
   if (chapter.origin === 'loss') return describeLoss(context)?.label ?? phrases.t('label.trouble', { name })
   // The origin is `demand`.
-  if (!workload.isAppOrBcsProcess) return phrases.t('label.job', { name })
+  const isJob = !workload.isAppOrBcsProcess
+  if (isJob) return phrases.t('label.job', { name })
   const isFirstLaunch = chapter.kind === 'launch'
   const scheduler = phrases.framework(workload.framework)
   return phrases.t(isFirstLaunch ? 'label.launch' : 'label.change', { scheduler, name })
@@ -79,16 +82,17 @@ export function describeLoss(context: WorkloadContext): LossTexts | null {
   if (!loss) return null
   const { step, causeText, tasks } = loss
   const params = { name: phrases.nameOf(workload), agents: phrases.agentsOf(tasks) }
-  if (step?.state === 'unhealthy' && step.stopping === null) {
+  const isUnhealthyButNotKilled = step?.state === 'unhealthy' && step.stopping === null
+  if (isUnhealthyButNotKilled) {
     const label = phrases.t('line.unhealthy', params)
     return { label, sentence: '', labelWithCause: label }
   }
-  const what = phrases.t(workload.isAppOrBcsProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
-  const label = phrases.t('line.loss', { ...params, what })
+  const countText = phrases.t(workload.isAppOrBcsProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
+  const label = phrases.t('line.loss', { ...params, what: countText })
   const hasExternalCause = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
   // "It lost 2 instances on agent-1 when the agent was drained", or "An earlier instance ended: exited with code 1".
   const sentence = hasExternalCause
-    ? phrases.t('tell.loss', { what, cause: causeText, agents: params.agents })
+    ? phrases.t('tell.loss', { what: countText, cause: causeText, agents: params.agents })
     : phrases.t('tell.failedBefore', { cause: causeText })
   return { label, sentence, labelWithCause: phrases.withDetail(label, causeText) }
 }

@@ -1,7 +1,9 @@
 /**
- * Describes what went wrong on the way in a chapter (an episode of a run), even if its app or job has reached its goal.
- * A step is one state in a task's history. An ordinal is the index of a trace record, and `cursor` is the ordinal of
- * the playback position.
+ * The Overview lists a run as chapters, such as "Submit /web". This file describes the incidents of a chapter: what
+ * went wrong on the way, even if its workload (an app or job) has reached its goal. Their text keys call them mishaps.
+ *
+ * A step is one state in a task's history. An ordinal is the index of a trace record, and `moment` is the point of the
+ * run that the texts describe.
  */
 import type { Task, TaskStep } from '../../history/types.ts'
 import { schedulerDisconnectionCause } from '../../why/connections.ts'
@@ -27,9 +29,9 @@ export function incidentSentences(context: WorkloadContext): readonly string[] {
 }
 
 /** Says after how long an agent resent a status update, and whether the original was lost. */
-function resendText({ phrases, events, scan, cursor }: WorkloadContext): string | false {
+function resendText({ phrases, events, scan, moment }: WorkloadContext): string | false {
   const resend = events.find(({ kind }) => kind === 'resend')
-  if (!resend?.task || resend.ordinal > cursor) return false
+  if (!resend?.task || resend.ordinal > moment.ordinal) return false
   const originalMessageOrdinals = originalOfResend(scan, resend, resend.task)?.messages ?? []
   const delayMs = scan.timeOf(resend.ordinal) - scan.timeOf(originalMessageOrdinals[0] ?? resend.ordinal)
   if (delayMs < NOTABLE_DELAY_MS) return false
@@ -40,34 +42,38 @@ function resendText({ phrases, events, scan, cursor }: WorkloadContext): string 
   })
 }
 
-/** The update that a resend repeats. Its first message goes to the agent, and the second forwards it to the master. */
+/**
+ * The status update that a resend repeats: the last with the same state that the agent had forwarded, or else the first
+ * with that state. An executor's update has one message to the agent, and a second that forwards it to the master.
+ */
 function originalOfResend(scan: Scan, resend: ChapterEvent, task: Task): TrackedUpdate | undefined {
   const wasForwarded = ({ firstHop, messages: [, forwardOrdinal] }: TrackedUpdate): boolean =>
     firstHop === 'toAgent' && forwardOrdinal !== undefined && forwardOrdinal < resend.ordinal
-  const sameState = scan.taskLog(task).updates.filter(({ state }) => state === resend.update?.state)
-  return sameState.findLast(wasForwarded) ?? sameState[0]
+  const updatesWithSameState = scan.taskLog(task).updates.filter(({ state }) => state === resend.update?.state)
+  return updatesWithSameState.findLast(wasForwarded) ?? updatesWithSameState[0]
 }
 
-/** What became of the lost instances that a chapter has replaced, if they have come back meanwhile. */
-export function returnedInstancesText({ phrases, chapter, workload, cursor }: WorkloadContext): string | false {
-  const lostTasks = eventsUntil(chapter.root.losses, cursor).map(({ task }) => task)
+/** Says that lost instances came back after they were replaced, and were therefore killed; false if none did. */
+export function returnedInstancesText({ phrases, chapter, workload, moment }: WorkloadContext): string | false {
+  // A chapter may continue an earlier one. The losses are in the first of the series, the root.
+  const lostTasks = eventsUntil(chapter.root.losses, moment.ordinal).map(({ task }) => task)
   const isKilled = (step: TaskStep | undefined): boolean => step?.state === 'ended' && step.end.status === 'TASK_KILLED'
-  const returnedTasks = oneTaskPerInstance(
-    lostTasks.filter((task) => isKilledOnReturn(task, cursor) && isKilled(taskStepAt(task, cursor))),
+  const killedOnReturn = oneTaskPerInstance(
+    lostTasks.filter((task) => isKilledOnReturn(task, moment.ordinal) && isKilled(taskStepAt(task, moment.ordinal))),
   )
-  const params = { agents: phrases.agentsOf(returnedTasks), scheduler: phrases.framework(workload.framework) }
-  return returnedTasks.length > 0 && phrases.t('tell.returned', { ...params, count: returnedTasks.length })
+  const params = { agents: phrases.agentsOf(killedOnReturn), scheduler: phrases.framework(workload.framework) }
+  return killedOnReturn.length > 0 && phrases.t('tell.returned', { ...params, count: killedOnReturn.length })
 }
 
 /** The instances that run on because their scheduler cannot deliver their kill, and why; null if there are none. */
-export function undeliveredKills({ phrases, scan, workload, moment, cursor, events }: WorkloadContext) {
+export function undeliveredKills({ phrases, scan, workload, moment, events }: WorkloadContext) {
   const awaitsKill = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
-  const count = instanceCount(workload.tasks.filter((task) => awaitsKill(taskStepAt(task, cursor))))
+  const count = instanceCount(workload.tasks.filter((task) => awaitsKill(taskStepAt(task, moment.ordinal))))
   if (count === 0) return null
-  const cause = schedulerDisconnectionCause(scan.traceMomentAt(moment), workload.framework)
+  const disconnection = schedulerDisconnectionCause(scan.traceMomentAt(moment), workload.framework)
   // The delay of a dropped message is NaN.
   const isKillLost = events.some(({ kind, ordinal }) => kind === 'kill' && Number.isNaN(scan.delayMs(ordinal)))
-  if (!cause && !isKillLost) return null
-  const why = cause ? shortCauseText(phrases, cause, workload) : phrases.t('requestLost')
+  if (!disconnection && !isKillLost) return null
+  const why = disconnection ? shortCauseText(phrases, disconnection, workload) : phrases.t('requestLost')
   return { remark: phrases.t('remark.notKilled', { count }), sentence: phrases.t('tell.undelivered', { why }) }
 }

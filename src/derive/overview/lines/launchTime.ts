@@ -1,8 +1,9 @@
 /**
- * Describes how long the launch of a workload (an app or job) took, and which phase took most of that time: "took 7.1
- * s, mostly pulling nginx". Used for the summary of a chapter (an episode of a run). A sequel is the chapter of a
- * launch after a long wait, and its root is the chapter in which that wait began. Any other chapter is its own root.
- * `moment` is what the summary describes: a trace record (its index is the `ordinal`) and a time (`atMs`).
+ * Describes how long the launch of a workload (an app or job) took: "took 7.1 s, mostly pulling nginx".
+ *
+ * The Overview lists a run as chapters, such as "Submit /web", and these texts go into a chapter's summary. If /web has
+ * to wait long for an offer, its launch gets a second chapter (`isSequel`). The time then counts from the first
+ * chapter, the `root`. An ordinal is the index of a trace record, and `moment` is the point that the summary describes.
  */
 import { launchOfTask } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
@@ -13,7 +14,7 @@ import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A shorter time needs no explanation. */
 export const NOTABLE_DELAY_MS = 2500
-/** Two measurements of one launch differ by less than this. */
+/** The cluster panel's duration of a launch replaces ours if they differ by less than this. */
 const SAME_LAUNCH_TOLERANCE_MS = 50
 
 export interface LaunchTime {
@@ -30,23 +31,25 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
   const { phrases, chapter } = context
   const lastToRun = newRunningTasks(context).at(-1)
   if (!lastToRun) return null
-  const durationMs = launchMs(context, lastToRun)
+  const durationMs = launchDurationMs(context, lastToRun)
   const time = phrases.duration(durationMs)
   if (chapter.isSequel)
     return { time, remark: phrases.t('remark.waited', { time }), sentence: () => phrases.t('tell.waited', { time }) }
-  // The title names the phase only for a slow launch. The caption always does, but is computed only when it is shown.
-  const slowPhase = durationMs >= NOTABLE_DELAY_MS ? dominantPhaseText(context, lastToRun, durationMs) : null
+  // The remark names the longest phase only for a slow launch. The sentence does for any, but is computed on demand.
+  const phaseInRemark = durationMs >= NOTABLE_DELAY_MS ? dominantPhaseText(context, lastToRun, durationMs) : null
   return {
     time,
-    remark: slowPhase ? phrases.t('remark.mostly', { time, mostly: slowPhase }) : phrases.t('remark.took', { time }),
+    remark: phaseInRemark
+      ? phrases.t('remark.mostly', { time, mostly: phaseInRemark })
+      : phrases.t('remark.took', { time }),
     sentence: () => {
-      const phase = slowPhase ?? dominantPhaseText(context, lastToRun, durationMs)
+      const phase = phaseInRemark ?? dominantPhaseText(context, lastToRun, durationMs)
       return phase && phrases.t('tell.mostly', { mostly: phase })
     },
   }
 }
 
-/** The running tasks that a chapter has launched, ordered by their latest change of state. */
+/** The running tasks whose ACCEPT was sent since the root chapter began, ordered by their latest change of state. */
 export function newRunningTasks({ workload, chapter, moment }: WorkloadContext): readonly Task[] {
   const lastChangeOrdinal = (task: Task): number => taskStepAt(task, moment.ordinal)?.ordinal ?? 0
   return runningTasks(workload, moment.ordinal)
@@ -54,13 +57,14 @@ export function newRunningTasks({ workload, chapter, moment }: WorkloadContext):
     .sort((a, b) => lastChangeOrdinal(a) - lastChangeOrdinal(b))
 }
 
-/** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */
-function launchMs({ scan, workload, chapter, moment }: WorkloadContext, lastToRun: Task): number {
+/** The time from the beginning of the root chapter until `moment`, at which all instances run. */
+function launchDurationMs({ scan, workload, chapter, moment }: WorkloadContext, lastToRun: Task): number {
   const durationMs = moment.atMs - scan.timeOf(chapter.root.firstOrdinal)
   // The cluster panel shows this launch too, timed without the request's latency. Two figures for a short launch would
   // confuse, so we adopt the panel's figure if it is close to ours and cheap to compute.
   const isLargeCluster = scan.scenario.agents.length > SMALL_CLUSTER_AGENTS
   if (durationMs >= NOTABLE_DELAY_MS || isLargeCluster) return durationMs
+  // The panel times the task that was launched last, which need not be the last to run.
   const lastLaunched = workload.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? lastToRun
   const { phases = [] } = launchOfTask(scan.traceMomentAt(moment), workload.framework, lastLaunched.id) ?? {}
   const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)

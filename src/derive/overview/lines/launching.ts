@@ -3,7 +3,8 @@
  * run as chapters, such as "Submit /web", and these texts summarize a chapter whose workload (its app or job) lacks
  * instances. Once a wait has lasted for long, waiting.ts describes it instead.
  *
- * Everything is described as it was at one record of the run's trace. `cursor` is the index (ordinal) of that record.
+ * Everything is described as it was at one record of the run's trace. An ordinal is the index of a record, and
+ * `moment.ordinal` is that of the described one.
  */
 import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
@@ -39,7 +40,7 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   }
 }
 
-/** Names what the launch is waiting for. The name is the last part of a text key. */
+/** Names how far the launch has got. The name is the last part of a text key. */
 function situationOf(context: WorkloadContext) {
   const { chapter, counts, isChapterOver } = context
   // A task is `checking` while it runs but has not passed its first health or readiness check.
@@ -57,28 +58,30 @@ function situationOf(context: WorkloadContext) {
 
 /** Instances that are being killed may still fill the wanted count, so that nothing is launched until they end. */
 function awaitsKill(context: WorkloadContext): boolean {
-  const isBeingKilled = (task: Task): boolean => endCauseOf(task, context.cursor) !== null
+  // The cause of a task's end is known from the moment that its kill begins.
+  const isBeingKilled = (task: Task): boolean => endCauseOf(task, context.moment.ordinal) !== null
   const live = tasksInStates(context, 'running', 'unhealthy', 'stopping')
   return live.some(isBeingKilled) && instanceCount(live) === context.counts.wanted
 }
 
 /** Whether the scheduler has launched a task in this chapter of which the master has not heard yet. */
-function isAcceptInFlight({ workload, chapter, cursor }: WorkloadContext): boolean {
-  const isLaunchedHere = ({ acceptOrdinal }: Task) => acceptOrdinal >= chapter.firstOrdinal && acceptOrdinal <= cursor
-  const isKnownToMaster = (task: Task): boolean => taskStepAt(task, cursor) !== undefined
+function isAcceptInFlight({ workload, chapter, moment }: WorkloadContext): boolean {
+  const isLaunchedHere = ({ acceptOrdinal }: Task) =>
+    acceptOrdinal >= chapter.firstOrdinal && acceptOrdinal <= moment.ordinal
+  const isKnownToMaster = (task: Task): boolean => taskStepAt(task, moment.ordinal) !== undefined
   return workload.tasks.some((task) => isLaunchedHere(task) && !isKnownToMaster(task))
 }
 
 /** Whether an instance fails its health check, and has not been killed for that yet. */
 export function failsHealthCheck(context: WorkloadContext): boolean {
-  return tasksInStates(context, 'unhealthy').some((task) => endCauseOf(task, context.cursor) === null)
+  return tasksInStates(context, 'unhealthy').some((task) => endCauseOf(task, context.moment.ordinal) === null)
 }
 
 /** "Running so far: 2 on agent-1.", followed by what holds up the others. Entries that are `false` are left out. */
 function progressSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, workload, cursor, isChapterOver } = context
+  const { phrases, workload, moment, isChapterOver } = context
   if (isChapterOver) return []
-  const running = runningTasks(workload, cursor)
+  const running = runningTasks(workload, moment.ordinal)
   return [
     running.length > 0 && phrases.t('tell.sofar', { places: phrases.placement(running) }),
     stillPullingText(context),
@@ -86,13 +89,13 @@ function progressSentences(context: WorkloadContext): OptionalTexts {
   ]
 }
 
-/** Why instances that run do not count yet. */
+/** Explains which health or readiness check keeps started instances from counting as running. */
 function pendingCheckSentences(context: WorkloadContext): OptionalTexts {
   const { scan, phrases, workload, counts, moment } = context
   if (workload.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return []
-  const { why, facts } = diagnoseAt(scan, workload, moment)
-  if (why !== 'Unhealthy' && why !== 'NotReady') return []
+  const { why: cause, facts } = diagnoseAt(scan, workload, moment)
+  if (cause !== 'Unhealthy' && cause !== 'NotReady') return []
   // During an upgrade, we add that the old instances are stopped only as new ones pass.
   const isUpgrade = counts.old > 0
-  return [whyText(phrases.words, why, facts, workload.framework), isUpgrade && phrases.t('tell.oldStay')]
+  return [whyText(phrases.words, cause, facts, workload.framework), isUpgrade && phrases.t('tell.oldStay')]
 }

@@ -2,12 +2,13 @@
  * Describes a workload (an app or job) whose instances all run. The Overview lists a run as chapters, such as "Submit
  * /web", and these texts summarize a chapter that has ended well:
  *
- *     result         running after 7.1 s
- *     statement      /web is running: 3 instances on agent-1
- *     remark         took 7.1 s, mostly pulling nginx
- *     headline       /web is running
- *     captionIntro   3 instances on agent-1. Most of the launch was spent pulling nginx.
- *     sentences      An earlier instance ended: exited with code 1.      (entries that are `false` are left out)
+ *     part           text key   example
+ *     result         brief.*    running after 7.1 s
+ *     statement      line.*     /web is running: 3 instances on agent-1
+ *     remark         remark.*   took 7.1 s, mostly pulling nginx
+ *     headline       head.*     /web is running
+ *     captionIntro   tell.*     3 instances on agent-1. Most of the launch was spent pulling nginx.
+ *     sentences      tell.*     An earlier instance ended: exited with code 1.   (`false` entries are left out)
  *
  * A chapter begins with the user's `action`, or has another `origin`, such as the loss of a running task. After a long
  * wait, its story goes on in a new chapter, a sequel, whose `root` is the story's first chapter. The texts describe the
@@ -41,10 +42,10 @@ function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], p
   const { phrases } = context
   const wording = chooseWording(context)
   const timing = describeLaunchTime(context)
-  const failedKills = undeliveredKills(context)
+  const undeliveredKillTexts = undeliveredKills(context)
   const sentences = () => [
     reloadText(context),
-    failedKills?.sentence,
+    undeliveredKillTexts?.sentence,
     returnedInstancesText(context),
     earlierEndText(context),
     ...incidentSentences(context),
@@ -53,9 +54,9 @@ function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], p
   return {
     outcome: 'running',
     // Instances that could not be killed matter more than the launch.
-    result: failedKills ? failedKills.remark : launchResult(context, wording, timing),
+    result: undeliveredKillTexts ? undeliveredKillTexts.remark : launchResult(context, wording, timing),
     statement: (name) => phrases.t(`line.${wording}`, { name, places }),
-    remark: failedKills?.remark || endCountsText(context) || timing?.remark || '',
+    remark: undeliveredKillTexts?.remark || endCountsText(context) || timing?.remark || '',
     headline: (name) => phrases.t(`head.now.${wording}`, { name }),
     // A caption shows three sentences, so the timing is left out if two others follow.
     captionIntro: () => [placesSentence(context, tasks), nonEmptyTexts(sentences()).length < 2 && timing?.sentence()],
@@ -83,7 +84,7 @@ function chooseWording(context: WorkloadContext): Wording {
   if (!hasLaunched && root.action?.do === 'restartProcess')
     return hasDaemonStartedProcess(context) ? 'restarted' : 'keepsRunning'
   // If the user acted on a task and nothing was launched, the task has survived: a kill was lost, for example.
-  if (!hasLaunched && root.action && isFirstEventAboutTask(root)) return 'keepsRunning'
+  if (!hasLaunched && root.action && beginsWithTaskEvent(root)) return 'keepsRunning'
   const hasLostTask = root.origin === 'loss' || root.losses.some(({ ordinal }) => ordinal <= cursor)
   return hasLostTask && workload.isAppOrBcsProcess ? 'runningAgain' : 'running'
 }
@@ -92,8 +93,8 @@ function hasDaemonStartedProcess({ events, cursor }: WorkloadContext): boolean {
   return events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
 }
 
-/** True if the user kills a task, for example, but not if the user scales an app. */
-function isFirstEventAboutTask({ events }: ChapterLog): boolean {
+/** Whether the event that began a chapter names a task: true if the user kills one, false if the user scales an app. */
+function beginsWithTaskEvent({ events }: ChapterLog): boolean {
   return events[0]?.task !== undefined
 }
 
@@ -108,10 +109,10 @@ function reloadText({ phrases, chapter, events }: WorkloadContext): string | fal
 /** `3 instances on agent-1.`, or `3 instances: 2 on agent-1, 1 on agent-2.` */
 function placesSentence({ phrases, workload }: WorkloadContext, tasks: readonly Task[]): string {
   const places = phrases.placement(tasks)
-  const all = phrases.t(workload.isAppOrBcsProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
+  const totalText = phrases.t(workload.isAppOrBcsProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
   // `places` is either "3 instances on agent-1" or "2 on agent-1, 1 on agent-2". Only the second form needs the total.
-  const includesTotal = places.includes(all)
-  return phrases.t(includesTotal ? 'tell.places' : 'tell.placesOfAll', { all, places })
+  const includesTotal = places.includes(totalText)
+  return phrases.t(includesTotal ? 'tell.places' : 'tell.placesOfAll', { all: totalText, places })
 }
 
 /** "replaced on agent-2". Returns null unless the chapter is about replacing a lost or killed instance. */
@@ -119,13 +120,13 @@ function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 
   const { phrases, chapter, workload, cursor } = context
   const losses = eventsUntil(chapter.losses, cursor)
   const launched = newRunningTasks(context)
-  const isAboutLostTask = chapter.origin === 'loss' || isFirstEventAboutTask(chapter)
+  const isAboutLostTask = chapter.origin === 'loss' || beginsWithTaskEvent(chapter)
   if (!isAboutLostTask || chapter.isSequel || !workload.isAppOrBcsProcess || launched.length === 0) return null
-  // The label of an action's chapter only says what the user did, so we add that the task was killed for its memory.
-  const mentionsMemory =
+  // If the user made a task exceed its memory limit, the chapter's label names only that action, so we add the kill.
+  const hasUserCausedOomKill =
     chapter.action !== null && losses.some((loss) => endCauseOfStep(stepExplainingLoss(context, loss)) === 'memory')
   const params = { agents: phrases.agentsOf(launched), count: instanceCount(launched) }
-  const statement = (): string => phrases.t(mentionsMemory ? 'line.killedForMemory' : 'line.replaced', params)
+  const statement = (): string => phrases.t(hasUserCausedOomKill ? 'line.killedForMemory' : 'line.replaced', params)
   return { statement, result: phrases.t('brief.replaced', params) }
 }
 

@@ -1,10 +1,8 @@
 /**
- * Writes the summary of a chapter (an episode of a run) whose app is stopping or has stopped, or whose job has ended. A
- * step is one state in a task's history. `moment` is what the summary describes: a trace record (its index is the
- * `ordinal`, also given as `cursor`) and a time (`atMs`).
+ * The Overview lists a run as chapters, such as "Destroy /web". This file summarizes a chapter whose app is stopping or
+ * has stopped, or whose batch job has ended. `result` says that in a few words, and `statement` in a sentence.
  *
- * The summary's parts and their text keys: the short `result` (`brief.*`), the longer `statement` (`line.*`) with a
- * `remark` in parentheses, and a caption with a `headline` (`head.*`) and `sentences` (`tell.*`).
+ * `moment` is the point of the run that is described, and an ordinal is the index of a trace record.
  */
 import { isServing, taskStepAt } from '../facts.ts'
 import { quoteTaskEnd } from '../rows/endings.ts'
@@ -12,13 +10,20 @@ import { incidentSentences } from './incidents.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { endCountsText, taskEnds, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
+type Wording =
+  | 'stopping' // "/web is stopping instances"
+  | 'stopped' // "/web has no instances left": it was scaled to zero.
+  | 'gone' // "/web is gone": it was destroyed.
+  | 'leftRunning' // "/web still has instances whose end is not confirmed"
+  | 'forgotten' // "/web is unknown to its scheduler now, but its tasks keep running"
+
 /** Whether the scheduler has restarted without its stored state, so that nobody stops the app's tasks. */
-function isForgotten({ counts, workload, cursor }: WorkloadContext): boolean {
-  return counts.presence === 'gone' && workload.tasks.some((task) => isServing(taskStepAt(task, cursor)))
+function isForgotten({ counts: app, workload, moment }: WorkloadContext): boolean {
+  return app.presence === 'gone' && workload.tasks.some((task) => isServing(taskStepAt(task, moment.ordinal)))
 }
 
-function textsFor({ phrases }: WorkloadContext, key: 'stopping' | 'stopped' | 'gone' | 'leftRunning' | 'forgotten') {
-  return { result: phrases.t(`brief.${key}`), statement: (name: string) => phrases.t(`line.${key}`, { name }) }
+function textsFor({ phrases }: WorkloadContext, wording: Wording) {
+  return { result: phrases.t(`brief.${wording}`), statement: (name: string) => phrases.t(`line.${wording}`, { name }) }
 }
 
 export function describeStopping(context: WorkloadContext): WorkloadLineParts {
@@ -26,21 +31,20 @@ export function describeStopping(context: WorkloadContext): WorkloadLineParts {
 }
 
 export function describeStopped(context: WorkloadContext): WorkloadLineParts {
-  const { phrases, scan, chapter, counts, moment, workload, cursor } = context
+  const { phrases, scan, chapter, counts: app, moment, workload } = context
   if (isForgotten(context)) return { ...textsFor(context, 'forgotten'), outcome: 'stopped' }
-  const steps = workload.tasks.flatMap((task) => taskStepAt(task, cursor) ?? [])
-  const endedSteps = steps.filter((step) => step.state === 'ended')
-  const hasTasksLeft = endedSteps.length < steps.length
-  const lastEnd = endedSteps.findLast(({ ordinal }) => ordinal >= chapter.firstOrdinal)?.end
+  const taskStates = workload.tasks.flatMap((task) => taskStepAt(task, moment.ordinal) ?? [])
+  const endedStates = taskStates.filter((step) => step.state === 'ended')
+  const hasTasksLeft = endedStates.length < taskStates.length
+  const lastEndInChapter = endedStates.findLast(({ ordinal }) => ordinal >= chapter.firstOrdinal)?.end
   const time = phrases.duration(moment.atMs - scan.timeOf(chapter.firstOrdinal))
-  // An app that is still present was only scaled to zero.
-  const keyIfAllEnded = counts.presence === 'present' ? 'stopped' : 'gone'
+  const wordingIfAllEnded = app.presence === 'present' ? 'stopped' : 'gone'
   return {
-    ...textsFor(context, hasTasksLeft ? 'leftRunning' : keyIfAllEnded),
+    ...textsFor(context, hasTasksLeft ? 'leftRunning' : wordingIfAllEnded),
     outcome: 'stopped',
-    remark: lastEnd && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
+    remark: lastEndInChapter && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
     sentences: () => [
-      lastEnd?.status === 'TASK_FAILED' && quoteTaskEnd(context, lastEnd),
+      lastEndInChapter?.status === 'TASK_FAILED' && quoteTaskEnd(context, lastEndInChapter),
       ...incidentSentences(context),
     ],
   }
@@ -48,15 +52,16 @@ export function describeStopped(context: WorkloadContext): WorkloadLineParts {
 
 export function describeEnded(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, moment } = context
-  const ends = taskEnds(context)
-  const hasFailed = ends.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
-  const outcomeWithoutFailure = ends.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped'
-  const unplannedEnd = ends.findLast(({ planned }) => !planned)
-  // A sequel continues an earlier chapter, so it has only the last part of the job.
+  const endings = taskEnds(context)
+  const hasFailed = endings.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
+  const outcomeWithoutFailure = endings.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped'
+  const unplannedEnd = endings.findLast(({ planned }) => !planned)
+  // The chapter must include the launch (ACCEPT), and must not be a sequel, which continues an earlier chapter.
   const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !chapter.isSequel
-  const params = { places: phrases.placement(tasksInStates(context, 'ended')), ends: endCountsText(context) }
+  const countsByEndText = endCountsText(context)
+  const params = { places: phrases.placement(tasksInStates(context, 'ended')), ends: countsByEndText }
   return {
-    result: params.ends,
+    result: countsByEndText,
     statement: (name) => phrases.t(coversWholeJob ? 'line.ended' : 'line.noTasksLeft', { name, ...params }),
     headline: (name) => phrases.t('head.ended', { name }),
     outcome: hasFailed ? 'failing' : outcomeWithoutFailure,

@@ -1,7 +1,10 @@
 /**
  * Writes the texts for the rows of the Overview's sequence diagram that are about agents, frameworks and the master.
+ * The Overview has one diagram per chapter, which is an episode of the run such as "Crash agent-1". `scan` gives access
+ * to the run's trace, and an ordinal is the index of a record in it.
+ *
  * A row covers events of one kind (`plan.events`). Their subjects are the agents, frameworks or messages that they are
- * about. An ordinal is the index of a trace record. The kind selects the texts, for example:
+ * about. The kind selects the texts, for example:
  *
  *     row.reregister     the label                 "{who} registers again"
  *     head.reregister    the caption's headline    "The master hears from {who} again"
@@ -22,15 +25,15 @@ export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   const subjects = subjectsOf(plan.events)
   const sentOrdinal = sentOrdinalOf(firstEvent)
   const sender = scan.trace.fromAt(sentOrdinal)
-  // Unless the chapter is about an app or job, the sender tells the framework: `driver:marathon` gives `marathon`.
+  // The framework of the chapter's app or job (its workload), or else the sender's: `marathon` for `driver:marathon`.
   const framework = chapter.workload?.framework ?? baseComponentOf(sender)
   const params = { ...clusterEventParams(context, firstEvent, subjects), scheduler: phrases.framework(framework) }
   // The text of a rescind counts offers, not frameworks.
   if (kind === 'rescind') params.count = plan.events.length
   // An agent whose link to the master is cut only "tries to register again".
   const isLostAttempt = kind === 'reregister' && scan.history.links.cutAt([sender], ['master'], sentOrdinal) !== null
-  const textName = isLostAttempt ? 'reregister.lost' : kind
-  const texts = rowTexts(phrases, textName, params, [eventExplanation(context, firstEvent, params)])
+  const keySuffix = isLostAttempt ? 'reregister.lost' : kind
+  const texts = rowTexts(phrases, keySuffix, params, [eventExplanation(context, firstEvent, params)])
   return { ...texts, agents: subjectKind === 'agent' ? subjects : [] }
 }
 
@@ -38,12 +41,12 @@ export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
 export function clusterEventParams(context: OverviewContext, event: ChapterEvent, subjects: readonly string[]) {
   const { phrases, scan } = context
   const { kind } = event
-  const ms = mentionedDurationMs(context, event)
+  const durationMs = mentionedDurationMs(context, event)
   return {
     who: phrases.namesOrCount(subjects, EVENT_TRAITS[kind].subjectKind === 'framework' ? 'frameworks' : 'agents'),
     count: subjects.length,
-    ms,
-    time: phrases.duration(ms),
+    ms: durationMs,
+    time: phrases.duration(durationMs),
     message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sentOrdinalOf(event)), 'message')) : '',
   }
 }
@@ -55,7 +58,7 @@ function mentionedDurationMs({ scan, chapter }: OverviewContext, event: ChapterE
 }
 
 /** The record that sends the event's first message. For an event without messages, its own record. */
-const sentOrdinalOf = ({ messages, ordinal }: ChapterEvent): number => messages[0] ?? ordinal
+const sentOrdinalOf = ({ messages: sentOrdinals, ordinal }: ChapterEvent): number => sentOrdinals[0] ?? ordinal
 
 /** The sentences that explain an event of the cluster; empty if it needs none. */
 export function eventExplanation(context: OverviewContext, { kind, ordinal }: ChapterEvent, params: Params): string {

@@ -13,6 +13,7 @@
  *     9 s  launch on agent-3    merged into row 3: "launch /web × 2"
  *
  * A round is one offers message and its answers. An event's `subject` is the agent or framework that it is about.
+ * `scan` is the analysed run. An `ordinal` is the index of a trace record, and events after `untilOrdinal` are ignored.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
@@ -39,10 +40,10 @@ export interface RowPlan {
 }
 
 /** The rows of a chapter in the order of their first events, followed by any notes that say "failed again". */
-export function planRows(scan: Scan, chapter: ChapterLog, cursor: number): readonly RowPlan[] {
-  const planner = new Planner(scan, chapter, cursor)
-  for (const event of withDerivedEvents(scan, chapter, cursor)) planner.add(event)
-  for (const note of failedAgainNotes(scan, chapter, cursor)) planner.startRow(note)
+export function planRows(scan: Scan, chapter: ChapterLog, untilOrdinal: number): readonly RowPlan[] {
+  const planner = new Planner(scan, chapter, untilOrdinal)
+  for (const event of withDerivedEvents(scan, chapter, untilOrdinal)) planner.add(event)
+  for (const note of failedAgainNotes(scan, chapter, untilOrdinal)) planner.startRow(note)
   return [...planner.rowsById.values()]
 }
 
@@ -50,22 +51,21 @@ class Planner {
   readonly rowsById = new Map<string, RowPlan>()
   private readonly scan: Scan
   private readonly chapter: ChapterLog
-  /** The playback position, as the index of a trace record. */
-  private readonly cursor: number
+  private readonly untilOrdinal: number
   /** Whether an event belongs to a launch that followed a failure and failed too. */
   private readonly isFailedRetry: (event: ChapterEvent) => boolean
   private readonly rowsBySimilarity = new Map<string, RowPlan[]>()
   private readonly lastRowByKind = new Map<EventKind, RowPlan>()
-  /** For example, the agents that have had a `register` event so far. */
+  /** The subjects seen so far for each kind of event, such as the agents that have registered. */
   private readonly subjectsByKind = new Map<EventKind, Set<string>>()
   /** Which rows show the offers and the answers of each round. */
   private readonly roundRows = new RoundRows()
 
-  constructor(scan: Scan, chapter: ChapterLog, cursor: number) {
+  constructor(scan: Scan, chapter: ChapterLog, untilOrdinal: number) {
     this.scan = scan
     this.chapter = chapter
-    this.cursor = cursor
-    this.isFailedRetry = failedRetryPredicate(chapter, cursor)
+    this.untilOrdinal = untilOrdinal
+    this.isFailedRetry = failedRetryPredicate(chapter, untilOrdinal)
   }
 
   add(event: ChapterEvent): void {
@@ -84,17 +84,17 @@ class Planner {
   private foldIfRoundRepeats(event: ChapterEvent): RowPlan | undefined {
     const { kind, round } = event
     if (!round || !isPartOfRound(kind) || this.isFailedRetry(event)) return undefined
-    const key = unusedRoundKey(this.chapter, round, this.cursor)
-    if (key === null) return undefined // The round needs its own rows, for example because an offer was accepted.
-    // Equal rounds have the same key. For the first of them this finds nothing, and remembers it for the others.
-    const earlierRound = this.roundRows.findOrRegisterOriginal(round, key)
+    const roundKey = unusedRoundKey(this.chapter, round, this.untilOrdinal)
+    if (roundKey === null) return undefined // The round needs its own rows, for example because an offer was accepted.
+    // Equal rounds have the same key. The first of them has no earlier round, and is remembered for the others.
+    const earlierRound = this.roundRows.findOrRegisterOriginal(round, roundKey)
     const row = this.roundRows.rowOf(earlierRound, kind)
     return row && this.fold(row, event, 'unusedOffers')
   }
 
   /** Merges or folds the event into the last similar row, or else starts a row. Returns the row that gets the event. */
   private addToSimilarRows(event: ChapterEvent): RowPlan {
-    const key = similarityKey(this.scan, this.chapter, event, this.cursor)
+    const key = similarityKey(this.scan, this.chapter, event, this.untilOrdinal)
     const similarRows = getOrAdd(this.rowsBySimilarity, key, () => [])
     const lastRow = similarRows.at(-1)
     if (lastRow) {
@@ -103,6 +103,7 @@ class Planner {
       const candidate = { chapter: this.chapter, event, row: lastRow, msSinceRow, isNewSubject }
       if (canMerge(candidate, this.roundRows)) return this.merge(lastRow, event)
       if (this.isFailedRetry(event)) return this.fold(lastRow, event, 'failedRetries')
+      // Only the first few similar events get rows of their own, so that the diagram stays short.
       if (similarRows.length >= maxSimilarRows(candidate)) return this.fold(lastRow, event, overflowReason(candidate))
     }
     const row = this.startRow(event)

@@ -1,7 +1,11 @@
 /**
- * Writes the texts for the rows of the Overview's sequence diagram that are about launches, kills and failures. A row
- * merges events of one kind (`plan.events`). `rowTexts` looks up its label and caption by a common name, and the texts
- * `tell.*` are sentences for the caption, which skips any that are `false`. An ordinal is the index of a trace record.
+ * Writes the texts for the rows of the Overview's sequence diagram that are about launches, kills and failures. There
+ * is one diagram per chapter, an episode of the run such as "Upgrade /web". A row merges events of one kind
+ * (`plan.events`), and has a label and a caption.
+ *
+ * `rowTexts(phrases, 'kill', params, sentences)` looks up the label and the caption's headline for 'kill', and adds
+ * those `sentences` that are not `false`. A task's workload is its app or job. An ordinal is the index of a trace
+ * record.
  */
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
@@ -13,7 +17,7 @@ import { lastEventOf } from './plan.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 import { backoffRuleText, healthCheckRuleText } from './rules.ts'
 
-const MIN_MENTIONED_WAIT_MS = 100
+const MIN_MENTIONED_OFFER_WAIT_MS = 100
 
 export const TASK_ROWS = {
   accept: acceptRow,
@@ -45,13 +49,13 @@ export function taskTextParams(context: RowContext) {
 
 /** Whether the tasks of a row are old or new ones, in a chapter that replaces them. */
 function oldOrNew({ chapter, firstEvent: { ordinal, task } }: RowContext): 'old' | 'new' | null {
-  const version = versionCreatedBy(chapter, ordinal)
-  if (!version || !task) return null
+  const newVersion = versionCreatedBy(chapter, ordinal)
+  if (!newVersion || !task) return null
   const isKnownToMaster = taskStepAt(task, ordinal) !== undefined // If not, the task is only just being launched.
-  return isKnownToMaster && task.version < version.number ? 'old' : 'new'
+  return isKnownToMaster && task.version < newVersion.number ? 'old' : 'new'
 }
 
-/** The kinds whose texts need only the tasks and their agents. */
+/** The kinds whose texts need only the tasks and their agents. Other files handle 'status', 'pull' and 'fetch'. */
 type PlainKind = Exclude<TaskEventKind, keyof typeof TASK_ROWS | 'status' | 'pull' | 'fetch'>
 
 export function plainTaskRow(context: RowContext<PlainKind>): RowTexts {
@@ -70,7 +74,7 @@ function killRow(context: RowContext<'kill'>): RowTexts {
   const texts = rowTexts(phrases, 'kill', taskTextParams(context))
   const task = firstEvent.task as Task
   const cause = endCauseOf(task, firstEvent.ordinal)
-  const isReasonUnknown = cause === null || cause === 'killed'
+  const isReasonUnknown = cause === null || cause === 'killed' // 'killed' says no more than the label does.
   if (isReasonUnknown) return texts
   const { running = 0, wanted = 0 } = countsAt(context.scan.taskLog(task).workload, lastEventOf(plan).ordinal) ?? {}
   const reason = phrases.t(`end.${cause}`)
@@ -86,10 +90,10 @@ function killRow(context: RowContext<'kill'>): RowTexts {
 
 function acceptRow(context: RowContext<'accept'>): RowTexts {
   const { phrases, tasks, scan, firstEvent } = context
-  const amount = phrases.totalResources(tasks.map((task) => task.resources))
+  const resourcesText = phrases.totalResources(tasks.map((task) => task.resources))
   return rowTexts(phrases, 'accept', taskTextParams(context), [
-    phrases.t('tell.accept', { amount, places: phrases.placement(tasks) }),
-    firstEvent.ordinal === scan.firstAcceptOrdinal && phrases.t('tell.instance'), // Introduces the term, once per run.
+    phrases.t('tell.accept', { amount: resourcesText, places: phrases.placement(tasks) }),
+    firstEvent.ordinal === scan.firstAcceptOrdinal && phrases.t('tell.instance'), // Explains "instance", once per run.
   ])
 }
 
@@ -109,7 +113,7 @@ function relaunchDelayText({ phrases, chapter, scan }: RowContext, { acceptOrdin
   if (!backoff) return false
   const delayMs = scan.delayMs(backoff.ordinal)
   const offerWaitMs = scan.timeOf(acceptOrdinal) - (scan.timeOf(backoff.ordinal) + delayMs)
-  const key = offerWaitMs >= MIN_MENTIONED_WAIT_MS ? 'tell.failedAgain.offer' : 'tell.failedAgain'
+  const key = offerWaitMs >= MIN_MENTIONED_OFFER_WAIT_MS ? 'tell.failedAgain.offer' : 'tell.failedAgain'
   return delayMs > 0 && phrases.t(key, { time: phrases.duration(delayMs), more: phrases.duration(offerWaitMs) })
 }
 

@@ -1,8 +1,10 @@
 /**
- * Sorts the messages between the master, agents and schedulers, apart from those about offers and tasks, into the
- * Overview's chapters. Each handler picks the chapter that explains its message; a message that no chapter explains is
- * routine and is not shown. `ordinal` is the index of the message's trace record. Literals such as 'drain' are kinds of
- * events (eventKinds.ts). `scan.latest` has the latest chapter about each part of the cluster.
+ * The Overview lists a run as chapters, such as "Crash agent-1". This file adds the messages between the master, agents
+ * and schedulers to them as events, apart from those about offers and tasks. Each handler picks the chapter that
+ * explains its message. If that is null, the message is routine and is not shown.
+ *
+ * `scan` is the state of our pass over the trace, and `ordinal` the index of the message's record. `scan.latest` has
+ * the latest chapter about each part of the cluster. Literals such as 'drain' are kinds of events (eventKinds.ts).
  */
 import { pushTo } from '#base/collections.ts'
 import { listOf } from '#base/json.ts'
@@ -23,52 +25,53 @@ export type Handler = (scan: Scan, ordinal: number) => void
 
 /** The chapter of the user's action (`actionName`, or the generic `call`) that made the scheduler send this call. */
 function userCallChapter(scan: Scan, ordinal: number, actionName: ActionName = 'call'): ChapterLog | null {
-  const cause = scan.causes.chapterBehind(ordinal)
-  return cause?.action?.do === actionName || cause?.action?.do === 'call' ? cause : null
+  const causeChapter = scan.causes.chapterBehind(ordinal)
+  return causeChapter?.action?.do === actionName || causeChapter?.action?.do === 'call' ? causeChapter : null
 }
 
 function chapterOfOngoingStartup(scan: Scan, ordinal: number): ChapterLog | null {
   return isClusterStarting(scan, ordinal) ? scan.startChapter : null
 }
 
-function showFromScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
+function addFromScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
   addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.sendingFramework(ordinal) })
 }
 
-function showToScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
+function addToScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
   addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.receivingFramework(ordinal) })
 }
 
-function showToAgent(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
+function addToAgent(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
   addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.receiverOf(ordinal) })
 }
 
 function scanAgentRegistration(scan: Scan, ordinal: number, kind: 'register' | 'reregister' | 'unregister'): void {
   const agent = scan.senderOf(ordinal)
+  // Noted so that the end of the agent's tasks can be explained later.
   if (kind === 'unregister') pushTo(scan.unregisterOrdinals, agent, ordinal)
   addEventIfExplained(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), { ordinal, kind, subject: agent })
 }
 
 /** The master tells the schedulers at once when it loses an agent, so the cause lies in the same millisecond. */
 function scanAgentLost(scan: Scan, ordinal: number): void {
-  showToScheduler(scan, ordinal, 'agentLost', chapterOfSameInstant(scan, ordinal))
+  addToScheduler(scan, ordinal, 'agentLost', chapterOfSameInstant(scan, ordinal))
 }
 
 /** An error refuses or ends a subscription, so it goes to the chapter that would show the subscription. */
 function scanFrameworkError(scan: Scan, ordinal: number): void {
   if (scan.senderOf(ordinal) !== 'master') return // A driver only passes the error on.
   const chapter = ensureRegistrationChapter(scan, ordinal, 'framework', scan.receivingFramework(ordinal))
-  showToScheduler(scan, ordinal, 'frameworkError', chapter)
+  addToScheduler(scan, ordinal, 'frameworkError', chapter)
 }
 
 function scanSuppress(scan: Scan, ordinal: number): void {
   const chapter = userCallChapter(scan, ordinal, 'suppress') ?? chapterOfOngoingStartup(scan, ordinal)
-  showFromScheduler(scan, ordinal, 'suppress', chapter)
+  addFromScheduler(scan, ordinal, 'suppress', chapter)
 }
 
 function scanInverseOffer(scan: Scan, ordinal: number): void {
   const chapter = scan.chapters.findLast(({ action }) => action?.do === 'scheduleMaintenance')
-  showToScheduler(scan, ordinal, 'inverseOffer', chapter ?? null)
+  addToScheduler(scan, ordinal, 'inverseOffer', chapter ?? null)
 }
 
 /** Handlers by the name of the message. Some messages have two names: the driver's, and that of the HTTP API. */
@@ -78,17 +81,17 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   ReregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'reregister'),
   UnregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'unregister'),
   ShutdownMessage: (scan, ordinal) =>
-    showToAgent(scan, ordinal, 'shutdown', scan.latest.chapterAbout('agent', scan.receiverOf(ordinal))),
+    addToAgent(scan, ordinal, 'shutdown', scan.latest.chapterAbout('agent', scan.receiverOf(ordinal))),
   DrainSlaveMessage: (scan, ordinal) =>
-    showToAgent(scan, ordinal, 'drain', scan.latest.chapterAbout('operatorCall', scan.receiverOf(ordinal))),
+    addToAgent(scan, ordinal, 'drain', scan.latest.chapterAbout('operatorCall', scan.receiverOf(ordinal))),
   ApplyOperationMessage(scan, ordinal) {
     const chapter = scan.latest.chapterAbout('operatorCall', scan.receiverOf(ordinal))
     const isReservation = chapter?.action?.do === 'reserve' || chapter?.action?.do === 'unreserve'
-    if (isReservation) showToAgent(scan, ordinal, 'operation', chapter)
+    if (isReservation) addToAgent(scan, ordinal, 'operation', chapter)
   },
 
   // To a scheduler. With `GET /v2/info`, the user's client finds out whether Marathon is there.
-  'GET /v2/info': (scan, ordinal) => showToScheduler(scan, ordinal, 'find', chapterOfOngoingStartup(scan, ordinal)),
+  'GET /v2/info': (scan, ordinal) => addToScheduler(scan, ordinal, 'find', chapterOfOngoingStartup(scan, ordinal)),
   LostSlaveMessage: scanAgentLost,
   FAILURE(scan, ordinal) {
     const isAboutAgent = scan.trace.bodyString(ordinal, 'executorId') === undefined
@@ -104,37 +107,40 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
     // Executors subscribe too, but to their agent.
     if (scan.receiverOf(ordinal) !== 'master') return
     const chapter = ensureRegistrationChapter(scan, ordinal, 'framework', scan.sendingFramework(ordinal))
-    showFromScheduler(scan, ordinal, 'subscribe', chapter)
+    addFromScheduler(scan, ordinal, 'subscribe', chapter)
   },
   TEARDOWN(scan, ordinal) {
+    // A framework that leaves on its own gets a new chapter about its departure.
     const userChapter = userCallChapter(scan, ordinal, 'teardown')
     const chapter = userChapter ?? openDepartureChapter(scan, ordinal, 'framework', scan.sendingFramework(ordinal))
-    showFromScheduler(scan, ordinal, 'teardown', chapter)
+    addFromScheduler(scan, ordinal, 'teardown', chapter)
   },
   RECONCILE(scan, ordinal) {
-    const cause = scan.causes.chapterBehind(ordinal)
-    const followsRecovery = cause?.kind === 'recovery'
-    showFromScheduler(scan, ordinal, 'reconcile', followsRecovery ? cause : userCallChapter(scan, ordinal, 'reconcile'))
+    const causeChapter = scan.causes.chapterBehind(ordinal)
+    const followsRecovery = causeChapter?.kind === 'recovery'
+    const chapter = followsRecovery ? causeChapter : userCallChapter(scan, ordinal, 'reconcile')
+    addFromScheduler(scan, ordinal, 'reconcile', chapter)
   },
   REVIVE(scan, ordinal) {
+    // Even a routine revive is noted, because the text about a wait for an offer may refer to it.
     pushTo(scan.reviveOrdinals, scan.sendingFramework(ordinal), ordinal)
-    showFromScheduler(scan, ordinal, 'revive', userCallChapter(scan, ordinal, 'revive'))
+    addFromScheduler(scan, ordinal, 'revive', userCallChapter(scan, ordinal, 'revive'))
   },
   REQUEST(scan, ordinal) {
     const chapter = userCallChapter(scan, ordinal) ?? chapterOfOngoingStartup(scan, ordinal)
-    showFromScheduler(scan, ordinal, 'request', chapter)
+    addFromScheduler(scan, ordinal, 'request', chapter)
   },
   SUPPRESS: scanSuppress,
-  // Marathon revives and suppresses offers by updating its list of suppressed roles.
+  // Marathon revives and suppresses offers by updating its list of suppressed roles. After startup, that is routine.
   UPDATE_FRAMEWORK(scan, ordinal) {
     const isRevive = listOf(scan.trace.body(ordinal), 'suppressedRoles').length === 0
     if (isRevive) pushTo(scan.reviveOrdinals, scan.sendingFramework(ordinal), ordinal)
     else if (isClusterStarting(scan, ordinal)) scanSuppress(scan, ordinal)
   },
   ACCEPT_INVERSE_OFFERS: (scan, ordinal) =>
-    showFromScheduler(scan, ordinal, 'inverseAccept', scan.causes.chapterBehind(ordinal)),
+    addFromScheduler(scan, ordinal, 'inverseAccept', scan.causes.chapterBehind(ordinal)),
   DECLINE_INVERSE_OFFERS: (scan, ordinal) =>
-    showFromScheduler(scan, ordinal, 'inverseDecline', scan.causes.chapterBehind(ordinal)),
+    addFromScheduler(scan, ordinal, 'inverseDecline', scan.causes.chapterBehind(ordinal)),
 }
 
 /** A new weight or quota has reached the allocator. */

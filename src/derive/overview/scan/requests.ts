@@ -1,4 +1,8 @@
-/** Finds the apps that a user's request to Marathon or BCS is about. A request is an action, whose kind is in `do`. */
+/**
+ * Finds the apps that a user's action is about. An action is an entry of the scenario, with its kind in `do`, such as
+ * `{ do: 'scaleApp', app: '/web', instances: 3 }`. It goes to Marathon, or to BCS, a framework whose apps are called
+ * processes.
+ */
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
@@ -16,13 +20,13 @@ const SUBRESOURCE = /(?:\/restart|\/delay|\/tasks(?:\/([^/]+))?|::instances.*)$/
  */
 export function normalizeRequestAction(action: ActionBody): ActionBody {
   if (action.do !== 'request') return action
-  const [, collection, path = ''] = APP_ROUTE.exec(String(action['path']).replace(/\/$/, '')) ?? []
+  const [, collection, subpath = ''] = APP_ROUTE.exec(String(action['path']).replace(/\/$/, '')) ?? []
   if (collection === undefined) return action
   const { method } = action
   // A pod's definition is converted to the form of an app's.
   const body = (collection === 'pods' ? podSummary(action['body']) : null) ?? action['body']
-  const [subresource, taskId] = SUBRESOURCE.exec(path) ?? []
-  const app = canonicalPath(path.replace(SUBRESOURCE, ''))
+  const [subresource, taskId] = SUBRESOURCE.exec(subpath) ?? []
+  const app = canonicalPath(subpath.replace(SUBRESOURCE, ''))
   const isWholeCollection = app === '/'
   if (isWholeCollection) return method === 'POST' && body ? { ...action, do: 'submitApp', app: body } : action
   if (subresource === '/restart') return { ...action, do: 'restartApp', app }
@@ -30,8 +34,8 @@ export function normalizeRequestAction(action: ActionBody): ActionBody {
   // The rest, `/tasks` and `::instances`, are kills. `killTask` also takes the id of an app in place of a task's.
   if (subresource !== undefined) return { ...action, do: 'killTask', app, task: taskId ?? app }
   if (method === 'DELETE') return { ...action, do: 'destroyApp', app }
-  const { id: _id, instances, ...rest } = (body ?? {}) as Readonly<Record<string, unknown>>
-  const setsOnlyInstances = typeof instances === 'number' && Object.keys(rest).length === 0
+  const { id: _id, instances, ...otherFields } = (body ?? {}) as Readonly<Record<string, unknown>>
+  const setsOnlyInstances = typeof instances === 'number' && Object.keys(otherFields).length === 0
   if (setsOnlyInstances) return { ...action, do: 'scaleApp', app, instances }
   return { ...action, do: 'updateApp', app: { ...(body as object), id: app } }
 }
@@ -41,8 +45,9 @@ export function appOfAction({ app, process, task, framework }: ActionBody): stri
   if (typeof app === 'string') return canonicalPath(app)
   if (app !== undefined) return idOfDefinition(app)
   if (typeof process === 'string') return process
-  const name = fieldOf(fieldOf(process, 'metadata'), 'name')
-  if (typeof name === 'string') return name
+  const processName = fieldOf(fieldOf(process, 'metadata'), 'name')
+  if (typeof processName === 'string') return processName
+  // An action that asks a framework to kill a task is about the app whose id is part of the task's id.
   return typeof task === 'string' && framework !== undefined ? (parseTaskId(task)?.app ?? null) : null
 }
 
@@ -52,6 +57,7 @@ export function groupOfAction(action: ActionBody): string | null {
   const route = /^\/v2\/groups(\/.*)?$/.exec(String(action['path']))
   if (!route) return null
   const idInPath = canonicalPath(route[1] ?? '')
+  // An id in the body may be relative to the group in the path.
   return idOfDefinition(action['body'], idInPath) ?? idInPath
 }
 

@@ -8,7 +8,9 @@
  *     it is lost with its agent            yes       no
  *     an upgrade or a scaling kills it     no        no
  *
- * A task's workload is its app or batch job. An ordinal is the index of a trace record.
+ * A task's workload is either a service (a Marathon app, or a process of Tencent's BCS framework) or a batch job.
+ * Failures are recorded to detect crash loops, and so only for services: a batch job does not relaunch its tasks.
+ * An ordinal is the index of a trace record.
  */
 import { stepAt } from '../../history/steps.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
@@ -22,7 +24,8 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
   const { workload, contestChapter, actionChapter } = scan.taskLog(task)
   const { ordinal } = step
   const previous = task.steps[task.steps.lastIndexOf(step) - 1]
-  if (step.discrepancy !== (previous?.discrepancy ?? null)) recordDiscrepancy(scan, task, step, previous)
+  // A task has a discrepancy while the master is wrong about it: it counts as running, say, but is dead or cut off.
+  if (step.discrepancy !== (previous?.discrepancy ?? null)) updateOutageChapter(scan, task, step, previous)
   if (previous && isLoss(scan, task, step, previous)) recordLoss(scan, task, step)
   if (step.state === 'ended' && previous?.state !== 'ended') {
     // No status update tells that a task is removed with its framework, so the event is added here.
@@ -30,20 +33,27 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
       addTaskEvent(scan, { ordinal, kind: 'removedWith', task }, findCauseChapter(scan, task, ordinal))
     if (workload.isAppOrBcsProcess && isFailure(scan, task, step)) recordFailure(scan, task, ordinal)
   }
-  // The task is also shown where frameworks competed for its offer, and where the user aimed an action at it.
+  // Up to three chapters describe the task: its workload's, the one in which frameworks competed for its offer, and
+  // the one of an action that the user aimed at it.
   for (const chapter of [workload.currentChapter, contestChapter, actionChapter]) chapter?.invalidateSummary(ordinal)
 }
 
 /**
- * A task has a discrepancy while the master believes that it runs, although it is dead or cut off. If that is because
- * the user has crashed or cut off its agent, the chapter of that action lists the task among its losses.
+ * Updates a chapter such as "Crash agent-1" when a discrepancy of one of that agent's tasks begins or ends. This
+ * chapter has its own list of `losses`. `recordLoss` fills another one, in the chapter of the workload.
  */
-function recordDiscrepancy(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, previous: TaskStep | undefined): void {
+function updateOutageChapter(
+  scan: Scan,
+  task: Task,
+  { ordinal, atMs }: TaskStep,
+  previous: TaskStep | undefined,
+): void {
   const agentChapter = scan.latest.chapterAbout('agent', task.agent)
   const isOutageByUser = agentChapter?.kind === 'fault' && agentChapter.action !== null
   if (!isOutageByUser) return
-  const outageStartMs = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)?.atMs
+  const lastAgentChange = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
+  const isCausedByOutage = atMs === lastAgentChange?.atMs // An outage hits the agent and its tasks in the same ms.
   const isNewDiscrepancy = previous?.discrepancy === null
-  if (isNewDiscrepancy && atMs === outageStartMs) agentChapter.losses.push({ ordinal, task })
+  if (isNewDiscrepancy && isCausedByOutage) agentChapter.losses.push({ ordinal, task })
   agentChapter.invalidateSummary(ordinal)
 }

@@ -1,6 +1,10 @@
 /**
- * The geometry of a bar that shows one resource (`measure`): `[used][offered]      [reserved]`. An `owner` is an app or
- * a framework. `taskBlocks.ts` divides the used part of an agent's bar into its tasks.
+ * The geometry of a bar in the cluster panel, which shows one resource (`measure`), such as the CPUs of an agent:
+ *
+ *     [used][offered]      [reserved]
+ *
+ * A `Box` is any drawn rectangle, and a block is a box in the used part. `taskBlocks.ts` makes the blocks of single
+ * tasks. An `owner` is an app or a framework. `from` and `to` are amounts of the resource, not px.
  */
 import type { NamedAmounts, Usage } from '#derive/cluster/agents.ts'
 import type { Measure } from '#derive/cluster/amounts.ts'
@@ -29,8 +33,8 @@ export const MIN_LABELLED_HEIGHT = 20
 export const MIN_BLOCK_PX = 4
 /** Width of a bold text relative to a normal one. */
 const BOLD_WIDTH_FACTOR = 1.1
-const BLOCK_GAP = 1.5
-const LABEL_PADDING = 4
+const BLOCK_GAP_PX = 1.5
+const LABEL_PADDING_PX = 4
 
 /** A bar of many agents together: one block for each framework. */
 export function summedBar(view: ClusterView, bar: Bar, usage: Usage): Box[] {
@@ -47,10 +51,10 @@ export function barScale(total: number | undefined, [left, right]: readonly [num
   return (amount) => left + (right - left) * Math.max(0, Math.min(1, amount / (total || 1)))
 }
 
-/** Returns the rectangle of the part of a bar that starts at the amount `from`. */
+/** The rectangle for `amount`, starting at `from`. Unless it is very narrow, it leaves a gap to its right neighbour. */
 export function barSegment({ scale, y, height }: Omit<Bar, 'key' | 'measure'>, from: number, amount: number): Rect {
   const width = scale(from + amount) - scale(from)
-  return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK_PX ? BLOCK_GAP : 0)), height }
+  return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK_PX ? BLOCK_GAP_PX : 0)), height }
 }
 
 /** Lays items end to end from `start`: the amounts 2 and 3 give the ranges 0 to 2 and 2 to 5. */
@@ -63,7 +67,7 @@ export function endToEnd<T>(items: readonly T[], amountOf: (item: T) => number, 
   return placed
 }
 
-export const labelWidth = (text: string): number => textWidth(text) * BOLD_WIDTH_FACTOR + LABEL_PADDING
+export const labelWidth = (text: string): number => textWidth(text) * BOLD_WIDTH_FACTOR + LABEL_PADDING_PX
 
 export function firstTextThatFits(texts: readonly string[], { width, height }: Rect): string | undefined {
   return height < MIN_LABELLED_HEIGHT ? undefined : texts.find((text) => labelWidth(text) <= width)
@@ -92,11 +96,12 @@ function stackParts(parts: NamedAmounts, measure: Measure, start = 0) {
 
 /**
  * Boxes in the unused part of a bar: offers from its left, reservations from its right. They are clipped so as not to
- * cover the task blocks (`tasksEnd`), which can exceed `used` if tasks run that the master no longer counts.
+ * cover the blocks, which reach to `taskAmount`. That exceeds `used` if tasks run that the master no longer counts.
  */
-export function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usage, tasksEnd = 0): Box[] {
+export function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usage, taskAmount = 0): Box[] {
   const { measure } = bar
-  const clipped = (from: number, to: number) => barSegment(bar, Math.max(from, tasksEnd), to - Math.max(from, tasksEnd))
+  const clipped = (from: number, to: number) =>
+    barSegment(bar, Math.max(from, taskAmount), to - Math.max(from, taskAmount))
   const [used, total] = [usage.used[measure], usage.total[measure]]
   const offers = stackParts(usage.offeredTo, measure, used).map(({ name: framework, amount, from, to }): Box => ({
     key: `${bar.key} offer ${framework}`,
