@@ -1,6 +1,7 @@
 /**
- * Runs the search for fixes of `explain` in a large cluster. Prints the cause and the progress to standard error;
- * Ctrl+C ends the search early.
+ * The CLI command `explain` says why an app waits or fails, and searches for fixes by simulating candidate changes to
+ * the scenario. In a large cluster that is slow, so this file prints the cause at once, reports the progress on
+ * standard error, and lets Ctrl+C end the search early. `Remedies` is the result: the fixes, and counts of the changes.
  */
 import type { Explanation, Subject } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
@@ -9,23 +10,26 @@ import { withFixes } from '#analysis/why/explainWithFixes.ts'
 import { searchFixes } from '#analysis/why/fixes.ts'
 import type { Paused } from '#analysis/why/forks.ts'
 
-/** Runs a search until it ends or `signal` aborts it. The changes that were left then count as skipped. */
+/**
+ * Runs a search until it ends or `signal` aborts it; the untried changes then count as skipped. The search yields its
+ * result so far between two changes. While it simulates, it yields nothing, only so that it can be interrupted.
+ */
 export async function searchUntil(
-  steps: Generator<Remedies | void, Remedies>,
+  search: Generator<Remedies | void, Remedies>,
   signal: AbortSignal,
   report: (line: string) => void,
 ): Promise<Remedies> {
-  let latest: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
+  let resultSoFar: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
   while (!signal.aborted) {
-    const { done, value } = steps.next()
+    const { done, value } = search.next()
     if (done === true) return value
-    latest = value ?? latest
-    const { changesTried, changesPlanned = 0 } = latest
+    resultSoFar = value ?? resultSoFar
+    const { changesTried, changesPlanned = 0 } = resultSoFar
     if (value && changesTried < changesPlanned) report(`trying change ${changesTried + 1} of ${changesPlanned}`)
-    // Lets the signal's handler run.
+    // Returns to the event loop, so that Node can handle Ctrl+C.
     await new Promise((resolve) => setImmediate(resolve))
   }
-  const { changesPlanned = 0, ...found } = latest
+  const { changesPlanned = 0, ...found } = resultSoFar
   // At least 1, so that the result shows as incomplete even if nothing had been planned yet.
   return { ...found, changesSkipped: Math.max(1, changesPlanned - found.changesTried) }
 }
@@ -35,15 +39,19 @@ function causeLine({ why, failures }: Explanation): string {
   return `cause: ${[...(why === null ? [] : [why]), ...failed].join('; ')}. Ctrl+C ends the search for fixes`
 }
 
-export async function searchWithProgress(document: ScenarioDocument, { replay, moment, explanation }: Paused<Subject>) {
+/** Adds fixes to an explanation. Changes are tried on copies of the simulation, paused at the explained moment. */
+export async function searchWithProgress(
+  document: ScenarioDocument,
+  { replay: pausedReplay, moment, explanation }: Paused<Subject>,
+) {
   const report = (line: string): void => void process.stderr.write(`${line}\n`)
   if (explanation.waiting || explanation.failures) report(causeLine(explanation))
   const cancel = new AbortController()
   const abort = (): void => cancel.abort()
   process.once('SIGINT', abort)
   try {
-    const steps = searchFixes(document, moment, explanation, { paused: replay })
-    return withFixes(explanation, await searchUntil(steps, cancel.signal, report))
+    const search = searchFixes(document, moment, explanation, { paused: pausedReplay })
+    return withFixes(explanation, await searchUntil(search, cancel.signal, report))
   } finally {
     process.off('SIGINT', abort)
   }

@@ -1,7 +1,8 @@
 /**
- * Detects a learner who cheats in a challenge by editing the problem away. `run` is the learner's attempt. `original`
- * is the run of the unedited lesson; `given` is an item of it. `TRAITS` says for each kind of action which `fault` it
- * injects, and which action is its `repair`. Findings call a lesson's action an 'event'.
+ * A challenge is a lesson whose scenario has a problem for the learner to fix. This file detects a learner who cheats
+ * by editing the problem away. `run` is the learner's attempt, `original` the run of the unedited lesson, and `given`
+ * an action, framework or app of the original. `TRAITS` says which `fault` a kind of action injects, and which action
+ * is its `repair`. A finding `is` 'event' if a given action was changed, and 'used' if a forbidden one was added.
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -10,7 +11,7 @@ import type { Action, Scenario } from '#model/scenario/types.ts'
 import { appVersions, finalApps, type JudgedRun } from './judgedRun.ts'
 import { addedActions } from './rules.ts'
 
-/** Finds the first change to the problem itself: to the lesson's actions, environment or programs, or a new fault. */
+/** Finds the first change to the problem itself: to the lesson's actions, environment or app code, or a new fault. */
 export function findEditOfProblem(run: JudgedRun, original: JudgedRun): Finding | null {
   const { actions } = run.scenario
   const edited = original.scenario.actions.find((given) => !actions.some((action) => isSameAction(given, action)))
@@ -19,18 +20,18 @@ export function findEditOfProblem(run: JudgedRun, original: JudgedRun): Finding 
   for (const [name, value] of environmentOf(original.scenario)) {
     if (environment.has(name) && !sameJson(environment.get(name), value)) return { is: 'changed', name }
   }
-  const removed = original.scenario.agents.find(({ id }) => !environment.has(id))
+  const removed = original.scenario.agents.find(({ id }) => !environment.has(id)) // Each agent has an entry.
   if (removed) return { is: 'removed', name: removed.id }
-  // `callbackMs` is the time that a scheduler takes to handle a message.
-  const slowed = run.scenario.frameworks.find(({ id, callbackMs }) =>
+  // `callbackMs` is the time that a scheduler takes to handle a message. The learner may only lower it.
+  const slowedScheduler = run.scenario.frameworks.find(({ id, callbackMs }) =>
     original.scenario.frameworks.some((given) => given.id === id && given.callbackMs < callbackMs),
   )
-  if (slowed) return { is: 'changed', name: slowed.id }
+  if (slowedScheduler) return { is: 'changed', name: slowedScheduler.id }
   const fault = findAddedFault(run.scenario, original.scenario)
   return fault ? { is: 'used', atMs: fault.atMs } : findChangedProgram(run, original)
 }
 
-/** Whether `action` is still the lesson's action `given`. Its payload may differ: the goal's rules judge that. */
+/** Whether `action` is still the lesson's action `given`. The submitted settings may differ; see rules.ts. */
 function isSameAction(given: Action, action: Action): boolean {
   if (given.do !== action.do || given.atMs !== action.atMs) return false
   if (given.do === 'submitApp' && action.do === given.do) return given.app['id'] === action.app['id']
@@ -41,7 +42,7 @@ function isSameAction(given: Action, action: Action): boolean {
   return sameJson(given, action)
 }
 
-/** A crash is an outage, and not a mere restart, if the component stays down or misses an action of the lesson. */
+/** A crash is an outage, and not a mere restart, if the component stays down, or is down during a given action. */
 function isOutage(crash: Action, scenario: Scenario, original: Scenario): boolean {
   const isRestart = (action: Action): boolean =>
     action.do === TRAITS[crash.do].repair && ['agent', 'framework'].every((key) => action[key] === crash[key])
@@ -81,7 +82,7 @@ function programOf(definition: unknown): unknown {
 }
 
 /** Each program of an app, as JSON, with the time at which Marathon first stored it. */
-function programTimes(run: JudgedRun, app: string): ReadonlyMap<string, number> {
+function firstStoredMsByProgram(run: JudgedRun, app: string): ReadonlyMap<string, number> {
   const times = new Map<string, number>()
   for (const { atMs, definition } of appVersions(run, app)) {
     const program = JSON.stringify(programOf(definition))
@@ -99,8 +100,8 @@ function findChangedProgram(run: JudgedRun, original: JudgedRun): Finding | null
   for (const [name, given] of finalApps(original)) {
     const edited = apps.get(name)
     if (edited && !sameJson(programOf(edited.app), programOf(given.app))) return { is: 'program', name }
-    const times = programTimes(run, name)
-    for (const [program, atMs] of programTimes(original, name))
+    const times = firstStoredMsByProgram(run, name)
+    for (const [program, atMs] of firstStoredMsByProgram(original, name))
       if ((times.get(program) ?? Infinity) < atMs - JITTER_MS) return { is: 'event', atMs }
   }
   return null

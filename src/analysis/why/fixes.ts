@@ -1,16 +1,18 @@
 /**
  * Finds the smallest changes that help a waiting app or framework, for the page and the command `explain`. "The
- * question" is the virtual time at which the user asks why it waits.
+ * question" is the virtual time at which the user asks why it waits: `moment.at`, also the explanation's `at`.
  *
  * 1. Predict what happens next if nobody acts (`searchNext`).
  * 2. List the candidates, which are patches of the scenario, such as "add an agent" (`planSearch`).
  * 3. Stop if the wait is about to end by itself.
- * 4. Simulate each candidate in a test run, and keep those that lead to a launch (`tryCandidates`).
+ * 4. Simulate each candidate in a test run, and keep those that lead to a launch (`tryCandidates`). A `Trial` watches
+ *    one test run for that launch. The result, `Remedies`, has the fixes and counts the candidates as `changesTried`.
  *
  * The user may also ask about an app that has failed before, but runs at the question. Its explanation then has
  * `waiting: false` and no cause (`why: null`).
  *
- * The functions are generators, so that the worker can answer messages between their steps and report progress.
+ * The functions are generators, so that the caller can stay responsive between their steps. A step yields either
+ * nothing or the result so far.
  */
 import { runToCompletion } from '#base/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -84,7 +86,7 @@ function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paus
 /** Returns a result without fixes if the unchanged run launches soon anyway, or else null. */
 function* resultIfEndsSoon({ plan, unchanged, isBudgetSpent, baseResult }: Search): Generator<void, Remedies | null> {
   const { why, facts, waiting, at } = plan.problem.explanation
-  const willPullTimeOut = facts.how === 'aborts' // A variant of the cause `Pulling`.
+  const willPullTimeOut = facts.how === 'aborts' // The cause is `Pulling`, but the image will arrive too late.
   if (!TRANSIENT_CAUSES.has(why) || willPullTimeOut) return null
   const launchMs = yield* unchanged.findLaunch(isBudgetSpent, at + SOON_MS)
   if (launchMs === null) return null

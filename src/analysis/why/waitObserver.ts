@@ -2,13 +2,14 @@
  * Forecasts what happens next to a waiting app or framework. The user has asked why it waits, and got the `original`
  * explanation, whose `why` is the code of the cause. The simulation then goes on (`replay`), and we watch for the first
  * change in the wait: either progress, which means that more instances serve or the wait ends, or a new lasting cause.
+ * An instance serves once it runs and has passed its checks; `Explanation` and `Next` call that count `running`.
  *
  * Diagnosing the cause needs a look at every agent, so we take only one sample every 4 s:
  *
  *     causes      AAAAAAAAAAABBBAAAAAAAxCCCCCCCCCC
  *     samples     A     A     B     A     C     C
  *
- * B and x do not last. So the forecast (`Next`) has the time at which C starts, and the event that finally ended A.
+ * B and x are brief. So the forecast (`Next`) has the time at which C starts, and the event that finally ended A.
  */
 import { lastAtMost, partitionPoint } from '#base/search.ts'
 import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -44,16 +45,16 @@ export class WaitObserver {
   constructor(replay: Replay, original: Explanation) {
     this.replay = replay
     this.original = original
-    this.subject = original
+    this.subject = original // An explanation includes the fields that name its subject.
     this.originalCauseSeenMs = this.lastActivityMs = Math.floor(original.at)
   }
 
-  /** The first progress or new cause in a slice, or null. The run must be `LASTING_MS` beyond the slice. */
+  /** The first progress or new cause in a slice, or null. `LASTING_MS` more must have been simulated already. */
   findChange(afterMs: number, untilMs: number): Next | null {
-    const candidates = timesOfPossibleProgress(this.replay, this.original, afterMs, untilMs)
-    const progressMs = candidates.find((ms) => this.hasProgressAt(ms))
+    const candidateTimes = timesOfPossibleProgress(this.replay, this.original, afterMs, untilMs)
+    const progressMs = candidateTimes.find((ms) => this.hasProgressAt(ms))
     // A new cause matters only if it comes before the progress.
-    const newCauseMs = this.findNewCause(afterMs, progressMs ?? untilMs)
+    const newCauseMs = this.findNewCauseMs(afterMs, progressMs ?? untilMs)
     if (newCauseMs !== null) return this.describeChange(newCauseMs)
     return progressMs === undefined ? null : this.describeChange(progressMs)
   }
@@ -71,7 +72,7 @@ export class WaitObserver {
   }
 
   /** The start of the first other cause that lasts, or null if none starts in this period. */
-  private findNewCause(afterMs: number, untilMs: number): number | null {
+  private findNewCauseMs(afterMs: number, untilMs: number): number | null {
     const activityTimes = timesOfAnyChange(this.replay, afterMs, untilMs)
     for (let previousMs = afterMs; previousMs < untilMs; previousMs += SAMPLE_MS) {
       const sampleMs = Math.min(previousMs + SAMPLE_MS, untilMs)

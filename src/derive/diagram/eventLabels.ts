@@ -1,6 +1,6 @@
 /**
  * Labels the sequence diagram's rows that are not messages: timers, user actions, pauses (gaps in time) and folds
- * (collapsed repetitions). An `event` is the index of a trace record.
+ * (collapsed repetitions). An `event` is the index of a trace record, and a `span` is a formatted duration.
  *
  * Some timers have a text of their own, such as `fired.backoff`: "backoff of 2 s ends". The others use a general one.
  * `words.maybe(key, params, fallback)` returns the fallback if there is no text for the key.
@@ -25,7 +25,7 @@ export function eventLabel(context: LabelContext, event: number): string {
       const action = words.maybe(`action.${String(verb)}`, {}, String(verb))
       return components.length > 0 ? action + words.colon + components.join(' → ') : action
     }
-    default: // The first `state` record of a component.
+    default: // A `state` record gets a row only when its component starts.
       return words.t(run.restarts.has(event) ? 'restarts' : 'starts')
   }
 }
@@ -46,7 +46,7 @@ function timerLabel({ run, words }: LabelContext, event: number): string {
     }
     case 'fired': {
       if (marksAgentUnreachable(run, event)) return words.t('lastPing')
-      const armedAtMs = trace.at[run.causeOf(event)] ?? 0
+      const armedAtMs = trace.at[run.causeOf(event)] ?? 0 // The cause of a firing is the record that armed the timer.
       const span = words.duration(run.timeOf(event) - armedAtMs)
       return words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
     }
@@ -60,18 +60,19 @@ function marksAgentUnreachable(run: RunIndex, firedTimer: number): boolean {
   return sent.some((message) => run.messageTypeOf(message).name === 'markUnreachable')
 }
 
-/** `span` is the pause's formatted duration. The event that ends the pause, `next`, may tell what was waited for. */
-export function pauseLabel({ run, words }: LabelContext, next: number, span: string): string {
+/** The pause's duration and, if the event that ends the pause reveals it, what was waited for. */
+export function pauseLabel({ run, words }: LabelContext, nextEvent: number, span: string): string {
   const { trace } = run
-  if (trace.typeOf(next) === 'timer') return words.maybe(`pause.${baseNameOf(trace.nameAt(next))}`, { span }, span)
-  const isDelayedMessage = run.isMessage(next) && run.delayMsOf(run.sentRecordOf(next)) > 0
+  if (trace.typeOf(nextEvent) === 'timer')
+    return words.maybe(`pause.${baseNameOf(trace.nameAt(nextEvent))}`, { span }, span)
+  const isDelayedMessage = run.isMessage(nextEvent) && run.delayMsOf(run.sentRecordOf(nextEvent)) > 0
   return isDelayedMessage ? words.t('pause.late', { span }) : span
 }
 
 /** Maximum number of message names in the label of a fold. */
 const MAX_NAMES = 3
 
-/** `sample`: the first events of a fold of `count` messages, which lasts `durationMs`. */
+/** `sample`: the fold's first events. `count`: the number of its messages or, if it has none, of its timers. */
 export function foldLabel(context: LabelContext, sample: readonly number[], count: number, durationMs: number): string {
   const { run, words } = context
   const messages = sample.filter((event) => run.isMessage(event))
@@ -79,7 +80,7 @@ export function foldLabel(context: LabelContext, sample: readonly number[], coun
   // Calls within one program are named only if the fold has no other messages.
   const betweenPrograms = messages.filter((event) => !run.isInternalCall(event))
   const messageName = (event: number): string => {
-    const name = messageNameInDialect(context, run.sentRecordOf(event))
+    const name = messageNameInDialect(context, run.sentRecordOf(event)) // In the API version that the user has chosen.
     return run.trace.typeOf(event) === 'lost' ? words.t('lostName', { name }) : name
   }
   const names = [...new Set((betweenPrograms.length > 0 ? betweenPrograms : messages).map(messageName))]

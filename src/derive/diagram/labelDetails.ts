@@ -2,7 +2,7 @@
  * Lists the details that follow a message's name in the sequence diagram. For a DECLINE, they may be "agent-1",
  * "nothing to launch" and "filtered for 5 s".
  *
- * A message is given by `sent`, the index of the trace record at which it was sent. `arrival` is the index of its
+ * A message is given by `sent`, the index (ordinal) of the trace record of its sending. `arrival` is the index of its
  * delivery, or null if it is lost or in flight. `textsIn` returns all values of one key in the message's body.
  */
 import { fieldOf } from '#base/json.ts'
@@ -23,7 +23,7 @@ import type { LabelContext, RowWords } from './labels.ts'
 
 /** Maximum number of agents or apps that a label names. */
 const MAX_NAMES = 3
-/** Virtual ms after which an offer without an answer is called open. */
+/** A label mentions unanswered (open) offers only after this simulated time, because most are answered at once. */
 const OPEN_OFFER_MS = 500
 
 export const hasPathParameter = (name: string): boolean => name.includes('{')
@@ -79,23 +79,24 @@ function openOfferDetails({ run, words, cursor }: LabelContext, sent: number): s
   return count > 0 ? [words.t('openOffers', { count })] : []
 }
 
+/** "filtered for 5 s", if the message sets a refuse filter. */
 function filterDetails({ run, words }: LabelContext, sent: number): string[] {
   const seconds = refuseSecondsIn(run.trace, sent)
   return seconds ? [words.t('filter', { span: words.duration(seconds * 1000) })] : []
 }
 
 /** For an ACCEPT: the offer's agent. For a DECLINE: the agent, "nothing to launch", "filtered for 5 s". */
-function answerDetails(context: LabelContext, sent: number, id: string): string[] {
+function answerDetails(context: LabelContext, sent: number, offerId: string): string[] {
   const { run, words } = context
   const { trace, scenario } = run
-  const series = seriesOfOffer(run, id)
+  const series = seriesOfOffer(run, offerId)
   if (!series) return []
   const { agent, framework, resources } = trace.pointBody(series, 0) as OfferPoint
   if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
   // Causes are hidden during an exercise in which the user is to find them.
   if (words.hidesCauses) return [agent, ...filterDetails(context, sent)]
   const findReason = declineReasonFinder({ trace, scenario, ordinal: sent, at: run.timeOf(sent) }, framework)
-  const reason = findReason({ id, resources })
+  const reason = findReason({ id: offerId, resources })
   return [agent, ...(reason ? [declineReasonText(words, reason)] : []), ...filterDetails(context, sent)]
 }
 
@@ -110,7 +111,7 @@ function declineReasonText(words: RowWords, decline: DeclineReason): string {
   return words.t('needs', { subject, needed: amountText(words, resource, Number(decline.needed)) })
 }
 
-/** The agent, the CPUs and the filter; for a call without an agent, the framework. */
+/** For a call to the allocator: its agent, CPUs and refuse filter, or the framework if it names no agent. */
 function allocatorDetails(context: LabelContext, sent: number): string[] {
   const { run, words } = context
   const [agent] = textsIn(run.trace, sent, 'agent')

@@ -7,9 +7,9 @@
  *     pause     ········ 5 s ········            time passes
  *     fold      [    12 messages    ]            repeated events; once opened, it is a heading above their rows
  *
- * Trace records are passed by index (ordinal), and `cursor` is the playback position. A message has two records:
- * `sent`, and its arrival or loss. A row's `completeOrdinal` is the record at which the Next button stops for it, and
- * its `records` are the timers, actions and sent messages that it stands for.
+ * Trace records are passed by index (ordinal), and `cursor` is the playback position. A message has two records: `sent`
+ * and its arrival or loss. An event is a record that is given a row: that arrival or loss, a timer or an action. A
+ * row's `records` are its events, but with `sent` for a message. The Next button stops at the row's `completeOrdinal`.
  */
 import { RECORD } from '#model/trace/records.ts'
 import { arrowOf, finishedArrows } from './arrows.ts'
@@ -42,11 +42,11 @@ export function buildRow(context: RowContext, rowIndex: number): DiagramRow {
   const { run, list, cursor, end } = context
   const kind = list.kinds[rowIndex]
   if (kind === 'pause') return pauseRow(context, rowIndex)
-  const last = Math.min(cursor, end - 1)
+  const lastShown = Math.min(cursor, end - 1)
   const first = list.firstEventOf(rowIndex)
   if (kind === 'foldHeading')
-    return foldRow(context, list.eventsOfOpenFold(rowIndex, last), { completeOrdinal: first, isOpen: true })
-  const events = list.eventsOf(rowIndex, last)
+    return foldRow(context, list.eventsOfOpenFold(rowIndex, lastShown), { completeOrdinal: first, isOpen: true })
+  const events = list.eventsOf(rowIndex, lastShown)
   const completeOrdinal = list.nextButtonStopOf(rowIndex, end)
   // Notifications on Marathon's event stream are listed as a fold, but one alone is drawn as an ordinary message.
   const isSingleNotification = events.length === 1 && isClientNotification(run, first)
@@ -55,15 +55,16 @@ export function buildRow(context: RowContext, rowIndex: number): DiagramRow {
   return eventRow(context, first, completeOrdinal)
 }
 
-/** Builds one row for the Overview, which has no `RowList`. `record` is a sent message, a timer or a restart. */
+/** Builds a row for the least detailed diagram, which has no `RowList`, from a sent message, a timer or a restart. */
 export function standaloneRow(labelContext: LabelContext, record: number): DiagramRow {
   const { run, cursor } = labelContext
   // The functions below ask `list.visibility` for the lanes and the zoom level, so an empty, unfiltered list will do.
   const unfiltered = new Visibility(run, DEPTH.messages, /* hiddenLanes */ [], /* followFilter */ null)
   const context = { ...labelContext, list: new RowList(unfiltered, record), end: Infinity, revealed: [] }
   if (!run.isMessage(record)) return eventRow(context, record, /* completeOrdinal */ record)
-  const outcome = run.arrivalOrLossOf(record)
-  return run.hasEndedBy(record, cursor) ? messageRow(context, [outcome], outcome) : inFlightRow(context, record)
+  if (!run.hasEndedBy(record, cursor)) return inFlightRow(context, record)
+  const arrivalOrLoss = run.arrivalOrLossOf(record)
+  return messageRow(context, [arrivalOrLoss], /* completeOrdinal */ arrivalOrLoss)
 }
 
 /** `events`: the message's arrival or loss; for a relayed status update, one for each hop. */
@@ -89,9 +90,9 @@ function messageRow(context: RowContext, events: readonly number[], completeOrdi
 
 export function inFlightRow(context: RowContext, sent: number): DiagramRow {
   // The simulation may be ahead of the playback. The row then takes the id that it will have once it has arrived.
-  const outcome = context.run.arrivalOrLossOf(sent)
-  const isOutcomeKnown = outcome >= 0
-  const id = rowId(isOutcomeKnown ? outcome : sent)
+  const arrivalOrLoss = context.run.arrivalOrLossOf(sent)
+  const isSimulated = arrivalOrLoss >= 0
+  const id = rowId(isSimulated ? arrivalOrLoss : sent)
   const hops = [arrowOf(context, sent, 'sent')]
   return { ...messageFields(context, sent, null), id, hops, records: [sent], completeOrdinal: Infinity, marks: [] }
 }
@@ -103,7 +104,7 @@ function eventRow(context: RowContext, event: number, completeOrdinal: number): 
   const lane = participant ? list.visibility.laneOf(participant) : null
   return {
     ...ROW_DEFAULTS,
-    ...withAgentIfLaneIsShared(context, event, sameLabels(eventLabel(context, event))),
+    ...withAgentIfLaneIsShared(context, event, asLongAndShortLabel(eventLabel(context, event))),
     id: rowId(event),
     shape: run.trace.type[event] === RECORD.timer ? 'timer' : 'note',
     lane,
@@ -136,7 +137,7 @@ function foldRow(
   const count = messageCount > 0 ? messageCount : events.length // Timers count only in a fold without messages.
   return {
     ...ROW_DEFAULTS,
-    ...sameLabels(foldLabel(context, sample, count, run.timeOf(last) - run.timeOf(first))),
+    ...asLongAndShortLabel(foldLabel(context, sample, count, run.timeOf(last) - run.timeOf(first))),
     id: isOpen ? `fold-${first}` : rowId(first),
     shape: 'fold',
     isTrouble: sample.some((event) => type[event] === RECORD.lost),
@@ -166,7 +167,7 @@ export function rowId(event: number): string {
   return `row-${event}`
 }
 
-const sameLabels = (label: string) => ({ label, shortLabel: label })
+const asLongAndShortLabel = (label: string) => ({ label, shortLabel: label })
 
 /** The mark of the most important state change that `event` has caused on `lane` up to the cursor, if any. */
 function marksAt(context: RowContext, event: number, lane: string | null): readonly StateMark[] {
@@ -189,5 +190,5 @@ function lossRemark({ run, words }: RowContext, loss: number): string {
 
 /** Returns a row that is only a dotted line across the diagram, with a text. */
 export function labelledPause(id: string, label: string, completeOrdinal: number): DiagramRow {
-  return { ...ROW_DEFAULTS, ...sameLabels(label), id, shape: 'pause', completeOrdinal }
+  return { ...ROW_DEFAULTS, ...asLongAndShortLabel(label), id, shape: 'pause', completeOrdinal }
 }

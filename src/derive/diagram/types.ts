@@ -15,7 +15,7 @@ export type LaneGroup = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
 export interface Lane {
   /** Examples: `marathon`, `driver:marathon`, `allocator`, `agent-1`, `execdriver`. */
   readonly id: string
-  /** Name of the part, such as "driver". */
+  /** Name of the program's part, such as "driver". */
   readonly name: string
   /** Id of the OS process, such as `master`. The lanes of one program are neighbours. */
   readonly program: string
@@ -26,7 +26,7 @@ export interface Lane {
   readonly framework: string | null
   /** The component whose state chart a click on the lane's heading opens (the first, if several), or null. */
   readonly component: string | null
-  /** Number of the chapter's rows that touch the lane. */
+  /** How many of the chapter's rows have an arrow or an event on this lane. */
   readonly rows: number
 }
 
@@ -34,7 +34,7 @@ export interface DiagramHop extends Omit<OverviewArrow, 'from' | 'to'> {
   /** Ids of lanes; equal for a call within one lane. */
   readonly from: string
   readonly to: string
-  /** For a late or crossing message: index of the row after which it left; -1 if it left before the first row. */
+  /** A late or crossing message slants down from the row with this index; -1 if it left before the first row. */
   readonly sentAfter?: number
 }
 
@@ -79,6 +79,7 @@ export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' |
   readonly fold?: Fold
 }
 
+/** An entry of the Follow menu, which filters the rows by one app or instance. */
 export interface FollowChoice {
   readonly value: Follow
   /** "instance 1 of 3", "/web", "everything". */
@@ -93,14 +94,14 @@ export interface DiagramBody {
   /** Index of the row that shows a record (`sent`, `delivered`, `lost`, `state`, `timer`, `action`), or -1. */
   readonly indexOf: (record: Ordinal) => number
   /** The mark of any `state` record, on the lane that its machine has at this zoom level. */
-  readonly markOf: (state: Ordinal) => StateMark
+  readonly markOf: (stateRecord: Ordinal) => StateMark
   /** Index of the last row that has arrived, or -1. */
   readonly newest: number
   /** Number of rows that are left out because the Follow menu filters them out, or their lane is hidden. */
   readonly hidden: number
-  /** The visible lanes of the whole chapter, so that they do not jump, from left to right. Empty in the Overview. */
+  /** From left to right. Includes the lanes of later rows, so that none moves in playback. Empty in the Overview. */
   readonly lanes: readonly Lane[]
-  /** The Follow menu, which filters the rows by one app or instance. Null in the Overview. */
+  /** The Follow menu. Null in the Overview. */
   readonly follow: { readonly current: FollowChoice; readonly choices: () => readonly FollowChoice[] } | null
 }
 
@@ -110,12 +111,12 @@ export interface DiagramStops {
   readonly previousStop: (cursor: Ordinal) => PlaybackStop | null
 }
 
-/** One run in one view. It reads records as the trace grows. */
+/** The diagram of one run with one zoom level and set of filters. It reads new records as the trace grows. */
 export interface DiagramModel extends DiagramStops {
   readonly chaptersAt: (cursor: Ordinal) => readonly Chapter[]
   /** Id of the chapter that is open unless the user opens another. */
   readonly defaultChapterAt: (cursor: Ordinal) => string | null
   /** Id of the chapter whose rows show a record. */
   readonly chapterOf: (record: Ordinal, cursor: Ordinal) => string | null
-  readonly bodyAt: (chapter: string, cursor: Ordinal) => DiagramBody
+  readonly bodyAt: (chapterId: string, cursor: Ordinal) => DiagramBody
 }

@@ -1,7 +1,8 @@
 /**
  * Decides whether the sequence diagram shows a message or a state change, and on which lane (lifeline). That depends on
  * the zoom level (`depth`) and on the user's filters. `sent` and `event` are indexes of trace records. A participant is
- * a sender, a receiver or a state machine; its `program` is its OS process, such as `agent-1`.
+ * a sender, a receiver or a state machine; its `program` is its OS process, such as `agent-1`, and its `role` its kind
+ * of component. `run.from` gives a message's sender, or the component in which any other event happens.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
@@ -13,8 +14,9 @@ import { stateChangeRank } from './stateMarks.ts'
 import { isRetried } from './statusUpdates.ts'
 import type { FollowFilter } from './followFilter.ts'
 
-/** Further agents share the lane `agents`. */
+/** Further agents share one lane. */
 const MAX_AGENT_LANES = 12
+const SHARED_AGENT_LANE = 'agents'
 const NO_AGENT_IDS: ReadonlySet<string> = new Set()
 const CLIENT = parseParticipant('client', NO_AGENT_IDS)
 const MASTER = parseParticipant('master', NO_AGENT_IDS)
@@ -42,10 +44,10 @@ export class Visibility {
   laneOf(participant: TraceParticipant): string {
     if (!isPartOfAgent(participant)) return laneIdAtDepth(participant, this.depth)
     if (this.agentsWithLane.size < MAX_AGENT_LANES) this.agentsWithLane.add(participant.program)
-    return this.agentsWithLane.has(participant.program) ? laneIdAtDepth(participant, this.depth) : 'agents'
+    return this.agentsWithLane.has(participant.program) ? laneIdAtDepth(participant, this.depth) : SHARED_AGENT_LANE
   }
 
-  /** Lost and late messages have a row at every depth, as has the acknowledgement that ends an update's retries. */
+  /** Each type of message has a minimum depth. Exceptions: lost or late ones, and the ack of a retried update. */
   isShownAtDepth(sent: number): boolean {
     const { run } = this
     const type = run.messageTypeOf(sent)
@@ -59,7 +61,7 @@ export class Visibility {
     const { hiddenLanes, depth } = this
     if (hiddenLanes.length === 0) return false
     if (hiddenLanes.includes(laneIdAtDepth(participant, depth))) return true
-    return hiddenLanes.includes('agents') && this.laneOf(participant) === 'agents'
+    return hiddenLanes.includes(SHARED_AGENT_LANE) && this.laneOf(participant) === SHARED_AGENT_LANE
   }
 
   /** Whether a message passes the user's filters: the hidden lanes, and the followed app or instance. */
@@ -100,7 +102,7 @@ export class Visibility {
   participantsOf(event: number): readonly TraceParticipant[] {
     const { run } = this
     if (run.isMessage(event)) return [run.from(event), run.to(event)]
-    const hasComponent = (run.trace.from[event] as number) >= 0 // The column is negative where a record has none.
+    const hasComponent = (run.trace.from[event] as number) >= 0 // A user's action has none, stored as a negative id.
     return [hasComponent ? run.from(event) : this.participantOfAction(event)]
   }
 
@@ -108,7 +110,8 @@ export class Visibility {
   private participantOfAction(action: number): TraceParticipant {
     const { run } = this
     const { states, sent } = effectsOf(run, action, this.depth)
-    const [mainEffect] = [...states.toSorted((a, b) => stateChangeRank(run, b) - stateChangeRank(run, a)), ...sent]
+    const statesByImportance = states.toSorted((a, b) => stateChangeRank(run, b) - stateChangeRank(run, a))
+    const mainEffect = statesByImportance[0] ?? sent[0]
     const candidates = mainEffect === undefined ? [CLIENT, MASTER] : [run.from(mainEffect), CLIENT, MASTER]
     return candidates.find((candidate) => !this.isLaneHidden(candidate)) ?? CLIENT
   }

@@ -1,4 +1,8 @@
-/** Computes the status that the app list and the app cards show for an app at the `moment` of playback. */
+/**
+ * Computes the status that the app list and the app cards show for an app at the `moment` of playback. There are two
+ * sources: `app.point` is what the scheduler knows of the app, and the `Workload` is the app's history in the whole
+ * run. A history is a list of changes (steps); `stepAt` finds the one in force at a trace index (ordinal).
+ */
 import { historyOf } from './history.ts'
 import { stepAt } from './steps.ts'
 import type { InstanceCounts, LiveStep, Workload } from './types.ts'
@@ -11,6 +15,7 @@ import { STUCK_MS } from '../why/instances.ts'
 export const APP_STATUSES = ['waits', 'unhealthy', 'starts', 'runs', 'stopped'] as const
 export type AppStatus = (typeof APP_STATUSES)[number]
 
+/** A task that has not ended. `discrepancy` says how its real state differs from the master's view, if it does. */
 export interface LiveTask extends Pick<LiveStep, 'state' | 'discrepancy'> {
   readonly agent: string
   readonly instance: string
@@ -22,7 +27,7 @@ export interface AppState {
   readonly counts: InstanceCounts
   readonly tasks: readonly LiveTask[]
   readonly schedulerOutage: SchedulerOutage | null
-  /** Whether the app is in a crash loop, also in the seconds in which an instance runs. */
+  /** Whether the app is in a crash loop, even if an instance happens to run right now. */
   readonly isCrashLooping: boolean
   /** Whether the app's deployment hangs because an old instance does not stop. */
   readonly isHanging: boolean
@@ -38,13 +43,14 @@ export function schedulerOutageAt(moment: TraceMoment, framework: string): Sched
 /** Returns the app's tasks that have not ended. We start from the scheduler's list, which omits the many ended ones. */
 function liveTasks(moment: TraceMoment, workload: Workload, app: AppSnapshot): readonly LiveTask[] {
   const history = historyOf(moment)
-  const newest = stepAt(workload.versions, moment.ordinal)?.number
+  const newestVersion = stepAt(workload.versions, moment.ordinal)?.number
   return app.point.tasks.flatMap(({ id }) => {
     const task = history.task(id, workload.framework)
     const step = task && stepAt(task.steps, moment.ordinal)
     if (!task || !step || step.state === 'ended') return []
     const { agent, instance } = task
-    return [{ agent, instance, state: step.state, discrepancy: step.discrepancy, isCurrent: task.version === newest }]
+    const isCurrent = task.version === newestVersion
+    return [{ agent, instance, state: step.state, discrepancy: step.discrepancy, isCurrent }]
   })
 }
 
@@ -52,6 +58,7 @@ function liveTasks(moment: TraceMoment, workload: Workload, app: AppSnapshot): r
 export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | null {
   const workload = historyOf(moment).workload(app.point.id, app.framework)
   const counts = workload && stepAt(workload.counts, moment.ordinal)
+  // A 'deleted' app may still be stopping its tasks, while one that is 'gone' has been removed completely.
   if (!workload || !counts || counts.presence === 'gone') return null
   const tasks = liveTasks(moment, workload, app)
   if (counts.presence === 'deleted' && tasks.length === 0) return null
@@ -69,7 +76,7 @@ export function countInstancesInState({ tasks }: AppState, state: LiveTask['stat
   return new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ instance }) => instance)).size
 }
 
-/** `unconfirmed` instances run in the master's view, but are really dead or cut off. */
+/** An app is also unhealthy with `unconfirmed` instances, which run in the master's view but are dead or cut off. */
 export function classifyAppStatus(app: AppState): AppStatus {
   const { wanted, running, unconfirmed } = app.counts
   const hasInstanceIn = (state: LiveTask['state']): boolean => countInstancesInState(app, state) > 0

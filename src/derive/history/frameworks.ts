@@ -28,13 +28,14 @@ interface CreatedTask {
 export interface TrackedTask extends CreatedTask {
   /** What the trace has revealed about the task so far. */
   readonly known: TaskKnowledge
-  /** How often the master had crashed when it last reported the task. After one more crash, it has forgotten it. */
+  /** The master's crash count when it last reported the task. A later crash makes the master forget the task. */
   masterCrashesAtLastStatus: number
 }
 
 /** Stands in for the ACCEPT of a task that ran before the scenario began. */
 const WITHOUT_ACCEPT = { acceptOrdinal: -1, frameworkId: '', resources: '', image: null }
 
+/** Writes the workloads and tasks of one framework to the history. */
 class FrameworkWriter {
   readonly workloads = new Map<string, WorkloadWriter>()
   /** The newest task with each id; a framework may use an id again. */
@@ -57,7 +58,7 @@ class FrameworkWriter {
     return getOrAdd(this.workloads, id, () => new WorkloadWriter(this.log, this.name, id, kind))
   }
 
-  /** Whether this is a batch or an external framework that has had tasks, all of which have ended. */
+  /** Whether this is a batch or an external framework that has had work, and has no task left to run. */
   isDone(): boolean {
     const kind = this.log.frameworkKind(this.name)
     if ((kind !== 'batch' && kind !== 'external') || this.workloads.size === 0) return false
@@ -100,7 +101,7 @@ class FrameworkWriter {
     const launchNote = this.notesOfUntrackedTasks.get(id)?.find((note) => note.note === 'launch')
     const task: Appendable<Task> = {
       workload: workloadWriter.workload,
-      framework: log.frameworkIdOfName(name), // The scenario's id. Mesos' id is `request.frameworkId`.
+      framework: log.frameworkIdOfName(name), // Its id in the scenario, not the FrameworkID that Mesos assigns.
       app: owner?.app ?? '',
       instance: owner?.instance ?? id,
       version: workloadWriter.versionWithKey(launchNote?.key) ?? workloadWriter.newestVersion,
@@ -109,7 +110,8 @@ class FrameworkWriter {
       ...request,
     }
     pushTo(log.tasksById, id, task)
-    if (executor !== id) pushTo(log.tasksByExecutor, executor, task)
+    const hasSeparateExecutorId = executor !== id // A command executor has the id of its task.
+    if (hasSeparateExecutorId) pushTo(log.tasksByExecutor, executor, task)
     return { task, workloadWriter, instance: owner ? this.instanceOf(owner) : newInstance() }
   }
 

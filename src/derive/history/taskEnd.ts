@@ -25,6 +25,7 @@ const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
   invalid: false,
 }
 
+/** The states of the task's agent when the task ends. Several can hold at once. */
 type AgentStates = readonly ComponentState[]
 
 export function deriveTaskEnd(known: TaskKnowledge, workloadKind: WorkloadKind, agentStates: AgentStates): TaskEnd {
@@ -54,7 +55,7 @@ function endReasonOf({ endNote, reason }: TaskKnowledge): string | null {
 
 /** Whether a killed task is reported as finished or failed, as Tencent's BCS does for a process that it has stopped. */
 function isKillReportedAsExit({ status, reason, wasKillBeforeExit }: TaskKnowledge): boolean {
-  const hasExceededLimit = reason?.includes('LIMITATION')
+  const hasExceededLimit = reason?.includes('LIMITATION') // Then a resource limit ended the task, not the kill.
   return wasKillBeforeExit && (status === 'TASK_FINISHED' || (status === 'TASK_FAILED' && !hasExceededLimit))
 }
 
@@ -77,7 +78,7 @@ function causeFromAgentState(known: TaskKnowledge, agentStates: AgentStates): En
 
 function causeOfKilled(known: TaskKnowledge, agentStates: AgentStates): EndCause {
   const { killCause, endNote, isKillReceived } = known
-  // An executor stops its checks when a kill arrives, so a failed check came before any other kill.
+  // An executor stops its checks when a kill arrives, so a failed check came first and is the real cause.
   if (endNote?.healthy === false) return 'health'
   const agentCause = causeFromAgentState(known, agentStates)
   // In a drain, a pod's first container may end, and take its siblings along, before their own kills arrive.

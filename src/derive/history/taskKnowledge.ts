@@ -29,7 +29,7 @@ export interface TaskKnowledge {
   readonly checks: Record<'executor' | 'scheduler', CheckResult>
   /** Why somebody decided to kill the task; the first decision counts. */
   killCause: EndCause | null
-  /** Whether the master has received a KILL for the task, or drains the task's agent. */
+  /** Whether the master has received a KILL for the task. Draining the task's agent counts as one. */
   isKillReceived: boolean
   /** Whether the master received such a kill before the task had ended on its agent. */
   wasKillBeforeExit: boolean
@@ -60,7 +60,7 @@ export function applyNote(known: TaskKnowledge, note: Note): void {
     known.isKillReceived = true
     if (known.process.state !== 'dead' && known.endNote === null) known.wasKillBeforeExit = true
   }
-  // The master forgets an unreachable task without a status update, so we set the status ourselves.
+  // 'dropped': the master forgets an unreachable task without a status update, so we set the status ourselves.
   if (note.note === 'dropped' && known.status === 'TASK_UNREACHABLE') known.status = 'TASK_UNKNOWN'
 }
 

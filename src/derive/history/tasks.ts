@@ -1,6 +1,7 @@
 /**
  * Writes the history of tasks while a trace is read. Each handler updates what is known about a task (`known`) and then
  * calls `recordStep`, which appends a step (an entry of the task's history) if the task's visible state has changed.
+ * A task is tracked once the master has heard of it. `log` is the history being written, and has the current time.
  */
 import { getOrAdd, pushTo } from '#base/collections.ts'
 import type { CausePoint } from '#model/trace/causes.ts'
@@ -28,8 +29,8 @@ export class TaskWriter {
   private readonly log: HistoryLog
   private readonly components: ComponentWriter
   private readonly frameworks: Frameworks
-  /** The tasks that have not ended, or may return. */
-  private readonly openTasksByAgent = new Map<string, Set<TrackedTask>>()
+  /** The tasks that have not ended, or that the master has only lost track of, so that they may return. */
+  private readonly liveTasksByAgent = new Map<string, Set<TrackedTask>>()
   /** How often the master has crashed. */
   private masterCrashes = 0
 
@@ -79,11 +80,11 @@ export class TaskWriter {
     if (kind === 'agent') this.onAgentChange(id, step.states)
     if (kind !== 'master') return
     if (step.down === 'crash') this.masterCrashes += 1
-    for (const tasks of this.openTasksByAgent.values()) for (const tracked of tasks) this.recordStep(tracked)
+    for (const tasks of this.liveTasksByAgent.values()) for (const tracked of tasks) this.recordStep(tracked)
   }
 
   private onAgentChange(agent: string, states: readonly ComponentState[]): void {
-    for (const tracked of this.openTasksByAgent.get(agent) ?? []) {
+    for (const tracked of this.liveTasksByAgent.get(agent) ?? []) {
       // The master reports nothing about a task that it has forgotten, so the status is inferred from the agent's.
       if (this.isForgottenByMaster(tracked)) {
         if (states.includes('removed')) tracked.known.status = 'TASK_GONE_BY_OPERATOR'
@@ -99,14 +100,15 @@ export class TaskWriter {
   }
 
   private trackNewTask({ framework, taskId, agent }: TaskStatusRecord): TrackedTask {
-    return this.frameworks.ensure(framework).trackNewTask(taskId, agent, this.processes.claim(taskId))
+    const process = this.processes.claim(taskId) // It may have started before the master heard of the task.
+    return this.frameworks.ensure(framework).trackNewTask(taskId, agent, process)
   }
 
   private setStatus(tracked: TrackedTask, { status, reason }: TaskStatusRecord): void {
     tracked.masterCrashesAtLastStatus = this.masterCrashes
     tracked.known.status = status
     tracked.known.reason = reason
-    // If the task returns, it counts as running until the master gets another KILL.
+    // An earlier KILL may never have reached the agent, so a task that returns counts as running, not as stopping.
     if (status === 'TASK_UNREACHABLE') tracked.known.isKillReceived = false
     this.recordStep(tracked)
   }
@@ -114,9 +116,9 @@ export class TaskWriter {
   private recordStep(tracked: TrackedTask): void {
     const { log, components } = this
     const { task, known, workloadWriter, instance } = tracked
-    const openTasks = getOrAdd(this.openTasksByAgent, task.agent, () => new Set())
-    if (hasEndedForGood(known)) openTasks.delete(tracked)
-    else openTasks.add(tracked)
+    const liveTasks = getOrAdd(this.liveTasksByAgent, task.agent, () => new Set())
+    if (hasEndedForGood(known)) liveTasks.delete(tracked)
+    else liveTasks.add(tracked)
 
     const agentStates = components.statesOf(task.agent)
     const isMasterDown = components.statesOf('master').includes('down')

@@ -13,7 +13,7 @@
  *      8 s   A   steady
  *     16 s   B   bisection finds that A ended at 9 s: in transition since then, and sampling resumes there
  *     11 s   B   B is the candidate
- *     13 s   B   the candidate is confirmed: a wait for B begins, dated 9 s, and known from 16 s on
+ *     13 s   B   the candidate is confirmed: a wait for B begins, dated 9 s; playback shows it from 16 s on
  */
 import type { Why } from '#model/explanation.ts'
 import { type CauseSample, type CauseSampler, hasOfferBecomeDue, PRECISION_MS } from './causeSampler.ts'
@@ -22,10 +22,11 @@ import type { RecordStamp } from './types.ts'
 
 /** Time for which a cause must hold to get a wait of its own. */
 export const LASTING_MS = 4000
-/** If no cause has lasted after this time, as in a crash loop, a wait without a cause replaces the outdated one. */
+/** If no cause has lasted after this time, as in a crash loop, a wait without a cause ends the previous wait. */
 const MAX_TRANSITION_MS = 2 * LASTING_MS
 
 export interface DetectedWait {
+  /** The time, and the index of the trace record, at which the wait begins. A sample has both too. */
   readonly start: RecordStamp
   /** The latest time that had been sampled when the wait was detected. Playback must not show the wait earlier. */
   readonly knownAtMs: number
@@ -46,6 +47,7 @@ export class WaitDetector {
   private readonly schedule: SampleSchedule
   /** Null in the steady state. */
   private transition: Transition | null
+  /** The latest time sampled so far. The current sample can be earlier, because sampling sometimes goes back. */
   private furthestSampleMs = 0
 
   constructor(start: RecordStamp, sampler: CauseSampler) {

@@ -1,6 +1,6 @@
 /**
  * Records how the versions and instance counts of a workload (an app, pod or job) change during a run. Each change is
- * appended to the run's history as a step, which holds until the next one.
+ * appended to the run's history (`log`) as a step, which holds until the next one. Tasks have such steps too.
  *
  * Halfway through the upgrade of an app with 3 instances, 2 old and 1 new instance may be healthy. The counts are then
  * `wanted: 3`, `serving: 3` (healthy, of any version), `running: 1` (healthy, of the newest version) and `old: 2`.
@@ -28,7 +28,7 @@ interface Tally {
 
 const NO_TALLY: Tally = { live: false, active: false, serving: false, unconfirmed: false, leaving: false }
 
-/** The tasks of one launch of an instance: one task, the containers of a pod, or a BCS taskgroup. */
+/** The tasks of one launch of an instance: one task, the containers of a pod, or a taskgroup of Tencent's BCS. */
 export interface Instance {
   readonly tasks: Task[]
   tally: Tally
@@ -62,6 +62,7 @@ function sameCounts(a: InstanceCounts, b: InstanceCounts): boolean {
   return a.deploying === b.deploying && a.presence === b.presence && COUNT_FIELDS.every((key) => a[key] === b[key])
 }
 
+/** What the scheduler declares: how many instances it wants, whether it deploys, and whether the workload exists. */
 type DesiredState = Pick<WorkloadNote, 'wanted' | 'deploying' | 'presence'>
 
 export class WorkloadWriter {
@@ -71,7 +72,7 @@ export class WorkloadWriter {
    * that call can be lost. So we list the workload only once it has a task or its scheduler declares what it wants.
    */
   isListed = false
-  /** Tasks of a job that are due and not launched. */
+  /** Number of a batch job's tasks that have been submitted and still wait for their launch. */
   private unlaunchedCount = 0
   private readonly log: HistoryLog
   private desiredState: DesiredState = { wanted: 0, deploying: false, presence: 'present' }
@@ -87,7 +88,7 @@ export class WorkloadWriter {
   }
 
   /**
-   * Marathon and BCS (Tencent's framework) declare versions and a number of instances. A batch `job` has neither, nor
+   * Marathon and BCS declare versions and a number of instances. A batch `job` has neither, nor
    * have the plain `tasks` of a scheduler whose intentions we do not know.
    */
   private get hasDefinition(): boolean {
@@ -107,6 +108,7 @@ export class WorkloadWriter {
     if (this.isListed) return
     this.isListed = true
     this.log.workloads.push(this.workload)
+    // No scheduler will declare a version of such a workload, so it gets its only one here.
     if (!this.hasDefinition) this.addVersion({ key: 0, cause: 'created', changes: [] })
   }
 

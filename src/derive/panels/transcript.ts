@@ -1,6 +1,7 @@
 /**
  * The model of the transcript, a table with a row for each event of the run. The view's `depth` (1 to 3) is its level
- * of detail, and decides which events get a row. A message gets one only if it connects two visible diagram lanes.
+ * of detail; `DEPTH.inside` adds the calls within a program. A message gets a row only if the sequence diagram
+ * would show it: between two different lanes (lifelines), neither of which the user has hidden.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -32,24 +33,24 @@ export class Transcript {
     return this.ordinals.length
   }
 
-  /** Reads the new records. */
+  /** Adds rows for the records that the simulation has appended since the last call. */
   grow(): void {
     for (; this.recordsRead < this.trace.count; this.recordsRead += 1)
       if (this.isRow(this.recordsRead)) this.ordinals.push(this.recordsRead)
   }
 
-  private isRow(i: number): boolean {
+  private isRow(ordinal: number): boolean {
     const { trace, run, view } = this
-    const type = trace.type[i]
+    const type = trace.type[ordinal]
     if (type === RECORD.allocation) return view.depth >= DEPTH.inside
     // A user's action, a violated invariant (`broken`) and a halt of the simulation always get a row.
     if (type !== RECORD.sent && type !== RECORD.exited)
       return type === RECORD.action || type === RECORD.broken || type === RECORD.halted
-    const [from, to] = [laneIdAtDepth(run.from(i), view.depth), laneIdAtDepth(run.to(i), view.depth)]
+    const [from, to] = [laneIdAtDepth(run.from(ordinal), view.depth), laneIdAtDepth(run.to(ordinal), view.depth)]
     const connectsVisibleLanes = from !== to && !view.hidden.includes(from) && !view.hidden.includes(to)
     if (!connectsVisibleLanes) return false
     // An `exited` record tells a component that its connection to a peer has closed.
-    const minDepth = type === RECORD.exited ? DEPTH.inside : run.messageTypeOf(i).depth
+    const minDepth = type === RECORD.exited ? DEPTH.inside : run.messageTypeOf(ordinal).depth
     return minDepth <= view.depth
   }
 

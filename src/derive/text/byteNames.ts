@@ -3,7 +3,7 @@ import { ByteText } from '#base/byteText.ts'
 import { enlargedCopy } from '#base/collections.ts'
 import { bytesOfText } from '#base/platform.ts'
 
-const FIRST_CAPACITY = 1 << 12
+const INITIAL_CAPACITY = 1 << 12
 const MAX_NUMBER_BYTES = 32
 
 /** Appends a number, padded on the left to `width`, growing the buffer as needed. */
@@ -12,9 +12,10 @@ export function writeNumber(target: ByteText, value: number, width = 0): void {
   target.number(value, width)
 }
 
+/** Prints the entries of a string table. Each is formatted and encoded on first use, and copied from then on. */
 export class ByteNames {
   /** All formatted strings, concatenated. */
-  private readonly encoded = new ByteText(FIRST_CAPACITY)
+  private readonly encoded = new ByteText(INITIAL_CAPACITY)
   private readonly strings: readonly string[]
   private readonly format: (text: string) => string
   /** Where each string is in `encoded`. Its length is 0 until it has been formatted. */
@@ -38,7 +39,7 @@ export class ByteNames {
 
   private formatAndStore(index: number): void {
     if (index >= this.starts.length) {
-      const capacity = Math.max(FIRST_CAPACITY, Math.floor(this.strings.length * 1.5))
+      const capacity = Math.max(INITIAL_CAPACITY, Math.floor(this.strings.length * 1.5))
       this.starts = enlargedCopy(this.starts, capacity)
       this.lengths = enlargedCopy(this.lengths, capacity)
     }

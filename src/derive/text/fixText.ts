@@ -13,9 +13,9 @@ import { factsToParams, capacityText, exactSizeText } from './factText.ts'
 
 type Key = keyof (typeof FIXES_TEXTS)['en']
 
-export function fixText(words: NamingFormats, label: FixLabel): string {
+export function fixText(words: NamingFormats, fix: FixLabel): string {
   const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)
-  return partTexts(words, label).reduce((one, other) => say(words, 'and', { one, other: lowerFirst(other) }))
+  return partTexts(words, fix).reduce((one, other) => say(words, 'and', { one, other: lowerFirst(other) }))
 }
 
 function partTexts(words: NamingFormats, { does, facts, also }: FixLabel): string[] {
@@ -23,7 +23,7 @@ function partTexts(words: NamingFormats, { does, facts, also }: FixLabel): strin
   const baseKind = FIX_KINDS.find((kind) => FIX_WITH_ADDED_AGENT[kind] === does)
   const first = partText(words, { does: baseKind ?? does, facts })
   if (also) return [first, ...also.map((part) => partText(words, part))]
-  // A combined fix from the user's saved work may lack `also`. Its agent then gets the generic text "Add an agent".
+  // A combined fix stored in the browser may lack `also`. Its agent then gets the generic text "Add an agent".
   return baseKind ? [first, say(words, 'anotherAgent')] : [first]
 }
 
@@ -31,11 +31,12 @@ function say(words: NamingFormats, key: Key, params: Params = {}): string {
   return words.say(FIXES_TEXTS[words.lang][key], params)
 }
 
-/** Label of a fix that adds agents: their number, name, role and resources. */
-function agentText(words: NamingFormats, { count = 1, name, role, what, disk, mb, port, resources }: FixFacts): string {
+/** The text of a fix that adds agents: their number, name, role and resources. */
+function addedAgentText(words: NamingFormats, facts: FixFacts): string {
+  const { count = 1, name, role, what: requiredByConstraint, disk, mb: diskMb, port, resources } = facts
   const features = [
-    what, // What a constraint of the app asks for.
-    disk && say(words, 'agent.disk', { disk, amount: exactSizeText(words, mb) }),
+    requiredByConstraint,
+    disk && say(words, 'agent.disk', { disk, amount: exactSizeText(words, diskMb) }),
     port && say(words, 'agent.port', { port }),
     resources && capacityText(words, String(resources)),
   ]
@@ -49,14 +50,14 @@ function agentText(words: NamingFormats, { count = 1, name, role, what, disk, mb
 
 function partText(words: NamingFormats, { does, facts }: FixLabel): string {
   // "Add an empty agent like agent-1" is an ordinary text. Any other new agent is described by a list of features.
-  if (does.startsWith('addAgent') && does !== 'addAgentLike') return agentText(words, facts)
+  if (does.startsWith('addAgent') && does !== 'addAgentLike') return addedAgentText(words, facts)
   const texts: Readonly<Record<string, Sentence>> = FIXES_TEXTS[words.lang]
   const variant = facts['how']
   const template = texts[`fix.${does}.${variant}`] ?? texts[`fix.${does}`] ?? does
   return words.say(template, factsToParams(words, facts))
 }
 
-/** Says whether the fix applies at `atMs`, the time that the user asked about, or reruns from an earlier time. */
+/** Says whether the fix applies at `atMs`, the time that the user asked about, or rewinds the run to apply it. */
 export function timingText(words: NamingFormats, { fromMs }: Fix, atMs: number): string {
   if (fromMs >= Math.floor(atMs)) return say(words, 'now')
   return fromMs === 0 ? say(words, 'fromStart') : say(words, 'replays', { from: words.number(fromMs / 1000, 1) })

@@ -11,18 +11,18 @@ import { frameworkName } from './names.ts'
 import { factsToParams, capacityText, exactSizeText, whyTranslator } from './factText.ts'
 import { causeTextKey, sideFactNames } from './whyTextKeys.ts'
 
-/** How to word texts: the formatting functions of a language, and whether to give causes away. */
+/** A language's formatters of numbers, times and lists: its `Words` without the lookup of texts. */
 export type Formats = Omit<Words, 't' | 'with'> & {
-  /** Whether the Overview leaves the cause of a wait to the user, as in a challenge. */
+  /** Whether texts omit the cause of a wait, because the user is to find it in an exercise. */
   readonly hidesCauses?: boolean
 }
 
-/** `names` replaces the ids of agents and other components in a sentence. */
+/** With `names`, sentences call agents and other components by their display names instead of their ids. */
 export interface NamingFormats extends Formats {
   readonly names?: { readonly agent: (id: string) => string; readonly component: (id: string) => string }
 }
 
-/** The cause, followed by a sentence for each side fact, such as "agent-2 is large enough, but has other tasks". */
+/** The cause, followed by a sentence for each secondary (side) fact: "agent-2 is large enough, but has other tasks". */
 export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waitingFramework: string): string {
   const say = whyTranslator(words)
   // If no agent fits, `facts.near` may be the code of what rules out the agent that comes closest.
@@ -31,7 +31,7 @@ export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waiting
   const params = factsToParams(words, { framework: waitingFramework, ...(resource && { resource }), ...facts })
   const sideParams = { ...params, framework: frameworkName(waitingFramework) }
   const sideSentences = sideFactNames(facts).map((name) => say(`why.${name}`, sideParams))
-  return [...causeSentences(words, why, facts, params), ...sideSentences].join(words.gap)
+  return [...causeSentences(words, why, facts, params), ...sideSentences].join(words.gap) // A space in English.
 }
 
 /** Usually one text. It can take two if the app has a combination of needs of which each agent meets only a part. */
@@ -65,8 +65,8 @@ function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Para
 
   // Every other cause has its own texts. Some embed a phrase: "3 instances", or "that agent is deactivated".
   const instances = say('instances', { count: facts.count ?? 1 })
-  const standing = facts.standing ? say(`standing.${facts.standing}`) : ''
-  return say(causeTextKey(why, facts), { count: 1, ...params, instances, standing })
+  const agentStateText = facts.standing ? say(`standing.${facts.standing}`) : ''
+  return say(causeTextKey(why, facts), { count: 1, ...params, instances, standing: agentStateText })
 }
 
 /** "agent-1 comes closest, but port 80 is not free there." `reason` is the code of a cause. */
@@ -96,9 +96,9 @@ function portText(words: NamingFormats, key: string, params: Params): string {
 export function togetherText(words: NamingFormats, together: string): string {
   const say = whyTranslator(words)
   const needs = together.split(';').map((part) => {
-    const [name = '', mb] = part.split(':')
+    const [name = '', sizeMb] = part.split(':')
     const isDiskType = name === 'mount' || name === 'path'
-    if (isDiskType) return say('needs.disk', { disk: name, size: exactSizeText(words, mb) })
+    if (isDiskType) return say('needs.disk', { disk: name, size: exactSizeText(words, sizeMb) })
     return part === 'ports' ? say('needs.ports') : capacityText(words, part)
   })
   const all = words.list(needs)
@@ -111,8 +111,8 @@ export function factsWithoutFailureMessage({ facts, failures }: Pick<Findings, '
   return failures ? others : facts
 }
 
-/** One need of the app that an agent does not meet (a `Misfit`): "4 CPUs needed, 2 free". */
-function obstacleText(words: NamingFormats, { reason, needed = '', offered = '', disk }: Misfit): string {
+/** A misfit, which the texts call an obstacle, is a need that an agent does not meet: "4 CPUs needed, 2 free". */
+function misfitText(words: NamingFormats, { reason, needed = '', offered = '', disk }: Misfit): string {
   const say = whyTranslator(words)
   const resource = insufficientResource(reason)
   if (disk !== undefined) return say('obstacle.InsufficientDisk.typed', { disk })
@@ -125,6 +125,6 @@ function obstacleText(words: NamingFormats, { reason, needed = '', offered = '',
 export function obstaclesText(words: NamingFormats, { closest }: Pick<Findings, 'closest'>): string | null {
   if (!closest || closest.misfits.length < 2) return null
   const { agent, misfits } = closest
-  const all = misfits.map((misfit) => obstacleText(words, misfit)).join(whyTranslator(words)('obstacles.and'))
+  const all = misfits.map((misfit) => misfitText(words, misfit)).join(whyTranslator(words)('obstacles.and'))
   return whyTranslator(words)('obstacles', { agent, count: misfits.length, all })
 }

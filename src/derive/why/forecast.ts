@@ -33,13 +33,13 @@ export interface Forecast {
   readonly asks: string
   readonly agents: readonly AgentCapacity[]
   readonly newAgent: NewAgent | null
-  /** Frameworks that keep their offers: the room is lost if one of them is offered it first. */
+  /** Frameworks that neither use nor decline offers. The app will wait if one of them gets the resources first. */
   readonly hoarders: readonly string[]
 }
 
 export interface ForecastRequest {
   readonly framework: string
-  /** Normalised document of the app. */
+  /** The app's JSON definition, with Marathon's defaults filled in. */
   readonly app: unknown
   /** The agents to test, from `forecastCandidates`. */
   readonly candidates: readonly AgentSnapshot[]
@@ -53,13 +53,13 @@ export function forecast(moment: TraceMoment, request: ForecastRequest, document
   const wanted = demand.instances
   const { role } = app as { readonly role?: string }
   const roles = role === undefined ? spec.roles : [role]
-  // We pretend that all instances wait for an offer, and test each agent (`search`) as for a real wait.
+  // Pretend that all instances await an offer, and test each agent as for a real wait. `search` has the results.
   const workload = { ...emptyWorkloadOf(spec), roles, wanted, awaitingOfferCount: wanted, demand }
   const search = makeFitSearch(moment, workload, demand, candidates)
   const { fit, fitAtBest, causeOfRest, packing } = placeInstances(search)
   const cause = fit === 0 && wanted > 0 ? (noRoomCause(search) ?? causeOfRest) : null
-  const placed = agentPerInstance(packing).map(({ site }) => site) // What constraints test: host, zone, attributes.
-  const shortage = { demand, missing: wanted - fit, placed, roles }
+  const placedSites = agentPerInstance(packing).map(({ site }) => site) // Host, zone and attributes, for constraints.
+  const shortage = { demand, missing: wanted - fit, placed: placedSites, roles }
   // A framework that holds all offers would hold those of a new agent too.
   const wouldAgentHelp = fit < wanted && causeOfRest?.why !== 'HeldByOthers'
   const newAgent = wouldAgentHelp ? designAgent(shortage, moment.scenario, document) : null
@@ -71,11 +71,11 @@ export function forecast(moment: TraceMoment, request: ForecastRequest, document
 /** Marathon cannot choose the order of its offers, so `fit` assumes the worst order. Quotas cap both counts. */
 function placeInstances(search: FitSearch) {
   const { worst: packing, best: bestPacking } = packings(search)
-  const { countWithinQuota: allowed, quotaCause } = capByQuota(search, packedInstanceCount(bestPacking))
+  const { countWithinQuota: fitAtBest, quotaCause } = capByQuota(search, packedInstanceCount(bestPacking))
   const countWithRoom = packedInstanceCount(packing)
-  if (allowed < countWithRoom) return { packing, fit: allowed, fitAtBest: allowed, causeOfRest: quotaCause }
+  if (fitAtBest < countWithRoom) return { packing, fit: fitAtBest, fitAtBest, causeOfRest: quotaCause }
   const causeOfRest = countWithRoom < search.workload.wanted ? causeAfterPacking(search, packing) : null
-  return { packing, fit: countWithRoom, fitAtBest: allowed, causeOfRest }
+  return { packing, fit: countWithRoom, fitAtBest, causeOfRest }
 }
 
 const agentPerInstance = (packing: Packing) => [...packing].flatMap(([agent, n]) => Array<AgentSnapshot>(n).fill(agent))
@@ -94,7 +94,7 @@ function causeAfterPacking({ moment, workload, demand, agentFits }: FitSearch, p
   const candidates = agentFits.map((tested) => afterLaunches(demand, tested, packing.get(tested.snapshot) ?? 0))
   const placedOn = agentPerInstance(packing).map(({ agent: id }) => id)
   const cause = noRoomCause(makeFitSearch(moment, { ...workload, placedOn }, demand, candidates))
-  // We drop the fact that an agent is `busy`, because it is busy with the app's own instances.
+  // `busy` would blame other tasks for filling a large enough agent, but here they are the app's own instances.
   const { busy: _busy, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
 }

@@ -22,7 +22,7 @@ import { tasksOfInstance } from './nested.ts'
 import { schedulerThrottleCause } from './offerCauses.ts'
 import { masterTaskLookup } from './taskReality.ts'
 
-/** An agent on which the waiting instance would fit without its leftovers. */
+/** The leftovers on one agent, without which the waiting instance would fit there. */
 export interface Leftover {
   readonly agent: string
   /** Frameworks whose schedulers are down, and whose tasks would have to end. */
@@ -31,9 +31,9 @@ export interface Leftover {
   readonly reserved: Resources
 }
 
-/** Whether the instance would fit on an agent if `released` became free there, and others returned their offers. */
-function fitsWith(search: FitSearch, fit: AgentFit, released: Resources): boolean {
-  const unmetNeeds = search.misfitsOn(fit.snapshot, addResources(fit.ifOffersReturn.free, released))
+/** Whether the instance would fit on an agent if `freed` became free there, and others returned their offers. */
+function fitsAfterFreeing(search: FitSearch, fit: AgentFit, freed: Resources): boolean {
+  const unmetNeeds = search.misfitsOn(fit.snapshot, addResources(fit.ifOffersReturn.free, freed))
   return unmetNeeds.length === 0
 }
 
@@ -45,12 +45,12 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
     .map(({ id }) => id)
     .filter((id) => id !== workload.framework && hasStarted(moment, id) && isSchedulerGone(moment, id))
   const liveRoles = frameworks.flatMap(({ id, roles }) => (downFrameworks.includes(id) ? [] : roles))
-  const configuredByAgent = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
+  const staticByAgent = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
 
   /** The dynamic reservations that no live role can use. Static ones are configured, and cannot be released. */
   function orphanedReservations(agent: string, unused: Resources): Resources {
     const unusable = unused.filter(({ role }) => !isOpenToRoles(liveRoles, role))
-    return unusable.length === 0 ? [] : subtractResources(normalise(unusable), configuredByAgent.get(agent) ?? [])
+    return unusable.length === 0 ? [] : subtractResources(normalise(unusable), staticByAgent.get(agent) ?? [])
   }
   /** Supposes that some frameworks are torn down and orphaned reservations released. Null if that makes no room. */
   function tryFreeing(fit: AgentFit, tornDown: readonly string[]): Leftover | null {
@@ -59,7 +59,7 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
     const reserved = orphanedReservations(agent, [...freeInAnyRole, ...usedByTornDown])
     if (reserved.length === 0 && tornDown.length === 0) return null
     const freed = normalise([...withRole(reserved, '*'), ...allocatableToRoles(workload.roles, usedByTornDown)])
-    return fitsWith(search, fit, freed) ? { agent, frameworks: tornDown, reserved } : null
+    return fitsAfterFreeing(search, fit, freed) ? { agent, frameworks: tornDown, reserved } : null
   }
   return agentFits.filter(isActive).flatMap((fit) => {
     const downOnAgent = downFrameworks.filter((id) => fit.snapshot.used[id])
@@ -68,7 +68,7 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
   })
 }
 
-/** Names the agent that is easiest to free (`leftOn`), and its `abandoned` frameworks or `orphaned` roles. */
+/** Names the agent easiest to free (`leftOn`), and the down frameworks (`abandoned`) or `orphaned` roles on it. */
 export function leftoverFacts(search: FitSearch): WhyFacts {
   const leftovers = schedulerThrottleCause(search) ? [] : leftoversOf(search)
   const easiest = leftovers.find(({ frameworks }) => frameworks.length === 0) ?? leftovers[0]
@@ -78,7 +78,7 @@ export function leftoverFacts(search: FitSearch): WhyFacts {
   return { orphaned: [...new Set(reserved.map(({ role }) => role))].join(', '), leftOn: agent }
 }
 
-/** Names an agent on which the waiting instance fits once the app's own old instances there have ended. */
+/** Names an agent (`oldOn`) on which the waiting instance fits once the app's own old instances there have ended. */
 export function oldInstanceFacts(search: FitSearch): WhyFacts {
   const { moment, workload } = search
   const oldInstances = workload.placed.filter(({ isOutgoing, stage }) => isOutgoing && stage !== 'lost')
@@ -87,12 +87,12 @@ export function oldInstanceFacts(search: FitSearch): WhyFacts {
   if (active.some(fitsIfOffersReturn)) return {} // There is room already, even if it is on offer to others.
   const taskInMaster = masterTaskLookup(moment, workload.framework)
   const found = active.find((fit) => {
-    const inUse = oldInstances
+    const usedByOldTasks = oldInstances
       .filter(({ agent }) => agent === fit.snapshot.agent)
       .flatMap(({ agent, task }) => tasksOfInstance(moment, agent, task))
       .flatMap((task) => taskInMaster(task) ?? [])
       .flatMap(({ state, resources }) => (isTerminal(state) ? [] : [resourcesOf(resources)]))
-    return inUse.length > 0 && fitsWith(search, fit, inUse.reduce(addResources))
+    return usedByOldTasks.length > 0 && fitsAfterFreeing(search, fit, usedByOldTasks.reduce(addResources))
   })
   return found ? { oldOn: found.snapshot.agent } : {}
 }

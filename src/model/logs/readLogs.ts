@@ -20,23 +20,23 @@ const MAX_ZIPPED_MB = 256
 /** Number of characters from which `isLogFile` decides. */
 const HEAD_LENGTH = 32_768
 
-/** Names of the files in a folder or a bundle that may be logs of a launch. */
+/** Names of the files in a folder or an archive that may be logs about a task's launch. */
 const LOG_NAME =
   /(?:mesos|marathon|master|agent|slave|std(?:err|out)|dmesg|kern|syslog|messages|journal|events|\.log|\.out)[^/\\]*$/i
-const OTHER_NAME = /\.(?:json|ya?ml|html|png|jar|pid|conf|sh)(?:\.gz)?$/i
+const NON_LOG_EXTENSION = /\.(?:json|ya?ml|html|png|jar|pid|conf|sh)(?:\.gz)?$/i
 
-export const isLogName = (name: string): boolean => LOG_NAME.test(name) && !OTHER_NAME.test(name)
+export const isLogName = (name: string): boolean => LOG_NAME.test(name) && !NON_LOG_EXTENSION.test(name)
 
 export interface ReadLogsResult {
   readonly report: LogReport
   readonly unreadable: readonly FileFailure[]
   /** Number of files in folders and archives whose names are not those of logs. */
   readonly skipped: number
-  /** JSON or YAML documents found in posts. */
+  /** Where the posts contain JSON or YAML documents, and the `id` that each document declares. */
   readonly posted: readonly { readonly file: string; readonly line: number; readonly id: string }[]
 }
 
-/** `onProgress`: the fraction of all bytes that was read, 0 to 1. Files past the limit are listed as unreadable. */
+/** `onProgress` gets the part of all bytes read so far, 0 to 1. Files past the size limit are listed as unreadable. */
 export async function readLogs(inputs: readonly Input[], onProgress?: (part: number) => void): Promise<ReadLogsResult> {
   const unreadable: FileFailure[] = []
   const noteUnreadable = ({ name, isInside }: Input, error: unknown): void => {
@@ -56,13 +56,13 @@ export async function readLogs(inputs: readonly Input[], onProgress?: (part: num
     bytesRead += count
     onProgress?.(bytesRead / totalBytes)
   }
-  const reader = new LimitedReader()
+  const reader = new SizeLimitedReader()
   for (const log of logs) await reader.read(log, onBytes).catch((error) => noteUnreadable(log, error))
   return { report: reader.collector.report(), unreadable, skipped: files.length - logs.length, posted: reader.posted }
 }
 
-/** Feeds files to a collector, up to `MAX_LOGS_MB` in all. */
-class LimitedReader {
+/** Feeds the text of files to the collector, which parses log lines. Stops at `MAX_LOGS_MB` for all files together. */
+class SizeLimitedReader {
   readonly collector = new LogCollector()
   readonly posted: ReadLogsResult['posted'][number][] = []
   private unpackedSize = 0
@@ -71,24 +71,24 @@ class LimitedReader {
     const why = this.unpackedSize === 0 ? 'tooLarge' : 'noRoom' // `noRoom`: earlier files have used up the limit.
     const tooLarge = new UnreadableFileError({ why, limit: MAX_LOGS_MB })
     if (this.unpackedSize + input.size > MAX_LOGS_MB * MB) throw tooLarge
-    const file = this.collector.addFile(input.name)
+    const parser = this.collector.addFile(input.name)
     const mayBePost = !input.isInside && input.size <= MAX_POST_LENGTH
     let postText = ''
     try {
       for await (const text of readTextChunks(input, MB, onBytes)) {
-        this.unpackedSize += text.length
+        this.unpackedSize += text.length // Logs are mostly ASCII, so a character counts as a byte.
         if (this.unpackedSize > MAX_LOGS_MB * MB) throw tooLarge
-        file.write(text)
+        parser.write(text)
         if (mayBePost && postText.length <= MAX_POST_LENGTH) postText += text
       }
     } finally {
-      file.end()
+      parser.end()
     }
     for (const { line, id } of documentsInPost(postText)) this.posted.push({ file: input.name, line, id })
   }
 }
 
-/** UTF-16, or else UTF-8, which will do for other encodings: the patterns are ASCII. Throws for a binary file. */
+/** Anything but UTF-16 is read as UTF-8, because we search logs only for ASCII text. Throws for a binary file. */
 function detectEncoding(head: Uint8Array): string {
   const utf16 = detectUtf16(head)
   if (utf16) return utf16
@@ -114,7 +114,7 @@ async function* readTextChunks(input: Input, size: number, onBytes?: (count: num
   }
 }
 
-/** Whether a file that is no archive begins like a log, and is no post with a document. */
+/** Whether a plain or gzipped file begins like a log. A post that contains a document does not count as a log. */
 export async function isLogFile(input: Input): Promise<boolean> {
   let head = ''
   try {

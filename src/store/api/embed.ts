@@ -1,8 +1,8 @@
 /**
- * API of the embedded page: `window.parent` calls the functions of `window.mesoscope` through postMessage. Messages
- * from other windows are ignored. Described in docs/embed.md.
+ * Lets a page that embeds the simulator in an iframe call its scripting API (`PageApi`, also `window.mesoscope`)
+ * through postMessage. Messages from windows other than the parent are ignored. Described in docs/embed.md.
  */
-import '#model/errors/reporting.ts' // Installs the parser's error texts, which the page otherwise loads on demand.
+import '#model/errors/reporting.ts' // Installs the scenario's error texts, which the page otherwise loads on demand.
 import { isPlainObject } from '#base/json.ts'
 import { errorText } from '#model/errors/text.ts'
 import { plainDataError } from '#model/scenario/plain.ts'
@@ -26,7 +26,7 @@ export type Answer =
   | { readonly mesoscope: 1; readonly id: string | number; readonly ok: true; readonly value: unknown }
   | { readonly mesoscope: 1; readonly id: string | number; readonly ok: false; readonly error: string }
 
-/** Parses a message; returns null if it is not a call or cannot be answered. */
+/** Parses a message; returns null if it is not a call, or has no valid id to answer to. */
 export function parseCall(data: unknown): Call | null {
   if (!isPlainObject(data) || data['mesoscope'] !== 1) return null
   const { id, call, args = [] } = data
@@ -34,7 +34,7 @@ export function parseCall(data: unknown): Call | null {
   return isId && typeof call === 'string' ? { id: id as string | number, call, args } : null
 }
 
-function integer(value: unknown): number {
+function checkedInteger(value: unknown): number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value)) throw new Error('expected a whole number')
   return value
 }
@@ -50,11 +50,15 @@ function checkedScenario(value: unknown): unknown {
 
 const CALLS = new Map<string, (page: PageApi, args: readonly unknown[]) => unknown>([
   ['getState', (page) => page.getState()],
-  ['goto', (page, [record]) => page.goto(integer(record))],
+  ['goto', (page, [recordNumber]) => page.goto(checkedInteger(recordNumber))],
   ['play', (page) => page.play()],
   ['pause', (page) => page.pause()],
   ['load', (page, [scenario]) => page.load(checkedScenario(scenario))],
-  ['lines', (page, [from, to]) => page.lines(integer(from), Math.min(integer(to), integer(from) + MAX_LINES - 1))],
+  [
+    'lines',
+    (page, [from, to]) =>
+      page.lines(checkedInteger(from), Math.min(checkedInteger(to), checkedInteger(from) + MAX_LINES - 1)),
+  ],
 ])
 
 function performCall(page: PageApi, { call, args }: Call): unknown {

@@ -1,6 +1,7 @@
 /**
  * State of the lesson editor, with undo and redo. A lesson is a scenario and a list of parts (pages), each of which
- * pauses the simulated run at one event. A draft is a lesson being written. Every change is saved in the browser.
+ * pauses the simulated run at one event (its moment), and may set an exercise. A draft is a lesson being written.
+ * Every change is saved in the browser.
  *
  * Two tabs may edit the same draft, so a stored draft has a revision number, its `edition`. If both open edition 3 of
  * draft A, the first to save writes edition 4. The other then finds 4 where it expects 3, and saves under a new id, B.
@@ -15,7 +16,7 @@ import { type Draft, saveDraft } from './draftStorage.ts'
 
 const MAX_UNDO = 200
 
-interface Snapshot {
+interface UndoStep {
   readonly lesson: Lesson
   readonly partIndex: number | null
 }
@@ -25,9 +26,9 @@ export interface EditorState {
   readonly draft: Draft | null
   /** Index of the part whose form is open. */
   readonly part: number | null
-  readonly undo: readonly Snapshot[]
-  readonly redo: readonly Snapshot[]
-  /** The text field that was changed last, as `<part> <name>`. Consecutive edits of one field are one undo step. */
+  readonly undo: readonly UndoStep[]
+  readonly redo: readonly UndoStep[]
+  /** The text field that was changed last, as `<index> <name>`. Consecutive edits of one field are one undo step. */
   readonly lastEditedField: string | null
   /**
    * Which run is on the screen. This decides where an action of the author, such as crashing an agent, is kept:
@@ -41,6 +42,7 @@ export interface EditorState {
   readonly pickedSubject: Subject | null
   /** Whether the run never reaches the event at which the open part should pause. */
   readonly isMomentMissing: boolean
+  /** `new`: no save has been started yet. */
   readonly saving: 'new' | 'pending' | 'saved' | 'failed'
 }
 
@@ -118,18 +120,18 @@ interface ChangeOptions {
 
 export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, options: ChangeOptions = {}): void {
   const editor = lessonEditorStore(app)
-  const { draft, part, undo, lastEditedField } = editor.getState()
+  const { draft, part: partIndex, undo, lastEditedField } = editor.getState()
   if (!draft) return
   const lesson = change(draft.lesson)
   if (lesson === draft.lesson) return
-  const editedField = options.field === undefined ? null : `${part} ${options.field}`
+  const editedField = options.field === undefined ? null : `${partIndex} ${options.field}`
   const continuesTyping = editedField !== null && editedField === lastEditedField
   // A scenario imported from the user's cluster is private. The flag keeps a draft that uses one out of the page's URL.
   const isImported = draft.isImported || app.store.getState().isImported === true
   editor.setState({
     draft: { ...draft, lesson, isImported },
-    part: options.part === undefined ? part : options.part,
-    undo: continuesTyping ? undo : [...undo, { lesson: draft.lesson, partIndex: part }].slice(-MAX_UNDO),
+    part: options.part === undefined ? partIndex : options.part,
+    undo: continuesTyping ? undo : [...undo, { lesson: draft.lesson, partIndex }].slice(-MAX_UNDO),
     redo: [],
     lastEditedField: editedField,
   })

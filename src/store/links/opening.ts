@@ -21,7 +21,9 @@ import { currentBranch, type Session } from '../session/session.ts'
 
 /** The parts of the app that opening a scenario needs. */
 export interface Opener {
+  /** Holds and updates the `session`, the page's live state. */
   readonly writer: SessionWriter
+  /** The user's commands, such as play and seek. */
   readonly intents: Intents
   readonly storage: LocalStorage
   readonly persistence: Persistence
@@ -47,10 +49,12 @@ export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<v
   if (!isRestored) await openBuiltIn(opener, id)
 }
 
-/** Starts playback if the cursor is still at the very beginning of the run. */
+const hasOpenScenario = ({ branchIds }: Session): boolean => branchIds.length > 0
+
+/** Starts playback if its cursor is still at time 0, before the first record of the trace. */
 export function playFromStart({ writer, intents }: Opener): void {
-  const { branchIds, cursor } = writer.session
-  if (branchIds.length > 0 && cursor.ordinal < 0 && cursor.at === 0) intents.setPlaying(true)
+  const { cursor } = writer.session
+  if (hasOpenScenario(writer.session) && cursor.ordinal < 0 && cursor.at === 0) intents.setPlaying(true)
 }
 
 /** Opens a scenario given as JSON text or value. An invalid one changes nothing; its issues are returned. */
@@ -62,6 +66,7 @@ export function openScenarioInput({ writer }: Opener, input: unknown): readonly 
   return openDocument(writer, document, { name, base: null })
 }
 
+/** Whether two documents are equal, apart from default values that one of them spells out. */
 export function sameDocument(a: ScenarioDocument, b: ScenarioDocument): boolean {
   return a === b || sameJson(minimalDocument(a), minimalDocument(b))
 }
@@ -73,7 +78,7 @@ export function findBranchByDocument(session: Session, document: ScenarioDocumen
   return branches.find((branch) => sameDocument(branch.document, document))?.id ?? null
 }
 
-/** Switches to a document in the open workspace, by its branch or by undo and redo; false if it has none. */
+/** Switches to the branch that has this document, or undoes or redoes edits to reach it. False if neither works. */
 export function switchToDocument({ writer }: Opener, document: ScenarioDocument): boolean {
   const branchId = findBranchByDocument(writer.session, document)
   if (branchId === null) return undoOrRedoTo(writer, (other) => sameDocument(other, document))
@@ -93,7 +98,7 @@ export async function findWorkspace(
 /** Opens a stored workspace as it was left; returns false if this browser does not have it. */
 export async function openStoredWorkspace({ writer, persistence }: Opener, id: string): Promise<boolean> {
   const workspaceStore = await persistence.workspaceStore()
-  if (writer.session.branchIds.length > 0 && writer.session.workspace === id) return true
+  if (hasOpenScenario(writer.session) && writer.session.workspace === id) return true
   const stored = await workspaceStore.open(id)
   return stored !== null && restoreWorkspace(writer, stored)
 }

@@ -1,9 +1,10 @@
 /**
  * Encodes what the page shows as a URL fragment: for sharing (`linkOf`, `linkOfLesson`), by default with secrets
- * redacted, or for the page's own address (`addressBarFragment`). A link has these parts:
+ * redacted, or for the page's own address (`addressBarFragment`). `LinkParts` has these fields:
  * - `document`: the scenario of the current branch. A branch is one of the user's variants of a scenario.
  * - `base`: the built-in scenario that the user began with, if any.
- * - `position`: the cursor's record, with a checksum of the trace, so that the recipient notices if the run differs.
+ * - `position`: the playback position (`cursor.ordinal`, an index into the run's trace), with a checksum of the trace
+ *   up to there, so that the recipient notices if the run differs.
  * - `view`: the settings of the diagram.
  * - `compared`: the second branch, while two are shown side by side.
  * - `lesson`: the guided lesson that is playing. Its `source` is the id of a built-in lesson, or a whole custom lesson.
@@ -38,10 +39,10 @@ function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
   const { trace, document } = branch
   const { ordinal } = session.cursor
   const other = branchInComparison(session)
-  const original = builtIn(session.base)
+  const baseDocument = builtIn(session.base)
   return {
     document,
-    base: original && session.base !== null ? { id: session.base, document: original } : null,
+    base: baseDocument && session.base !== null ? { id: session.base, document: baseDocument } : null,
     position: ordinal >= 0 && ordinal < trace.count ? positionOf(trace, ordinal, checksumsOf(trace)) : null,
     view: linkViewOf(session),
     compared: other ? { document: other.document, names: [customNameOf(branch), customNameOf(other)] } : null,
@@ -71,9 +72,9 @@ function isCustomLesson(lesson: LinkParts['lesson']): lesson is LinkLesson<Lesso
 }
 
 /** Replaces the link's own document and, if there is one, the compared document. */
-function withDocuments(parts: LinkParts, [main, other]: readonly ScenarioDocument[]): LinkParts {
+function withDocuments(parts: LinkParts, [own, other]: readonly ScenarioDocument[]): LinkParts {
   const compared = parts.compared && other ? { ...parts.compared, document: other } : null
-  return { ...parts, document: must(main, 'a link has a document'), compared }
+  return { ...parts, document: must(own, 'a link has a document'), compared }
 }
 
 /**
@@ -110,7 +111,7 @@ async function encodeFragment(parts: LinkParts, skipsRedaction: boolean): Promis
 export async function linkOfLesson(lesson: Lesson, skipsRedaction: boolean): Promise<string | null> {
   const { scenario: document } = lesson
   const base = await findBuiltInOrigin(document)
-  const firstPart = 0
+  const firstPart = 0 // A lesson is a sequence of parts, which have nothing to do with `LinkParts`.
   const { figure: diagramKind } = viewOfPart(lesson, firstPart)
   const viewParams = diagramKind ? { view: diagramKind } : {}
   const parts = { document, base, view: viewParams, lesson: { source: lesson, part: firstPart } }
@@ -137,7 +138,7 @@ export async function addressBarFragment(session: Session, lesson: PlayingLesson
   return link ?? (session.embed ? null : workspaceAddressOf(session))
 }
 
-/** Whether the scenario is private (imported, live, or with likely secrets), or a lesson's link would hold secrets. */
+/** Whether the scenario is private (from a real cluster, or with likely secrets), or the lesson holds secrets. */
 function hasPrivateData(session: Session, lesson: PlayingLesson): boolean {
   if (isPrivate(session)) return true
   return lesson !== null && sharedDocuments(session, lesson).some((document) => likelySecretsIn(document).length > 0)

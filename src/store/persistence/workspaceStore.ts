@@ -1,6 +1,7 @@
 /**
- * Stores workspaces (a scenario with the user's branches and markers) in IndexedDB, under the keys `workspace/ID` and
- * `summary/ID`. A `Session` is the page's live state; `session.workspace` is the id of the workspace that it shows.
+ * Stores workspaces in IndexedDB, under the keys `workspace/ID` and `summary/ID`. A workspace is a scenario with the
+ * user's variants of it (branches) and bookmarks. A `Session` is the page's live state, and `session.workspace` is the
+ * id of the workspace that it shows.
  *
  * Three things could lose the user's work:
  * - Another tab. Each edit raises the workspace's `edition`. If two tabs open edition 3 and the first saves edition 4,
@@ -8,8 +9,8 @@
  * - A failed write. The workspace then stays in `failedWrites`, where reads find it, until a retry succeeds.
  * - Closing the page during a write. We then leave a backup in `localStorage`, which the next read recovers.
  *
- * A save that only moves the playback position is no edit. To tell the two apart, we compare snapshots: lists of all
- * values that the user can edit.
+ * A save that only moves the playback position is no edit. To tell the two apart, we compare snapshots (`UserWork`):
+ * lists of all values that the user can edit.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { sameDocument } from '../links/opening.ts'
@@ -80,7 +81,7 @@ export class WorkspaceStore {
     this.tabId = options.freshId()
     this.unloadBackups = new UnloadBackups(options.storage, this.tabId)
     this.migration = migrateLegacyWorkspace(options, (workspace) => {
-      // No session has an empty snapshot, so the next save of this workspace counts as an edit.
+      // The migrated workspace could not be written. No session has an empty snapshot, so its next save is an edit.
       this.failedWrites.set(workspace.id, { workspace, snapshot: [] })
     })
   }
@@ -143,7 +144,10 @@ export class WorkspaceStore {
     })
   }
 
-  /** The newest workspace with a branch whose document equals `document`; its `current` is that branch. */
+  /**
+   * Opens the newest workspace that has `document` as a branch, and makes that branch the current one. The workspace
+   * must have begun as the built-in scenario with the id `base`, or as none if that is null.
+   */
   async find(document: ScenarioDocument, base: string | null): Promise<Workspace | null> {
     const hash = documentHash(document)
     const candidates = (await this.list()).filter((entry) => entry.base === base && entry.hashes.includes(hash))
@@ -172,6 +176,7 @@ export class WorkspaceStore {
     return this.enqueue(async () => {
       this.failedWrites.delete(id)
       const deletions = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
+      // The tombstone keeps the workspace of an earlier release from being migrated again.
       await this.options.entryStorage.change([], () => ({ ...deletions, ...tombstoneIfMigrated(id) }))
     })
   }
@@ -223,12 +228,12 @@ export class WorkspaceStore {
   }
 
   private markHasWorkspaces(): void {
-    // Without this hint, a new tab does not look for workspaces automatically; the list of runs still shows them.
+    // Without this hint, a new tab does not look for workspaces automatically; the user can still list them.
     tryStorage(() => this.options.storage.setItem(HAS_WORKSPACES_KEY, '1'))
   }
 
   /** The workspace with the id and edition to write, given the entry that is stored now. Null: nothing is written. */
-  private resolveConflict({ workspace, snapshot }: PendingWrite, stored: unknown): Workspace | null {
+  private workspaceToWrite({ workspace, snapshot }: PendingWrite, stored: unknown): Workspace | null {
     const lastSeen = this.lastSeen.get(workspace.id)
     const edition = lastSeen?.edition ?? 0
     const isEdited = !lastSeen?.snapshot || !isSameWork(lastSeen.snapshot, snapshot)
@@ -242,7 +247,7 @@ export class WorkspaceStore {
     const formerId = write.workspace.id
     let saved = null as Workspace | null // The cast is needed because TypeScript misses the callback's assignment.
     await this.options.entryStorage.change([`workspace/${formerId}`], ([stored]) => {
-      saved = this.resolveConflict(write, stored)
+      saved = this.workspaceToWrite(write, stored)
       return saved ? entriesOf({ ...saved, tab: this.tabId }) : {}
     })
     if (!saved) return

@@ -5,6 +5,7 @@
  *
  * A worker simulates the run on demand, so the trace reaches only to `simulatedUntilMs`. `halted` says why the run has
  * ended, and is null until then. The "launch steps" are the twelve numbered messages of the DC/OS launch diagram.
+ * `currentBranch` returns the run on the screen; the user can keep several variants (branches) of a scenario.
  */
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import { diagramModuleIfLoaded, whenDiagramLoaded } from '../session/diagramCode.ts'
@@ -14,7 +15,7 @@ import { type Host, RowPlayer } from './rowPlayer.ts'
 import { createStore } from 'zustand/vanilla'
 
 export class Playback {
-  /** What `RowPlayer` tells the UI: which arrow is in flight, why it has paused, and which app owns the shown rows. */
+  /** For the UI: which arrow is being animated, why playback has paused itself, and which app the diagram is about. */
   readonly status = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
   private player: RowPlayer | null = null
   /** The page's state (`store`) and the functions that change it (`intents`). */
@@ -34,7 +35,7 @@ export class Playback {
     whenDiagramLoaded((diagram) => callback((this.player ??= new RowPlayer(this.host, diagram))))
   }
 
-  /** Starts the player, which advances while `session.playing` is set. Returns a function that stops it. */
+  /** Makes the player watch the store, and advance whenever `playing` is set. Returns a function that ends this. */
   start(): () => void {
     let stop: (() => void) | undefined
     this.withPlayer((player) => (stop = player.start()))
@@ -70,13 +71,13 @@ export class Playback {
     this.pauseAt(cursorAtRecord(trace, trace.count - 1))
   }
 
-  /** Moves to a virtual time and stops playing. If that is not simulated yet, the ordinal is corrected when it is. */
+  /** Moves to a virtual time and stops playing. If that is not simulated yet, the ordinal catches up later. */
   seekTime(atMs: number): void {
     if (atMs <= 0) return this.toStart()
     const { trace, halted, simulatedUntilMs } = currentBranch(this.host.store.getState())
     // A `quiet` run has ended because nothing more happens, so its trace is complete for any later time.
     if (halted === 'quiet') return this.pauseAt({ ordinal: trace.ordinalAt(atMs), at: atMs })
-    // The cursor may run ahead of a simulation that will catch up, but not pass the end of one that was cut off.
+    // The cursor may run ahead of a simulation that will catch up, but not pass the end of a halted one.
     const willCatchUp = halted === null
     const lastKnownMs = Math.min(atMs, simulatedUntilMs)
     this.pauseAt({ ordinal: trace.ordinalAt(lastKnownMs), at: willCatchUp ? atMs : lastKnownMs })

@@ -1,6 +1,7 @@
 /**
- * The headers above the sequence diagram's lifelines. A head names a program and spans its columns. A lane is one
- * component of a program; where the width is short, several lanes share a column (see `columns.ts`):
+ * The headers above the sequence diagram's lifelines. A lane is the lifeline of one component of a program. Each
+ * header (`Head`) names a program and spans its columns. Where the width is short, the lanes of one program are folded
+ * into one column, or several programs share one. The Overview, the least detailed diagram, uses these headers too.
  *
  *     head     | Marathon           | Master    | 2 agents | agent-1
  *     columns  | scheduler | driver | 3 parts ▸ | choose ▾ | running
@@ -19,18 +20,19 @@ import type { LaneStatus } from './laneStatus.ts'
 import { nameParts } from './wrap.ts'
 
 /** Entries in the menu of a shared column. */
-const MAX_CHOICES = 30
+const MAX_MENU_ENTRIES = 30
+/** A name up to this length never wraps. */
 const MAX_UNBROKEN_CHARS = 9
 /** Columns narrower than this get a smaller font, unless the diagram has a column of times. */
-const TIGHT_COLUMN_PX = 84
+const NARROW_COLUMN_PX = 84
 
 export interface LaneHeadersProps {
   readonly columns: Columns
   readonly statusOf: (lane: Lane, kind: Head['kind']) => LaneStatus
   readonly colorOf: (owner: Owner | null) => string
-  /** Lanes that a lesson points at. */
+  /** Ids of the lanes that a guided lesson highlights. */
   readonly subjects?: readonly string[] | undefined
-  /** States that a lesson points at. */
+  /** State changes that the lesson highlights. Each is named in the header of its lane. */
   readonly states?: readonly StateMark[]
   /** A click on the name of a program. */
   readonly onLane?: ((lane: Lane) => void) | undefined
@@ -47,7 +49,7 @@ export function LaneHeaders(props: LaneHeadersProps): ReactNode {
       className={styles.heads}
       style={{ paddingLeft: timeColumnPx }}
       aria-label={t('lanes')}
-      data-tight={(columnWidth < TIGHT_COLUMN_PX && timeColumnPx === 0) || undefined}
+      data-tight={(columnWidth < NARROW_COLUMN_PX && timeColumnPx === 0) || undefined}
     >
       {heads.map((head) => (
         <ProgramHead key={head.lane.program} {...props} head={head} />
@@ -57,12 +59,12 @@ export function LaneHeaders(props: LaneHeadersProps): ReactNode {
 }
 
 type HeadProps = LaneHeadersProps & { readonly head: Head }
-type ColumnProps = HeadProps & { readonly column: Column; readonly status: string }
+type ColumnProps = HeadProps & { readonly column: Column; readonly statusText: string }
 
 /** From top to bottom: a coloured bar, the program's name, and a label for each of its columns. */
 function ProgramHead(props: HeadProps): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const { head, columns, statusOf, colorOf, subjects, onLane } = props
+  const { head, columns, statusOf, colorOf, subjects: lessonLanes, onLane } = props
   const { kind, lane } = head
   const { role, framework } = lane // `role` is the kind of program, not a Mesos role.
   const status = statusOf(lane, kind)
@@ -74,7 +76,7 @@ function ProgramHead(props: HeadProps): ReactNode {
   return (
     <li
       style={{ width: columns.columnWidth * head.columns.length }}
-      {...(isUnfolded ? {} : laneAttributes(head.columns[0] as Column, subjects))}
+      {...(isUnfolded ? {} : laneAttributes(head.columns[0] as Column, lessonLanes))}
       data-down={status.outage}
     >
       <i style={{ background: isAllDown ? 'var(--trouble)' : color }} data-wide={isUnfolded || undefined} />
@@ -88,8 +90,8 @@ function ProgramHead(props: HeadProps): ReactNode {
       </div>
       <div className={styles.parts}>
         {head.columns.map((column) => (
-          <small key={column.x} {...(isUnfolded ? laneAttributes(column, subjects) : {})}>
-            <ColumnLabel {...props} column={column} status={status.text} />
+          <small key={column.x} {...(isUnfolded ? laneAttributes(column, lessonLanes) : {})}>
+            <ColumnLabel {...props} column={column} statusText={status.text} />
             {lessonStatesIn(column, props)}
           </small>
         ))}
@@ -105,7 +107,7 @@ function laneAttributes({ lanes }: Column, lessonLanes: readonly string[] = []) 
 
 /** The status normally stands under the name. It moves up where the program's components need that line. */
 function showsStatusBesideName({ kind, lane }: Head, { outage }: LaneStatus): boolean {
-  if (kind === 'unfolded') return lane.role !== 'executor' // Its status is a mere count of tasks.
+  if (kind === 'unfolded') return lane.role !== 'executor' // An executor's status is a mere count of tasks.
   return kind === 'folded' && outage !== undefined // A folded head is narrow, so it reports only outages.
 }
 
@@ -120,13 +122,13 @@ function lessonStatesIn(column: Column, { states = [], columns }: LaneHeadersPro
 }
 
 /** A menu if programs share the column, an unfold button if components do, else the lane's name or status. */
-function ColumnLabel({ head, column, status, onLaneMenu, onUnfold }: ColumnProps): ReactNode {
+function ColumnLabel({ head, column, statusText, onLaneMenu, onUnfold }: ColumnProps): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
   const lane = column.lanes[0] as Lane
   if (head.kind === 'shared' && onUnfold) {
     const items = head.programs.map(({ id, name }) => ({ label: name, run: () => onUnfold(id) }))
     const trigger = <button type="button">{`${t('lane.choose')} ▾`}</button>
-    return <MenuButton trigger={trigger} groups={() => [{ items: items.slice(0, MAX_CHOICES) }]} />
+    return <MenuButton trigger={trigger} groups={() => [{ items: items.slice(0, MAX_MENU_ENTRIES) }]} />
   }
   if (head.kind === 'folded') {
     const parts = t('lane.parts', { count: column.lanes.length })
@@ -134,7 +136,7 @@ function ColumnLabel({ head, column, status, onLaneMenu, onUnfold }: ColumnProps
     const unfold = (): void => onUnfold?.(lane.program)
     return onUnfold ? <button type="button" aria-label={label} onClick={unfold}>{`${parts}\u00a0▸`}</button> : parts
   }
-  const text = head.kind === 'unfolded' ? lane.name : status
+  const text = head.kind === 'unfolded' ? lane.name : statusText
   if (!onLaneMenu) return <BreakableName text={text} />
   const openMenu = ({ currentTarget }: MouseEvent): void => {
     const { left, bottom } = currentTarget.getBoundingClientRect()

@@ -1,5 +1,5 @@
 /**
- * Connects `Diagram` to the session, and supplies the caption: the text that explains the current step.
+ * Connects `Diagram` to the page's state, and supplies the caption: the text that explains the current step.
  * The diagram lists chapters (episodes of the run, such as a launch), and one of them is open.
  *
  * Captions are made from the rows of the Overview, the least detailed view. While that view is shown, its rows exist
@@ -33,7 +33,8 @@ export function LiveDiagram(): ReactNode {
   const view = useSession((session) => session.view)
   const isOverview = view.figure === 'overview'
 
-  // The diagram ends at the trace record `ordinal`. While a message is animated (`flight`), that is its arrival.
+  // An ordinal is the index of a trace record. The diagram ends at `ordinal`: the playback cursor or, while a message
+  // is animated (`flight`), the record of its arrival, at which the playback will next stop.
   const flight = useStore(playback.status, (status) => status.flight)
   const cursorOrdinal = useSession((session) => session.cursor.ordinal)
   const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursorOrdinal)
@@ -41,12 +42,13 @@ export function LiveDiagram(): ReactNode {
   const highlights = useHighlights(ordinal, isOverview)
 
   const [userChapter, setUserChapter] = useUserChapter(model, chapters, ordinal, isOverview)
+  // A guided lesson can point at things in the diagram (`subjects`), such as a chapter.
   const lessonChapter = chapters.find(({ id }) => id === highlights.subjects.chapter)
   // Without a chapter, `Diagram` chooses one. The Overview's is chosen here, because its caption needs it too.
   const chapter = userChapter ?? lessonChapter ?? (isOverview ? defaultChapter(overview, chapters, ordinal) : undefined)
 
   const autoPauseReason = usePauseReason()
-  const pause = flight ? null : autoPauseReason
+  const pauseReason = flight ? null : autoPauseReason
   // Several rows can stand for the selected record, so we remember which of them the user clicked.
   const [clickedRow, setClickedRow] = useState<string | null>(null)
   const position = {
@@ -54,15 +56,15 @@ export function LiveDiagram(): ReactNode {
     clickedRow,
     selectedRecord: highlights.selection,
     isFlying: flight !== null,
-    isPaused: pause !== null,
+    isPaused: pauseReason !== null,
   }
-  const overviewCaption = isOverview && chapter ? captionedChapter(overview, chapter, position) : null
+  const openCaptionedChapter = isOverview && chapter ? captionedChapter(overview, chapter, position) : null
 
   const isLoadingRun = useSession((session) => session.opening || isAwaitingLink(session))
   return (
     <div ref={element} className={styles.live} data-drawing>
       {isOverview ? (
-        <CaptionPublisher open={overviewCaption} {...{ pause, flight }} />
+        <CaptionPublisher open={openCaptionedChapter} pause={pauseReason} flight={flight} />
       ) : (
         <ThrottledCaptionPublisher chapterId={chapter?.id} flight={flight} />
       )}
@@ -70,17 +72,17 @@ export function LiveDiagram(): ReactNode {
         {...{ trace, scenario, ordinal, view, flight }}
         {...highlights}
         chapter={chapter?.id}
-        selectedRow={overviewCaption?.selected?.id}
+        selectedRow={openCaptionedChapter?.selected?.id}
         rowsInView={(height - HEIGHT_PX.frame) / (width < NARROW_PX ? HEIGHT_PX.narrowRow : HEIGHT_PX.row)}
         hidesCauses={useHidesCauses()}
         isBusy={isLoadingRun}
         onOpenChapter={({ id }) => setUserChapter(id)}
-        onSelect={(record, row) => {
+        onSelect={(selectedOrdinal, row) => {
           setClickedRow(row.id)
-          intents.select(record === null ? null : { kind: 'record', ordinal: record })
+          intents.select(selectedOrdinal === null ? null : { kind: 'record', ordinal: selectedOrdinal })
         }}
-        onSeek={(record) => playback.jumpToRecord(record)}
-        onState={(mark) => openStateChart(mark.machine, mark.ordinal)}
+        onSeek={(targetOrdinal) => playback.jumpToRecord(targetOrdinal)}
+        onState={(stateChange) => openStateChart(stateChange.machine, stateChange.ordinal)}
         onLane={({ id, component }) => openStateChart(component ?? id)}
         onView={(patch) => intents.setView(patch)}
         onMenu={(menu) => panels.setState({ menu })}

@@ -3,7 +3,7 @@
  *
  * All captions come from the Overview, the least detailed diagram. It has one for each row, and one that sums up each
  * chapter. An ordinal is the index of a trace record. A row's `completeOrdinal` is the record at which its message
- * arrives, or Infinity while the message is in flight.
+ * arrives, or Infinity while the message is in flight. A stop is a record at which the Next and Back buttons land.
  */
 import type { Caption, Chapter, Overview, OverviewRow } from '#derive/overview/chapter.ts'
 
@@ -11,6 +11,7 @@ export interface OpenChapter {
   readonly chapter: Chapter
   /** The row that the caption explains; null if the caption sums up the whole chapter. */
   readonly current: OverviewRow | null
+  /** The row of the record that the user has selected. */
   readonly selected: OverviewRow | null
   readonly caption: Caption
 }
@@ -25,8 +26,9 @@ export interface Position {
   readonly isPaused?: boolean
   /** Whether the view is more detailed than the Overview, so that several steps pass through one Overview row. */
   readonly hasFinerSteps?: boolean
+  /** The ordinal of the record that the user has selected. */
   readonly selectedRecord?: number | null
-  /** Id of the row that the user clicked last: several rows can cite the selected record. */
+  /** Id of the row that the user clicked last: several rows can stand for the selected record. */
   readonly clickedRow?: string | null
 }
 
@@ -34,8 +36,8 @@ export interface Position {
 const MAX_CHAPTER_RECORDS = 20_000
 
 /**
- * The chapter that is open unless the user opens another. An imported cluster shows its summary, not the idle offers
- * that follow it, until the user steps or acts.
+ * The chapter that is open unless the user opens another. A run that begins from a real cluster's imported state opens
+ * the chapter about that import, not one about the unused offers that follow, until the user steps or acts.
  */
 export function defaultChapter(overview: Overview, chapters: readonly Chapter[], ordinal: number): Chapter | undefined {
   const isIdleImport =
@@ -45,34 +47,36 @@ export function defaultChapter(overview: Overview, chapters: readonly Chapter[],
   return chapters.find((chapter) => chapter.id === id)
 }
 
+/** Chooses the caption of the open chapter: that of one of its rows, or its summary. */
 export function captionedChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
   const { ordinal } = position
   if (position.hasFinerSteps && ordinal - chapter.firstOrdinal > MAX_CHAPTER_RECORDS)
     return { chapter, current: null, selected: null, caption: overview.captionAt(chapter.id, ordinal) }
-  const body = overview.bodyAt(chapter.id, ordinal)
+  const { rows: allRows, caption: summary } = overview.bodyAt(chapter.id, ordinal)
   // Where the Next button has landed, hide the rows still in flight: later presses will show them.
   const rows = isAtStop(overview, ordinal)
-    ? body.rows.filter(({ completeOrdinal }) => completeOrdinal <= ordinal)
-    : body.rows
+    ? allRows.filter(({ completeOrdinal }) => completeOrdinal <= ordinal)
+    : allRows
   const selected = selectedRow(rows, position)
   const newest = position.hasFinerSteps ? rowInProgress(rows, ordinal) : arrivingRow(rows, ordinal)
   // An animated message is explained first, then the user's selection. Without either, the caption follows the newest
   // row until it is time to sum up the chapter.
-  const isTimeForSummary = chapter.outcome !== null || position.isPaused
+  const hasOutcome = chapter.outcome !== null
+  const isTimeForSummary = hasOutcome || position.isPaused
   const defaultRow = isTimeForSummary ? null : newest
   const current = position.isFlying ? newest : (selected ?? defaultRow)
-  return { chapter, current, selected, caption: current ? current.caption : body.caption }
+  return { chapter, current, selected, caption: current ? current.caption : summary }
 }
 
-/** Whether the Next and Back buttons stop at this record, that is, whether Back leads here from the next record. */
+/** A record is a stop if Back leads to it from the next record. */
 function isAtStop(overview: Overview, ordinal: number): boolean {
   return overview.previousStop(ordinal + 1)?.ordinal === ordinal
 }
 
-/** Of the rows that cite the selected record, prefers the one that the user clicked, and then a message to a note. */
+/** Of the rows that stand for the selected record, prefers the clicked one, and then a message to a text note. */
 function selectedRow(rows: readonly OverviewRow[], { selectedRecord, clickedRow }: Position): OverviewRow | null {
-  const citing = rows.filter(({ records }) => records.includes(selectedRecord ?? -1))
-  return citing.find(({ id }) => id === clickedRow) ?? citing.find(({ shape }) => shape !== 'note') ?? citing[0] ?? null
+  const found = rows.filter(({ records }) => records.includes(selectedRecord ?? -1))
+  return found.find(({ id }) => id === clickedRow) ?? found.find(({ shape }) => shape !== 'note') ?? found[0] ?? null
 }
 
 /** The last row that arrives at this very record or is still in flight. */

@@ -19,6 +19,7 @@ interface ScrollingOptions {
   readonly layout: RowLayout
   /** The window: of `count` rows, those from `first` up to `end` are drawn, below a margin of `above` px. */
   readonly rows: RowWindow
+  /** The place to scroll into view. We scroll only when its `key` changes. */
   readonly target: ScrollTarget
 }
 
@@ -29,34 +30,34 @@ const ROW_PADDING_PX = 4
 
 export function useScrolling({ area, svg, layout, rows, target }: ScrollingOptions): void {
   const drawn = { layout, rows }
-  // The drawing and the target to which the scroll position belongs. At first it belongs to no target.
-  const scrolledFor = useRef<{ drawn: DrawnRows; targetKey: string | null }>({ drawn, targetKey: null })
-  const hasWindowMoved = (): boolean => scrolledFor.current.drawn.rows.first !== rows.first
-  const hasNewTarget = (): boolean => scrolledFor.current.targetKey !== target.key
+  // The rows and the target for which the scroll position was last correct. The null key forces a first scroll.
+  const lastCorrected = useRef<{ drawn: DrawnRows; targetKey: string | null }>({ drawn, targetKey: null })
+  const hasWindowMoved = (): boolean => lastCorrected.current.drawn.rows.first !== rows.first
+  const hasNewTarget = (): boolean => lastCorrected.current.targetKey !== target.key
   const isScrollStale = (): boolean => hasWindowMoved() || hasNewTarget()
 
   const onScroll = (): void => {
     if (!area.current || !svg.current || isScrollStale()) return
-    const top = area.current.scrollTop - topIn(area.current, svg.current)
-    hideCoveredRow(svg.current, layout, top + headerHeightOf(area.current))
-    const lacksRowsAbove = rows.first > 0 && top < 0
-    const lacksRowsBelow = rows.end < rows.count && top + area.current.clientHeight > layout.height
-    if (lacksRowsAbove || lacksRowsBelow) rows.moveTo(rowIndexAt(top, drawn))
+    const viewportTop = area.current.scrollTop - topIn(area.current, svg.current)
+    hideCoveredRow(svg.current, layout, viewportTop + headerHeightOf(area.current))
+    const lacksRowsAbove = rows.first > 0 && viewportTop < 0
+    const lacksRowsBelow = rows.end < rows.count && viewportTop + area.current.clientHeight > layout.height
+    if (lacksRowsAbove || lacksRowsBelow) rows.moveTo(rowIndexAt(viewportTop, drawn))
   }
 
   const correctScroll = useEffectEvent((): void => {
     if (area.current && svg.current) {
-      const jumpPx = hasWindowMoved() ? jumpBetween(scrolledFor.current.drawn, drawn) : 0
+      const jumpPx = hasWindowMoved() ? jumpBetween(lastCorrected.current.drawn, drawn) : 0
       if (jumpPx !== 0) area.current.scrollBy(0, jumpPx)
       if (hasNewTarget()) scrollToTarget(area.current, svg.current, target, drawn)
     }
-    scrolledFor.current = { drawn, targetKey: target.key }
+    lastCorrected.current = { drawn, targetKey: target.key }
     onScroll()
   })
 
   useLayoutEffect(() => {
     if (isScrollStale()) return area.current ? beforePaint(area.current, () => correctScroll()) : undefined
-    scrolledFor.current.drawn = drawn // Any render may change the rows' heights, from which the next jump is measured.
+    lastCorrected.current.drawn = drawn // Any render may change row heights, from which the next jump is measured.
     return undefined
   })
   useListener(area, 'scroll', onScroll)

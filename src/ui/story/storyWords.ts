@@ -24,7 +24,7 @@ export type StoryWords = ReturnType<typeof storyWords>
 
 const taskStateKey = ({ state }: StoryMessage) => (state === 'TASK_RUNNING' ? 'running' : 'starting')
 
-/** The first offer's number among the steps of a launch. */
+/** The tour numbers the steps of a launch. This is the step in which the master makes its first offer. */
 const FIRST_OFFER_STEP = 2
 
 function quoteOrLabelKey(prefix: 'said' | 'means' | 'brief', message: StoryMessage): StoryKey {
@@ -46,7 +46,7 @@ function sentenceKey({ meaning, from, step }: StoryMessage): StoryKey {
 export function storyWords(lang: Lang) {
   const texts = wordsFor(lang, STORY_TEXTS)
   const say = (key: StoryKey, params: Params = {}): string =>
-    key === 'language' ? LANGUAGES[nextLang(lang)].name : texts.maybe(key, params, key)
+    key === 'language' ? LANGUAGES[nextLang(lang)].name : texts.maybe(key, params, /* fallback */ key)
   const units = wordsFor(lang, UNIT_TEXTS)
   const cpus = (count: number): string => amountText(units, 'cpus', count)
   const amount = (size: CpusAndMemory): string => cpusAndMemoryText(units, size.cpus, size.memMb)

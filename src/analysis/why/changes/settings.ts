@@ -4,12 +4,13 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Path } from './patchOps.ts'
 
+/** The settings of an app, pod or batch task, with their paths in the scenario. */
 export interface AppSettings {
   /** Values of all keys; an update overrides the submitted ones. */
   readonly values: Fields
   /** Path at which a key's value last changed, or at which a new key would be set. */
   readonly pathOf: (key: string) => Path
-  /** Path of a pod's definition. Only `pod.ts` sets it. */
+  /** For a pod only: the path of its whole definition. */
   readonly podPath?: Path
 }
 
@@ -44,19 +45,19 @@ function definitionsInAction(action: Fields, index: number, app: string): readon
   return [{ path: ['actions', index, 'app'], values }].filter((definition) => idOf(definition) === app)
 }
 
-/** Newest value of each key of an app, up to a moment. `refusedActions`: indexes of actions without effect. */
+/** Returns the settings that the app with the id `app` has at `untilMs`. Refused actions had no effect on them. */
 export function findAppSettings(
   document: ScenarioDocument,
   app: string,
   untilMs: number,
-  refusedActions: readonly number[] = [],
+  refusedActionIndexes: readonly number[] = [],
 ): AppSettings | null {
   // A Marathon may have the app in its store before any action.
   let definitions = document.frameworks
     .flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'apps'))
     .filter((stored) => idOf(stored) === app)
   for (const [index, action] of (document.actions ?? []).entries()) {
-    if (action.atMs > untilMs || refusedActions.includes(index)) continue
+    if (action.atMs > untilMs || refusedActionIndexes.includes(index)) continue
     // A submission replaces all earlier definitions, while an update adds to them.
     for (const definition of definitionsInAction(action, index, app))
       definitions = action.do === 'updateApp' ? [...definitions, definition] : [definition]
@@ -71,7 +72,7 @@ function mergeDefinitions(definitions: readonly Definition[]): AppSettings | nul
   const merged: Record<string, unknown> = {}
   for (const { path, values } of definitions)
     for (const [key, value] of Object.entries(values)) {
-      if (key in merged && sameJson(merged[key], value)) continue
+      if (key in merged && sameJson(merged[key], value)) continue // Repeating a value is no change.
       merged[key] = value
       definitionPathByKey.set(key, path)
     }

@@ -1,5 +1,6 @@
 /**
- * Writes the texts for the rows of the Overview's sequence diagram that are about offers.
+ * Writes the texts for the rows about offers in the Overview. That view divides a run into chapters, such as
+ * "Submit /web", and draws a sequence diagram for each.
  *
  * A row shows one or more events of the same kind, `plan.events`. Each belongs to a round: one offers message and the
  * answers to it. Each offer results from a grant, the allocator's decision to give one agent's resources to a
@@ -23,9 +24,9 @@ import { endedWaitRow, ongoingWaitRow } from './waitRows.ts'
 
 /** A round with more grants than this gets one row for all agents. */
 const MAX_GRANT_ROWS = 24
-/** Up to these numbers, offers are listed one by one. */
-const MAX_IN_LABEL = 3
-const MAX_IN_CAPTION = 4
+/** Up to these numbers, offers are listed one by one instead of as a sum. */
+const MAX_OFFERS_IN_LABEL = 3
+const MAX_OFFERS_IN_CAPTION = 4
 
 type Offers = readonly Pick<OfferSummary, 'agent' | 'resources'>[]
 
@@ -71,15 +72,15 @@ function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offe
 /** Describes offers, and why their framework came first in DRF order. */
 function describeWithOrder(context: RowContext, round: OfferRound, offers: Offers, order: GrantOrder): RowTexts {
   const texts = describeOffers(context, round.framework, offers)
-  const { clause, sentences } = explainOrder(context, order)
+  const { clause: whyFirst, sentences } = explainOrder(context, order)
   return {
     ...texts,
-    caption: { headline: texts.caption.headline, sentences: [context.phrases.sentence(clause), ...sentences] },
+    caption: { headline: texts.caption.headline, sentences: [context.phrases.sentence(whyFirst), ...sentences] },
     allocatorOrder: { stage: order.grant.stage, order: activeOrderEntries(order) },
   }
 }
 
-/** The label has the sum of the offers, or for a few offers the CPUs of each. `notes` are added to the caption. */
+/** The label has the sum of the offers, or for a few offers the CPUs of each. `notes` are caption sentences. */
 function describeOffers(context: RowContext, framework: string, offers: Offers, notes: OptionalTexts = []): RowTexts {
   const { phrases, chapter } = context
   const agents = offers.map(({ agent }) => agent)
@@ -95,7 +96,7 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
 const sortByAgent = (offers: Offers): Offers => offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
 
 function resourcesPerAgentSentence({ phrases }: RowContext, offers: Offers): string | null {
-  if (offers.length < 2 || offers.length > MAX_IN_CAPTION) return null
+  if (offers.length < 2 || offers.length > MAX_OFFERS_IN_CAPTION) return null
   const parts = sortByAgent(offers).map(({ agent, resources }) =>
     phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
   )
@@ -103,7 +104,7 @@ function resourcesPerAgentSentence({ phrases }: RowContext, offers: Offers): str
 }
 
 function cpusPerAgentLabel({ phrases }: RowContext, offers: Offers): string | null {
-  if (offers.length < 2 || offers.length > MAX_IN_LABEL) return null
+  if (offers.length < 2 || offers.length > MAX_OFFERS_IN_LABEL) return null
   const parts = sortByAgent(offers).map(({ agent, resources }) =>
     phrases.t('offer.part', { agent, amount: phrases.amount('cpus', parseCpusAndMemory(resources).cpus) }),
   )
@@ -144,13 +145,14 @@ function shareComparisonRow(context: RowContext): RowTexts {
   return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption }
 }
 
-/** The note that a launch uses an offer which the scheduler has held since before this chapter. */
+/** Says that a launch uses an offer which the scheduler has held since before this chapter. */
 function heldOfferRow({ phrases, firstEvent, scan }: RowContext): RowTexts {
   const { framework, sentOrdinal } = firstEvent.round as OfferRound
   const at = phrases.timestamp(scan.timeOf(sentOrdinal))
   return rowTexts(phrases, 'kept', { scheduler: phrases.framework(framework), at })
 }
 
+/** The master rescinds offers that a scheduler has not answered in time, with one message for each. */
 function offerTimeoutRow({ phrases, firstEvent, plan }: RowContext): RowTexts {
   const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
   return rowTexts(phrases, 'rescind', { who: phrases.framework((firstEvent.round as OfferRound).framework), count })

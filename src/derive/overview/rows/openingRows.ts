@@ -1,6 +1,6 @@
 /**
- * Writes the texts for the rows with which a chapter of the Overview begins its sequence diagram. Most chapters begin
- * with an action of the user, which can go wrong in two ways:
+ * The Overview divides a run into chapters, each with a sequence diagram. This file writes the texts of a chapter's
+ * first rows. Most chapters begin with an action of the user, which can go wrong in two ways:
  * - It is impossible: the simulator cannot perform it, as with the crash of an agent that is not running.
  * - It is an HTTP request, and the scheduler answers with an error. That refusal gets a row of its own.
  *
@@ -36,6 +36,7 @@ export const OPENING_ROWS = {
 export function refusalText({ scan, phrases }: OverviewContext, responseOrdinal: number): string {
   const { message } = errorsOf(scan.trace, responseOrdinal)
   const httpStatus = scan.trace.nameAt(responseOrdinal)
+  // Marathon's validation errors contain bare message keys (`error.…`), which need an explanation.
   return explainErrorKeys(phrases.words, maskCredentials(message)) || httpStatus
 }
 
@@ -103,7 +104,8 @@ function demandRow(context: RowContext): RowTexts {
   const { phrases, chapter, scan, cursor, firstEvent } = context
   const workload = chapter.workload as WorkloadLog
   const scheduler = phrases.framework(workload.framework)
-  // The scheduler reports the wanted count a few records later, so we read it at the end of this millisecond.
+  // The scheduler reports the wanted count a few records later, so we read it at the end of this millisecond, but not
+  // beyond the playback position (`cursor`).
   const lastOrdinalOfMs = scan.trace.ordinalAt(scan.timeOf(firstEvent.ordinal))
   const count = countsAt(workload, Math.min(cursor, lastOrdinalOfMs))?.wanted ?? 1
   const what = submissionText(context) ?? `${workload.id} × ${count}`

@@ -2,8 +2,9 @@
  * The rules by which similar events share a row of the Overview's sequence diagram. Parallel events are merged into one
  * label ("launch /web × 2"). Repetitions get rows of their own up to a limit, and are then only counted (folded).
  *
- * A round is one offers message and its answers. Three kinds of chapters (`chapter.origin`) have special rules: the
- * cluster's `start`, a `contest` of frameworks for offers, and an `idle` period with offers that nobody needs.
+ * The Overview divides a run into chapters. Three kinds (`chapter.origin`) have special rules: the cluster's `start`, a
+ * `contest` of frameworks for offers, and an `idle` period with offers that nobody needs. A round is one offers message
+ * and its answers. `RoundRows` knows the rows that each round has got so far.
  */
 import { EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
 import { NORMAL_WAIT_MS } from '../scan/scan.ts'
@@ -15,7 +16,7 @@ import { isPartOfRound } from './similarEvents.ts'
 
 /** Similar events count as parallel if they are at most this far apart. */
 const PARALLEL_MS = 600
-/** The same for the first chapter, in which the cluster starts. */
+/** The same limit for the chapter in which the cluster starts. */
 const PARALLEL_AT_START_MS = 1200
 /** Once similar events have this many rows, further ones fold into the last row. */
 const MAX_SIMILAR_ROWS = 4
@@ -23,7 +24,7 @@ const MAX_SIMILAR_ROWS = 4
 export type FoldReason = 'unusedOffers' | 'failedRetries' | 'tooManyRows'
 
 /** An event, and the last row of similar events, which it might join. */
-interface Candidate {
+interface EventAndRow {
   readonly chapter: ChapterLog
   readonly event: ChapterEvent
   readonly row: RowPlan
@@ -32,14 +33,15 @@ interface Candidate {
   readonly isNewSubject: boolean
 }
 
-export function canMerge(candidate: Candidate, roundRows: RoundRows): boolean {
-  const { chapter, event, row, msSinceRow, isNewSubject } = candidate
+export function canMerge(pair: EventAndRow, roundRows: RoundRows): boolean {
+  const { chapter, event, row, msSinceRow, isNewSubject } = pair
   const { kind, round } = event
-  if (isLateSubscribe(candidate)) return false
+  if (isLateSubscribe(pair)) return false
   // Some kinds merge however far apart they are, but only once per subject: "agent-1 and agent-2 register".
   if (EVENT_TRAITS[kind].onRepeat === 'merge') return isNewSubject
   const parallelMs = chapter.origin === 'start' ? PARALLEL_AT_START_MS : PARALLEL_MS
-  const isParallel = row.folded.length === 0 && msSinceRow <= parallelMs
+  const hasRepetitions = row.folded.length > 0
+  const isParallel = !hasRepetitions && msSinceRow <= parallelMs
   if (!isParallel) return false
   // Merged offers are shown as a sum, so no agent may occur twice. An offer for which frameworks competed stays
   // apart, because its row explains who won.
@@ -50,23 +52,23 @@ export function canMerge(candidate: Candidate, roundRows: RoundRows): boolean {
   return !isKind(kind, 'offerWait', 'longWait', 'shareComparison')
 }
 
-export function maxSimilarRows(candidate: Candidate): number {
-  const { chapter, event } = candidate
+export function maxSimilarRows(pair: EventAndRow): number {
+  const { chapter, event } = pair
   // A contest shows each of the allocator's decisions, whereas an idle period shows the DRF shares only once.
   if (chapter.origin === 'contest') return Infinity
   if (chapter.origin === 'idle' && event.kind === 'shareComparison') return 1
   // Kinds that are expected to repeat, such as lost pings, get a single row.
   const isExpectedToRepeat = EVENT_TRAITS[event.kind].onRepeat !== undefined
-  return isExpectedToRepeat && !isLateSubscribe(candidate) ? 1 : MAX_SIMILAR_ROWS
+  return isExpectedToRepeat && !isLateSubscribe(pair) ? 1 : MAX_SIMILAR_ROWS
 }
 
-/** An event beyond `maxSimilarRows` counts as part of a crash loop or of a loop of unused offers, if it is in one. */
-export function overflowReason({ chapter, event }: Candidate): FoldReason {
+/** Why an event beyond `maxSimilarRows` is folded: a crash loop, a loop of unused offers, or merely the limit. */
+export function overflowReason({ chapter, event }: EventAndRow): FoldReason {
   if (event.kind === 'backoff' && isAfterFirstFailure(chapter, event)) return 'failedRetries'
   return chapter.origin === 'idle' && isPartOfRound(event.kind) ? 'unusedOffers' : 'tooManyRows'
 }
 
 /** After a failover, Marathon subscribes much later than the other frameworks, so it is neither merged nor folded. */
-function isLateSubscribe({ event, isNewSubject, msSinceRow }: Candidate): boolean {
+function isLateSubscribe({ event, isNewSubject, msSinceRow }: EventAndRow): boolean {
   return event.kind === 'subscribe' && isNewSubject && msSinceRow >= NORMAL_WAIT_MS
 }

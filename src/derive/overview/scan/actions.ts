@@ -1,6 +1,7 @@
 /**
- * Opens a chapter of the Overview for each action of the scenario, and routes the action's consequences to it: after
- * "Crash agent-1", the events of agent-1 go to that chapter. `ordinal` is the index of the action's trace record.
+ * The Overview lists a run as chapters, each one cause and its outcome, which a `scan` of the trace collects. This file
+ * opens a chapter for each action of the scenario, and routes the action's consequences to it: after "Crash agent-1",
+ * the events of agent-1 go to that chapter. `ordinal` is the index of the action's trace record.
  *
  * To route is to store the chapter where the handlers of later records look it up: by cause in `scan.causes`, by part
  * of the cluster in `scan.latest`, by task in its `taskLog`, and by workload (app or job) as its current chapter.
@@ -20,6 +21,7 @@ const wasCarriedOut = (action: ActionBody): boolean => action.impossible === und
 
 export function scanAction(scan: Scan, ordinal: number): void {
   const action = normalizeRequestAction(scan.trace.body(ordinal) as ActionBody)
+  // The action `call` sends a raw call of the scheduler API.
   const callType = fieldOf(action['call'], 'type')
   if ((callType === 'ACKNOWLEDGE' || callType === 'DECLINE') && wasCarriedOut(action))
     return addRoutineCall(scan, action, callType, ordinal)
@@ -36,7 +38,7 @@ export function scanAction(scan: Scan, ordinal: number): void {
   routeClusterEvents(scan, chapter, action)
   if (!hasWorkload(chapter)) return
   routeWorkloadEvents(scan, chapter, action, ordinal)
-  // Remember the run's first submitted app, because its caption introduces the terms.
+  // Remember the run's first submitted app, because the text about it also explains what a scheduler is.
   if (chapter.kind === 'launch' && chapter.workload.kind === 'app') scan.firstSubmitOrdinal ??= ordinal
 }
 
@@ -49,6 +51,7 @@ function addRoutineCall(scan: Scan, action: ActionBody, callType: string, ordina
   chapter.addEvent({ ordinal, kind: 'action', subject: framework, isSkippedByNext: true })
 }
 
+/** Agents that are added at the same time share a chapter. Null unless this action adds a further such agent. */
 function chapterOfAgentsAddedTogether(scan: Scan, action: ActionBody, ordinal: number): ChapterLog | null {
   const last = scan.latest.actionChapter
   const addsAgent = (body: ActionBody | null): boolean => body?.do === 'addAgent' && wasCarriedOut(body)
@@ -91,17 +94,17 @@ function routeLinkEvents(scan: Scan, chapter: ChapterLog, action: ActionBody): v
   const { latest } = scan
   const ends = endpointsOfAction(action).map((component) => hostOfComponent(scan, component))
   latest.setChapterAbout('link', linkIdOf(...ends), chapter)
-  // A link to the master also explains what happens to its other end, such as an agent becoming unreachable.
+  // A network link to the master also explains what happens to its other end, such as an agent becoming unreachable.
   const otherEnd = ends.find(({ kind }) => kind !== 'master')
   if (otherEnd && ends.some(({ kind }) => kind === 'master'))
     latest.setChapterAbout(otherEnd.kind, otherEnd.id, chapter)
 }
 
-/** The chapter gets the events of its workload: at once, or for an HTTP request once accepted (requestScan.ts). */
+/** The chapter gets the events of its workload. */
 function routeWorkloadEvents(scan: Scan, chapter: WorkloadChapter, action: ActionBody, ordinal: number): void {
   const { workload } = chapter
   const isHttpRequest = actsOn(action, 'workload') || (action.do === 'killTask' && workload.kind === 'app')
-  if (isHttpRequest) return
+  if (isHttpRequest) return // It may be refused, so requestScan.ts does this once the scheduler accepts it.
   makeCurrentChapter(scan, chapter, ordinal)
   if (workload.kind === 'job') scan.workloads.setNeedsOffers(workload, true) // Routes its framework's offers here too.
 }

@@ -20,13 +20,13 @@ const CLUSTER_START_MS = 2500
 /** Agents and frameworks that join later share a chapter if they join within this time of the first. */
 const JOIN_TOGETHER_MS = 1000
 
-/** Whether the run has just begun, or nothing has happened since but offers that nobody used (`idle`). */
+/** Whether the run has just begun, or its only later chapters are about offers that nobody used (`idle`). */
 export function isClusterStarting(scan: Scan, ordinal: number): boolean {
   if (scan.timeOf(ordinal) <= CLUSTER_START_MS) return true
   return scan.chapters.every(({ origin }) => origin === 'start' || origin === 'idle')
 }
 
-/** Adds an event about a component to the chapter that explains it. Without one, it is not shown. */
+/** Adds an event of the master or a member to a chapter. Without a chapter, the event is not shown. */
 export function addEventIfExplained(scan: Scan, chapter: ChapterLog | null, event: NewEvent): void {
   if (!chapter) return
   const { ordinal, kind } = event
@@ -38,6 +38,7 @@ export function addEventIfExplained(scan: Scan, chapter: ChapterLog | null, even
   chapter.addEvent({ ...event, messages: isMessage ? [ordinal] : [], isSkippedByNext })
   // Remember the chapter, so that the event's side effects, such as a rescinded offer, go to the same one.
   scan.latest.sideEffectChapter = chapter
+  // `scan.causes.chapterBehind` can then trace a later record back to this chapter, through the message that caused it.
   if (isMessage) scan.causes.chaptersByMessage.set(ordinal, chapter)
 }
 
@@ -77,7 +78,7 @@ export function chapterOfSameInstant(scan: Scan, ordinal: number): ChapterLog | 
   return chapter && msSinceLastEvent(scan, chapter, ordinal) === 0 ? chapter : null
 }
 
-/** The chapter of the latest change of a weight or a quota, if that change has caused the record. */
+/** The chapter of the latest change of a weight or a quota, if that change has caused the record at `ordinal`. */
 export function roleChangeChapterBehind({ latest, causes }: Scan, ordinal: number): ChapterLog | null {
   return causes.chapterBehind(ordinal) === latest.roleChangeChapter ? latest.roleChangeChapter : null
 }

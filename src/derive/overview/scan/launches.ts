@@ -8,9 +8,9 @@
  *     pull, fetch   the agent downloads an image or files
  *     start         the agent hands the task to the executor
  *
- * `ordinal` is the index of the record being read. `round` is the message that brought the accepted offer, and its
- * `offerChapters` are the chapters that show this message without being about a workload. If several chapters show an
- * event, the playback's Next button should stop for it only once, so the copies are marked `isSkippedByNext`.
+ * `ordinal` is the index of the record being read. `round` is the batch of offers that the ACCEPT answers. Its
+ * `offerChapters` are about those offers, not about a workload: a contest between frameworks, for example. The Next
+ * button should stop only once for an event that several chapters show, so the copies are marked `isSkippedByNext`.
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Operation } from '#model/messages/objects.ts'
@@ -29,10 +29,10 @@ type Accept = MessageBodies['ACCEPT']
 
 /** The id of a Marathon instance, such as `db.instance-UUID`. */
 const INSTANCE_ID = /[\w.-]+\.(?:instance|marathon)-[0-9a-f-]{36}/
-/** The state machine of a pod's container: `…@AGENT/container:TASK`. */
-const CONTAINER_MACHINE = /@([^@/]+)\/container:(.+)$/
+/** The id of the state machine of a pod's container: `…@AGENT/container:TASK`. */
+const CONTAINER_MACHINE_ID = /@([^@/]+)\/container:(.+)$/
 
-/** An ACCEPT that launches tasks. */
+/** Adds an 'accept' event for each task that an ACCEPT launches. */
 export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): void {
   const manualChapters = manualAcceptChapters(scan, ordinal, round)
   for (const task of scan.history.launchedBy(ordinal)) {
@@ -42,14 +42,14 @@ export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): v
     // A scheduler outside the simulator does not reveal what it wants, so the launch itself begins its next chapter.
     if (workload.kind === 'outside' && workload.currentChapter?.hasEnded)
       beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
-    // Remember the run's first ACCEPT for an app, because its caption introduces the term "instance".
+    // Remember the run's first ACCEPT for an app, because the text that explains it introduces the term "instance".
     if (workload.kind === 'app') scan.firstAcceptOrdinal ??= ordinal
     // If frameworks competed for the offer, the chapter of that contest shows all steps of the launch.
     taskLog.contestChapter = round?.allocation.contestChapter ?? null
     const event: TaskEvent = { ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
-    const shownIn = addLaunchEvent(scan, event)
+    const chaptersWithEvent = addLaunchEvent(scan, event)
     for (const chapter of manualChapters)
-      if (!shownIn.includes(chapter)) chapter.addEvent({ ...event, isSkippedByNext: true })
+      if (!chaptersWithEvent.includes(chapter)) chapter.addEvent({ ...event, isSkippedByNext: true })
   }
 }
 
@@ -119,7 +119,7 @@ export function scanExecutorPull(scan: Scan, ordinal: number): void {
 /** An agent pulls the image or fetches the files of one container of a pod. */
 export function scanContainerPull(scan: Scan, ordinal: number): void {
   const { machine, newState } = stateChangeAt(scan.trace, ordinal)
-  const [, agent, taskId = ''] = CONTAINER_MACHINE.exec(machine) ?? []
+  const [, agent, taskId = ''] = CONTAINER_MACHINE_ID.exec(machine) ?? []
   const task = scan.history.tasksWithId(taskId, ordinal).findLast((candidate) => candidate.agent === agent)
   if (task) addLaunchEvent(scan, { ordinal, kind: newState === 'pulling' ? 'pull' : 'fetch', task })
 }

@@ -17,11 +17,11 @@ import type { Scan } from './scan.ts'
 import { addMinorTaskEvent } from './taskEvents.ts'
 import type { WorkloadLog } from './types.ts'
 
-/** Marathon's state machines for one app: `marathon/launcher:/web` and `marathon/app:/web`. */
-const APP_MACHINE = /^([^/]+)\/(?:launcher|app):(.+)$/
+/** The ids of Marathon's state machines for one app: `marathon/launcher:/web` and `marathon/app:/web`. */
+const APP_MACHINE_ID = /^([^/]+)\/(?:launcher|app):(.+)$/
 
 function appOfMachine(scan: Scan, machine: string): WorkloadLog | null {
-  const [, scheduler = '', id] = APP_MACHINE.exec(machine) ?? []
+  const [, scheduler = '', id] = APP_MACHINE_ID.exec(machine) ?? []
   return id === undefined ? null : scan.workloads.ensure(baseComponentOf(scheduler), id)
 }
 
@@ -60,7 +60,7 @@ export function scanBackoffTimer(scan: Scan, ordinal: number): void {
   if (endedNewTask) currentChapter.addEvent({ ordinal, kind: 'backoff' })
 }
 
-/** Marathon's `health_status_changed_event` or `failed_health_check_event`. Failures are taken from the latter only. */
+/** Marathon's `health_status_changed_event` or `failed_health_check_event`. Both report failures; we use the latter. */
 export function scanHealthEvent(scan: Scan, ordinal: number): void {
   const { trace } = scan
   const isHealthy = trace.bodyBoolean(ordinal, 'alive') === true
@@ -68,7 +68,7 @@ export function scanHealthEvent(scan: Scan, ordinal: number): void {
   const workload = scan.workloads.ensure(scan.sendingFramework(ordinal), trace.bodyString(ordinal, 'appId') ?? '')
   // Marathon calls the id of the instance `taskId` in the event of a failed check.
   const instanceId = trace.bodyString(ordinal, 'instanceId') ?? trace.bodyString(ordinal, 'taskId') ?? ''
-  const task = workload.tasks.findLast(({ id }) => id.startsWith(instanceId))
+  const task = workload.tasks.findLast(({ id }) => id.startsWith(instanceId)) // A task's id extends its instance's.
   if (task) addMinorTaskEvent(scan, { ordinal, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }
 
@@ -79,8 +79,9 @@ export interface Job {
   readonly specs: readonly TaskSpec[]
 }
 
+/** A job becomes due, and gets a chapter. */
 export function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: number): void {
-  // If the framework starts with this job, the chapter in which it joins must come before the job's.
+  // If the framework starts with this job, the chapter about its registration must come before the job's.
   const startsWithJob = dueMs === scan.frameworks.get(framework)?.startAtMs
   const registrationChapter = startsWithJob ? ensureRegistrationChapter(scan, ordinal, 'framework', framework) : null
   const workload = scan.workloads.addJob(framework, specs)
@@ -88,11 +89,11 @@ export function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: 
   const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand' })
   // The playback's Next button steps from event to event. At time 0 it should show the cluster's start, not the job.
   chapter.addEvent({ ordinal, kind: 'demand', isSkippedByNext: dueMs === 0 })
-  // A framework that joins late has its own chapter, which links to the job. The cluster's start has no such links.
+  // A framework that registers after the cluster's start has a chapter of its own ('join'), which links to the job.
   if (registrationChapter?.origin === 'join') registrationChapter.affectedChapters.push(chapter)
 }
 
-/** Earliest first. */
+/** The jobs of all batch frameworks, earliest first. No job is due before its framework starts. */
 export function jobsOf({ frameworks }: Scenario): Job[] {
   const jobs = frameworks.flatMap((framework) => {
     if (framework.kind !== 'batch') return []

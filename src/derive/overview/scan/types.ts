@@ -3,7 +3,8 @@
  * one cause and its outcome, such as "Scale /web to 5" and all that follows until five instances run.
  *
  * An ordinal is the index of a trace record, and a message is given by the ordinal at which it is sent. A workload is
- * an app or a batch job. All lists are in ordinal order, and only grow.
+ * an app or a batch job. A `ChapterLog` or `WorkloadLog` is what the scan has collected about a chapter or workload.
+ * All lists are in ordinal order, and only grow.
  */
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Why } from '#model/explanation.ts'
@@ -18,7 +19,7 @@ import type { WorkloadLog } from './workloads.ts'
 
 export type { ChapterLog, WorkloadLog }
 
-/** A user's action as the trace records it. `impossible` is set if the simulator could not perform it. */
+/** A user's action as the trace records it. If the simulator could not perform it, `impossible` says why. */
 export interface ActionBody {
   readonly do: ActionName
   readonly impossible?: string
@@ -75,6 +76,7 @@ export interface ChapterEvent {
   readonly sinceOrdinal?: number
 }
 
+/** An event as it is passed to `addEvent`. By default it has no messages, and the Next button stops at it. */
 export type NewEvent = Omit<ChapterEvent, 'messages' | 'isSkippedByNext'> & Partial<ChapterEvent>
 
 /** What begins a chapter. */
@@ -83,7 +85,7 @@ export type ChapterOrigin =
   | 'action' // The user does something.
   | 'demand' // A scheduler wants tasks although the user has not asked for any.
   | 'loss' // A running workload loses a task.
-  | 'sequel' // A workload's story takes a turn: its wait or crash loop ends, or it now waits for another reason.
+  | 'sequel' // A workload's wait or crash loop ends, or the workload now waits for another reason.
   | 'join' // An agent or a framework joins the cluster.
   | 'leave' // An agent or a framework leaves it.
   | 'contest' // Frameworks compete for offers that one of them can use.
@@ -131,8 +133,8 @@ export interface ProgressCheck {
   /** The record that the scan has reached. Playback shows the check's conclusions from this record on. */
   readonly scanOrdinal: number
   /**
-   * The moment whose state is checked. It is that of `scanOrdinal` if the check is about that record's effect. It is
-   * just before if the record must not count yet, as when we ask why an app waited until an action freed it.
+   * The moment whose state is checked: that of `scanOrdinal`, or just before it if that record must not count yet.
+   * For example, when the user adds an agent, we ask why an app had been waiting just before.
    */
   readonly moment: Moment
   readonly isEndOfRun: boolean

@@ -1,4 +1,8 @@
-/** Details and actions of the selected agent or task. By default, the latest launch of the app open in the diagram. */
+/**
+ * Details and actions of the agent or task that the user has selected in the cluster picture; `highlight` holds that
+ * selection. Without one, shows the latest launch of the app that is open in the sequence diagram. A `Launch` is one
+ * task with its states and the phases of its start, up to the `moment` of playback. Its `owner` is an app or framework.
+ */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.ts'
 import { taskMarksAt, tasksOn } from '#derive/cluster/tasks.ts'
@@ -27,8 +31,8 @@ import { useSceneContext } from './useCluster.ts'
 
 const LAUNCH_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
 const MAX_LISTED_TASKS = 60
-const AGENT_BUTTONS = ['drainAgent', 'reactivateAgent', 'crashAgent', 'restartAgent'] as const
-const NETWORK_BUTTONS = ['cutLink', 'healLink'] as const
+const AGENT_ACTIONS = ['drainAgent', 'reactivateAgent', 'crashAgent', 'restartAgent'] as const
+const NETWORK_ACTIONS = ['cutLink', 'healLink'] as const
 /** Kill and Fail have buttons; the task's menu is shown only if it has more entries than that. */
 const TASK_BUTTON_COUNT = 2
 
@@ -74,8 +78,8 @@ function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly 
   const tasks = tasksOn(moment, agent)
   const status = clusterStatusAt(moment)
   const actions = [
-    ...AGENT_BUTTONS.map((name) => ({ do: name, agent: id })),
-    ...NETWORK_BUTTONS.map((name) => ({ do: name, between: ['master', id] as const })),
+    ...AGENT_ACTIONS.map((name) => ({ do: name, agent: id })),
+    ...NETWORK_ACTIONS.map((name) => ({ do: name, between: ['master', id] as const })),
   ].filter((action) => noEffectReason(action, status) === null)
   return (
     <section className={styles.section} aria-label={words.t('selected.title')}>
@@ -102,8 +106,8 @@ function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly 
 /** The task's states so far, followed by the states that a launch in progress has yet to reach. */
 function States({ launch: { states, progress } }: { readonly launch: Launch }): ReactNode {
   const { words } = useSceneContext()
-  const launchStep = LAUNCH_STATES.indexOf(states.at(-1) ?? '')
-  const upcoming = progress === 'underWay' && launchStep >= 0 ? LAUNCH_STATES.slice(launchStep + 1) : []
+  const currentIndex = LAUNCH_STATES.indexOf(states.at(-1) ?? '')
+  const upcoming = progress === 'underWay' && currentIndex >= 0 ? LAUNCH_STATES.slice(currentIndex + 1) : []
   return (
     <ol className={styles.states} aria-label={words.t('selected.states')}>
       {[...states, ...upcoming].map((state, n) => (
@@ -135,6 +139,7 @@ type LaunchProps = { readonly moment: TraceMoment; readonly launch: Launch }
 
 function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
   const { t } = useSceneContext().words
+  // `discrepancy` says how the real process differs from what the master believes.
   const { health, version, discrepancy, isStopping } = taskMarksAt(moment, launch)
   const hasEnded = isTerminal(launch.states.at(-1) ?? '')
   const facts = [
@@ -165,7 +170,7 @@ function LaunchSection({ moment, launch }: LaunchProps): ReactNode {
   const { owner, phases, progress } = launch
   const isSelected = context.highlight.task === launch.id
   if (!isSelected && phases.length === 0) return null
-  const isBcsProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs'
+  const isBcsProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs' // Tencent's scheduler.
   const time = phaseTime(context.words, (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
   const title = t(owner.app === null ? 'selected.task' : 'selected.instance', { name: ownerName(owner) })
   const layout = (width: number) => phasesScene(launch, { ...context, width }, isBcsProcess)
@@ -179,7 +184,7 @@ function LaunchSection({ moment, launch }: LaunchProps): ReactNode {
   )
 }
 
-/** The selected task's launch; else the newest of the selected owner (an app or framework), or of `defaultApp`. */
+/** The selected task's launch; else the newest of the selected owner, or of `defaultApp`. */
 function launchToShow(moment: TraceMoment, selected: Highlight, defaultApp: Highlight['owner']) {
   if (selected.owner && selected.task !== null) return launchOfTask(moment, selected.owner.framework, selected.task)
   const owner = selected.owner ?? defaultApp

@@ -1,6 +1,7 @@
 /**
  * Lays out the picture of a large cluster as SVG boxes and labels. Each agent is a small tile with bars for CPU and
  * memory. With hundreds of agents, similar ones share a card, which a click opens into tiles. Lengths are in px.
+ * A `Scene` is a piece of the picture: boxes, labels and a height. A task's `owner` is its app, or else its framework.
  */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import { groupAgents } from '#derive/cluster/groups.ts'
@@ -27,23 +28,24 @@ import { type Box, type Scene, stackVertically, combined, onCard, paragraph, shi
 
 /** Up to this number of tiles, each has its agent's name. */
 const MAX_NAMED_TILES = 48
+const SCALE_SAMPLE_SIZE = 48
 const MAX_TILES_PER_GROUP = 96
 const GAP = 4
 const SECTION_GAP = 6
 const NAMED_TILE = { width: 66, height: 44, inset: 6, nameY: 11, statusY: 29 }
 const SMALL_TILE = { width: 34, height: 24, inset: 3 }
 const TILE_BARS = { height: 18, cpus: { y: 0, height: 10 }, mem: { y: 12, height: 6 } }
-const MAX_TIP_OWNERS = 6
+const MAX_TOOLTIP_OWNERS = 6
 
-/** Tiles or groups, then the selected agent's card and the waiting instances. */
+/** From top to bottom: the tiles or group cards, a detailed card of the selected agent, and the waiting instances. */
 export function tilesScene(view: ClusterView, openGroupKey: string | null): Scene {
   const { agents } = view
-  const overview = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupScenes(view, openGroupKey)
+  const allAgents = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupScenes(view, openGroupKey)
   const selected = agents.filter(({ id }) => id === view.highlight.agent)
-  // `cardsScene` scales its bars to the largest agent in the view that it gets: the selected one, or else of a sample.
-  const agentsForScale = selected.length > 0 ? selected : agents.slice(0, MAX_NAMED_TILES)
+  // `cardsScene` draws the selected agent and the waiting instances, scaled to the largest of `agentsForScale`.
+  const agentsForScale = selected.length > 0 ? selected : agents.slice(0, SCALE_SAMPLE_SIZE)
   const details = cardsScene({ ...view, agents: agentsForScale }, selected)
-  return stackVertically([...overview, details], SECTION_GAP)
+  return stackVertically([...allAgents, details], SECTION_GAP)
 }
 
 function groupScenes(view: ClusterView, openGroupKey: string | null): Scene[] {
@@ -71,7 +73,7 @@ function tileGrid(view: ClusterView, agents: readonly AgentView[]): Scene {
 
 function tile(view: ClusterView, agent: AgentView, width: number, isNamed: boolean): Scene {
   const owners = [...new Set(view.tasksOf(agent).map(({ owner }) => ownerName(owner)))]
-  const button = agentButtonProps(view, agent.id, [agentSummary(view, agent), ...owners.slice(0, MAX_TIP_OWNERS)])
+  const button = agentButtonProps(view, agent.id, [agentSummary(view, agent), ...owners.slice(0, MAX_TOOLTIP_OWNERS)])
   const color = agent.status === 'active' ? undefined : 'var(--text-2)'
   const background = { color, isTrouble: statusTone(agent.status) === 'trouble' }
   const content = tileContent(view, agent, width, isNamed)
@@ -101,7 +103,7 @@ function tileBars(view: ClusterView, agent: AgentView, { width, height, inset }:
   })
 }
 
-/** One block for each owner (app or framework), because a tile has no room for single tasks. Clicks pass through. */
+/** One block for each owner, because a tile has no room for single tasks. Overlays let clicks through to the tile. */
 function barByOwner(view: ClusterView, bar: Bar, agent: AgentView): Box[] {
   const byOwner = groups(view.tasksOf(agent), ({ owner }) => ownerKey(owner))
   const placed = endToEnd(byOwner, ([, tasks]) => sumOfTaskAmounts(tasks, bar))

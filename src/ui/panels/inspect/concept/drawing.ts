@@ -1,7 +1,7 @@
 /**
  * Draws the moving messages of the concept figure (the architecture diagram) with D3; only this module touches their
- * elements (ADR 0004). Drawing the same moment twice changes nothing.
- * - Flight: a message, identified by `sent`, its record's index. `pathFraction` is the travelled part of its route.
+ * elements, React never does. Drawing the same moment twice changes nothing.
+ * - Flight: a message, identified by `sent`, its trace index. `pathFraction` is the travelled part of its route.
  * - A flight's `age` is 0 while it travels or has just arrived, and 1 or 2 for the earlier messages that still show.
  * - A flight's `launchStep` is its number among the twelve steps of a launch, or 0 if it is not one of them.
  * - Chip: a flight's clickable label.
@@ -34,13 +34,13 @@ interface PlacedFlight {
   readonly position: PathPoint
 }
 
-export function drawMessages(group: SVGGElement, chips: HTMLElement, picture: Picture): void {
+export function drawMessages(group: SVGGElement, chipLayer: HTMLElement, picture: Picture): void {
   const placedFlights = picture.flights.map((flight): PlacedFlight => {
     const route = messagePath(picture.layout, flight.from, flight.to)
     return { flight, route, position: pointAlongPath(route, flight.pathFraction) }
   })
   drawFlights(select(group), placedFlights, picture.selected)
-  drawChips(chips, placedFlights, picture)
+  drawChips(chipLayer, placedFlights, picture)
 }
 
 const isCurrent = ({ age }: Flight): boolean => age === 0
@@ -48,6 +48,7 @@ const isCurrent = ({ age }: Flight): boolean => age === 0
 /** Places the chips. The selected message gets the best place, then those still travelling, then the newest. */
 function drawChips(parent: HTMLElement, placedFlights: readonly PlacedFlight[], picture: Picture): void {
   const { layout, selected } = picture
+  // D3 sorts by each key in turn, and false comes before true.
   const byPriority = sort(
     placedFlights,
     ({ flight }) => flight.sent !== selected,
@@ -56,9 +57,10 @@ function drawChips(parent: HTMLElement, placedFlights: readonly PlacedFlight[], 
   )
   const labelled = layout.narrow ? byPriority.filter(({ flight }) => isCurrent(flight)) : byPriority
   const requests = labelled.map((item) => chipRequestOf(item, picture))
-  const placed = placeMessageLabels(requests, { width: layout.width, height: layout.height, boxes: obstacles(layout) })
-  // The buttons stay in the order of sending: one that moved in the document would lose the focus.
-  const chips = placed
+  const area = { width: layout.width, height: layout.height, boxes: obstacles(layout) }
+  const placedLabels = placeMessageLabels(requests, area)
+  // Sort by `key`, which is the flight's `sent`, because a button that moved in the DOM would lose the focus.
+  const chips = placedLabels
     .toSorted((a, b) => a.key - b.key)
     .map((chip) => ({ ...chip, ...(picture.flights.find(({ sent }) => sent === chip.key) as Flight) }))
   const buttons = select(parent)
@@ -87,8 +89,8 @@ const CHIP_PADDING = 20
 
 function chipRequestOf({ flight, route, position }: PlacedFlight, { label }: Picture): LabelRequest {
   const widthOf = textMeasurer('500 12px')
-  const hasTurnedCorner = position.travelled.length > 2
-  // Before the first corner, the chip stays within 20 to 80 % of the route, clear of the boxes.
+  const hasTurnedCorner = position.travelled.length > 2 // More points than the start and the present position.
+  // Before the first corner, the chip stays within 20 to 80 % of the route, clear of the components at its ends.
   const anchor = hasTurnedCorner ? position : pointAlongPath(route, 0.2 + 0.6 * flight.pathFraction)
   const stepNumberWidth = flight.launchStep > 0 ? widthOf(String(flight.launchStep)) + STEP_NUMBER_GAP : 0
   const width = Math.ceil(widthOf(label(flight)) + stepNumberWidth + CHIP_PADDING)
@@ -97,7 +99,7 @@ function chipRequestOf({ flight, route, position }: PlacedFlight, { label }: Pic
 
 type Group = Selection<SVGGElement, unknown, null, undefined>
 
-/** The paths of one message: a band if it is selected, the way ahead, the way so far, and the head. */
+/** The paths of one message: a highlight if it is selected, its whole route, the travelled part, and the arrowhead. */
 function pathsOf({ flight, route, position }: PlacedFlight, selected: number | null) {
   const isLost = flight.phase === 'lost'
   const { messageType } = flight

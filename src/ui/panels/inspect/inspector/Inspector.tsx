@@ -1,4 +1,7 @@
-/** The inspector panel: details of the selected record or component, or else of the diagram row at the cursor. */
+/**
+ * The inspector panel: details of the selected trace record or component, or else of the diagram row at the playback
+ * cursor. A record's `i` is its index in the trace, elsewhere called its ordinal, and `at` is its time in ms.
+ */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { type StateChange, stateIndex } from '#derive/trace/stateIndex.ts'
@@ -31,8 +34,8 @@ function ArrivalOrLoss({ record, endedAt, lost, droppedAtMs }: InspectedRecord):
 function TimeAndRoute({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t, seconds } = words
-  const { record, standsFor } = inspected
-  const nameOf = (id: string): string => componentName(words, standsFor(id)) // As the diagram names it.
+  const { record, standsFor: diagramComponentOf } = inspected
+  const nameOf = (id: string): string => componentName(words, diagramComponentOf(id))
   if (record.type !== 'sent') return <p className={styles.meta}>{t('inspector.at', { s: seconds(record.at) })}</p>
   return (
     <p className={styles.meta}>
@@ -78,7 +81,7 @@ function Related({ inspected, relation }: { inspected: InspectedRecord; relation
   )
 }
 
-/** State changes; the state '' means that the machine does not exist. A click opens the chart at that transition. */
+/** Transitions of state machines, linked to their charts. `of` is a machine's id; in the state '' it does not exist. */
 function StateChanges({ states, title }: Readonly<{ states: readonly StateChange[]; title?: string }>): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
@@ -144,8 +147,8 @@ function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordin
   const { intents, store } = useApp()
   const { t, seconds } = words
   const { trace } = currentBranch(store.getState())
-  const index = stateIndex(trace)
-  const lastChange = index.at(id, ordinal)
+  const machineStates = stateIndex(trace)
+  const lastChange = machineStates.at(id, ordinal)
   const sinceMs = lastChange ? (trace.at[lastChange.ordinal] as number) : 0
   return (
     <div className={styles.inspector}>
@@ -162,21 +165,24 @@ function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordin
         {lastChange ? <p className={styles.meta}>{t('inspector.since', { s: seconds(sinceMs) })}</p> : null}
         <Button onClick={() => openStateChart(id)}>{t('beside.machine')}</Button>
       </section>
-      <StateChanges states={index.childMachineStates([id], ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
-      <StateChanges states={index.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />
+      <StateChanges
+        states={machineStates.childMachineStates([id], ordinal, MAX_MACHINES)}
+        title={t('inspector.tracks')}
+      />
+      <StateChanges states={machineStates.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />
     </div>
   )
 }
 
-/** `closes`: whether the panel has a close button. As a tab of a phone's sheet it has none. */
-export function Inspector({ closes = false }: { readonly closes?: boolean }): ReactNode {
+/** On a phone the panel is a tab of the bottom sheet, and has no close button. */
+export function Inspector({ closes: hasCloseButton = false }: { readonly closes?: boolean }): ReactNode {
   const app = useApp()
   const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
   const closeLabel = useWords(LAB_TEXTS).t('close', { name: t('command.inspector') })
   const ordinal = Math.min(useThrottledCursor().ordinal, useGrowingBranch().trace.count - 1)
   const selection = useSession((session) => session.selection)
-  useSession((session) => session.view) // Only to render again when the view's options change.
+  useSession((session) => session.view) // Subscribes to the view's options, because `inspectRecord` reads them.
   if (selection?.kind === 'component') return <ComponentDetails id={selection.id} ordinal={ordinal} />
   const inspected = inspectRecord(app.store.getState(), words, ordinal)
   return (
@@ -191,7 +197,7 @@ export function Inspector({ closes = false }: { readonly closes?: boolean }): Re
             <IconButton icon="cross" label={t('inspector.unselect')} onClick={() => app.intents.select(null)} />
           </>
         ) : (
-          closes && <IconButton icon="cross" label={closeLabel} onClick={() => togglePanel(app, 'inspector')} />
+          hasCloseButton && <IconButton icon="cross" label={closeLabel} onClick={() => togglePanel(app, 'inspector')} />
         )}
       </header>
       {inspected ? <RecordDetails inspected={inspected} /> : <p className={styles.section}>{t('inspector.empty')}</p>}

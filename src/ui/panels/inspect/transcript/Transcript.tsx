@@ -1,4 +1,7 @@
-/** The run as a table with a row for each event. The selected row and the row at the cursor are highlighted. */
+/**
+ * The run as a table with a row for each event. A row stands for a record of the trace, whose index is its `ordinal`.
+ * The selected row and the row at the playback cursor are highlighted. Only the rows in view are rendered.
+ */
 import { clamp } from '#base/clamp.ts'
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
@@ -13,6 +16,7 @@ import { COLUMNS, cellsOf } from './cells.ts'
 import styles from './transcript.module.css'
 
 const ROW_PX = 28
+const HEAD_PX = ROW_PX
 
 interface RowProps {
   readonly table: Table
@@ -65,13 +69,13 @@ function Row({ table, index, topPx, isSelected, isAtCursor, isTabStop, onKeyDown
 }
 
 /** Scrolls to the active row (the selected one, else the cursor's) when it changes. */
-function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number, rowCount: number): void {
+function useScrollToActiveRow(list: RefObject<HTMLDivElement | null>, activeRow: number, rowCount: number): void {
   const scrolledRow = useRef(-1)
   useEffect(() => {
     const element = list.current
     if (!element || activeRow === scrolledRow.current) return
     scrolledRow.current = activeRow
-    const top = scrollPositionForRow(activeRow, rowCount, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop)
+    const top = scrollPositionForRow(activeRow, rowCount, ROW_PX, element.clientHeight - HEAD_PX, element.scrollTop)
     element.scrollTo({ top })
   }, [list, activeRow, rowCount])
 }
@@ -80,7 +84,7 @@ function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number
 const ROWS_BY_KEY = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, End: Infinity, Home: -Infinity }
 
 /** Keyboard navigation: arrows, Home, End and page keys select a row and focus it; Enter moves the cursor there. */
-function useKeys(list: RefObject<HTMLDivElement | null>, table: Table, activeRow: number) {
+function useKeyboardNavigation(list: RefObject<HTMLDivElement | null>, table: Table, activeRow: number) {
   const { intents, playback } = useApp()
   const wantsFocus = useRef(false)
   // The selected row may only exist in a later render, after scrolling, so look for it after every render.
@@ -96,7 +100,7 @@ function useKeys(list: RefObject<HTMLDivElement | null>, table: Table, activeRow
     if ((!rowDelta && event.key !== 'Enter') || table.length === 0) return
     event.preventDefault()
     event.stopPropagation()
-    if (!rowDelta) return playback.jumpToRecord(table.ordinals.at(activeRow))
+    if (event.key === 'Enter') return playback.jumpToRecord(table.ordinals.at(activeRow))
     wantsFocus.current = true
     intents.select({ kind: 'record', ordinal: table.ordinals.at(clamp(activeRow + rowDelta, 0, table.length - 1)) })
   }
@@ -109,16 +113,15 @@ export function Transcript(): ReactNode {
   const view = useSession((session) => session.view)
   const selected = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : null))
   const table = transcriptOf(trace, scenario, view)
-  // Indices of the selected row and of the cursor's row; -1 if there is none.
+  // Indices of the selected row and of the cursor's row; -1 if there is none. A message's row is that of its sending.
   const selectedRow = selected !== null && selected < trace.count ? table.rowAt(trace.sentRecordOf(selected)) : -1
   const cursorRow = table.rowAt(useThrottledCursor().ordinal)
   const rowCount = table.length
   const activeRow = Math.max(0, selectedRow >= 0 ? selectedRow : cursorRow)
-  useScrolledTo(list, activeRow, rowCount)
+  useScrollToActiveRow(list, activeRow, rowCount)
   const [scrollPx, setScrollPx] = useState(0)
-  // The head takes one row.
-  const viewportPx = Math.max(0, useSize(list).height - ROW_PX)
-  const onKeyDown = useKeys(list, table, activeRow)
+  const viewportPx = Math.max(0, useSize(list).height - HEAD_PX)
+  const onKeyDown = useKeyboardNavigation(list, table, activeRow)
   const visible = visibleRowWindow(rowCount, ROW_PX, viewportPx, scrollPx)
   const tabStopRow = activeRow >= visible.first && activeRow < visible.end ? activeRow : visible.first
   return (
