@@ -3,10 +3,11 @@
  * place, as the index (ordinal) of a trace record:
  *
  *     the change                          playback pauses when
- *     an action, such as a scaling        the action's chapter in the Overview has its result (is "settled")
+ *     an action, such as a scaling        the action's chapter is settled
  *     a new framework                     the framework has had its first offers
  *     a suggested fix for a waiting app   the app's new instances run
  *
+ * The Overview lists the run as episodes (chapters). A chapter is settled at the record that gives it its result.
  * The simulation may still be under way, so each search returns null until enough of the run is known.
  */
 import { partitionPoint } from '#base/search.ts'
@@ -29,7 +30,7 @@ type SimulatedSoFar = Omit<TraceMoment, 'ordinal'>
 const WAIT_FOR_INSTANCES_MS = 30_000
 /** Tolerance around `worksAtMs`, which is when the scheduler saw the launch; the history has the master's time. */
 const LAUNCH_SLACK_MS = 5000
-/** Time in which a status update gets from the master to the client. */
+/** Time in which a status update gets from the master to the client, the user of Marathon's API. */
 const REPORT_TO_CLIENT_MS = 50
 const FORWARDS = 1
 
@@ -58,15 +59,15 @@ function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): n
   return chapter && isSimulatedBeyond(run, atMs) ? overview.settledAt(chapter.id) : null
 }
 
-/** A new framework has its outcome with its first offers, or with the result of a chapter that begins by then. */
+/** A new framework shows its outcome after its first offers. If a chapter begins by then, we also await its result. */
 function newFrameworkOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
-  const offersMs = atMs + 2 * run.scenario.master.allocationIntervalMs // It may just miss the first allocation.
-  if (!isSimulatedBeyond(run, offersMs)) return null
-  const afterOffers = run.trace.ordinalAt(offersMs)
+  const firstOffersByMs = atMs + 2 * run.scenario.master.allocationIntervalMs // It may just miss the first allocation.
+  if (!isSimulatedBeyond(run, firstOffersByMs)) return null
+  const afterOffersOrdinal = run.trace.ordinalAt(firstOffersByMs)
   const chapter = firstChapterFrom(overview, run, atMs)
-  if (!chapter || chapter.fromMs > offersMs) return afterOffers
+  if (!chapter || chapter.fromMs > firstOffersByMs) return afterOffersOrdinal
   const settledOrdinal = overview.settledAt(chapter.id)
-  return settledOrdinal === null ? null : Math.max(settledOrdinal, afterOffers)
+  return settledOrdinal === null ? null : Math.max(settledOrdinal, afterOffersOrdinal)
 }
 
 /**
@@ -104,8 +105,8 @@ function lastGainOfFix(run: SimulatedSoFar, worksAtMs: number) {
   // A fix does not name its workload, so we take the one that gains an instance closest to the promised time.
   const nearest = least(gains, ({ step }) => Math.abs(step.atMs - worksAtMs))
   if (!nearest || nearest.step.atMs > worksAtMs + LAUNCH_SLACK_MS) return undefined
-  const ofWorkload = gains.slice(gains.indexOf(nearest)).filter(({ workload }) => workload === nearest.workload)
-  return ofWorkload.find(({ step }) => step.running >= step.wanted) ?? ofWorkload.at(-1)
+  const workloadGains = gains.slice(gains.indexOf(nearest)).filter(({ workload }) => workload === nearest.workload)
+  return workloadGains.find(({ step }) => step.running >= step.wanted) ?? workloadGains.at(-1)
 }
 
 /** The newest chapter about a workload, or about its whole framework. */

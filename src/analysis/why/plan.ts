@@ -3,6 +3,8 @@
  *
  * A problem is the wait that the user asks about. Its root is the wait that has to be fixed: if the deployment of /web
  * waits for /db, we change /db (the root) and test whether /web launches. Usually the two are the same.
+ * `moment` is the point of the run that the user asks about, and `explanation` gives the cause (`why`) of the wait.
+ * A workload is what a scheduler has yet to launch: the instances of an app (it then has `appState`), or batch tasks.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -54,10 +56,12 @@ export function planSearch(
   // Failures without a wait matter only for an app (`appState`): a batch framework never retries a failed task.
   if (!explanation.waiting && !problem.workload.appState) return null
   const root = rootProblemOf(problem)
-  const all = sortChanges(proposeChanges(root))
+  const proposed = sortChanges(proposeChanges(root))
   // In a large cluster, test runs begin at the moment that the user asks about, so a change can only add actions.
-  const possible = budget.fromMoment ? sortChanges(all.flatMap((change) => asActions(root, change) ?? [])) : all
-  const chosen = possible.slice(0, budget.maxRuns)
+  const testable = budget.fromMoment
+    ? sortChanges(proposed.flatMap((change) => asActions(root, change) ?? []))
+    : proposed
+  const chosen = testable.slice(0, budget.maxRuns)
   const candidates = chosen.flatMap((change) => {
     const patched = applyPatch(document, change.operations)
     return patched.ok ? { change, document: patched.value as ScenarioDocument } : []
@@ -66,11 +70,11 @@ export function planSearch(
     ownerKey(wait.workload.framework, waitingAppId(wait.explanation, wait.workload)),
   )
   const goal = goalOf(problem, root, budget)
-  return { problem, goal, budget, helped, candidates, skipped: all.length - chosen.length }
+  return { problem, goal, budget, helped, candidates, skipped: proposed.length - chosen.length }
 }
 
-/** The scheduler knows nothing of an app that it has refused, so an empty workload stands in for that app. */
-function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Explanation): PendingWorkload | null {
+/** The scheduler knows nothing of an app that it has rejected, so an empty workload stands in for that app. */
+function workloadOfRejectedApp({ scenario }: TraceMoment, { why, facts }: Explanation): PendingWorkload | null {
   if (why !== 'NotDeployed') return null
   const spec = scenario.frameworks.find(({ id }) => id === facts.framework)
   return spec ? emptyWorkloadOf(spec) : null
@@ -86,6 +90,7 @@ function settingsOf({ document, moment, explanation, workload }: Omit<WaitProble
   const { framework, firstJobId, appState } = workload
   const app = waitingAppId(explanation, workload)
   if (!app) return firstJobId === null ? null : findTaskSettings(document, framework, firstJobId)
+  // Requests that Marathon refused because a deployment locked the app have not changed its definition.
   const refusedActions = actionsRefusedByLock(document, moment)
   const mayBePod = !appState || embeddedPod(appState.app) !== null
   const pod = mayBePod ? findPodSettings(document, app, moment.at, refusedActions) : null
@@ -93,9 +98,11 @@ function settingsOf({ document, moment, explanation, workload }: Omit<WaitProble
 }
 
 function problemOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
-  const ofSubject = pendingWorkloadOf(moment, explanation) ?? refusedPendingWorkload(moment, explanation)
-  // For a framework, this sums up all its apps. We fix only the first waiting one (`appState`), so we look that up.
-  const workload = ofSubject?.appState ? pendingWorkloadOf(moment, { app: ofSubject.appState.id }) : ofSubject
+  const askedWorkload = pendingWorkloadOf(moment, explanation) ?? workloadOfRejectedApp(moment, explanation)
+  // If the user asked about a framework, its workload sums up all its apps. We narrow it to the first waiting app.
+  const workload = askedWorkload?.appState
+    ? pendingWorkloadOf(moment, { app: askedWorkload.appState.id })
+    : askedWorkload
   if (!workload) return null
   const problem = { document, moment, explanation, workload }
   return { ...problem, settings: settingsOf(problem) }

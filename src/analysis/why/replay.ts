@@ -25,9 +25,10 @@ interface ReplayOptions {
   readonly bodies?: boolean
 }
 
-/** A run up to the moment that the user asks about (the question), with a checkpoint 1 ms before it. */
+/** A run up to the moment that the user asks about (the question). */
 export interface RunAtQuestion {
   readonly replay: Replay
+  /** 1 ms earlier, so that a run that resumes from it can still add an action at the time of the question. */
   readonly before: Checkpoint
 }
 
@@ -36,7 +37,7 @@ export class Replay {
   readonly trace: TraceStore
   readonly scenario: Scenario
   private readonly run: Run
-  /** Events of this run alone. */
+  /** Number of events that this run alone has simulated. */
   events = 0
   readonly meter: EventMeter
   readonly focus: Focus | null
@@ -51,10 +52,10 @@ export class Replay {
 
   /** A run at time 0. */
   static start(scenario: Scenario, options: ReplayOptions = {}): Replay {
-    return new Replay(startRun(scenario, recordingOf(options)), new TraceStore(), scenario, options)
+    return new Replay(startRun(scenario, recordingOptionsOf(options)), new TraceStore(), scenario, options)
   }
 
-  /** Runs a document up to the question, and records everything. Null if the document is invalid. */
+  /** Runs a document up to the question. It can later go on to `untilMs`. Null if the document is invalid. */
   static *runToQuestion(
     document: ScenarioDocument,
     questionMs: number,
@@ -74,12 +75,12 @@ export class Replay {
     for (;;) {
       const eventsBefore = this.run.events
       const canContinue = this.run.advance({ untilMs, events: EVENTS_PER_STEP })
-      const events = this.run.events - eventsBefore
-      this.events += events
-      this.meter.events += events
+      const eventCount = this.run.events - eventsBefore
+      this.events += eventCount
+      this.meter.events += eventCount
       this.trace.append(this.run.takeChunk())
       yield
-      const isStepFull = events === EVENTS_PER_STEP // If not, no event is left before `untilMs`.
+      const isStepFull = eventCount === EVENTS_PER_STEP // If not, no event is left before `untilMs`.
       if (!canContinue || !isStepFull) return canContinue
     }
   }
@@ -95,23 +96,23 @@ export class Replay {
 
   /** A run that continues from here with other future actions. This run must not advance while the fork is used. */
   fork(scenario: Scenario, options: ReplayOptions): Replay {
-    const run = this.run.fork(scenario, recordingOf(options))
+    const run = this.run.fork(scenario, recordingOptionsOf(options))
     return new Replay(run, this.trace.fork(this.trace.count), scenario, options)
   }
 
   /** A run of an edited scenario that continues from an earlier checkpoint, with this run's table of strings. */
   resumeFrom(checkpoint: Checkpoint, scenario: Scenario, options: ReplayOptions): Replay {
-    const run = Run.resume(scenario, CLUSTER, checkpoint, this.run.strings, recordingOf(options))
+    const run = Run.resume(scenario, CLUSTER, checkpoint, this.run.strings, recordingOptionsOf(options))
     return new Replay(run, this.trace.fork(checkpoint.records, checkpoint.stringCount), scenario, options)
   }
 
-  /** Number of instances that a Marathon wants of an app now; null if none leads, or it has no such app. */
+  /** Number of instances that a Marathon wants of an app now; null if it has no leader, or no such app. */
   wantedInstances(framework: string, app: string): number | null {
     return marathonView(this.run.view(), framework)?.data.store.apps.get(app)?.app.instances ?? null
   }
 }
 
-const recordingOf = ({ bodies = false, focus = null }: ReplayOptions) => ({ bodies, focus })
+const recordingOptionsOf = ({ bodies = false, focus = null }: ReplayOptions) => ({ bodies, focus })
 
 export function scenarioOf(document: ScenarioDocument, untilMs: number): Scenario | null {
   const parsed = parseScenario({ ...document, untilMs })

@@ -2,6 +2,7 @@
  * The user has asked why an app waits at some time of a run (the question). This file decides whether a proposed change
  * of the scenario is a fix, by comparing two test runs (trials): one with the change and one without. A fix passes
  * Marathon's validation, and launches an instance clearly earlier, not just by winning a race for an offer.
+ * The `Plan` of the search for fixes holds the original run (`problem`), the wait (`goal`) and time limits (`budget`).
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
@@ -17,9 +18,9 @@ import { recordsNamed } from '../recordsNamed.ts'
 const MIN_GAIN_MS = 1000
 const MIN_GAIN_SHARE = 0.1
 /** Maximum time between a request and Marathon's answer. */
-const ANSWER_MS = 1000
+const MAX_RESPONSE_MS = 1000
 
-/** Returns null if the candidate is no fix. Continues both runs as far as needed, and yields between their steps. */
+/** Returns null if the candidate is no fix. Simulates both trials further, and yields so that the caller can pause. */
 export function* fixOf(
   plan: Plan,
   candidate: Candidate,
@@ -30,23 +31,23 @@ export function* fixOf(
   const { operations, label, preventsFailures } = candidate.change
   const { launchesAtMs } = changed
   if (launchesAtMs === null || isRejected(problem.moment, changed)) return null
-  const fromMs = identicalUntilMs(problem.document, candidate.document)
+  const divergedAtMs = identicalUntilMs(problem.document, candidate.document)
   // A launch before the change took effect was not caused by the change.
-  if (launchesAtMs < fromMs) return null
+  if (launchesAtMs < divergedAtMs) return null
 
   // The change gains too little if the unchanged run launches before this deadline. A change that prevents failures
   // need not gain any time, so its deadline is 0, which no launch can beat.
   const deadlineMs = preventsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
-  const isBudgetSpent = (): boolean => unchanged.replay.events > MAX_EVENTS
-  const unchangedLaunchMs = yield* unchanged.findLaunch(isBudgetSpent, deadlineMs)
+  const hasSimulatedTooMuch = (): boolean => unchanged.replay.events > MAX_EVENTS
+  const unchangedLaunchMs = yield* unchanged.findLaunch(hasSimulatedTooMuch, deadlineMs)
   if (unchangedLaunchMs !== null && unchangedLaunchMs < deadlineMs) return null
 
   // A side effect is a lost instance of an app other than those that the change is meant to help (`helped`).
-  const atMs = comparisonTime(plan, launchesAtMs)
+  const compareAtMs = comparisonTime(plan, launchesAtMs)
   const confirmMs = budget.horizonMs // The runs may go on for this long, to confirm that a loss lasts.
-  const comparison = { changed, unchanged, helped, divergedAtMs: fromMs, atMs, confirmMs }
+  const comparison = { changed, unchanged, helped, divergedAtMs, atMs: compareAtMs, confirmMs }
   const { onlyWinsRace, ...sideEffects } = yield* findSideEffects(comparison)
-  return onlyWinsRace ? null : { change: operations, launchesAtMs, fromMs, ...sideEffects, ...label }
+  return onlyWinsRace ? null : { change: operations, launchesAtMs, fromMs: divergedAtMs, ...sideEffects, ...label }
 }
 
 /** A launch after 90 s of waiting, for example, gains enough only if the unchanged run waits for at least 100 s. */
@@ -55,12 +56,12 @@ function minUnchangedLaunchMs(launchesAtMs: number, waitStartMs: number): number
   return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - waitStartMs * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
 }
 
-/** Whether Marathon has rejected the change: its trial has more 422 answers than the original run can account for. */
+/** Whether Marathon has rejected the change: its trial has more HTTP 422s than the original run can account for. */
 function isRejected({ trace, scenario, at: questionMs }: TraceMoment, changed: Trial): boolean {
   // We count the trial a little beyond the question, because the change may be a request that is sent right then.
-  const rejectionsInTrial = countRejections(changed.replay.trace, questionMs + ANSWER_MS)
+  const rejectionsInTrial = countRejections(changed.replay.trace, questionMs + MAX_RESPONSE_MS)
   // That extra time may also bring rejections of the scenario's own actions, so we allow one for each nearby action.
-  const nearbyActions = scenario.actions.filter(({ atMs }) => Math.abs(atMs - questionMs) <= ANSWER_MS)
+  const nearbyActions = scenario.actions.filter(({ atMs }) => Math.abs(atMs - questionMs) <= MAX_RESPONSE_MS)
   return rejectionsInTrial > countRejections(trace, questionMs) + nearbyActions.length
 }
 

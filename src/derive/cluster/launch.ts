@@ -1,6 +1,6 @@
 /**
  * Splits a task's launch into timed phases (waiting for an offer, pulling, starting, …) for the cluster panel and the
- * Overview. `moment` is the playback position. `ordinal` and `launchOrdinal` are indexes of trace records.
+ * run's summary. `moment` is the playback position. `ordinal` and `launchOrdinal` are indexes of trace records.
  */
 import { isTerminal } from '#model/taskState.ts'
 import { historyOf } from '../history/history.ts'
@@ -27,10 +27,11 @@ export interface Launch {
   readonly id: string
   readonly owner: Owner
   readonly agent: string
-  /** Equal to `id`, except in a pod: there, the task of the slowest container, whose pull or fetch the phases show. */
+  /** Id of the task whose pull or fetch the launch waits for: this task, or in a pod that of the slowest container. */
   readonly awaited: string
   /** The task's states in the master so far; the last one is the present one. */
   readonly states: readonly string[]
+  /** The Mesos reason for the present state, if any. */
   readonly reason: string | null
   /** Consecutive, without gaps. */
   readonly phases: readonly Phase[]
@@ -39,7 +40,7 @@ export interface Launch {
 }
 
 /** A state of the task, such as `TASK_RUNNING`, at the time when one component learned of it. */
-type StateRecord = ReturnType<typeof stateRecordsOf>[number]
+type StateSighting = ReturnType<typeof stateSightingsOf>[number]
 
 export type PhaseStart = readonly [kind: PhaseKind, atMs: number]
 
@@ -61,17 +62,21 @@ function launchOf(moment: TraceMoment, task: Task): Launch | null {
   if (!masterView) return null
   const { agent, reason } = masterView
   const [id, owner] = [task.id, workloadOwner(task.workload)]
-  const records = stateRecordsOf(moment, task)
+  const sightings = stateSightingsOf(moment, task)
   const awaited = awaitedTask(moment, agent, { id, owner })
-  const summary = { id, owner, awaited, agent, states: masterStates(records), reason }
+  const summary = { id, owner, awaited, agent, states: statesSeenByMaster(sightings), reason }
   // A task that ran before the scenario began has no launch.
-  if (records[0]?.state !== 'TASK_STAGING') return { ...summary, phases: [], progress: 'done' }
+  if (sightings[0]?.state !== 'TASK_STAGING') return { ...summary, phases: [], progress: 'done' }
 
-  const starts = phaseStarts(moment, task, agent, records)
-  const runningInScheduler = records.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
+  const starts = phaseStarts(moment, task, agent, sightings)
+  const runningInScheduler = sightings.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
   if (!runningInScheduler) {
-    const end = records.find(({ state }) => isTerminal(state))
-    return { ...summary, phases: phasesUntil(starts, end?.at ?? moment.at), progress: end ? 'failed' : 'underWay' }
+    const terminal = sightings.find(({ state }) => isTerminal(state))
+    return {
+      ...summary,
+      phases: phasesUntil(starts, terminal?.at ?? moment.at),
+      progress: terminal ? 'failed' : 'underWay',
+    }
   }
   const checks = healthCheckPhases(moment, owner, id, runningInScheduler.ordinal) // Only for a task with checks.
   const phases = phasesUntil([...starts, ...(checks?.starts ?? [])], checks?.endMs ?? runningInScheduler.at)
@@ -79,8 +84,13 @@ function launchOf(moment: TraceMoment, task: Task): Launch | null {
 }
 
 /** The starts of all phases before the task's checks. */
-function phaseStarts(moment: TraceMoment, task: Task, agent: string, records: readonly StateRecord[]): PhaseStart[] {
-  const [staging] = records
+function phaseStarts(
+  moment: TraceMoment,
+  task: Task,
+  agent: string,
+  sightings: readonly StateSighting[],
+): PhaseStart[] {
+  const [staging] = sightings
   if (!staging) return []
   const owner = workloadOwner(task.workload)
   const starts = phaseStartsBeforeLaunch(moment, task, staging)
@@ -88,20 +98,20 @@ function phaseStarts(moment: TraceMoment, task: Task, agent: string, records: re
   const onAgent = stateMachines.flatMap((id) => phaseStartsOnAgent(moment, id, staging.ordinal))
   starts.push(['sending', staging.at], ...onAgent)
   // If the agent's state machines show no phase, all the time after the task's arrival there counts as starting.
-  const arrived = records.find(({ seenBy }) => seenBy === 'agent')
+  const arrived = sightings.find(({ seenBy }) => seenBy === 'agent')
   if (arrived && onAgent.length === 0) starts.push(['starting', arrived.at])
-  const running = records.find(({ state }) => state === 'TASK_RUNNING')
+  const running = sightings.find(({ state }) => state === 'TASK_RUNNING')
   if (running) starts.push(['reporting', running.at])
   return starts
 }
 
-function stateRecordsOf({ trace, ordinal }: TraceMoment, { records }: Task) {
-  return records
+function stateSightingsOf({ trace, ordinal }: TraceMoment, { records: ordinals }: Task) {
+  return ordinals
     .filter((i) => i <= ordinal)
     .map((i) => ({ ordinal: i, at: trace.at[i] as number, state: trace.nameAt(i), seenBy: trace.seenBy(i) }))
 }
 
-/** The phases on the agent are named after states of its state machine for the executor or container. */
+/** The phases on the agent are named after states of its state machines, whose paths end in `.pulling` etc. */
 function phaseStartsOnAgent(moment: TraceMoment, stateMachine: string, launchOrdinal: number): PhaseStart[] {
   const oldestFirst = stateIndex(moment.trace).history(stateMachine, moment.ordinal, MAX_CHANGES_READ).toReversed()
   return oldestFirst.flatMap(({ ordinal, state }): PhaseStart[] => {
@@ -110,11 +120,12 @@ function phaseStartsOnAgent(moment: TraceMoment, stateMachine: string, launchOrd
   })
 }
 
-function masterStates(records: readonly StateRecord[]): readonly string[] {
-  const seen = records.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
+function statesSeenByMaster(sightings: readonly StateSighting[]): readonly string[] {
+  const seen = sightings.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
   const states = seen.filter((state, index) => state !== seen[index - 1])
-  // An update carries the task's latest state, so the master may never store a short TASK_STARTING. We insert it.
-  const missedStarting = records.some(({ state }) => state === 'TASK_STARTING') && !states.includes('TASK_STARTING')
+  // An update carries the task's latest state, so the master may never store a short TASK_STARTING. We insert it
+  // after TASK_STAGING, so that the user sees every state that the task went through.
+  const missedStarting = sightings.some(({ state }) => state === 'TASK_STARTING') && !states.includes('TASK_STARTING')
   return missedStarting && states.length > 1 ? states.toSpliced(1, 0, 'TASK_STARTING') : states
 }
 

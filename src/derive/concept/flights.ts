@@ -1,6 +1,7 @@
 /**
  * The flights in the concept figure, an animated architecture diagram: the messages that are on their way at the
  * playback cursor, or have just arrived. A message is identified by the ordinal (index) of its `sent` trace record.
+ * The cursor has both an ordinal and a time (`at`). The transcript lists the records that the user sees, one per row.
  */
 import { historyOf } from '../history/history.ts'
 import type { MessageType } from '../diagram/runIndex.ts'
@@ -29,35 +30,35 @@ export interface Flights {
   readonly more: number
 }
 
-/** The most messages of each kind that are drawn. */
+/** Limits on the messages that are drawn. A lost message counts as arrived. */
 const MAX_IN_FLIGHT = 14
 const MAX_ARRIVED = 3
 const LOST_AT_PATH_FRACTION = 0.6
 
 /** An arrived message is no longer drawn after this time, unless it is the newest. */
 const RECENT_MS = 200
-/** Number of transcript (message list) rows before the cursor that are searched for messages in flight. */
+/** Number of transcript rows before the cursor that are searched for messages in flight. */
 const MAX_SEARCHED_ROWS = 2000
 
 export function flightsAtCursor(transcript: Transcript, components: ConceptComponents, cursor: Cursor): Flights {
   const { trace } = transcript
   // `trace.outcomeOrdinal` is the record at which a message arrives or is lost; negative if there is none yet.
-  const endOrdinal = (sent: number): number =>
+  const outcomeOrdinalOf = (sent: number): number =>
     (trace.outcomeOrdinal[sent] as number) < 0 ? Infinity : (trace.outcomeOrdinal[sent] as number)
-  const endMs = (sent: number): number => trace.at[endOrdinal(sent)] ?? Infinity
+  const outcomeMsOf = (sent: number): number => trace.at[outcomeOrdinalOf(sent)] ?? Infinity
   const messages = sentUntil(transcript, cursor.ordinal)
-  const inFlight = messages.filter((sent) => endOrdinal(sent) > cursor.ordinal)
+  const inFlight = messages.filter((sent) => outcomeOrdinalOf(sent) > cursor.ordinal)
   const shownInFlight = inFlight.slice(-MAX_IN_FLIGHT).flatMap((sent) => {
     const sentMs = trace.at[sent] as number
-    const pathFraction = cursor.at === sentMs ? 0 : Math.min(1, (cursor.at - sentMs) / (endMs(sent) - sentMs))
+    const pathFraction = cursor.at === sentMs ? 0 : Math.min(1, (cursor.at - sentMs) / (outcomeMsOf(sent) - sentMs))
     return flightOf(transcript, components, { sent, pathFraction, phase: 'flying', age: 0 })
   })
-  const newestFirst = messages
-    .filter((sent) => endOrdinal(sent) <= cursor.ordinal)
-    .sort((a, b) => endOrdinal(b) - endOrdinal(a))
-  const arrived = newestFirst.slice(0, MAX_ARRIVED).flatMap((sent, age) => {
-    if (age > 0 && cursor.at - endMs(sent) > RECENT_MS) return []
-    const phase = trace.typeOf(endOrdinal(sent)) === 'lost' ? 'lost' : 'delivered'
+  const arrivedNewestFirst = messages
+    .filter((sent) => outcomeOrdinalOf(sent) <= cursor.ordinal)
+    .sort((a, b) => outcomeOrdinalOf(b) - outcomeOrdinalOf(a))
+  const arrived = arrivedNewestFirst.slice(0, MAX_ARRIVED).flatMap((sent, age) => {
+    if (age > 0 && cursor.at - outcomeMsOf(sent) > RECENT_MS) return []
+    const phase = trace.typeOf(outcomeOrdinalOf(sent)) === 'lost' ? 'lost' : 'delivered'
     const pathFraction = phase === 'lost' ? LOST_AT_PATH_FRACTION : 1
     return flightOf(transcript, components, { sent, pathFraction, phase, age })
   })
@@ -72,17 +73,22 @@ function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
 }
 
 /**
- * The moment at a fraction of the animation from the cursor to the record with the ordinal `stop`. The pause before
- * the first message is skipped, so that the whole animation shows motion.
+ * The cursor at a fraction of an animated step from `cursor` to a later record. The pause before the first message is
+ * skipped, so that the whole animation shows motion.
  */
-export function cursorDuringAnimation(transcript: Transcript, cursor: Cursor, stop: number, fraction: number): Cursor {
+export function cursorDuringAnimation(
+  transcript: Transcript,
+  cursor: Cursor,
+  targetOrdinal: number,
+  fraction: number,
+): Cursor {
   const { trace } = transcript
-  const arrivesByStop = (sent: number): boolean =>
-    (trace.outcomeOrdinal[sent] as number) > cursor.ordinal && (trace.outcomeOrdinal[sent] as number) <= stop
-  const firstMessage = sentUntil(transcript, stop).find(arrivesByStop)
-  const fromMs = Math.max(cursor.at, trace.at[firstMessage ?? stop] as number)
-  const at = fromMs + fraction * ((trace.at[stop] as number) - fromMs)
-  return { ordinal: Math.max(cursor.ordinal, Math.min(stop, trace.ordinalAt(at))), at }
+  const arrivesDuringAnimation = (sent: number): boolean =>
+    (trace.outcomeOrdinal[sent] as number) > cursor.ordinal && (trace.outcomeOrdinal[sent] as number) <= targetOrdinal
+  const firstMessage = sentUntil(transcript, targetOrdinal).find(arrivesDuringAnimation)
+  const fromMs = Math.max(cursor.at, trace.at[firstMessage ?? targetOrdinal] as number)
+  const at = fromMs + fraction * ((trace.at[targetOrdinal] as number) - fromMs)
+  return { ordinal: Math.max(cursor.ordinal, Math.min(targetOrdinal, trace.ordinalAt(at))), at }
 }
 
 /** Returns one flight, or none if the sender or the receiver has no box. */

@@ -1,6 +1,6 @@
 /**
  * Places the labels of moving messages in the concept figure, an animated architecture diagram. A label stands next to
- * its message, never overlaps another label, and stays outside the boxes if possible.
+ * its message, never overlaps another label, and stays outside the components' boxes if possible.
  */
 import { clamp } from '#base/clamp.ts'
 import type { Rect } from './layout.ts'
@@ -25,10 +25,10 @@ export interface PlacedLabel {
 }
 
 export const LABEL_HEIGHT_PX = 26
-const GAP_PX = 13
-const MARGIN = { x: 4, y: 2 }
+const GAP_TO_MESSAGE_PX = 13
+const AREA_MARGIN_PX = { x: 4, y: 2 }
 const OFFSET_STEP_PX = LABEL_HEIGHT_PX + 4
-
+/** How far a label is moved if the places beside its message are taken, in the order of trying. */
 const EXTRA_OFFSETS_PX = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * OFFSET_STEP_PX)
 
 interface Area {
@@ -43,7 +43,7 @@ export function placeMessageLabels(requests: readonly LabelRequest[], area: Area
   const taken: Rect[] = []
   const labels: PlacedLabel[] = []
   for (const request of requests) {
-    const clearOfLabels = candidates(request, area).filter(isClearOf(taken))
+    const clearOfLabels = candidateRects(request, area).filter(isClearOf(taken))
     const clearOfBoxes = clearOfLabels.find(isClearOf(area.boxes))
     const found = clearOfBoxes ?? (request.isOptional ? undefined : clearOfLabels[0])
     if (!found) continue
@@ -54,17 +54,18 @@ export function placeMessageLabels(requests: readonly LabelRequest[], area: Area
 }
 
 /** Candidate positions: first to the right of the direction, then to the left, then further away. */
-function candidates({ x, y, ux, uy, width, isOptional }: LabelRequest, area: Area): Rect[] {
+function candidateRects({ x, y, ux, uy, width, isOptional }: LabelRequest, area: Area): Rect[] {
   const isVertical = Math.abs(uy) > Math.abs(ux)
   // `side` is 1 for right and -1 for left. (-uy, ux) is the unit vector to the right of the direction.
   const rectBeside = (side: number, extraOffset: number): Rect => {
-    const distance = GAP_PX + (isVertical ? width : LABEL_HEIGHT_PX) / 2
-    const centreX = x - uy * side * distance
+    const distanceToCentre = GAP_TO_MESSAGE_PX + (isVertical ? width : LABEL_HEIGHT_PX) / 2
+    const centreX = x - uy * side * distanceToCentre
     // The extra offset always moves the label up or down: away from a horizontal path, but along a vertical one.
+    // On a vertical path `ux` is about 0 and cancels the offset in `centreY`, so `alongPath` adds it instead.
     const alongPath = isVertical ? extraOffset * side : 0
-    const centreY = y + ux * side * (distance + extraOffset) + alongPath
-    const left = clamp(centreX - width / 2, MARGIN.x, area.width - width - MARGIN.x)
-    const top = clamp(centreY - LABEL_HEIGHT_PX / 2, MARGIN.y, area.height - LABEL_HEIGHT_PX - MARGIN.y)
+    const centreY = y + ux * side * (distanceToCentre + extraOffset) + alongPath
+    const left = clamp(centreX - width / 2, AREA_MARGIN_PX.x, area.width - width - AREA_MARGIN_PX.x)
+    const top = clamp(centreY - LABEL_HEIGHT_PX / 2, AREA_MARGIN_PX.y, area.height - LABEL_HEIGHT_PX - AREA_MARGIN_PX.y)
     return { x: left, y: top, width, height: LABEL_HEIGHT_PX }
   }
   const offsets = isOptional ? [0] : EXTRA_OFFSETS_PX

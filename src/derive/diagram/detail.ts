@@ -3,11 +3,12 @@
  * as a launch. Trace records are given by their index. The chapter's `section` is its range of records, up to but
  * excluding `end`, and `cursor` is the record at the playback position. The diagram has two parts:
  *
- *     rows 0 to `newest`   the events up to the cursor (arrivals, losses, timers, actions), from the `RowList`
+ *     up to `newestRow`    the events up to the cursor (arrivals, losses, timers, actions), from the `RowList`
  *     the rows below       the messages that are in flight at the cursor
  *
- * The user can hide rows by the zoom level (`depth`), or by following one app or instance. `revealed` records are
- * shown all the same. The `dialect` is the API version whose names the messages get.
+ * The user can hide rows by the zoom level (`depth`), or by following one app or instance. Records that the user
+ * or a lesson has asked to see (`revealed`) are shown all the same. The `dialect` is the API version whose names the
+ * messages get, and `words` are the translations.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
@@ -28,38 +29,50 @@ type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
 
 const NO_ROW = -1
 
-export function detailBody(base: Context, view: ViewOptions, sections: Sections, section: Section): DiagramBody {
-  const { run, cursor } = base
+export function detailBody(
+  labelContext: Context,
+  view: ViewOptions,
+  sections: Sections,
+  section: Section,
+): DiagramBody {
+  const { run, cursor } = labelContext
   const { end, follow } = section
-  const list = sections.rowListOf(section)
+  const rowList = sections.rowListOf(section)
   const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
   const followsOneInstance = follow.kind === 'instance'
-  const context: RowContext = { ...base, dialect: view.dialect, followsOneInstance, list, end, revealed }
-  const newest = list.lastRowUntil(Math.min(cursor, end - 1))
-  const { inFlight, lanes } = inFlightAndLanesOf(context, newest)
-  const firstInFlightRow = newest + 1
+  const context: RowContext = {
+    ...labelContext,
+    dialect: view.dialect,
+    followsOneInstance,
+    list: rowList,
+    end,
+    revealed,
+  }
+  const newestRow = rowList.lastRowUntil(Math.min(cursor, end - 1))
+  const { inFlight, lanes } = inFlightAndLanesOf(context, newestRow)
+  const firstInFlightRow = newestRow + 1
   const count = firstInFlightRow + inFlight.length
   const rowAtIndex = (row: number) =>
-    row <= newest ? buildRow(context, row) : inFlightRow(context, inFlight[row - firstInFlightRow] as number)
+    row <= newestRow ? buildRow(context, row) : inFlightRow(context, inFlight[row - firstInFlightRow] as number)
   const rowIndexOfRecord = (record: number): number => {
     if (record < 0 || record >= run.trace.count) return NO_ROW
     const inFlightIndex = inFlight.indexOf(run.sentRecordOf(record))
     if (inFlightIndex >= 0) return firstInFlightRow + inFlightIndex
     // A record that is not an event itself, such as a change of state, is shown in the row of the event that caused it.
-    const event = list.rowOfEvent(record) === NO_ROW ? rowEventOf(run, record, view.depth) : record
-    return event <= cursor ? list.rowOfEvent(event) : NO_ROW
+    const event = rowList.rowOfEvent(record) === NO_ROW ? rowEventOf(run, record, view.depth) : record
+    return event <= cursor ? rowList.rowOfEvent(event) : NO_ROW
   }
-  // `filteredOut` lists the hidden events in order, and `lastAtMost` returns an index into that list.
-  const hiddenSoFar = list.visibility.filteredOut.lastAtMost(cursor) + 1
+  // `filteredOut` lists the hidden events in order, and `lastAtMost` returns an index into it.
+  const hiddenEventCount = rowList.visibility.filteredOut.lastAtMost(cursor) + 1
   return {
     count,
-    newest,
+    newest: newestRow,
     slice: (from, to) => range(Math.max(0, from), Math.min(to, count)).map(rowAtIndex),
     indexOf: rowIndexOfRecord,
-    markOf: (record) => buildStateMark(run, base.words, record, list.visibility.laneOf(run.from(record))),
-    hidden: hiddenSoFar,
+    markOf: (record) => buildStateMark(run, labelContext.words, record, rowList.visibility.laneOf(run.from(record))),
+    hidden: hiddenEventCount,
     lanes,
-    follow: followMenuOf(base.words, run.trace, section),
+    follow: followMenuOf(labelContext.words, run.trace, section),
   }
 }
 
@@ -69,32 +82,32 @@ interface InFlightAndLanes {
   readonly lanes: readonly Lane[]
 }
 
-const IN_FLIGHT_CACHE = new WeakMap<RowList, InFlightAndLanes>()
+const LAST_RESULTS = new WeakMap<RowList, InFlightAndLanes>()
 
 /**
- * The messages in flight and the lanes at a cursor. A large cluster has thousands in flight, so the newest result is
+ * The messages in flight and the lanes at a cursor. A large cluster has thousands in flight, so the last result is
  * cached. Unchanged lanes keep their array, so that callers can compare them by identity.
  */
-function inFlightAndLanesOf(context: RowContext, newest: number): InFlightAndLanes {
-  const { run, list, cursor, end, revealed, words, dialect } = context
+function inFlightAndLanesOf(context: RowContext, newestRow: number): InFlightAndLanes {
+  const { run, list: rowList, cursor, end, revealed, words, dialect } = context
   const key = [cursor, end, run.trace.count, words.lang, dialect, ...revealed].join()
-  const cached = IN_FLIGHT_CACHE.get(list)
+  const cached = LAST_RESULTS.get(rowList)
   if (cached?.key === key) return cached
-  const inFlight = messagesInFlight(context, newest)
+  const inFlight = messagesInFlight(context, newestRow)
   const lanes = buildLanes(context, run.scenario, usedLanes(context, inFlight))
   const computed = { key, inFlight, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
-  IN_FLIGHT_CACHE.set(list, computed)
+  LAST_RESULTS.set(rowList, computed)
   return computed
 }
 
 /** The lanes of the chapter's rows, plus those that only a message in flight or a revealed state needs. */
-function usedLanes({ run, list, revealed }: RowContext, inFlight: readonly number[]) {
-  const laneUses = new Map(list.lanes) // For each lane, its participant and the number of rows that touch it.
-  // If the arrival of a message is one of the chapter's rows, its lanes are in the list already.
-  const mayNeedLanes = (sent: number): boolean => !list.hasOwnRow(run.arrivalOrLossOf(sent))
+function usedLanes({ run, list: rowList, revealed }: RowContext, inFlight: readonly number[]) {
+  const laneUses = new Map(rowList.lanes) // For each lane, its participant and the number of rows that touch it.
+  // If the arrival of a message is one of the chapter's rows, its lanes are in `rowList` already.
+  const mayNeedLanes = (sent: number): boolean => !rowList.hasOwnRow(run.arrivalOrLossOf(sent))
   const revealedStates = revealed.filter((record) => run.trace.typeOf(record) === 'state')
   for (const record of [...inFlight.filter(mayNeedLanes), ...revealedStates])
-    for (const participant of list.visibility.participantsOf(record))
-      getOrAdd(laneUses, list.visibility.laneOf(participant), () => ({ participant, rows: 0 }))
+    for (const participant of rowList.visibility.participantsOf(record))
+      getOrAdd(laneUses, rowList.visibility.laneOf(participant), () => ({ participant, rows: 0 }))
   return laneUses
 }

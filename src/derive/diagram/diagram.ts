@@ -1,6 +1,6 @@
 /**
- * Entry point for the data of the sequence diagram (docs/diagram.md). The diagram lists a run as chapters, such as a
- * launch, of which one is open and shows its rows. `view.figure` selects where those rows come from:
+ * Entry point for the data of the sequence diagram (docs/diagram.md). The diagram lists a run as episodes (chapters),
+ * such as a launch. One chapter is open and shows its rows (its body). `view.figure` selects where they come from:
  * - 'overview': the Overview summarizes each chapter in a few rows.
  * - 'sequence': the detailed diagram shows single messages. At its first zoom level (`view.depth`), `DEPTH.messages`,
  *   these are the messages between programs. The deeper levels add the calls within programs, for one instance.
@@ -8,7 +8,8 @@
  * For the detailed diagram, `Sections` cuts the trace into one range of records for each chapter. The cuts depend on
  * the filter `view.follow` (an app or instance) and on the trace, which keeps growing, so each query cuts anew.
  *
- * A `record` is an index into the run's trace, and `cursor` is the record at the playback position.
+ * A `record` is an index into the run's trace, which fields call an ordinal. `cursor` is the record at the playback
+ * position, and a stop is a record at which the Next and Back buttons halt.
  */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -33,7 +34,7 @@ const MAX_SEARCHED_CHAPTERS = 30
 
 /** Translations. `hidesCauses` leaves the reasons of failures out of labels, for exercises. */
 type ModelWords = Words & Pick<Formats, 'hidesCauses'>
-/** Which chapter is open by default, which chapter shows a record, and which rows (body) a chapter has. */
+/** Which chapter is open by default, which chapter shows a record, and which rows a chapter has. */
 type ChapterQueries = Pick<DiagramModel, 'defaultChapterAt' | 'chapterOf' | 'bodyAt'>
 
 /** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
@@ -48,7 +49,7 @@ export function diagramModelOf(
   return { chaptersAt, ...diagramStopsOf(trace, scenario, view), ...queriesOf(trace, scenario, view, words) }
 }
 
-/** The records at which the Next and Back buttons stop. Unlike `diagramModelOf`, this needs no translations. */
+/** Finds the next and the previous stop. Unlike `diagramModelOf`, this needs no translations. */
 export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramStops {
   if (view.figure === 'overview') return overviewStops(trace, scenario)
   return {
@@ -78,7 +79,7 @@ function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOption
  * at a stop we hide the rows whose messages are still in flight, unless they were revealed.
  */
 function shownRows(overview: Overview, chapter: string, cursor: number, revealed: readonly number[]) {
-  const lastStopUpToCursor = overview.previousStop(cursor + 1)
+  const lastStopUpToCursor = overview.previousStop(cursor + 1) // The search excludes its starting point.
   const isAtStop = lastStopUpToCursor?.ordinal === cursor
   const { rows } = overview.bodyAt(chapter, cursor)
   if (!isAtStop) return rows
@@ -87,12 +88,12 @@ function shownRows(overview: Overview, chapter: string, cursor: number, revealed
 }
 
 function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions, words: ModelWords): ChapterQueries {
-  const chapterContaining = (record: number): string | null =>
+  const chapterWithRecordInRange = (record: number): string | null =>
     record < 0 ? null : (new Sections(trace, scenario, view).at(record)?.chapter.id ?? null)
   const chapterOf = (record: number, cursor: number): string | null => {
     // A record may be drawn in the row of another. A message sent in one chapter has its row where it arrives.
     const rowRecord = record < trace.count ? rowEventOf(runIndex(trace, scenario), record, view.depth) : record
-    return chapterContaining(Math.min(rowRecord, cursor))
+    return chapterWithRecordInRange(Math.min(rowRecord, cursor))
   }
   const bodyAt = (chapter: string, cursor: number): DiagramBody => {
     const context = contextAt(trace, scenario, words, cursor)
@@ -102,7 +103,7 @@ function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions,
     // There is nothing to show. `detailBody` needs a section, so an Overview without rows serves as the empty body.
     return overviewBody({ ...context, revealed: [] }, view, [])
   }
-  return { defaultChapterAt: chapterContaining, chapterOf, bodyAt }
+  return { defaultChapterAt: chapterWithRecordInRange, chapterOf, bodyAt }
 }
 
 /**
@@ -137,10 +138,10 @@ export function instanceToFollowAt(
 function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
   const hasRowForRecord = (id: string): boolean =>
     overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
-  const openId = overview.defaultChapterAt(cursor)
-  if (openId !== null && hasRowForRecord(openId)) return openId
-  const earlier = overview.chaptersAt(cursor).filter(({ firstOrdinal }) => firstOrdinal <= record)
-  const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
+  const defaultChapterId = overview.defaultChapterAt(cursor)
+  if (defaultChapterId !== null && hasRowForRecord(defaultChapterId)) return defaultChapterId
+  const begunChapters = overview.chaptersAt(cursor).filter(({ firstOrdinal }) => firstOrdinal <= record)
+  const recentIds = begunChapters.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
   return recentIds.findLast(hasRowForRecord) ?? overview.defaultChapterAt(Math.min(record, cursor))
 }
 

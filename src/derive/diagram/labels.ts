@@ -1,6 +1,6 @@
 /**
- * Builds the text above a message's arrow in the sequence diagram. `sent` and `arrival` are trace record indexes.
- * The user chooses how messages are named (the dialect):
+ * Builds the text above a message's arrow in the sequence diagram. `sent`, `arrival` and the playback position
+ * `cursor` are indexes of trace records. The user chooses how messages are named (the dialect):
  *
  * - `driver`: as in the v0 API
  * - `http`: as in the v1 API
@@ -16,7 +16,7 @@ import type { RunIndex } from './runIndex.ts'
 import { detailsOf, hasPathParameter } from './labelDetails.ts'
 import { bcsMethodNameOf } from './sourceNames.ts'
 
-/** The translations. `hidesCauses` is set while an exercise asks the learner to find the reason. */
+/** The translations. `hidesCauses` is set while an exercise asks the learner to find out why something failed. */
 export type RowWords = FeatureWords<typeof ARROW_TEXTS.en> & { readonly hidesCauses: boolean }
 
 export interface LabelContext {
@@ -24,11 +24,12 @@ export interface LabelContext {
   readonly words: RowWords
   readonly dialect: Dialect
   readonly cursor: number
-  /** Whether the rows are those of one instance, which need not be named. */
+  /** Whether the diagram is filtered to one instance of an app, so that labels need not name it. */
   readonly followsOneInstance: boolean
 }
 
-const DRIVER_ROLES: ReadonlySet<string> = new Set(['driver', 'execdriver'])
+/** The scheduler's and the executor's driver. The `role` of a sender or receiver is its kind of component. */
+const DRIVER_COMPONENTS: ReadonlySet<string> = new Set(['driver', 'execdriver'])
 
 /** Returns "name (gloss): details", where the gloss explains the name in plain words. `shortLabel` omits the gloss. */
 export function messageLabel(context: LabelContext, sent: number, arrival: number | null) {
@@ -36,14 +37,15 @@ export function messageLabel(context: LabelContext, sent: number, arrival: numbe
   const name = messageNameInDialect(context, sent)
   const taskState = taskStateIn(run, sent)
   const details = detailsOf(context, sent, arrival)
-  const join = (head: string, parts: string[]) => (parts.length > 0 ? head + words.colon + words.series(parts) : head)
+  const withDetails = (head: string, parts: string[]) =>
+    parts.length > 0 ? head + words.colon + words.series(parts) : head
   // In the default dialect, a status update is called by its state, such as TASK_RUNNING.
   if (dialect === 'figure' && run.messageTypeOf(sent).isStatusUpdate) {
-    const label = join(taskState ?? name, details)
+    const label = withDetails(taskState ?? name, details)
     return { label, shortLabel: label }
   }
   if (taskState) details.unshift(taskState)
-  return { label: join(withGloss(context, sent, name), details), shortLabel: join(name, details) }
+  return { label: withDetails(withGloss(context, sent, name), details), shortLabel: withDetails(name, details) }
 }
 
 /** The Mesos task state in the body of a status message or of a call within a program, if it has one. */
@@ -68,8 +70,9 @@ export function messageNameInDialect({ run, dialect }: Pick<LabelContext, 'run' 
   if (bcsMethod !== undefined) return `${bcsMethod}()`
 
   const { name: traceName, entry: catalogueEntry } = run.messageTypeOf(sent)
-  const name = fillInPath(run, sent, dialect === 'figure' ? traceName : (catalogueEntry?.[dialect] ?? traceName))
-  const involvesDriver = DRIVER_ROLES.has(run.from(sent).role) || DRIVER_ROLES.has(run.to(sent).role)
+  const dialectName = dialect === 'figure' ? traceName : (catalogueEntry?.[dialect] ?? traceName)
+  const name = fillInPath(run, sent, dialectName)
+  const involvesDriver = DRIVER_COMPONENTS.has(run.from(sent).role) || DRIVER_COMPONENTS.has(run.to(sent).role)
   if (!involvesDriver || !run.isInternalCall(sent)) return name
 
   // Calls between a scheduler or executor and its driver are written as functions. The HTTP API's client library has

@@ -30,14 +30,18 @@ const PROGRAM_ORDER = ['client', 'scheduler', 'master', 'agent', OTHER_AGENTS, '
  * The lanes from left to right: programs, and the components within each, in the order that a launch visits them:
  * client | marathon, driver | master, allocator | agent-2 | agent-10 | agents | execdriver, executor, task
  *
- * For each lane's id, `uses` has the first participant that was drawn on the lane, and the number of its rows.
+ * A `LaneUse` has the first participant that was drawn on the lane, and the number of its rows.
  */
-export function buildLanes(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
-  const ranked = [...uses].map(([laneId, use]) => ({
+export function buildLanes(
+  naming: Naming,
+  scenario: Scenario,
+  usesByLaneId: ReadonlyMap<string, LaneUse>,
+): readonly Lane[] {
+  const ranked = [...usesByLaneId].map(([laneId, use]) => ({
     lane: buildLane(naming, laneId, use),
-    programRank: PROGRAM_ORDER.indexOf(laneId === OTHER_AGENTS ? OTHER_AGENTS : programKindOf(use.participant)),
+    programRank: PROGRAM_ORDER.indexOf(laneId === OTHER_AGENTS ? OTHER_AGENTS : mainRoleOf(use.participant)),
     frameworkRank: scenario.frameworks.findIndex(({ id }) => id === use.participant.framework),
-    rankInProgram: ROLES.indexOf(laneKindOf(laneId, use.participant)),
+    rankInProgram: ROLES.indexOf(roleOfLane(laneId, use.participant)),
   }))
   ranked.sort(
     (a, b) =>
@@ -50,15 +54,16 @@ export function buildLanes(naming: Naming, scenario: Scenario, uses: ReadonlyMap
 }
 
 /** The role of the main component in a participant's program: 'scheduler' for a driver, 'master' for the allocator. */
-function programKindOf({ role, program }: TraceParticipant): Role {
-  const group = GROUP_BY_ROLE[role]
-  // The group 'executor' has three programs, each named after its main role: executor, daemon and registry.
-  return group === 'executor' ? (program as Role) : group
+function mainRoleOf({ role, program }: TraceParticipant): Role {
+  const colourGroup = GROUP_BY_ROLE[role]
+  // A colour group is named after its program's main role. Only 'executor' covers three programs (executor, daemon and
+  // registry), whose ids are their main roles.
+  return colourGroup === 'executor' ? (program as Role) : colourGroup
 }
 
 /** The lane of the whole program `marathon` is a 'scheduler', even if the driver was the first to be drawn on it. */
-function laneKindOf(laneId: string, participant: TraceParticipant): Role {
-  return laneId === participant.program ? programKindOf(participant) : participant.role
+function roleOfLane(laneId: string, participant: TraceParticipant): Role {
+  return laneId === participant.program ? mainRoleOf(participant) : participant.role
 }
 
 function buildLane(naming: Naming, id: string, { participant, rows }: LaneUse): Lane {
@@ -68,25 +73,25 @@ function buildLane(naming: Naming, id: string, { participant, rows }: LaneUse): 
     return { ...common, name: '', program: id, programName: naming.words.t('otherAgents'), component: null }
   return {
     ...common,
-    name: laneName(naming, laneKindOf(id, participant)),
+    name: laneName(naming, roleOfLane(id, participant)),
     program: participant.program,
     programName: programName(naming, participant),
     component: componentToOpen(id, participant),
   }
 }
 
-function laneName({ words, dialect }: Naming, kind: Role): string {
-  const className = dialect === 'driver' ? DRIVER_CLASSES[kind] : undefined
-  return className ?? words.maybe(`part.${kind}`, {}, /* fallback */ kind)
+function laneName({ words, dialect }: Naming, role: Role): string {
+  const className = dialect === 'driver' ? DRIVER_CLASSES[role] : undefined
+  return className ?? words.maybe(`part.${role}`, {}, /* fallback */ role)
 }
 
 function programName({ words }: Naming, participant: TraceParticipant): string {
   const { program, component } = participant
-  const kind = programKindOf(participant)
-  if (kind === 'scheduler') return frameworkName(program)
-  if (kind === 'agent') return program
-  if (kind === 'daemon') return PROCESS_DAEMON
-  return isBcsExecutor(component) ? PROCESS_EXECUTOR : words.maybe(`lane.${kind}`, {}, /* fallback */ kind)
+  const mainRole = mainRoleOf(participant)
+  if (mainRole === 'scheduler') return frameworkName(program)
+  if (mainRole === 'agent') return program
+  if (mainRole === 'daemon') return PROCESS_DAEMON
+  return isBcsExecutor(component) ? PROCESS_EXECUTOR : words.maybe(`lane.${mainRole}`, {}, /* fallback */ mainRole)
 }
 
 /** The component whose state chart opens when the user clicks the lane's name. */

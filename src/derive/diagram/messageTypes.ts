@@ -19,7 +19,7 @@ export interface MessageType {
   /** Its description in the catalogue of known messages. */
   readonly entry: MessageEntry | undefined
   readonly kind: MessageKind
-  /** What the DC/OS documentation's figure of a launch calls it, as a text key (`statusUpdate`); or else its name. */
+  /** Translation key of its label in the DC/OS docs' figure of a launch (`statusUpdate`). Otherwise its `name`. */
   readonly figure: string
   /** The lowest zoom level at which the message has a row. */
   readonly depth: Depth
@@ -30,7 +30,7 @@ export interface MessageType {
   readonly isSchedulerAck: boolean
 }
 
-type Ends = Readonly<Record<'from' | 'to', TraceParticipant>>
+type SenderAndReceiver = Readonly<Record<'from' | 'to', TraceParticipant>>
 
 const PERIODIC = new Set(['PingSlaveMessage', 'PongSlaveMessage', 'ponged', 'HEARTBEAT', 'POST /heartbeat'])
 const ACKNOWLEDGEMENTS = new Set(['ACKNOWLEDGE', 'StatusUpdateAcknowledgementMessage'])
@@ -40,7 +40,7 @@ const EXECUTOR_REGISTRATION = /^((Register|Reregister)Executor|Executor(Register
 const SHOWN_IN_OVERVIEW = new Set(['ExitedExecutorMessage', 'FrameworkToExecutorMessage', 'MESSAGE', 'RECONCILE'])
 
 /** `defaultDepth` is the zoom level that the simulator has stored with the message. */
-export function classifyMessage(name: string, defaultDepth: Depth, ends: Ends): MessageType {
+export function classifyMessage(name: string, defaultDepth: Depth, ends: SenderAndReceiver): MessageType {
   const { from, to } = ends
   const entry = messageEntry(name, from.role, to.role)
   const kind = entry?.kind ?? 'control'
@@ -56,16 +56,16 @@ export function classifyMessage(name: string, defaultDepth: Depth, ends: Ends): 
   }
 }
 
-/** Adjusts a message's default depth to the diagram's lanes. */
-function depthOf(name: string, kind: MessageKind, defaultDepth: Depth, { from, to }: Ends): Depth {
+/** The simulator's default ignores which lifelines (lanes) each zoom level has, so we correct it here. */
+function depthOf(name: string, kind: MessageKind, defaultDepth: Depth, { from, to }: SenderAndReceiver): Depth {
   // At `DEPTH.messages` a program has a single lane, so a call within it cannot be drawn there.
   if (from.program === to.program) return defaultDepth === DEPTH.wire ? DEPTH.wire : DEPTH.inside
   if (defaultDepth === DEPTH.inside) {
-    // This message passes between two programs, so we show it one level earlier, unless it would be clutter there.
+    // This message passes between two programs, so it moves to `DEPTH.messages`, unless it would be clutter there.
     const isExecutorHandshake =
       EXECUTOR_REGISTRATION.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
-    const isRoutineNewsForUser = to.role === 'client' && kind !== 'fault'
-    return isExecutorHandshake || isRoutineNewsForUser ? DEPTH.inside : DEPTH.messages
+    const isRoutineClientNotification = to.role === 'client' && kind !== 'fault'
+    return isExecutorHandshake || isRoutineClientNotification ? DEPTH.inside : DEPTH.messages
   }
   const isShownInOverview = AGENT_REGISTRATION.test(name) || SHOWN_IN_OVERVIEW.has(name)
   return isShownInOverview ? DEPTH.messages : defaultDepth

@@ -2,14 +2,15 @@
  * Shows the passing of time in the Overview, the least detailed sequence diagram. Its rows go through four passes, in
  * this order. For an ACCEPT that the user has delayed by 3 s:
  *
- * 1. `withRemarkAndTime` notes the delay on its row.
+ * 1. `withRemarkAndTime` adds the delay to its row as a remark.
  * 2. `sortedByArrival` moves that row below the messages that have overtaken it.
- * 3. `withPauses` inserts a line above it with the time in which nothing else has happened.
- * 4. `withSlopes` slants its arrow (hop) down from the offer that it answers.
+ * 3. `withPauses` inserts a pause above it: a row that says for how long nothing else has happened.
+ * 4. `withSlopes` slants its arrow down from the offer that it answers. A row's arrows are its `hops`.
  *
  * An ordinal is the index of a record in the run's trace, and a message is given by the ordinal of its sending
  * (`sent`). A row summarizes several `records`, and is complete when its last message arrives: at `completeOrdinal`,
  * and at the time `atMs`. While that message is in flight, `completeOrdinal` is Infinity and `atMs` is absent.
+ * `cursor` is the ordinal at the playback position. A remark is text beside an arrow, and a note is a row of text only.
  */
 import { DEPTH } from './depths.ts'
 import { causingEventOf } from './effects.ts'
@@ -18,12 +19,12 @@ import { isQueued } from './statusUpdates.ts'
 import type { DiagramRow } from './types.ts'
 import { type OverviewDiagramContext, sampledMessages } from './overviewMarks.ts'
 
-/** Shorter waits are not shown, virtual ms. */
+/** Shorter waits are not shown. All times are simulated ones. */
 const MIN_PAUSE_MS = 500
 
 /** How long a row's status update waited on the agent behind an unacknowledged one; 0 if it did not. */
 function queuedMsOf({ run }: OverviewDiagramContext, messages: readonly number[]): number {
-  const fromExecutor = messages.find((sent) => run.from(sent).role === 'execdriver')
+  const fromExecutor = messages.find((sent) => run.from(sent).role === 'execdriver') // The executor's driver.
   const fromAgent = messages.find((sent) => run.from(sent).role === 'agent')
   if (fromExecutor === undefined || fromAgent === undefined) return 0
   const arrival = run.arrivalOrLossOf(fromExecutor)
@@ -47,8 +48,8 @@ function withRemark(context: OverviewDiagramContext, row: DiagramRow): DiagramRo
 }
 
 /** Adds the remark and, once the row is complete, its time. */
-export function withRemarkAndTime(context: OverviewDiagramContext, source: DiagramRow): DiagramRow {
-  const row = withRemark(context, source)
+export function withRemarkAndTime(context: OverviewDiagramContext, plainRow: DiagramRow): DiagramRow {
+  const row = withRemark(context, plainRow)
   return row.completeOrdinal <= context.cursor ? { ...row, atMs: context.run.timeOf(row.completeOrdinal) } : row
 }
 

@@ -5,6 +5,9 @@
  *     events     [381, 453, 460, 529, 533, 625]           ascending
  *     rowStarts  [0,      1,     1,      3,    5]         each row's first index in `events`
  *     kinds      [events, pause, events, fold, events]    453, 460: two hops of one status; 529, 533: ping and pong
+ *
+ * A hop is one leg of a relayed status update. An `IntColumn` is a growing array of integers, and its `lastAtMost(x)`
+ * is the index of the last value <= x, or -1.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { IntColumn } from '../trace/columns.ts'
@@ -23,6 +26,7 @@ export const PAUSE_MS = 200
 export interface LaneUse {
   /** The first participant that the lane stands for. */
   readonly participant: TraceParticipant
+  /** Number of rows that touch the lane. */
   rows: number
 }
 
@@ -30,6 +34,7 @@ export class RowList {
   readonly run: RunIndex
   /** The zoom level and filters, which decide on the lane of each sender and receiver (participant). */
   readonly visibility: Visibility
+  /** The start of the range of the trace that this list covers. It need not be an event. */
   readonly firstRecord: number
   readonly kinds: RowKind[] = []
   /** The lanes (lifelines) that the rows touch, by id. */
@@ -136,14 +141,17 @@ export class RowList {
 
   /** The first shown event after a record, or Infinity. */
   eventAfter(record: number): number {
-    const position = this.events.lastAtMost(record) + 1
-    return position < this.events.length ? this.events.at(position) : Infinity
+    const eventIndex = this.events.lastAtMost(record) + 1
+    return eventIndex < this.events.length ? this.events.at(eventIndex) : Infinity
   }
 
   /** The `radius` events before an event, and as many from that event on. */
   eventsAround(event: number, radius: number): Int32Array {
-    const position = this.events.lastAtMost(event)
-    return this.events.data.subarray(Math.max(0, position - radius), Math.min(this.events.length, position + radius))
+    const eventIndex = this.events.lastAtMost(event)
+    return this.events.data.subarray(
+      Math.max(0, eventIndex - radius),
+      Math.min(this.events.length, eventIndex + radius),
+    )
   }
 
   /** The events of a row up to the record `cursor`. */
@@ -157,10 +165,10 @@ export class RowList {
     return this.events.data.subarray(this.rowStarts.at(headingRow), this.events.lastAtMost(last) + 1)
   }
 
-  /** The record at which the Next button stops: the last that the row causes, but before the next row and `end`. */
-  nextButtonStopOf(row: number, end: number): number {
-    const last = this.eventsOf(row, end - 1).at(-1) as number
-    const limit = Math.min(end, this.eventAfter(last))
-    return Math.min(effectsOf(this.run, last, this.visibility.depth).last, limit - 1)
+  /** Where playback stops for a row: at the last record that it causes, but before the next row and `rangeEnd`. */
+  nextButtonStopOf(row: number, rangeEnd: number): number {
+    const lastEventOfRow = this.eventsOf(row, rangeEnd - 1).at(-1) as number
+    const limit = Math.min(rangeEnd, this.eventAfter(lastEventOfRow))
+    return Math.min(effectsOf(this.run, lastEventOfRow, this.visibility.depth).last, limit - 1)
   }
 }

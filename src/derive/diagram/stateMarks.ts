@@ -34,6 +34,7 @@ const RANK_BY_KIND: Readonly<Record<string, number>> = {
   execdriver: 3,
 }
 const UNMARKED_RANK = 0
+/** The lowest rank that gets a mark. */
 export const MINOR_RANK = 1
 const DEFAULT_RANK = 2
 const MAIN_COMPONENTS: ReadonlySet<string> = new Set(['master', 'agent', 'scheduler'])
@@ -41,13 +42,13 @@ const MAIN_COMPONENT_RANK = 7
 /** For a main component that starts or goes down. */
 const START_OR_END_RANK = 11
 const PREFERRED_RANK = Infinity
-/** Minimum rank for a mark in the Overview, the diagram's summary. */
+/** Minimum rank for a mark in the Overview, the least detailed zoom level. */
 export const MAJOR_RANK = 5
 
 const TROUBLE_STATES =
   /(?:^|\.)(?:fail(?:ed)?|error|lost|gone|goneByOperator|dropped|\w*unreachable\w*|disconnected|aborted|crashed|abnormal|hung|timeout)$/i
 
-/** Drops the substates that only say whether a timer runs or a message is out. */
+/** Drops the substates that only say whether a timer runs or a reply is awaited, so that retries get no mark. */
 function shownStatePath(path: string): string {
   return path.replace(/\bregistering\.(?:starting|waiting)$/, 'registering').replace(/\bpending\.sent$/, 'pending')
 }
@@ -62,10 +63,11 @@ export function stateChangeRank(run: RunIndex, ordinal: number): number {
   if (newState === oldState || newState === 'absent') return UNMARKED_RANK
   const hasStarted = oldState === ''
   const hasEnded = newState === ''
-  const isComponent = key === ''
-  if (isComponent && MAIN_COMPONENTS.has(role)) return hasStarted || hasEnded ? START_OR_END_RANK : MAIN_COMPONENT_RANK
+  const isWholeComponent = key === ''
+  if (isWholeComponent && MAIN_COMPONENTS.has(role))
+    return hasStarted || hasEnded ? START_OR_END_RANK : MAIN_COMPONENT_RANK
   // Of the other machines, only an executor has its end marked.
-  const isExecutor = isComponent && role === 'executor'
+  const isExecutor = isWholeComponent && role === 'executor'
   return hasEnded && !isExecutor ? UNMARKED_RANK : (RANK_BY_KIND[kind] ?? DEFAULT_RANK)
 }
 

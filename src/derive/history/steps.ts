@@ -4,6 +4,7 @@
  *
  * The `state` of a task's step is the master's view. Its `discrepancy` is null if that view is right, or else tells
  * the truth: the process is `dead`, or it lives, either `cutOff` from the master or `stillRunning` although given up.
+ * A workload is an app, a pod or a batch job. Its `counts` are steps too, with its numbers of instances.
  */
 import { partitionPoint } from '#base/search.ts'
 import type { Owner } from '../trace/owners.ts'
@@ -48,7 +49,7 @@ export function stepsToSpans<Step extends RecordStamp>(
   })
 }
 
-/** Returns the key by which the UI selects and colours a workload. Jobs have only their framework. */
+/** Returns the key by which the UI selects and colours a workload. Batch jobs and loose `tasks` belong to no app. */
 export function workloadOwner({ framework, id, kind }: Workload): Owner {
   return { framework, app: kind === 'job' || kind === 'tasks' ? null : id }
 }
@@ -83,14 +84,14 @@ export function tasksUntil({ tasks }: Pick<Workload, 'tasks'>, ordinal: number):
   return begunUntil(tasks, ({ steps }) => steps[0], ordinal)
 }
 
-/** The task that has an id at a record. A framework may use the id again for a later task. */
+/** The newest task with this id that was launched up to a record. A framework may use an id again. */
 export function taskAt(history: History, framework: string, id: string, ordinal: number): Task | undefined {
   const newest = history.task(id, framework)
   if (!newest || stepAt(newest.steps, ordinal)) return newest
   return tasksUntil(newest.workload, ordinal).findLast((task) => task.id === id)
 }
 
-/** Components that have had an outage up to a record. */
+/** Components, such as agents, that have had an outage up to a record. The history lists no others. */
 export function troubledComponentsUntil({ components }: History, ordinal: number): readonly Component[] {
   return begunUntil(components, ({ steps }) => steps[0], ordinal)
 }
@@ -105,6 +106,7 @@ export function outagesOf({ steps }: Component, cursor: Cursor): readonly Outage
   let ongoing: Outage[] = []
   for (const span of stepsToSpans(steps, cursor)) {
     ongoing = ongoing.filter(({ state }) => span.step.states.includes(state))
+    // `outages` holds the same objects, so this extends them there too.
     for (const outage of ongoing) Object.assign(outage, { toMs: span.toMs, open: span.open })
     const newStates = span.step.states.filter((state) => !ongoing.some((outage) => outage.state === state))
     const begun = newStates.map((state) => ({ ...span, state }))

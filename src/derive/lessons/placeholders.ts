@@ -1,4 +1,8 @@
-/** Fills the placeholders of a lesson's texts with values of the run. See docs/lesson-format.md#placeholders. */
+/**
+ * Fills the placeholders of a lesson's texts with values of the run (docs/lesson-format.md#placeholders). A lesson has
+ * parts (pages), and each pauses the run at its stop: a time (`at`) and the index (`ordinal`) of a trace record. The
+ * values are those at the stop. A `point` is the state of an agent or app that the trace has recorded by then.
+ */
 import { documentText } from '#content/locales/documentText.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -16,12 +20,11 @@ import { findPartPositions, type PartPosition } from './lessonProgress.ts'
 const NO_BREAK = '\u00a0'
 const MB_PER_TENTH_GB = 1024 / 10
 
-/** `part` is the index of the lesson part whose text is filled in, and `stop` the moment at which that part pauses. */
 interface Context {
   readonly words: Words
   readonly trace: TraceStore
   readonly partPositions: readonly PartPosition[]
-  readonly part: number
+  readonly partIndex: number
   readonly stop: Cursor
 }
 
@@ -40,9 +43,14 @@ function usedResources({ trace, stop }: Context, framework: string) {
 }
 
 /** A framework's dominant share just before the latest offer, so that the text agrees with the DRF panel. */
-function share({ words, trace, stop }: Context, framework: string, { isWeighted = false } = {}): string | undefined {
+function shareText(
+  { words, trace, stop }: Context,
+  framework: string,
+  { isWeighted = false } = {},
+): string | undefined {
   const latest = latestOffer(trace, stop.ordinal)
-  // An allocation grants resources several times, and shares change each time. The offer's grant is number `turn`.
+  // One allocation run makes several offers (grants), and shares change with each. `turn` is this offer's position in
+  // `grants`, which lists their indexes in the allocation's record.
   const grantIndex = latest?.grants[latest.turn] ?? 0
   const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
   const entry = order?.entries.find((ranked) => ranked.framework === framework)
@@ -52,8 +60,8 @@ function share({ words, trace, stop }: Context, framework: string, { isWeighted 
 }
 
 /** Time since the part with the number `since` (from 1), or since the previous part if `since` is empty. */
-function elapsed({ words, partPositions, part, stop }: Context, since: string): string | undefined {
-  const from = partPositions[since === '' ? part - 1 : Number(since) - 1]?.stop
+function elapsed({ words, partPositions, partIndex, stop }: Context, since: string): string | undefined {
+  const from = partPositions[since === '' ? partIndex - 1 : Number(since) - 1]?.stop
   return from ? words.duration(Math.abs(stop.at - from.at)) : undefined
 }
 
@@ -68,8 +76,8 @@ const PLACEHOLDERS = new Map<string, (context: Context, argument: string) => str
   ['tasks', ({ trace, stop }, id) => tasksAt(trace, stop.ordinal).filter(({ framework }) => framework === id).length],
   ['cpus', (context, id) => usedResources(context, id).cpus],
   ['mem', (context, id) => Math.round(usedResources(context, id).mem / MB_PER_TENTH_GB) / 10],
-  ['share', (context, id) => share(context, id)],
-  ['weighted', (context, id) => share(context, id, { isWeighted: true })],
+  ['share', (context, id) => shareText(context, id)],
+  ['weighted', (context, id) => shareText(context, id, { isWeighted: true })],
 ])
 
 /** Gives a text of a part in the user's language. A value that the run lacks reads `…`. */
@@ -82,7 +90,7 @@ export function partTextFormatter(words: Words, lesson: Lesson, trace: TraceStor
     documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, argument?: string) => {
       const valueOf = PLACEHOLDERS.get(name)
       if (!valueOf) return whole
-      const value = stop ? valueOf({ words, trace, partPositions, part, stop }, argument ?? '') : undefined
+      const value = stop ? valueOf({ words, trace, partPositions, partIndex: part, stop }, argument ?? '') : undefined
       return String(value ?? '…').replaceAll(' ', NO_BREAK)
     })
 }

@@ -3,8 +3,8 @@
  * tasks at each step of the playback would be too slow, so we read the run's history once, and store the counts after
  * every change.
  *
- * The history has two lists for this. `events` has each new state (step) of a task as the master knows it, and
- * `processChanges` has the real starts and exits of the processes.
+ * The history has two lists for this. `processChanges` has the real starts and exits of the processes. `events` has
+ * each new step of a task: its `state` as the master knows it, and a `discrepancy` if the master is wrong.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { isProcessRunning, stepAt } from '../history/steps.ts'
@@ -30,7 +30,7 @@ function setMembership(tasks: Set<Task>, task: Task, isMember: boolean): void {
 }
 
 class TaskCounter {
-  /** A table with a row for each change: its record, and the sizes that the two sets below had after it. */
+  /** A table with a row for each change: its record, and the sizes that `running` and `outOfContact` had after it. */
   private readonly ordinals = new IntColumn()
   private readonly countColumns = { running: new IntColumn(), outOfContact: new IntColumn() }
   private readonly running = new Set<Task>()
@@ -66,9 +66,10 @@ class TaskCounter {
 
   private recount(task: Task, ordinal: number): void {
     const { state, discrepancy } = stepAt(task.steps, ordinal) ?? {}
-    // The steps show a start only once TASK_RUNNING has reached the master, so we also look at the process itself.
-    const isAlive = this.withLiveProcess.has(task) && state !== 'ended'
-    setMembership(this.running, task, isAlive || isProcessRunning(task, ordinal))
+    // `isProcessRunning` goes by the steps, which show a start only once TASK_RUNNING has reached the master. To count
+    // the task from its real start, we also go by `processChanges`.
+    const runsByProcessChanges = this.withLiveProcess.has(task) && state !== 'ended'
+    setMembership(this.running, task, runsByProcessChanges || isProcessRunning(task, ordinal))
     setMembership(this.outOfContact, task, discrepancy === 'stillRunning')
     this.ordinals.push(ordinal)
     this.countColumns.running.push(this.running.size)

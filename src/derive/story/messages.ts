@@ -25,7 +25,7 @@ export type StoryMessage = (typeof STEPS)[number] & {
   /** Indexes of the `sent` and the `delivered` record in the trace. */
   readonly sent: number
   readonly delivered: number
-  /** The app that was named last, by this message or an earlier one. */
+  /** The app being launched. Most messages do not name it, so it is carried over from the last one that did. */
   readonly app?: string | undefined
   readonly offered?: CpusAndMemory | undefined
   /** The task state that the message reports, such as `TASK_RUNNING`. */
@@ -46,8 +46,8 @@ interface MessageBody {
 }
 
 /** Last part of the id of the app that a message names: `web` for `/shop/web`. */
-function appIn({ body, operations, task }: MessageBody): string | undefined {
-  const id = body?.id ?? operations?.[0]?.taskInfos?.[0]?.name ?? task?.name
+function appIn({ body: appDefinition, operations, task }: MessageBody): string | undefined {
+  const id = appDefinition?.id ?? operations?.[0]?.taskInfos?.[0]?.name ?? task?.name
   return id?.slice(id.lastIndexOf('/') + 1)
 }
 
@@ -56,19 +56,19 @@ function storyMessages(trace: TraceStore): readonly StoryMessage[] {
   let app: string | undefined
   const found: StoryMessage[] = []
   for (let i = 0; i < trace.count; i += 1) {
-    const step = trace.type[i] === RECORD.sent ? STEPS[trace.stepOf(i) - 1] : undefined
+    const launchStep = trace.type[i] === RECORD.sent ? STEPS[trace.stepOf(i) - 1] : undefined
     // `outcomeOrdinal` is the index of the message's `delivered` or `lost` record, or -1. We assume that none is lost.
     const delivered = trace.outcomeOrdinal[i] as number
-    if (!step || delivered < 0) continue
+    if (!launchStep || delivered < 0) continue
     const body = (trace.body(i) ?? {}) as MessageBody
     app = appIn(body) ?? app
     const offered = body.offers?.[0] && parseCpusAndMemory(body.offers[0].resources)
-    found.push({ ...step, sent: i, delivered, app, offered, state: body.update?.status.state ?? body.taskStatus })
+    found.push({ ...launchStep, sent: i, delivered, app, offered, state: body.update?.status.state ?? body.taskStatus })
   }
   return found
 }
 
-/** Messages that are narrated individually, and the later ones that repeat them: the reports of further states. */
+/** Steps 9 to 12 repeat for each state of the task. Only the first round is narrated; the rest are `laterUpdates`. */
 export function storyOf(trace: TraceStore): Readonly<Record<'narrated' | 'laterUpdates', readonly StoryMessage[]>> {
   const messages = storyMessages(trace)
   const firstState = messages.find(({ meaning }) => meaning === 'reports')?.state

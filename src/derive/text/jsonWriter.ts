@@ -5,7 +5,14 @@
  *
  * For speed it assembles the bytes by hand from the trace's columns, and copies message bodies, which are already
  * stored as JSON. `i` is a record's index. A column holds a text as its index in the trace's table of strings. A chunk
- * is a run of records with their bodies. `ByteLiteral` and `ByteNames` append text that is encoded only once.
+ * is a range of records with their bodies. `ByteLiteral` and `ByteNames` append text that is encoded only once.
+ *
+ * All types of record share the columns, so their meanings vary:
+ *
+ *     type    from            to          link                    due
+ *     sent    sender          receiver    the message's number    time of arrival
+ *     state   state machine   new state   previous state
+ *     timer   its owner                                           time of expiry
  */
 import { ByteText } from '#base/byteText.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
@@ -29,7 +36,7 @@ const STEP = new ByteLiteral(',"step":')
 const BODY = new ByteLiteral(',"body":')
 const OF = new ByteLiteral(',"of":')
 const EVENT = new ByteLiteral(',"event":')
-const WHAT_AND_DUE = TIMER_WHATS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
+const TIMER_EVENT_AND_DUE = TIMER_WHATS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
 const EMPTY_STRING = new ByteLiteral('""')
 const HASH = new ByteLiteral('#')
 const ID_END_AND_FROM = new ByteLiteral('","from":')
@@ -40,15 +47,15 @@ export class JsonWriter {
   /** All lines so far, each with its line end. The caller empties the buffer after printing them. */
   readonly out = new ByteText(1 << 12)
   private readonly trace: TraceStore
-  private readonly names: ByteNames
-  /** The strings escaped for use inside another JSON text. */
-  private readonly unquotedNames: ByteNames
+  private readonly quotedStrings: ByteNames
+  /** The trace's strings, escaped but without quotes, for the sender within a message's id. */
+  private readonly unquotedStrings: ByteNames
 
   /** `trace`: the trace that contains the chunks; ids of messages depend on earlier records. */
   constructor(trace: TraceStore) {
     this.trace = trace
-    this.names = new ByteNames(trace.strings, (text) => JSON.stringify(text))
-    this.unquotedNames = new ByteNames(trace.strings, (text) => JSON.stringify(text).slice(1, -1))
+    this.quotedStrings = new ByteNames(trace.strings, (text) => JSON.stringify(text))
+    this.unquotedStrings = new ByteNames(trace.strings, (text) => JSON.stringify(text).slice(1, -1))
   }
 
   /** Writes the line of a record of this chunk, which the trace must already contain. */
@@ -84,7 +91,7 @@ export class JsonWriter {
     this.out.longRange(bodyBytes, start, end)
   }
 
-  /** The body's fields become fields of the record, so it is copied without its braces. */
+  /** Writes a round of the allocator. Its body's fields become fields of the line, so we leave out the braces. */
   private writeAllocation(chunk: TraceChunk, i: number): void {
     const [start, end] = bodyRange(chunk, i)
     COMMA.writeTo(this.out)
@@ -94,11 +101,10 @@ export class JsonWriter {
   /** Writes a message's id, which is `SENDER#NUMBER`, and its sender, receiver and name. */
   private writeMessageHeader(i: number): void {
     const { out, trace } = this
-    // The meaning of the `link` column depends on the type of record. For a `sent` record, it is the message's number.
     const sentIndex = trace.sentRecordOf(i)
     const messageNumber = trace.link[sentIndex] as number
     ID.writeTo(out)
-    this.unquotedNames.writeTo(out, trace.from[sentIndex] as number)
+    this.unquotedStrings.writeTo(out, trace.from[sentIndex] as number)
     this.writeNumberField(HASH, messageNumber)
     this.writeStringField(ID_END_AND_FROM, trace.from[i] as number)
     this.writeStringField(TO, trace.to[i] as number)
@@ -120,14 +126,14 @@ export class JsonWriter {
     const owner = trace.from[i] as number
     this.writeStringField(OF, owner)
     this.writeStringField(NAME, trace.name[i] as number)
-    const what = TIMER_WHATS.indexOf(trace.timerEventOf(i))
-    this.writeNumberField(WHAT_AND_DUE[what] as ByteLiteral, trace.due[i] as number)
+    const timerEvent = TIMER_WHATS.indexOf(trace.timerEventOf(i))
+    this.writeNumberField(TIMER_EVENT_AND_DUE[timerEvent] as ByteLiteral, trace.due[i] as number)
   }
 
   private writeStringField(key: ByteLiteral, stringId: number): void {
     key.writeTo(this.out)
     if (stringId < 0) EMPTY_STRING.writeTo(this.out)
-    else this.names.writeTo(this.out, stringId)
+    else this.quotedStrings.writeTo(this.out, stringId)
   }
 
   /** The columns have -1 or NaN for a missing number, which becomes null. */

@@ -20,7 +20,7 @@ export interface Label {
   readonly y: number
   readonly width: number
   readonly text: string
-  /** What is behind the text: a filled bar, a dotted bar, nothing, or a pattern, which needs an opaque backing. */
+  /** What is behind the text. 'pattern' is anything busy, so the text gets an opaque backing. 'plain' is nothing. */
   readonly background: 'solid' | 'dots' | 'pattern' | 'plain'
   readonly owner?: Owner
 }
@@ -37,11 +37,11 @@ interface RowShapes {
   readonly slivers: readonly Box[]
 }
 
-const GAP_PX = { tight: 2, normal: 4, wide: 8, afterDots: 12 }
+const PADDING_PX = { tight: 2, normal: 4, wide: 8, afterDots: 12 }
 /** How far a label may reach beyond the plot's right edge. */
 const OVERHANG_PX = { mark: 8, growingBar: 16 }
 const MIN_LABELLED_PX = { bar: 16, share: 24 }
-const CLOSE_ACTIONS_PX = 16
+const MAX_CARRY_OVER_PX = 16
 const LINE_HEIGHT_PX = 16
 const HALF_TEXT_HEIGHT_PX = 6
 const MAX_NAMED_ACTIONS = 3
@@ -59,32 +59,32 @@ const middleOf = ({ y, height }: Band): number => y + height / 2
 /** Where a label may stand, and how much room it has. */
 type Place = Omit<Label, 'text' | 'width'> & { readonly freePx: number }
 
-/** The room to the right of a glyph, up to the next one. The glyph stands for all `marks`, and looks like `mark`. */
+/** The room to the right of a glyph, up to the next one. The glyph stands for all `marks`; `mark` gives its icon. */
 type GlyphSlot = Pick<Glyph, 'mark' | 'marks'> & { readonly place: Place }
 
 /** All labels of a row with bars or marks. Those of the marks have priority. */
 export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContext): readonly Label[] {
-  const ofMarks = markLabels(row, shapes, context)
-  const markTextExtents = ofMarks.map(({ x, width }) => ({ x, width: width + GAP_PX.normal }))
+  const labelsOfMarks = markLabels(row, shapes, context)
+  const markTextExtents = labelsOfMarks.map(({ x, width }) => ({ x, width: width + PADDING_PX.normal }))
   const obstacles = [...shapes.glyphs, ...markTextExtents, ...shapes.slivers]
-  const labels = [...ofMarks, ...barLabels(row, shapes.boxes, obstacles, context)]
+  const labels = [...labelsOfMarks, ...barLabels(row, shapes.boxes, obstacles, context)]
   if (row.kind !== 'workload' && row.kind !== 'component') return labels
   return [...labels, ...growingBarLabel(row.content().bars ?? [], shapes.band, labels, context)]
 }
 
 function markLabels({ kind }: TrackRow, { glyphs, boxes }: RowShapes, context: SceneContext): Label[] {
   const slots = glyphs.map((glyph, index): GlyphSlot => {
-    const x = glyph.x + glyph.width + GAP_PX.tight
+    const x = glyph.x + glyph.width + PADDING_PX.tight
     const endX = glyphs[index + 1]?.x ?? context.axis.width + OVERHANG_PX.mark
     // The text may lie on a bar or on a break in the time axis, so it needs the opaque backing of 'pattern'.
-    return { ...glyph, place: { x, y: middleOf(glyph), freePx: endX - x - GAP_PX.normal, background: 'pattern' } }
+    return { ...glyph, place: { x, y: middleOf(glyph), freePx: endX - x - PADDING_PX.normal, background: 'pattern' } }
   })
   if (kind === 'workload') return slots.flatMap((slot) => versionLabel(slot, context))
   if (kind === 'instance') return slots.flatMap((slot) => taskEndLabel(slot, boxes, context))
   return actionLabels(slots, context)
 }
 
-/** On a workload's bar, a failure is labelled with the failed task's version. */
+/** On a workload's bar, a failure is labelled with the failed task's version, unless that is the first one. */
 function versionLabel({ mark, place }: GlyphSlot, context: SceneContext): Label[] {
   const version = mark.task?.version ?? 1
   return version > 1 ? firstFittingLabel([`v${version}`], place, context) : []
@@ -110,7 +110,7 @@ function actionLabels(slots: readonly GlyphSlot[], context: SceneContext): Label
     carriedOver = carriedOver.concat(marks)
     const [label] = firstFittingLabel(actionTexts(carriedOver, context.words), place, context)
     if (label) labels.push(label)
-    if (label || place.freePx >= CLOSE_ACTIONS_PX) carriedOver = []
+    if (label || place.freePx >= MAX_CARRY_OVER_PX) carriedOver = []
   }
   return labels
 }
@@ -119,13 +119,15 @@ function actionLabels(slots: readonly GlyphSlot[], context: SceneContext): Label
 function actionTexts(marks: readonly Mark[], { t }: TimelineWords): readonly string[] {
   const count = marks.length
   if (count > MAX_NAMED_ACTIONS) return [t('actions', { count })]
-  const labels = marks.map((mark) => mark.text().labels)
-  const long = labels.map((texts) => texts[0] ?? '')
-  const short = labels.map((texts) => texts.at(-1) ?? '')
-  if (count === 1) return [...long, ...short, ...long.flatMap(truncations)]
+  const textsByMark = marks.map((mark) => mark.text().labels)
+  const longTexts = textsByMark.map((texts) => texts[0] ?? '')
+  const shortTexts = textsByMark.map((texts) => texts.at(-1) ?? '')
+  if (count === 1) return [...longTexts, ...shortTexts, ...longTexts.flatMap(truncations)]
   return [
-    long.join(t('mark.separator')),
-    new Set(short).size === 1 ? t('times', { what: short[0] ?? '', count }) : short.join(t('mark.separator')),
+    longTexts.join(t('mark.separator')),
+    new Set(shortTexts).size === 1
+      ? t('times', { what: shortTexts[0] ?? '', count })
+      : shortTexts.join(t('mark.separator')),
     t('actions', { count }),
   ]
 }
@@ -145,8 +147,8 @@ function barLabels(row: TrackRow, boxes: readonly Box[], obstacles: readonly Ext
     const background = filledFraction > 0 ? 'pattern' : (BACKGROUNDS[variant] ?? 'plain')
     const { left, right } = widestGap(box, obstacles)
     // On a dotted bar, indent the label so that some dots show where the bar begins.
-    const x = left + (background === 'dots' ? GAP_PX.afterDots : GAP_PX.normal)
-    return firstFittingLabel(labels, { x, y: middleOf(box), background, freePx: right - x - GAP_PX.tight }, context)
+    const x = left + (background === 'dots' ? PADDING_PX.afterDots : PADDING_PX.normal)
+    return firstFittingLabel(labels, { x, y: middleOf(box), background, freePx: right - x - PADDING_PX.tight }, context)
   })
   const sorted = found.toSorted((a, b) => a.x - b.x)
   // A crash loop would repeat its label for every launch, so we drop repeats, except in instance rows.
@@ -172,11 +174,11 @@ function growingBarLabel(bars: readonly Bar[], band: Band, labels: readonly Labe
   const [visibleFromMs] = axis.window
   if (!bar || seenMs < visibleFromMs) return []
   const texts = bar.text(seenMs - bar.fromMs).labels
-  const last = greatest(labels, ({ x }) => x)
+  const rightmost = greatest(labels, ({ x }) => x)
   // Add nothing if the bar has a label already, or the previous label says the same.
-  if (last && (last.x >= axis.x(bar.fromMs) || texts.includes(last.text))) return []
-  const at = { x: axis.x(seenMs) + GAP_PX.wide, y: middleOf(band), background: 'plain' } as const
-  return firstFittingLabel(texts, { ...at, freePx: axis.width + OVERHANG_PX.growingBar - at.x }, context)
+  if (rightmost && (rightmost.x >= axis.x(bar.fromMs) || texts.includes(rightmost.text))) return []
+  const start = { x: axis.x(seenMs) + PADDING_PX.wide, y: middleOf(band), background: 'plain' } as const
+  return firstFittingLabel(texts, { ...start, freePx: axis.width + OVERHANG_PX.growingBar - start.x }, context)
 }
 
 /** The row of DRF shares has step lines in place of bars. Labels each step that has room with its name and value. */
@@ -190,15 +192,15 @@ export function shareLabels(
   const labels: Label[] = []
   for (const { owner, name, steps } of lines)
     for (const [index, [fromMs, share]] of steps.entries()) {
-      const [toMs] = steps[index + 1] ?? [seenMs]
+      const toMs = steps[index + 1]?.[0] ?? seenMs
       const right = Math.min(axis.width, axis.x(toMs))
       const left = Math.max(0, axis.x(fromMs))
       if (right - left < MIN_LABELLED_PX.share || share === 0) continue
       const y = Math.min(yOf(share), band.y + band.height - HALF_TEXT_HEIGHT_PX)
       const neighbours = labels.filter((label) => Math.abs(label.y - y) < LINE_HEIGHT_PX)
       const gap = widestGap({ x: left, width: right - left }, neighbours)
-      const x = gap.left + GAP_PX.wide
-      const place: Place = { x, y, freePx: gap.right - x - GAP_PX.normal, background: 'pattern', owner }
+      const x = gap.left + PADDING_PX.wide
+      const place: Place = { x, y, freePx: gap.right - x - PADDING_PX.normal, background: 'pattern', owner }
       const value = shareText(words, share)
       labels.push(...firstFittingLabel([`${name} ${value}`, value], place, context))
     }

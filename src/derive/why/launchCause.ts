@@ -1,6 +1,6 @@
 /**
  * Finds out why an instance that was launched on a reachable agent does not run yet. In the cause, `why` is its code,
- * `facts` fill in its sentence, and `facts.how` selects a variant of the sentence.
+ * `facts` fill in its sentence, and `facts.how` selects a variant. An `ordinal` is the index of a trace record.
  */
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -16,8 +16,9 @@ import { slowestContainer } from './nested.ts'
 import { slowSchedulerCause } from './slow.ts'
 import type { Cause } from './cause.ts'
 
-export function launchCause(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
-  const starting = placed.filter(
+export function launchCause(moment: TraceMoment, { placed: instances, framework }: PendingWorkload): Cause | null {
+  // An outgoing instance has an older version or is being stopped, so nobody waits for it.
+  const starting = instances.filter(
     ({ stage, isOutgoing, agent }) => stage === 'launching' && !isOutgoing && unreachableSince(moment, agent) === null,
   )
   const downloading = starting.find((instance) => isDownloading(moment, instance))
@@ -38,20 +39,20 @@ export function launchCause(moment: TraceMoment, { placed, framework }: PendingW
 /** The last change of the agent's state machine for a task's executor: the machine's id (`of`) and its new `state`. */
 function lastExecutorChange({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: PlacedInstance) {
   // An executor is named after its task, its taskgroup or its pod, or `custom` if a framework's tasks share it.
-  const ids = [task, instance, podExecutorId(instance), 'custom']
-  return ids.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]
+  const possibleIds = [task, instance, podExecutorId(instance), 'custom']
+  return possibleIds.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]
 }
 
 const isDownloadState = (state?: string | null): boolean => /pulling|fetching/.test(state ?? '')
 /** The trace has no index of timers, but a state's timers are armed within this many records of the change of state. */
-const NEAR_RECORDS = 12
+const TIMER_SEARCH_RADIUS = 12
 /** A downloading executor has had at most this many states, so these include the one that armed its timeout. */
 const RECENT_STATES = 3
 
 function* recentlyArmedTimers({ trace, ordinal }: TraceMoment, machine: string): Generator<TimerRecord> {
   for (const change of stateIndex(trace).history(machine, ordinal, RECENT_STATES)) {
-    const end = Math.min(trace.count, change.ordinal + NEAR_RECORDS)
-    for (let i = Math.max(0, change.ordinal - NEAR_RECORDS); i < end; i += 1) {
+    const end = Math.min(trace.count, change.ordinal + TIMER_SEARCH_RADIUS)
+    for (let i = Math.max(0, change.ordinal - TIMER_SEARCH_RADIUS); i < end; i += 1) {
       const timer = trace.typeOf(i) === 'timer' ? (recordAt(trace, i) as TimerRecord) : null
       if (timer?.of === machine && timer.what === 'armed') yield timer
     }
@@ -59,34 +60,33 @@ function* recentlyArmedTimers({ trace, ordinal }: TraceMoment, machine: string):
 }
 
 /** A download is simulated by a timer. Returns whether the executor's registration timeout is due before that timer. */
-function timesOutDuringDownload(moment: TraceMoment, placed: PlacedInstance): boolean {
-  const executor = lastExecutorChange(moment, placed)
-  if (!executor || !isDownloadState(executor.state)) return false
-  const timers = [...recentlyArmedTimers(moment, executor.of)]
+function timesOutDuringDownload(moment: TraceMoment, instance: PlacedInstance): boolean {
+  const lastChange = lastExecutorChange(moment, instance)
+  if (!lastChange || !isDownloadState(lastChange.state)) return false
+  const timers = [...recentlyArmedTimers(moment, lastChange.of)]
   const isTimeout = ({ name }: TimerRecord): boolean => name === 'executorRegistrationTimeout'
   const timeoutAtMs = timers.findLast(isTimeout)?.dueAt ?? Infinity
   return timers.some((timer) => !isTimeout(timer) && (timer.dueAt ?? 0) >= timeoutAtMs)
 }
 
-/** Whether a download is under way: for the executor, by BCS' process daemon, or for one of a pod's containers. */
-function isDownloading(moment: TraceMoment, placed: PlacedInstance): boolean {
-  const { agent, task } = placed
-  const bcsProcessState = machineStateAt(moment, `daemon:${agent}/process:${task}`).state ?? ''
-  if (isDownloadState(lastExecutorChange(moment, placed)?.state) || /download|unpack/.test(bcsProcessState)) return true
+/** Whether a download is under way: for the executor, for a pod's container, or in BCS (Tencent's framework). */
+function isDownloading(moment: TraceMoment, instance: PlacedInstance): boolean {
+  const { agent, task } = instance
+  const bcsState = machineStateAt(moment, `daemon:${agent}/process:${task}`).state ?? ''
+  if (isDownloadState(lastExecutorChange(moment, instance)?.state) || /download|unpack/.test(bcsState)) return true
   const pod = parsePodTaskId(task)
   const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
   return slowest !== null && isDownloadState(machineStateAt(moment, slowest.machine).state)
 }
 
-/** A launch that takes longer than this to reach its agent is reported as undelivered. */
-const DELIVERY_MS = 1000
+const MAX_DELIVERY_MS = 1000
 
-/** Whether the agent has not heard of a task that was launched a while ago. */
+/** Whether the agent has not heard of a task that was launched more than `MAX_DELIVERY_MS` ago. */
 function isLaunchUndelivered(moment: TraceMoment, framework: string, task: string): boolean {
   const { trace, ordinal, at } = moment
   const launched = historyOf(moment)
     .tasksWithId(task, ordinal)
     .findLast((candidate) => candidate.framework === framework)
-  if (!launched || at - (trace.at[launched.acceptOrdinal] ?? at) <= DELIVERY_MS) return false
+  if (!launched || at - (trace.at[launched.acceptOrdinal] ?? at) <= MAX_DELIVERY_MS) return false
   return !launched.records.some((i) => i <= ordinal && trace.seenBy(i) === 'agent')
 }

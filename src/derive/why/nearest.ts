@@ -12,7 +12,7 @@ import type { Cause } from './cause.ts'
 
 const MAX_AGENTS = 100
 
-/** The table of agents: first those that the cause of the wait names, then active ones, then the rest. */
+/** The explanation's table of agents: first those that the wait's cause names, then active ones, then others. */
 export function bestFittingAgents(search: FitSearch, cause: Cause | null): readonly AgentCapacity[] {
   // The busy agent is one that would be large enough without its other tasks.
   const { agent: namedAgent, busy: busyAgent } = cause?.facts ?? {}
@@ -25,14 +25,14 @@ export function bestFittingAgents(search: FitSearch, cause: Cause | null): reado
   return ranked.slice(0, MAX_AGENTS).map(({ snapshot, free: freeInOwnRoles, ifOffersReturn }) => {
     const reservedForOthers = subtractResources(snapshot.freeInAnyRole, freeInOwnRoles)
     // If the agent meets all needs, the table shows why the allocator does not offer it.
-    const veto = ifOffersReturn.misfits.length === 0 && search.allocatorVeto(snapshot.agent)
+    const refusalReason = ifOffersReturn.misfits.length === 0 && search.allocatorVeto(snapshot.agent)
     return {
       agent: snapshot.agent,
       standing: snapshot.availability,
       total: formatResources(snapshot.total),
       free: formatResources(ifOffersReturn.free),
       closed: formatResources(reservedForOthers),
-      misfits: veto ? [{ reason: veto }] : ifOffersReturn.misfits,
+      misfits: refusalReason ? [{ reason: refusalReason }] : ifOffersReturn.misfits,
       ...(snapshot.holders.length === 0 ? {} : { heldBy: snapshot.holders.join(', ') }),
     }
   })
@@ -40,7 +40,7 @@ export function bestFittingAgents(search: FitSearch, cause: Cause | null): reado
 
 /** The agent that best illustrates the cause of the wait. `why` is the cause's code, such as `InsufficientCpus`. */
 function agentOfCause(search: FitSearch, { why, facts }: Cause): AgentFit | undefined {
-  // Marathon's reasons for declining offers are about all agents. Any other cause may name its agent.
+  // A reason for which Marathon declines offers may hold on many agents, so we pick one. Other causes may name theirs.
   const declineReason = NO_MATCH_REASONS.find((reason) => reason === why)
   if (declineReason) return closestAgent(search, declineReason)
   return search.agentFits.find(({ snapshot }) => snapshot.agent === facts.agent) ?? closestAgent(search)
@@ -48,9 +48,9 @@ function agentOfCause(search: FitSearch, { why, facts }: Cause): AgentFit | unde
 
 /** The agent with the fewest misfits. If possible, it is an active one, and has a misfit with the preferred reason. */
 function closestAgent(search: FitSearch, preferredReason?: string): AgentFit | undefined {
-  const fits = preferActiveAgents(search.agentFits)
-  // If the app does not accept the role of the resources, the shortages that only follow from that are left out.
-  const candidates = fits.map((fit) => ({ fit, misfits: independentMisfits(search, fit) }))
+  const agentFits = preferActiveAgents(search.agentFits)
+  // `independentMisfits` counts an unaccepted role once, and not again for each shortage that results from it.
+  const candidates = agentFits.map((fit) => ({ fit, misfits: independentMisfits(search, fit) }))
   const withReason = candidates.filter(({ misfits }) => misfits.some(({ reason }) => reason === preferredReason))
   const eligible = withReason.length > 0 ? withReason : candidates
   eligible.sort((a, b) => a.misfits.length - b.misfits.length || shortfallScore(a.fit) - shortfallScore(b.fit))
@@ -66,10 +66,10 @@ export function obstaclesOnClosestAgent(
   if (!agentFit) return { obstacles: [], closest: null }
   const misfits = independentMisfits(search, agentFit)
   // The cause itself (such as a missing reservation) and maintenance are obstacles even if no misfit shows them.
-  const applicable = new Set([cause.why, ...misfits.map(({ reason }) => reason)])
-  if (agentFit.snapshot.availability === 'maintenance') applicable.add('AgentMaintenance')
+  const obstacleCodes = new Set([cause.why, ...misfits.map(({ reason }) => reason)])
+  if (agentFit.snapshot.availability === 'maintenance') obstacleCodes.add('AgentMaintenance')
   return {
-    obstacles: NO_MATCH_REASONS.filter((reason) => applicable.has(reason)),
+    obstacles: NO_MATCH_REASONS.filter((reason) => obstacleCodes.has(reason)),
     closest: { agent: agentFit.snapshot.agent, free: formatResources(agentFit.ifOffersReturn.free), misfits },
   }
 }

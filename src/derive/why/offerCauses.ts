@@ -1,7 +1,7 @@
 /**
  * Finds out why a waiting app (`workload`) gets no suitable offer at a `moment` of the run. A cause's `why` is its
- * code, `facts` fill in its sentence, and `facts.how` selects a variant. `agentFits` tells for each agent
- * whether one more instance fits there, and a misfit is a need that the agent does not meet.
+ * code, `facts` fill in its sentence, and `facts.how` selects a variant. The `search` for room has an entry in
+ * `agentFits` for each agent, with its state (`snapshot`). A misfit is a need of an instance that an agent fails.
  */
 import { resourcesOf } from '#model/resources.ts'
 import { backoffCause } from './backoff.ts'
@@ -13,7 +13,7 @@ import { NO_ROOM_CAUSES, noRoomCause, heldByOthers, blockingQuota } from './room
 import { type Cause, firstCause } from './cause.ts'
 
 /** In order of precedence. */
-const CAUSES = [
+const CAUSE_FINDERS = [
   allocatorPaused,
   schedulerThrottleCause,
   agentsReregistering,
@@ -25,7 +25,7 @@ const CAUSES = [
 
 /** Cause for missing offers, or null if nothing prevents the next one from being used. */
 export function offerCause(search: FitSearch): Cause | null {
-  const cause = firstCause(CAUSES, search)
+  const cause = firstCause(CAUSE_FINDERS, search)
   // A scheduler declines or suppresses offers during a backoff (its launch delay after a failure). Just after one, a
   // filter, a suppression or a plain wait for the next offer is only its after-effect, so we report the backoff.
   const mayFollowBackoff = !cause || cause.why === 'OffersSuppressed' || cause.why === 'Filtered'
@@ -39,13 +39,13 @@ function withVolumeVariant(cause: Cause, search: FitSearch): Cause {
   return { ...cause, facts: { ...cause.facts, how: 'volume' } }
 }
 
-/** A backoff that has just ended. Null if there is none, or if the instance would wait for room anyway. */
+/** A backoff that has just ended. Null if there is none, or if the instance would wait for an agent or room anyway. */
 function recentBackoff(search: FitSearch): Cause | null {
   const backoff = backoffCause(search.moment, search.workload, { justEnded: true })
   return backoff && search.agentFits.length > 0 && !noRoomCause(search) ? backoff : null
 }
 
-/** Cause if the scheduler itself holds the launch back. */
+/** Cause if the scheduler itself holds the launch back: by a backoff, a lack of launch tokens, or suppressed offers. */
 export function schedulerThrottleCause({ moment, workload }: FitSearch): Cause | null {
   const { appState, kind, framework, roles } = workload
   const backoff = backoffCause(moment, workload)
@@ -75,8 +75,8 @@ function hiddenByFilter(search: FitSearch): Cause | null {
   const { moment, workload, agentFits } = search
   for (const { snapshot, free } of agentFits.filter(canTakeInstance)) {
     const { agent, offeredToSelf: currentOffer } = snapshot
-    const fitsInstance = (resources: string): boolean =>
-      resources !== '' && search.misfitsOn(snapshot, resourcesOf(resources)).length === 0
+    const fitsInstance = (resourcesText: string): boolean =>
+      resourcesText !== '' && search.misfitsOn(snapshot, resourcesOf(resourcesText)).length === 0
     // No filter is to blame if a quota or another allocator rule withholds the agent, or if enough is on offer.
     const isWithheldAnyway = blockingQuota(search, free) || search.allocatorVeto(agent)
     if (isWithheldAnyway || fitsInstance(currentOffer)) continue
@@ -94,7 +94,7 @@ function reservationMissing({ workload, agentFits }: FitSearch): Cause | null {
   if (!workload.instanceWithReservation?.agent) return null
   const { agent, instance } = workload.instanceWithReservation
   const snapshot = agentFits.find((fit) => fit.snapshot.agent === agent)?.snapshot
-  const hasReservation = snapshot?.total.some(({ labels }) => labels?.includes(instance))
+  const hasReservation = snapshot?.total.some(({ labels }) => labels?.includes(instance)) // Labelled with its id.
   if (hasReservation) return null
   const wasOffered = workload.appState?.offers?.some((offer) => offer.agent === agent)
   return !snapshot || wasOffered ? { why: 'NoCorrespondingReservationFound', facts: { agent } } : null

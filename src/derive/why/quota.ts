@@ -10,9 +10,9 @@ import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
 import type { Cause } from './cause.ts'
 
-/** Quotas of all roles that have one. */
+/** The quotas by role. The trace has a time series for each, from which we take the latest point at the moment. */
 export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<string, QuotaPoint> => {
-  const prefix = quotaSeries('')
+  const prefix = quotaSeries('') // A series is named by this prefix and its role.
   const byRole = new Map<string, QuotaPoint>()
   for (const [name, series] of trace.series) {
     if (!name.startsWith(prefix)) continue
@@ -22,17 +22,17 @@ export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<strin
   return byRole
 })
 
-/** Returns the quota that keeps a role from getting `demand` out of an agent's `free` resources, or null. */
+/** If a quota keeps a role from getting one instance's `demand` out of an agent's `free` resources, says why. */
 export type QuotaCheck = (role: string, demand: Demand, free: Resources) => Cause | null
 
 export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapshot[]): QuotaCheck {
   if (quotasAt(moment).size === 0) return () => null
-  const budgets = SCALARS.map((resource) => ({ resource, budget: budgetOf(moment, agents, resource) }))
+  const byResource = SCALARS.map((resource) => ({ resource, quotas: quotasOfResource(moment, agents, resource) }))
   return (role, { scalars }, free) => {
     // Reservations are charged to the quota already, so only the rest of the demand is checked.
     const reserved = quantities(free.filter((entry) => entry.role !== '*'))
-    for (const { resource, budget } of budgets) {
-      const cause = quotaCause(budget, role, scalars[resource] - (reserved.get(resource) ?? 0))
+    for (const { resource, quotas } of byResource) {
+      const cause = quotaCause(quotas, role, scalars[resource] - (reserved.get(resource) ?? 0))
       if (cause) return { ...cause, facts: { role, resource, needed: formatMilli(scalars[resource]), ...cause.facts } }
     }
     return null
@@ -44,7 +44,7 @@ function unreservedMilli(resources: Resources, name: string): number {
 }
 
 /** The quotas of one resource, such as `cpus`, in thousandths. */
-interface Budget {
+interface ResourceQuotas {
   readonly accounts: readonly { role: string; used: number; limit: number | undefined; unmetGuarantee: number }[]
   /** What the whole cluster has neither reserved nor in use. It is known only if some role has a guarantee. */
   readonly clusterFree: number
@@ -54,14 +54,14 @@ interface Budget {
  * The recorded amounts leave out all offers. But if a rival framework (one of an agent's `holders`) keeps an
  * offer without answering, those resources (`held`) are as good as used, so we charge them to its top-level role.
  */
-function budgetOf(moment: TraceMoment, agents: readonly AgentSnapshot[], resource: ScalarName): Budget {
+function quotasOfResource(moment: TraceMoment, agents: readonly AgentSnapshot[], resource: ScalarName): ResourceQuotas {
   const quotas = quotasAt(moment)
   const heldAgents = agents.filter(({ held }) => held.length > 0)
   const sumHeld = (list: typeof agents) => list.reduce((sum, { held }) => sum + unreservedMilli(held, resource), 0)
   const accounts = [...quotas].map(([role, { allocated, guarantees, limits }]) => {
     const members = moment.scenario.frameworks.filter(({ roles }) => roles.some((path) => path.split('/')[0] === role))
-    const heldByMembers = heldAgents.filter(({ holders }) => members.some(({ id }) => holders.includes(id)))
-    const used = (allocated[resource] ?? 0) + sumHeld(heldByMembers)
+    const agentsHeldByRole = heldAgents.filter(({ holders }) => members.some(({ id }) => holders.includes(id)))
+    const used = (allocated[resource] ?? 0) + sumHeld(agentsHeldByRole)
     return { role, used, limit: limits[resource], unmetGuarantee: Math.max(0, (guarantees[resource] ?? 0) - used) }
   })
   // The allocator records the cluster's free amount, as `headroom`, with each quota that guarantees the resource.
@@ -72,7 +72,7 @@ function budgetOf(moment: TraceMoment, agents: readonly AgentSnapshot[], resourc
 }
 
 /** The role's own limit, or the guarantees of other roles, if they forbid the role another `neededMilli`. */
-function quotaCause({ accounts, clusterFree }: Budget, role: string, neededMilli: number): Cause | null {
+function quotaCause({ accounts, clusterFree }: ResourceQuotas, role: string, neededMilli: number): Cause | null {
   const { used = 0, limit = Infinity, unmetGuarantee = 0 } = accounts.find((account) => account.role === role) ?? {}
   // A role that stays within its own guarantee is always served.
   if (neededMilli <= unmetGuarantee) return null

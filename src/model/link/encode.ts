@@ -18,8 +18,8 @@ import { type Deflate, LINK_VERSION, type LinkParts, type LinkProblem } from './
 type EncodedScenario = Result<RawLink, LinkProblem>
 
 /**
- * Fragment with its `#`. Fails only if the scenario or the lesson is too large for a link. The content of the link
- * does not depend on the `deflate` implementation, only its length.
+ * Returns the fragment with its `#`. Fails only if the scenario or the attached guided lesson is too large for a link.
+ * Any implementation of `deflate` will do, because all of them decode to the same content.
  */
 export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Result<string, LinkProblem>> {
   const scenario = await encodeScenarioCached(parts, deflate)
@@ -40,13 +40,13 @@ export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Re
 }
 
 interface CacheEntry {
-  /** The built-in scenario. */
+  /** The built-in scenario that the document was derived from. */
   readonly base: ScenarioDocument | null
   readonly deflate: Deflate
   readonly encoded: Promise<EncodedScenario>
 }
 
-/** The page encodes a link for every position of its cursor, mostly with the same document. */
+/** The page encodes a link for every playback position, mostly with the same document. */
 const CACHE = new WeakMap<ScenarioDocument, CacheEntry>()
 
 /** Memoized `encodeScenario`. Documents are never modified. */
@@ -61,13 +61,13 @@ function encodeScenarioCached(parts: LinkParts, deflate: Deflate): Promise<Encod
 
 /** Picks the shorter encoding of the scenario: a patch against a built-in one, or the whole document. */
 async function encodeScenario({ document, base }: LinkParts, deflate: Deflate): Promise<EncodedScenario> {
-  const minimal = minimalDocument(document)
+  const minimal = minimalDocument(document) // Without the values that are defaults.
   const asPatch = base ? await encodeAsPatch(minimal, base, deflate) : null
   const isPatchEmpty = asPatch?.ok && asPatch.value.params['x'] === undefined
   if (isPatchEmpty) return asPatch
   const whole = await encodeWholeDocument(minimal, deflate)
   if (!asPatch?.ok) return whole
-  return whole.ok && sizeOf(whole.value) < sizeOf(asPatch.value) ? whole : asPatch
+  return whole.ok && encodedLength(whole.value) < encodedLength(asPatch.value) ? whole : asPatch
 }
 
 /** Encodes a scenario as a built-in id, a `seed` parameter, and a packed patch `x` with all other differences. */
@@ -76,12 +76,13 @@ async function encodeAsPatch(
   base: NonNullable<LinkParts['base']>,
   deflate: Deflate,
 ): Promise<EncodedScenario> {
-  const original = minimalDocument(base.document)
+  const builtIn = minimalDocument(base.document)
   const seed = document.seed ?? 0
-  const operations = compactPatch({ ...original, seed }, document)
+  // Both sides get the same seed, so that the patch leaves it out and it stays readable in the URL.
+  const operations = compactPatch({ ...builtIn, seed }, document)
   const packed = operations.length > 0 ? await pack(operations, deflate) : ok(undefined)
   if (!packed.ok) return packed
-  const params = paramsOf({ seed: seed === (original.seed ?? 0) ? undefined : seed, x: packed.value })
+  const params = paramsOf({ seed: seed === (builtIn.seed ?? 0) ? undefined : seed, x: packed.value })
   return ok({ source: { kind: 'builtIn', id: base.id }, params })
 }
 
@@ -90,6 +91,6 @@ async function encodeWholeDocument(document: ScenarioDocument, deflate: Deflate)
   return packed.ok ? ok({ source: { kind: 'packed', data: packed.value }, params: {} }) : packed
 }
 
-function sizeOf({ source, params }: RawLink): number {
+function encodedLength({ source, params }: RawLink): number {
   return (source.kind === 'builtIn' ? source.id : source.data).length + (params['x'] ?? '').length
 }

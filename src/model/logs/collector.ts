@@ -74,7 +74,7 @@ class LogFileReader {
     this.file.isLog ||= this.file.understood > 0
   }
 
-  /** Returns whether the entry was understood. */
+  /** Reads an entry (a log message of one or more lines). Returns whether its lines count as `understood`. */
   private readEntry(text: string, lineNumber: number): boolean {
     const matches = matchLine(text)
     // Marathon prints an offer over several lines, so an unmatched line may continue one, and a matched line ends it.
@@ -85,15 +85,15 @@ class LogFileReader {
     const { step: stepMatch, error: errorMatch } = matches
     const causeMatch = relevantCauseMatch(matches)
     const isHarmlessError = errorMatch?.groups['harmless'] !== undefined // Healthy clusters log such errors too.
-    const isExplained = isHarmlessError || causeMatch || (stepMatch && mayBeLoggedAsError(stepMatch))
-    if (errorMatch && !isExplained) this.errors.add(entry, errorMatch.index)
+    const isErrorExpected = isHarmlessError || causeMatch || (stepMatch && mayBeLoggedAsError(stepMatch))
+    if (errorMatch && !isErrorExpected) this.errors.add(entry, errorMatch.index)
 
-    const isKnown = Boolean(stepMatch || causeMatch)
-    if (isKnown) this.readKnownEntry(entry, stepMatch, causeMatch)
-    return isKnown || isHarmlessError
+    const isStepOrCause = Boolean(stepMatch || causeMatch)
+    if (isStepOrCause) this.readStepOrCause(entry, stepMatch, causeMatch)
+    return isStepOrCause || isHarmlessError
   }
 
-  private readKnownEntry(entry: LogEntry, stepMatch: LineMatches['step'], causeMatch: LineMatches['cause']): void {
+  private readStepOrCause(entry: LogEntry, stepMatch: LineMatches['step'], causeMatch: LineMatches['cause']): void {
     const program = stepMatch?.pattern.program ?? causeMatch?.pattern.program
     if (program && !this.file.programs.includes(program)) this.file.programs.push(program)
 
@@ -131,5 +131,6 @@ function relevantCauseMatch({ step, cause }: LineMatches): LineMatches['cause'] 
 /** Whether it is no surprise that a line of normal operation is logged as an error or a warning. */
 function mayBeLoggedAsError({ pattern, groups }: LineMatch<StepPattern>): boolean {
   const isStatusUpdate = groups['state'] !== undefined
-  return isStatusUpdate || pattern.kind === 'confirmation' || pattern.kind === 'schedulerDisconnected'
+  const confirmsEarlierProblem = pattern.kind === 'confirmation'
+  return isStatusUpdate || confirmsEarlierProblem || pattern.kind === 'schedulerDisconnected'
 }

@@ -34,6 +34,7 @@ function loadLine(line: string): void {
   lineBytes[line.length] = 0 // No phrase has this byte, so every comparison stops at the end of the line.
 }
 
+/** Packs four character codes into the number that `lineView.getInt32` reads for them. */
 const windowOf = (codes: readonly number[]): number => codes.reduce((packed, code) => (packed << 8) | code, 0)
 const hashOf = (window: number): number => Math.imul(window, 0x9e37_79b1) >>> (32 - HASH_BITS) // Fibonacci hashing.
 
@@ -43,7 +44,7 @@ export class PhraseIndex<Value> {
   private readonly hintsByHash = new Uint8Array(2 ** HASH_BITS)
   private readonly treesByFirstWindow = new Map<number, PrefixTree<Value>>()
 
-  /** The phrase must have at least four characters. */
+  /** `search` reports `value` wherever it finds the phrase, which must have at least four characters. */
   add(phrase: string, value: Value): void {
     const codes = Array.from(phrase, (character) => character.charCodeAt(0))
     const firstWindow = windowOf(codes.slice(0, WINDOW_LENGTH))

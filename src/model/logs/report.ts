@@ -5,16 +5,17 @@
  */
 import type { LogCause } from './causes.ts'
 
+/** What has written a line. `events` is Marathon's event stream. */
 export type Program = 'master' | 'agent' | 'executor' | 'scheduler' | 'events' | 'kernel'
 
-/** An entry of a log. `file` is an index of `LogReport.files`; `line` counts from 1. */
+/** A log message as the report stores it. `file` is an index of `LogReport.files`; `line` counts from 1. */
 export interface LogLine {
   readonly file: number
   readonly line: number
   readonly text: string
 }
 
-/** An entry while it is being read. `toLine` copies its text for the report, so only stored entries are copied. */
+/** A log message while it is being read. Most are never stored, so its text is copied only by `toLine`. */
 export interface LogEntry {
   readonly file: number
   readonly text: string
@@ -45,7 +46,7 @@ export interface UnexplainedError {
   count: number
 }
 
-/** The first line for each step, by its number. */
+/** The line that shows each step, by the step's number. */
 export type StepLines = Partial<Record<number, LogLine>>
 
 export interface LoggedUpdate {
@@ -59,12 +60,12 @@ export interface LoggedUpdate {
 
 export interface LoggedTask {
   readonly id: string
-  /** Marathon's app, if the id has its form. */
+  /** The app's id, if the task's id has the form that Marathon generates. */
   readonly app: string | null
   readonly firstLine: LogLine
   /** Steps 1 to 8. */
   readonly steps: StepLines
-  /** By first appearance. */
+  /** One for each state, in the order of their first lines. */
   readonly updates: LoggedUpdate[]
   /** The state in the task's last status line. If files disagree, the one with the highest `stateRank`. */
   lastState: string | null
@@ -91,7 +92,7 @@ export interface LogReport {
   readonly hasMoreTasks: boolean
   /** Findings that belong to no known task. */
   readonly findings: readonly Finding[]
-  /** The last lines of steps 1 to 8 that name no task. */
+  /** The latest line for each of the steps 1 to 6, which name no task. */
   readonly steps: StepLines
   /** The main cause; `evidence` has the findings that show it. */
   readonly cause: LogCause | null

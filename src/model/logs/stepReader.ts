@@ -31,20 +31,20 @@ import { idNamedBy, type TaskTable } from './taskTable.ts'
 export interface SharedState {
   readonly tasks: TaskTable
   readonly findings: Findings
-  /** The latest line of any file for each of the steps 1 to 6. */
+  /** Like `recentSteps`, but across all files. The report shows these lines apart from any task. */
   readonly steps: StepLines
   /** Set by `causeReader.ts` once an agent has resent a status update for lack of an acknowledgement. */
   hasResentUpdate?: boolean
 }
 
-type Groups = LineMatch['groups']
+type RegexGroups = LineMatch['groups']
 type ProgressPattern = Extract<StepPattern, { kind: 'progress' }>
 
-const taskIdsIn = ({ task, tasks }: Groups) => tasks?.split(/,\s*/) ?? (task === undefined ? [] : [task])
+const taskIdsIn = ({ task, tasks }: RegexGroups) => tasks?.split(/,\s*/) ?? (task === undefined ? [] : [task])
 
 // Details in the line of a status update.
 const isReconciliation = ({ text }: LogEntry): boolean => text.includes('Reconciliation')
-const isCreatedByAgent = ({ text }: LogEntry): boolean => text.includes('from @0.0.0.0:0')
+const isCreatedByAgent = ({ text }: LogEntry): boolean => text.includes('from @0.0.0.0:0') // An empty sender.
 const isCreatedByMaster = ({ text }: LogEntry): boolean => text.includes('Sending status update')
 const saysHealthy = ({ text }: LogEntry): boolean =>
   text.includes('health state healthy') || text.includes('healthy: true')
@@ -88,7 +88,7 @@ export class StepReader {
   }
 
   /** Reads an entry from which `pattern` has captured `groups`. Returns the tasks that the entry is about. */
-  read(pattern: StepPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
+  read(pattern: StepPattern, groups: RegexGroups, entry: LogEntry): readonly LoggedTask[] {
     const { findings } = this.shared
     switch (pattern.kind) {
       case 'progress':
@@ -96,9 +96,9 @@ export class StepReader {
       case 'taskRecovery':
         // Acknowledgements are frequent, and have nothing to resolve until an agent has resent an update.
         if (pattern.recovery === 'acknowledged' && !this.shared.hasResentUpdate) return []
-        return this.readRecovery(groups, entry, pattern.recovery)
+        return this.recoverNamedTasks(groups, entry, pattern.recovery)
       case 'kill': {
-        const tasks = this.readRecovery(groups, entry, pattern.recovery)
+        const tasks = this.recoverNamedTasks(groups, entry, pattern.recovery)
         // A kill after a failure is only a clean-up, so the task does not count as killed.
         for (const task of tasks) if (!hasFailed(task)) task.isKilled = true
         if (pattern.program === 'executor') this.isExecutorKilling = true
@@ -118,7 +118,7 @@ export class StepReader {
     }
   }
 
-  /** Files come in any order, so a task keeps the state that is latest in the life cycle among all files. */
+  /** Ends the file. Files come in any order, so of their last states a task keeps the latest in its life cycle. */
   end(): void {
     for (const [task, state] of this.lastStates)
       if (stateRank(state) >= stateRank(task.lastState)) task.lastState = state
@@ -129,14 +129,15 @@ export class StepReader {
   }
 
   /** Applies the recovery, if there is one, to the known tasks that the entry is about, and returns them. */
-  private readRecovery(groups: Groups, { file, text }: LogEntry, recovery?: Recovery): readonly LoggedTask[] {
+  private recoverNamedTasks(groups: RegexGroups, { file, text }: LogEntry, recovery?: Recovery): readonly LoggedTask[] {
     const id = idNamedBy(text, groups)
     const tasks = this.knownTasks(id)
+    // A finding without a task is resolved if `text` mentions its subject, so we pass only the id. Null matches all.
     if (recovery) this.shared.findings.applyRecovery(recovery, { file, text: id ?? null }, tasks)
     return tasks
   }
 
-  private readProgress(pattern: ProgressPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
+  private readProgress(pattern: ProgressPattern, groups: RegexGroups, entry: LogEntry): readonly LoggedTask[] {
     const { step, recovery, program } = pattern
     if (recovery) this.shared.findings.applyRecovery(recovery, entry, /* tasks */ [])
     if (recovery === 'schedulerSubscribed') this.disconnectedLine = undefined
@@ -151,7 +152,7 @@ export class StepReader {
     return tasks
   }
 
-  private addLineToTask(task: LoggedTask, pattern: ProgressPattern, groups: Groups, entry: LogEntry): void {
+  private addLineToTask(task: LoggedTask, pattern: ProgressPattern, groups: RegexGroups, entry: LogEntry): void {
     const { state, executor } = groups
     this.inheritRecentSteps(task, pattern, entry)
     if (state !== undefined) this.addUpdate(task, state, pattern.step, entry)
@@ -184,7 +185,7 @@ export class StepReader {
     const isLaunch = program === 'master' && step === STEP.taskToAgent
     const isFirstUpdate = program === 'scheduler' && !this.lastStates.has(task) && !isReconciliation(entry)
     if (!isLaunch && !isFirstUpdate) return
-    for (const [number, line] of Object.entries(this.recentSteps)) task.steps[Number(number)] ??= line
+    for (const [recentStep, line] of Object.entries(this.recentSteps)) task.steps[Number(recentStep)] ??= line
   }
 
   private addUpdate(task: LoggedTask, state: string, step: number | undefined, entry: LogEntry): void {

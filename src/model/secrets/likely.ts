@@ -1,17 +1,30 @@
-/** Guesses whether a value is a secret. Affects warnings and the browser's address bar, but never what is redacted. */
+/**
+ * Guesses whether a value in a scenario is a secret. If one is, the page warns before sharing, and does not write the
+ * scenario into the address bar. A missed secret is still redacted, because redaction keeps only known harmless values.
+ */
 
-const SECRET_NAME =
-  /pass(?!ive|thr)|pwd|(?<![a-z])pw(?![a-z])|secret|token|credential|creds|auth(?!or\b)|(?<![a-z])keys?(?![a-z])|(?:api|access|private|license|ssh|signing)key|signature|cookie|salt|dsn|webhook|bearer|jwt|connection.?string/i
+const SECRET_NAME_PATTERNS = [
+  /secret|token|credential|creds|pwd|signature|cookie|salt|dsn|webhook|bearer|jwt|connection.?string/i,
+  /pass(?!ive|thr)/i, // "password", but not "passive" or "passthrough".
+  /auth(?!or\b)/i, // "authorization", but not "author".
+  /(?<![a-z])(?:pw|keys?)(?![a-z])/i, // Only as whole words: "DB_PW" and "API_KEY", but not "upward" or "keyboard".
+  /(?:api|access|private|license|ssh|signing)key/i,
+]
 
 /** Whether the name of a variable, label or key announces a secret, such as `DB_PASSWORD` or `apiKey`. */
 export function isSecretName(name: string): boolean {
-  return SECRET_NAME.test(name.replace(/([a-z])([A-Z])/g, '$1_$2'))
+  const snakeCase = name.replace(/([a-z])([A-Z])/g, '$1_$2')
+  return SECRET_NAME_PATTERNS.some((pattern) => pattern.test(snakeCase))
 }
 
-const SECRET_TEXTS = [
-  // Credentials in a URI, `curl -u user:password` and `mysql -pPASSWORD`.
-  /:\/\/[^\s/@]{1,200}@|[^\s:/@]:[^\s:@]{1,200}@(?!sha\d+:)/,
+const SECRET_VALUE_PATTERNS = [
+  // `https://user@host`, but not `https://host/@user`.
+  /:\/\/[^\s/@]{1,200}@/,
+  // `user:password@host`, but not an image with a digest, `nginx:1.25@sha256:…`.
+  /[^\s:/@]:[^\s:@]{1,200}@(?!sha\d+:)/,
+  // `curl -u user:password`, but not `sudo -u user`.
   /(?:^|\s)(?:-u|--user)[ =]?['"]?[^\s:]{1,100}:\S/,
+  // `mysql -phunter2`, but not a port (`-p 8080:80`), a variable (`-p $PORT`) or a path (`mkdir -p /data`).
   /(?:^|\s)-p ?['"]?(?![\d$:'"/ ])\S{4}/,
   // Prefixes of AWS, GitHub, GitLab, Slack and `sk-` API keys and of JWTs; a PEM block; a signed URL.
   /\b(?:AKIA|ASIA)[A-Z\d]{12}|\b(?:gh[pousr]_|glpat-|xox[a-z]-|sk[-_]|eyJ)[\w-]{8}|-----BEGIN |[?&]sig=/,
@@ -25,5 +38,6 @@ function hasRandomWord(text: string): boolean {
 /** `name`: of the variable, label or parameter; empty if the value has none. */
 export function isLikelySecret(name: string, value: string): boolean {
   // The value is searched for names too, as in `--password=x`.
-  return isSecretName(`${name} ${value}`) || SECRET_TEXTS.some((text) => text.test(value)) || hasRandomWord(value)
+  if (isSecretName(`${name} ${value}`)) return true
+  return SECRET_VALUE_PATTERNS.some((pattern) => pattern.test(value)) || hasRandomWord(value)
 }

@@ -4,6 +4,7 @@
  * - A part's `moment` describes where to pause. It is absolute ("at 5 s", "at record 37") or relative to the previous
  *   part ("2 s later"). Its stop is the cursor position that this gives in the trace, the run's list of records.
  * - A part's `task` is an exercise for the learner, not a Mesos task. Later parts show the run with it solved.
+ * - A branch is one of the open variants of the scenario, each with its own document and run.
  */
 import { documentText } from '#content/locales/documentText.ts'
 import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
@@ -24,7 +25,7 @@ import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { OffscreenRuns } from '../simulator/offscreenRuns.ts'
 import { lessonEditorStore, type EditorState } from './editorState.ts'
 
-/** Opens a lesson's scenario, unless an open branch (variant of the run) has it. */
+/** Opens a lesson's scenario, unless a branch has it already. */
 export async function openScenario(app: App, document: ScenarioDocument): Promise<void> {
   if (switchToDocument(app.opener, document)) return
   const builtInId = (await findBuiltInOrigin(document))?.id ?? null
@@ -33,7 +34,8 @@ export async function openScenario(app: App, document: ScenarioDocument): Promis
 
 /**
  * Switches to the branch with `document`, adding one if needed. `runMode` says what that run is: the lesson's own
- * (`scenario`), in which the author's changes are saved to the lesson, or for example one with solved exercises.
+ * (`scenario`), in which the author's changes are saved to the lesson, or for example one with solved exercises
+ * (`afterTask`).
  */
 export function showRunInEditor(app: App, document: ScenarioDocument, runMode: EditorState['run']): void {
   const editor = lessonEditorStore(app)
@@ -43,56 +45,57 @@ export function showRunInEditor(app: App, document: ScenarioDocument, runMode: E
   const hasSwitched = switchToDocument(app.opener, document)
   if (!hasSwitched) {
     const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
-    const addedId = addBranch(writer, document, name || null) // Null if the document is invalid.
+    const addedId = addBranch(writer, document, name || null) // Returns null if the document is invalid.
     switchBranch(writer, addedId ?? writer.session.current)
   }
   editor.setState({ run: runMode })
 }
 
 /** Null if the trace does not have the moment yet. A relative moment needs the stops of all earlier parts. */
-export function stopOfPart(lesson: Lesson, trace: TraceStore, index: number): Cursor | null {
-  const moment = lesson.parts[index]?.moment
+export function stopOfPart(lesson: Lesson, trace: TraceStore, partIndex: number): Cursor | null {
+  const moment = lesson.parts[partIndex]?.moment
   const isAbsolute = moment && ('ordinal' in moment || 'atMs' in moment)
-  if (!isAbsolute) return findPartPositions(lesson, trace)[index]?.stop ?? null
+  if (!isAbsolute) return findPartPositions(lesson, trace)[partIndex]?.stop ?? null
   const findStop = searchMoment(trace, moment, RUN_START)
   return findStop()
 }
 
-/** Returns the lesson's scenario plus the actions that solve the exercises before part `index`. */
-async function solveExercisesBefore({ makeWorker }: App, lesson: Lesson, index: number) {
+/** Returns the lesson's scenario plus the actions that solve the exercises before part `partIndex`. */
+async function solveExercisesBefore({ makeWorker }: App, lesson: Lesson, partIndex: number) {
   const runs = new OffscreenRuns(makeWorker)
-  const solved = await simulateLesson(lesson, (document) => runs.run(document), index).finally(() => runs.stop())
+  const solved = await simulateLesson(lesson, (document) => runs.run(document), partIndex).finally(() => runs.stop())
   return solved?.document ?? null
 }
 
-async function showPart(app: App, lesson: Lesson, index: number): Promise<void> {
+async function showPart(app: App, lesson: Lesson, partIndex: number): Promise<void> {
   const { store, intents } = app
   const editor = lessonEditorStore(app)
   // While we wait for the simulation, the author may open another part or stop writing.
-  const hasAuthorLeft = (): boolean => editor.getState().part !== index || app.panels.getState().editor !== 'writing'
-  const followsExercise = lesson.parts.slice(0, index).some(({ task }) => task)
-  const solvedScenario = followsExercise ? await solveExercisesBefore(app, lesson, index) : null
+  const hasAuthorLeft = (): boolean =>
+    editor.getState().part !== partIndex || app.panels.getState().editor !== 'writing'
+  const followsExercise = lesson.parts.slice(0, partIndex).some(({ task }) => task)
+  const solvedScenario = followsExercise ? await solveExercisesBefore(app, lesson, partIndex) : null
   if (hasAuthorLeft()) return
   showRunInEditor(app, solvedScenario ?? lesson.scenario, solvedScenario ? 'afterTask' : 'scenario')
   intents.setPlaying(false)
   // The kind of diagram (`figure`) stays unless the lesson names one.
-  intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, index) })
-  const findStop = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, index)
-  const stop = await simulateUntil(app, findStop, lesson.parts[index]?.moment)
+  intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, partIndex) })
+  const findStop = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, partIndex)
+  const stop = await simulateUntil(app, findStop, lesson.parts[partIndex]?.moment)
   if (hasAuthorLeft()) return
   if (stop === 'missing') editor.setState({ isMomentMissing: true })
   else if (stop !== 'cancelled') app.playback.pauseAt(stop)
 }
 
 /** Opens a part's form and goes to its moment; null closes the form and shows the lesson's own run. */
-export function openPart(app: App, index: number | null): void {
+export function openPart(app: App, partIndex: number | null): void {
   const editor = lessonEditorStore(app)
   const lesson = editor.getState().draft?.lesson
   if (!lesson) return
-  const part = index !== null && lesson.parts[index] ? index : null
-  editor.setState({ part, pickedSubject: null, isMomentMissing: false })
-  if (part === null) showRunInEditor(app, lesson.scenario, 'scenario')
-  else void showPart(app, lesson, part)
+  const validIndex = partIndex !== null && lesson.parts[partIndex] ? partIndex : null
+  editor.setState({ part: validIndex, pickedSubject: null, isMomentMissing: false })
+  if (validIndex === null) showRunInEditor(app, lesson.scenario, 'scenario')
+  else void showPart(app, lesson, validIndex)
 }
 
 /** Describes a record by index (`ordinal`), time and name, so that it can be found even in a changed run. */
@@ -105,6 +108,7 @@ export function currentMomentAndView(session: Session): Required<Pick<Part, 'mom
   const { trace } = currentBranch(session)
   const { figure, depth, dialect, follow = null, hidden, folded } = session.view
   const ordinal = Math.min(session.cursor.ordinal, trace.count - 1)
+  // Only the detailed sequence diagram has further settings: its zoom level, naming and filters.
   const view = figure === 'sequence' ? { figure, depth, dialect, follow, hidden, folded } : { figure }
   if (ordinal < 0) return { moment: { ordinal: -1 }, view } // The start of the run.
   // The cursor may rest in the gap after its record, say at 7 s between records at 5 s and 9 s. Then keep its own time.

@@ -28,9 +28,9 @@ export interface OpenLinkOptions {
   readonly restore: boolean
   /** Id of the workspace that the history entry names (step 2). */
   readonly workspace?: string | null
-  /** The page has just been loaded or reloaded, so the stored workspace may be newer than the address. */
+  /** The page has just been loaded or reloaded, so the stored workspace may be newer than the URL. */
   readonly isPageLoad?: boolean
-  /** Position at which the page was left before a reload; it overrides the position in the address. */
+  /** Position at which the page was left before a reload; it overrides the position in the URL. */
   readonly savedPosition?: LinkPosition | null
   /** Whether a scenario that opens at its very start begins to play. */
   readonly autoplay?: boolean
@@ -53,11 +53,11 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
   // The view is set before the scenario opens, so that the page does not download the code of another diagram.
   const defaultDiagram = preferredFigure(opener.storage, writer.session.embed)
   intents.setView(viewFromLink(link, defaultDiagram))
-  const isShown = fitsOpenWorkspace(writer.session, scenario, options) && tryShowInOpenWorkspace(opener, destination)
+  const isShown = mayUseOpenWorkspace(writer.session, scenario, options) && tryShowInOpenWorkspace(opener, destination)
   if (!isShown) await showInOtherWorkspace(opener, destination, options)
 
   applyViewDetails(opener, link)
-  // The seek may need a long simulation, so we do not await it. Only the link's lesson, if any, waits for it.
+  // The seek may need a long simulation, so we do not await it. Only the link's guided lesson waits for it.
   const positionReached = position ? seekToLinkPosition(opener, position) : null
   opener.openLesson(link, positionReached)
   // Playing would distract from what the link's author wants to show, such as a note (`briefing`).
@@ -65,7 +65,7 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
   if (options.autoplay && !pointsAtSomething) playFromStart(opener)
 }
 
-/** Where playback waits until `seekToLinkPosition` has found the exact record. */
+/** The playback position (index of a trace record, and time) until `seekToLinkPosition` has found the exact one. */
 function provisionalCursor({ ordinal, at }: LinkPosition): Cursor {
   return { ordinal, at: Math.max(0, at) } // `at` is -1 if the link gives only the index of the record.
 }
@@ -82,12 +82,12 @@ function applyViewDetails(opener: Opener, { view, compared }: DecodedLink): void
 }
 
 /** Whether a workspace is open that stems from the same built-in scenario, and the history entry names no other. */
-function fitsOpenWorkspace(session: Session, { base }: LinkedScenario, { workspace }: OpenLinkOptions): boolean {
+function mayUseOpenWorkspace(session: Session, { base }: LinkedScenario, { workspace }: OpenLinkOptions): boolean {
   const namesOtherWorkspace = Boolean(workspace) && workspace !== session.workspace
   return session.branchIds.length > 0 && session.base === base && !namesOtherWorkspace
 }
 
-/** Switches to the document's branch, or reaches the document by undo and redo. Returns false if neither is possible. */
+/** Switches to the document's branch, or reaches the document by undo and redo. Returns false if neither works. */
 function tryShowInOpenWorkspace(opener: Opener, { document, base, cursor }: Destination): boolean {
   if (!switchToDocument(opener, document)) return false
   opener.intents.setPlaying(false)
@@ -95,7 +95,7 @@ function tryShowInOpenWorkspace(opener: Opener, { document, base, cursor }: Dest
   return true
 }
 
-/** Steps 2 to 4 of the list above. */
+/** Tries the history entry's workspace, then the newest stored one, and otherwise creates one (steps 2 to 4). */
 async function showInOtherWorkspace(opener: Opener, destination: Destination, options: OpenLinkOptions): Promise<void> {
   const { writer, persistence } = opener
   const { document, base, cursor } = destination
@@ -107,8 +107,8 @@ async function showInOtherWorkspace(opener: Opener, destination: Destination, op
     if (isRestored && options.isPageLoad && !sameDocument(currentBranch(writer.session).document, document)) return
     if (isRestored && tryShowInOpenWorkspace(opener, destination)) return
   }
-  const newest = options.restore ? await findWorkspace(opener, document, base) : null
-  if (newest && restoreWorkspace(writer, newest, cursor)) return
+  const newestStored = options.restore ? await findWorkspace(opener, document, base) : null
+  if (newestStored && restoreWorkspace(writer, newestStored, cursor)) return
   const name = titleOf(document, writer.session.lang)
   openDocument(writer, document, { name, base, at: cursor ?? initialCursorOf(base) })
 }

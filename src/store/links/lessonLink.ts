@@ -1,7 +1,8 @@
 /**
  * Plays the lesson of a link or a file, or reports why it cannot. A lesson is a guided run of a scenario. It is divided
  * into parts: pages of text that each pause the run at some moment. `app.panels` holds the open lesson and part, and
- * `app.store` holds the run and the cursor (the playback position).
+ * `app.store` holds the run and the cursor (the playback position). A workspace is the user's copy of a scenario. A
+ * lesson normally opens its scenario in a new one, but a link has done that already, hence `keepWorkspace`.
  */
 import '#model/errors/reporting.ts' // Loads the texts of parse errors, which the page starts without.
 import { sameJson } from '#base/json.ts'
@@ -31,25 +32,28 @@ export async function playLinkedLesson(
   positionReached: Promise<void> | null,
 ): Promise<void> {
   if (!link.lesson && !link.briefing) return endLessonOfPreviousUrl(app)
-  const { workspace } = app.store.getState()
-  const [lesson] = await Promise.all([lessonIn(app, link), positionReached])
-  const hasUserLeftScenario = app.store.getState().workspace !== workspace
+  const { workspace: workspaceId } = app.store.getState()
+  const [lesson] = await Promise.all([lessonFromLink(app, link), positionReached])
+  const hasUserLeftScenario = app.store.getState().workspace !== workspaceId
   if (!lesson || hasUserLeftScenario) return
   // Reuse an equal open lesson, so that the browser's Back and Forward keep the answers that the learner revealed.
   const openLesson = app.panels.getState().lesson
   const lessonToPlay = openLesson && sameJson(openLesson, lesson) ? openLesson : lesson
-  const part = link.lesson?.part ?? 0
-  if (positionReached) await playLessonOnOpenRun(app, lessonToPlay, part)
-  else beginLesson(app, lessonToPlay, { part, keepWorkspace: true })
+  const partIndex = link.lesson?.part ?? 0
+  if (positionReached) await playLessonOnOpenRun(app, lessonToPlay, partIndex)
+  else beginLesson(app, lessonToPlay, { part: partIndex, keepWorkspace: true })
 }
 
-/** A custom lesson is kept in the URL, so a URL without it ends it. A built-in lesson is not, and goes on. */
+/**
+ * The page keeps a custom lesson in the address bar while it plays, so going to a URL without it ends the lesson. The
+ * page does not write a built-in lesson there (only shared links name one), so its absence means nothing.
+ */
 function endLessonOfPreviousUrl(app: App): void {
   if (lessonForAddressBar(app.panels.getState()) !== null) endLesson(app)
 }
 
 /** A link holds a whole lesson, the id of a built-in one, or a briefing (the sender's note), made into a lesson. */
-async function lessonIn(app: App, { lesson, briefing, position, scenario }: DecodedLink): Promise<Lesson | null> {
+async function lessonFromLink(app: App, { lesson, briefing, position, scenario }: DecodedLink): Promise<Lesson | null> {
   if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
   const { source } = lesson
   if (typeof source !== 'string') return readLessonOrReport(app, source, null)
@@ -62,11 +66,13 @@ async function lessonIn(app: App, { lesson, briefing, position, scenario }: Deco
  * Starts a lesson without disturbing what is on the screen, such as the position to which a link has led. Going to a
  * part changes the view, the cursor and the selection, so they are saved first and restored afterwards.
  */
-export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number): Promise<void> {
+export async function playLessonOnOpenRun(app: App, lesson: Lesson, partIndex: number): Promise<void> {
   const { store, panels, intents } = app
   const { cursor, selection, view } = store.getState()
-  beginLesson(app, lesson, { part, keepWorkspace: true })
-  await goToPart(app, panels.getState().part) // `beginLesson` has limited `part` to the lesson's length.
+  beginLesson(app, lesson, { part: partIndex, keepWorkspace: true })
+  // `beginLesson` starts moving to the part, but returns no promise. We repeat the move so that we can await its end.
+  const clampedPartIndex = panels.getState().part
+  await goToPart(app, clampedPartIndex)
   if (panels.getState().lesson !== lesson) return // The user has left the lesson meanwhile.
   intents.setView(view)
   // A link of an older release may name part 3, but a position that now lies in part 2. Seeking there would show
@@ -95,12 +101,13 @@ export function isLessonText(text: string): boolean {
   }
 }
 
-export async function playLessonFile(app: App, text: string, name: string): Promise<void> {
-  const lesson = await readLessonOrReport(app, text, name)
+export async function playLessonFile(app: App, text: string, fileName: string): Promise<void> {
+  const lesson = await readLessonOrReport(app, text, fileName)
   if (!lesson) return
   const scenarioErrors = beginLesson(app, lesson)
+  const { writer: sessionWriter } = app.opener
   // A file may be private, and a scenario that is marked as imported is never written to the URL.
-  if (scenarioErrors.length === 0) markImported(app.opener.writer)
+  if (scenarioErrors.length === 0) markImported(sessionWriter)
 }
 
 /** Validates JSON text or a JSON value, and loads the built-in scenario that it may name. */
@@ -109,19 +116,19 @@ export async function readLessonInput(input: unknown): Promise<Result<Lesson, re
   if (!parsed.ok) return parsed
   const lesson = await resolveLesson(parsed.value)
   if (lesson) return { ok: true, value: lesson }
-  const id = parsed.value.scenario as string // `resolveLesson` fails only if the scenario is given by an unknown id.
+  const id = parsed.value.scenario as string // Loading fails only if the scenario is given by an unknown id.
   return { ok: false, error: [issueAt('/scenario', coded('unknownBuiltIn', { id }))] }
 }
 
-/** Parses a lesson, or shows its errors in a notice and returns null. `name`: the file name; null for a link. */
+/** Like `readLessonInput`, but shows any errors in a notice and returns null. `fileName` is null for a link. */
 export async function readLessonOrReport(
   { intents }: App,
   input: unknown,
-  name: string | null,
+  fileName: string | null,
 ): Promise<Lesson | null> {
   const read = await readLessonInput(input)
   if (read.ok) return read.value
-  const key = name === null ? 'notice.link.lesson' : 'notice.import.lesson'
-  intents.notify({ key, params: { name: name ?? '' }, tone: 'error', details: read.error })
+  const key = fileName === null ? 'notice.link.lesson' : 'notice.import.lesson'
+  intents.notify({ key, params: { name: fileName ?? '' }, tone: 'error', details: read.error })
   return null
 }

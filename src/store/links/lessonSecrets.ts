@@ -1,11 +1,11 @@
 /**
  * Replaces the secrets in a lesson by placeholders before it is shared. Apps with secrets can be in its scenario, and
- * in three other places:
- * - an `Answer` to a quiz question may have actions that change the run;
+ * in three other holders:
+ * - an `Answer` to a quiz question, in one of the `parts` (pages) or in the closing `review`, may have actions;
  * - a `Task` (an exercise, not a Mesos task) has one action as its solution;
  * - a `Goal` (an open-ended exercise) may have a patch of the scenario as its solution.
  *
- * The redactor accepts only whole scenarios. So we build a variant of the scenario for each such place, redact all
+ * The redactor accepts only whole scenarios. So we build a variant of the scenario for each holder, redact all
  * variants together, and read the actions or the patch back from each redacted variant.
  */
 import { getOrAdd } from '#base/collections.ts'
@@ -16,26 +16,26 @@ import { applyPatch, makePatch } from '#model/patch.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 
-type Place = Answer | Task | Goal
-type Variants = ReadonlyMap<Place, ScenarioDocument>
+type SecretHolder = Answer | Task | Goal
+type Variants = ReadonlyMap<SecretHolder, ScenarioDocument>
 
-interface Redacted {
+interface RedactedScenarios {
   readonly scenario: ScenarioDocument
   readonly variants: Variants
   readonly hadSecrets: boolean
 }
 
-/** Redacts a lesson and the runs that are shared with it, all with the same placeholders. */
-export function redactLesson(lesson: Lesson, runs: readonly ScenarioDocument[]) {
-  const documents = [...runs, ...lessonDocuments(lesson)]
+/** Redacts a lesson and the scenarios of further `runs` that are shared with it, all with the same placeholders. */
+export function redactLesson(lesson: Lesson, otherScenarios: readonly ScenarioDocument[]) {
+  const documents = [...otherScenarios, ...lessonDocuments(lesson)]
   const results = redactTogether(documents)
   const resultFor = (document: ScenarioDocument) => results[documents.indexOf(document)] as ScenarioDocument
-  const redacted: Redacted = {
+  const redacted: RedactedScenarios = {
     scenario: resultFor(lesson.scenario),
-    variants: new Map([...variantsOf(lesson)].map(([place, variant]) => [place, resultFor(variant)])),
+    variants: new Map([...variantsOf(lesson)].map(([holder, variant]) => [holder, resultFor(variant)])),
     hadSecrets: results !== documents, // The redactor returns its input if it finds nothing.
   }
-  return { lesson: rebuildLesson(lesson, redacted), runs: runs.map(resultFor) }
+  return { lesson: rebuildLesson(lesson, redacted), runs: otherScenarios.map(resultFor) }
 }
 
 // Caches, because `lessonDocuments` is called again at each step of playback.
@@ -50,7 +50,7 @@ export function lessonDocuments(lesson: Lesson): readonly ScenarioDocument[] {
 const variantsOf = (lesson: Lesson): Variants => getOrAdd(VARIANTS, lesson, () => buildVariants(lesson))
 
 function buildVariants({ scenario, parts, review = [] }: Lesson): Variants {
-  const variants = new Map<Place, ScenarioDocument>()
+  const variants = new Map<SecretHolder, ScenarioDocument>()
   const addAnswers = ({ answers = [] }: Question): void => {
     for (const answer of answers) if (answer.actions) variants.set(answer, withActions(scenario, answer.actions))
   }
@@ -65,32 +65,33 @@ function buildVariants({ scenario, parts, review = [] }: Lesson): Variants {
   return variants
 }
 
-/** The actions of a scenario need a time, unlike those of a lesson. `actionsAt` removes this dummy time again. */
+/** A scenario's actions need a time, unlike a lesson's. `redactedActionsOf` removes this dummy time again. */
 function withActions(scenario: ScenarioDocument, actions: readonly LessonAction[]): ScenarioDocument {
   return { ...scenario, actions: actions.map((action) => ({ ...action, atMs: 0 }) as Action) }
 }
 
-function actionsAt(place: Place, { variants }: Redacted): readonly LessonAction[] {
-  return (variants.get(place)?.actions ?? []).map(({ atMs: _atMs, ...action }) => action as LessonAction)
+function redactedActionsOf(holder: SecretHolder, { variants }: RedactedScenarios): readonly LessonAction[] {
+  return (variants.get(holder)?.actions ?? []).map(({ atMs: _atMs, ...action }) => action as LessonAction)
 }
 
-function rebuildLesson(lesson: Lesson, redacted: Redacted): Lesson {
+function rebuildLesson(lesson: Lesson, redacted: RedactedScenarios): Lesson {
   const parts = lesson.parts.map((part): Part => ({
     ...part,
     ...(part.question && { question: rebuildQuestion(part.question, redacted) }),
-    ...(part.task && { task: { ...part.task, solution: actionsAt(part.task, redacted)[0] as LessonAction } }),
+    ...(part.task && { task: { ...part.task, solution: redactedActionsOf(part.task, redacted)[0] as LessonAction } }),
     ...(part.goal && { goal: rebuildGoal(part.goal, redacted) }),
   }))
   const review = lesson.review?.map((question) => rebuildQuestion(question, redacted))
   return { ...lesson, scenario: redacted.scenario, parts, ...(review && { review }) }
 }
 
-function rebuildQuestion(question: Question, redacted: Redacted): Question {
-  const rebuild = (answer: Answer) => (answer.actions ? { ...answer, actions: actionsAt(answer, redacted) } : answer)
+function rebuildQuestion(question: Question, redacted: RedactedScenarios): Question {
+  const rebuild = (answer: Answer) =>
+    answer.actions ? { ...answer, actions: redactedActionsOf(answer, redacted) } : answer
   return question.answers ? { ...question, answers: question.answers.map(rebuild) } : question
 }
 
-function rebuildGoal(goal: Goal, { scenario, variants, hadSecrets }: Redacted): Goal {
+function rebuildGoal(goal: Goal, { scenario, variants, hadSecrets }: RedactedScenarios): Goal {
   const { solution, ...withoutSolution } = goal
   const solved = variants.get(goal)
   // A patch that no longer fits the scenario has no variant. We drop it, because it was not searched for secrets.

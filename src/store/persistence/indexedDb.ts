@@ -49,7 +49,7 @@ function createTransact(page: Window): Transact {
     untilUnfrozen = shown.then(() => (untilUnfrozen = null))
     for (const transaction of running)
       tryStorage(() => {
-        // `abort` throws if the commit has begun. The transaction then stays in `running`, and is not retried.
+        // If the commit has begun, `abort` throws and `tryStorage` catches. Staying in `running` prevents a retry.
         transaction.abort()
         running.delete(transaction)
       })
@@ -63,13 +63,13 @@ function createTransact(page: Window): Transact {
       const [, result] = await Promise.all([waitForCommit(transaction), work(transaction.objectStore(OBJECT_STORE))])
       return result
     } catch (error) {
-      // A transaction that is missing from `running` was aborted by `pagehide`, and is retried below.
-      if (running.has(transaction)) throw error
+      const wasAbortedByFreeze = !running.has(transaction)
+      if (!wasAbortedByFreeze) throw error
     } finally {
       running.delete(transaction)
       database.close()
     }
-    return transact(mode, work)
+    return transact(mode, work) // Reached only after a freeze.
   }
   return transact
 }

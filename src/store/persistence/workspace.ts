@@ -3,7 +3,8 @@
  * has made from it. Users have stored entries already, so the field names cannot change.
  *
  * A workspace has branches, which are variants of the scenario. Each branch has a scenario document with its undo
- * history, markers (bookmarks in its run), and possibly frames (the captioned pictures of a storyboard).
+ * history, markers (bookmarks in its run), and possibly frames (captioned pictures of the diagram, which form a
+ * storyboard). A parser that returns a list gives one item, or none for invalid input, for use with `flatMap`.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
@@ -16,6 +17,7 @@ import { MAX_MARKER_NAME, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
 import type { Puts } from './storage.ts'
 
+/** The version of this format, as opposed to the `edition` of one workspace. */
 export const WORKSPACE_VERSION = 1
 /** Limit of frames in a storyboard: many programs cannot open the picture of a longer one. */
 export const MAX_FRAMES = 24
@@ -69,7 +71,7 @@ export interface Workspace {
   /** Whether the scenario comes from the user's files or from a live session, and must thus stay out of the URL. */
   readonly isImported?: boolean
   readonly closed?: readonly ClosedBranch[]
-  /** Stored branches that this version cannot parse. They are written back unchanged, so that no work is lost. */
+  /** Stored branches that this release cannot parse. They are written back unchanged, so that no work is lost. */
   readonly unread: readonly unknown[]
 }
 
@@ -105,7 +107,7 @@ export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace)
   }
 }
 
-function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
+function toSavedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
   const { id, name, isNamed = false, made, parent, forkedAtMs, document, markers, frames, seen, undo, redo } = branch
   const cursor = { ordinal, at: Math.floor(at) }
   const stacks = { undo: undo.slice(-MAX_UNDO_EDITS), redo: redo.slice(-MAX_UNDO_EDITS) }
@@ -117,11 +119,11 @@ function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
 export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 'savedAtMs' | 'unread'> {
   const { base, current, drafts, branchIds, cursor, isImported = false, branchSteps = [] } = session
   const openBranches = branchIds.flatMap((id) => session.branches[id] ?? [])
-  const branches = openBranches.map((branch) => savedBranch(branch, branch.id === current ? cursor : branch.cursor))
+  const branches = openBranches.map((branch) => toSavedBranch(branch, branch.id === current ? cursor : branch.cursor))
   // The session keeps each closed branch inside the undo or redo step that would reopen it.
   const closed = branchSteps
     .filter((step) => step.does === 'reopen')
-    .map(({ to, index, edits, branch }) => ({ to, index, edits, branch: savedBranch(branch, branch.cursor) }))
+    .map(({ to, index, edits, branch }) => ({ to, index, edits, branch: toSavedBranch(branch, branch.cursor) }))
   return { base, current, branches, drafts, isImported, closed }
 }
 
@@ -138,7 +140,7 @@ function isFrameSize(value: unknown): value is number {
   return typeof value === 'number' && value > 0 && value < MAX_FRAME_PX
 }
 
-/** Parses a storyboard frame; returns an empty list if it is invalid. `z` is its picture, as compressed SVG. */
+/** `z` is the frame's picture, as compressed SVG. */
 export function parseSavedFrame({ caption, ordinal, at, width, height, z }: Fields): SavedFrame[] {
   if (typeof caption !== 'string' || typeof z !== 'string' || !isFrameSize(width) || !isFrameSize(height)) return []
   if (!Number.isInteger(ordinal) || typeof at !== 'number') return []
@@ -176,14 +178,16 @@ function parseBranch(value: unknown): SavedBranch | null {
 
 function parseClosedBranch(value: Fields): ClosedBranch[] {
   const branch = parseBranch(value['branch'])
-  const lengths = Object.entries(asObject(value['edits']) ?? {})
+  const undoLengths = Object.entries(asObject(value['edits']) ?? {})
   // The stored undo stacks are cut to `MAX_UNDO_EDITS`, so their recorded lengths must be too.
-  const edits = Object.fromEntries(lengths.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_EDITS)]))
+  const edits = Object.fromEntries(
+    undoLengths.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_EDITS)]),
+  )
   const to = value['to'] === 'redo' ? 'redo' : 'undo'
   return branch ? [{ branch, to, index: integerOr(value['index'], 0), edits }] : []
 }
 
-/** Whether a newer version wrote the entry, which must then stay unchanged. */
+/** Whether a newer release wrote the entry, which must then stay unchanged. */
 export function isFromNewerVersion(value: unknown): boolean {
   return isPlainObject(value) && typeof value['version'] === 'number' && value['version'] > WORKSPACE_VERSION
 }
@@ -217,7 +221,7 @@ export function entriesOf(workspace: Workspace & { readonly tab?: string }): Put
   return { [`workspace/${id}`]: { version: WORKSPACE_VERSION, ...workspace }, [`summary/${id}`]: summaryOf(workspace) }
 }
 
-/** The edition of a stored entry; 0 if there is no entry. */
+/** The edition of a stored entry: 0 if there is no entry, and 1 if it has none recorded. */
 export function editionOf(stored: unknown): number {
   return stored === undefined ? 0 : Number(asObject(stored)?.['edition'] ?? 1)
 }

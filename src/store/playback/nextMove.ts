@@ -1,9 +1,9 @@
 /**
  * Decides what playback does next, without changing anything; `rowPlayer.ts` carries the move out.
  *
- * Playback moves the cursor from one row of the sequence diagram to the next. A row's "stop" is the trace record on
- * which the cursor lands, and an `ordinal` is a record's index. The worker simulates concurrently: it has reached
- * `simulatedUntilMs`, and `halted` says why the run ended (null while it goes on).
+ * Playback moves its cursor from one row of the sequence diagram to the next. A row's "stop" is the trace record on
+ * which the cursor lands, and an `ordinal` is a record's index. A worker simulates the current branch (scenario
+ * variant) meanwhile: it has reached `simulatedUntilMs`, and `halted` says why the run ended (null while it goes on).
  *
  * Playback may have a destination: a "target" record at which it must pause, as in a lesson, or the present of a live
  * cluster. The rows up to there are the "backlog". The longer the backlog is, the faster it is played.
@@ -15,12 +15,11 @@ import { type Branch, currentBranch, type Cursor, cursorAtRecord, type Session }
 
 /** How many records the worker simulates ahead of the cursor in search of the next row. */
 const SEARCH_RECORDS = 20_000
-/** A run without a new row for so many virtual ms has become quiet. */
+/** A run without a new row for so many virtual ms, and with no action to come, is quiet: playback pauses. */
 const QUIET_MS = 600_000
-/** With a longer backlog, playback speeds up. */
-const HURRY_ROWS = 15
+const MAX_BACKLOG_AT_NORMAL_SPEED = 15
 /** A backlog of this length is skipped instead of played. */
-const SKIP_ROWS = 60
+const MAX_BACKLOG = 60
 
 export type Move =
   /** Nothing can be done until the worker sends more records. */
@@ -84,18 +83,18 @@ function isInsideNextRow(session: Session, stop: PlaybackStop, target: number): 
   return session.cursor.ordinal < target && trace.at[target] === trace.at[stop.ordinal]
 }
 
-/** A backlog of 30 rows plays at double speed. Of one with `SKIP_ROWS` rows, only the last row is played. */
+/** A backlog of 30 rows plays at double speed. Of one with `MAX_BACKLOG` rows, only the last row is played. */
 function hurryThrough(next: PlaybackStop, backlog: readonly PlaybackStop[]): Move {
-  const stop = backlog.length < SKIP_ROWS ? next : (backlog.at(-1) as PlaybackStop)
-  return { kind: 'animateRow', stop, speedUp: Math.max(1, backlog.length / HURRY_ROWS) }
+  const stop = backlog.length < MAX_BACKLOG ? next : (backlog.at(-1) as PlaybackStop)
+  return { kind: 'animateRow', stop, speedUp: Math.max(1, backlog.length / MAX_BACKLOG_AT_NORMAL_SPEED) }
 }
 
-/** The stops from `first` up to the record `target`, at most `SKIP_ROWS` of them. */
+/** The stops from `first` up to the record `target`, at most `MAX_BACKLOG` of them. */
 function backlogOf(stops: DiagramStops, first: PlaybackStop | null, target: number): readonly PlaybackStop[] {
   const backlog: PlaybackStop[] = []
   for (let stop = first; stop && stop.ordinal <= target; stop = stops.nextStop(stop.ordinal)) {
     backlog.push(stop)
-    if (backlog.length === SKIP_ROWS) break
+    if (backlog.length === MAX_BACKLOG) break
   }
   return backlog
 }
@@ -103,7 +102,7 @@ function backlogOf(stops: DiagramStops, first: PlaybackStop | null, target: numb
 /** A live run halts at the cluster's present and is then extended, so playback waits at its end instead of pausing. */
 function moveInLiveRun({ trace, halted }: Branch, cursor: Cursor, backlog: readonly PlaybackStop[]): Move {
   const [stop] = backlog
-  if (stop && backlog.length < SKIP_ROWS) return hurryThrough(stop, backlog)
+  if (stop && backlog.length < MAX_BACKLOG) return hurryThrough(stop, backlog)
   if (halted === null) return WAIT // The worker has not reached the present yet.
   // With no rows to play, or too many, we jump to the present. The last record, which marks the run's end, has that
   // time. It will be replaced when the run grows, so the cursor must stay on the record before it.
@@ -118,7 +117,8 @@ function moveWithoutRow({ trace, halted, scenario }: Branch, cursor: Cursor): Mo
   if (halted !== null) return { kind: 'pauseAtEnd' }
   const searchEnd = cursor.ordinal + SEARCH_RECORDS
   if (trace.count < searchEnd) return { kind: 'simulateUpTo', ordinal: searchEnd }
-  const lastMs = trace.at[trace.count - 1] ?? 0
-  const isQuiet = lastMs - cursor.at >= QUIET_MS && scenario.actions.every(({ atMs }) => atMs <= lastMs)
+  const lastSimulatedMs = trace.at[trace.count - 1] ?? 0
+  const isQuiet =
+    lastSimulatedMs - cursor.at >= QUIET_MS && scenario.actions.every(({ atMs }) => atMs <= lastSimulatedMs)
   return { kind: isQuiet ? 'pauseInQuietRun' : 'skipRecordsWithoutRows' }
 }

@@ -39,7 +39,7 @@ export function createBranch(id: string, name: BranchName, parsed: ParsedDocumen
     redo: [],
     epoch: 0,
     trace: new TraceStore(),
-    revision: 0,
+    revision: 0, // Rises when the trace changes in place.
     simulatedUntilMs: 0,
     halted: null,
     seen: -1, // No record has been viewed yet.
@@ -53,7 +53,7 @@ export interface OpenDocumentOptions {
   readonly name: string
   /** Id of the built-in scenario that it came from. */
   readonly base: string | null
-  /** Initial cursor; absent: the start. */
+  /** The initial playback position (cursor); by default the start of the run. */
   readonly at?: Cursor
 }
 
@@ -99,9 +99,9 @@ export function replaceBranches(writer: SessionWriter, shown: Branch, workspaceS
  * Counts the records before the virtual time at which an edit takes effect. That time is Infinity if the edit does not
  * affect the run, like a new title. A run's final record, `halted`, does not count, because the edited run may go on.
  */
-export function countUnchangedRecords(trace: TraceStore, editAtMs: number): number {
-  if (editAtMs === Infinity) return trace.count
-  const lastIndexBeforeEdit = trace.ordinalAt(editAtMs - 1)
+export function countUnchangedRecords(trace: TraceStore, sameUntilMs: number): number {
+  if (sameUntilMs === Infinity) return trace.count
+  const lastIndexBeforeEdit = trace.ordinalAt(sameUntilMs - 1)
   const count = lastIndexBeforeEdit + 1
   const includesHalted = count > 0 && trace.typeOf(lastIndexBeforeEdit) === 'halted'
   return includesHalted ? count - 1 : count
@@ -134,23 +134,23 @@ export function unusedBranchId(writer: SessionWriter): string {
   return `b${n}`
 }
 
-/** Adds a child of the current branch and shows it. Its first `validRecords` records are known to equal the parent's. */
+/** Adds a child of the current branch and shows it. Its first `validRecords` records equal the parent's. */
 export function switchToNewChild(
   writer: SessionWriter,
   child: Branch,
   overrides: Partial<Session>,
   validRecords = 0,
 ): void {
-  const { cursor, branchIds, branches, current } = writer.session
-  const branch = { ...child, parent: current, epoch: writer.nextEpoch() }
+  const { cursor, branchIds, branches, current: parentId } = writer.session
+  const branch = { ...child, parent: parentId, epoch: writer.nextEpoch() }
   writer.set({
     ...overrides,
-    branches: { ...branches, [current]: { ...currentBranch(writer.session), cursor }, [branch.id]: branch },
+    branches: { ...branches, [parentId]: { ...currentBranch(writer.session), cursor }, [branch.id]: branch },
     branchIds: [...branchIds, branch.id],
     current: branch.id,
     cursor: branch.cursor,
   })
-  writer.sendToWorker(branch, { resumeFrom: current, validRecords })
+  writer.sendToWorker(branch, { resumeFrom: parentId, validRecords })
   writer.notify({ key: 'notice.branched', params: { name: branch.name }, tone: 'info' })
 }
 
@@ -170,13 +170,13 @@ export function addBranch(writer: SessionWriter, document: ScenarioDocument, nam
 }
 
 /** Undoes or redoes the last edit of the current branch, by moving a document between its two stacks. */
-export function undoOrRedoEdit(writer: SessionWriter, from: 'undo' | 'redo'): void {
+export function undoOrRedoEdit(writer: SessionWriter, direction: 'undo' | 'redo'): void {
   const branch = currentBranch(writer.session)
-  const document = branch[from].at(-1)
+  const document = branch[direction].at(-1)
   if (!document) return
-  const to = from === 'undo' ? 'redo' : 'undo'
-  const moved = { ...branch, [from]: branch[from].slice(0, -1), [to]: [...branch[to], branch.document] }
-  replaceDocument(writer, moved, document)
+  const opposite = direction === 'undo' ? 'redo' : 'undo'
+  const stacks = { [direction]: branch[direction].slice(0, -1), [opposite]: [...branch[opposite], branch.document] }
+  replaceDocument(writer, { ...branch, ...stacks }, document)
 }
 
 /**
@@ -232,7 +232,7 @@ export function switchBranch(writer: SessionWriter, id: string): void {
   })
   const isKnownToWorker = target.epoch > 0
   if (isKnownToWorker) return writer.lookAhead.update() // Only tell the worker how far to simulate.
-  const sent = { ...target, epoch: writer.nextEpoch() }
-  writer.setBranch(id, sent)
-  writer.sendToWorker(sent, { resumeFrom: previous.id })
+  const withEpoch = { ...target, epoch: writer.nextEpoch() }
+  writer.setBranch(id, withEpoch)
+  writer.sendToWorker(withEpoch, { resumeFrom: previous.id })
 }

@@ -1,4 +1,4 @@
-/** State of the panels around the diagram: the open dialog, the side panels, the search, the lesson. */
+/** State of the panels around the diagram: the open dialog, the side panels, the search, and a guided lesson. */
 import type { Cursor } from '#derive/view.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
@@ -19,9 +19,9 @@ export type DialogName =
   | 'branchName'
   | 'editor'
   | 'gallery'
-  | 'deliver'
+  | 'deliver' // Changes when a message arrives.
   | 'handout'
-  | 'until'
+  | 'until' // Runs until a condition holds.
   | 'markers'
   | 'find'
   | 'operate'
@@ -40,21 +40,21 @@ export interface OpenPanels {
   /** The bottom sheet, which holds the side panels on narrow screens. */
   readonly sheet: { readonly tab: SheetTab; readonly size: 'closed' | 'low' | 'high' }
   readonly find: { readonly open: boolean; readonly text: string }
-  /** Position of the open context menu (of a lane, a message or the faults), or null. */
+  /** The open context menu: for a lifeline (lane) of the diagram, for a message, or with the faults to inject. */
   readonly menu: ContextMenuState | null
   /** The lesson that is playing, and the index of its part (page) on the screen. */
   readonly lesson: Lesson | null
   readonly part: number
-  /** The panels that the lesson's current part opens or closes; null if it does not set them. */
+  /** The panels that the current part opens or closes (`order` shows the DRF order); null if it does not set them. */
   readonly lessonPanels: Readonly<Record<'order' | 'apps' | 'cluster' | 'timeline', boolean>> | null
-  /** Whether the run is being simulated up to the current part. */
+  /** Whether the simulation has yet to reach the moment that the current part is about. */
   readonly isSeekingPart: boolean
   readonly answer: ChosenAnswer | null
   /** Presentation mode: only the diagram and its caption, in large type; each key press plays one step. */
   readonly presenting: boolean
   /** The mode of the lesson editor, or null while it is closed. A preview shows the player instead of the editor. */
   readonly editor: 'writing' | 'preview' | null
-  /** Whether the editor is about to add a part at the cursor. */
+  /** Whether the editor is about to add a part at the playback position (cursor). */
   readonly isNewPartRequested: boolean
   /** Whether the form for a new app is to take the focus as soon as it is shown. */
   readonly isFormFocusRequested: boolean
@@ -64,10 +64,11 @@ export interface OpenPanels {
 
 /** The learner's answer to the question of a lesson's part. */
 export interface ChosenAnswer {
+  /** Index of the chosen option. */
   readonly index: number
-  /** Where the question was asked, if the answer has moved the run on. */
+  /** The scenario variant (branch) and playback position of the question; null if answering did not leave them. */
   readonly from: { readonly branch: string; readonly cursor: Cursor } | null
-  /** Where the run shows the answer's outcome; null until that is simulated. */
+  /** The playback position that shows the answer's outcome; null until that is simulated. */
   readonly stop: Cursor | null
 }
 
@@ -83,11 +84,11 @@ export interface ContextMenuState {
 
 export type OpenPanelsStore = StoreApi<OpenPanels>
 
-/** `sheet`: initial size of the bottom sheet; a small screen starts with it closed. */
-export function makeOpenPanels(sheet: 'closed' | 'low'): OpenPanelsStore {
+/** A small screen starts with the bottom sheet closed. */
+export function makeOpenPanels(sheetSize: 'closed' | 'low'): OpenPanelsStore {
   return createStore<OpenPanels>(() => ({
     dialog: null,
-    sheet: { tab: 'apps', size: sheet },
+    sheet: { tab: 'apps', size: sheetSize },
     find: { open: false, text: '' },
     menu: null,
     lesson: null,

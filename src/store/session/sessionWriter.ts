@@ -10,7 +10,7 @@ const MAX_OLDER_NOTICES = 3
 /** The position before the first trace record. */
 export const START_CURSOR: Cursor = { ordinal: -1, at: 0 }
 
-interface Reuse {
+interface ReusableWork {
   /** Id of a branch whose run has the same beginning, so that the worker can resume from its checkpoints. */
   readonly resumeFrom?: string
   /** Number of records that the page already has, and that the worker need not send. */
@@ -18,9 +18,10 @@ interface Reuse {
 }
 
 export class SessionWriter {
+  /** Keeps the simulation ahead of the playback position. */
   readonly lookAhead: LookAhead
   private lastEpoch = 0
-  private noticeCount = 0
+  private lastNoticeId = 0
   private readonly store: SessionStore
   private readonly client: () => SimClient
 
@@ -49,14 +50,14 @@ export class SessionWriter {
     if (branch) this.set({ branches: { ...branches, [id]: { ...branch, ...change } } })
   }
 
-  /** Number for a new request; answers with an older epoch are dropped. */
+  /** An epoch numbers a version of a branch's scenario, so that the worker's results for older ones can be dropped. */
   nextEpoch(): number {
     this.lastEpoch += 1
     return this.lastEpoch
   }
 
   /** Asks the worker to simulate the branch's scenario. `lookAhead` then tells it how far. */
-  sendToWorker(branch: Branch, { resumeFrom, validRecords = 0 }: Reuse = {}): void {
+  sendToWorker(branch: Branch, { resumeFrom, validRecords = 0 }: ReusableWork = {}): void {
     this.client().open(branch.id, branch.epoch, printScenario(branch.document), resumeFrom ?? null, validRecords)
     this.lookAhead.update()
   }
@@ -65,12 +66,12 @@ export class SessionWriter {
     this.client().close(id)
   }
 
-  /** Shows a notice, which replaces an equal one. */
+  /** Shows a notice (a toast), which replaces one with the same text. `n` is its id. */
   notify(notice: Omit<Notice, 'n'>): void {
-    this.noticeCount += 1
+    this.lastNoticeId += 1
     const others = this.session.notices.filter(
       ({ key, params }) => key !== notice.key || !sameJson(params, notice.params),
     )
-    this.set({ notices: [...others.slice(-MAX_OLDER_NOTICES), { ...notice, n: this.noticeCount }] })
+    this.set({ notices: [...others.slice(-MAX_OLDER_NOTICES), { ...notice, n: this.lastNoticeId }] })
   }
 }

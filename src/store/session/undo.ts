@@ -21,10 +21,11 @@ type Direction = 'undo' | 'redo'
 
 /** Limit of closed branches that can be brought back, in each direction. */
 const MAX_STEPS = 10
+/** A branch's `epoch` numbers the versions of its document that the simulation worker has received, from 1. */
 const NOT_SENT_TO_WORKER = 0
 
 export function canUndoOrRedo(session: Session, direction: Direction): boolean {
-  if (nextBranchStep(session, direction) || hasEditTo(direction, session)) return true
+  if (nextBranchStep(session, direction) || hasEditOnStack(session, direction)) return true
   return direction === 'undo' && hasOpenParent(session)
 }
 
@@ -32,12 +33,12 @@ export function undoOrRedoOneStep(writer: SessionWriter, direction: Direction): 
   const { session } = writer
   const step = nextBranchStep(session, direction)
   if (step) performBranchStep(writer, step)
-  else if (hasEditTo(direction, session)) undoOrRedoEdit(writer, direction)
+  else if (hasEditOnStack(session, direction)) undoOrRedoEdit(writer, direction)
   // When all edits of a child branch are undone, only its creation is left to undo.
   else if (direction === 'undo' && hasOpenParent(session)) closeBranch(writer, session.current, /* reopenedBy */ 'redo')
 }
 
-const hasEditTo = (direction: Direction, session: Session): boolean => currentBranch(session)[direction].length > 0
+const hasEditOnStack = (session: Session, direction: Direction): boolean => currentBranch(session)[direction].length > 0
 
 function performBranchStep(writer: SessionWriter, step: BranchStep): void {
   const { branchSteps = [] } = writer.session
@@ -57,18 +58,18 @@ function pushBranchStep(writer: SessionWriter, direction: Direction, step: Omit<
 
 /** Closes a branch, unless it is the only one. */
 export function closeBranch(writer: SessionWriter, id: string, reopenedBy: Direction): void {
-  const { branchIds, branches, current, cursor } = writer.session
+  const { branchIds, branches, current: currentId, cursor } = writer.session
   const branch = branches[id]
   if (!branch || branchIds.length < 2) return
   const otherIds = branchIds.filter((other) => other !== id)
   const parentOrFirst = otherIds.find((other) => other === branch.parent) ?? (otherIds[0] as string)
-  if (id === current) switchBranch(writer, parentOrFirst)
+  if (id === currentId) switchBranch(writer, parentOrFirst)
   const { [id]: _closed, ...others } = writer.session.branches
   writer.set({ branches: others, branchIds: otherIds })
   // The simulation worker and the page both drop the branch's run. It is simulated again if the branch is reopened.
   writer.closeInWorker(id)
   const withoutRun = { epoch: NOT_SENT_TO_WORKER, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
-  const closed = { ...branch, ...withoutRun, cursor: id === current ? cursor : branch.cursor }
+  const closed = { ...branch, ...withoutRun, cursor: id === currentId ? cursor : branch.cursor }
   pushBranchStep(writer, reopenedBy, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
   writer.notify({ key: `notice.closed.${reopenedBy}`, params: { name: branch.name }, tone: 'info' })
 }
@@ -84,13 +85,13 @@ function reopen(writer: SessionWriter, step: BranchStep): void {
   if (step.to === 'undo') pushBranchStep(writer, 'redo', { does: 'close', branch, index: step.index })
 }
 
-/** The newest branch step for this command, unless the command must handle an edit of the current branch first. */
+/** The newest branch step in this direction, unless an edit of the current branch comes first. */
 function nextBranchStep(session: Session, direction: Direction): BranchStep | undefined {
   const step = session.branchSteps?.findLast(({ to }) => to === direction)
   return step && isDue(step, currentBranch(session)) ? step : undefined
 }
 
-/** Has one rule for each row of the table above. */
+/** Whether the step comes before the current branch's next edit. Has one rule for each row of the header's table. */
 function isDue(step: BranchStep, current: Branch): boolean {
   const editsNow = current.undo.length
   const editsThen = step.edits[current.id]

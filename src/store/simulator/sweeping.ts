@@ -1,6 +1,6 @@
 /**
  * The page's counterpart of `mesoscope sweep`: runs a scenario with each seed in `from`..`to` on a pool of workers.
- * A hit is a run that satisfies the predicate; hits that took the same steps have the same `likeness` and form a group.
+ * A hit is a run that satisfies the predicate; hits with the same sequence of events share a key, `likeness`.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withDefaultEnd } from '#model/scenario/edit.ts'
@@ -17,17 +17,18 @@ export interface Sweep {
   readonly to: number
 }
 
-/** Runs with the same steps up to the hit, represented by the run with the lowest seed. */
+/** The hits with one `likeness`: the one with the lowest seed, and how many there are. */
 export interface HitGroup {
   readonly hit: HitFound
   readonly runs: number
 }
 
+/** Counts of runs, of which each seed has one. */
 export interface SweepFindings {
   readonly tried: number
   readonly total: number
   readonly hits: number
-  /** `impossible`: runs whose values make no valid scenario. `failed`: runs that crashed every worker. */
+  /** `impossible`: the varied values make no valid scenario. `failed`: the run crashed each worker that tried it. */
   readonly impossible: number
   readonly failed: number
   /** Ascending by seed. */
@@ -40,18 +41,18 @@ function batchSize(total: number, workerCount: number): number {
   return Math.max(1, Math.min(maxSize, MAX_SEEDS_ASKED, Math.floor(total / (workerCount * batchesPerWorker))))
 }
 
-function withAnswer(found: SweepFindings, { tried, impossible, hits }: TrialsAnswer): SweepFindings {
-  const hitGroups = new Map(found.hitGroups.map((group) => [group.hit.likeness, group]))
+function withAnswer(findings: SweepFindings, { tried, impossible, hits }: TrialsAnswer): SweepFindings {
+  const hitGroups = new Map(findings.hitGroups.map((group) => [group.hit.likeness, group]))
   for (const hit of hits) {
-    const known = hitGroups.get(hit.likeness)
-    const representative = known && known.hit.seed < hit.seed ? known.hit : hit
-    hitGroups.set(hit.likeness, { hit: representative, runs: (known?.runs ?? 0) + 1 })
+    const group = hitGroups.get(hit.likeness)
+    const representative = group && group.hit.seed < hit.seed ? group.hit : hit
+    hitGroups.set(hit.likeness, { hit: representative, runs: (group?.runs ?? 0) + 1 })
   }
   return {
-    ...found,
-    tried: found.tried + tried,
-    impossible: found.impossible + impossible,
-    hits: found.hits + hits.length,
+    ...findings,
+    tried: findings.tried + tried,
+    impossible: findings.impossible + impossible,
+    hits: findings.hits + hits.length,
     hitGroups: [...hitGroups.values()].sort((a, b) => a.hit.seed - b.hit.seed),
   }
 }
@@ -61,13 +62,13 @@ export async function sweep(
   { document, find, vary, from, to }: Sweep,
   pool: WorkerPool,
   workerCount: number,
-  onProgress: (found: SweepFindings) => void,
+  onProgress: (findings: SweepFindings) => void,
   isStopped: () => boolean,
 ): Promise<void> {
   const text = printScenario(withDefaultEnd(document))
   const total = to - from + 1
   const size = batchSize(total, workerCount)
-  let found: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
+  let findings: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   let nextSeed = from
   const runBatches = async (): Promise<void> => {
     while (nextSeed <= to && !isStopped()) {
@@ -84,13 +85,15 @@ export async function sweep(
       for (const seed of seeds) await runBatch([seed])
       return
     }
-    found = reply.ok ? withAnswer(found, reply.answer) : { ...found, tried: found.tried + 1, failed: found.failed + 1 }
-    onProgress(found)
+    findings = reply.ok
+      ? withAnswer(findings, reply.answer)
+      : { ...findings, tried: findings.tried + 1, failed: findings.failed + 1 }
+    onProgress(findings)
   }
   await Promise.all(Array.from({ length: workerCount }, runBatches))
 }
 
-/** Returns the smallest scenario that still has the hit of a seed, or the reason why it cannot be shrunk. */
+/** Returns the smallest version of a seed's scenario that is still a hit, or the reason why it cannot be shrunk. */
 export function shrink({ document, find, vary }: Sweep, seed: number, pool: WorkerPool) {
   return pool.ask({ kind: 'shrink', text: printScenario(withDefaultEnd(document)), find, vary, seed })
 }

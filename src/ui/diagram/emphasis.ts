@@ -1,4 +1,7 @@
-/** Decides which rows of the sequence diagram are highlighted or dimmed, and which are scrolled into view. */
+/**
+ * Decides which rows of the sequence diagram are highlighted or dimmed, and which are scrolled into view. A row shows
+ * one or more records of the run's trace. `rows.newest` is the index of the row at the playback position (cursor).
+ */
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Emphasis } from './drawRows.ts'
@@ -13,7 +16,7 @@ export interface Highlights {
   readonly marked?: readonly number[] | undefined
   /** The state change that the user clicked to open a state chart. Its row stays in view. */
   readonly anchor?: number | null | undefined
-  /** What a lesson points at. Only `records` have rows; the lanes (columns) and states show in the lane heads. */
+  /** What a guided lesson points at. Only `records` matter here, because the rest is shown above the lifelines. */
   readonly subjects?:
     | { readonly records: readonly number[]; readonly lanes: readonly string[]; readonly states?: readonly number[] }
     | undefined
@@ -29,22 +32,22 @@ export interface Highlights {
 const IN_FLIGHT_ROWS = 3
 
 /** `isSelectionNew`: whether the user has set or cleared the selection since the playback cursor last moved. */
-export function emphasize(body: DiagramBody, highlights: Highlights, isSelectionNew: boolean) {
+export function emphasize(rows: DiagramBody, highlights: Highlights, isSelectionNew: boolean) {
   const { selectedRow: selectedRowId, matches, related, isDimmed } = highlights
-  const [selectedIndex] = rowIndexesOf(body, [highlights.selection])
-  const [anchorIndex] = rowIndexesOf(body, [highlights.anchor])
-  const differenceIndexes = rowIndexesOf(body, highlights.marked)
-  const lessonIndexes = rowIndexesOf(body, highlights.subjects?.records)
+  const [selectedIndex] = rowIndexesOf(rows, [highlights.selection])
+  const [clickedStateIndex] = rowIndexesOf(rows, [highlights.anchor])
+  const differenceIndexes = rowIndexesOf(rows, highlights.marked)
+  const lessonIndexes = rowIndexesOf(rows, highlights.subjects?.records)
   const isComparison = highlights.marked !== undefined
   // Normally the newest row stands out as the current one, but it must not distract from a lesson or a comparison.
-  const isNewestCurrent = lessonIndexes.length === 0 && !isComparison
+  const highlightsNewest = lessonIndexes.length === 0 && !isComparison
 
   const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
     const isSelected = selectedRowId ? row.id === selectedRowId : index === selectedIndex
     const isRelated = showsAnyOf(row, related)
     const isUnrelated = related !== undefined && !isRelated
     return {
-      current: isNewestCurrent ? index === body.newest : lessonIndexes.includes(index),
+      current: highlightsNewest ? index === rows.newest : lessonIndexes.includes(index),
       selected: isSelected,
       marked: differenceIndexes.includes(index),
       subject: lessonIndexes.includes(index),
@@ -56,24 +59,24 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
 
   // What the user has just clicked comes first, then what a lesson or a comparison points at, then the newest row.
   const chooseScrollTarget = (): ScrollTarget => {
-    if (anchorIndex !== undefined && !isComparison) return scrollTarget(body, [anchorIndex], 'nearest')
-    if (selectedIndex !== undefined && isSelectionNew) return scrollTarget(body, [selectedIndex], 'nearest')
-    if (lessonIndexes.length > 0) return scrollTarget(body, lessonIndexes, 'middle')
-    // In a comparison, the anchor counts only if no row shows the difference.
-    const comparedIndex = differenceIndexes[0] ?? anchorIndex
-    if (comparedIndex !== undefined) return scrollTarget(body, [comparedIndex], 'middle')
-    const lastInFlight = Math.min(body.count - 1, body.newest + IN_FLIGHT_ROWS)
-    const newest = scrollTarget(body, [Math.max(0, body.newest), lastInFlight], 'bottom')
+    if (clickedStateIndex !== undefined && !isComparison) return scrollTarget(rows, [clickedStateIndex], 'nearest')
+    if (selectedIndex !== undefined && isSelectionNew) return scrollTarget(rows, [selectedIndex], 'nearest')
+    if (lessonIndexes.length > 0) return scrollTarget(rows, lessonIndexes, 'middle')
+    // In a comparison, the clicked state change counts only if no row shows the difference.
+    const comparedIndex = differenceIndexes[0] ?? clickedStateIndex
+    if (comparedIndex !== undefined) return scrollTarget(rows, [comparedIndex], 'middle')
+    const lastInFlight = Math.min(rows.count - 1, rows.newest + IN_FLIGHT_ROWS)
+    const newestTarget = scrollTarget(rows, [Math.max(0, rows.newest), lastInFlight], 'bottom')
     // If the user has just cleared the selection, the view should move as little as possible.
-    return isSelectionNew ? { ...newest, align: 'nearest' } : newest
+    return isSelectionNew ? { ...newestTarget, align: 'nearest' } : newestTarget
   }
 
   return { emphasisOf, target: chooseScrollTarget() }
 }
 
-/** The positions of the rows that show these records. Records without a row are skipped. */
-function rowIndexesOf(body: DiagramBody, records: readonly (number | null | undefined)[] = []): readonly number[] {
-  return records.map((record) => (typeof record === 'number' ? body.indexOf(record) : -1)).filter((index) => index >= 0)
+/** The indexes of the rows that show these records. Records without a row are skipped. */
+function rowIndexesOf(rows: DiagramBody, records: readonly (number | null | undefined)[] = []): readonly number[] {
+  return records.map((record) => (typeof record === 'number' ? rows.indexOf(record) : -1)).filter((index) => index >= 0)
 }
 
 function showsAnyOf(row: DiagramRow, records: ReadonlySet<number> | undefined): boolean {
@@ -81,7 +84,7 @@ function showsAnyOf(row: DiagramRow, records: ReadonlySet<number> | undefined): 
 }
 
 /** The diagram scrolls whenever `key` changes. The row count is part of it, so that new rows scroll it too. */
-function scrollTarget(body: DiagramBody, indexes: readonly number[], align: ScrollTarget['align']): ScrollTarget {
+function scrollTarget(rows: DiagramBody, indexes: readonly number[], align: ScrollTarget['align']): ScrollTarget {
   const [from, to] = [Math.min(...indexes), Math.max(...indexes)]
-  return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
+  return { from, to, align, key: `${from} ${to} ${rows.count} ${align}` }
 }

@@ -1,7 +1,8 @@
 /**
  * Proposes that a waiting app asks for fewer CPUs or less memory or disk, so that it fits on an agent. Each change is a
- * JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1). A misfit is a need that an
- * agent does not meet. `settings` has the app's values and their paths in the scenario; `podPath` marks a pod.
+ * JSON Patch of the scenario, with the key of its label ('ask' for less) and a cost for sorting: the fraction given up.
+ * A misfit is a need that an agent does not meet. `settings` has the app's values and their paths in the scenario, and
+ * `podPath` is set only for a pod. Amounts named `…Milli` are in thousandths of a CPU or of a MB.
  */
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
@@ -24,19 +25,19 @@ export function lowerDemands(problem: WaitProblem): readonly Change[] {
   return agentsShortOfScalars.flatMap(({ free }) => lowerDemandToFit(problem, settings, free))
 }
 
-/** Lowers the demand to the free resources of an agent, unless these are too few for the program. */
-export function lowerDemandToFit(problem: WaitProblem, settings: AppSettings, agentFree: string): readonly Change[] {
+/** Lowers the demand of one instance to what an agent has free (`cpus:1;mem:512`), unless that is too little. */
+export function lowerDemandToFit(problem: WaitProblem, settings: AppSettings, freeText: string): readonly Change[] {
   const { document, workload } = problem
   const { demand } = workload
   // Path and mount disks, which are the resources with a `source`, are not handled here.
   if (!demand || demand.disks.length > 0) return []
-  const free = quantities(resourcesOf(agentFree).filter(({ source }) => source === undefined))
+  const free = quantities(resourcesOf(freeText).filter(({ source }) => source === undefined))
   const amounts = SCALARS.map((name) => ({ name, neededMilli: demand.scalars[name], freeMilli: free.get(name) ?? 0 }))
   const shortages = amounts.filter(({ neededMilli, freeMilli }) => neededMilli > freeMilli)
-  const [first] = shortages
-  if (!first) return []
-  if (shortages.length === 1 && first.name === 'disk' && volumesOf(settings).length > 0)
-    return smallerVolume(problem, settings, (first.neededMilli - first.freeMilli) / 1000)
+  const [firstShortage] = shortages
+  if (!firstShortage) return []
+  if (shortages.length === 1 && firstShortage.name === 'disk' && volumesOf(settings).length > 0)
+    return shrinkLargestVolume(problem, settings, (firstShortage.neededMilli - firstShortage.freeMilli) / 1000)
   if (shortages.some(({ name, neededMilli, freeMilli }) => freeMilli < neededMilli * MIN_FRACTIONS[name])) return []
   const operations = shortages.flatMap(({ name, neededMilli, freeMilli }) =>
     settings.podPath
@@ -49,7 +50,7 @@ export function lowerDemandToFit(problem: WaitProblem, settings: AppSettings, ag
 }
 
 /** Shrinks the largest volume until all fit, unless too little of it would be left. */
-function smallerVolume({ document }: WaitProblem, settings: AppSettings, missingMb: number): readonly Change[] {
+function shrinkLargestVolume({ document }: WaitProblem, settings: AppSettings, missingMb: number): readonly Change[] {
   const [largest] = volumesOf(settings).toSorted((a, b) => b.size - a.size)
   const newSizeMb = Math.floor((largest?.size ?? 0) - missingMb)
   if (!largest || newSizeMb < largest.size * MIN_FRACTIONS.disk) return []

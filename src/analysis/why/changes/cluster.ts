@@ -1,6 +1,8 @@
 /**
  * Proposes changes of the cluster that might end a wait: another agent, and remedies for offers that do not arrive.
  * Each change is a JSON Patch of the scenario, with a label for the user and a cost for sorting (default 1).
+ * The `workload` is the waiting app or batch job, `demand` is what one launch of it needs, and "now" is the `moment`
+ * that the user asks about. `callbackMs` is the time that a scheduler takes to process a message.
  */
 import { designAgent } from '#derive/why/newAgent.ts'
 import { sitesOfAgents } from '#derive/why/agentSnapshots.ts'
@@ -24,7 +26,7 @@ const COSTS = { fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
 
 /**
  * Adds agents with room for all waiting instances, normally from the start of the run. In two cases they join only now:
- * if batch tasks wait, because those might otherwise be over by now, and if the run is too long to repeat.
+ * if batch tasks wait, because with earlier room those might be over by now, and if the run is too long to repeat.
  */
 export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const { document, moment, workload } = problem
@@ -34,9 +36,9 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const missingTasks = Math.min(awaitingOfferCount, Math.max(1, wanted - serving))
   // The demand of a task group covers all of its tasks.
   const tasksPerGroup = demand.taskCount
-  const missing = Math.ceil(missingTasks / tasksPerGroup)
+  const missingLaunches = Math.ceil(missingTasks / tasksPerGroup)
   const { agent, does, facts } = designAgent(
-    { demand, missing, placed: sitesOfAgents(moment, workload.placedOn), roles: workload.roles },
+    { demand, missing: missingLaunches, placed: sitesOfAgents(moment, workload.placedOn), roles: workload.roles },
     moment.scenario,
     document,
   )
@@ -83,16 +85,16 @@ function longerDeclines({ document, explanation }: WaitProblem): readonly Change
 
 const OFFER_TIMEOUT_MS = 10_000
 
-/** Tears down the frameworks that hold offers. This is also tried for a lack of room, then with an added agent. */
+/** Tears down the frameworks that keep offers unanswered. If the wait has another cause, also adds an agent. */
 export function stopHolders(problem: WaitProblem): readonly Change[] {
   const { explanation, workload } = problem
   const allHolders = explanation.agents.flatMap(({ heldBy }) => namesIn(heldBy))
   const holders = [...new Set(allHolders)].filter((id) => id !== workload.framework)
   if (holders.length === 0) return []
   const teardowns = holders.map((framework) => addActionOp(problem, { do: 'teardown', framework }))
-  const stop = makeChange(teardowns, 'stopHolders', { framework: holders.join(', ') }, { cost: COSTS.stopHolders })
-  if (explanation.why === 'HeldByOthers') return [{ ...stop, isLastResort: true }]
-  return anotherAgent(problem).map((agent) => withAddedAgent(stop, agent))
+  const tearDown = makeChange(teardowns, 'stopHolders', { framework: holders.join(', ') }, { cost: COSTS.stopHolders })
+  if (explanation.why === 'HeldByOthers') return [{ ...tearDown, isLastResort: true }]
+  return anotherAgent(problem).map((addAgent) => withAddedAgent(tearDown, addAgent))
 }
 
 function setOfferTimeout({ document }: WaitProblem): readonly Change[] {
@@ -100,10 +102,12 @@ function setOfferTimeout({ document }: WaitProblem): readonly Change[] {
   return [makeChange(operations, 'offerTimeout', { ms: OFFER_TIMEOUT_MS })]
 }
 
-/** By the cause of the wait, or `cause.variant`. 'passed': idle frameworks pass the offer around. */
+/** The changes to try for each cause of a wait. A key is the cause's code, and may have a variant after a dot. */
 export const CLUSTER_CHANGES: ChangesByCause = {
   HeldByOthers: [setOfferTimeout, stopHolders],
+  // Idle frameworks pass the offer around.
   'HeldByOthers.passed': [setOfferTimeout, longerDeclines, stopHolders],
+  // Offers time out before the scheduler answers.
   'NoOffers.expires': [extendOfferTimeout, fasterScheduler],
   'NoOffers.slow': [fasterScheduler],
   // A lost offer is made again only after it is rescinded.

@@ -14,19 +14,19 @@ import { removeValueOp, setValueOp } from './patchOps.ts'
 import { lowerDemandToFit, volumesOf } from './amounts.ts'
 import { dropConstraints, dropUnmetConstraints, correctConstraints, otherRegion } from './constraints.ts'
 
-/** One change for each obstacle on any agent, other than a lack of scalars. */
+/** Alternative changes, each of which removes one obstacle on some agent. `amounts.ts` handles a lack of scalars. */
 export function removeOneObstacle(problem: WaitProblem): readonly Change[] {
   const { settings, workload, explanation } = problem
   if (!settings || workload.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
   const hasRoomInOtherRole = Boolean(explanation.facts.unaccepted)
   return [
-    ...(reasons.has('InsufficientDisk') ? onRootDisk(problem, settings) : []),
-    ...(reasons.has('InsufficientPorts') ? otherPorts(problem, settings) : []),
+    ...(reasons.has('InsufficientDisk') ? moveToRootDisk(problem, settings) : []),
+    ...(reasons.has('InsufficientPorts') ? relaxPorts(problem, settings) : []),
     ...(reasons.has('UnfulfilledConstraint') ? correctConstraints(problem, settings) : []),
     ...(reasons.has('UnfulfilledConstraint') ? dropConstraints(settings) : []),
-    ...(reasons.has('UnfulfilledRole') || hasRoomInOtherRole ? otherRoles(problem, settings) : []),
-    ...(reasons.has('DeclinedScarceResources') ? onGpuAgents(problem, settings) : []),
+    ...(reasons.has('UnfulfilledRole') || hasRoomInOtherRole ? acceptOtherRoles(problem, settings) : []),
+    ...(reasons.has('DeclinedScarceResources') ? allowGpuAgents(problem, settings) : []),
     ...(reasons.has('Region') ? otherRegion(problem, settings, explanation.facts.region ?? '') : []),
     ...stopOldInstancesFirst(problem, settings),
   ]
@@ -42,30 +42,31 @@ export function removeAllObstacles(problem: WaitProblem): readonly Change[] {
   const { closest } = explanation
   if (!settings || !closest || workload.kind !== 'marathon') return []
   const nonScalar = closest.misfits.filter((misfit) => !isShortOfScalar(misfit))
-  // A new region rewrites the list of constraints, and so comes before their removal.
+  // A change of region rewrites the whole list of constraints. If it came later, it would restore the dropped ones.
   const regionFirst = nonScalar.toSorted((a, b) => Number(b.reason === 'Region') - Number(a.reason === 'Region'))
-  // One list of changes for each obstacle; an empty list means that the app cannot avoid it.
-  const removals = [
+  // An empty list means that the app cannot avoid that obstacle.
+  const changesByObstacle = [
     ...(closest.misfits.some(isShortOfScalar) ? [lowerDemandToFit(problem, settings, closest.free)] : []),
-    ...regionFirst.map((misfit) => changesAgainst(problem, settings, misfit)),
+    ...regionFirst.map((misfit) => changesToRemove(problem, settings, misfit)),
   ]
-  const parts = removals.flat()
-  return parts.length < 2 || removals.some(({ length }) => length === 0) ? [] : [combineChanges(parts)]
+  const parts = changesByObstacle.flat()
+  const canAvoidAll = changesByObstacle.every((changes) => changes.length > 0)
+  return canAvoidAll && parts.length > 1 ? [combineChanges(parts)] : []
 }
 
 /** The changes of the app that remove one obstacle (not a lack of scalars). Of alternatives, only the first. */
-function changesAgainst(problem: WaitProblem, settings: AppSettings, misfit: Misfit): readonly Change[] {
-  const { reason, needed = '', offered = '' } = misfit
+function changesToRemove(problem: WaitProblem, settings: AppSettings, misfit: Misfit): readonly Change[] {
+  const { reason, needed = '', offered = '' } = misfit // What the app asks for, and what the agent has.
   if (reason === 'UnfulfilledConstraint') return dropUnmetConstraints(settings, needed)
-  if (reason === 'UnfulfilledRole') return otherRoles(problem, settings).slice(0, 1)
-  if (reason === 'InsufficientPorts') return otherPorts(problem, settings).slice(0, 1)
-  if (reason === 'InsufficientDisk') return onRootDisk(problem, settings)
-  if (reason === 'DeclinedScarceResources') return onGpuAgents(problem, settings)
+  if (reason === 'UnfulfilledRole') return acceptOtherRoles(problem, settings).slice(0, 1)
+  if (reason === 'InsufficientPorts') return relaxPorts(problem, settings).slice(0, 1)
+  if (reason === 'InsufficientDisk') return moveToRootDisk(problem, settings)
+  if (reason === 'DeclinedScarceResources') return allowGpuAgents(problem, settings)
   return reason === 'Region' ? otherRegion(problem, settings, offered) : []
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
-function onRootDisk({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
+function moveToRootDisk({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
   const operations = volumesOf(settings).flatMap(({ path, type, size }) =>
     type === 'path' || type === 'mount' ? [setValueOp(document, path, { type: 'root', size })] : [],
   )
@@ -82,7 +83,7 @@ function mappingsOf(settings: AppSettings): readonly Definition[] {
 }
 
 /** Replaces static host ports by dynamic ones. */
-function toDynamicPorts({ document }: WaitProblem, settings: AppSettings): readonly Change[] {
+function makePortsDynamic({ document }: WaitProblem, settings: AppSettings): readonly Change[] {
   const staticPorts = mappingsOf(settings).filter(({ values }) => values['hostPort'])
   if (staticPorts.length === 0) return []
   const operations = staticPorts.map(({ path }) => setValueOp(document, [...path, 'hostPort'], 0))
@@ -94,22 +95,22 @@ function dropKey(settings: AppSettings, key: string, labelKey: FixKind): readonl
 }
 
 /** Removes the port that an app gets by default. */
-function withoutPorts({ document }: WaitProblem, settings: AppSettings): readonly Change[] {
+function dropDefaultPort({ document }: WaitProblem, settings: AppSettings): readonly Change[] {
   const keysWithPorts = ['ports', 'portDefinitions', 'container', 'containers', 'networks']
   if (keysWithPorts.some((key) => key in settings.values)) return []
   return [makeChange([setValueOp(document, settings.pathOf('portDefinitions'), [])], 'noPorts', {})]
 }
 
-function otherPorts(problem: WaitProblem, settings: AppSettings): readonly Change[] {
+function relaxPorts(problem: WaitProblem, settings: AppSettings): readonly Change[] {
   return [
-    ...toDynamicPorts(problem, settings),
+    ...makePortsDynamic(problem, settings),
     ...dropKey(settings, 'requirePorts', 'anyPort'),
-    ...withoutPorts(problem, settings),
+    ...dropDefaultPort(problem, settings),
   ]
 }
 
 /** Accepts reservations that were offered but that the app does not accept. */
-function otherRoles(problem: WaitProblem, settings: AppSettings): readonly Change[] {
+function acceptOtherRoles(problem: WaitProblem, settings: AppSettings): readonly Change[] {
   const offered = problem.explanation.agents
     .flatMap(({ misfits }) => misfits.filter(({ reason }) => reason === 'UnfulfilledRole'))
     .map((misfit) => misfit.offered ?? '')
@@ -121,7 +122,7 @@ function otherRoles(problem: WaitProblem, settings: AppSettings): readonly Chang
   return [...dropKey(settings, 'acceptedResourceRoles', 'anyRole'), ...acceptOffered]
 }
 
-function onGpuAgents({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
+function allowGpuAgents({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
   const path = [...settings.pathOf('labels'), 'GPU_SCHEDULING_BEHAVIOR']
   const facts = { app: appIdOf(workload) }
   return [makeChange([setValueOp(document, path, 'unrestricted')], 'gpuAgentsForApp', facts)]

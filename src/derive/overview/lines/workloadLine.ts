@@ -1,6 +1,7 @@
 /**
- * Assembles the summary of an Overview chapter about a workload (an app or job). Such a chapter begins with a request
- * or with the loss of instances. Its summary comes in three lengths:
+ * The Overview lists a run as episodes (chapters), each with a summary (`ChapterLine`). This file assembles the summary
+ * of a chapter about a workload (an app or job), whose `origin` is a request or a loss of instances. The summary comes
+ * in three lengths:
  *
  *     label: result   Scale /web from 2 to 3: running after 7.1 s
  *
@@ -37,13 +38,14 @@ export function workloadLine(overview: OverviewContext): ChapterLine {
   const context = workloadContext(overview)
   const parts = describeState(context)
   const opening = openingSentence(context) // Null if the statement suffices, as for a first launch.
+  // In the state `requested`, the user's request has had no effect yet.
   const hasNoResultYet = context.state === 'requested' || (opening !== null && isUnhealthyButNotKilled(context))
-  let label: string | undefined
+  let cachedLabel: string | undefined
   return {
     ...parts,
     // Computed only if it is shown.
     get label() {
-      return (label ??= chapterLabel(context, workloadName(context)))
+      return (cachedLabel ??= chapterLabel(context, workloadName(context)))
     },
     result: hasNoResultYet ? '' : parts.result,
     isResultTrouble: parts.isTrouble ?? false,
@@ -63,7 +65,7 @@ function describeState(context: WorkloadContext): WorkloadLineParts {
   if (state === 'stopping') return describeStopping(context)
   if (state === 'stopped') return describeStopped(context)
   if (state === 'waiting' && diagnosis) return describeWaiting(context, diagnosis)
-  // This includes the state `requested`, in which the user's request has had no effect yet.
+  // This includes `requested`, and a wait whose cause (`diagnosis`) is unknown.
   return describeLaunching(context)
 }
 

@@ -1,6 +1,7 @@
 /**
- * The Overview tells a run as chapters. Each fault, repair or operator's call has its own, which also shows the effects
- * on tasks: a TASK_UNREACHABLE update, for example, belongs to "Crash agent-1". This file finds that chapter.
+ * The Overview lists a run as episodes (chapters), which a `Scan` collects as it reads the trace. Each fault, repair
+ * (of kind 'recovery') or operator's call has a chapter, which also shows the effects on tasks: a TASK_UNREACHABLE
+ * update, for example, belongs to "Crash agent-1". This file finds that chapter.
  *
  * The rules only decide which part of the cluster is to blame. `scan.latest` then has the latest chapter about it:
  *
@@ -39,8 +40,8 @@ export function findCauseChapter(scan: Scan, task: Task, ordinal: number): Chapt
   const isMessage = trace.typeOf(ordinal) === 'sent'
   const isMasterUpdate = isMessage && trace.stepOf(ordinal) === LAUNCH_STEP.updateToScheduler
   if (isMasterUpdate) return chapterOfMasterUpdate(scan, task, ordinal)
-  const isLostWithAgent =
-    endCause === 'lost' || endCause === 'maintenance' || taskStepAt(task, ordinal)?.state === 'unreachable'
+  const isUnreachable = taskStepAt(task, ordinal)?.state === 'unreachable'
+  const isLostWithAgent = endCause === 'lost' || endCause === 'maintenance' || isUnreachable
   if (isLostWithAgent) return latest.chapterAboutMasterOrMember('agent', task.agent)
 
   // Last, what the agent reports while the master still has the task as running.
@@ -62,11 +63,11 @@ function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterL
 
 /** A kill that was decided while the task was unreachable is carried out when its agent is repaired. */
 function repairThatDeliversKill({ latest }: Scan, task: Task): ChapterLog | null {
-  const repair = latest.chapterAbout('agent', task.agent)
-  if (repair?.kind !== 'recovery') return null
-  const taskAtRepair = taskStepAt(task, repair.firstOrdinal)
+  const agentChapter = latest.chapterAbout('agent', task.agent)
+  if (agentChapter?.kind !== 'recovery') return null
+  const taskAtRepair = taskStepAt(task, agentChapter.firstOrdinal)
   const wasKillPending = taskAtRepair?.state === 'unreachable' && taskAtRepair.stopping !== null
-  return wasKillPending ? repair : null
+  return wasKillPending ? agentChapter : null
 }
 
 /** The master creates an update to answer a reconciliation, to refuse a launch, or because of the task's agent. */
@@ -74,7 +75,7 @@ function chapterOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordi
   const reason = trace.bodyString(ordinal, 'reason')
   if (reason === 'REASON_RECONCILIATION') {
     // Routine reconciliations have no chapter. One that the user or a repair has set off goes to that chapter.
-    const trigger = causes.chapterBehind(ordinal)
+    const trigger = causes.chapterBehind(ordinal) // The chapter whose action led to this record.
     const isAskedByUser = trigger?.action?.do === 'reconcile' || trigger?.action?.do === 'call'
     return isAskedByUser || trigger?.kind === 'recovery' ? trigger : null
   }

@@ -1,6 +1,7 @@
 /**
  * The concept figure: an architecture diagram in three layers (Application, Service, Core) at the playback cursor.
  * React renders the layers, boxes and lines; `useMessageAnimation` draws the moving messages (ADR 0004).
+ * A branch is the open variant of the scenario, and an ordinal is the index of a record in its trace.
  */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { ConceptComponents } from '#derive/concept/components.ts'
@@ -22,7 +23,7 @@ import { dockerTasks, type BoxTextContext } from './words.ts'
 import { roundedSvgPath } from './drawing.ts'
 
 /** Boxes that are collapsed into one if there are too many, until the user expands them. */
-type Group = 'schedulers' | 'agents'
+type BoxGroup = 'schedulers' | 'agents'
 
 export function Concept(): ReactNode {
   const app = useApp()
@@ -31,15 +32,15 @@ export function Concept(): ReactNode {
   const scrollArea = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(scrollArea)
   const scenario = useBranch((branch) => branch.scenario)
-  const [expanded, setExpanded] = useState<readonly Group[]>([])
+  const [expanded, setExpanded] = useState<readonly BoxGroup[]>([])
   const columns = columnsThatFit(width)
   const components = useMemo(
     () => new ConceptComponents(componentsOf(scenario), { columns, expanded }),
     [scenario, columns, expanded],
   )
   const layout = useMemo(() => conceptLayout(components, width, height), [components, width, height])
-  const throttledCursor = useThrottledCursor('atOnce')
-  const { trace } = useGrowingBranch()
+  const throttledCursor = useThrottledCursor('atOnce') // Playback is throttled, but a seek shows at once.
+  const { trace } = useGrowingBranch() // Renders again whenever the simulation adds records.
   const view = useSession((session) => session.view)
   const isLoading = useSession((session) => session.opening)
   // The throttled cursor lags: after a jump back it may point at records that the run no longer has, so cap it.
@@ -49,8 +50,11 @@ export function Concept(): ReactNode {
   const naming: BoxTextContext = { words, scenario, docker: dockerTasks(trace, ordinal) }
   const states = boxStates({ trace, scenario, ordinal, at: throttledCursor.at }, components)
   const { arrowLayer, labelLayer } = useMessageAnimation({ components, layout, naming })
-  const { more: undrawnMessages } = flightsAtCursor(transcriptOf(trace, scenario, view), components, exactCursor)
-  const onExpand = (group: Group): void => setExpanded([...expanded, group])
+  // Only a limited number of the messages in flight are drawn.
+  const { more: undrawnMessageCount } = flightsAtCursor(transcriptOf(trace, scenario, view), components, exactCursor)
+  const onExpand = (group: BoxGroup): void => setExpanded([...expanded, group])
+  const hasDockerTasks = naming.docker.size > 0
+  const returnToSequenceDiagram = () => runCommand(app, 'nextView')
   return (
     <section
       className={styles.concept}
@@ -70,18 +74,18 @@ export function Concept(): ReactNode {
         </div>
       </div>
       <div className={styles.now}>
-        {undrawnMessages > 0 ? <small>{t('concept.more', { count: undrawnMessages })}</small> : null}
-        {naming.docker.size > 0 ? <small>{t('concept.note')}</small> : null}
+        {undrawnMessageCount > 0 ? <small>{t('concept.more', { count: undrawnMessageCount })}</small> : null}
+        {hasDockerTasks ? <small>{t('concept.note')}</small> : null}
       </div>
       <div className={styles.buttons}>
         {expanded.length > 0 ? <Button onClick={() => setExpanded([])}>{t('concept.fold')}</Button> : null}
-        <IconButton icon="cross" label={t('concept.close')} onClick={() => runCommand(app, 'nextView')} />
+        <IconButton icon="cross" label={t('concept.close')} onClick={returnToSequenceDiagram} />
       </div>
     </section>
   )
 }
 
-/** A band for each layer, and the labelled lines between components. `arrowLayer` is for the moving messages. */
+/** A band for each layer, and the labelled lines (wires) between boxes. `arrowLayer` is for the moving messages. */
 function Background({ layout, arrowLayer }: { layout: ConceptLayout; arrowLayer: Ref<SVGGElement> }): ReactNode {
   const { t } = useWords(INSPECTOR_TEXTS)
   const { width, height, bands, wires, nameWidth, narrow } = layout

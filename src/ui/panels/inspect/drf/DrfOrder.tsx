@@ -1,4 +1,7 @@
-/** The DRF panel: which framework gets the next offer and why, or the order that produced the latest offer. */
+/**
+ * The DRF panel: which framework gets the next offer and why, or the order that produced the latest offer. A `moment`
+ * is a point of the run, with the index (`ordinal`) of a trace record. A grant is an offer as the allocator records it.
+ */
 import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
 import { latestOffer } from '#derive/drf/latest.ts'
 import { type NextOffer, nextOffer, quotaAt } from '#derive/drf/next.ts'
@@ -48,23 +51,23 @@ function LatestOfferOrder({ moment, ordinal }: { readonly moment: TraceMoment; r
   const words = useDrfWords()
   const { trace } = moment
   const latest = latestOffer(trace, ordinal)
-  // The user's choice among those offers (the allocator's grants). It is reset when `ordinal` changes.
+  // The user's choice among those offers. It is reset when `ordinal` changes.
   const [chosenIndex, setChosenIndex] = useKeyedState<number>(/* resetKey */ ordinal)
-  const offerIndex = chosenIndex ?? latest?.turn ?? 0 // `turn`: the latest offer's own index.
-  const grantIndex = latest?.grants[offerIndex] ?? 0 // Its index in the allocation's record.
+  const offerIndex = chosenIndex ?? latest?.turn ?? 0 // `turn` is the latest offer's position in `grants`.
+  const grantIndex = latest?.grants[offerIndex] ?? 0 // `grants` holds indexes into the allocation's record.
   const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
   if (!latest || !order) return <p>{words.t('order.none')}</p>
-  const count = latest.grants.length
-  const stepOffer = (by: 1 | -1): void => setChosenIndex((offerIndex + count + by) % count)
+  const offerCount = latest.grants.length
+  const stepOffer = (by: 1 | -1): void => setChosenIndex((offerIndex + offerCount + by) % offerCount)
   const allocationMoment = { ...moment, ordinal: latest.allocation, at: trace.at[latest.allocation] as number }
   return (
     <>
       <p>{words.t('order.at', { s: words.number(allocationMoment.at / 1000, 1) })}</p>
       <Cards order={order} moment={allocationMoment} />
-      {count > 1 ? (
+      {offerCount > 1 ? (
         // The allocator sorts again for each agent, so each offer has its own order.
         <div className={drfStyles.turns}>
-          <p>{words.t('turn', { n: offerIndex + 1, count })}</p>
+          <p>{words.t('turn', { n: offerIndex + 1, count: offerCount })}</p>
           <IconButton icon="left" label={words.t('turn.previous')} onClick={() => stepOffer(-1)} />
           <IconButton icon="right" label={words.t('turn.next')} onClick={() => stepOffer(1)} />
         </div>
@@ -77,7 +80,7 @@ function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode
   const words = useDrfWords()
   const next = nextOffer(moment)
   if (!next || next.entries.length === 0) return <p>{words.t('next.noFramework')}</p>
-  const isMasterDown = machineStateAt(moment, 'master').state === ''
+  const isMasterDown = machineStateAt(moment, 'master').state === '' // Its state machine is not running.
   if (isMasterDown) return <p data-lead>{words.t('next.noMaster')}</p>
   return <Cards order={next} moment={moment} />
 }
@@ -90,6 +93,7 @@ export function DrfOrder({ onlyTab }: { readonly onlyTab?: Tab }): ReactNode {
   const { t } = useDrfWords()
   const moment = useShownMoment()
   const selectedOrdinal = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : null))
+  // If the user has selected an earlier message, "latest" means the latest offer up to that message.
   const ordinal = Math.min(moment.ordinal, selectedOrdinal ?? moment.ordinal)
   // Lessons and a selected message are about an offer already made. A new default resets the user's choice.
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
