@@ -1,6 +1,9 @@
 /**
  * Finds the actions that would undo what is broken at a moment: a restart, a reconnection, a rollback. Menus and
  * suggestions offer them. `TRAITS` names the repair of each fault.
+ *
+ * An `ordinal` is the index of a trace record. A workload (an app, pod or job) has two lists of changes (steps): its
+ * `versions`, and its `counts` of instances. `stepAt` returns the step that is in effect at a record.
  */
 import { type Fields, sameJson } from '#base/json.ts'
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
@@ -40,14 +43,15 @@ export function repairsAt(moment: TraceMoment): readonly UntimedAction[] {
     if (wasRefused) continue
     const target = targetOf(action as Action)
     const { repair } = TRAITS[action.do]
-    // A fault adds its repair, or moves it to the end. Any other action may itself be a repair, which is then done.
     if (target && repair) {
+      // The action is a fault. Deleting first moves a repeated fault to the end of the map, as the newest.
       repairs.delete(repairKey(repair, target))
       repairs.set(repairKey(repair, target), { do: repair, ...target } as UntimedAction)
-    } else if (target) repairs.delete(repairKey(action.do, target))
+    } else if (target) repairs.delete(repairKey(action.do, target)) // The action may itself be a pending repair.
     const removesAgentForGood = action.do === 'markAgentGone' || (action.do === 'drainAgent' && action.markGone)
     if (removesAgentForGood) repairs.delete(repairKey('reactivateAgent', { agent: action.agent }))
   }
+  // Faults that make launches fail have no target above, so they are looked up separately.
   for (const { agent, app } of launchFaultsAt(scenario.actions, at))
     repairs.set(`launches ${agent} ${app}`, { do: 'repairLaunches', ...(agent && { agent }), ...(app && { app }) })
   return [...repairs.values()].toReversed()
@@ -55,9 +59,10 @@ export function repairsAt(moment: TraceMoment): readonly UntimedAction[] {
 
 /** Whether an update is being deployed, so that cancelling its deployment brings back the version before. */
 export function canRollBack({ kind, counts, versions }: Workload, ordinal: number): boolean {
-  const now = stepAt(counts, ordinal)
-  const isUpdating = now?.presence === 'present' && now.deploying && stepAt(versions, ordinal)?.cause === 'update'
-  return isUpdating && (kind === 'app' || kind === 'pod') && (now.old > 0 || now.running < now.wanted)
+  const current = stepAt(counts, ordinal)
+  const isUpdating =
+    current?.presence === 'present' && current.deploying && stepAt(versions, ordinal)?.cause === 'update'
+  return isUpdating && (kind === 'app' || kind === 'pod') && (current.old > 0 || current.running < current.wanted)
 }
 
 /** Marathon omits these while they are empty, and an update keeps omitted fields. So a rollback sends them empty. */
@@ -78,21 +83,26 @@ function revertsChangesOf(version: Version, previous: Version): boolean {
 }
 
 /** An app that keeps failing since a completed update has no deployment to cancel; it gets its previous definition. */
-function restorePreviousDefinition(moment: TraceMoment, workload: Workload): UntimedAction | null {
+function updateToPreviousDefinition(moment: TraceMoment, workload: Workload): UntimedAction | null {
   const { id, framework, kind, versions, counts } = workload
   const { trace, ordinal } = moment
   const version = stepAt(versions, ordinal)
   // Version numbers start at 1, so the previous version has the index `number - 2`.
   const previous = version?.cause === 'update' ? versions[version.number - 2] : undefined
-  const now = stepAt(counts, ordinal)
-  if (kind !== 'app' || !version || !previous || now?.presence !== 'present') return null
+  const current = stepAt(counts, ordinal)
+  if (kind !== 'app' || !version || !previous || current?.presence !== 'present') return null
   const isAlreadyRollback = revertsChangesOf(version, previous)
   const snapshot = appAt(trace, framework, id, ordinal)
   if (isAlreadyRollback || !snapshot || !isCrashLooping(moment, snapshot)) return null
-  const stored = appAt(trace, framework, id, version.ordinal - 1)?.point.app
-  if (!stored) return null
-  const { version: _version, versionInfo: _info, ...definition } = stored as Readonly<Record<string, unknown>>
-  return { do: 'updateApp', framework, app: { ...EMPTY_APP_FIELDS, ...definition, instances: now.wanted }, force: true }
+  const previousApp = appAt(trace, framework, id, version.ordinal - 1)?.point.app
+  if (!previousApp) return null
+  const { version: _version, versionInfo: _info, ...definition } = previousApp as Fields
+  return {
+    do: 'updateApp',
+    framework,
+    app: { ...EMPTY_APP_FIELDS, ...definition, instances: current.wanted },
+    force: true,
+  }
 }
 
 /** Rollbacks of updates that are being deployed or have led to a crash loop, the newest first. */
@@ -105,6 +115,6 @@ export function rollbacksAt(moment: TraceMoment): readonly UntimedAction[] {
     .flatMap((workload): UntimedAction | [] =>
       canRollBack(workload, ordinal)
         ? { do: 'cancelDeployment', framework: workload.framework, app: workload.id }
-        : (restorePreviousDefinition(moment, workload) ?? []),
+        : (updateToPreviousDefinition(moment, workload) ?? []),
     )
 }

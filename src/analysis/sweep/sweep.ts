@@ -1,6 +1,6 @@
 /**
- * A sweep runs one scenario with many seeds. Each run is a trial, and a trial whose trace matches the search predicate
- * is a hit. The seeds can be split into shards that run on different machines.
+ * A sweep runs one scenario (`document`) with many seeds, and may vary its parameters. Each run is a trial, and a
+ * trial whose trace matches the search predicate is a hit. The seeds can be split into shards for different machines.
  */
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkPosition } from '#model/link/types.ts'
@@ -31,30 +31,33 @@ export interface Shard {
   readonly seeds: Iterable<number>
 }
 
-/** Seeds of shard `index` (from 1) of `count`: every count-th seed, so that shards take equally long. */
-export function shardOf(from: number, to: number, index = 1, count = 1): Shard {
-  const first = from + index - 1
+/** Deals the seeds out in turn, so that shards take equally long: of seeds 1 to 9, shard 2 of 3 gets 2, 5 and 8. */
+export function shardOf(minSeed: number, maxSeed: number, shardNumber = 1, shardCount = 1): Shard {
+  const first = minSeed + shardNumber - 1
   function* seeds(): Generator<number> {
-    for (let seed = first; seed <= to; seed += count) yield seed
+    for (let seed = first; seed <= maxSeed; seed += shardCount) yield seed
   }
-  return { size: Math.max(0, Math.floor((to - first) / count) + 1), seeds: seeds() }
+  return { size: Math.max(0, Math.floor((maxSeed - first) / shardCount) + 1), seeds: seeds() }
 }
 
+/** The level of detail of the main messages between programs. */
+const MAIN_MESSAGE_DEPTH = 1
+
 /**
- * Returns the key that groups similar hits: the names of the main messages (depth 1) up to the hit, without immediate
+ * Returns the key that groups similar hits: the names of the main messages up to the hit, without immediate
  * repetitions. Internal messages are ignored, because latencies change their order.
  */
 function groupKeyOf(trace: TraceStore, ordinal: number): string {
   const names: string[] = []
   for (let i = 0; i <= ordinal; i += 1) {
-    if (trace.typeOf(i) !== 'sent' || trace.depthOf(i) !== 1) continue
+    if (trace.typeOf(i) !== 'sent' || trace.depthOf(i) !== MAIN_MESSAGE_DEPTH) continue
     const name = trace.nameAt(i)
     if (names.at(-1) !== name) names.push(name)
   }
   return names.join(' ')
 }
 
-const EVENTS_PER_STEP = 2000
+const EVENTS_PER_YIELD = 2000
 
 /** `none`: the predicate does not hold. `impossible`: a varied parameter has made the scenario invalid. */
 export type TrialOutcome = Hit | 'none' | 'impossible'
@@ -66,7 +69,7 @@ export function* runTrial(document: ScenarioDocument, predicate: Predicate): Gen
   const parsed = parseScenario(document)
   if (!parsed.ok) return 'impossible'
   const run = startRun({ ...parsed.value, untilMs: parsed.value.untilMs ?? DEFAULT_END_MS })
-  while (run.advance({ events: EVENTS_PER_STEP })) yield
+  while (run.advance({ events: EVENTS_PER_YIELD })) yield
   const trace = new TraceStore()
   trace.append(run.takeChunk())
   const { holds, ordinal } = predicate(trace)
@@ -77,10 +80,10 @@ export function* runTrial(document: ScenarioDocument, predicate: Predicate): Gen
 
 /** The smallest document that still matches with the same seed, as a new hit. */
 export function* shrinkHit(hit: Hit, predicate: Predicate): Generator<void, Hit> {
-  const small = yield* shrinkInSteps(hit.document, function* (smaller) {
+  const smallest = yield* shrinkInSteps(hit.document, function* (smaller) {
     return isHit(yield* runTrial(smaller, predicate))
   })
-  const rerun = yield* runTrial(small, predicate)
+  const rerun = yield* runTrial(smallest, predicate)
   return isHit(rerun) ? rerun : hit
 }
 

@@ -16,17 +16,18 @@ import type { Focus } from '#sim/kernel/definition.ts'
 import { Replay } from './replay.ts'
 import type { TestRuns } from './testRuns.ts'
 
-/** `Focus.serving` is the number of serving instances that a fix has to beat, or this value if no fix is tested. */
-const NO_FIX_TESTED = -1
+/** A focused run records details only once more than `serving` instances serve. With -1 it always does. */
+const ALWAYS_RECORD_DETAILS = -1
 
 /** Runs a scenario and pauses it at `atMs`, even beyond its own end. `bodies` also records the content of messages. */
 export function* runTo(scenario: Scenario, subject: Subject, atMs: number, { bodies = false } = {}) {
-  const focus = 'app' in subject ? { app: subject.app, serving: NO_FIX_TESTED } : null
+  const focus = 'app' in subject ? { app: subject.app, serving: ALWAYS_RECORD_DETAILS } : null
   const replay = Replay.start({ ...scenario, untilMs: Number.MAX_SAFE_INTEGER }, { bodies, focus })
   yield* replay.advance(atMs)
   return replay
 }
 
+/** The explanation of a moment, with the simulation (`replay`) that is paused at that moment. */
 export interface Paused<S extends Subject> {
   readonly replay: Replay
   readonly moment: TraceMoment
@@ -48,7 +49,7 @@ export function* explainInLargeCluster<S extends Subject>(
   return { replay, moment, explanation: explain(moment, subject) }
 }
 
-/** Null if the document is invalid. We first strip agents and frameworks of tasks and apps, which are slow to parse. */
+/** Null if the document is invalid. To parse its actions quickly, we drop the apps and the agents' details. */
 function parseActions(document: ScenarioDocument): Scenario['actions'] | null {
   const agents = document.agents.map(({ id, count }) => (count === undefined ? { id } : { id, count }))
   const frameworks = document.frameworks.map((spec) =>
@@ -59,19 +60,19 @@ function parseActions(document: ScenarioDocument): Scenario['actions'] | null {
 }
 
 /**
- * Creates runs that continue from `paused`, which the caller must not advance any more. A fork cannot alter the past,
- * so a fix (the document given to `changed`) may differ from the original only in actions after the pause.
+ * Creates runs that continue from `pausedReplay`, which the caller must not advance any more. A fork cannot alter the
+ * past, so a fix (the document given to `changed`) may differ from the original only in actions after the pause.
  */
-export function forkedTestRuns(paused: Replay, untilMs: number, focus: Focus | null): TestRuns {
+export function forkedTestRuns(pausedReplay: Replay, untilMs: number, focus: Focus | null): TestRuns {
   // Counts the events of all forks, because the search for fixes may simulate only so many.
   const meter = { events: 0 }
-  const scenario = { ...paused.scenario, untilMs }
+  const scenario = { ...pausedReplay.scenario, untilMs }
   return {
     meter,
-    unchanged: () => paused.fork(scenario, { meter, focus }),
+    unchanged: () => pausedReplay.fork(scenario, { meter, focus }),
     changed: (document) => {
       const actions = parseActions(document)
-      return actions && paused.fork({ ...scenario, actions }, { meter, focus })
+      return actions && pausedReplay.fork({ ...scenario, actions }, { meter, focus })
     },
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Explains why an offer went to its framework and contains its agent: the allocation run that granted it, the order
- * of the frameworks, and the checks that refused the others. Source: docs/reference/mesos.md#allocation-run,
- * #fair-shares.
+ * Explains why an offer went to its framework, and why it is for its agent. Each run of the allocator (an allocation)
+ * records its grants, which become offers, and its refusals: the reasons for which it skipped an agent for a framework.
+ * An offer's `origin` describes its grant. Source: docs/reference/mesos.md#allocation-run, #fair-shares.
  */
 import { drfOrderForGrant } from '#derive/drf/order.ts'
 import { agentsAt } from '#derive/trace/seriesIndex.ts'
@@ -10,21 +10,22 @@ import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { offerSeries, type OfferPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
-function isGrantOf({ framework, role, agent }: Pick<Grant, 'framework' | 'role' | 'agent'>) {
+function matchesGrantOf({ framework, role, agent }: Pick<Grant, 'framework' | 'role' | 'agent'>) {
   return (grant: Grant): boolean => grant.framework === framework && grant.role === role && grant.agent === agent
 }
 
 /** Searches the trace backwards from the offer's creation for the run that granted it. An ordinal is a record index. */
 function findAllocation(trace: TraceStore, offer: string): { origin: WhyOffer; allocation: AllocationRecord } | null {
+  // The series has the offer's states over time (points), beginning with its creation.
   const series = trace.series.get(offerSeries(offer))
-  const point = series ? (trace.pointBody(series, 0) as OfferPoint | null) : null
-  if (!series || !point) return null
+  const created = series ? (trace.pointBody(series, 0) as OfferPoint | null) : null
+  if (!series || !created) return null
   for (let ordinal = series.ordinals[0] as number; ordinal >= 0; ordinal -= 1) {
     if (trace.typeOf(ordinal) !== 'allocation') continue
     const allocation = trace.body(ordinal) as AllocationRecord
-    const grant = allocation.grants.find(isGrantOf(point))
+    const grant = allocation.grants.find(matchesGrantOf(created))
     if (!grant) continue
-    const { framework, role, agent, resources } = point
+    const { framework, role, agent, resources } = created
     const { run, trigger } = allocation
     const origin = { offer, framework, role, agent, resources, ordinal, run, trigger, stage: grant.stage }
     return { origin, allocation }
@@ -40,7 +41,8 @@ export function whyFramework(trace: TraceStore, offer: string): WhyFramework | n
   const passedOver = allocation.refusals
     .filter(({ agent, framework }) => agent === origin.agent && framework !== origin.framework)
     .map(({ framework, role, reason }) => ({ framework, role, reason }))
-  const entries = drfOrderForGrant(trace, origin.ordinal, allocation.grants.findIndex(isGrantOf(origin)))?.entries ?? []
+  const entries =
+    drfOrderForGrant(trace, origin.ordinal, allocation.grants.findIndex(matchesGrantOf(origin)))?.entries ?? []
   // `sorterPath` lists the roles and then the framework, whose `count` of allocations breaks ties between shares.
   const order = entries.map(({ role, framework, share, sorterPath }) => {
     return { role, framework, share, count: sorterPath.at(-1)?.count ?? 0 }
@@ -57,10 +59,12 @@ export function whyAgent(trace: TraceStore, offer: string): WhyAgent | null {
   // Active agents are listed even if the run neither granted nor refused them.
   for (const { agent, active } of agentsAt(trace, origin.ordinal))
     if (active) others.set(agent, { agent, granted: null, reason: null })
-  const isOwn = ({ framework, role }: Pick<Grant, 'framework' | 'role'>) =>
+  const isForSameFramework = ({ framework, role }: Pick<Grant, 'framework' | 'role'>) =>
     framework === origin.framework && role === origin.role
-  for (const { agent, reason } of allocation.refusals.filter(isOwn)) others.set(agent, { agent, granted: null, reason })
-  for (const { agent, resources } of allocation.grants.filter(isOwn))
+  for (const { agent, reason } of allocation.refusals.filter(isForSameFramework))
+    others.set(agent, { agent, granted: null, reason })
+  // A grant overrides a refusal of the same agent.
+  for (const { agent, resources } of allocation.grants.filter(isForSameFramework))
     others.set(agent, { agent, granted: resources, reason: null })
   others.delete(origin.agent)
   return { ...origin, others: [...others.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1)) }

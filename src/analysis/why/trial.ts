@@ -2,9 +2,9 @@
  * Tests whether a proposed fix helps a waiting app or framework, by simulating the run with the fix (`replay`).
  *
  * Suppose that /web has waited since 10 s (`waitStartMs`), and the user asks why at 60 s (`questionMs`), when 1 of its
- * 3 instances serves (`workload`). These facts are the baseline. We advance the replay in steps until more instances
- * serve than in the baseline, and call that time the launch. If a second instance serves at 65 s but crashes at 68 s,
- * that launch has not lasted, and we look for another after 68 s.
+ * 3 instances serves (`workload.serving`). These facts are the baseline. We advance the replay in steps until more
+ * instances serve than in the baseline, and call that time the launch. If a second instance serves at 65 s but
+ * crashes at 68 s, that launch has not lasted, and we look for another after 68 s.
  *
  * The methods are generators only so that the caller can pause a long simulation.
  */
@@ -35,6 +35,7 @@ export class Trial {
   /** The last failure that followed a launch. */
   failureAfterLaunch: AppFailures | null = null
   readonly replay: Replay
+  /** Replaced by `restartSearchAfter` whenever a launch does not last. */
   private goal: Goal
   private simulatedUntilMs = 0
   private hasRunEnded = false
@@ -48,9 +49,9 @@ export class Trial {
     return this.launchesAtMs !== null || this.hasRunEnded || this.simulatedUntilMs >= this.goal.deadlineMs
   }
 
-  /** Continues the run until a lasting launch, and returns its time or null. The first step ignores the budget. */
+  /** Continues the run until a lasting launch, and returns its time or null. The budget limits our effort. */
   *findLaunch(isBudgetSpent: () => boolean, untilMs = Infinity): Generator<void, number | null> {
-    // A launch must still hold after the question, so the first step goes straight there.
+    // A launch must still hold after the question, so the first step goes straight there, whatever the budget.
     const isFirstStep = this.simulatedUntilMs === 0
     if (isFirstStep) yield* this.checkForLaunchAt(this.goal.questionMs + 1)
     while (!this.isDecided && this.simulatedUntilMs < untilMs && !isBudgetSpent())
@@ -76,11 +77,11 @@ export class Trial {
     const launchMs = improvedSinceMs(this.replay, this.goal)
     if (launchMs === null) return
     const { subject, minUptimeMs } = this.goal
-    if (minUptimeMs > 0 && 'app' in subject) yield* this.acceptIfItStaysUp(subject.app, launchMs)
+    if (minUptimeMs > 0 && 'app' in subject) yield* this.recordLaunchIfLasting(subject.app, launchMs)
     else this.launchesAtMs = launchMs
   }
 
-  private *acceptIfItStaysUp(app: string, launchMs: number): Generator<void, void> {
+  private *recordLaunchIfLasting(app: string, launchMs: number): Generator<void, void> {
     const { goal, replay } = this
     const fromMs = Math.max(launchMs, goal.questionMs)
     // No fix prevents a failure that the scenario itself causes, so a launch has to last only until the next one.
@@ -98,7 +99,7 @@ export class Trial {
   private lastFailureBetween(app: string, afterMs: number, untilMs: number): AppFailures | null {
     const { trace } = this.replay
     const snapshot = appAt(trace, this.goal.workload.framework, app, trace.ordinalAt(untilMs))?.point
-    const failure = snapshot?.failures // Has the time and kind of the latest failure only.
+    const failure = snapshot?.failures // The app's latest failure as of `untilMs`.
     if (!failure || failure.atMs <= afterMs) return null
     // A lost task is not the app's own failure, but may hide an earlier one.
     return failure.kind === 'lost' ? this.lastFailureBetween(app, afterMs, failure.atMs - 1) : failure

@@ -22,7 +22,7 @@ export function arrowOf({ run, list }: RowContext, sent: number, fate: DiagramHo
   return { from, to, fate, step: stepNumberOf(run, sent) }
 }
 
-/** The arrows of one row. A single arrow that is late, or crosses another, slants down from the row where it left. */
+/** The arrows of one row. If it has only one, which is late or crossed, that slants down from the row `sentAfter`. */
 export function finishedArrows(context: RowContext, ends: readonly number[]): readonly DiagramHop[] {
   const { run, list } = context
   return ends.map((end) => {
@@ -36,7 +36,7 @@ export function finishedArrows(context: RowContext, ends: readonly number[]): re
 function stepNumberOf(run: RunIndex, sent: number): number | null {
   const step = run.trace.stepOf(sent)
   if (step === STEP.none) return null
-  // Step 3 declines offers before any app is requested. After a launch's offers (5), a 3 would look out of order.
+  // A DECLINE is step 3. If it answers the offers of a launch (5), that number would look out of order.
   const declinesLeftovers =
     step === STEP.declineBeforeRequest && run.trace.stepOf(externalCauseOf(run, sent)) === STEP.offersForLaunch
   return declinesLeftovers ? null : step
@@ -50,12 +50,12 @@ function externalCauseOf(run: RunIndex, sent: number): number {
 }
 
 /** Whether a message in the opposite direction was in the network at the same time, so that the two raced. */
-function isCrossed({ run, list, cursor }: RowContext, end: number): boolean {
+function isCrossed({ run, list, cursor: playbackPosition }: RowContext, end: number): boolean {
   const { from: senders, to: receivers } = run.trace
   const sent = run.sentRecordOf(end)
   if (run.isInternalCall(sent) || isAckToExecutor(run, sent)) return false
   return list.eventsAround(end, CROSSING_SEARCH_RADIUS).some((otherEnd) => {
-    const isAheadOfPlayback = otherEnd > cursor
+    const isAheadOfPlayback = otherEnd > playbackPosition
     if (isAheadOfPlayback || !run.isMessage(otherEnd)) return false
     const otherSent = run.sentRecordOf(otherEnd)
     const isOpposite = senders[otherSent] === receivers[sent] && receivers[otherSent] === senders[sent]
@@ -66,5 +66,6 @@ function isCrossed({ run, list, cursor }: RowContext, end: number): boolean {
 
 /** An executor does not wait for the acknowledgements of its status updates, so crossing one of them is no race. */
 function isAckToExecutor(run: RunIndex, sent: number): boolean {
+  // Updates travel away from the executor's driver, so a status message to it is an acknowledgement.
   return run.messageTypeOf(sent).kind === 'status' && run.to(sent).role === 'execdriver'
 }

@@ -1,7 +1,10 @@
 /**
- * Reads trace records in order, and decides which events (arrivals, losses, timers, actions) get a row in the sequence
- * diagram. Records are passed by index. `depth` is the zoom level: from Messages (least detail) to Wire. A fold is a
- * row of collapsed repetitions. Events that the user's filters hide go to `filteredOut`, to be counted.
+ * Reads trace records in order, and decides which of them get a row in the sequence diagram. Only events can: arrivals,
+ * losses, timers, restarts and user actions. A record is passed as its index, and `run.from(record)` is the component
+ * it comes from. A fold is a row of collapsed repetitions. What the user's filters hide is counted in `filteredOut`.
+ *
+ * `depth` is the zoom level: `messages` shows what passes between programs, `inside` adds the calls between the
+ * components of one program (a scheduler and its driver), and `wire` shows everything.
  */
 import { RECORD } from '#model/trace/records.ts'
 import { DEPTH } from './depths.ts'
@@ -11,16 +14,16 @@ import type { RunIndex } from './runIndex.ts'
 import { stateChangeRank, MAJOR_RANK, MINOR_RANK } from './stateMarks.ts'
 import type { RowList } from './rowList.ts'
 
-function isOnTimeStatusUpdate(run: RunIndex, event: number): boolean {
-  const isDelivered = run.trace.type[event] === RECORD.delivered
-  return isDelivered && run.messageTypeOf(event).isStatusUpdate && !isLateOrCopy(run, event)
+function isOnTimeStatusUpdate(run: RunIndex, record: number): boolean {
+  const isDelivered = run.trace.type[record] === RECORD.delivered
+  return isDelivered && run.messageTypeOf(record).isStatusUpdate && !isLateOrCopy(run, record)
 }
 
 export class RowListBuilder {
   /** The first record that is not read yet. */
   nextRecord: number
   private readonly list: RowList
-  /** Events that the user asked to see. They get a row of their own in any case. */
+  /** Events that the user asked to see. Each gets its own row, whatever the depth and the filters. */
   private readonly revealed: readonly number[]
   private readonly repetitions: Repetitions
 
@@ -49,54 +52,54 @@ export class RowListBuilder {
   }
 
   /** Handles a message's arrival or loss: hides it, folds it, appends it to the last row, or gives it a new row. */
-  private readMessage(event: number): void {
+  private readMessage(record: number): void {
     const { list, repetitions } = this
     const { run, visibility } = list
-    const sent = run.sentRecordOf(event)
+    const sent = run.sentRecordOf(record)
     if (!visibility.isShownAtDepth(sent)) return
-    if (!visibility.passesFilter(sent)) return visibility.filteredOut.push(event)
-    const isRepetition = repetitions.observeMessage(event, visibility.depth)
-    if (isRepetition) list.addToFold(event)
-    else if (this.isNextHopOfLastRow(event)) list.appendHop(event)
-    else list.addRow(event)
+    if (!visibility.passesFilter(sent)) return visibility.filteredOut.push(record)
+    const isRepetition = repetitions.observeMessage(record, visibility.depth)
+    if (isRepetition) list.addToFold(record)
+    else if (this.isNextHopOfLastRow(record)) list.appendHop(record)
+    else list.addRow(record)
   }
 
-  /** At Messages, the hops of a status update share one row as long as each arrives on time. */
-  private isNextHopOfLastRow(event: number): boolean {
+  /** At the depth `messages`, the hops of a status update share one row as long as each arrives on time. */
+  private isNextHopOfLastRow(record: number): boolean {
     const { run, visibility, endsInFold, lastEvent } = this.list
     if (visibility.depth !== DEPTH.messages || endsInFold || lastEvent === undefined) return false
-    if (!isOnTimeStatusUpdate(run, event) || !isOnTimeStatusUpdate(run, lastEvent)) return false
-    return causingEventOf(run, run.sentRecordOf(event), DEPTH.messages) === lastEvent
+    if (!isOnTimeStatusUpdate(run, record) || !isOnTimeStatusUpdate(run, lastEvent)) return false
+    return causingEventOf(run, run.sentRecordOf(record), DEPTH.messages) === lastEvent
   }
 
   /** An action gets a row unless it sends a request from the client, which has a row as a message. */
-  private readAction(event: number): void {
+  private readAction(record: number): void {
     const { run, visibility } = this.list
-    const [sent] = effectsOf(run, event, visibility.depth).sent
-    if (sent === undefined || run.from(sent).role !== 'client') this.list.addRow(event)
+    const [sent] = effectsOf(run, record, visibility.depth).sent
+    if (sent === undefined || run.from(sent).role !== 'client') this.list.addRow(record)
   }
 
   /** A timer, a broken connection (`exited`) or a restart has a row if it leads to a visible message or state. */
-  private readLocalEvent(event: number): void {
+  private readLocalEvent(record: number): void {
     const { list, repetitions } = this
     const { run, visibility } = list
     const { depth } = visibility
-    const isTimer = run.trace.type[event] === RECORD.timer
-    if (isTimer && isHiddenTimer(run, event, depth)) return
-    const effects = effectsOf(run, event, depth)
-    const participant = run.from(event)
-    // State changes are ranked by importance. A minor one earns a timer a row only at Wire.
+    const isTimer = run.trace.type[record] === RECORD.timer
+    if (isTimer && isHiddenTimer(run, record, depth)) return
+    const effects = effectsOf(run, record, depth)
+    const component = run.from(record)
+    // State changes are ranked by importance. A timer that causes only minor ones has a row only at `wire`.
     const minRank = depth === DEPTH.wire || !isTimer ? MINOR_RANK : MAJOR_RANK
-    const isInSameProgram = (i: number): boolean => run.from(i).program === participant.program
+    const isInSameProgram = (i: number): boolean => run.from(i).program === component.program
     const statesAtDepth = effects.states.filter((i) => isInSameProgram(i) && stateChangeRank(run, i) >= minRank)
     const messagesAtDepth = effects.sent.filter((i) => visibility.isShownAtDepth(i))
     if (statesAtDepth.length === 0 && messagesAtDepth.length === 0) return
     const shownMessages = messagesAtDepth.filter((i) => visibility.passesFilter(i))
     const shownStates = statesAtDepth.filter((state) => visibility.showsStatesOf(run.from(state)))
-    if (visibility.isLaneHidden(participant) || shownMessages.length + shownStates.length === 0)
-      return visibility.filteredOut.push(event)
-    const isRepetition = isTimer && repetitions.observeTimer(event, shownMessages, shownStates)
-    if (isRepetition) list.addToFold(event)
-    else list.addRow(event)
+    if (visibility.isLaneHidden(component) || shownMessages.length + shownStates.length === 0)
+      return visibility.filteredOut.push(record)
+    const isRepetition = isTimer && repetitions.observeTimer(record, shownMessages, shownStates)
+    if (isRepetition) list.addToFold(record)
+    else list.addRow(record)
   }
 }

@@ -59,7 +59,7 @@ export interface RankedFramework extends OrderEntry {
   readonly amounts: readonly HeldResource[]
   /**
    * Why the allocator passed over this framework; null if it did not.
-   * - `Suppressed`, `Inactive`: it takes no offers. Only these two also occur behind the winner.
+   * - `Suppressed`, `Inactive`: it takes no offers. Only these two are also set for entries after the winner.
    * - `Filtered`, `QuotaLimit`, …: the reason that the allocator recorded.
    * - `Served`: it got another part of the same agent.
    * - `NoGuarantee`: the grant was made in the quota stage, which is only for roles with unmet guarantees.
@@ -83,6 +83,7 @@ export interface GrantOrder extends DrfOrder {
 export function drfOrderAfter(trace: TraceStore, ordinal: number): DrfOrder | null {
   const sorters = sortersAt(trace, ordinal)
   if (!sorters) return null
+  // No allocation is under way, so nothing counts as just granted.
   const entries = rankFrameworks(sorters, ({ count, held }) => ({ count, held, granted: [] }))
   return { entries, winner: entries.findIndex(({ skipReason }) => skipReason === null) }
 }
@@ -93,7 +94,7 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
   const grant = allocation?.record.grants[grantIndex]
   if (!allocation || !grant) return null
   // Shares change with every grant, but the allocator sorts the roles only once for each agent in each stage. So we
-  // rank by what everyone held before the first grant on this agent. The nth grant that was made has turn n.
+  // rank by what everyone held before the first grant on this agent. A turn is a grant's position in time.
   const firstTurn = allocation.firstTurns.get(stageAndAgentKey(grant.stage, grant.agent)) ?? 0
   const ranked = rankFrameworks(allocation.sorters, (entry) => holdingBefore(allocation, entry, firstTurn))
   const winner = ranked.findIndex(({ framework, role }) => framework === grant.framework && role === grant.role)
@@ -159,7 +160,7 @@ function weightedShare({ share, weight }: SorterNodeShare): number {
   return share / weight
 }
 
-/** Index of the grant that an allocation made first; -1 if no frameworks competed. */
+/** Index of an allocation's earliest grant, which need not be listed first; -1 if no frameworks competed. */
 export function firstGrantIndex(trace: TraceStore, allocationOrdinal: number): number {
   return indexedAllocationAt(trace, allocationOrdinal)?.grantOrder[0] ?? -1
 }
@@ -167,7 +168,7 @@ export function firstGrantIndex(trace: TraceStore, allocationOrdinal: number): n
 /** Why `first` precedes `second` in one order: the comparison at the level where their paths part. */
 export function explainPrecedence(first: RankedFramework, second: RankedFramework): DrfPrecedence {
   // Frameworks of one order share the node objects of their common ancestors.
-  const level = first.sorterPath.findIndex((node, depth) => node !== second.sorterPath[depth])
+  const level = first.sorterPath.findIndex((node, index) => node !== second.sorterPath[index])
   const [a, b] = [first.sorterPath[level] as SorterNodeShare, second.sorterPath[level] as SorterNodeShare]
   const tieBreaker = a.count === b.count ? 'name' : 'count'
   return { by: weightedShare(a) === weightedShare(b) ? tieBreaker : 'share', first: a, second: b }

@@ -1,6 +1,7 @@
 /**
- * Finds out why a workload waits at chosen times. A sample is one diagnosis: the cause (`why`, null if none is known)
- * and its details (`facts`). A diagnosis checks every agent, so a large cluster is sampled less precisely.
+ * Finds out why a workload (an app or job) waits for instances at chosen times, and when that cause began or ended. A
+ * sample is one diagnosis: the cause (`why`, null if none is known) and its details (`facts`). A diagnosis checks every
+ * agent, so a large cluster is sampled less precisely.
  */
 import { partitionPoint } from '#base/search.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -18,7 +19,7 @@ const RECHECK_OFFSETS_MS = [650, 1300]
 /** A diagnosis with its time, and the index (`ordinal`) of the last trace record up to that time. */
 export interface CauseSample extends RecordStamp, Diagnosis {}
 
-/** Whether an offer of `facts.agent` is about to come. `facts.how` is set only if something holds the offer up. */
+/** Whether an agent (`facts.agent`) has room and is about to be offered: no obstacle (`facts.how`) is known. */
 function isOfferDue({ why, facts }: Diagnosis): boolean {
   return why === 'NoOffers' && !facts.how && Boolean(facts.agent)
 }
@@ -33,7 +34,7 @@ export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
 }
 
 export class CauseSampler {
-  /** To be replaced when a live session extends its scenario. */
+  /** The caller replaces this when the user adds an action to the running scenario. */
   scenario: Scenario
   /** The factor by which samples are further apart than in a small cluster. */
   readonly intervalFactor: number
@@ -51,7 +52,7 @@ export class CauseSampler {
     this.isLargeCluster = intervalFactor > 1
   }
 
-  /** The cause at the end of a millisecond, or at a given record. */
+  /** The cause at a record; by default at the last one up to `atMs`. */
   sampleAt(atMs: number, ordinal = this.trace.ordinalAt(atMs)): CauseSample {
     const { trace, scenario, workload } = this
     return { ordinal, atMs, ...diagnoseWorkload({ trace, scenario, ordinal, at: atMs }, workload) }
@@ -65,9 +66,9 @@ export class CauseSampler {
     return this.isLargeCluster || RECHECK_OFFSETS_MS.every((ms) => this.sampleAt(atMs - ms).why === why)
   }
 
-  /** Bisects for the last sample with the cause of `earlier`, given that this cause is over at `overAtMs`. */
-  lastSampleWithCause(earlier: CauseSample, overAtMs: number): CauseSample {
-    let [lastWithCause, upperMs] = [earlier, overAtMs]
+  /** Bisects for the last sample with the cause of `earlier`, given that this cause is over at `causeGoneMs`. */
+  lastSampleWithCause(earlier: CauseSample, causeGoneMs: number): CauseSample {
+    let [lastWithCause, upperMs] = [earlier, causeGoneMs]
     while (upperMs - lastWithCause.atMs > PRECISION_MS * this.intervalFactor) {
       const middle = this.sampleAt(Math.floor((lastWithCause.atMs + upperMs) / 2))
       if (hasSameCause(earlier, middle)) lastWithCause = middle

@@ -105,7 +105,7 @@ export class ComponentWriter {
     return steps.at(-1)?.down !== undefined || stepBeforeNow?.down !== undefined
   }
 
-  private entryOf(id: string, kind: Component['kind']): ComponentEntry {
+  private ensureEntry(id: string, kind: Component['kind']): ComponentEntry {
     return getOrAdd(this.entries, id, () => ({
       component: { id, kind, steps: [] },
       processes: new Set<string>(),
@@ -119,22 +119,22 @@ export class ComponentWriter {
   }
 
   onProcessUp(process: string, kind: Component['kind']): void {
-    const entry = this.entryOf(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
+    const entry = this.ensureEntry(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
     entry.processes.add(process)
     entry.downReason = undefined
-    this.recordStep(entry)
+    this.recordStepIfChanged(entry)
   }
 
   onProcessDown(process: string, kind: Component['kind'], reason: NonNullable<ComponentStep['down']>): void {
-    const entry = this.entryOf(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
+    const entry = this.ensureEntry(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
     entry.processes.delete(process)
     if (entry.processes.size === 0) entry.downReason = reason
-    this.recordStep(entry)
+    this.recordStepIfChanged(entry)
   }
 
   /** The master's state machine for one registration of an agent or a framework enters a state. */
   onMasterViewChange(registration: string, kind: Component['kind'], machineState: string): void {
-    const entry = this.entryOf(componentOfRegistration(registration), kind)
+    const entry = this.ensureEntry(componentOfRegistration(registration), kind)
     if (registration !== entry.registrations.at(-1)) {
       // A replaced registration lingers until it times out. It counts again only if the component reconnects with it.
       const isReplaced = entry.registrations.includes(registration)
@@ -146,7 +146,7 @@ export class ComponentWriter {
     if (masterView === undefined) return
     entry.masterView = masterView
     entry.isMarkedGone = machineState === 'gone'
-    this.recordStep(entry)
+    this.recordStepIfChanged(entry)
   }
 
   onAction(userAction: UserAction): void {
@@ -158,21 +158,22 @@ export class ComponentWriter {
     if (action.do === 'crashScheduler' && this.entries.get(action.framework)?.downReason === 'restarting')
       this.onProcessDown(action.framework, 'scheduler', 'crash')
     if (action.do === 'startMaintenance' || action.do === 'stopMaintenance') {
-      const entry = this.entryOf(action.agent, 'agent')
+      const entry = this.ensureEntry(action.agent, 'agent')
       entry.isInMaintenance = action.do === 'startMaintenance'
-      this.recordStep(entry)
+      this.recordStepIfChanged(entry)
     }
   }
 
   private onLinkChange(userAction: UserAction, from: string, to: string): void {
     const { log } = this
     log.links.add(userAction)
+    // The outage belongs to the end that is not the master. `baseComponentOf` maps `driver:marathon~2` to `marathon`.
     const id = baseComponentOf(from === 'master' ? to : from)
     const kind = log.componentKind(id)
     if (kind !== 'agent' && kind !== 'scheduler') return
-    const entry = this.entryOf(id, kind)
+    const entry = this.ensureEntry(id, kind)
     entry.cutDirection = log.links.directionAt(linkEndpointsOf(entry.component), log.ordinal)
-    this.recordStep(entry)
+    this.recordStepIfChanged(entry)
   }
 
   /**
@@ -194,8 +195,7 @@ export class ComponentWriter {
     else if (action.do === 'restartAgent' && previous.window === null) appendStep({ isDown: false })
   }
 
-  /** Appends a step if the component has changed. */
-  private recordStep(entry: ComponentEntry): void {
+  private recordStepIfChanged(entry: ComponentEntry): void {
     const { log } = this
     const { component, downReason, cutDirection, isMarkedGone } = entry
     const last = component.steps.at(-1)

@@ -16,17 +16,17 @@ import type { ComponentState, Discrepancy, RecordStamp, Task, TaskState, TaskSte
 /** A task and its surroundings at the trace record that is being read. */
 interface Situation extends RecordStamp {
   readonly task: Task
-  /** What the trace has revealed so far; `status` is the master's. */
+  /** What the trace has revealed so far; `status` is the master's view, and `process` is the reality. */
   readonly known: TaskKnowledge
   readonly agentStates: readonly ComponentState[]
   readonly isMasterDown: boolean
 }
 
 /** Returns the step to append to the task's history, or null if the last step still holds. */
-export function nextTaskStep(now: Situation): TaskStep | null {
-  const { ordinal, atMs, task, known, agentStates } = now
+export function nextTaskStep(situation: Situation): TaskStep | null {
+  const { ordinal, atMs, task, known, agentStates } = situation
   const lastStep = task.steps.at(-1)
-  const discrepancy = discrepancyOf(now)
+  const discrepancy = discrepancyOf(situation)
   if (isEndStatus(known.status)) {
     // The cause of an end is decided once; what happens to the agent afterwards must not change it.
     const isSameEnd = lastStep?.state === 'ended' && lastStep.end.status === known.status
@@ -34,8 +34,9 @@ export function nextTaskStep(now: Situation): TaskStep | null {
     const end = isSameEnd ? lastStep.end : deriveTaskEnd(known, task.workload.kind, agentStates)
     return { ordinal, atMs, state: 'ended', discrepancy, end }
   }
-  const isDrained = isStoppedByDrain(now)
+  const isDrained = isStoppedByDrain(situation)
   const state = isDrained ? 'stopping' : liveStateOf(known)
+  // The most specific reason wins: the recorded cause of a kill, then a drain, then a plain kill.
   let stopCause = known.killCause
   if (isDrained) stopCause ??= 'drain'
   if (known.isKillReceived) stopCause ??= 'killed'
@@ -44,29 +45,35 @@ export function nextTaskStep(now: Situation): TaskStep | null {
   return isUnchanged ? null : { ordinal, atMs, state, discrepancy, stopping: stopCause }
 }
 
-function isAgentAway({ agentStates }: Situation): boolean {
+function isAgentDownOrCutOff({ agentStates }: Situation): boolean {
   return agentStates.includes('down') || agentStates.includes('cutOff')
 }
 
 /** Whether the process has ended and its status update is held up, and not just on its way to the master. */
-function hasMasterMissedExit(now: Situation): boolean {
-  const { process } = now.known
+function hasMasterMissedExit(situation: Situation): boolean {
+  const { process } = situation.known
   if (process.state !== 'dead') return false
   // The end of an outage does not inform the master; only the status update does.
-  const wasMissedBefore = now.task.steps.at(-1)?.discrepancy === 'dead'
-  return isAgentAway(now) || now.isMasterDown || process.wasAgentDown || process.isUpdateOverdue || wasMissedBefore
+  const wasMissedBefore = situation.task.steps.at(-1)?.discrepancy === 'dead'
+  return (
+    isAgentDownOrCutOff(situation) ||
+    situation.isMasterDown ||
+    process.wasAgentDown ||
+    process.isUpdateOverdue ||
+    wasMissedBefore
+  )
 }
 
-function discrepancyOf(now: Situation): Discrepancy | null {
-  const { status, process } = now.known
+function discrepancyOf(situation: Situation): Discrepancy | null {
+  const { status, process } = situation.known
   if (status === 'TASK_UNREACHABLE' && process.state === 'dead') return 'dead'
   if (status === 'TASK_UNREACHABLE' || isEndStatus(status))
-    return process.state === 'alive' && mayReturn(now.known) ? 'stillRunning' : null
-  if (hasMasterMissedExit(now)) return 'dead'
-  return process.state === 'alive' && isAgentAway(now) ? 'cutOff' : null
+    return process.state === 'alive' && mayReturn(situation.known) ? 'stillRunning' : null
+  if (hasMasterMissedExit(situation)) return 'dead'
+  return process.state === 'alive' && isAgentDownOrCutOff(situation) ? 'cutOff' : null
 }
 
-/** The state of a task that has not ended. */
+/** The state of a task that has not ended. `checks` has its health and readiness results, by who runs the checks. */
 function liveStateOf({ status, checks, isKillReceived }: TaskKnowledge): TaskState {
   if (status === 'TASK_UNREACHABLE') return 'unreachable'
   if (status === 'TASK_KILLING' || isKillReceived) return 'stopping'
@@ -75,12 +82,12 @@ function liveStateOf({ status, checks, isKillReceived }: TaskKnowledge): TaskSta
   return checks.executor === 'pending' || checks.scheduler === 'pending' ? 'checking' : 'running'
 }
 
-function isStoppedByDrain(now: Situation): boolean {
-  const { task, known, agentStates } = now
+function isStoppedByDrain(situation: Situation): boolean {
+  const { task, known, agentStates } = situation
   if (!agentStates.includes('draining') || known.status === 'TASK_UNREACHABLE' || known.hasIgnoredDrain) return false
-  // The executor of a BCS process does not handle KILL. Source: docs/reference/bcs.md#executor.
+  // The executor of a process of Tencent's BCS does not handle KILL. Source: docs/reference/bcs.md#executor.
   if (task.workload.kind === 'process') return false
-  // The order to drain does not reach an agent that is away, but one that arrived earlier stays in force.
+  // The order to drain does not reach an absent agent, but an order that arrived earlier stays in force.
   const lastStep = task.steps.at(-1)
-  return !isAgentAway(now) || (lastStep?.state === 'stopping' && lastStep.stopping === 'drain')
+  return !isAgentDownOrCutOff(situation) || (lastStep?.state === 'stopping' && lastStep.stopping === 'drain')
 }

@@ -1,6 +1,6 @@
 /**
  * The input of the code that describes a chapter of the Overview (one cause and its outcome), and small helpers for
- * reading it. An ordinal is the index of a trace record.
+ * reading it. An ordinal is the index of a trace record, and a workload is an app or a job.
  */
 import { pushTo } from '#base/collections.ts'
 import { lastAtMost, partitionPoint } from '#base/search.ts'
@@ -51,12 +51,12 @@ export function acceptedTasks({ events }: ChapterLog, cursor: number): readonly 
   return tasksOf(eventsUntil(events, cursor).filter(({ kind }) => kind === 'accept'))
 }
 
-/** Offers alone are no progress, so this is the chapter's newest other event, or else its beginning. */
+/** The chapter's newest event other than an offer (which alone is no progress), or else the chapter's beginning. */
 export function lastProgressOrdinal({ events, firstOrdinal }: ChapterLog, cursor: number): number {
   return events.findLast(({ ordinal, kind }) => ordinal <= cursor && kind !== 'offer')?.ordinal ?? firstOrdinal
 }
 
-/** A batch job or an outside scheduler's workload has an empty id, and belongs to its framework as a whole. */
+/** A workload that is no app, such as a batch job, has an empty id and belongs to its framework as a whole. */
 export function ownerOfWorkload({ framework, id }: WorkloadLog): Owner {
   return { framework, app: id === '' ? null : id }
 }

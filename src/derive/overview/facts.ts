@@ -27,6 +27,7 @@ export function isServing(step: TaskStep | undefined): boolean {
   return step?.state === 'running' && step.stopping === null
 }
 
+/** A step's `stopping` is the reason for which the task is about to be killed, or null. */
 export function endCauseOfStep(step: TaskStep | undefined): EndCause | null {
   return step?.state === 'ended' ? step.end.cause : (step?.stopping ?? null)
 }
@@ -91,7 +92,7 @@ export function versionAt(workload: WorkloadLog, ordinal: number): Version | und
   return workload.isAppOrBcsProcess && workload.history ? stepAt(workload.history.versions, ordinal) : undefined
 }
 
-/** The record of the user's request. An app that is changed as a member of a group gets its chapter only later. */
+/** The record of the user's request. A request for a group precedes the app's chapter, whose first event cites it. */
 function requestOrdinalOf({ events, firstOrdinal }: ChapterLog): number {
   const groupRequestOrdinal = events[0]?.sinceOrdinal
   return groupRequestOrdinal ?? firstOrdinal
@@ -118,12 +119,14 @@ export function versionCreatedBy(chapter: ChapterLog, ordinal: number): Version 
  * left out if enough instances run without them: right after scaling from 5 to 3, these are the 3 that stay.
  */
 export function runningTasks(workload: WorkloadLog, ordinal: number): readonly Task[] {
-  const newest = versionAt(workload, ordinal)?.number ?? 0
-  const all = workload.tasks.filter((task) => taskStepAt(task, ordinal)?.state === 'running' && task.version >= newest)
+  const newestVersion = versionAt(workload, ordinal)?.number ?? 0
+  const all = workload.tasks.filter(
+    (task) => taskStepAt(task, ordinal)?.state === 'running' && task.version >= newestVersion,
+  )
   return hasTooFewRunning(workload, ordinal) ? all : all.filter((task) => isServing(taskStepAt(task, ordinal)))
 }
 
-/** Number of instances that wait for an offer. A job ignores `ordinal`, and counts all launches so far. */
+/** Number of instances that wait for an offer. For a job, this is as of the last scanned record, not `ordinal`. */
 export function unplacedCountAt({ trace }: Scan, workload: WorkloadLog, ordinal: number): number {
   if (workload.kind === 'job') {
     const submittedCount = workload.jobParts.reduce((sum, { spec }) => sum + (spec.count ?? 1), 0)

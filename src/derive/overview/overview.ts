@@ -1,8 +1,8 @@
 /**
  * The entry point of the Overview, which summarizes a run as chapters of one cause and its outcome each
  * (docs/overview.md). It connects and caches the parts: `scan/` sorts trace records into chapters, `lines/` writes
- * their summaries, `rows/` builds their diagrams, and `stops.ts` finds where Back and Next stop. An ordinal is the
- * index of a trace record, and `cursor` is the ordinal of the playback position.
+ * each chapter's summary (its line), `rows/` builds its diagram (its body), and `stops.ts` finds the records at which
+ * the Back and Next buttons stop. An `ordinal` is the index of a trace record, here usually the playback position.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -37,63 +37,63 @@ export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats
   return getOrAdd(byWording, key, () => ({ scenario, overview: makeOverview(trace, scenario, words) })).overview
 }
 
-/** `hidesCauses` is set in exercises in which the user must find the cause. */
+/** A wording is a language, with or without causes. Exercises hide these, because the user must find them. */
 function wordingKey({ lang, hidesCauses }: Formats): string {
   return hidesCauses ? `${lang} without causes` : lang
 }
 
 /** The one-line summaries of a scan's chapters, in one wording. */
-function linesOf(scan: Scan, words: Formats): ChapterLineCache {
+function lineCacheOf(scan: Scan, words: Formats): ChapterLineCache {
   const byWording = getOrAdd(LINES_BY_WORDING, scan, () => new Map())
   return getOrAdd(byWording, wordingKey(words), () => new ChapterLineCache(scan, new Phrases(words)))
 }
 
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
-  const clampToTrace = (cursor: number): number => Math.min(cursor, trace.count - 1)
-  const memoizeList = lastValueCache<readonly Chapter[]>()
+  const clampToTrace = (ordinal: number): number => Math.min(ordinal, trace.count - 1)
+  const memoizeChapters = lastValueCache<readonly Chapter[]>()
   const memoizeBody = lastValueCache<ChapterBody>()
 
-  function visibleChapter(scan: Scan, id: string, cursor: number) {
+  function visibleChapter(scan: Scan, id: string, ordinal: number) {
     const chapter = scan.chaptersById.get(id)
-    return chapter && chapter.visibleFromOrdinal <= clampToTrace(cursor) ? chapter : null
+    return chapter && chapter.visibleFromOrdinal <= clampToTrace(ordinal) ? chapter : null
   }
 
-  function lineAt(id: string, cursor: number) {
+  function lineAt(id: string, ordinal: number) {
     const scan = scanOf(trace, scenario)
-    const chapter = visibleChapter(scan, id, cursor)
-    return chapter && linesOf(scan, words).lineAt(chapter, clampToTrace(cursor))
+    const chapter = visibleChapter(scan, id, ordinal)
+    return chapter && lineCacheOf(scan, words).lineAt(chapter, clampToTrace(ordinal))
   }
 
-  const captionAt = (id: string, cursor: number) => truncateCaption(lineAt(id, cursor)?.caption() ?? NO_BODY.caption)
+  const captionAt = (id: string, ordinal: number) => truncateCaption(lineAt(id, ordinal)?.caption() ?? NO_BODY.caption)
 
   return {
-    chaptersAt: (cursor) => {
+    chaptersAt: (ordinal) => {
       const scan = scanOf(trace, scenario)
-      const lines = linesOf(scan, words)
-      const ordinal = clampToTrace(cursor)
+      const lines = lineCacheOf(scan, words)
+      const lastOrdinal = clampToTrace(ordinal)
       const chapters = scan.chapters
-        .filter(({ visibleFromOrdinal }) => visibleFromOrdinal <= ordinal)
-        .map((chapter) => lines.chapterAt(chapter, ordinal))
+        .filter(({ visibleFromOrdinal }) => visibleFromOrdinal <= lastOrdinal)
+        .map((chapter) => lines.chapterAt(chapter, lastOrdinal))
       // If all elements are the same as last time, we return the previous array, so that React can skip the list.
-      return memoizeList(chapters, () => chapters)
+      return memoizeChapters(chapters, () => chapters)
     },
-    bodyAt: (id, cursor) => {
+    bodyAt: (id, ordinal) => {
       const scan = scanOf(trace, scenario)
-      const chapter = visibleChapter(scan, id, cursor)
+      const chapter = visibleChapter(scan, id, ordinal)
       if (!chapter) return NO_BODY
-      const { phrases } = linesOf(scan, words)
+      const { phrases } = lineCacheOf(scan, words)
       // Two views ask for the same body, which we build only once.
-      return memoizeBody([chapter, clampToTrace(cursor), trace.count], () => ({
-        rows: buildChapterRows({ scan, phrases, chapter, cursor: clampToTrace(cursor) }),
-        caption: captionAt(id, cursor),
+      return memoizeBody([chapter, clampToTrace(ordinal), trace.count], () => ({
+        rows: buildChapterRows({ scan, phrases, chapter, cursor: clampToTrace(ordinal) }),
+        caption: captionAt(id, ordinal),
       }))
     },
     captionAt,
-    detailsAt: (id, cursor) => {
-      const line = lineAt(id, cursor)
+    detailsAt: (id, ordinal) => {
+      const line = lineAt(id, ordinal)
       return nonEmptyTexts(line?.details?.() ?? line?.caption().sentences ?? [])
     },
-    defaultChapterAt: (cursor) => defaultOpenChapter(scanOf(trace, scenario), clampToTrace(cursor)),
+    defaultChapterAt: (ordinal) => defaultOpenChapter(scanOf(trace, scenario), clampToTrace(ordinal)),
     ...overviewStops(trace, scenario),
     settledAt: (id) => {
       const scan = scanOf(trace, scenario)
@@ -118,7 +118,7 @@ function lastValueCache<T>() {
  * @internal Exported for tests.
  */
 export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
-  const history = historyOf({ trace, scenario })
+  const history = historyOf({ trace, scenario }) // The lives of all tasks and components, on which the scan builds.
   let scanner = SCANNERS.get(trace)
   // We start anew if an edit has truncated the trace, which replaces its history, or if the scan cannot switch to this
   // scenario. It can if only actions were added, as in a live session, but not if agents or frameworks were.
@@ -133,9 +133,9 @@ export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
 /** The stops of the Overview, which are the same in every language. */
 export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'nextStop' | 'previousStop'> {
   return {
-    nextStop: (cursor) => nextStop(scanOf(trace, scenario), Math.min(cursor, trace.count - 1)),
-    // This cursor may be one past the last record, so that a stop at the last record is found too.
-    previousStop: (cursor) => previousStop(scanOf(trace, scenario), Math.min(cursor, trace.count)),
+    nextStop: (ordinal) => nextStop(scanOf(trace, scenario), Math.min(ordinal, trace.count - 1)),
+    // This ordinal may be one past the last record, so that a stop at the last record is found too.
+    previousStop: (ordinal) => previousStop(scanOf(trace, scenario), Math.min(ordinal, trace.count)),
   }
 }
 

@@ -9,7 +9,7 @@ import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
 import { CHAPTER_ROWS_TEXTS } from '#content/locales/features/chapterRows.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
-import type { Params, PlaceholderNames, Say, Sentence, Value } from '#content/locales/words.ts'
+import type { Params, PlaceholderNames, Say, Sentence as Template, Value } from '#content/locales/words.ts'
 import type { ActionRefusal } from '#model/errors/refusal.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -33,26 +33,34 @@ export type TextKey = keyof Texts
  * The string types from which the compiler reads the placeholders that each key requires. A plural text also needs a
  * count to choose its form, so `{ one: '{name} runs', other: '{name} run' }` becomes `'{name} run{count}'`.
  */
-type Templates = {
+type PlaceholderSources = {
   readonly [Key in TextKey]: Texts[Key] extends { readonly other: infer Plural extends string }
     ? `${Plural}{count}`
     : Texts[Key] & string
 }
 
 /** The parameters that a key requires: `name` and `cause` if its text is `{name} failed: {cause}`. */
-export type ParamsFor<Key> = Params & Record<PlaceholderNames<Templates[Key & TextKey]>, Value>
+export type ParamsFor<Key> = Params & Record<PlaceholderNames<PlaceholderSources[Key & TextKey]>, Value>
 
 /** Longer lists of names are cut. */
 const MAX_NAMES = 3
 const MAX_SHORT_LABEL_LENGTH = 36
 const MAX_SENTENCES = 3
 
+/** The ordinary words with which our lower-case English labels begin. */
 const COMMON_FIRST_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
-/** For `capitalize`: the English texts that begin with such a word, up to their first placeholder: `no agent has `. */
-const CAPITALIZABLE_BEGINNINGS = Object.values<Sentence>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
-  .flatMap((sentence) => (typeof sentence === 'string' ? [sentence] : Object.values(sentence)))
+const LABEL_TEMPLATES = Object.values<Template>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
+/** The labels that begin with such a word, up to their first placeholder: `no agent has `. */
+const COMMON_BEGINNINGS = LABEL_TEMPLATES.flatMap((template) =>
+  typeof template === 'string' ? [template] : Object.values(template),
+)
   .filter((text) => COMMON_FIRST_WORD.test(text))
   .map((text) => text.replace(/\{.*/, ''))
+
+/** The first word alone cannot tell, because a user may name an agent `a` ("a crashes"). */
+function beginsWithCommonWord(label: string): boolean {
+  return COMMON_FIRST_WORD.test(label) && COMMON_BEGINNINGS.some((beginning) => label.startsWith(beginning))
+}
 
 /** Texts of which some are left out, as in `[first, isLate && second]`. */
 export type OptionalTexts = readonly (string | false | null | undefined)[]
@@ -66,17 +74,17 @@ function sentenceCount(text: string): number {
   return text.replace(/“[^”]*”/g, '').match(/[.?!](?: |$)|[。？！]/g)?.length ?? 1
 }
 
-/** Cuts a caption to `MAX_SENTENCES`. An entry may hold several sentences; the first entry is always kept. */
-export function truncateCaption({ headline, sentences }: Caption): Caption {
+/** Cuts a caption to `MAX_SENTENCES`. Its texts are kept or dropped whole, and the first is always kept. */
+export function truncateCaption({ headline, sentences: texts }: Caption): Caption {
   let total = 0
-  for (const [index, text] of sentences.entries()) {
+  for (const [index, text] of texts.entries()) {
     total += sentenceCount(text)
-    if (index > 0 && total > MAX_SENTENCES) return { headline, sentences: sentences.slice(0, index) }
+    if (index > 0 && total > MAX_SENTENCES) return { headline, sentences: texts.slice(0, index) }
   }
-  return { headline, sentences }
+  return { headline, sentences: texts }
 }
 
-/** The total of each resource but ports. Without their ports many texts are equal, and are parsed only once. */
+/** Adds up texts such as `cpus:1;mem:256`. Ports are dropped, so that many texts are equal and are parsed once. */
 export function sumInThousandths(resourceTexts: readonly string[]): ReadonlyMap<string, number> {
   const withoutPorts = (text: string): string => text.replace(/(?:^|;)ports[^;]*/g, '')
   const sums = new Map<string, number>()
@@ -89,8 +97,8 @@ export function sumInThousandths(resourceTexts: readonly string[]): ReadonlyMap<
 export class Phrases {
   readonly words: Formats
   /** Translates a key; the type checks the text's placeholders. */
-  readonly t: Say<Templates>
-  private readonly tables: readonly Readonly<Record<string, Sentence | undefined>>[]
+  readonly t: Say<PlaceholderSources>
+  private readonly tables: readonly Readonly<Record<string, Template | undefined>>[]
 
   constructor(words: Formats) {
     this.words = words
@@ -107,18 +115,13 @@ export class Phrases {
 
   /** For a key that may not exist, which gives ''. Every text has its secrets masked, because users share it. */
   tOrEmpty(key: string, params: Params = {}): string {
-    const sentence = this.tables.find((table) => key in table)?.[key]
-    return sentence === undefined ? '' : maskCredentials(this.words.say(sentence, params))
+    const template = this.tables.find((table) => key in table)?.[key]
+    return template === undefined ? '' : maskCredentials(this.words.say(template, params))
   }
 
-  /**
-   * Capitalizes a label, unless it begins with a name such as `agent-1`. The first word alone cannot tell, because a
-   * user may name an agent `a` ("a crashes"). So the label must also begin like one of our own texts.
-   */
+  /** Capitalizes only a common first word such as "the". Any other might be a name, which must keep its case. */
   capitalize(label: string): string {
-    const beginsWithCommonWord =
-      COMMON_FIRST_WORD.test(label) && CAPITALIZABLE_BEGINNINGS.some((beginning) => label.startsWith(beginning))
-    return beginsWithCommonWord ? label.charAt(0).toUpperCase() + label.slice(1) : label
+    return beginsWithCommonWord(label) ? label.charAt(0).toUpperCase() + label.slice(1) : label
   }
 
   /** Capitalizes a label, and adds a full stop if it has none. */
@@ -127,7 +130,7 @@ export class Phrases {
     return /[.?!。？！]”?$/.test(text) ? text : this.t('sentence', { text })
   }
 
-  /** Statements as sentences; a single one stays without its full stop. */
+  /** Joins several statements as full sentences. A single one is returned unchanged. */
   paragraph(statements: OptionalTexts): string {
     const parts = nonEmptyTexts(statements)
     return parts.length === 1 ? (parts[0] as string) : parts.map((part) => this.sentence(part)).join(this.words.gap)
@@ -207,13 +210,13 @@ export class Phrases {
   }
 
   /** `2 on agent-2, 1 on agent-3`. For a single agent or many, only the total: `9 instances on 5 agents`. */
-  placement(all: readonly Task[]): string {
-    const tasks = oneTaskPerInstance(all)
-    const byAgent = [...groupBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => naturalOrder(a, b))
+  placement(tasks: readonly Task[]): string {
+    const instances = oneTaskPerInstance(tasks)
+    const byAgent = [...groupBy(instances, ({ agent }) => agent)].sort(([a], [b]) => naturalOrder(a, b))
     if (byAgent.length > 1 && byAgent.length <= MAX_NAMES)
       return this.words.series(byAgent.map(([where, group]) => this.t('onEach', { count: group.length, where })))
-    const what = this.t(tasks[0]?.app ? 'instances' : 'tasks', { count: tasks.length })
-    return this.t('on', { what, where: this.agentsOf(tasks) })
+    const what = this.t(instances[0]?.app ? 'instances' : 'tasks', { count: instances.length })
+    return this.t('on', { what, where: this.agentsOf(instances) })
   }
 
   /** One resource in its unit: `2 CPUs`, `512 MB`. */

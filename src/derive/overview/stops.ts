@@ -1,7 +1,7 @@
 /**
  * Finds where the Back and Next buttons stop in the Overview, which shows a run as chapters (one cause and its outcome
  * each) made of diagram rows. They stop at each trace record that completes a row. An ordinal is the index of a trace
- * record, and `cursor` is the ordinal of the playback position (-1 before the first record).
+ * record, and `playbackOrdinal` is -1 before the first record. `scan` has the chapters, in the order of their start.
  */
 import type { PlaybackStop } from './chapter.ts'
 import { completionsOf, isComplete, type RowCompletion } from './rows/completion.ts'
@@ -26,22 +26,23 @@ interface ChapterStops {
 const CACHE = new WeakMap<ChapterLog, ChapterStops>()
 
 /** If several rows stop at the same record, the last row of the latest chapter wins. */
-export function nextStop(scan: Scan, cursor: number): PlaybackStop | null {
+export function nextStop(scan: Scan, playbackOrdinal: number): PlaybackStop | null {
   let nearest: PlaybackStop | null = null
   for (const chapter of scan.chapters) {
     if (nearest && chapter.firstOrdinal > nearest.ordinal) break
-    if (cursor >= 0 && cannotStopAfter(scan, chapter, cursor)) continue
+    if (playbackOrdinal >= 0 && cannotStopAfter(scan, chapter, playbackOrdinal)) continue
     for (const stop of rowsAndStopsOf(scan, chapter).stops)
-      if (stop.ordinal > cursor && (!nearest || stop.ordinal <= nearest.ordinal)) nearest = stop
+      if (stop.ordinal > playbackOrdinal && (!nearest || stop.ordinal <= nearest.ordinal)) nearest = stop
   }
   return nearest
 }
 
-export function previousStop(scan: Scan, cursor: number): PlaybackStop | null {
+export function previousStop(scan: Scan, playbackOrdinal: number): PlaybackStop | null {
   let nearest: PlaybackStop | null = null
   for (const chapter of scan.chapters.toReversed()) {
-    if (chapter.firstOrdinal >= cursor || (nearest && cannotStopAfter(scan, chapter, nearest.ordinal))) continue
-    const stop = rowsAndStopsOf(scan, chapter).stops.findLast(({ ordinal }) => ordinal < cursor)
+    if (chapter.firstOrdinal >= playbackOrdinal || (nearest && cannotStopAfter(scan, chapter, nearest.ordinal)))
+      continue
+    const stop = rowsAndStopsOf(scan, chapter).stops.findLast(({ ordinal }) => ordinal < playbackOrdinal)
     if (stop && (!nearest || stop.ordinal > nearest.ordinal)) nearest = stop
   }
   return nearest
@@ -73,11 +74,12 @@ export function rowsAndStopsOf(scan: Scan, chapter: ChapterLog): ChapterStops {
 
 /** All rows that a chapter shows in the trace so far. */
 function allRowsOf(scan: Scan, chapter: ChapterLog): readonly RowCompletion[] {
-  const rowsAt = (cursor: number) => completionsOf(scan, planRows(scan, chapter, cursor))
+  const rowsAt = (ordinal: number) => completionsOf(scan, planRows(scan, chapter, ordinal))
   const rows = rowsAt(scan.trace.count - 1)
   const { next } = chapter
   if (!next?.isBackdated) return rows
-  // The next chapter was recognized late, and has taken over the last rows. Until it is visible, they are shown here.
+  // The app's next chapter was recognized late (a long wait, for example), and was dated back over our last rows.
+  // Playback shows those rows here until that chapter becomes visible, so they still need stops.
   const keptIds = new Set(rows.map(({ id }) => id))
   const takenOver = rowsAt(next.visibleFromOrdinal - 1).filter(
     ({ id, completeOrdinal }) => completeOrdinal < next.visibleFromOrdinal && !keptIds.has(id),

@@ -4,7 +4,8 @@
  * reaches its goal.
  *
  * All functions return the index (ordinal) of a record, or null if the trace has no such record so far. `chapter.next`
- * is the workload's following chapter. It is a sequel if it continues this one, as the launch after a long wait does.
+ * is the workload's following chapter, which playback shows from its `takeoverOrdinal` on. It is a sequel if it
+ * continues this one, as the launch after a long wait does. A chapter's `rows` are those of its sequence diagram.
  */
 import { countsAt } from './facts.ts'
 import { isComplete } from './rows/completion.ts'
@@ -17,15 +18,16 @@ import { findStuckOrdinal, stuckTimeoutAfter } from './workloadStuck.ts'
 const TRANSIT_MS = 200
 
 export function findWorkloadSettledOrdinal(scan: Scan, chapter: ChapterLog): number | null {
-  const endOrdinal = findEnd(chapter)
+  const endOrdinal = findChapterEnd(chapter)
   const thirdFailureOrdinal = findThirdFailure(scan, chapter)
-  const stuckOrdinal = findStuckOrdinal(scan, chapter, earliestOf(endOrdinal, thirdFailureOrdinal))
+  const searchLimit = earliestOf(endOrdinal, thirdFailureOrdinal)
+  const stuckOrdinal = findStuckOrdinal(scan, chapter, searchLimit)
   if (stuckOrdinal !== null) return afterPendingRows(scan, chapter, stuckOrdinal)
   if (thirdFailureOrdinal !== null) return thirdFailureOrdinal
-  return endOrdinal === null ? null : settleAfterEnd(scan, chapter, endOrdinal)
+  return endOrdinal === null ? null : findSettledAfterEnd(scan, chapter, endOrdinal)
 }
 
-function settleAfterEnd(scan: Scan, chapter: ChapterLog, endOrdinal: number): number | null {
+function findSettledAfterEnd(scan: Scan, chapter: ChapterLog, endOrdinal: number): number | null {
   const { end, next } = chapter
   // An interrupted chapter has no outcome. It settles with its sequel, or just before an unrelated chapter replaces it.
   if (end?.state === 'interrupted' && next)
@@ -35,7 +37,7 @@ function settleAfterEnd(scan: Scan, chapter: ChapterLog, endOrdinal: number): nu
 }
 
 /** Where playback shows the chapter's final end. A chapter may end several times, since an early crash reopens it. */
-function findEnd({ hasEnded, endHistory }: ChapterLog): number | null {
+function findChapterEnd({ hasEnded, endHistory }: ChapterLog): number | null {
   return hasEnded ? (endHistory.at(-1)?.visibleFromOrdinal ?? null) : null
 }
 
@@ -62,10 +64,12 @@ function findEndOfDeployment(scan: Scan, chapter: ChapterLog, runningOrdinal: nu
   if (!workload || !countsAt(workload, runningOrdinal)?.deploying) return runningOrdinal
   // A deployment that hangs has a sequel which says what it waits for.
   if (next?.isSequel && next.recordedWait) return findWorkloadSettledOrdinal(scan, next)
-  // Otherwise we stop at whichever comes first: the timeout, the end of the deployment, or the next chapter.
+  // Otherwise we stop when the deployment counts as stuck, when it ends, or at the next chapter, whichever is first.
   const candidates = [stuckTimeoutAfter(scan, runningOrdinal)]
-  const done = workload.history?.counts.find(({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying)
-  if (done) candidates.push(done.ordinal)
+  const countsWhenDone = workload.history?.counts.find(
+    ({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying,
+  )
+  if (countsWhenDone) candidates.push(countsWhenDone.ordinal)
   if (next) candidates.push(Math.max(runningOrdinal, next.takeoverOrdinal - 1))
   const earliest = Math.min(...candidates)
   return earliest < scan.trace.count ? earliest : null

@@ -26,7 +26,7 @@ const COLON = new ByteLiteral(': ')
 const NO_STATE = new ByteLiteral(NONE)
 const ON = new ByteLiteral('  on ')
 const TIMER_PREFIX = new ByteLiteral(': timer ')
-const TIMER_EVENT_TEXTS = TIMER_WHATS.map((what) => new ByteLiteral(` ${what}, due `))
+const TIMER_EVENT_TEXTS = TIMER_WHATS.map((event) => new ByteLiteral(` ${event}, due `))
 const MS = new ByteLiteral(' ms')
 const LINE_END = new ByteLiteral('\n')
 const SPACE_CHAR_CODE = 32
@@ -35,7 +35,7 @@ export class LineWriter {
   /** All lines so far, each with its line end. The caller empties the buffer after printing them. */
   readonly out = new ByteText(1 << 12)
   private readonly widths: Widths
-  private readonly ordinals: boolean
+  private readonly printsOrdinals: boolean
   private readonly stepText: (step: number) => string
   private readonly stepLiterals: ByteLiteral[] = []
   private readonly senders: ByteNames
@@ -43,61 +43,61 @@ export class LineWriter {
   private readonly names: ByteNames
   private readonly strings: readonly string[]
 
-  /** `strings` may grow. */
+  /** `strings` is the trace's table of texts, which may grow later. `widths` align the fields of all lines. */
   constructor(strings: readonly string[], widths: Widths, { ordinals = false, stepText = plainStep }: LineOptions) {
     this.strings = strings
     this.widths = widths
-    this.ordinals = ordinals
+    this.printsOrdinals = ordinals
     this.stepText = stepText
     this.senders = new ByteNames(strings, (text) => escapeControls(text).padEnd(widths.from))
     this.receivers = new ByteNames(strings, (text) => escapeControls(text).padEnd(widths.to))
     this.names = new ByteNames(strings, escapeControls)
   }
 
-  /** Writes the line of record `i` of a piece of the trace; `ordinal` is the record's index in the whole trace. */
-  line(trace: RecordColumns, i: number, ordinal: number): void {
+  /** Writes the line of record `i` of one chunk of the trace; `ordinal` is the record's index in the whole trace. */
+  line(chunk: RecordColumns, i: number, ordinal: number): void {
     const { out, widths } = this
-    if (this.ordinals) {
+    if (this.printsOrdinals) {
       writeNumber(out, ordinal, widths.ordinal)
       BLANKS.writeTo(out)
     }
-    writeNumber(out, trace.at[i] as number, widths.at)
+    writeNumber(out, chunk.at[i] as number, widths.at)
     AFTER_TIME.writeTo(out)
-    if (!this.writeFast(trace, i)) out.text(escapeControls(recordLine(trace, i, widths, this.stepText).trimEnd()))
+    if (!this.tryWriteFast(chunk, i)) out.text(escapeControls(recordLine(chunk, i, widths, this.stepText).trimEnd()))
     LINE_END.writeTo(out)
   }
 
   /** Writes a message, state change or timer. Returns false, and writes nothing, if the record needs `recordLine`. */
-  private writeFast(trace: RecordColumns, i: number): boolean {
-    const nameId = trace.name[i] as number
-    // Most lines end with the name, and only the slow path trims a line.
+  private tryWriteFast(chunk: RecordColumns, i: number): boolean {
+    const nameId = chunk.name[i] as number
+    // Most lines end with the record's name. If that would leave a trailing blank, the slow path must trim the line.
     if (nameId < 0 || endsBlank(this.strings[nameId] as string)) return false
-    switch (trace.type[i]) {
+    switch (chunk.type[i]) {
       case RECORD.sent:
-        if (Number.isNaN(trace.due[i])) return false // A lost message has no time of arrival.
-        this.writeMessage(trace, i, ARROW, nameId)
-        if (trace.stepOf(i) !== 0) this.writeStep(trace.stepOf(i)) // The steps of a launch count from 1.
+        if (Number.isNaN(chunk.due[i])) return false // A lost message has no time of arrival.
+        this.writeMessage(chunk, i, ARROW, nameId)
+        if (chunk.stepOf(i) !== 0) this.writeStep(chunk.stepOf(i)) // The steps of a launch count from 1.
         return true
       case RECORD.delivered:
-        this.writeMessage(trace, i, DELIVERED_ARROW, nameId)
+        this.writeMessage(chunk, i, DELIVERED_ARROW, nameId)
         return true
       case RECORD.state:
-        this.writeStateChange(trace, i, nameId)
+        this.writeStateChange(chunk, i, nameId)
         return true
       case RECORD.timer:
-        if (Number.isNaN(trace.due[i])) return false // The record has no deadline.
-        this.writeTimer(trace, i, nameId)
+        if (Number.isNaN(chunk.due[i])) return false // The record has no deadline.
+        this.writeTimer(chunk, i, nameId)
         return true
       default:
         return false
     }
   }
 
-  private writeMessage(trace: RecordColumns, i: number, arrow: ByteLiteral, nameId: number): void {
+  private writeMessage(chunk: RecordColumns, i: number, arrow: ByteLiteral, nameId: number): void {
     const { out } = this
-    this.senders.writeTo(out, trace.from[i] as number)
+    this.senders.writeTo(out, chunk.from[i] as number)
     arrow.writeTo(out)
-    this.receivers.writeTo(out, trace.to[i] as number)
+    this.receivers.writeTo(out, chunk.to[i] as number)
     BLANKS.writeTo(out)
     this.names.writeTo(out, nameId)
   }
@@ -108,9 +108,9 @@ export class LineWriter {
   }
 
   /** `MACHINE: OLD -> NEW  on EVENT` */
-  private writeStateChange(trace: RecordColumns, i: number, nameId: number): void {
+  private writeStateChange(chunk: RecordColumns, i: number, nameId: number): void {
     const { out, names } = this
-    const { from: machines, link: oldStates, to: newStates } = trace // What these columns mean in a state record.
+    const { from: machines, link: oldStates, to: newStates } = chunk // What these columns mean in a state record.
     names.writeTo(out, machines[i] as number)
     COLON.writeTo(out)
     this.writeState(oldStates[i] as number)
@@ -126,14 +126,14 @@ export class LineWriter {
   }
 
   /** `OWNER: timer NAME armed, due 500 ms` */
-  private writeTimer(trace: RecordColumns, i: number, nameId: number): void {
+  private writeTimer(chunk: RecordColumns, i: number, nameId: number): void {
     const { out, names } = this
-    names.writeTo(out, trace.from[i] as number)
+    names.writeTo(out, chunk.from[i] as number)
     TIMER_PREFIX.writeTo(out)
     names.writeTo(out, nameId)
-    const event = TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral
+    const event = TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(chunk.timerEventOf(i))] as ByteLiteral
     event.writeTo(out)
-    writeNumber(out, trace.due[i] as number)
+    writeNumber(out, chunk.due[i] as number)
     MS.writeTo(out)
   }
 }

@@ -9,7 +9,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from './perTrace.ts'
 
 export interface StateChange {
-  /** Id of the component or machine. */
+  /** Id of the machine. */
   readonly of: string
   /** Dotted path of the state; empty if the machine has ended. */
   readonly state: string
@@ -20,21 +20,22 @@ export interface StateChange {
   readonly ordinal: number
 }
 
-export function readStateRecord(trace: TraceStore, i: number): StateChange {
+export function readStateRecord(trace: TraceStore, ordinal: number): StateChange {
   return {
-    of: trace.machineAt(i),
-    state: trace.newStateAt(i),
-    before: trace.oldStateAt(i),
-    event: trace.nameAt(i),
-    ordinal: i,
+    of: trace.machineAt(ordinal),
+    state: trace.newStateAt(ordinal),
+    before: trace.oldStateAt(ordinal),
+    event: trace.nameAt(ordinal),
+    ordinal,
   }
 }
 
 export class StateIndex {
-  /** Ids of all components and machines, in order of first appearance. */
+  /** Ids of all machines, in order of first appearance. */
   readonly ids: string[] = []
+  /** The state records of each machine. */
   private readonly ordinalsById = new Map<string, number[]>()
-  /** The same lists by the number of the id among the trace's strings, which is quicker to look up. */
+  /** The same lists for `grow`, by the id's index in the trace's string table, which is quicker to look up. */
   private readonly ordinalsByStringId = new Map<number, number[]>()
   private recordsRead = 0
   readonly trace: TraceStore
@@ -75,14 +76,15 @@ export class StateIndex {
     const ordinals = this.ordinalsById.get(id) ?? []
     const end = lastAtMost(ordinals, ordinal) + 1
     const newestFirst = ordinals.slice(Math.max(0, end - limit), end).reverse()
-    return newestFirst.map((record) => readStateRecord(this.trace, record))
+    return newestFirst.map((changeOrdinal) => readStateRecord(this.trace, changeOrdinal))
   }
 
   /** Live components at a record, in order of first appearance; at most `limit`. */
   components(ordinal: number, limit: number): readonly string[] {
     const found: string[] = []
     for (const id of this.ids) {
-      if (ownerOf(id) === null && this.at(id, ordinal)?.state) found.push(id)
+      const isComponent = ownerOf(id) === null
+      if (isComponent && this.at(id, ordinal)?.state) found.push(id)
       if (found.length >= limit) break
     }
     return found

@@ -1,4 +1,4 @@
-/** Places the instances of an app on the agents as Marathon would, to find out how many fit. */
+/** Places an app's instances on the agents as Marathon would, to see how many fit. `demand` is what each needs. */
 import type { Site } from '#model/marathon/constraints.ts'
 import { matchDisks } from '#model/marathon/disks.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
@@ -20,7 +20,7 @@ import { canTakeInstance, type FitSearch, type AgentFit } from './search.ts'
 export type Packing = ReadonlyMap<AgentSnapshot, number>
 
 /** An agent, and the number of instances that its free resources can take. */
-interface Slot {
+interface AgentRoom {
   readonly snapshot: AgentSnapshot
   readonly capacity: number
 }
@@ -31,16 +31,16 @@ interface Slot {
  */
 export function packings(search: FitSearch): { readonly worst: Packing; readonly best: Packing } {
   const { agentFits, demand } = search
-  const slots = agentFits
+  const rooms = agentFits
     .filter((agentFit) => canTakeInstance(agentFit) && isOffered(search, agentFit))
     .map(({ snapshot, free }) => ({ snapshot, capacity: capacityOf(demand, free) }))
-  const orders = demand.constraints.some(dependsOnOtherInstances) ? offerOrders(slots) : [slots]
-  const results = orders.map((order) => packInOrder(search, order))
-  results.sort((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
-  return { worst: results[0] ?? new Map(), best: results.at(-1) ?? new Map() }
+  const orders = demand.constraints.some(dependsOnOtherInstances) ? offerOrders(rooms) : [rooms]
+  const outcomes = orders.map((order) => packInOrder(search, order))
+  outcomes.sort((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
+  return { worst: outcomes[0] ?? new Map(), best: outcomes.at(-1) ?? new Map() }
 }
 
-/** What several instances on one agent need together, apart from static ports. */
+/** What several instances on one agent need together, apart from fixed ports. */
 export function demandOfMany(demand: Demand, count: number): Demand {
   const { cpus, mem, disk, gpus } = demand.scalars
   const scalars = { cpus: cpus * count, mem: mem * count, disk: disk * count, gpus: gpus * count }
@@ -48,7 +48,7 @@ export function demandOfMany(demand: Demand, count: number): Demand {
   return { ...demand, scalars, disks, anyPorts: demand.anyPorts * count }
 }
 
-/** The path and mount disks of each instance that finds some, up to `limit` instances. */
+/** The path and mount disks that each instance takes from `free`, until they run out or `limit` is reached. */
 export function disksTaken(demand: Demand, free: Resources, limit: number): readonly Resources[] {
   const perInstance: Resources[] = []
   let rest = acceptedResources(demand, free)
@@ -69,7 +69,7 @@ function capacityOf(demand: Demand, free: Resources): number {
   const neededScalars = SCALARS.filter((name) => demand.scalars[name] > 0)
   const limits = neededScalars.map((name) => scalarMilli(usable, name) / demand.scalars[name])
   if (demand.disks.length > 0) limits.push(disksTaken(demand, free, demand.instances).length)
-  if (demand.fixedPorts.length > 0) limits.push(1)
+  if (demand.fixedPorts.length > 0) limits.push(1) // Two instances cannot share a port.
   if (portCount > 0) limits.push(sizeOfRanges(portRanges(usable)) / portCount)
   return Math.min(demand.instances, ...limits.map(Math.floor))
 }
@@ -85,11 +85,11 @@ function isOffered(search: FitSearch, { snapshot }: AgentFit): boolean {
   return !isKeptForGpus && search.allocatorVeto(snapshot.agent) !== 'OfferConstraints'
 }
 
-/** Further instances are assumed to meet the constraints, because each check compares with all earlier instances. */
+/** Checking constraints takes quadratic time, so instances beyond this number are assumed to meet them. */
 const MAX_CHECKED_INSTANCES = 1000
 
-function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Packing {
-  const constraints = demand.constraints.filter(dependsOnOtherInstances)
+function packInOrder({ demand, moment }: FitSearch, rooms: readonly AgentRoom[]): Packing {
+  const constraints = demand.constraints.filter(dependsOnOtherInstances) // `canTakeInstance` has checked the others.
   const hosts = hostnamesAt(moment.scenario, moment.at)
   const packing = new Map<AgentSnapshot, number>()
   const placed: Site[] = []
@@ -99,7 +99,7 @@ function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Pac
   // An agent that a constraint refused may be allowed after instances were placed elsewhere.
   while (placed.length < demand.instances) {
     const countBefore = placed.length
-    for (const { snapshot, capacity } of slots)
+    for (const { snapshot, capacity } of rooms)
       while ((packing.get(snapshot) ?? 0) < capacity && placed.length < demand.instances && allows(snapshot.site)) {
         packing.set(snapshot, (packing.get(snapshot) ?? 0) + 1)
         placed.push(snapshot.site)
@@ -113,13 +113,13 @@ function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Pac
 const MAX_PERMUTED_AGENTS = 4
 const MAX_ROTATIONS = 6
 
-function offerOrders(slots: readonly Slot[]): readonly (readonly Slot[])[] {
-  if (slots.length <= 1) return [slots]
-  if (slots.length <= MAX_PERMUTED_AGENTS)
-    return slots.flatMap((first) => offerOrders(slots.filter((slot) => slot !== first)).map((rest) => [first, ...rest]))
-  const count = Math.min(slots.length, MAX_ROTATIONS)
-  const starts = Array.from({ length: count }, (_, n) => Math.floor((n * slots.length) / count))
-  return starts.map((start) => [...slots.slice(start), ...slots.slice(0, start)])
+function offerOrders(rooms: readonly AgentRoom[]): readonly (readonly AgentRoom[])[] {
+  if (rooms.length <= 1) return [rooms]
+  if (rooms.length <= MAX_PERMUTED_AGENTS)
+    return rooms.flatMap((first) => offerOrders(rooms.filter((room) => room !== first)).map((rest) => [first, ...rest]))
+  const count = Math.min(rooms.length, MAX_ROTATIONS)
+  const starts = Array.from({ length: count }, (_, n) => Math.floor((n * rooms.length) / count))
+  return starts.map((start) => [...rooms.slice(start), ...rooms.slice(0, start)])
 }
 
 export function packedInstanceCount(packing: Packing): number {

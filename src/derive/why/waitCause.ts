@@ -17,7 +17,7 @@ import { slowSchedulerCause } from './slow.ts'
 import { noRoomCause } from './roomCauses.ts'
 import type { Cause } from './cause.ts'
 
-/** `fitSearch` tells for each agent whether it has room for an instance. It is null if none waits for an offer. */
+/** `fitSearch` tells for each agent whether it has room for an instance. Null if no instance awaits an offer. */
 export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSearch: FitSearch | null): Cause {
   const { framework, appState, awaitingOfferCount, serving, wanted } = workload
   const outage = schedulerDisconnectionCause(moment, framework)
@@ -31,7 +31,7 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSea
   }
   // We follow the stages of a launch, and report the first one that is blocked.
   const cause =
-    deploymentWaits(moment, workload) ?? // The deployment has not reached this app.
+    deploymentCause(moment, workload) ?? // The deployment has not reached this app.
     (serving < wanted ? notRescheduled(workload) : null) ?? // BCS' restart policy forbids a replacement.
     (serving >= wanted ? stuckStopCause(moment, workload) : null) ?? // None is missing, but an old one does not stop.
     (fitSearch && offerCause(fitSearch)) ?? // The scheduler gets no offer that it can use.
@@ -49,10 +49,10 @@ function isBeingDeployed({ trace, ordinal }: TraceMoment, framework: string, app
 }
 
 /** Cause for missing instances that are not scheduled, because the deployment has not reached their app. */
-function deploymentWaits(moment: TraceMoment, workload: PendingWorkload): Cause | null {
+function deploymentCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   const { framework, appState, wanted, placed, awaitingOfferCount } = workload
   if (!appState || appState.deployments.length === 0 || awaitingOfferCount > 0) return null
-  // The trace lists only some of a large app's tasks, and counts the others.
+  // `placed` lists only some of a large app's tasks. Outgoing ones are about to be replaced or stopped.
   const scheduledCount = placed.filter(({ isOutgoing }) => !isOutgoing).length + appState.tasksOmitted
   if (scheduledCount >= wanted || isBeingDeployed(moment, framework, appState.id)) return null
   const blockingApp = appsAt(moment.trace, moment.ordinal)
@@ -81,14 +81,14 @@ const MAX_ANSWER_MS = 5000
 function unusedRoomCause({ moment, workload, agentFits, misfitsOn }: FitSearch): Cause | null {
   const { framework } = workload
   const agentsWithRoom = agentFits.filter(canTakeInstance).map(({ snapshot }) => snapshot)
-  const [first] = agentsWithRoom
-  if (!first) return null
-  const { agent } = first
+  const [firstAgent] = agentsWithRoom
+  if (!firstAgent) return null
+  const { agent } = firstAgent
   const slow = slowSchedulerCause(moment, framework)
   // Slowness is the cause only while the scheduler has an offer to answer, or if every offer expires before its answer.
   const hasOpenOffer = agentsWithRoom.some(({ offeredToSelf: resourcesText }) => resourcesText !== '')
   if (slow && (hasOpenOffer || slow.facts.how === 'expires')) return { ...slow, facts: { ...slow.facts, agent } }
-  const fitsInstance = (offered: Resources): boolean => misfitsOn(first, offered).length === 0
+  const fitsInstance = (offered: Resources): boolean => misfitsOn(firstAgent, offered).length === 0
   const rivals = frameworksServedFirst(moment, agent, framework, fitsInstance)
   if (rivals.length > 0)
     return { why: 'HeldByOthers', facts: { agent, framework: rivals.join(', '), how: 'passed', count: rivals.length } }

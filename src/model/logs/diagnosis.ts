@@ -2,10 +2,10 @@
  * Picks the main cause of failure once all of the user's Mesos and Marathon logs are read.
  *
  * A finding is a cause, such as `agent-lost`, with the log line that shows it. It is a guess if the line only suggests
- * the cause. `CAUSES` describes each cause, and `STEP` names the steps of a task launch. There are three sorts:
+ * the cause. `CAUSES` describes each cause, and `STEP` names the steps of a task launch. Findings come in three sorts:
  * - The finding of a task. Each task has at most one.
  * - Unattributed findings, which belong to no task. Their `subject` is the id that their line names, if any.
- * - Resolved findings, whose problem has ended according to a later line.
+ * - Resolved findings, whose problem has ended according to a later line. The report lists them as `ended`.
  */
 import type { Findings } from './findings.ts'
 import type { Unattributed } from './unattributed.ts'
@@ -15,7 +15,7 @@ import { FAILED_STATES, type Finding, isTerminal, type LoggedTask, type LogRepor
 const MAX_EVIDENCE = 5
 
 /** A cause is not reported if the logs also state one of its root causes, which are listed here. */
-const CONSEQUENCE_OF: Partial<Record<LogCause, readonly LogCause[]>> = {
+const ROOT_CAUSES_OF: Partial<Record<LogCause, readonly LogCause[]>> = {
   'scheduler-gone': ['scheduler-not-registered'],
   'scheduler-disconnected': ['scheduler-not-registered', 'scheduler-gone', 'scheduler-refused', 'scheduler-exited'],
   'scheduler-exited': ['scheduler-refused'],
@@ -26,7 +26,7 @@ const CONSEQUENCE_OF: Partial<Record<LogCause, readonly LogCause[]>> = {
 
 type Diagnosis = Pick<LogReport, 'findings' | 'cause' | 'evidence' | 'ended'>
 
-/** `steps` has the logged launch steps that name no task, such as SUBSCRIBE. Changes the findings of `tasks`. */
+/** `steps` has the logged launch steps that name no task, such as SUBSCRIBE. Clears harmless findings of `tasks`. */
 export function diagnose(collected: Findings, tasks: readonly LoggedTask[], steps: StepLines): Diagnosis {
   for (const task of tasks) clearFindingIfHarmless(task)
   const taskFindings = tasks.flatMap(({ finding }) => finding ?? [])
@@ -49,7 +49,7 @@ export function diagnose(collected: Findings, tasks: readonly LoggedTask[], step
 const endedWithoutFailure = ({ updates }: LoggedTask): boolean =>
   updates.some(({ state }) => isTerminal(state) && !FAILED_STATES.has(state))
 
-/** Killing a task on purpose leaves lines that look like faults, such as its exit code. Its final state clears them. */
+/** Killing a task on purpose leaves lines that look like faults, such as its exit code. We drop their finding. */
 function clearFindingIfHarmless(task: LoggedTask): void {
   const { finding } = task
   if (!finding || !endedWithoutFailure(task)) return
@@ -91,7 +91,7 @@ function withoutDisproved(all: readonly Unattributed[], tasks: readonly LoggedTa
 }
 
 function withoutConsequences(findings: readonly Finding[]): Finding[] {
-  return findings.filter((effect) => !findings.some(({ cause }) => CONSEQUENCE_OF[effect.cause]?.includes(cause)))
+  return findings.filter((effect) => !findings.some(({ cause }) => ROOT_CAUSES_OF[effect.cause]?.includes(cause)))
 }
 
 /** Whether a finding would tell the user nothing new beside one that is shown already. */
@@ -109,9 +109,9 @@ function uniqueBy(findings: readonly Finding[], keyOf: (finding: Finding) => str
 }
 
 function withoutRedundant(unattributed: readonly Finding[], taskFindings: readonly Finding[]): readonly Finding[] {
-  const ofTasks = uniqueBy(taskFindings, ({ cause, app }) => `${cause} ${app}`)
+  const distinctTaskFindings = uniqueBy(taskFindings, ({ cause, app }) => `${cause} ${app}`)
   const kept: Finding[] = []
   for (const finding of unattributed)
-    if (![...ofTasks, ...kept].some((shown) => isCoveredBy(finding, shown))) kept.push(finding)
+    if (![...distinctTaskFindings, ...kept].some((shown) => isCoveredBy(finding, shown))) kept.push(finding)
   return kept
 }

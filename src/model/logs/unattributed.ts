@@ -1,6 +1,7 @@
 /**
  * Part of the diagnosis of real Mesos and Marathon logs. A finding is a cause of failure, such as `agent-lost`, with
- * the log line that shows it. This file stores the unattributed findings: those that belong to no known task.
+ * the log line that shows it. This file stores the unattributed findings: those whose line is about an agent or a
+ * framework, or about a task that the logs have not introduced by then.
  *
  * A finding is a guess if its line only suggests the cause. Some lines are harmless unless they recur, so their finding
  * is reported only once `minLines` lines support it.
@@ -31,21 +32,25 @@ function followsWithin(maxLines: number, earlier: LogLine, later: LogLine): bool
 }
 
 export class UnattributedFindings {
-  /** By cause, then by app and subject. */
+  /** The findings to report: by cause, then by app and subject. A guess is kept apart from a certain finding. */
   private readonly byCause = new Map<LogCause, Map<string, Unattributed>>()
-  /** For each cause that can fail a task, its latest finding, even if `remove` has since dropped it from `byCause`. */
-  private readonly latestTaskFailures = new Map<LogCause, Unattributed>()
-  /** The last reason for declining that named no app. */
+  /**
+   * The latest finding of each cause that can fail a task, for `bestFindingBefore`. That needs the line nearest to a
+   * failure, whereas `byCause` keeps the first one. `minLines` and `remove` only decide what is reported on its own,
+   * so they do not apply here.
+   */
+  private readonly latestTaskFailures = new Map<LogCause, Pick<Unattributed, 'finding' | 'subject'>>()
+  /** The finding of the last line about a declined offer, if that line named no app. */
   private declineWithoutApp: Finding | null = null
 
   add(given: Finding, subject: string | null, minLines = 1): void {
     const finding = CAUSES[given.cause].isDecline ? this.mergeDeclineLines(given) : given
     const { cause, line } = finding
-    // If the command has exited, failed health checks in the same log are only a symptom, so they are dropped.
+    // If the command has exited, failed health checks in the same log are only a symptom, so we do not report them.
     if (cause === 'command-failed') this.remove('health-check-failed', (other) => other.finding.line.file === line.file)
     const entry = { finding, subject, linesNeeded: minLines - 1, isFinal: finding.isFinal === true }
     this.storeOrCount(entry)
-    if (CAUSES[cause].failsTask) this.latestTaskFailures.set(cause, entry)
+    if (CAUSES[cause].failsTask) this.latestTaskFailures.set(cause, { finding, subject })
   }
 
   /** Stores a new finding. If an equal one is stored already, the new line counts in support of that one. */
@@ -67,12 +72,13 @@ export class UnattributedFindings {
    * line's finding and returns it with the app filled in. Any other finding is returned unchanged.
    */
   private mergeDeclineLines(finding: Finding): Finding {
-    const reason = this.declineWithoutApp
+    const firstLineFinding = this.declineWithoutApp
     this.declineWithoutApp = finding.app === null ? finding : null
-    const isSecondLine = reason && finding.isGuess && followsWithin(SAME_OFFER_LINES, reason.line, finding.line)
+    const isSecondLine =
+      firstLineFinding && finding.isGuess && followsWithin(SAME_OFFER_LINES, firstLineFinding.line, finding.line)
     if (!isSecondLine) return finding
-    this.remove(reason.cause, (entry) => entry.finding === reason)
-    return { ...reason, app: finding.app }
+    this.remove(firstLineFinding.cause, (entry) => entry.finding === firstLineFinding)
+    return { ...firstLineFinding, app: finding.app }
   }
 
   /** Explains a task's failure at `line` by a finding shortly before. That is a guess unless it names the task. */

@@ -11,7 +11,7 @@ const [QUOTE, BRACKET, SLASH, ZERO, NINE] = [codeOf("'"), codeOf('['), codeOf('/
 const GLOG_HEADER = /\b([IWEF])\d{4}(?:\d{4})? \d\d:[\d:.]+(?: +\d+)?(?: \S+:\d+\])? */
 const LEVEL_WORD = /(?:\b|_)(TRACE|DEBUG|INFO|WARN|WARNING|ERROR|SEVERE|FATAL)\b[\]: ]*/
 const LOG_LEVEL = new RegExp(`${GLOG_HEADER.source}|${LEVEL_WORD.source}`)
-const FATAL = /^(?:EXIT with status|ABORT: |Check failed|\*\*\* Aborted|terminate called|panic: )/
+const FATAL_MESSAGE = /^(?:EXIT with status|ABORT: |Check failed|\*\*\* Aborted|terminate called|panic: )/
 /** Matches prose around a pasted log, such as "I get an ERROR". */
 const PROSE = /^(?:[A-Za-z',.]+ ){2,}(?:ERROR|FATAL|SEVERE|WARN)/
 
@@ -22,9 +22,9 @@ const LEVEL_BY_INITIAL: Readonly<Record<string, Level>> = { W: 'warning', E: 'er
 export class UnexplainedErrors {
   /** The first line of each wording, by `hashOfWording`. An `offset` is where the message starts, after the header. */
   private readonly byWording = new Map<number, UnexplainedError>()
-  private lineCount = 0
-  /** The report counts all warnings but quotes only the last, so the copy of its line (`toLine`) is put off. */
-  private warning: { toLine: () => LogLine; offset: number; count: number } | null = null
+  private errorLineCount = 0
+  /** The report counts all warnings but quotes only the last, so we copy its text (`toLine`) only at the end. */
+  private lastWarning: { toLine: () => LogLine; offset: number; count: number } | null = null
 
   /** Adds an entry in which an error pattern has matched at `errorOffset`. */
   add(entry: LogEntry, errorOffset: number): void {
@@ -32,36 +32,36 @@ export class UnexplainedErrors {
     const { level, offset } = readHeader(text, errorOffset)
     if (level === 'info') return
     if (level === 'warning') {
-      this.warning = { toLine: entry.toLine, offset, count: (this.warning?.count ?? 0) + 1 }
+      this.lastWarning = { toLine: entry.toLine, offset, count: (this.lastWarning?.count ?? 0) + 1 }
       return
     }
-    const wording = hashOfWording(text, offset)
-    const known = this.byWording.get(wording)
-    this.lineCount += 1
+    const wordingHash = hashOfWording(text, offset)
+    const known = this.byWording.get(wordingHash)
+    this.errorLineCount += 1
     if (known) {
       known.count += 1
       return
     }
-    const isFatal = level === 'fatal' || FATAL.test(text.slice(offset))
-    // A fatal line is often the last of a long log, so it gets extra room.
+    const isFatal = level === 'fatal' || FATAL_MESSAGE.test(text.slice(offset))
+    // A fatal line is often the last of a long log, so it is stored even when the usual limit is reached.
     if (this.byWording.size < MAX_WORDINGS * (isFatal ? 2 : 1))
-      this.byWording.set(wording, { line: entry.toLine(), offset, isFatal, count: 1 })
+      this.byWording.set(wordingHash, { line: entry.toLine(), offset, isFatal, count: 1 })
   }
 
   report(): Pick<LogReport, 'unexplained' | 'unexplainedLines' | 'warning'> {
-    const last = this.warning
+    const last = this.lastWarning
     const warning = last && { line: last.toLine(), offset: last.offset, count: last.count, isFatal: false }
-    return { unexplained: [...this.byWording.values()], unexplainedLines: this.lineCount, warning }
+    return { unexplained: [...this.byWording.values()], unexplainedLines: this.errorLineCount, warning }
   }
 }
 
-/** A line's level, and the offset of its message. A line that names no level before the error counts as an error. */
+/** A line's level and its message's offset. A level after `errorOffset` is no header; the default is 'error'. */
 function readHeader(text: string, errorOffset: number): { level: Level; offset: number } {
   const match = LOG_LEVEL.exec(text)
   if (!match || match.index > errorOffset) return { level: 'error', offset: 0 }
   const [header, glogLetter, levelWord = ''] = match
   const offset = match.index + header.length
-  if (glogLetter === undefined && PROSE.test(text)) return { level: 'info', offset }
+  if (glogLetter === undefined && PROSE.test(text)) return { level: 'info', offset } // Ignored like info lines.
   return { level: LEVEL_BY_INITIAL[glogLetter ?? levelWord.charAt(0)] ?? 'info', offset }
 }
 

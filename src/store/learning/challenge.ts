@@ -3,7 +3,7 @@
  * the sample solution, play to a time, retry, and open the next challenge.
  *
  * A branch is a variant of the scenario with its own simulated run. The first (root) branch starts with the lesson's
- * scenario. The cursor is the moment of the run on the screen.
+ * scenario. The cursor is the playback position: the index of a trace record (`ordinal`) and a time in ms (`at`).
  */
 import { sameJson } from '#base/json.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
@@ -47,35 +47,36 @@ export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolut
 
 /** Opens the sample solution as a new branch. Returns false if the solution does not apply to the scenario. */
 export function openSampleSolution(app: App, { scenario }: Lesson, solution: GoalSolution): boolean {
-  const document = solvedScenario(scenario, solution)
-  if (!document) return false
+  const solved = solvedScenario(scenario, solution)
+  if (!solved) return false
   const { lang, cursor } = app.store.getState()
-  const changeAtMs = identicalUntilMs(scenario, document)
+  const changeAtMs = identicalUntilMs(scenario, solved)
   // If the cursor is past the solution's first change, it goes back to 1 ms before, so that the learner sees it.
   const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
   const name = { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_NAME_TEMPLATE }
-  openBranch(app, document, name, { atMs })
+  openBranch(app, solved, name, { atMs })
   return true
 }
 
 /** Replaces the scenario of the current branch, without making a new branch. */
-function editInPlace({ store, intents }: App, document: ScenarioDocument): void {
+function editInPlace({ store, intents }: App, scenario: ScenarioDocument): void {
   const { id, name } = currentBranch(store.getState())
-  intents.edit(document, name, /* branch to overwrite */ id)
+  intents.edit(scenario, name, /* branch to overwrite */ id)
 }
 
 /** Plays the current run up to a virtual time, beyond the end of its scenario if necessary. */
 export async function playToTime(app: App, atMs: number): Promise<void> {
   const { store, intents } = app
-  const { document } = currentBranch(store.getState())
+  const { document: scenario } = currentBranch(store.getState())
   intents.setPlaying(false)
-  if ((document.untilMs ?? Infinity) <= atMs) editInPlace(app, { ...document, untilMs: null })
+  if ((scenario.untilMs ?? Infinity) <= atMs) editInPlace(app, { ...scenario, untilMs: null })
   // The worker simulates on until this callback returns a position.
-  const stop = await simulateUntil(app, () => {
+  const position = await simulateUntil(app, () => {
     const { trace, simulatedUntilMs } = currentBranch(store.getState())
     return simulatedUntilMs > atMs ? { ordinal: trace.ordinalAt(atMs), at: atMs } : null
   })
-  if (stop !== 'cancelled' && stop !== 'missing') playTo(app, stop)
+  const isReached = position !== 'cancelled' && position !== 'missing'
+  if (isReached) playTo(app, position)
 }
 
 /**
@@ -99,7 +100,8 @@ export async function openNextChallenge(app: App, id: string): Promise<void> {
   const { CHALLENGES } = await import('#content/gallery/lessons.ts')
   const { lessons } = learnerProgressStore(app).getState()
   const start = CHALLENGES.findIndex((other) => other.id === id) + 1
-  const next = [...CHALLENGES.slice(start), ...CHALLENGES].find((other) => other.id !== id && !lessons[other.id]?.done)
+  const wrappedAround = [...CHALLENGES.slice(start), ...CHALLENGES]
+  const next = wrappedAround.find((other) => other.id !== id && !lessons[other.id]?.done)
   if (next) beginLesson(app, next)
   else openDialog(app.panels, 'gallery')
 }

@@ -1,6 +1,6 @@
 /**
  * A learner's progress, stored in the browser: the steps reached in each lesson. It can be cleared, exported and
- * imported. `predicted`, `missed` and `predicting` belong to a quiz of earlier releases; they are kept but not shown.
+ * imported. `predicted`, `missed` and `predicting` belong to a quiz of earlier releases; we keep them unused.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { asObject, asTexts, isPlainObject, parseOrUndefined } from '#base/json.ts'
@@ -10,8 +10,8 @@ import type { StorageFailure } from '../persistence/failure.ts'
 import { readVersioned, type LocalStorage, writeVersioned } from '../persistence/versioned.ts'
 import { mergedLearning } from './learningMerge.ts'
 
-const KEY = 'mesoscope.learning'
-const VERSION = 1
+const STORAGE_KEY = 'mesoscope.learning'
+const FORMAT_VERSION = 1
 const MAX_ENTRIES = 500
 const MAX_ID_LENGTH = 120
 
@@ -33,10 +33,7 @@ export interface Learning {
   readonly missed: Readonly<Record<string, readonly string[]>>
   /** Whether predictions were switched on. */
   readonly predicting: boolean
-  /**
-   * Number of times the learner cleared the progress. A lower number marks outdated progress of another tab, which is
-   * not merged.
-   */
+  /** How often the learner has cleared the progress. A tab with a lower count is outdated, so it is not merged. */
   readonly cleared?: number
 }
 
@@ -50,10 +47,13 @@ function toCount(value: unknown): number {
   return Number.isInteger(value) ? Math.min(1_000_000, Math.max(0, value as number)) : 0
 }
 
-function sanitizeEntries<T>(value: unknown, read: (entry: Readonly<Record<string, unknown>>) => T): Record<string, T> {
+function sanitizeEntries<T>(
+  value: unknown,
+  sanitizeEntry: (entry: Readonly<Record<string, unknown>>) => T,
+): Record<string, T> {
   const entries = Object.entries(asObject(value) ?? {}).slice(0, MAX_ENTRIES)
   return Object.fromEntries(
-    entries.flatMap(([id, entry]) => (isValidId(id) && isPlainObject(entry) ? [[id, read(entry)]] : [])),
+    entries.flatMap(([id, entry]) => (isValidId(id) && isPlainObject(entry) ? [[id, sanitizeEntry(entry)]] : [])),
   )
 }
 
@@ -87,11 +87,11 @@ function sanitizeLearning(value: Readonly<Record<string, unknown>>): Learning {
 /** Parses exported progress; returns null if the text is not valid. */
 export function parseLearning(text: string): Learning | null {
   const value = parseOrUndefined(text)
-  return isPlainObject(value) && value['version'] === VERSION ? sanitizeLearning(value) : null
+  return isPlainObject(value) && value['version'] === FORMAT_VERSION ? sanitizeLearning(value) : null
 }
 
 export function printLearning(learning: Learning): string {
-  return JSON.stringify({ version: VERSION, ...learning })
+  return JSON.stringify({ version: FORMAT_VERSION, ...learning })
 }
 
 /**
@@ -99,7 +99,7 @@ export function printLearning(learning: Learning): string {
  * `mergeStored` merges what another tab stored. The failure `aside` means that unreadable stored data was backed up.
  */
 export function createLearningStore(storage: LocalStorage, reportFailure: (failure: StorageFailure | 'aside') => void) {
-  const readStored = () => sanitizeLearning(readVersioned(storage, KEY, VERSION) ?? {})
+  const readStored = () => sanitizeLearning(readVersioned(storage, STORAGE_KEY, FORMAT_VERSION) ?? {})
   let lastMerged = readStored()
   const store = createStore<Learning>(() => lastMerged)
   const mergeStored = (): void => {
@@ -109,7 +109,7 @@ export function createLearningStore(storage: LocalStorage, reportFailure: (failu
   store.subscribe((learning) => {
     if (learning === lastMerged) return // The merge itself has set this state, so there is nothing new to write.
     mergeStored()
-    const failure = writeVersioned(storage, KEY, VERSION, lastMerged)
+    const failure = writeVersioned(storage, STORAGE_KEY, FORMAT_VERSION, lastMerged)
     if (failure) reportFailure(failure)
   })
   return { store, mergeStored }
@@ -122,7 +122,8 @@ export function learnerProgressStore(app: App): LearningStore {
     const { storage, persistence } = app.opener
     const { store, mergeStored } = createLearningStore(storage, persistence.reportProblem)
     globalThis.addEventListener?.('storage', (event: StorageEvent) => {
-      if (event.key?.startsWith(KEY)) mergeStored()
+      // Another tab has written. The key has a version suffix if a newer release owns the plain one.
+      if (event.key?.startsWith(STORAGE_KEY)) mergeStored()
     })
     return store
   })

@@ -5,7 +5,7 @@
  *
  * Two races need care:
  * - The user moves the playback position, and opens another workspace before the delayed write. We keep the old state
- *   in `leftWorkspace`. The next write puts it into the old entry, so that Back leads there, and then adds the new one.
+ *   in `previousWorkspace`. The next write puts it into the old entry, so that Back leads there, then adds a new one.
  * - Encoding a fragment is asynchronous, so a newer write, or Back, may overtake a write. Each of them increments
  *   `generation`, and a write that finds it changed gives up.
  */
@@ -18,7 +18,7 @@ const MIN_INTERVAL_MS = 1000
 const DEBOUNCE_MS = 250
 
 /** The last state of a workspace that the user left before that state was written. */
-interface LeftWorkspace {
+interface PreviousWorkspace {
   readonly session: Session
   readonly lesson: PlayingLesson
   /** Whether the pending write was going to add an entry. */
@@ -31,8 +31,8 @@ export class HistoryWriter {
   /** The entry that the browser shows. A member is empty while it is not known. */
   private currentEntry = { fragment: '', workspace: '' }
   private lastWriteMs = -Infinity
-  private pendingWrite: ReturnType<typeof setTimeout> | undefined
-  private leftWorkspace: LeftWorkspace | null = null
+  private writeTimer: ReturnType<typeof setTimeout> | undefined
+  private previousWorkspace: PreviousWorkspace | null = null
   private generation = 0
   private readonly store: SessionStore
   private readonly page: Window
@@ -47,26 +47,26 @@ export class HistoryWriter {
 
   schedule(): void {
     if (this.addsEntry) return this.writeAfter(0)
-    if (this.pendingWrite !== undefined) return // That write will see the newest state.
+    if (this.writeTimer !== undefined) return // That write will see the newest state.
     const untilAllowedMs = this.lastWriteMs + MIN_INTERVAL_MS - this.page.performance.now()
     this.writeAfter(Math.max(DEBOUNCE_MS, untilAllowedMs))
   }
 
   private writeAfter(delayMs: number): void {
-    clearTimeout(this.pendingWrite)
-    this.pendingWrite = setTimeout(() => void this.write(), delayMs)
+    clearTimeout(this.writeTimer)
+    this.writeTimer = setTimeout(() => void this.write(), delayMs)
   }
 
   stop(): void {
-    clearTimeout(this.pendingWrite)
+    clearTimeout(this.writeTimer)
   }
 
-  /** Keeps the state that a pending write was meant for, because the store now holds another workspace. */
+  /** Keeps the page state (`session`) of a pending write, because the store now holds another workspace. */
   onWorkspaceLeft(session: Session): void {
     const hadScenario = session.branchIds.length > 0
-    if (this.pendingWrite === undefined || !hadScenario) return
+    if (this.writeTimer === undefined || !hadScenario) return
     // If several workspaces are left before the write, the current entry belongs to the first of them.
-    this.leftWorkspace ??= { session, lesson: this.lessonOf(session.workspace), asNewEntry: this.addsEntry }
+    this.previousWorkspace ??= { session, lesson: this.lessonOf(session.workspace), asNewEntry: this.addsEntry }
   }
 
   /** Called after Back, Forward or a typed address (which has no workspace). Returns whether the entry has changed. */
@@ -76,7 +76,7 @@ export class HistoryWriter {
     if (this.isCurrentEntry(fragment, workspace ?? this.currentEntry.workspace)) return false
     // Writes that are under way were meant for the entry that the browser has just left.
     this.generation += 1
-    this.leftWorkspace = null
+    this.previousWorkspace = null
     this.currentEntry = { fragment, workspace: workspace ?? '' }
     return true
   }
@@ -93,18 +93,19 @@ export class HistoryWriter {
   }
 
   private async write(): Promise<void> {
-    this.pendingWrite = undefined
+    this.writeTimer = undefined
     this.generation += 1
-    const { generation, leftWorkspace } = this
+    const { generation, previousWorkspace } = this
     const isSuperseded = (): boolean => generation !== this.generation
     const session = this.store.getState()
     if (session.opening) return this.schedule() // The scenario is still loading: try again later.
 
-    if (leftWorkspace) {
-      this.leftWorkspace = null
-      const oldFragment = await addressBarFragment(leftWorkspace.session, leftWorkspace.lesson)
+    if (previousWorkspace) {
+      this.previousWorkspace = null
+      const oldFragment = await addressBarFragment(previousWorkspace.session, previousWorkspace.lesson)
       if (isSuperseded()) return
-      if (oldFragment !== null) this.writeEntry(oldFragment, leftWorkspace.session.workspace, leftWorkspace.asNewEntry)
+      if (oldFragment !== null)
+        this.writeEntry(oldFragment, previousWorkspace.session.workspace, previousWorkspace.asNewEntry)
       this.addsEntry = true // The open workspace must not overwrite the entry of the one that was left.
     }
 

@@ -28,7 +28,7 @@ export interface WorkspaceQuery {
   /** Ids of the branch, and of the branch that it is compared with. */
   readonly branch: string | null
   readonly comparedWith: string | null
-  /** Whether a document is the one of the address; always true if the address names none. */
+  /** Whether a scenario is unchanged since the address was written; always true if the address has no hash. */
   readonly matchesDocument: (document: ScenarioDocument) => boolean
 }
 
@@ -41,7 +41,7 @@ export function workspaceAddressOf(session: Session): string {
   const compared = branchInComparison(session)
   const query = new URLSearchParams({
     b: session.current,
-    // The document of a live cluster grows every second, so its hash would soon be stale.
+    // A live cluster runs in real time, and its document grows every second, so a hash would soon be stale.
     ...(!isLive(session) && { doc: documentHash(document).toString(36) }),
     ...(position && positionParams(position)),
     ...viewParams({ ...publicOptions, ...publicSelection, view: session.view.figure }),
@@ -50,17 +50,17 @@ export function workspaceAddressOf(session: Session): string {
   return `${workspaceFragment(session.workspace)}?${query}`
 }
 
-/** The record at the playback cursor, or null. The record's name and checksum are optional, and we omit them. */
+/** The playback position, or null. Only a shared link adds a name and a checksum, to recognize the record. */
 function cursorPosition(session: Session): LinkPosition | null {
   const { trace } = currentBranch(session)
   const { ordinal } = session.cursor
-  const at = trace.at[ordinal]
-  return at === undefined || ordinal >= trace.count ? null : { ordinal, at, name: '', checksum: null }
+  const timeMs = trace.at[ordinal]
+  return timeMs === undefined || ordinal >= trace.count ? null : { ordinal, at: timeMs, name: '', checksum: null }
 }
 
 export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
   const params = Object.fromEntries(new URLSearchParams(fragment.split('?')[1] ?? ''))
-  const { b: branch = null, doc, with: comparedWith = null } = params
+  const { b: branch = null, doc: expectedHash, with: comparedWith = null } = params
   const linkView = readView(params, /* collected problems, ignored */ [])
   const { depth = DEFAULT_VIEW.depth, view: figureName, selection } = linkView
   const figure = FIGURES.find((name) => name === figureName)
@@ -70,6 +70,6 @@ export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
     selection: parseSelection(selection),
     branch,
     comparedWith,
-    matchesDocument: (document) => doc === undefined || documentHash(document).toString(36) === doc,
+    matchesDocument: (document) => expectedHash === undefined || documentHash(document).toString(36) === expectedHash,
   }
 }

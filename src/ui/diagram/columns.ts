@@ -1,7 +1,7 @@
 /**
- * Places the lanes of the sequence diagram in columns of equal width. A lane belongs to one component (such as the
- * driver) of a program (such as Marathon). Where room is short, several lanes are drawn in one column. A head is the
- * title above one or more columns, and is of one of four kinds:
+ * Places the lanes of the sequence diagram in columns of equal width. A lane is the lifeline of one component (such as
+ * the driver) of a program (such as Marathon). Where room is short, several lanes are drawn in one column. A head is
+ * the title above one or more columns, and is of one of four kinds:
  *
  *     head:     You    | Marathon           | Master  | 2 agents
  *     columns:         | scheduler | driver | 3 parts |
@@ -27,10 +27,10 @@ export interface Head {
 export interface Columns {
   readonly heads: readonly Head[]
   readonly all: readonly Column[]
-  /** Undefined for a lane that is not shown. */
-  readonly x: (lane: string) => number | undefined
+  /** The centre of a lane's column, px; undefined for a lane that is not shown. */
+  readonly x: (laneId: string) => number | undefined
   /** The name of a lane's program if it shares its column with other programs. */
-  readonly sharedName: (lane: string) => string | undefined
+  readonly sharedName: (laneId: string) => string | undefined
   /** Distance between two columns, px. */
   readonly columnWidth: number
   /** Width of the time gutter at the left, px. */
@@ -58,25 +58,29 @@ export function fitColumns(lanes: readonly Lane[], options: ColumnOptions): Colu
   const programs = programsOf(lanes)
   const requested = requestedPrograms(programs, options)
   const ownColumnCounts = allotColumns(programs, { availablePx: width - gutter, isNarrow, requested, folded })
-  // A program with columns of its own has its own head. The others share one head with the rest of their kind.
+  // A program with columns of its own has its own head. The others share one head per role, as in "2 agents".
   const headKeyOf = (program: Program) => (ownColumnCounts.has(program) ? program : program.kind)
   const programsByHead = [...group(programs, headKeyOf).values()]
-  const columnCountOf = (members: readonly Program[]): number => ownColumnCounts.get(members[0] as Program) ?? 1
+  // A head has either one program with its own columns, or a single shared column.
+  const columnCountOf = (headPrograms: readonly Program[]): number =>
+    ownColumnCounts.get(headPrograms[0] as Program) ?? 1
   const columnWidth = (width - gutter) / Math.max(1, sum(programsByHead, columnCountOf))
   const centreOf = (index: number): number => Math.round(gutter + columnWidth * (index + 0.5))
   const heads: Head[] = []
   const all: Column[] = []
-  for (const members of programsByHead) {
-    const headLanes = members.flatMap((program) => program.lanes)
-    const kind = headKind(members.length, headLanes.length, columnCountOf(members))
+  for (const headPrograms of programsByHead) {
+    const headLanes = headPrograms.flatMap((program) => program.lanes)
+    const kind = headKind(headPrograms.length, headLanes.length, columnCountOf(headPrograms))
     const lanesByColumn = kind === 'unfolded' ? headLanes.map((lane) => [lane]) : [headLanes]
     const columns = lanesByColumn.map((columnLanes, i) => ({ lanes: columnLanes, x: centreOf(all.length + i) }))
-    heads.push({ kind, lane: headLanes[0] as Lane, programs: members, columns })
+    heads.push({ kind, lane: headLanes[0] as Lane, programs: headPrograms, columns })
     all.push(...columns)
   }
   const xByLane = new Map(all.flatMap((column) => column.lanes.map(({ id }) => [id, column.x] as const)))
-  const sharing = programsByHead.filter((members) => members.length > 1).flat()
-  const sharedNames = new Map(sharing.flatMap((program) => program.lanes.map(({ id }) => [id, program.name] as const)))
+  const sharingPrograms = programsByHead.filter((headPrograms) => headPrograms.length > 1).flat()
+  const sharedNames = new Map(
+    sharingPrograms.flatMap((program) => program.lanes.map(({ id }) => [id, program.name] as const)),
+  )
   return { heads, all, x: (id) => xByLane.get(id), sharedName: (id) => sharedNames.get(id), columnWidth, gutter, width }
 }
 
@@ -93,7 +97,7 @@ function programsOf(lanes: readonly Lane[]): readonly Program[] {
 export const isAmong = (ids: readonly string[], { id, component }: Lane): boolean =>
   ids.includes(id) || (component !== null && ids.includes(component))
 
-/** The programs that a lesson points at, then those that the user has unfolded, the latest first. */
+/** The programs that get columns first: those that a lesson points at, then the unfolded ones, the latest first. */
 function requestedPrograms(programs: readonly Program[], { folded, highlighted }: ColumnOptions): readonly Program[] {
   const unfoldedIds = Object.keys(folded).filter((id) => folded[id] === false)
   return [

@@ -2,8 +2,9 @@
  * Chooses what the sequence diagram shows. The diagram is an accordion of chapters (episodes of the run, such as a
  * launch). At most one chapter is open, and its rows of arrows (the `body`) are drawn between lanes (lifelines).
  *
- * A trace record is identified by its index (ordinal). Some records must be visible: the user's `selection`, those that
- * a lesson points at (`subjects`), and those at which two compared runs first differ (`marked`).
+ * A `record` is an index into the trace, and `body.indexOf(record)` is the index of its row. Some records must be
+ * visible: the user's `selection`, those that a lesson points at (`subjects`), and those at which two compared runs
+ * first differ (`marked`).
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import type { DiagramBody, DiagramModel, DiagramRow, Lane } from '#derive/diagram/types.ts'
@@ -14,7 +15,7 @@ import { gatheredRows } from './gatheredRows.ts'
 import { type DiagramWords, mergedLanes, overviewLanes, type Run } from './lanes.ts'
 
 export interface ContentRequest extends Run, Pick<Highlights, 'selection' | 'subjects' | 'marked'> {
-  /** The last record that is shown. */
+  /** The playback position: the last record that is shown. */
   readonly ordinal: number
   readonly view: ViewOptions
   /** Id of the chapter that the user opened, or null if they closed all. If undefined, we choose one. */
@@ -35,7 +36,7 @@ const MAX_STRETCH = 3
 export function diagramContent(request: ContentRequest, words: DiagramWords) {
   const model = modelOf(request, words)
   const { chapters, openId, body } = openChapterOf(model, request, words)
-  // In an exercise, a fault's heading (`label`, `result`) conceals the fault until the user opens its chapter.
+  // In an exercise, a chapter's heading (`label`, `result`) conceals a fault. Once open, its `title` tells it.
   const revealFault = (chapter: Chapter): Chapter =>
     chapter.id === openId && chapter.kind === 'fault' ? { ...chapter, label: chapter.title, result: '' } : chapter
   return {
@@ -47,10 +48,10 @@ export function diagramContent(request: ContentRequest, words: DiagramWords) {
   }
 }
 
-/** The rows of the chapter that `record` belongs to, as far as they are shown at `shownOrdinal`. */
-function bodyContaining(model: DiagramModel, record: number, shownOrdinal: number): DiagramBody | null {
-  const chapter = model.chapterOf(record, shownOrdinal)
-  return chapter === null ? null : model.bodyAt(chapter, shownOrdinal)
+/** The rows of the chapter that `record` belongs to, up to the playback position. */
+function bodyContaining(model: DiagramModel, record: number, ordinal: number): DiagramBody | null {
+  const chapterId = model.chapterOf(record, ordinal)
+  return chapterId === null ? null : model.bodyAt(chapterId, ordinal)
 }
 
 /** The diagram's model, in which the selected record and the subjects have rows even if the view leaves them out. */
@@ -68,16 +69,16 @@ function modelOf(request: ContentRequest, words: DiagramWords): DiagramModel {
 /** By default we open the chapter of the lesson's last subject, or else the one that playback has reached. */
 function openChapterOf(model: DiagramModel, request: ContentRequest, words: DiagramWords) {
   const { ordinal } = request
-  const subjects = request.subjects?.records ?? []
-  const lastSubject = subjects.findLast((record) => record <= ordinal)
-  const subjectChapter = lastSubject === undefined ? null : model.chapterOf(lastSubject, ordinal)
-  const openId = request.chapter === undefined ? (subjectChapter ?? model.defaultChapterAt(ordinal)) : request.chapter
+  const subjectRecords = request.subjects?.records ?? []
+  const lastSubject = subjectRecords.findLast((record) => record <= ordinal)
+  const subjectChapterId = lastSubject === undefined ? null : model.chapterOf(lastSubject, ordinal)
+  const openId = request.chapter === undefined ? (subjectChapterId ?? model.defaultChapterAt(ordinal)) : request.chapter
   const chapters = model.chaptersAt(ordinal)
   if (openId === null || !chapters.some(({ id }) => id === openId)) return { chapters, openId: null, body: null }
   // To fit all subjects into one view, this pulls in their rows from other chapters, and replaces long gaps between
   // them by a row that says how many are left out. It does nothing if the user has opened an unrelated chapter.
   const body = gatheredRows(model.bodyAt(openId, ordinal), {
-    records: openId === subjectChapter ? subjects : [],
+    records: openId === subjectChapterId ? subjectRecords : [],
     maxRows: request.image?.maxRows ?? request.rowsInView ?? Infinity,
     bodyOf: (record) => bodyContaining(model, record, ordinal),
     gapLabel: (count) => words.t('row.leftOut', { count }),
@@ -86,7 +87,11 @@ function openChapterOf(model: DiagramModel, request: ContentRequest, words: Diag
 }
 
 /** A detailed diagram has its own lanes. The condensed one (Overview), and one without rows, get a standard set. */
-function lanesOf({ scenario, view }: ContentRequest, body: DiagramBody | null, words: DiagramWords): readonly Lane[] {
+function lanesOfOneRun(
+  { scenario, view }: ContentRequest,
+  body: DiagramBody | null,
+  words: DiagramWords,
+): readonly Lane[] {
   if (body && body.lanes.length > 0) return body.lanes
   // The rows tell how often each lane is used, and whether the client needs one.
   const rows = view.figure === 'overview' && body ? body.slice(0, body.count) : []
@@ -96,14 +101,14 @@ function lanesOf({ scenario, view }: ContentRequest, body: DiagramBody | null, w
 /** Returns the lanes to draw. In a comparison they include those of the other run, so that both sides line up. */
 function lanesToDraw(request: ContentRequest, body: DiagramBody | null, openId: string | null, words: DiagramWords) {
   const { alongside, view } = request
-  const ownLanes = lanesOf(request, body, words)
+  const ownLanes = lanesOfOneRun(request, body, words)
   if (!alongside) return ownLanes
   const ordinal = Math.min(alongside.trace.count - 1, alongside.ordinal ?? Infinity)
   // The other run opens the same chapter as this one, unless it names its own.
-  const other = { chapter: openId, ...alongside, ordinal, view }
-  const otherBody = openChapterOf(modelOf(other, words), other, words).body
+  const otherRequest = { chapter: openId, ...alongside, ordinal, view }
+  const otherBody = openChapterOf(modelOf(otherRequest, words), otherRequest, words).body
   if (!otherBody) return ownLanes
-  const otherLanes = lanesOf(other, otherBody, words)
+  const otherLanes = lanesOfOneRun(otherRequest, otherBody, words)
   return body ? mergedLanes(ownLanes, otherLanes) : otherLanes
 }
 
@@ -116,8 +121,8 @@ function lanesToDraw(request: ContentRequest, body: DiagramBody | null, openId: 
  */
 function cropForImage(body: DiagramBody, { subjects, marked = [] }: ContentRequest, maxRows: number): DiagramBody {
   const highlighted = [...(subjects?.records ?? []), ...marked].map(body.indexOf).filter((index) => index >= 0)
-  const lastRow = highlighted.length > 0 ? Math.max(maxRows - 1, Math.max(...highlighted) + 1) : body.newest
-  const end = Math.min(body.count, lastRow + 1)
+  const lastRowIndex = highlighted.length > 0 ? Math.max(maxRows - 1, Math.max(...highlighted) + 1) : body.newest
+  const end = Math.min(body.count, lastRowIndex + 1)
   const wantedFirst = Math.min(end - maxRows, ...highlighted)
   const earliestAllowed = Math.max(0, end - MAX_STRETCH * maxRows)
   return sliceBody(body, Math.max(wantedFirst, earliestAllowed), end)

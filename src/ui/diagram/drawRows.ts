@@ -1,6 +1,7 @@
 /**
  * Draws the sequence diagram's rows with D3, at the positions from `rowStack.ts`. Each call updates the SVG to match
- * the scene. A hop is an arrow, whose `fate` is `sent` until it arrives. A flight is the animation of one row.
+ * the scene. A row has one arrow (hop) per message, or is a `fold` that hides repetitions. Playback advances from one
+ * row (a stop) to the next, and animates that row's arrows; this animation is the `flight`.
  */
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
@@ -31,10 +32,10 @@ export interface Emphasis {
 
 export interface Scene extends RowScene {
   readonly layout: RowLayout
-  /** Index of the first placed row among all rows of the chapter. */
+  /** Index of the first placed row among all rows of the diagram. */
   readonly first: number
   readonly flight?: Flight | null | undefined
-  /** The record since which a column's component is down. */
+  /** Index of the trace record since which a column's component is down. */
   readonly downSince: (column: Column) => number | undefined
   readonly emphasisOf: (row: DiagramRow, index: number) => Emphasis
   readonly colorOf: (owner: Owner | null) => string
@@ -52,8 +53,8 @@ interface RowAnimation {
 
 const animations = local<RowAnimation>()
 
-/** What a row's element shows, so that a step paints only the rows that have changed. */
-const paintedContent = local<string>()
+/** What a row's element shows, so that a redraw paints only the rows that have changed. */
+const paintKeys = local<string>()
 
 export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const { layout, columns, first, flight } = scene
@@ -62,8 +63,8 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const background = ensureLayer(svg, 'ground').attr('aria-hidden', true).node() as SVGGElement
   renderSvgNodes(background, backgroundShapes(scene, emphases))
   // Tab reaches only one row: the selected one, or else the last.
-  const selected = emphases.findIndex((emphasis) => emphasis.selected)
-  const tabStop = selected < 0 ? emphases.length - 1 : selected
+  const selectedIndex = emphases.findIndex((emphasis) => emphasis.selected)
+  const tabbableIndex = selectedIndex < 0 ? emphases.length - 1 : selectedIndex
   const oldRows = ensureLayer(svg, 'rows').selectChildren<SVGGElement, PlacedRow>()
   const ids = new Set(layout.rows.map(({ row }) => row.id))
   // After a jump no row stays. Rewriting the old elements in order is then faster than making new ones.
@@ -73,9 +74,10 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
     .join('g')
     .each((placed, i, elements) => {
       const [element, emphasis = {}] = [elements[i] as SVGGElement, emphases[i]]
-      setAttributes(element, { ...attributesOf(placed, emphasis, scene), tabindex: i === tabStop ? 0 : -1 })
+      setAttributes(element, { ...attributesOf(placed, emphasis, scene), tabindex: i === tabbableIndex ? 0 : -1 })
       const painted = { ...placed, isBold: isBold(emphasis), name: scene.nameOf(placed.row) }
-      if (flight && placed.row.id === flight.stop.rowId) animateRow(element, painted, scene, flight)
+      const isAnimated = flight && placed.row.id === flight.stop.rowId
+      if (isAnimated) animateRow(element, painted, scene, flight)
       else paintStaticRow(element, painted, scene)
     })
 }
@@ -87,36 +89,44 @@ function attributesOf({ row, top }: PlacedRow, emphasis: Emphasis, scene: Scene)
     class: ['row', row.shape, ...flags.filter(([, isSet]) => isSet).map(([name]) => name)].join(' '),
     'data-row': row.id,
     'data-records': row.records.join(' '),
-    'data-phase': phaseOf(row),
+    'data-phase': deliveryPhaseOf(row),
     'data-marked': emphasis.marked ? '' : null,
     'data-subject': emphasis.subject ? '' : null,
     'aria-pressed': String(row.fold ? row.fold.isOpen : emphasis.selected === true),
     transform: `translate(0 ${top})`,
-    style: `--kind: ${colorOfRow(row, scene)}`,
+    style: `--kind: ${colorOfRow(row, scene)}`, // The style sheet colours the row's arrows with this variable.
   }
 }
 
-function phaseOf({ hops, fold }: DiagramRow): string {
+/** `flying` means that a message has not arrived in simulated time, whether or not its row is animated. */
+function deliveryPhaseOf({ hops, fold }: DiagramRow): string {
   if (fold) return 'folded'
   if (hops.some(({ fate }) => fate === 'lost')) return 'lost'
   return hops.some(({ fate }) => fate === 'sent') ? 'flying' : 'delivered'
 }
 
-function paintStaticRow(element: SVGGElement, placed: PaintedRow, scene: Scene): void {
+function paintStaticRow(element: SVGGElement, painted: PaintedRow, scene: Scene): void {
   stopTween(element)
   animations.remove(element)
-  // `content` must hold everything that `rowShapes` reads. It omits `top`, as a row that only moves needs no repaint.
-  const { row, top: _, ...parts } = placed
+  const key = paintKeyOf(painted, scene)
+  if (paintKeys.get(element) !== key) renderSvgNodes(element, rowShapes(painted, /* progress */ 1, scene))
+  paintKeys.set(element, key)
+}
+
+/** Everything that a row's shapes depend on. It omits `top`, because a row that only moves needs no repaint. */
+function paintKeyOf(painted: PaintedRow, scene: Scene): string {
+  const { row, top: _, ...geometryAndTexts } = painted
   const { width, gutter } = scene.columns
-  const content = JSON.stringify([parts, row.shape, row.hops[0], width, gutter, scene.transition, scene.subjects])
-  if (paintedContent.get(element) !== content) renderSvgNodes(element, rowShapes(placed, /* progress */ 1, scene))
-  paintedContent.set(element, content)
+  // The geometry includes all arrows between columns. A loop within one column is drawn from the first hop.
+  const [loopHop] = row.hops
+  const highlightedStateChanges = [scene.transition, scene.subjects]
+  return JSON.stringify([geometryAndTexts, row.shape, loopHop, width, gutter, highlightedStateChanges])
 }
 
 /** Starts a row's animation. A redraw during the same flight continues it. */
-function animateRow(element: SVGGElement, placed: PaintedRow, scene: Scene, flight: Flight): void {
-  paintedContent.remove(element)
-  const paint = (progress: number): void => renderSvgNodes(element, rowShapes(placed, progress, scene))
+function animateRow(element: SVGGElement, painted: PaintedRow, scene: Scene, flight: Flight): void {
+  paintKeys.remove(element)
+  const paint = (progress: number): void => renderSvgNodes(element, rowShapes(painted, progress, scene))
   const running = animations.get(element)
   if (running?.flight === flight) {
     running.paint = paint

@@ -1,6 +1,6 @@
 /**
  * Mouse, touch and keyboard handlers for the sequence diagram's rows. A fold is a row that collapses repetitions, and a
- * mark labels a state change.
+ * mark labels a state change. To seek is to move playback to the trace record with a given index (ordinal).
  */
 import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
 import { select } from 'd3'
@@ -16,27 +16,30 @@ export interface RowHandlers {
   /** The arrow keys have reached a row. */
   readonly onSelectRow?: ((row: DiagramRow) => void) | undefined
   readonly onSeek?: ((ordinal: number) => void) | undefined
+  /** Opens the state chart at a mark's state change. */
   readonly onState?: ((mark: StateMark) => void) | undefined
   /** `place`: where the menu opens, in px of the window. */
   readonly onRowMenu?: ((row: DiagramRow, place: { x: number; y: number }) => void) | undefined
 }
 
-/** `completeOrdinal` is the index of the trace record at which the row's message arrives. */
+/** `completeOrdinal` is the record at which the row's message arrives, or Infinity if it has not yet. */
 const hasArrived = (row: DiagramRow): boolean => row.completeOrdinal < Infinity
 const rowElementOf = ({ target }: SyntheticEvent): SVGGElement | null => (target as Element).closest('[data-row]')
 const rowOf = (element: Element | null): DiagramRow | undefined =>
   element ? select<Element, PlacedRow>(element).datum().row : undefined
 
-/** While the diagram itself has the focus, ↑ or ↓ selects the newest row, or goes on from the selected one. */
+/** While the diagram itself has the focus, ↑ or ↓ moves it to the selected row, or else selects the last row. */
 export function focusRowsOnArrowKey(event: KeyboardEvent<HTMLElement>): void {
   if (event.target !== event.currentTarget || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return
-  const row = event.currentTarget.querySelector<SVGGElement>('[data-row][tabindex="0"]') // The selected or last row.
-  row?.focus()
-  if (row && !row.matches('.selected, .fold')) row.dispatchEvent(new window.MouseEvent('click', { bubbles: true }))
+  const element = event.currentTarget.querySelector<SVGGElement>('[data-row][tabindex="0"]')
+  element?.focus()
+  // A click would deselect a selected row, and toggle a fold.
+  const isSelectable = element && !element.matches('.selected, .fold')
+  if (isSelectable) element.dispatchEvent(new window.MouseEvent('click', { bubbles: true }))
   event.preventDefault()
 }
 
-/** ↑ and ↓ select the neighbour. Enter selects a row, then seeks to it; with Shift it opens its state chart. */
+/** ↑ and ↓ select the neighbour. Enter selects a row, and a second Enter seeks to it. Shift+Enter opens its mark. */
 function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: RowHandlers): void {
   const element = rowElementOf(event)
   const row = rowOf(element)
@@ -44,9 +47,9 @@ function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: Ro
   const { key, shiftKey } = event
   const mark = row.marks?.at(-1)
   if (key === 'ArrowUp' || key === 'ArrowDown') {
-    const next = (key === 'ArrowUp' ? element.previousSibling : element.nextSibling) as SVGGElement | null
-    next?.focus()
-    if (next) onSelectRow?.(rowOf(next) as DiagramRow)
+    const neighbour = (key === 'ArrowUp' ? element.previousSibling : element.nextSibling) as SVGGElement | null
+    neighbour?.focus()
+    if (neighbour) onSelectRow?.(rowOf(neighbour) as DiagramRow)
   } else if (key === 'Enter' && shiftKey && mark) onState?.(mark)
   else if (key === 'Enter' && onSeek && element.matches('.selected:not(.fold)') && hasArrived(row))
     onSeek(row.completeOrdinal)
@@ -58,20 +61,20 @@ function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: Ro
 export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement> {
   const { onRow, onState, onSeek, onRowMenu } = handlers
   const longPress = useRef({ timer: 0, hasOpenedMenu: false })
-  const cancelPress = (): void => clearTimeout(longPress.current.timer)
+  const cancelLongPress = (): void => clearTimeout(longPress.current.timer)
   const openMenu = (event: MouseEvent): void => {
     const row = rowOf(rowElementOf(event))
     if (!row || !onRowMenu || row.records.length === 0) return
     event.preventDefault()
-    cancelPress()
+    cancelLongPress()
     longPress.current.hasOpenedMenu = true
     onRowMenu(row, { x: event.clientX, y: event.clientY })
   }
   return {
     onClick: (event) => {
       const row = rowOf(rowElementOf(event))
-      const ordinal = (event.target as Element).closest('[data-transition]')?.getAttribute('data-transition')
-      const mark = row?.marks?.find((candidate) => String(candidate.ordinal) === ordinal)
+      const markOrdinal = (event.target as Element).closest('[data-transition]')?.getAttribute('data-transition')
+      const mark = row?.marks?.find((candidate) => String(candidate.ordinal) === markOrdinal)
       if (mark && onState) onState(mark)
       else if (row) onRow?.(row)
     },
@@ -82,12 +85,12 @@ export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement
     onKeyDown: (event) => onKey(event, handlers),
     onContextMenu: openMenu,
     onPointerDown: (event) => {
-      cancelPress()
+      cancelLongPress()
       const timer = event.pointerType === 'touch' ? window.setTimeout(() => openMenu(event), LONG_PRESS_MS) : 0
       longPress.current = { timer, hasOpenedMenu: false }
     },
-    onPointerUp: cancelPress,
-    onPointerCancel: cancelPress,
+    onPointerUp: cancelLongPress,
+    onPointerCancel: cancelLongPress,
     // The end of a long press is no click.
     onTouchEnd: (event) => (longPress.current.hasOpenedMenu ? event.preventDefault() : undefined),
   }

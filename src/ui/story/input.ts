@@ -19,15 +19,16 @@ type OpenLab = (handover: LabHandover) => unknown
 
 const COPIED_LABEL_MS = 2000
 const CONCLUSION_SELECTOR = '.thought'
-/** The playground is the cluster in which users run their own apps. */
+/** The playground is the lab's cluster in which users run their own apps. */
 const OPEN_PLAYGROUND: LabHandover = { isPlayground: true }
 const OPEN_APP_FORM: LabHandover = { ...OPEN_PLAYGROUND, opensForm: true }
 const OPEN_LESSON_LIST: LabHandover = { ...OPEN_PLAYGROUND, dialog: { name: 'learn', about: null } }
 
-/** Keys that open the lab and run the same command as there. */
+/** The lab's keyboard shortcuts, with their commands. Here they open the lab, which then runs the command. */
 const LAB_KEYS: Readonly<Record<string, string>> = { n: 'submit', '?': 'help', '/': 'search' }
 
 const SKIP_TO_END: StoryEvent = { do: 'whole' }
+const BACK_TO_OPENING: StoryEvent = { do: 'leave' }
 const STORY_KEYS: Readonly<Record<string, StoryEvent>> = {
   ArrowRight: { do: 'next' },
   PageDown: { do: 'next' },
@@ -40,12 +41,13 @@ const STORY_KEYS: Readonly<Record<string, StoryEvent>> = {
   '0': SKIP_TO_END,
 }
 
-/** Handles an event, then updates the address and the focus. */
+/** Sends an event to the story, then updates the URL and moves the focus to the new phase's screen. */
 function dispatch(story: StoryPage, event: StoryEvent): void {
   const before = story.state
   story.send(event)
   const { state, host } = story
   const addressPart = { opening: '', told: String(state.n), end: 'end' }[state.phase]
+  // The whole tour shares one history entry, so that the browser's Back button returns to the start screen.
   const addsHistoryEntry = before.phase === 'opening'
   if (state.phase !== before.phase || state.n !== before.n) writeStoryAddress(addressPart, addsHistoryEntry)
   if (state.phase === before.phase) return
@@ -53,6 +55,7 @@ function dispatch(story: StoryPage, event: StoryEvent): void {
   if (state.phase === 'end' && !state.isMoving) find(host, CONCLUSION_SELECTOR).focus({ preventScroll: true })
 }
 
+/** Copies a link to the story's scenario. If the clipboard is not available, the lab's share dialog opens instead. */
 async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): Promise<void> {
   const isCopied = await copyText(new URL('#/s/first-app', location.href).href)
   if (!isCopied) return void openLab({ dialog: { name: 'share', about: null } })
@@ -83,12 +86,12 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
       saveSetting({ lang })
       story.setLang(lang)
     },
-    // The cards on the last screen, each of which opens a variation of the launch.
+    // The cards (doors) on the last screen, each of which opens a variation of the launch.
     ...Object.fromEntries(LAB_LINKS.map(({ id, leadsTo }) => [`door.${id}`, () => openLab(leadsTo())])),
   }
 }
 
-/** Opens the story page in the address; returns false if the address does not belong to the story. */
+/** Shows what the URL names. Returns false if the URL does not belong to the story. */
 export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
   const address = parseStoryAddress(location.hash)
   if (location.hash !== '' && !isStoryAddress(location.hash)) return false
@@ -96,7 +99,7 @@ export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
   else if (address.is === 'learn') openLab(OPEN_LESSON_LIST)
   else if (address.is === 'end') story.send(SKIP_TO_END)
   else if (address.is === 'step') story.send({ do: 'go', n: address.n })
-  else story.send({ do: 'leave' })
+  else story.send(BACK_TO_OPENING)
   return true
 }
 
@@ -133,16 +136,16 @@ export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => voi
     event.preventDefault()
   }
   // What the user drops or pastes is saved for the lab, which opens it.
-  const onFiles = (event: DragEvent | ClipboardEvent): void => {
+  const onDropOrPaste = (event: DragEvent | ClipboardEvent): void => {
     event.preventDefault()
     if (savePendingDrop('dataTransfer' in event ? event.dataTransfer : event.clipboardData)) openLab({})
   }
   host.addEventListener('click', onClick, { signal })
   document.addEventListener('dragover', (event) => event.preventDefault(), { signal })
-  document.addEventListener('drop', onFiles, { signal })
-  document.addEventListener('paste', onFiles, { signal })
+  document.addEventListener('drop', onDropOrPaste, { signal })
+  document.addEventListener('paste', onDropOrPaste, { signal })
   document.addEventListener('keydown', onKey, { signal })
-  // An address outside the story belongs to the lab, which a reload starts.
+  // A URL outside the story belongs to the lab, which a reload starts.
   window.addEventListener('popstate', () => showAddressedPage(story, openLab) || location.reload(), { signal })
   window.addEventListener('resize', () => story.render(), { signal })
   return () => listening.abort()

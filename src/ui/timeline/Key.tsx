@@ -1,4 +1,7 @@
-/** The timeline's legend (“key”): the play bar explains the visible patterns, and a dialog all of them. */
+/**
+ * The timeline's legend, which texts and styles call its key. Each entry explains one style (variant) of bar or mark.
+ * The play bar shows the entries for what is in view, and a button that opens a dialog with all of them.
+ */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { type BarVariant, MARK_VARIANTS, type MarkVariant } from '#derive/timeline/types.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -12,16 +15,18 @@ import { useApp, useWords } from '../widgets/context.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { barRectangles, type StyledRect, SYMBOLS } from './draw.ts'
 import { Patterns } from './Picture.tsx'
-import picture from './picture.module.css'
+import pictureStyles from './picture.module.css'
 import styles from './timeline.module.css'
 
-/** The styles that the legend explains. `fold` is a stretch of idle time that the axis compresses. */
+/** `versions` explains the shades of an app's versions. `fold` is idle time that the axis compresses. */
 export type LegendVariant = BarVariant | MarkVariant | 'versions' | 'fold'
 
 const SWATCH = { x: 0.5, y: 0.5, width: 23, height: 13 }
+const STRIPE_PX = 8
+const FOLD_ZIGZAGS_PATH = 'M1,0l3,4l-3,4l3,4M20,0l3,4l-3,4l3,4'
 const SWATCH_WITH_GAPS_PX = 44
 
-/** The variants whose bars have no label that explains them, by importance. */
+/** The play bar explains only these, because their bars have no label. The most important come first. */
 const PLAY_BAR_VARIANTS = [
   'serving',
   'starting',
@@ -37,32 +42,40 @@ const PLAY_BAR_VARIANTS = [
 
 const isMark = (variant: LegendVariant): variant is MarkVariant => MARK_VARIANTS.some((mark) => mark === variant)
 
-function swatchRectangles(variant: Exclude<LegendVariant, MarkVariant>, idPrefix: string): StyledRect[] {
+function swatchRectangles(variant: Exclude<LegendVariant, MarkVariant>, patternIdPrefix: string): StyledRect[] {
   if (variant === 'fold') return [{ ...SWATCH, variant }]
-  if (variant !== 'versions') return barRectangles(SWATCH, { variant }, idPrefix)
+  if (variant !== 'versions') return barRectangles(SWATCH, { variant }, patternIdPrefix)
   // Three stripes, in the shades of three successive app versions.
-  return [1, 2, 3].flatMap((version) =>
-    barRectangles({ ...SWATCH, x: 8 * version - 8, width: 8 }, { variant: 'serving', task: { version } }, idPrefix),
-  )
+  return [1, 2, 3].flatMap((version, index) => {
+    const stripe = { ...SWATCH, x: index * STRIPE_PX, width: STRIPE_PX }
+    return barRectangles(stripe, { variant: 'serving', task: { version } }, patternIdPrefix)
+  })
 }
 
 export function LegendEntry({ variant }: { readonly variant: LegendVariant }): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
-  const idPrefix = useId()
+  const patternIdPrefix = useId()
   return (
     <li>
-      <svg className={picture.picture} width="24" height="14" color="var(--owner-1)" aria-hidden="true" data-picture>
-        <Patterns id={idPrefix} />
+      <svg
+        className={pictureStyles.picture}
+        width="24"
+        height="14"
+        color="var(--owner-1)"
+        aria-hidden="true"
+        data-picture
+      >
+        <Patterns id={patternIdPrefix} />
         {isMark(variant) ? (
           <g data-layer="marks">
             <path d={SYMBOLS[variant]} data-variant={variant} transform="translate(12,7)" />
           </g>
         ) : (
-          swatchRectangles(variant, idPrefix).map(({ variant: part, ...rect }, index) => (
-            <rect key={index} rx="2" data-variant={part} {...rect} />
+          swatchRectangles(variant, patternIdPrefix).map(({ variant: rectVariant, ...rect }, index) => (
+            <rect key={index} rx="2" data-variant={rectVariant} {...rect} />
           ))
         )}
-        {variant === 'fold' ? <path d="M1,0l3,4l-3,4l3,4M20,0l3,4l-3,4l3,4" data-variant="foldEdge" /> : null}
+        {variant === 'fold' ? <path d={FOLD_ZIGZAGS_PATH} data-variant="foldEdge" /> : null}
       </svg>
       {t(`look.${variant}`)}
     </li>
@@ -75,8 +88,8 @@ export function Legend({ variants, width }: Readonly<{ variants: readonly string
   const entryPx = (variant: LegendVariant): number => SWATCH_WITH_GAPS_PX + textWidth(t(`look.${variant}`))
   const countInLine = (entries: readonly LegendVariant[]) => cumsum(entries, entryPx).filter((px) => px <= width).length
   const wanted = PLAY_BAR_VARIANTS.filter((variant) => variants.includes(variant))
-  const inFirstLine = countInLine(wanted)
-  const shown = wanted.slice(0, inFirstLine + countInLine(wanted.slice(inFirstLine)))
+  const firstLineCount = countInLine(wanted)
+  const shown = wanted.slice(0, firstLineCount + countInLine(wanted.slice(firstLineCount)))
   return (
     <ul className={styles.keyLines} aria-hidden="true" data-timeline-key>
       {shown.map((variant) => (
@@ -89,7 +102,7 @@ export function Legend({ variants, width }: Readonly<{ variants: readonly string
 export function InlineLegend(): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
-  const variants = useStore(timelineView, (view) => view.variants)
+  const variantsInView = useStore(timelineView, (view) => view.variants).split(' ')
   const container = useRef<HTMLDivElement>(null)
   const { width } = useSize(container)
   return (
@@ -98,7 +111,7 @@ export function InlineLegend(): ReactNode {
         {t('timeline.keyShort')}
       </Button>
       <div ref={container} className={styles.keyRoom}>
-        <Legend variants={variants.split(' ')} width={width} />
+        <Legend variants={variantsInView} width={width} />
       </div>
     </>
   )

@@ -1,4 +1,8 @@
-/** The timeline without its controls, for the page and for paper. React owns the `<svg>`, D3 its two groups. */
+/**
+ * Draws the timeline, a Gantt chart of apps and outages, without its controls, so that it can also be printed. React
+ * owns the `<svg>`, and D3 the ruler and the rows in it. A scene is one row with its bars laid out as `boxes`. A target
+ * is what a lesson points at: a task, or a whole row by its `track` name. It gets a frame.
+ */
 import { type Area, bottomOfRows, type PlacedRow, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
 import type { TimelineTarget } from '#derive/timeline/types.ts'
 import { max, min } from 'd3'
@@ -30,17 +34,17 @@ export function holdsTarget({ row }: PlacedRow, target: TimelineTarget): boolean
   return 'track' in target ? row.track === target.track : (row.tasks?.some(({ id }) => id === target.task) ?? false)
 }
 
-const FRAME_PX = { nameMargin: 6, before: 2, after: 6 }
+const FRAME_PX = { nameMargin: 6, leftPadding: 2, rightPadding: 6 }
 
-/** Returns the rectangle around a track or task that a lesson points at; null if it is not in view. */
+/** The rectangle of a target's frame; null if the target is not in view. */
 function targetArea(target: TimelineTarget, { scenes, namesWidth, axis }: Drawing): Area | null {
   const rows = scenes.filter((scene) => holdsTarget(scene, target))
   if (!rows[0]) return null
   const boxes = rows.flatMap((row) => row.boxes).filter(({ bar }) => 'task' in target && bar.task?.id === target.task)
   // Without a task's bars, the frame spans the whole row, including its name at the left of the plot (negative x).
   const nameX = FRAME_PX.nameMargin - namesWidth
-  const x = (min(boxes, (box) => box.x) ?? nameX) - FRAME_PX.before
-  const right = (max(boxes, (box) => box.x + box.width) ?? axis.width) + FRAME_PX.after
+  const x = (min(boxes, (box) => box.x) ?? nameX) - FRAME_PX.leftPadding
+  const right = (max(boxes, (box) => box.x + box.width) ?? axis.width) + FRAME_PX.rightPadding
   return { x, y: rows[0].top, width: right - x, height: bottomOfRows(rows) - rows[0].top }
 }
 
@@ -48,9 +52,10 @@ interface PictureProps {
   /** The visible rows, laid out. */
   readonly scenes: readonly RowScene[]
   readonly context: SceneContext
+  /** Width of the column of row names, left of the plot. */
   readonly namesWidth: number
   readonly width: number
-  /** Of the tracks, without the ruler. */
+  /** Of the rows, without the ruler. */
   readonly height: number
   readonly scrollTop: number
   readonly selectedTask: string | null
@@ -60,21 +65,21 @@ interface PictureProps {
 export const Picture = memo(function Picture(props: PictureProps): ReactNode {
   const { scenes, context, namesWidth, width, height, scrollTop, selectedTask, targets } = props
   const ruler = useRef<SVGGElement>(null)
-  const rows = useRef<SVGGElement>(null)
+  const rowsGroup = useRef<SVGGElement>(null)
   const patternIdPrefix = useId()
   const color = useOwnerColor()
   useLayoutEffect(() => void (ruler.current && drawRuler(ruler.current, context, height)), [context, height])
   useLayoutEffect(() => {
     const drawing = { ...context, scenes, namesWidth, patternIdPrefix, color, selectedTask }
     const targetAreas = targets.flatMap((target) => targetArea(target, drawing) ?? [])
-    if (rows.current) drawRows(rows.current, drawing, targetAreas)
+    if (rowsGroup.current) drawRows(rowsGroup.current, drawing, targetAreas)
   }, [scenes, context, namesWidth, patternIdPrefix, color, selectedTask, targets])
   return (
     <svg className={styles.picture} width={width} height={RULER_PX + height} aria-hidden="true" data-picture>
       <Patterns id={patternIdPrefix} />
       <g ref={ruler} data-ruler transform={`translate(${namesWidth},0)`} />
       <svg y={RULER_PX} width={width} height={height}>
-        <g ref={rows} data-rows transform={`translate(${namesWidth},${-scrollTop})`} />
+        <g ref={rowsGroup} data-rows transform={`translate(${namesWidth},${-scrollTop})`} />
       </svg>
     </svg>
   )

@@ -23,7 +23,7 @@ import styles from './timeline.module.css'
 import type { TimelineBranch } from './useSeenRun.ts'
 import { useDragZoom } from './useZoom.ts'
 
-/** Rows outside the view that still have a button, so that Tab goes on to them. */
+/** Rows this far outside the view still have their button, so that Tab goes on to them. */
 const OVERSCAN_PX = 60
 const CARD_GAP_PX = 4
 const TOGGLE_MARGIN_PX = 8
@@ -32,7 +32,7 @@ const MIN_VISIBLE_FRACTION = 0.7
 
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
-  /** The current run and, in a comparison, the other one. */
+  /** The shown variant of the scenario with its `run` and, in a comparison, the other variant. */
   readonly branches: readonly TimelineBranch[]
   readonly context: SceneContext
   /** Width of the column of row names, left of the plot. */
@@ -42,7 +42,7 @@ interface TracksProps {
 }
 
 export function Tracks({ rows, branches, context, namesWidth, width, height }: TracksProps): ReactNode {
-  const { highlight } = useApp()
+  const { highlight: selectionCommands } = useApp()
   const selection = useHighlight()
   const selectedTask = selection.task
   // A target is a row or task to bring into view. Those that a lesson points at take precedence over the selection.
@@ -73,7 +73,7 @@ export function Tracks({ rows, branches, context, namesWidth, width, height }: T
     const pointed = itemUnderPointer(event)
     const task = pointed && taskOf(pointed.item)
     setPinned(pointed)
-    if (task && pointed.row.owner && task.id !== selectedTask) highlight.toggleTask(task.id, pointed.row.owner)
+    if (task && pointed.row.owner && task.id !== selectedTask) selectionCommands.toggleTask(task.id, pointed.row.owner)
   }
   const { span, ...dragHandlers } = useDragZoom(context.axis, namesWidth, { onClick: pinCardAndSelectTask })
   const zoomBand = span && { left: namesWidth + span.fromX, width: span.toX - span.fromX }
@@ -120,7 +120,7 @@ function useUpdateLegend(scenes: readonly RowScene[]): void {
 }
 
 /** A row that unfolds scrolls to the top, so that its instances are in view. */
-function toggle({ key, isOpen }: TrackRow, button: HTMLElement): void {
+function toggleRow({ key, isOpen }: TrackRow, button: HTMLElement): void {
   // `chosen` says which rows the user has unfolded. We render at once, or there may be no room to scroll.
   flushSync(() => timelineView.setState(({ chosen }) => ({ chosen: { ...chosen, [key]: !isOpen } })))
   if (!isOpen) button.parentElement?.scrollTo({ top: button.offsetTop })
@@ -136,7 +136,7 @@ function Toggles({ rows, context, namesWidth }: Pick<TracksProps, 'rows' | 'cont
         style={{ top, height, width: namesWidth - TOGGLE_MARGIN_PX }}
         aria-label={row.kind === 'rest' ? row.name : context.words.t('instancesOf', { name: row.name })}
         aria-expanded={row.isOpen}
-        onClick={(event) => toggle(row, event.currentTarget)}
+        onClick={(event) => toggleRow(row, event.currentTarget)}
       />
     ),
   )
@@ -144,17 +144,18 @@ function Toggles({ rows, context, namesWidth }: Pick<TracksProps, 'rows' | 'cont
 
 /** Returns the ref of an element that scrolls to the targets' rows when they change; to the first if not all fit. */
 function useScrollToTargets(rows: readonly PlacedRow[], targets: readonly TimelineTarget[]) {
-  const area = useRef<HTMLDivElement>(null)
+  const scrollerRef = useRef<HTMLDivElement>(null)
   const targetRows = rows.filter((placed) => targets.some((target) => holdsTarget(placed, target)))
-  const reveal = useEffectEvent(() => {
-    const view = area.current
-    if (!view || !targetRows[0]) return
-    const topShowingLastRow = bottomOfRows(targetRows) - view.clientHeight
-    view.scrollTo({ top: Math.min(targetRows[0].top, Math.max(view.scrollTop, topShowingLastRow)) })
+  const scrollToTargets = useEffectEvent(() => {
+    const scroller = scrollerRef.current
+    if (!scroller || !targetRows[0]) return
+    const topShowingLastRow = bottomOfRows(targetRows) - scroller.clientHeight
+    scroller.scrollTo({ top: Math.min(targetRows[0].top, Math.max(scroller.scrollTop, topShowingLastRow)) })
   })
-  const key = `${targetRows[0]?.row.key} ${targetRows.length}`
-  useEffect(() => reveal(), [key])
-  return area
+  // `targetRows` is a new array at each render. Scrolling each time would undo the user's own scrolling.
+  const targetsKey = `${targetRows[0]?.row.key} ${targetRows.length}`
+  useEffect(() => scrollToTargets(), [targetsKey])
+  return scrollerRef
 }
 
 /** The selected task, or else the row of the selected app or agent. */

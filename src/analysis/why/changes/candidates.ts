@@ -1,6 +1,7 @@
 /**
  * Lists changes of the scenario that might get a waiting app running. Those that address the diagnosed cause
  * (`explanation.why`, variant `facts.how`) come before those about capacity. `../fixes.ts` simulates them.
+ * A proposer is a function that returns the changes of one kind, or none if they do not apply to the problem.
  */
 import type { WaitProblem, Change } from './change.ts'
 import { anotherAgent, CLUSTER_CHANGES, stopHolders, withAddedAgent } from './cluster.ts'
@@ -24,14 +25,14 @@ const PROPOSERS_BY_CAUSE = { ...SCHEDULER_CHANGES, ...LIFECYCLE_CHANGES, ...CLUS
  */
 const NOT_ABOUT_CAPACITY: ReadonlySet<string> = new Set(['Backoff', 'LaunchTokens', 'OffersSuppressed', 'QuotaLimit'])
 
-/** Adds an agent and changes the checks, for an app that would not pass them on the new agent either. */
-function capacityWithoutChecks(problem: WaitProblem): readonly Change[] {
+/** Adds an agent and relaxes the health or readiness checks, for an app that would fail them on the new agent. */
+function addAgentAndRelaxChecks(problem: WaitProblem): readonly Change[] {
   const checkChanges = [...relaxHealthChecks(problem), ...withoutReadiness(problem)]
-  return anotherAgent(problem).flatMap((agent) => checkChanges.map((change) => withAddedAgent(change, agent)))
+  return anotherAgent(problem).flatMap((addAgent) => checkChanges.map((change) => withAddedAgent(change, addAgent)))
 }
 
 /** Changes against failures that have happened, or that the launch in progress is heading for. */
-function failureFixes(problem: WaitProblem): readonly Change[] {
+function preventFailures(problem: WaitProblem): readonly Change[] {
   const { failures } = problem.explanation
   return [
     ...moreMemory(problem),
@@ -45,21 +46,23 @@ function failureFixes(problem: WaitProblem): readonly Change[] {
 const CAPACITY_PROPOSERS = [
   releaseLeftovers,
   lowerDemands,
-  removeOneObstacle,
+  removeOneObstacle, // An obstacle is anything but a lack of scalar resources, such as a constraint.
   removeAllObstacles,
   anotherAgent,
-  raiseLimit,
-  capacityWithoutChecks,
+  raiseLimit, // Of the role's quota.
+  addAgentAndRelaxChecks,
 ]
 
 export function proposeChanges(problem: WaitProblem): readonly Change[] {
   const why = problem.explanation.why ?? ''
   const { how } = problem.explanation.facts
+  // An app that the scheduler does not have must be submitted before anything else can help.
   if (why === 'NotDeployed') return how === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
   const causeProposers = PROPOSERS_BY_CAUSE[`${why}.${how}`] ?? PROPOSERS_BY_CAUSE[why] ?? []
-  const proposers = [failureFixes, repairs, restartAsNewFramework, forceLockedRequest, ...causeProposers]
+  const proposers = [preventFailures, repairs, restartAsNewFramework, forceLockedRequest, ...causeProposers]
   const mayLackCapacity = problem.workload.awaitingOfferCount > 0 && !NOT_ABOUT_CAPACITY.has(why)
   if (mayLackCapacity) proposers.push(...CAPACITY_PROPOSERS)
-  if (mayLackCapacity && why !== 'HeldByOthers') proposers.push(stopHolders) // That cause proposes it already.
+  // `stopHolders` tears down the frameworks that hold offers. For `HeldByOthers` it is among the `causeProposers`.
+  if (mayLackCapacity && why !== 'HeldByOthers') proposers.push(stopHolders)
   return proposers.flatMap((propose) => propose(problem))
 }

@@ -6,6 +6,8 @@
  *     result    its main consequence    marked unreachable after 75 s
  *     title     the label and all consequences, as sentences
  *     caption   a headline and an explanation of the main consequence, and then the other consequences
+ *
+ * A consequence has a full `text` and a `brief` one. A chapter's `origin` says what began it.
  */
 import type { Task } from '../../history/types.ts'
 import type { Caption, Outcome } from '../chapter.ts'
@@ -41,7 +43,7 @@ const OUTCOME_BY_TASK_STATE: Readonly<Record<string, Outcome>> = {
   TASK_FAILED: 'failing',
 }
 /** Until an action has a consequence, general texts about it stand in. Their keys are `PREFIX.ACTION`. */
-const STAND_IN_PREFIXES = { result: 'brief', headline: 'after', explanation: 'about' }
+const GENERAL_TEXT_PREFIXES = { result: 'brief', headline: 'after', explanation: 'about' }
 
 export function actionLine(context: LineContext): ChapterLine {
   const { phrases, scan, chapter } = context
@@ -67,9 +69,9 @@ export function actionLine(context: LineContext): ChapterLine {
 function whatWasDoneText(context: LineContext): string | null {
   const { phrases, chapter, events } = context
   if (chapter.action) return actionText(context)
-  const who = phrases.framework(chapter.subject ?? '')
-  if (chapter.origin === 'join') return joinText(context) ?? phrases.t('line.join', { who, count: 1 })
-  return events[0]?.kind === 'teardown' ? phrases.t('do.teardown', { scheduler: who }) : null
+  const subjectName = phrases.framework(chapter.subject ?? '')
+  if (chapter.origin === 'join') return joinText(context) ?? phrases.t('line.join', { who: subjectName, count: 1 })
+  return events[0]?.kind === 'teardown' ? phrases.t('do.teardown', { scheduler: subjectName }) : null
 }
 
 /** The consequence that began the chapter, or else just the name of its subject. */
@@ -86,19 +88,19 @@ function resultWithoutConsequence(context: LineContext): string {
   const { phrases, chapter, events } = context
   const isJoin = chapter.action?.do === 'addAgent' || chapter.origin === 'join'
   const hasJoined = isJoin && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
-  return hasJoined ? phrases.t('brief.joined') : standInText(context, 'result')
+  return hasJoined ? phrases.t('brief.joined') : generalText(context, 'result')
 }
 
 /** Empty if the action has no such text. A chapter without an action uses its origin, `join` or `leave`. */
-function standInText(context: LineContext, part: keyof typeof STAND_IN_PREFIXES): string {
+function generalText(context: LineContext, part: keyof typeof GENERAL_TEXT_PREFIXES): string {
   const { phrases, chapter } = context
   const { action, origin } = chapter
-  const prefix = STAND_IN_PREFIXES[part]
+  const prefix = GENERAL_TEXT_PREFIXES[part]
   if (!action) return phrases.tOrEmpty(`${prefix}.${origin}`)
   return phrases.tOrEmpty(`${prefix}.${action.do}`, actionTextParams(context, action))
 }
 
-/** Only two kinds of chapter here have an outcome: the removal of a framework, and an action on a single task. */
+/** The final state of the affected work. Only a framework's removal, or an action on a single task, has one. */
 function outcomeOf({ events }: LineContext): Outcome | null {
   if (events.some(({ kind }) => kind === 'frameworkRemoved')) return 'stopped'
   const [actionEvent] = events
@@ -110,7 +112,7 @@ function outcomeOf({ events }: LineContext): Outcome | null {
 function captionOf(context: LineContext, consequences: readonly Consequence[]): Caption {
   const { phrases } = context
   const main = mainConsequence(consequences)
-  // The sentence on the killed tasks of a returned agent makes one on the agent's return redundant.
+  // If we say that a returned agent's tasks were killed, we need not also say that the agent is back.
   const isRedundant = ({ kind }: Consequence): boolean => kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
   // The page cuts a caption after three sentences, so the newest consequences come first.
   const others = consequences.filter((other) => other !== main && !isRedundant(other)).toReversed()
@@ -128,7 +130,7 @@ function headlineOf(context: LineContext, consequences: readonly Consequence[]):
   // When agents return to a restarted master, the bigger news is that the cluster has a leader again.
   const masterLeads = consequences.find(({ kind }) => kind === 'masterLeads')
   if (main?.kind === 'agentBack' && masterLeads?.headline) return masterLeads.headline
-  return main?.headline ?? standInText(context, 'headline')
+  return main?.headline ?? generalText(context, 'headline')
 }
 
 /** What this kind of action does in general; may be empty. */
@@ -141,5 +143,5 @@ function generalExplanation(context: LineContext): string {
     task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.firstOrdinal))
   const isDrainIgnored =
     chapter.action?.do === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
-  return isDrainIgnored ? phrases.t('tell.drainIgnored') : standInText(context, 'explanation')
+  return isDrainIgnored ? phrases.t('tell.drainIgnored') : generalText(context, 'explanation')
 }

@@ -1,6 +1,6 @@
 /**
  * Fills the placeholders in the Overview's texts about an action of the scenario, such as "{agent} crashes". The action
- * begins `chapter`, an episode of the run, whose events count up to the playback position, `cursor`.
+ * begins `chapter`, an episode of the run, whose events we read only up to the playback position, `cursor`.
  */
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
@@ -22,6 +22,7 @@ export function actionTextParams(context: OverviewContext, action: ActionBody): 
   const [one = '', other = ''] = endpointsOfAction(action).map((end) => endpointName(context, end))
   return {
     ...Object.fromEntries(ownFields),
+    // The app, or group of apps, that the action is about.
     name: chapter.workload?.id || appOfAction(action) || groupOfAction(action) || phrases.t('anApp'),
     scheduler: phrases.framework(String(action['framework'])),
     count: Number(action['instances'] ?? action['count'] ?? 1),
@@ -39,7 +40,8 @@ function specificParams(context: OverviewContext, action: ActionBody): Params {
     case 'addAgent': {
       // Agents that are added together share one chapter.
       const additions = eventsUntil(chapter.events, cursor).filter(({ kind }) => kind === 'action')
-      const ids = additions.map(({ ordinal }) => String(fieldOf(fieldOf(scan.trace.body(ordinal), 'agent'), 'id')))
+      const agentSpecs = additions.map(({ ordinal }) => fieldOf(scan.trace.body(ordinal), 'agent'))
+      const ids = agentSpecs.map((spec) => String(fieldOf(spec, 'id')))
       return { agent: phrases.agents(ids), count: ids.length }
     }
     case 'crashExecutor':
@@ -64,7 +66,7 @@ function specificParams(context: OverviewContext, action: ActionBody): Params {
     case 'scheduleMaintenance':
       return { at: phrases.timestamp(Number(action['startMs'] ?? 0)) }
     case 'setLatency':
-      return { latency: [action['latencyMs']].flat().join('–') }
+      return { latency: [action['latencyMs']].flat().join('–') } // A number, or a range [min, max].
     case 'reserve':
     case 'unreserve':
       return { resources: resourceListText(context, action['resources']) }
@@ -87,8 +89,8 @@ function endpointName({ phrases, scan }: OverviewContext, component: string): st
 /** The task that an action has hit (the chapter's first event has it), or else the id that the action names. */
 function targetTaskText({ phrases, cursor, chapter }: OverviewContext, action: ActionBody): string {
   const task = eventsUntil(chapter.events, cursor)[0]?.task
-  const wasPerformed = action.impossible === undefined // Else it says why the simulator refused the action.
-  if (!task || !wasPerformed) return shortTask(String(action['task'] ?? action['executor']))
+  const wasRefused = action.impossible !== undefined
+  if (!task || wasRefused) return shortTask(String(action['task'] ?? action['executor']))
   return task.app
     ? phrases.t('instanceOf', { name: task.app, agent: task.agent })
     : phrases.t('task', { id: task.id, count: 1 })

@@ -1,12 +1,13 @@
 /**
- * Puts the cause for which a workload waits into a few words; `whyText.ts` has the full sentences. `why` is the cause's
- * code, and `facts` are its details:
+ * Says in a few words why a workload (an app or job) waits; `whyText.ts` has the full sentences. In text keys, `short`
+ * stands for shortage. `why` is the cause's code, and `facts` are its details:
  *
  * - `needed`: what is not met. Depending on the cause, that is an amount, ports or a constraint.
  * - `together`: needs that no single agent meets at once, such as `cpus:2;mem:2048`
  * - `how`, `direction`, `check`: a variant of the cause, of a cut link, or of a failing check
- * - `oldOn`, `unaccepted`, `withheld`: an agent that has the missing resource, but where the app's old instances use
- *   it, it is in a role that the app does not accept, or it is not offered
+ * - `oldOn`: an agent on which the app's old instances use the missing resource
+ * - `unaccepted`: an agent that has the resource only in a role that the app does not accept
+ * - `withheld`: an agent that has the resource, but where it is not offered
  */
 import type { Why } from '#model/explanation.ts'
 import { type INSUFFICIENT, insufficientResource, type ScalarName } from '#model/shortages.ts'
@@ -21,13 +22,13 @@ type Shortage = (typeof INSUFFICIENT)[ScalarName] | 'ClusterFull'
 
 /** Returns the most specific text that applies. */
 export function shortCauseText(phrases: Phrases, diagnosis: Diagnosis, workload: Pick<Workload, 'framework'>): string {
-  // In a challenge, the user must find the cause, so we hide it.
+  // In an exercise, the user must find the cause, so we hide it.
   if (phrases.words.hidesCauses) return phrases.t('why.hidden')
   const why = diagnosis.why ?? 'NoOffers'
   const { facts } = diagnosis
   return (
     unavailableAgentText(phrases, why, facts) ??
-    specialNeedText(phrases, facts) ??
+    combinedNeedOrDiskText(phrases, facts) ??
     commonCaseText(phrases, why, facts) ??
     (isResourceShortage(why) ? shortageText(phrases, why, facts) : generalText(phrases, why, facts, workload.framework))
   )
@@ -44,7 +45,7 @@ function unavailableAgentText(phrases: Phrases, why: Why, facts: WhyFacts): stri
 }
 
 /** `no agent offers 2 CPUs and 2 GB together`, `no agent offers a mount disk of 2 GB` */
-function specialNeedText(phrases: Phrases, facts: WhyFacts): string | null {
+function combinedNeedOrDiskText(phrases: Phrases, facts: WhyFacts): string | null {
   const { together, constraint, disk } = facts
   if (together) {
     const needed = togetherText(phrases.words, together)
@@ -68,7 +69,7 @@ export function isResourceShortage(why: Why): why is Shortage {
   return why === 'ClusterFull' || insufficientResource(why) !== undefined
 }
 
-/** `no agent has 3 CPUs free`, or why the app cannot use them. In the keys, `short` stands for shortage. */
+/** `no agent has 3 CPUs free`, or why the app cannot use them. */
 function shortageText(phrases: Phrases, why: Shortage, facts: WhyFacts): string {
   const needed = phrases.amount(insufficientResource(why) ?? String(facts.resource), Number(facts.needed ?? 0))
   if (facts.oldOn) return phrases.t('why.short.old', { needed })

@@ -1,5 +1,5 @@
 /**
- * Gathers what the summary of a chapter (an episode of a run) says about its app or job: its state and its tasks.
+ * Gathers what the summary of a chapter (an episode of a run) says about its app or job (workload).
  *
  * Two positions in the trace matter, each given by the index of a record (an ordinal). The playback position is where
  * the user is. The reported moment is what the summary describes. They differ once the chapter is over: if /web was
@@ -30,7 +30,7 @@ interface WorkloadStatus {
 
 /** The input of the summary. Its `events` reach up to the playback position. */
 export interface WorkloadContext extends LineContext, WorkloadStatus {
-  /** The ordinal of the reported moment, so that every helper that reads `cursor` describes that moment. */
+  /** Equals `moment.ordinal`. It replaces the playback position, so that shared helpers describe that moment. */
   readonly cursor: number
   readonly workload: WorkloadLog
   readonly counts: Counts
@@ -38,6 +38,7 @@ export interface WorkloadContext extends LineContext, WorkloadStatus {
   readonly isChapterOver: boolean
 }
 
+/** Turns a context whose `cursor` is the playback position into one whose `cursor` is the reported moment. */
 export function workloadContext(atPlayback: OverviewContext): WorkloadContext {
   const { scan, phrases, cursor: playbackOrdinal, chapter } = atPlayback
   const workload = chapter.workload as WorkloadLog
@@ -49,7 +50,7 @@ export function workloadContext(atPlayback: OverviewContext): WorkloadContext {
   return { ...status, scan, phrases, cursor: reportedOrdinal, chapter, workload, counts, isChapterOver, events }
 }
 
-/** Only for a chapter with a workload. */
+/** The state to report. The chapter must have a workload. */
 export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdinal: number): WorkloadStatus {
   const workload = chapter.workload as WorkloadLog
   const end = chapter.endAt(playbackOrdinal)
@@ -75,12 +76,12 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdina
  * A workload is failing if one of its tasks has failed in this chapter. The final summary of an app must also agree
  * with Marathon, which does not count it as a failure when an instance finishes after a long run.
  */
-function isFailing({ scan, chapter, workload, now, isChapterOver }: ChapterQuery): boolean {
-  const hasFailures = eventsUntil(chapter.failures, now.ordinal).length > 0
+function isFailing({ scan, chapter, workload, now: moment, isChapterOver }: ChapterQuery): boolean {
+  const hasFailures = eventsUntil(chapter.failures, moment.ordinal).length > 0
   if (!hasFailures) return false
-  const isFinalSummaryOfApp = workload.kind === 'app' && (isChapterOver || scan.isEndOfRun(now.ordinal))
+  const isFinalSummaryOfApp = workload.kind === 'app' && (isChapterOver || scan.isEndOfRun(moment.ordinal))
   if (!isFinalSummaryOfApp) return true
-  const appInMarathon = appAt(scan.trace, workload.framework, workload.id, now.ordinal)?.point
+  const appInMarathon = appAt(scan.trace, workload.framework, workload.id, moment.ordinal)?.point
   return appInMarathon?.failures !== undefined // Marathon omits the field if it counts none.
 }
 
@@ -104,7 +105,7 @@ export function taskEnds(context: WorkloadContext) {
   })
 }
 
-/** `2 finished, 1 killed` or `all finished` for a job; empty for an app. */
+/** `2 finished, 1 killed` or `all finished` for a job. Empty for a long-running workload, such as an app. */
 export function endCountsText(context: WorkloadContext): string {
   const { phrases, workload, state } = context
   if (workload.isAppOrBcsProcess) return ''

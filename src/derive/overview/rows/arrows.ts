@@ -1,7 +1,8 @@
 /**
  * Turns the messages of one row of the Overview's sequence diagram into arrows between lifelines (lanes). A message is
  * given by its ordinal, the index of its trace record. Messages after the playback position (`cursor`) are not drawn.
- * A row's `plan` has the events that it shows, and its `hops` are the finished arrows.
+ * A row's `plan` lists the events that it shows, and the row stores its arrows as `hops`. Each row belongs to a
+ * `chapter`, an episode of the run.
  *
  * An arrow may carry a step number from the classic DC/OS diagram of a launch:
  *
@@ -42,7 +43,7 @@ export function overviewLaneOf({ scan }: OverviewContext, component: string): La
   const host = hostOfComponent(scan, component)
   if (host.kind === 'framework') return `framework:${host.id}`
   if (host.kind === 'master' || host.kind === 'client') return host.kind
-  // `updates` is the agent's status update manager.
+  // The component runs on an agent's machine. `updates` is the agent's status update manager.
   return ['agent', 'updates'].includes(scan.role(component)) ? 'agents' : 'executors'
 }
 
@@ -53,8 +54,9 @@ function combinedFate(a: Fate, b: Fate): Fate {
 }
 
 function stepNumber({ scan, chapter, plan }: RowContext, sentOrdinal: number): number | null {
-  // A row about a message itself says that it was lost, delayed or duplicated, which is no step of a launch.
-  if (EVENT_TRAITS[plan.kind].subjectKind === 'message') return null
+  // A row which says that a message was lost, delayed or duplicated is no step of a launch.
+  const isNetworkFault = EVENT_TRAITS[plan.kind].subjectKind === 'message'
+  if (isNetworkFault) return null
   // Steps 1 to 3 belong to the chapter about the cluster's start. In any other chapter, an offer is step 5.
   if (plan.kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
   return scan.trace.stepOf(sentOrdinal) || null // 0 for a message that is no step of a launch.

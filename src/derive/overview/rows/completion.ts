@@ -26,13 +26,13 @@ export const isComplete = (row: RowCompletion): boolean => row.completeOrdinal <
 
 export function completionsOf(scan: Scan, plans: readonly RowPlan[]): readonly RowCompletion[] {
   const rows: RowCompletion[] = []
-  let lastUpdateOrdinal: number | null = null
+  let lastStatusUpdateOrdinal: number | null = null
   for (const { id, kind, events } of plans) {
     let completeOrdinal = lastHandledOrdinal(scan, events)
     const isReactionToUpdate = isKind(kind, 'backoff', 'offerWait')
-    if (kind === 'status') lastUpdateOrdinal = completeOrdinal
-    else if (isReactionToUpdate && lastUpdateOrdinal !== null)
-      completeOrdinal = moveAfterUpdate(scan, completeOrdinal, lastUpdateOrdinal)
+    if (kind === 'status') lastStatusUpdateOrdinal = completeOrdinal
+    else if (isReactionToUpdate && lastStatusUpdateOrdinal !== null)
+      completeOrdinal = moveAfterUpdate(scan, completeOrdinal, lastStatusUpdateOrdinal)
     rows.push({ id, kind, completeOrdinal, isSkippedByNext: events.every((event) => event.isSkippedByNext) })
   }
   return rows
@@ -54,7 +54,7 @@ function moveAfterUpdate(scan: Scan, reactionOrdinal: number, updateOrdinal: num
   return updateOrdinal + 1 < scan.trace.count ? updateOrdinal + 1 : NOT_YET
 }
 
-/** The record at which the last of the events, or of their messages that are not late, has been handled. */
+/** The record by which all of a row's events, and all messages that it waits for, have been handled. */
 function lastHandledOrdinal(scan: Scan, events: RowPlan['events']): number {
   let last = 0
   for (const { ordinal, messages: sentOrdinals } of events) {
@@ -66,11 +66,12 @@ function lastHandledOrdinal(scan: Scan, events: RowPlan['events']): number {
 
 /** The record of a message that its row waits for: the arrival or loss if that comes soon, or else just the sending. */
 function awaitedOrdinal(scan: Scan, sentOrdinal: number): number {
-  const endOrdinal = scan.arrivalOrLoss(sentOrdinal)
+  const arrivalOrLossOrdinal = scan.arrivalOrLoss(sentOrdinal)
   const isDueSoon = scan.delayMs(sentOrdinal) <= MAX_AWAITED_DELAY_MS
   // If the network drops a message when it is sent, its delay is NaN, so `isDueSoon` is false.
-  const isDroppedAtOnce = endOrdinal !== NOT_YET && scan.timeOf(endOrdinal) === scan.timeOf(sentOrdinal)
-  return isDueSoon || isDroppedAtOnce ? endOrdinal : sentOrdinal
+  const isDroppedAtOnce =
+    arrivalOrLossOrdinal !== NOT_YET && scan.timeOf(arrivalOrLossOrdinal) === scan.timeOf(sentOrdinal)
+  return isDueSoon || isDroppedAtOnce ? arrivalOrLossOrdinal : sentOrdinal
 }
 
 /** The last of the records that a component writes while it handles one message, action or change of state. */
@@ -78,10 +79,10 @@ function lastImmediateEffect(scan: Scan, ordinal: number): number {
   const { trace } = scan
   const type = trace.typeOf(ordinal)
   if (type !== 'delivered' && type !== 'action' && type !== 'state') return ordinal
-  // A change of state is itself one of the effects, so the others have the same cause as it has.
-  const cause = type === 'state' ? trace.cause[ordinal] : ordinal
+  // `trace.cause` links each effect to its trigger. A change of state is itself an effect, so we take its trigger.
+  const triggerOrdinal = type === 'state' ? trace.cause[ordinal] : ordinal
   const atMs = scan.timeOf(ordinal)
   let last = ordinal
-  while (last + 1 < trace.count && trace.cause[last + 1] === cause && scan.timeOf(last + 1) === atMs) last += 1
+  while (last + 1 < trace.count && trace.cause[last + 1] === triggerOrdinal && scan.timeOf(last + 1) === atMs) last += 1
   return last
 }

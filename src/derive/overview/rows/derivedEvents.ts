@@ -6,8 +6,8 @@
  *     added here                                    offerWait           decline
  *
  * `chapter.workload` is the app or job that the chapter is about, if any. A round is one offers message and its
- * answers. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position. The
- * playback's Next button stops at each event, unless that `isSkippedByNext`.
+ * answers. An ordinal is the index of a trace record, and an event's `messages` are ordinals too. The playback's Next
+ * button stops at each event, unless that `isSkippedByNext`.
  */
 import type { Task } from '../../history/types.ts'
 import { ordinalsUntil } from '../context.ts'
@@ -22,23 +22,23 @@ export const NEGLIGIBLE_WAIT_MS = 50
 
 type OptionalNote = ChapterEvent | null
 
-/** The chapter's own and derived events up to the cursor, in the order of their records. */
-export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
+/** The chapter's own and derived events up to the playback position, in the order of their records. */
+export function withDerivedEvents(scan: Scan, chapter: ChapterLog, playbackOrdinal: number): readonly ChapterEvent[] {
   const events: (ChapterEvent | null)[] = []
   let previous: ChapterEvent | null = null
-  for (const event of withoutRepeatedHealth(chapter.ownEventsUntil(cursor))) {
+  for (const event of withoutRepeatedHealth(chapter.ownEventsUntil(playbackOrdinal))) {
     const { kind, round } = event
     if (previous) events.push(pauseNote(scan, chapter, previous, event))
     // A chapter about a workload tells where its offers come from, and any other chapter how frameworks compete.
     events.push(chapter.workload ? heldOfferNote(chapter, event) : shareComparisonNote(previous, event))
     events.push(event)
-    if (kind === 'offer' && round) events.push(...answerEvents(scan, event, round, cursor))
+    if (kind === 'offer' && round) events.push(...answerEvents(scan, event, round, playbackOrdinal))
     previous = event
   }
-  // A wait after the last event lasts until the cursor, or until the workload's next chapter begins.
-  const nextChapter = chapter.nextChapterAt(cursor)
-  const lastOrdinal = nextChapter ? nextChapter.currentSinceOrdinal - 1 : cursor
-  if (previous) events.push(longWaitNote(scan, chapter, previous, lastOrdinal))
+  // A wait after the last event lasts until the playback position, or until the workload's next chapter begins.
+  const nextChapter = chapter.nextChapterAt(playbackOrdinal)
+  const pauseEndOrdinal = nextChapter ? nextChapter.currentSinceOrdinal - 1 : playbackOrdinal
+  if (previous) events.push(longWaitNote(scan, chapter, previous, pauseEndOrdinal))
   return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)
 }
 
@@ -51,7 +51,7 @@ function withoutRepeatedHealth(events: readonly ChapterEvent[]): readonly Chapte
   })
 }
 
-/** Explains the pause between two events, if necessary. */
+/** Explains why time passes between two events, if a workload waits meanwhile. */
 function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): OptionalNote {
   const pauseMs = scan.timeOf(event.ordinal) - scan.timeOf(previous.ordinal)
   if (!chapter.workload || pauseMs < NEGLIGIBLE_WAIT_MS) return null
@@ -115,9 +115,9 @@ function shareComparisonNote(previous: ChapterEvent | null, event: ChapterEvent)
 }
 
 /** One event for all declines of a round, and one for all rescinds; null if there are none so far. */
-function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor: number) {
-  const eventOf = (kind: EventKind, answers: readonly number[]): ChapterEvent | null => {
-    const messages = ordinalsUntil(answers, cursor)
+function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, playbackOrdinal: number) {
+  const eventOf = (kind: EventKind, answerOrdinals: readonly number[]): ChapterEvent | null => {
+    const messages = ordinalsUntil(answerOrdinals, playbackOrdinal)
     const [ordinal] = messages
     if (ordinal === undefined) return null
     // If an action caused a rescind, Next already stops for it in that action's chapter.

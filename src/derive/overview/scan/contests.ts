@@ -1,5 +1,6 @@
 /**
- * The Overview tells a run as a list of chapters. This file opens those about frameworks that compete for offers.
+ * The Overview tells a run as a list of episodes (chapters), which one pass over the trace (the `scan`) builds. This
+ * file opens the chapters about frameworks that compete for offers.
  *
  * An allocation (one run of the allocator) is contested if several frameworks want offers. It sends a framework one
  * message with offers, which we call a round. As soon as some workload (an app or job) can use one of these rounds, the
@@ -22,8 +23,8 @@ export class Contests {
   private readonly scan: Scan
   private lastContestChapter: ChapterLog | null = null
   private idleChapter: ChapterLog | null = null
-  /** When a contest's round was last declined in full, by `contentKey`: its framework, agents and resources. */
-  private readonly declineOrdinals = new Map<string, number>()
+  /** The last full decline of a contest's round, by `contentKey`: the round's framework, agents and resources. */
+  private readonly lastDeclineOrdinals = new Map<string, number>()
 
   constructor(scan: Scan) {
     this.scan = scan
@@ -51,14 +52,14 @@ export class Contests {
 
   onDecline(round: OfferRound, ordinal: number): void {
     const isFullyDeclined = round.declines.length === round.offerCount
-    if (round.allocation.contestChapter && isFullyDeclined) this.declineOrdinals.set(round.contentKey, ordinal)
+    if (round.allocation.contestChapter && isFullyDeclined) this.lastDeclineOrdinals.set(round.contentKey, ordinal)
   }
 
   private openContest(usableRound: OfferRound, ordinal: number): void {
     const chapter = this.openOfferChapter('contest', usableRound, ordinal)
     usableRound.allocation.contestChapter = chapter
     this.lastContestChapter = chapter
-    // The allocation's rounds so far went to the idle chapter. The contest shows them too.
+    // The allocation's rounds so far went to the idle chapter. The contest repeats them, without a second stop.
     for (const round of usableRound.allocation.rounds) showRound(chapter, round, { isSkippedByNext: true })
   }
 
@@ -89,7 +90,7 @@ export class Contests {
     return chapter !== null && scan.timeOf(round.sentOrdinal) - scan.timeOf(chapter.firstOrdinal) < USER_ATTENTION_MS
   }
 
-  /** Whether an offer is large enough for a workload, and was not just declined. Constraints are ignored. */
+  /** Whether an offer is large enough for a workload, and is not the same as a declined one. Ignores constraints. */
   private seemsUsable(round: OfferRound, workloads: readonly WorkloadLog[]): boolean {
     const { scan } = this
     if (workloads.length === 0 || this.wasDeclinedSinceLastAction(round)) return false
@@ -99,9 +100,10 @@ export class Contests {
     })
   }
 
+  /** An action may change what a framework accepts, so earlier declines prove nothing. */
   private wasDeclinedSinceLastAction(round: OfferRound): boolean {
-    if (this.declineOrdinals.size === 0) return false // Avoids computing the key.
-    const declineOrdinal = this.declineOrdinals.get(round.contentKey)
+    if (this.lastDeclineOrdinals.size === 0) return false // Avoids computing the key.
+    const declineOrdinal = this.lastDeclineOrdinals.get(round.contentKey)
     return declineOrdinal !== undefined && declineOrdinal > (this.scan.latest.actionChapter?.firstOrdinal ?? 0)
   }
 }
@@ -117,7 +119,8 @@ export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdi
   const snapshots = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
   if (!snapshots) return false
   const index = trace.pointIndexAt(snapshots, allocationOrdinal)
-  if (snapshots.ordinals[index] !== allocationOrdinal) return false
+  const hasOwnSnapshot = snapshots.ordinals[index] === allocationOrdinal
+  if (!hasOwnSnapshot) return false
   const { roles } = trace.pointBody(snapshots, index) as SortersPoint
   return new Set(roles.flatMap(contendersIn)).size > 1
 }

@@ -1,6 +1,7 @@
 /**
- * Records why a workload (an app or job) waits, while the trace is scanned into the Overview's chapters. A chapter
- * reports at most one cause (`why`), its `recordedWait`. Each further cause begins a follow-up chapter, a sequel:
+ * The Overview tells a run as a list of episodes (chapters), which one pass over the trace (the scan) builds. This
+ * file records why a workload (an app or job) waits. A chapter reports at most one cause (`why`), its `recordedWait`.
+ * Each further cause begins a follow-up chapter, a sequel:
  *
  *     cause          |-- too few CPUs --|-- no free port --|-- image pull --|
  *     chapter        |-- first ---------|-- sequel --------|-- sequel ------|
@@ -11,8 +12,8 @@
  * There are two sources of causes. `sampledWaitsInChapter` lists the waits that periodic samples have found, so it
  * knows how long a cause has lasted, but may be out of date. `diagnoseAt` finds the true cause at a single moment.
  *
- * The scan calls each exported function on another occasion, and passes a `check` that says where it is in the run:
- * - `moment` is the point in time to diagnose.
+ * The scan calls each exported function when its comment says, and passes a `check` with two positions:
+ * - `moment` is the point in time to diagnose, which may lie before the record being read.
  * - `scanOrdinal` is the index of the trace record being read. Playback hides our result until it reaches that record.
  */
 import type { Why } from '#model/explanation.ts'
@@ -41,10 +42,10 @@ export function recordLastingWait(check: ProgressCheck, chapter: WorkloadChapter
   const isRoutineWait = facts.revivesAtMs !== undefined && facts.revivesAtMs - lastWait.fromMs < MAX_REVIVE_WAIT_MS
   if (isRoutineWait && !chapter.recordedWait) return
 
-  const chapterForCause = beginSequelIfNeeded(check, chapter, why)
+  const chapterForCause = ensureChapterForCause(check, chapter, why)
   // A launch phase is progress, so it is not recorded as a wait. The cached summary only has to be written anew.
   if (isLaunchPhase(why)) chapterForCause.invalidateSummary(scanOrdinal)
-  else setWait(check, chapterForCause, why, facts)
+  else setRecordedWait(check, chapterForCause, why, facts)
 }
 
 /** Soon after a failure, a wait may be part of a crash loop, which stays in one chapter. */
@@ -64,7 +65,7 @@ function isWorthReporting(chapter: WorkloadChapter, why: Why): boolean {
 }
 
 /** Returns the chapter that reports the cause: the new sequel, or the given chapter. */
-function beginSequelIfNeeded(check: ProgressCheck, chapter: WorkloadChapter, why: Why): WorkloadChapter {
+function ensureChapterForCause(check: ProgressCheck, chapter: WorkloadChapter, why: Why): WorkloadChapter {
   if (!needsSequel(check, chapter, why)) return chapter
   return beginWaitChapter(check, chapter.workload, 'sequel', causeBeganMs(check, chapter, why))
 }
@@ -81,7 +82,12 @@ function beginWaitChapter(check: ProgressCheck, workload: WorkloadLog, origin: '
   return chapter
 }
 
-function setWait({ scanOrdinal, moment }: ProgressCheck, chapter: WorkloadChapter, why: Why, facts: WhyFacts): void {
+function setRecordedWait(
+  { scanOrdinal, moment }: ProgressCheck,
+  chapter: WorkloadChapter,
+  why: Why,
+  facts: WhyFacts,
+): void {
   chapter.recordedWait = { why, facts, diagnosedAt: moment, visibleFromOrdinal: scanOrdinal }
   chapter.invalidateSummary(scanOrdinal)
 }
@@ -98,7 +104,7 @@ export function recordObstacleBeforeAction(check: ProgressCheck, chapter: Worklo
   if (why === null || !isObstacle(why)) return
   const isOnlyCause = sampledWaitsInChapter(scan, chapter, moment).every((wait) => wait.why === why)
   const hasWaitedThroughout = isOnlyCause && !hadStretchWithoutWait(scan, chapter, moment.atMs)
-  if (hasWaitedThroughout) setWait(check, chapter, why, facts)
+  if (hasWaitedThroughout) setRecordedWait(check, chapter, why, facts)
 }
 
 /** Called for an app whose chapter has ended. Its deployment may still hang, because an old instance does not stop. */
@@ -112,12 +118,12 @@ export function beginSequelIfDeploymentHangs(
   const { why, facts } = diagnoseAt(check.scan, workload, check.moment)
   if (why === null) return
   const sequel = beginWaitChapter(check, workload, 'sequel', clampToAfter(previousEnd, sinceMs))
-  setWait(check, sequel, why, facts)
+  setRecordedWait(check, sequel, why, facts)
 }
 
 /**
  * Called at the end of the run. Gives a workload that is left waiting a last chapter for that cause, however brief the
- * wait. We need not call `setWait`, because a summary at the end of the run makes its own diagnosis.
+ * wait. We need not call `setRecordedWait`, because a summary at the end of the run makes its own diagnosis.
  */
 export function recordFinalWait(check: ProgressCheck, chapter: WorkloadChapter): void {
   const { end } = chapter
@@ -126,7 +132,7 @@ export function recordFinalWait(check: ProgressCheck, chapter: WorkloadChapter):
   const isOverOrFailing = end !== null || chapter.failures.length > 0
   if (isOverOrFailing) return
   const { why } = diagnoseAt(check.scan, chapter.workload, check.moment)
-  if (why !== null) beginSequelIfNeeded(check, chapter, why)
+  if (why !== null) ensureChapterForCause(check, chapter, why)
 }
 
 /** Begins a last chapter for an app that was running, but whose instances are now cut off or have no scheduler. */

@@ -7,6 +7,8 @@
  * - `running`: the serving ones that will stay, because they have the newest version and are not about to be killed;
  * - `unconfirmed`: the serving ones that are in fact dead or cut off;
  * - `old`: those of earlier versions.
+ *
+ * A serving instance that will not stay is called outgoing.
  */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -34,7 +36,6 @@ export function appStatusLine(words: Words, app: AppState, texts: StatusTexts): 
 
 const isUpgrading = ({ counts }: AppState): boolean => counts.old > 0
 
-/** Outgoing instances still serve, but are to be replaced or stopped. */
 const outgoingCount = ({ counts }: AppState): number => counts.serving - counts.running
 
 /** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
@@ -59,15 +60,16 @@ function problemText(words: Words, app: AppState, { framework, cause }: StatusTe
   if (app.schedulerOutage !== null) return t(`scheduler.${app.schedulerOutage}`, { framework })
   if (app.isCrashLooping) return t('failing')
   if (unconfirmed > 0) {
+    // An instance of a pod has several tasks, but must count only once.
     const deadTasks = app.tasks.filter(({ discrepancy }) => discrepancy === 'dead')
     const deadInstances = new Set(deadTasks.map(({ instance }) => instance)).size
     return deadInstances > 0 ? t('dead', { count: deadInstances }) : t('cutOff', { count: unconfirmed })
   }
-  const missing = wanted - running
+  const missingCount = wanted - running
   // Even with all new instances, the deployment hangs if an old one does not stop.
-  if (missing <= 0) return app.isHanging ? t('hanging') : null
+  if (missingCount <= 0) return app.isHanging ? t('hanging') : null
   // In an upgrade, “new version: 0 of 4 ready” already says that the new instances await their checks.
-  const allAwaitChecks = countInstancesInState(app, 'checking') >= missing
+  const allAwaitChecks = countInstancesInState(app, 'checking') >= missingCount
   return isUpgrading(app) && allAwaitChecks ? null : missingText(words, app, cause)
 }
 
@@ -85,6 +87,7 @@ function missingText(words: Words, app: AppState, cause: string | null): string 
   return cause === null ? t('waits') : t('waitsFor', { cause })
 }
 
+/** The agents that have a task of the newest version (`isCurrent`) in this state. */
 function agentsWithTasks({ tasks }: AppState, state: LiveTask['state']): readonly string[] {
   return [...new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ agent }) => agent))]
 }

@@ -11,28 +11,40 @@ import { SceneView } from './SceneView.tsx'
 import { useSceneContext } from './useCluster.ts'
 
 const MAX_AGENTS = 4
+const NOTHING_HIGHLIGHTED = { owner: null, task: null, agent: null }
 
-/** `asks`: the resources of one instance. `agents`: how it would fit on each agent, the best fit first. */
-type Fit = Pick<Explanation, 'asks' | 'agents'>
+interface FitPictureProps {
+  readonly moment: TraceMoment
+  readonly owner: Owner
+  /** `asks` is what one instance needs, such as `cpus:1;mem:256`. `agents` says how it fits on each, the best first. */
+  readonly fit: Pick<Explanation, 'asks' | 'agents'>
+}
 
-export function FitPicture({ moment, owner, fit }: { moment: TraceMoment; owner: Owner; fit: Fit }): ReactNode {
-  const { asks, agents: candidates } = fit
-  const style = { ...useSceneContext(), highlight: { owner: null, task: null, agent: null } }
-  const { t } = style.words
-  if (asks === '' || candidates.length === 0) return null
-  const whole = clusterModel(moment, /* selected */ null)
-  const nearest = new Set(candidates.slice(0, MAX_AGENTS).map(({ agent }) => agent))
-  const agents = whole.agents.filter(({ id }) => nearest.has(id))
-  const waiting = [{ owner, count: 1, need: parseAmounts(asks) }]
+export function FitPicture({ moment, owner, fit: explanation }: FitPictureProps): ReactNode {
+  const { asks: neededResourcesText, agents: candidates } = explanation
+  const sceneContext = { ...useSceneContext(), highlight: NOTHING_HIGHLIGHTED }
+  const { t } = sceneContext.words
+  if (neededResourcesText === '' || candidates.length === 0) return null
+  const cluster = clusterModel(moment, /* selected */ null)
+  const closestIds = new Set(candidates.slice(0, MAX_AGENTS).map(({ agent }) => agent))
+  const shownAgents = cluster.agents.filter(({ id }) => closestIds.has(id))
+  // We reuse the cluster panel's drawing (a scene with one card per agent), for just these agents and one instance.
+  const reducedCluster = {
+    ...cluster,
+    agents: shownAgents,
+    waiting: [{ owner, count: 1, need: parseAmounts(neededResourcesText) }],
+    moreWaiting: 0,
+    fit: { owner, candidates }, // Makes each card show how the instance fits.
+  }
   const layout = (width: number) => {
-    const scene = cardsScene({ ...whole, ...style, width, agents, waiting, moreWaiting: 0, fit: { owner, candidates } })
+    const scene = cardsScene({ ...reducedCluster, ...sceneContext, width })
     return { ...scene, boxes: scene.boxes.map((box) => ({ ...box, target: undefined })) } // Nothing is clickable.
   }
-  const more = whole.agents.length - agents.length
+  const hiddenAgentCount = cluster.agents.length - shownAgents.length
   return (
     <div className={styles.fit}>
       <SceneView label={t('fit.title')} layout={layout} />
-      {more > 0 ? <p>{t('moreAgents', { count: more })}</p> : null}
+      {hiddenAgentCount > 0 ? <p>{t('moreAgents', { count: hiddenAgentCount })}</p> : null}
     </div>
   )
 }

@@ -1,4 +1,8 @@
-/** A component's box in the architecture diagram, with its state. A click selects the component or opens a group. */
+/**
+ * A box of the architecture diagram, with its state. By its `role`, a box stands for one `component` (such as the
+ * master), for all tasks or all executors of an agent, of which it shows the `newest`, or for a collapsed group of
+ * agents or schedulers. A click selects the component or expands the group.
+ */
 import { must } from '#base/assert.ts'
 import type { BoxState } from '#derive/concept/boxStates.ts'
 import type { CSSProperties, ReactNode } from 'react'
@@ -28,34 +32,35 @@ function representsComponent({ box: { role, component }, newest }: BoxState, id:
   return newest !== null && (id === newest || id === `task:${newest}`)
 }
 
-/** The box's `data-status`, for the style sheet. */
+/** The box's `data-status`, for the style sheet. `gone` is any end other than a task that finished well. */
 function statusOf(state: BoxState): string | undefined {
   const phase = boxPhase(state)
   if (phase === 'ended') return state.taskState === 'TASK_FINISHED' ? 'ended' : 'gone'
   return { collapsed: 'group', notStarted: 'notStarted', alive: undefined }[phase]
 }
 
-export function BoxButton({ state, layout, naming, onExpand }: BoxProps): ReactNode {
+export function BoxButton({ state, layout, naming: textContext, onExpand }: BoxProps): ReactNode {
   const { intents } = useApp()
-  const selected = useSession(
+  const isSelected = useSession(
     ({ selection }) => selection?.kind === 'component' && representsComponent(state, selection.id),
   )
-  const { box, cpus, waiting, offers } = state
-  const { t } = naming.words
+  const { box, cpus, waiting: unacknowledgedUpdates, offers } = state
+  const { t } = textContext.words
   const colorOf = useOwnerColor()
   const color = box.role === 'scheduler' ? colorOf({ framework: box.id, app: null }) : `var(${box.color})`
-  const text = boxStateText(naming, state)
+  const stateText = boxStateText(textContext, state)
   const rect = must(layout.rects.get(box.id), 'every box has its place')
   const isSmall = rect.width < MIN_DETAIL_WIDTH_PX
   // The phone layout styles its boxes differently, and has room for every detail except the executor's.
   const showsDetail = layout.narrow ? box.role !== 'executor' : !isSmall
-  const detail = showsDetail ? boxDetail(naming, state) : ''
-  const place: CSSProperties = { left: rect.x, top: rect.y, width: rect.width, height: rect.height }
+  const detail = showsDetail ? boxDetail(textContext, state) : ''
+  const position: CSSProperties = { left: rect.x, top: rect.y, width: rect.width, height: rect.height }
   const group = box.role === 'schedulers' || box.role === 'agents' ? box.role : null
   // The executors and tasks of collapsed agents are only hinted at, as an empty stack of cards.
-  if (boxPhase(state) === 'collapsed' && !group) return <li className={styles.stack} style={place} aria-hidden="true" />
+  if (boxPhase(state) === 'collapsed' && !group)
+    return <li className={styles.stack} style={position} aria-hidden="true" />
   return (
-    <li style={place}>
+    <li style={position}>
       <button
         type="button"
         className={styles.box}
@@ -63,18 +68,19 @@ export function BoxButton({ state, layout, naming, onExpand }: BoxProps): ReactN
         data-layer={box.layer}
         data-tight={isSmall || undefined}
         data-status={statusOf(state)}
-        aria-pressed={group ? undefined : selected}
+        aria-pressed={group ? undefined : isSelected}
         aria-expanded={group ? false : undefined}
-        aria-label={boxLabel(naming, state)}
+        aria-label={boxLabel(textContext, state)}
         onClick={() => (group ? onExpand(group) : intents.select({ kind: 'component', id: idToSelect(state) }))}
       >
         <span className={styles.name}>
-          <b>{boxName(naming, state)}</b>
+          <b>{boxName(textContext, state)}</b>
           {detail === '' ? null : <span className="secondary">{detail}</span>}
         </span>
-        {text === '' ? null : (
-          <span key={text} className={styles.pill}>
-            {text}
+        {stateText === '' ? null : (
+          // A new key replays the CSS animation that announces a change of state.
+          <span key={stateText} className={styles.pill}>
+            {stateText}
           </span>
         )}
         {cpus ? (
@@ -83,7 +89,9 @@ export function BoxButton({ state, layout, naming, onExpand }: BoxProps): ReactN
           </span>
         ) : null}
         {offers > 0 ? <span className="muted">{t('concept.offers', { count: offers })}</span> : null}
-        {waiting > 0 ? <span className="muted">{t('concept.waiting', { count: waiting })}</span> : null}
+        {unacknowledgedUpdates > 0 ? (
+          <span className="muted">{t('concept.waiting', { count: unacknowledgedUpdates })}</span>
+        ) : null}
       </button>
     </li>
   )

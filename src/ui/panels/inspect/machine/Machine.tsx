@@ -1,4 +1,8 @@
-/** The state chart panel. Shows one state machine as it is at the trace record `ordinal`. */
+/**
+ * The state chart panel. Shows one state machine as it is at the trace record with the index `ordinal`. A `chart` is
+ * the machine's definition, a `drawing` is its layout, and its `steps` are the transitions that it has taken so far.
+ * A branch is the variant of the scenario that is open, with its trace.
+ */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { endOfEvent } from '#derive/charts/changedMachine.ts'
 import { buildDrawing, allLeafStates } from '#derive/charts/drawing.ts'
@@ -30,7 +34,7 @@ function Picker({ machineId, ordinal }: ShownMachine): ReactNode {
   const { t } = words
   const trace = useBranch((branch) => branch.trace)
   const scenario = useBranch((branch) => branch.scenario)
-  const groups = useMemo(() => {
+  const optionGroups = useMemo(() => {
     const agents = new Set(componentsOf(scenario).agents)
     return groupMachineChoices(words, machineShortlist(trace, agents, ordinal, machineId))
   }, [words, trace, scenario, ordinal, machineId])
@@ -44,7 +48,7 @@ function Picker({ machineId, ordinal }: ShownMachine): ReactNode {
         <option value={FOLLOW}>
           {isFollowing ? `${t('machine.follow')}${words.colon}${componentName(words, machineId)}` : t('machine.follow')}
         </option>
-        {groups.map(({ name, choices }) => (
+        {optionGroups.map(({ name, choices }) => (
           <optgroup key={choices[0]?.id} label={name}>
             {choices.map((choice) => (
               <option key={choice.id} value={choice.id}>
@@ -72,11 +76,11 @@ function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { c
   const lastChange = stateIndex(trace).at(machineId, ordinal)?.ordinal ?? -1
   const steps = useMemo(() => machineSteps(trace, chart, machineId, lastChange), [trace, chart, machineId, lastChange])
   // Tells the sequence diagram which record the chart shows as its last step, so that the diagram highlights it.
-  const transition = steps.at(-1)?.ordinal ?? null
+  const lastStepOrdinal = steps.at(-1)?.ordinal ?? null
   useLayoutEffect(() => {
-    machineChoice.setState({ transition })
+    machineChoice.setState({ transition: lastStepOrdinal })
     return () => machineChoice.setState({ transition: null })
-  }, [transition])
+  }, [lastStepOrdinal])
   const name = componentName(words, machineId)
   if (isTable) return <AllStates chart={chart} drawing={wholeDrawing} last={steps.at(-1)} />
   return (
@@ -93,7 +97,7 @@ function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { c
   )
 }
 
-/** Says that the chart shows an earlier moment than the diagram, and offers to move the cursor there. */
+/** Says that the chart shows an earlier moment than the sequence diagram, and offers to move playback there. */
 function GoToShownMomentButton({ ordinal }: Pick<ShownMachine, 'ordinal'>): ReactNode {
   const { t, seconds } = useWords(MACHINE_TEXTS)
   const { intents } = useApp()
@@ -109,7 +113,7 @@ function GoToShownMomentButton({ ordinal }: Pick<ShownMachine, 'ordinal'>): Reac
 export function Machine(): ReactNode {
   const { t } = useWords(MACHINE_TEXTS)
   const shownMachine = useShownMachine()
-  const chart = useChart(shownMachine.machineId)
+  const chart = useChart(shownMachine.machineId) // Undefined while it loads, and null if the machine has none.
   const [isTable, setTable] = useState(false)
   return (
     <div className={styles.place} data-machine={shownMachine.machineId}>
