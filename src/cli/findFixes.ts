@@ -8,7 +8,7 @@ import type { Remedies } from '#model/fixes.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withFixes } from '#analysis/why/explainWithFixes.ts'
 import { searchFixes } from '#analysis/why/fixes.ts'
-import type { Paused } from '#analysis/why/forks.ts'
+import type { ExplainedRun } from '#analysis/why/forks.ts'
 
 /**
  * Runs a search until it ends or `signal` aborts it; the untried changes then count as skipped. The search yields its
@@ -42,7 +42,7 @@ function causeLine({ why, failures }: Explanation): string {
 /** Adds fixes to an explanation. Changes are tried on copies of the simulation, paused at the explained moment. */
 export async function searchWithProgress(
   document: ScenarioDocument,
-  { replay: pausedReplay, moment, explanation }: Paused<Subject>,
+  { replay: pausedReplay, moment, explanation }: ExplainedRun<Subject>,
 ) {
   const report = (line: string): void => void process.stderr.write(`${line}\n`)
   if (explanation.waiting || explanation.failures) report(causeLine(explanation))

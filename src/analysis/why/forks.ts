@@ -28,7 +28,7 @@ export function* runTo(scenario: Scenario, subject: Subject, atMs: number, { bod
 }
 
 /** The explanation of a moment, with the simulation (`replay`) that is paused at that moment. */
-export interface Paused<S extends Subject> {
+export interface ExplainedRun<S extends Subject> {
   readonly replay: Replay
   readonly moment: TraceMoment
   readonly explanation: Explanation<S>
@@ -39,7 +39,7 @@ export function* explainInLargeCluster<S extends Subject>(
   scenario: Scenario,
   subject: S,
   atMs: number,
-): Generator<void, Paused<S>> {
+): Generator<void, ExplainedRun<S>> {
   let replay = yield* runTo(scenario, subject, atMs)
   // Marathon may have rejected the app. To quote its response, we must run again and record the bodies of messages.
   const isSubjectMissing = pendingWorkloadOf(replay.momentAt(atMs), subject) === null

@@ -23,7 +23,7 @@ import { type AppSettings, findAppSettings, findTaskSettings } from './changes/s
 import { asActions } from './changes/update.ts'
 import { ownerKey } from './displaced.ts'
 import { requiredUptimeMs, slowLaunchExtraMs } from './trialDurations.ts'
-import type { Goal } from './trial.ts'
+import type { TrialGoal } from './trial.ts'
 
 /** A proposed change, and the scenario with that change applied. */
 export interface Candidate {
@@ -33,7 +33,7 @@ export interface Candidate {
 
 export interface Plan {
   readonly problem: WaitProblem
-  readonly goal: Goal
+  readonly goal: TrialGoal
   readonly budget: Budget
   /** The apps or batch frameworks of the problem and its root. Tasks that they lose are no side effect of a fix. */
   readonly helped: readonly string[]
@@ -116,7 +116,7 @@ function rootProblemOf(problem: WaitProblem): WaitProblem {
   return problemOf(document, moment, explain(moment, { app: dependency })) ?? problem
 }
 
-function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget): Goal {
+function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget): TrialGoal {
   const { explanation, workload } = problem
   const { at, since, failures } = explanation
   const app = waitingAppId(explanation, workload)

@@ -17,7 +17,7 @@ import type { Replay } from './replay.ts'
 import type { Baseline } from './betterCounts.ts'
 
 /** The baseline that the fix must beat, and the limits of the search. */
-export interface Goal extends Baseline {
+export interface TrialGoal extends Baseline {
   /** Virtual time by which the launch must happen. */
   readonly deadlineMs: number
   /** Time for which no task may fail after the launch. */
@@ -36,11 +36,11 @@ export class Trial {
   failureAfterLaunch: AppFailures | null = null
   readonly replay: Replay
   /** Replaced by `restartSearchAfter` whenever a launch does not last. */
-  private goal: Goal
+  private goal: TrialGoal
   private simulatedUntilMs = 0
   private hasRunEnded = false
 
-  constructor(replay: Replay, goal: Goal) {
+  constructor(replay: Replay, goal: TrialGoal) {
     this.replay = replay
     this.goal = goal
   }

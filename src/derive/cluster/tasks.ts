@@ -15,7 +15,7 @@ import type { Owner } from '../trace/owners.ts'
 import { registrationAt } from '../why/registrations.ts'
 import { taskPoint } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { machineStateAt } from '../why/connections.ts'
+import { recordedStateAt } from '../why/connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
@@ -138,7 +138,7 @@ export function downloadOn(moment: TraceMoment, agent: string, tasks: readonly T
   for (const task of tasks) {
     if (task.state !== 'TASK_STAGING' && task.state !== 'TASK_STARTING') continue
     for (const stateMachineId of launchStateMachineIds(moment, agent, task)) {
-      const { state, since } = machineStateAt(moment, stateMachineId)
+      const { state, since } = recordedStateAt(moment, stateMachineId)
       const kind = (['pulling', 'fetching'] as const).find((download) => state?.endsWith(download))
       if (kind) return { kind, owner: task.owner, sinceMs: since }
     }

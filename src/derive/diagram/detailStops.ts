@@ -10,7 +10,7 @@
  * The diagram shows one section of the trace at a time, so we search the rows of one section after the other. Each
  * section belongs to a chapter, an episode such as "Submit /web".
  *
- * `launchStop` makes larger jumps, between the twelve messages that the diagram numbers as the steps of a launch.
+ * `launchStepStop` makes larger jumps, between the twelve messages that the diagram numbers as the steps of a launch.
  */
 import type { PlaybackStop } from '../overview/chapter.ts'
 import { effectsOf } from './effects.ts'
@@ -85,7 +85,7 @@ function stopOfRow({ chapterId, list, endOrdinal }: ShownSection, row: number): 
 }
 
 /** The stop at the next (1) or previous (-1) launch step that the diagram shows, with the number of that step. */
-export function launchStop(sections: Sections, currentOrdinal: number, direction: 1 | -1) {
+export function launchStepStop(sections: Sections, currentOrdinal: number, direction: 1 | -1) {
   const { trace } = sections.run
   const start = Math.min(currentOrdinal + direction, trace.count - 1)
   for (let i = start; i >= 0 && i < trace.count && Math.abs(i - start) < MAX_SEARCHED_RECORDS; i += direction) {

@@ -4,7 +4,7 @@
  */
 import { once } from '#base/once.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { frameworkName, shortTask } from '../text/names.ts'
+import { frameworkName, shortTaskId } from '../text/names.ts'
 import { ownerKey } from '../trace/owners.ts'
 import type { Follow } from '../view.ts'
 import { followedOwner } from './followFilter.ts'
@@ -28,7 +28,7 @@ export function followMenuOf(words: RowWords, trace: TraceStore, section: Sectio
     const id = toInstanceId(value.id)
     // Labelled by its position, counted from 1, or by its id if it was not launched in this section.
     const n = instances().findIndex((instance) => instance.id === id) + 1
-    return { value, label: n > 0 ? words.t('follow.instance', { n, count: instances().length }) : shortTask(id) }
+    return { value, label: n > 0 ? words.t('follow.instance', { n, count: instances().length }) : shortTaskId(id) }
   }
   const choices = (): readonly FollowChoice[] => {
     const owners = knownInstances(trace)

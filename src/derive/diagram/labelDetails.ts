@@ -15,7 +15,7 @@ import type { Series } from '#model/trace/store.ts'
 import { type DeclineReason, declineReasonFinder } from '../declineReason.ts'
 import { parseCpusAndMemory } from '../story/amount.ts'
 import { amountText } from '../text/amounts.ts'
-import { frameworkName, shortTask } from '../text/names.ts'
+import { frameworkName, shortTaskId } from '../text/names.ts'
 import type { RunIndex } from './runIndex.ts'
 import { statusDetails } from './statusDetails.ts'
 import { instancesInMessage, knownInstances } from './instances.ts'
@@ -142,5 +142,5 @@ function instanceDetails({ run, words, followsOneInstance }: LabelContext, sent:
     return [words.t(belongToApp ? 'instances' : 'tasks', { count: ids.length })]
   }
   const isOnlyInstance = followsOneInstance || knownInstances(run.trace).byId.size === 1
-  return isOnlyInstance ? [] : ids.map(shortTask)
+  return isOnlyInstance ? [] : ids.map(shortTaskId)
 }

@@ -85,7 +85,7 @@ export function truncateCaption({ headline, sentences: texts }: Caption): Captio
 }
 
 /** Adds up texts such as `cpus:1;mem:256`. Ports are dropped, so that many texts are equal and are parsed once. */
-export function sumInThousandths(resourceTexts: readonly string[]): ReadonlyMap<string, number> {
+export function sumResourcesMilli(resourceTexts: readonly string[]): ReadonlyMap<string, number> {
   const withoutPorts = (text: string): string => text.replace(/(?:^|;)ports[^;]*/g, '')
   const sums = new Map<string, number>()
   for (const [text, copies] of groupBy(resourceTexts, withoutPorts))
@@ -226,7 +226,7 @@ export class Phrases {
 
   /** Adds up texts such as `cpus:1;mem:256` to `2 CPUs, 512 MB`. Memory and GPUs are left out if there are none. */
   totalResources(texts: readonly string[]): string {
-    const thousandths = sumInThousandths(texts)
+    const thousandths = sumResourcesMilli(texts)
     const totalOf = (name: string): number => (thousandths.get(name) ?? 0) / 1000
     const shown = ['cpus', 'mem', 'gpus'].filter((name) => name === 'cpus' || totalOf(name) > 0)
     return this.words.series(shown.map((name) => this.amount(name, totalOf(name))))

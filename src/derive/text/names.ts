@@ -33,12 +33,12 @@ function objectName(words: Words, id: string): string {
   if (kind === 'agent') return rest
   if (kind === 'framework') return frameworkName(rest)
   if (kind === 'offer') return words.t('name.offer', { name: shortOffer(rest) })
-  if (kind === 'task') return words.t('name.task', { name: shortTask(rest) })
-  if (kind === 'process') return words.t('name.process', { name: shortTask(rest) })
+  if (kind === 'task') return words.t('name.task', { name: shortTaskId(rest) })
+  if (kind === 'process') return words.t('name.process', { name: shortTaskId(rest) })
   if (kind === 'executor') return words.t('name.executorOf', { name: shortExecutor(rest) })
   const kindName = words.maybe(`name.${kind}`, {}, kind)
   if (kind === 'deployment') return `${kindName} ${rest.slice(0, 4)}` // The start of its UUID.
-  return `${kindName} ${kind === 'connection' ? frameworkName(rest) : shortTask(rest)}`
+  return `${kindName} ${kind === 'connection' ? frameworkName(rest) : shortTaskId(rest)}`
 }
 
 function splitId(id: string): readonly [string, string?] {
@@ -54,7 +54,7 @@ const MARATHON_TASK_ID = /^(?<app>.+?)[._]instance-(?<uuidStart>[0-9a-f]{4})[0-9
 const MAX_ID_LENGTH = 28
 
 /** Shortens the ids above to `game.2` and `web.1a2b.3`. A first incarnation is omitted, and other ids are truncated. */
-export function shortTask(id: string): string {
+export function shortTaskId(id: string): string {
   const bcs = (BCS_TASK_ID.exec(id) ?? BCS_GROUP_ID.exec(id))?.groups
   if (bcs) return `${bcs['app']}.${bcs['index']}`
   const marathon = MARATHON_TASK_ID.exec(id)?.groups
@@ -68,7 +68,7 @@ function shortExecutor(id: string): string {
   const atSignIndex = id.lastIndexOf('@')
   const withoutAgent = atSignIndex < 0 ? id : id.slice(0, atSignIndex)
   // A pod's executor is `instance-POD.UUID`, which we reorder to `POD.instance-UUID`.
-  return shortTask(withoutAgent.replace(/^instance-(.+)\.([0-9a-f-]{36})$/, '$1.instance-$2'))
+  return shortTaskId(withoutAgent.replace(/^instance-(.+)\.([0-9a-f-]{36})$/, '$1.instance-$2'))
 }
 
 /** An offer's id `…-O13` becomes `O-13`. Mesos' agent ids, `…-S2`, are shortened alike. */

@@ -16,27 +16,27 @@ const REGISTRATION_MS = 1000
 type StateSince = { readonly state: string | null; readonly since: number }
 
 /** Each simulated component is a state machine, with an id such as `master` or `driver:marathon`. */
-export function machineStateAt({ trace, ordinal }: TraceMoment, id: string): StateSince {
+export function recordedStateAt({ trace, ordinal }: TraceMoment, id: string): StateSince {
   const found = stateIndex(trace).at(id, ordinal)
   return found ? { state: found.state, since: trace.at[found.ordinal] as number } : { state: null, since: 0 }
 }
 
 /** Whether a component's process has started and is no longer running. */
-export const hasExited = (moment: TraceMoment, id: string): boolean => machineStateAt(moment, id).state === ''
+export const hasExited = (moment: TraceMoment, id: string): boolean => recordedStateAt(moment, id).state === ''
 
 /** Ids of a framework's scheduler processes. `marathon~2` is a second one, started to take over from the first. */
 const schedulersOf = (framework: string): readonly string[] => [`${framework}~2`, framework]
 
 /** The id of the running scheduler process, or null. */
 export function runningScheduler(moment: TraceMoment, framework: string): string | null {
-  const running = schedulersOf(framework).filter((id) => (machineStateAt(moment, id).state ?? '') !== '')
+  const running = schedulersOf(framework).filter((id) => (recordedStateAt(moment, id).state ?? '') !== '')
   // Prefer the process whose driver is in the state `connected` or one of its substates.
-  const connected = running.find((id) => /(?:^|\.)connected/.test(machineStateAt(moment, `driver:${id}`).state ?? ''))
+  const connected = running.find((id) => /(?:^|\.)connected/.test(recordedStateAt(moment, `driver:${id}`).state ?? ''))
   return connected ?? running[0] ?? null
 }
 
 export function hasStarted(moment: TraceMoment, framework: string): boolean {
-  return schedulersOf(framework).some((id) => machineStateAt(moment, id).state !== null)
+  return schedulersOf(framework).some((id) => recordedStateAt(moment, id).state !== null)
 }
 
 /** State of a framework or an agent in the master. */
@@ -47,7 +47,7 @@ export function stateInMaster({ trace, ordinal }: TraceMoment, kind: 'framework'
 
 function schedulerGoneCause(moment: TraceMoment, framework: string): Cause | null {
   const isRunning = runningScheduler(moment, framework) !== null
-  const lastChangeMs = Math.max(...schedulersOf(framework).map((id) => machineStateAt(moment, id).since))
+  const lastChangeMs = Math.max(...schedulersOf(framework).map((id) => recordedStateAt(moment, id).since))
   const { state, since: removedAtMs } = stateInMaster(moment, 'framework', framework)
   if (state === 'completed') {
     const since = isRunning ? removedAtMs : Math.min(lastChangeMs, removedAtMs)
@@ -78,10 +78,10 @@ function linkCutCause(moment: TraceMoment, framework: string, scheduler: string)
 /** The link works, but the master does not count the scheduler as connected, and a registration is overdue. */
 function notSubscribedCause(moment: TraceMoment, framework: string, scheduler: string): Cause | null {
   const inMaster = stateInMaster(moment, 'framework', framework)
-  const master = machineStateAt(moment, 'master')
+  const master = recordedStateAt(moment, 'master')
   // A restarted master does not know a framework until it subscribes again.
   if (inMaster.state?.startsWith('connected') === true && inMaster.since >= master.since) return null
-  const since = Math.max(inMaster.since, machineStateAt(moment, `driver:${scheduler}`).since, master.since)
+  const since = Math.max(inMaster.since, recordedStateAt(moment, `driver:${scheduler}`).since, master.since)
   if (moment.at - since < REGISTRATION_MS) return null
   return { why: 'MasterUnreachable', facts: { framework, how: 'unheard' }, since }
 }
@@ -90,7 +90,7 @@ function notSubscribedCause(moment: TraceMoment, framework: string, scheduler: s
 export function schedulerDisconnectionCause(moment: TraceMoment, framework: string): Cause | null {
   const gone = schedulerGoneCause(moment, framework)
   if (gone && gone.facts.how !== 'restarting') return gone
-  const master = machineStateAt(moment, 'master')
+  const master = recordedStateAt(moment, 'master')
   if (master.state !== 'leading') return { why: 'MasterGone', facts: {}, since: master.since }
   const scheduler = runningScheduler(moment, framework) ?? framework
   return gone ?? linkCutCause(moment, framework, scheduler) ?? notSubscribedCause(moment, framework, scheduler)
@@ -108,7 +108,7 @@ const OUT_OF_REACH_STATES =
 /** Time since which the master cannot reach an agent; null if it can. */
 export function unreachableSince(moment: TraceMoment, agent: string): number | null {
   const { trace, ordinal } = moment
-  if (hasExited(moment, agent)) return machineStateAt(moment, agent).since
+  if (hasExited(moment, agent)) return recordedStateAt(moment, agent).since
   const cutOrdinal = historyOf(moment).links.cutAt([agent], ['master'], ordinal)
   if (cutOrdinal !== null) return trace.at[cutOrdinal] as number
   const inMaster = stateInMaster(moment, 'agent', agent)

@@ -35,7 +35,7 @@ export function declineFacts(search: FitSearch, reason: NoMatchReason, agents: r
   const best = bestAgentFacts(reason, agents)
   if (reason !== 'UnfulfilledConstraint') return best
   // Agents that have room may each fail a different constraint. `needed` lists all of these, not only the best agent's.
-  const { constraint } = jointShortageFacts(agents.filter(hasOneMisfit))
+  const { constraint } = unmetNeedsFacts(agents.filter(hasOneMisfit))
   return { ...best, ...(constraint && { needed: constraint }), ...missingValueFacts(search) }
 }
 
@@ -49,7 +49,7 @@ function shortageFacts(search: FitSearch, reason: NoMatchReason, agents: readonl
   if (someAgentHasEnough) {
     // "No agent offers 2 CPUs and 2 GB together." The better example overwrites the agent and the amounts of `best`.
     const betterExample = takenPort ?? nearMissFacts(reason, agents)
-    return { ...best, ...betterExample, ...jointShortageFacts(agents), ...hints }
+    return { ...best, ...betterExample, ...unmetNeedsFacts(agents), ...hints }
   }
   // Ports and special disks: "Port 80 is taken", "No agent offers a mount disk of 2 GB".
   if (!scalar || best.disk) return { ...best, ...takenPort, ...hints }
@@ -109,7 +109,7 @@ function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, agents: readonly 
  * The fewest needs that together rule out all of these agents. If A lacks CPUs, B lacks memory and ports, and C only
  * fails a constraint, the result is `{ together: 'cpus:2;mem:2048', constraint: 'rack:IS:a' }`.
  */
-export function jointShortageFacts(agents: readonly AgentFit[]): WhyFacts {
+export function unmetNeedsFacts(agents: readonly AgentFit[]): WhyFacts {
   const shortages = new Map<string, Misfit>()
   const constraints = new Set<string>()
   // Greedy: agents with few misfits leave the least choice, so they come first.

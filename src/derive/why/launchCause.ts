@@ -9,7 +9,7 @@ import { historyOf } from '../history/history.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { registrationTimeoutFacts } from './failures.ts'
-import { machineStateAt, unreachableSince } from './connections.ts'
+import { recordedStateAt, unreachableSince } from './connections.ts'
 import type { PlacedInstance } from './instances.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { slowestContainer } from './nested.ts'
@@ -72,11 +72,11 @@ function timesOutDuringDownload(moment: TraceMoment, instance: PlacedInstance): 
 /** Whether a download is under way: for the executor, for a pod's container, or in BCS (Tencent's framework). */
 function isDownloading(moment: TraceMoment, instance: PlacedInstance): boolean {
   const { agent, task } = instance
-  const bcsState = machineStateAt(moment, `daemon:${agent}/process:${task}`).state ?? ''
+  const bcsState = recordedStateAt(moment, `daemon:${agent}/process:${task}`).state ?? ''
   if (isDownloadState(lastExecutorChange(moment, instance)?.state) || /download|unpack/.test(bcsState)) return true
   const pod = parsePodTaskId(task)
   const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
-  return slowest !== null && isDownloadState(machineStateAt(moment, slowest.machine).state)
+  return slowest !== null && isDownloadState(recordedStateAt(moment, slowest.machine).state)
 }
 
 const MAX_DELIVERY_MS = 1000

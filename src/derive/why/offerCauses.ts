@@ -5,7 +5,7 @@
  */
 import { resourcesOf } from '#model/resources.ts'
 import { backoffCause } from './backoff.ts'
-import { machineStateAt } from './connections.ts'
+import { recordedStateAt } from './connections.ts'
 import { filtersOn, isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
 import { returningAgent } from './agentSnapshots.ts'
 import { canTakeInstance, type FitSearch } from './search.ts'
@@ -60,7 +60,7 @@ export function schedulerThrottleCause({ moment, workload }: FitSearch): Cause |
 
 /** Cause for a restarted master: with a quota, it makes no offers before most agents have re-registered. */
 function allocatorPaused({ moment }: FitSearch): Cause | null {
-  const { state } = machineStateAt(moment, 'allocator') // `queuedPaused` is paused with an allocation run queued.
+  const { state } = recordedStateAt(moment, 'allocator') // `queuedPaused` is paused with an allocation run queued.
   return state === 'paused' || state === 'queuedPaused' ? { why: 'NoOffers', facts: { how: 'recovers' } } : null
 }
 

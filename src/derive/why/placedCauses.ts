@@ -11,7 +11,7 @@
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
 import { IN_FLIGHT_MS, hasDied } from '../history/steps.ts'
-import { stateInMaster, machineStateAt, unreachableSince } from './connections.ts'
+import { stateInMaster, recordedStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { launchCause } from './launchCause.ts'
@@ -41,7 +41,7 @@ function bcsStop(moment: TraceMoment, { placed, framework }: PendingWorkload): C
 function whyCheckIsPending(moment: TraceMoment, framework: string, instance: PlacedInstance): WhyFacts['check'] {
   const { agent, task, lacks, failedHealthCheck } = instance
   if (unreachableSince(moment, agent) !== null) return 'cutOff'
-  const processState = machineStateAt(moment, `task:${task}`).state // Null if the trace has no record of the process.
+  const processState = recordedStateAt(moment, `task:${task}`).state // Null if the trace has no record of the process.
   const hasProcessStopped = processState !== null && processState !== 'running'
   if (hasProcessStopped || hasDied(taskHistoryStepAt(moment, framework, task))) return 'ended'
   const isCutOffFromScheduler = historyOf(moment).links.cutAt([framework], [agent], moment.ordinal) !== null
@@ -122,7 +122,7 @@ function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause |
   const notLost = placed.filter(({ stage }) => stage !== 'lost')
   const lost = awaitingOfferCount > 0 ? [] : placed.filter(({ stage }) => stage === 'lost')
   for (const { agent, task } of [...notLost, ...lost]) {
-    const kill = machineStateAt(moment, `${framework}/kill:${task}`) // Marathon has a state machine for each kill.
+    const kill = recordedStateAt(moment, `${framework}/kill:${task}`) // Marathon has a state machine for each kill.
     if (kill.state !== 'issued') continue
     // If the kill has worked and only its status update is missing, `missedUpdate` reports that.
     if (endMissedByScheduler && hasDied(taskHistoryStepAt(moment, framework, task))) continue

@@ -6,7 +6,7 @@
 import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
 import { type FilterPoint, filterSeries, reviveSeries, suppressedSeries } from '#model/trace/series.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import { machineStateAt } from './connections.ts'
+import { recordedStateAt } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import type { Findings } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
@@ -39,7 +39,7 @@ export function allocatorRefusals(moment: TraceMoment, framework: string): Findi
 export function filtersOn(moment: TraceMoment, framework: string, role: string, agent: string) {
   const { trace, ordinal, at } = moment
   const filters: FilterPoint[] = []
-  const leadingSinceMs = machineStateAt(moment, 'master').since // `leading` is the last state that a master enters.
+  const leadingSinceMs = recordedStateAt(moment, 'master').since // `leading` is the last state that a master enters.
   // Simultaneous filters have numbered series in the trace.
   for (let filterNumber = 0; ; filterNumber += 1) {
     const series = trace.series.get(filterSeries(framework, role, agent, filterNumber))

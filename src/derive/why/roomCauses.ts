@@ -8,7 +8,7 @@ import { withoutLabels } from '#model/reservations.ts'
 import { withoutVolumes, addResources, formatMilli, type Resource, type Resources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { declinedOffersCause } from './declined.ts'
-import { jointShortageFacts, withheldFacts } from './declineFacts.ts'
+import { unmetNeedsFacts, withheldFacts } from './declineFacts.ts'
 import { windowFacts } from './maintenance.ts'
 import { allocatableToRoles, fitsIfOffersReturn, isOpenToRoles, isActive, canTakeInstance } from './search.ts'
 import type { AgentFit, FitSearch } from './search.ts'
@@ -53,7 +53,7 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   if (quota?.why === 'QuotaLimit') return quota
   // An unreachable agent may never return. So if only a spread constraint excludes an active agent, we blame that.
   const active = agentFits.filter(isActive)
-  const unmetOnActive = jointShortageFacts(active) // Names the resources and constraints that rule them out.
+  const unmetOnActive = unmetNeedsFacts(active) // Names the resources and constraints that rule them out.
   const { constraint = '' } = unmetOnActive
   const excludedAgent = active.find((fit) => failsOnly(fit, 'UnfulfilledConstraint'))?.snapshot.agent
   if (excludedAgent && availability === 'unreachable' && SPREAD_CONSTRAINT.test(constraint))

@@ -16,14 +16,14 @@ import { linkProblem, unpack } from './pack.ts'
 import { type Inflate, LINK_VERSION, type LinkProblem, type DecodedLink } from './types.ts'
 
 /** Returns the document of the built-in scenario with this id, if there is one. */
-export type BuiltIn = (id: string) => ScenarioDocument | null | undefined
+export type BuiltInLookup = (id: string) => ScenarioDocument | null | undefined
 
 function unreadableLink(code: LinkProblem['code'], about: string, message: string): DecodedLink {
   return { view: {}, problems: [linkProblem(code, about, message)] }
 }
 
 /** Decodes a fragment, with or without its `#`, or a whole address. */
-export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltIn): Promise<DecodedLink> {
+export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltInLookup): Promise<DecodedLink> {
   if (/^\s*#?\s*$/.test(link)) return unreadableLink('empty', '', 'this link names no scenario')
   const rawLink = parseFragment(link)
   if (!rawLink) return unreadableLink('shape', '', 'this is not a link of ours: expected #/s/NAME or #/d/DATA')
@@ -42,7 +42,7 @@ function valueOrReport<T>(part: Result<T, LinkProblem> | null | undefined, probl
   return part?.ok ? part.value : undefined
 }
 
-async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promise<DecodedLink> {
+async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltInLookup): Promise<DecodedLink> {
   const { params } = link
   const problems: LinkProblem[] = []
   const view = readView(params, problems)
@@ -68,7 +68,7 @@ function parseDocument(document: Result<unknown, LinkProblem>, base: string | nu
   return err({ ...linkProblem('scenario', String(parsed.error.length), message), issues: parsed.error })
 }
 
-async function scenarioOrReport(link: RawLink, inflate: Inflate, builtIn: BuiltIn, problems: LinkProblem[]) {
+async function scenarioOrReport(link: RawLink, inflate: Inflate, builtIn: BuiltInLookup, problems: LinkProblem[]) {
   const { source, params } = link
   if (source.kind !== 'builtIn') {
     const unpacked = await unpack(source.data, 'scenario', inflate)

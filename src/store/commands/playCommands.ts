@@ -102,7 +102,7 @@ export const PLAY_COMMANDS: readonly Command[] = [
       run: ({ intents, store }) => intents.setSpeed(store.getState().speed * 2),
     },
     normalSpeed: { keys: ['\\'], run: ({ intents }) => intents.setSpeed(1) },
-    goOn: { when: runEnded, run: ({ intents }) => intents.extendRun() },
+    goOn: { when: hasReachedTimeLimit, run: ({ intents }) => intents.extendRun() },
   }),
   ...defineCommands('select', {
     selectNext: { keys: ['ArrowDown', 'j'], when: hasRun, run: (app) => selectNeighbour(app, 1) },
@@ -114,7 +114,7 @@ export const PLAY_COMMANDS: readonly Command[] = [
 ]
 
 /** Whether the run has stopped because it reached the scenario's `untilMs`, so that it can be extended. */
-export function runEnded({ store }: App): boolean {
+export function hasReachedTimeLimit({ store }: App): boolean {
   const session = store.getState()
   return session.branchIds.length > 0 && currentBranch(session).halted === 'until'
 }

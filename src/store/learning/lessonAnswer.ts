@@ -9,7 +9,7 @@
 import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { type MomentSearch, searchMoment } from '#derive/lessons/momentSearch.ts'
-import { closePanelsOverSubjects } from './uncover.ts'
+import { uncoverWhatIsPointedAt } from './uncover.ts'
 import type { Answer, LessonAction, Question } from '#model/lesson/document.ts'
 import { lessonText, type LessonText } from '#model/lesson/text.ts'
 import type { Action } from '#model/scenario/document.ts'
@@ -31,7 +31,7 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   if (!question || !answer || isTextOnly) return panels.setState({ answer: { index, from: null, stop: null } })
 
   intents.setPlaying(false)
-  closePanelsOverSubjects(app, answer) // No panel may hide the agents or tasks that the answer points at.
+  uncoverWhatIsPointedAt(app, answer) // No panel may hide the agents or tasks that the answer points at.
   const { current: branchId, cursor } = store.getState()
   const choice: ChosenAnswer = { index, from: { branch: branchId, cursor }, stop: null }
   panels.setState({ answer: choice })

@@ -19,7 +19,7 @@ import { currentLessonProgress, goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 import { failedNextCount } from './lessonStores.ts'
 import { performSolution, simulateToPart } from './reachPart.ts'
-import { closePanelsOverSubjects } from './uncover.ts'
+import { uncoverWhatIsPointedAt } from './uncover.ts'
 
 /** `missing` means that the run never reaches the next part. */
 export type NextResult = 'handled' | 'openExercise' | 'missing'
@@ -71,7 +71,7 @@ async function playOnFrom(app: App, lesson: Lesson, partIndex: number): Promise<
   // Pause first: while the run plays, `lessonPace.ts` would call us again on each change below.
   app.intents.setPlaying(false)
   undoAnswer(app) // Returns to the lesson's own run, if the user's answer to a quiz has changed it.
-  closePanelsOverSubjects(app, lesson.parts[partIndex + 1]) // Closes panels that hide what the next part points at.
+  uncoverWhatIsPointedAt(app, lesson.parts[partIndex + 1]) // Closes panels that hide what the next part points at.
   const { next: stopIfSimulated } = currentLessonProgress(app, lesson)
   const stop = stopIfSimulated ?? (await simulateToPart(app, lesson, partIndex + 1))
   if (stop === 'cancelled') return 'handled'

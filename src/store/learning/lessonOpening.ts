@@ -21,7 +21,7 @@ import { goToPart } from './lessonPlay.ts'
 const UNSUBSCRIBE_BY_APP = new WeakMap<App, () => void>()
 
 /** A built-in lesson, from the main list or the gallery of incidents; null if none has the id. */
-export async function loadLesson(id: string): Promise<Lesson | null> {
+export async function loadBuiltInLesson(id: string): Promise<Lesson | null> {
   const entry = LESSONS.find((lesson) => lesson.id === id)
   if (entry) return entry.load()
   const { INCIDENT_LESSONS } = await import('#content/gallery/lessons.ts')
@@ -36,10 +36,10 @@ export async function loadLesson(id: string): Promise<Lesson | null> {
  * Therefore only an exact copy keeps its id. A document that only names its scenario always loses its id, because
  * every built-in lesson contains its scenario.
  */
-export async function resolveLesson(document: LessonDocument): Promise<Lesson | null> {
+export async function withScenarioLoaded(document: LessonDocument): Promise<Lesson | null> {
   const { id, scenario: scenarioOrId, ...withoutId } = document
   if (typeof scenarioOrId !== 'string') {
-    const isEditedCopy = id !== undefined && !sameJson(await loadLesson(id), document)
+    const isEditedCopy = id !== undefined && !sameJson(await loadBuiltInLesson(id), document)
     return isEditedCopy ? { ...withoutId, scenario: scenarioOrId } : (document as Lesson)
   }
   if (!builtInScenario(scenarioOrId)) await loadBuiltInScenarios()
@@ -111,7 +111,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
 export async function restoreLessonAfterReload(app: App): Promise<void> {
   const { current: lessonId } = learnerProgressStore(app).getState()
   if (lessonId === null) return
-  const lesson = await loadLesson(lessonId)
+  const lesson = await loadBuiltInLesson(lessonId)
   if (app.panels.getState().lesson) return // A lesson has been opened meanwhile.
   if (lesson && isLessonScenarioOpen(app, lesson)) showLessonCard(app, lesson, 0)
   else endLesson(app)

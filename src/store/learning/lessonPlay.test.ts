@@ -8,7 +8,7 @@ import { currentBranch } from '../session/session.ts'
 import { ImpatientUser } from './impatience.fixture.ts'
 import { learnerProgressStore } from './learning.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
-import { beginLesson, resolveLesson } from './lessonOpening.ts'
+import { beginLesson, withScenarioLoaded } from './lessonOpening.ts'
 import { pressBack, goToPart } from './lessonPlay.ts'
 import { failedNextCount } from './lessonStores.ts'
 
@@ -176,10 +176,10 @@ it.each(['workspace', 'link'])(
 
 it('plays a document with a built-in scenario, saves no progress for a copy, and ends with another run', async () => {
   const { app } = await opened(SAYING_NO)
-  expect(await resolveLesson({ ...lessonOf({}), scenario: 'nope' })).toBeNull()
-  expect(beginLesson(app, await resolveLesson({ ...lessonOf({}), scenario: 'first-app' }))).toEqual([])
+  expect(await withScenarioLoaded({ ...lessonOf({}), scenario: 'nope' })).toBeNull()
+  expect(beginLesson(app, await withScenarioLoaded({ ...lessonOf({}), scenario: 'first-app' }))).toEqual([])
   expect(app.panels.getState().lesson?.scenario).toBe(FIRST_APP)
-  beginLesson(app, await resolveLesson({ ...SAYING_NO, title: 'Mine' }))
+  beginLesson(app, await withScenarioLoaded({ ...SAYING_NO, title: 'Mine' }))
   expect([app.panels.getState().lesson?.title, learnerProgressStore(app).getState().current]).toEqual(['Mine', null])
   app.intents.openDocument(FIRST_APP, { name: 'other', base: null })
   expect(app.panels.getState().lesson).toBeNull()

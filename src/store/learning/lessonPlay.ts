@@ -9,8 +9,8 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 import { undoAnswer } from './lessonAnswer.ts'
-import { solveExercisesUpToPart } from './reachPart.ts'
-import { closePanelsOverSubjects } from './uncover.ts'
+import { reachStopOfPart } from './reachPart.ts'
+import { uncoverWhatIsPointedAt } from './uncover.ts'
 
 /**
  * Works out which part should be on the screen; `panels.part` is the index of the one that is there now. Normally the
@@ -45,7 +45,7 @@ export async function goToPart(app: App, partIndex: number): Promise<void> {
   panels.setState({ isSeekingPart: true })
   showPart(app, lesson, partIndex)
   // The stop may depend on earlier exercises, such as crashing an agent, so these are solved on the way.
-  const stop = await solveExercisesUpToPart(app, lesson, partIndex)
+  const stop = await reachStopOfPart(app, lesson, partIndex)
   const latest = panels.getState()
   // If the user has opened another part or lesson meanwhile, that call owns `isSeekingPart`.
   if (latest.lesson !== lesson || latest.part !== partIndex) return
@@ -60,6 +60,6 @@ export function pressBack(app: App): void {
   const { part: partIndex, partPositions } = currentLessonProgress(app, lesson)
   const isPastStop = app.store.getState().cursor.ordinal > (partPositions[partIndex]?.stop?.ordinal ?? Infinity)
   const targetIndex = isPastStop ? partIndex : Math.max(0, partIndex - 1)
-  closePanelsOverSubjects(app, lesson.parts[targetIndex])
+  uncoverWhatIsPointedAt(app, lesson.parts[targetIndex])
   void goToPart(app, targetIndex)
 }

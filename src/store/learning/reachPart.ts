@@ -16,7 +16,7 @@ import { type SearchResult, simulateUntil } from './lessonSearch.ts'
  * Solves the open exercises before a part, and returns the part's stop. Returns `cancelled` if the user does something
  * else meanwhile, and `missing` if the run never reaches a stop.
  */
-export async function solveExercisesUpToPart(app: App, lesson: Lesson, targetPart: number): Promise<SearchResult> {
+export async function reachStopOfPart(app: App, lesson: Lesson, targetPart: number): Promise<SearchResult> {
   for (const [part, { task: exercise }] of lesson.parts.slice(0, targetPart).entries()) {
     if (!exercise) continue
     const stop = await simulateToPart(app, lesson, part)

@@ -6,7 +6,7 @@ import { openDockTab } from '../session/dock.ts'
  * Clears the view for what the lesson points at next (its "subjects"). A selection would dim the other diagram rows,
  * and the inspector, a state chart or the transcript would cover the cluster panel.
  */
-export function closePanelsOverSubjects({ intents, highlight }: App, next: HasSubjects | undefined): void {
+export function uncoverWhatIsPointedAt({ intents, highlight }: App, next: HasSubjects | undefined): void {
   intents.select(null)
   highlight.clear()
   if (hasSubjectKind(next, 'agent', 'task', 'share') && !hasSubjectKind(next, 'chart')) openDockTab(null)

@@ -17,7 +17,7 @@ import { issueAt } from '#model/scenario/read.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
 import { goToPart } from '../learning/lessonPlay.ts'
-import { beginLesson, endLesson, loadLesson, resolveLesson } from '../learning/lessonOpening.ts'
+import { beginLesson, endLesson, loadBuiltInLesson, withScenarioLoaded } from '../learning/lessonOpening.ts'
 import { markImported } from '../session/branches.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
@@ -57,7 +57,7 @@ async function lessonFromLink(app: App, { lesson, briefing, position, scenario }
   if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
   const { source } = lesson
   if (typeof source !== 'string') return readLessonOrReport(app, source, null)
-  const builtIn = await loadLesson(source)
+  const builtIn = await loadBuiltInLesson(source)
   if (!builtIn) app.intents.notify({ key: 'notice.link.unknownLesson', params: { about: source }, tone: 'error' })
   return builtIn
 }
@@ -114,7 +114,7 @@ export async function playLessonFile(app: App, text: string, fileName: string): 
 export async function readLessonInput(input: unknown): Promise<Result<Lesson, readonly ParseIssue[]>> {
   const parsed = parseLesson(input)
   if (!parsed.ok) return parsed
-  const lesson = await resolveLesson(parsed.value)
+  const lesson = await withScenarioLoaded(parsed.value)
   if (lesson) return { ok: true, value: lesson }
   const id = parsed.value.scenario as string // Loading fails only if the scenario is given by an unknown id.
   return { ok: false, error: [issueAt('/scenario', coded('unknownBuiltIn', { id }))] }

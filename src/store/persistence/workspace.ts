@@ -13,7 +13,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
-import { MAX_MARKER_NAME, MAX_MARKERS } from '../session/markers.ts'
+import { MAX_MARKER_NAME_LENGTH, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
 import type { Puts } from './storage.ts'
 
@@ -133,7 +133,7 @@ function integerOr(value: unknown, fallback: number): number {
 
 function parseMarker({ ordinal, at, name }: Fields): Marker[] {
   if (!Number.isInteger(ordinal) || !Number.isInteger(at) || typeof name !== 'string') return []
-  return [{ ordinal: ordinal as number, at: at as number, name: name.slice(0, MAX_MARKER_NAME) }]
+  return [{ ordinal: ordinal as number, at: at as number, name: name.slice(0, MAX_MARKER_NAME_LENGTH) }]
 }
 
 function isFrameSize(value: unknown): value is number {

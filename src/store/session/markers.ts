@@ -12,7 +12,7 @@ import { currentBranch, type Branch, type Cursor, type Marker, type Session } fr
 
 /** More markers would not fit into a shared link. */
 export const MAX_MARKERS = 50
-export const MAX_MARKER_NAME = 60
+export const MAX_MARKER_NAME_LENGTH = 60
 
 /** Where a marker is shown: on its stored record or, if the marker is stale, on the last record up to its time. */
 export function cursorOfMarker(trace: TraceStore, { ordinal, at }: Marker): Cursor {
@@ -43,11 +43,11 @@ export function withMarker({ markers, trace }: Branch, cursor: Cursor, name = ''
   // A stale marker that is shown elsewhere may still store this ordinal. It gets the ordinal at which it is shown, so
   // that it does not share its id with the new marker.
   const others = markers.map((old) => (old.ordinal === ordinal ? { ...old, ...cursorOfMarker(trace, old) } : old))
-  return sortedByTime([...others, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, MAX_MARKER_NAME) }])
+  return sortedByTime([...others, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, MAX_MARKER_NAME_LENGTH) }])
 }
 
 export function withMarkerRenamed(markers: readonly Marker[], ordinal: number, name: string): readonly Marker[] {
-  const truncated = name.slice(0, MAX_MARKER_NAME)
+  const truncated = name.slice(0, MAX_MARKER_NAME_LENGTH)
   return markers.map((marker) => (marker.ordinal === ordinal ? { ...marker, name: truncated } : marker))
 }
 
@@ -87,7 +87,7 @@ export function markersText(markers: readonly Marker[]): string {
 export function parseMarkers(text: string | undefined): readonly Marker[] {
   const found = (text ?? '').split('~').flatMap((part): Marker[] => {
     const [match, ordinal, at, name = ''] = /^(-1|\d{1,9})@(\d{1,12}):(.*)$/.exec(part) ?? []
-    return match ? [{ ordinal: Number(ordinal), at: Number(at), name: name.slice(0, MAX_MARKER_NAME) }] : []
+    return match ? [{ ordinal: Number(ordinal), at: Number(at), name: name.slice(0, MAX_MARKER_NAME_LENGTH) }] : []
   })
   return sortedByTime(found).slice(0, MAX_MARKERS)
 }

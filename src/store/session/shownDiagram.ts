@@ -13,7 +13,7 @@ import { sameJson } from '#base/json.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { diagramModelOf, instanceToFollowAt, diagramStopsOf } from '#derive/diagram/diagram.ts'
-import { launchStop } from '#derive/diagram/detailStops.ts'
+import { launchStepStop } from '#derive/diagram/detailStops.ts'
 import { Sections } from '#derive/diagram/sections.ts'
 import type { DiagramBody, DiagramStops } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
@@ -67,7 +67,7 @@ export function findLaunchStep(session: Session, direction: 1 | -1): { ordinal: 
     return direction === 1 ? stops.nextStop(cursor.ordinal) : stops.previousStop(cursor.ordinal)
   }
   const { trace, scenario } = currentBranch(session)
-  return launchStop(new Sections(trace, scenario, view), cursor.ordinal, direction)
+  return launchStepStop(new Sections(trace, scenario, view), cursor.ordinal, direction)
 }
 
 /**

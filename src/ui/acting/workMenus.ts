@@ -13,7 +13,7 @@ import { currentBranch, shownMoment } from '#store/session/session.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { canRollBack } from '#derive/repairs.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
-import { shortTask } from '../widgets/names.ts'
+import { shortTaskId } from '../widgets/names.ts'
 import { formatActionLabel } from './actionLabel.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
 import { actionMenuEntry } from './perform.ts'
@@ -77,5 +77,5 @@ export function taskMenuEntries(page: App, words: Words, task: MenuTask): readon
   ]
   return drafts
     .filter((draft) => isActionSupportedBy(draft.do, kind))
-    .map((draft) => actionMenuEntry(page, words, draft, taskLabel(words, draft, shortTask(id))))
+    .map((draft) => actionMenuEntry(page, words, draft, taskLabel(words, draft, shortTaskId(id))))
 }

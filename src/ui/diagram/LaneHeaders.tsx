@@ -14,7 +14,7 @@ import { Fragment, type MouseEvent, type ReactNode } from 'react'
 import { Term } from '../caption/Term.tsx'
 import { useWords } from '../widgets/context.ts'
 import { MenuButton } from '../widgets/Menu.tsx'
-import { type Column, type Columns, type Head, isAmong } from './columns.ts'
+import { type Column, type Columns, type Head, includesLane } from './columns.ts'
 import styles from './heads.module.css'
 import type { LaneStatus } from './laneStatus.ts'
 import { nameParts } from './wrap.ts'
@@ -102,7 +102,10 @@ function ProgramHead(props: HeadProps): ReactNode {
 
 /** Tags the element that stands for a column: its label in an unfolded head, and otherwise the whole head. */
 function laneAttributes({ lanes }: Column, lessonLanes: readonly string[] = []) {
-  return { 'data-lane': lanes[0]?.id, 'data-subject': lanes.some((lane) => isAmong(lessonLanes, lane)) || undefined }
+  return {
+    'data-lane': lanes[0]?.id,
+    'data-subject': lanes.some((lane) => includesLane(lessonLanes, lane)) || undefined,
+  }
 }
 
 /** The status normally stands under the name. It moves up where the program's components need that line. */

@@ -94,14 +94,14 @@ function programsOf(lanes: readonly Lane[]): readonly Program[] {
   }))
 }
 
-export const isAmong = (ids: readonly string[], { id, component }: Lane): boolean =>
+export const includesLane = (ids: readonly string[], { id, component }: Lane): boolean =>
   ids.includes(id) || (component !== null && ids.includes(component))
 
 /** The programs that get columns first: those that a lesson points at, then the unfolded ones, the latest first. */
 function requestedPrograms(programs: readonly Program[], { folded, highlighted }: ColumnOptions): readonly Program[] {
   const unfoldedIds = Object.keys(folded).filter((id) => folded[id] === false)
   return [
-    ...programs.filter(({ lanes }) => lanes.some((lane) => isAmong(highlighted, lane))),
+    ...programs.filter(({ lanes }) => lanes.some((lane) => includesLane(highlighted, lane))),
     ...unfoldedIds.toReversed().flatMap((id) => programs.filter((program) => program.id === id)),
   ]
 }

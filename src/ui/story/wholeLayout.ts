@@ -32,7 +32,7 @@ const TIGHT = { headY: 8, headStagger: 14, lifeTop: 36, radius: 9, bracketWidth:
 const MIN_FOR_ROOMY = { width: 640, height: 520, rowHeight: 34 }
 const BOTTOM_MARGIN = 14
 /** The gap between a label's step number and its text. */
-export const AFTER_STEP_NUMBER = 5
+export const STEP_NUMBER_GAP_PX = 5
 
 /** The texts below the names of some brackets in the roomy layout, by the kind of bracket. */
 export const SUBTITLES: Readonly<Record<string, StoryKey>> = {
@@ -56,7 +56,7 @@ export function wholeLayout(area: Bounds, messages: readonly StoryMessage[], wor
   // From the right edge, brackets and labels take the width of their texts. The lanes share the rest.
   const bracketX = right - bracketTextWidth(isTight, words) - sizes.bracketWidth - sizes.bracketTextGap
   const gaps = { labelToBracket: 10, laneToLabel: 16, laneToBracket: 34 }
-  const labelX = isTight ? bracketX - gaps.labelToBracket - AFTER_STEP_NUMBER - labelWidth(messages, words) : null
+  const labelX = isTight ? bracketX - gaps.labelToBracket - STEP_NUMBER_GAP_PX - labelWidth(messages, words) : null
   const lastLaneX = labelX === null ? bracketX - gaps.laneToBracket : labelX - gaps.laneToLabel
   const firstLaneX = left + headWidth('client', isTight, words) / 2
   return {

@@ -8,7 +8,7 @@ import { type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { StoryLayout } from './places.ts'
 import { LANES, laneNode, rowNode } from './sequence.ts'
 import type { StoryWords } from './storyWords.ts'
-import { AFTER_STEP_NUMBER, SUBTITLES, type WholeLayout, wholeLayout } from './wholeLayout.ts'
+import { STEP_NUMBER_GAP_PX, SUBTITLES, type WholeLayout, wholeLayout } from './wholeLayout.ts'
 
 /** A bracket overhangs its first and last row, but keeps a clearance from the middle between two rows. */
 const BRACKET_PX = { maxOverhang: 13, clearance: 4, textLine: 18, baseline: 5 }
@@ -70,6 +70,6 @@ function labelNode(message: StoryMessage, layout: WholeLayout, words: StoryWords
   const place = sideColumnX === null ? aboveArrow : { x: sideColumnX, y: LABEL_Y_PX.inSideColumn }
   return svgNode('text', { key: 'meaning', class: 'label meaning', ...place }, [
     svgNode('tspan', { class: 'strong' }, String(message.step)),
-    svgNode('tspan', { dx: AFTER_STEP_NUMBER }, words.labelFor(message, layout.isTight)),
+    svgNode('tspan', { dx: STEP_NUMBER_GAP_PX }, words.labelFor(message, layout.isTight)),
   ])
 }

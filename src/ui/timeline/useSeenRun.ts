@@ -23,7 +23,7 @@ import { actionLabel } from '../acting/actionLabel.ts'
 import { useBranchName } from '../shell/BranchMenu.tsx'
 import { useApp, useSession, useSessionShallow, useWords } from '../widgets/context.ts'
 import { useThrottledCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
-import { componentName, markerName, shortTask } from '../widgets/names.ts'
+import { componentName, markerName, shortTaskId } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 
 export interface TimelineBranch {
@@ -117,7 +117,7 @@ function useNames(words: TimelineWords): Names {
   return useMemo(
     () => ({
       component: (id) => componentName(words, id),
-      task: shortTask,
+      task: shortTaskId,
       action: (action) =>
         hidesCauses && isNetworkFault(action) ? new Phrases(words).t('fault.hidden') : actionLabel(words, action),
       cause: (wait, workload) => (hidesCauses ? null : shortCauseText(new Phrases(words), wait, workload)),

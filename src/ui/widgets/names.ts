@@ -3,7 +3,7 @@ import type { MessageType } from '#derive/diagram/runIndex.ts'
 import type { Dialect } from '#derive/view.ts'
 import type { Words } from '#content/locales/words.ts'
 
-export { componentName, frameworkName, shortOffer, shortTask, stateText } from '#derive/text/names.ts'
+export { componentName, frameworkName, shortOffer, shortTaskId, stateText } from '#derive/text/names.ts'
 
 /** `dialect` picks the naming: `figure` gives translated plain labels, the others the names of a Mesos API. */
 export function messageText(words: Words, { name, figure, entry }: MessageType, dialect: Dialect): string {

@@ -11,7 +11,7 @@ import type { MessageType } from '#derive/diagram/runIndex.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import { timerName } from '#derive/text/names.ts'
 import { resourcesText } from '#derive/text/amounts.ts'
-import { componentName, messageText, shortOffer, shortTask, stateText } from '../widgets/names.ts'
+import { componentName, messageText, shortOffer, shortTaskId, stateText } from '../widgets/names.ts'
 import { actionName } from './actionName.ts'
 
 type Placeholders = Readonly<Record<string, string>>
@@ -40,7 +40,7 @@ function launchedTaskNames(words: Words, body: Fields): string {
     ...listOf(holder['taskInfos']),
     ...listOf(fieldsOf(holder['taskGroup'])['tasks']),
   ])
-  const names = tasks.map((task) => shortTask(textOf(task['taskId']))).filter(Boolean)
+  const names = tasks.map((task) => shortTaskId(textOf(task['taskId']))).filter(Boolean)
   return names.length <= MAX_NAMED ? words.list(names) : words.series([...names.slice(0, MAX_NAMED - 1), '…'])
 }
 
@@ -63,7 +63,7 @@ function placeholdersOf(words: Words, body: unknown): Placeholders {
   return {
     ...offerPlaceholders(words, listOf(fields['offers'])),
     offers: words.list(offerIds.map(shortOffer)),
-    task: taskId === '' ? launchedTaskNames(words, fields) : shortTask(taskId),
+    task: taskId === '' ? launchedTaskNames(words, fields) : shortTaskId(taskId),
     state: words.maybe(`task.${state}`, {}, state),
     refuse: words.duration((typeof seconds === 'number' ? seconds : DEFAULT_REFUSE_SECONDS) * 1000),
     app: textOf(fields['id']) || textOf(fields['appId']) || requestedName(fields['body']),
@@ -143,7 +143,7 @@ export function recordSentence(context: SentenceContext): string {
     case 'task':
       return t('sentence.task', {
         who: words.t(`seenBy.${record.seenBy}`),
-        task: shortTask(record.task),
+        task: shortTaskId(record.task),
         state: words.maybe(`task.${record.state}`, {}, record.state),
       })
     case 'action':

@@ -62,7 +62,7 @@ export function correctConstraints(problem: WaitProblem, settings: AppSettings):
 }
 
 /** Adds a constraint on the region, without which Marathon uses only its own. */
-export function otherRegion({ document }: WaitProblem, settings: AppSettings, region: string): readonly Change[] {
+export function allowOtherRegion({ document }: WaitProblem, settings: AppSettings, region: string): readonly Change[] {
   if (region === '') return []
   const all = [...constraintsOf(settings), ['@region', 'IS', region]]
   const inScenarioForm = settings.podPath

@@ -12,7 +12,7 @@ import { type AppSettings, type Definition, definitionsAt } from './settings.ts'
 import { containersOf } from './pod.ts'
 import { removeValueOp, setValueOp } from './patchOps.ts'
 import { lowerDemandToFit, volumesOf } from './amounts.ts'
-import { dropConstraints, dropUnmetConstraints, correctConstraints, otherRegion } from './constraints.ts'
+import { dropConstraints, dropUnmetConstraints, correctConstraints, allowOtherRegion } from './constraints.ts'
 
 /** Alternative changes, each of which removes one obstacle on some agent. `amounts.ts` handles a lack of scalars. */
 export function removeOneObstacle(problem: WaitProblem): readonly Change[] {
@@ -27,7 +27,7 @@ export function removeOneObstacle(problem: WaitProblem): readonly Change[] {
     ...(reasons.has('UnfulfilledConstraint') ? dropConstraints(settings) : []),
     ...(reasons.has('UnfulfilledRole') || hasRoomInOtherRole ? acceptOtherRoles(problem, settings) : []),
     ...(reasons.has('DeclinedScarceResources') ? allowGpuAgents(problem, settings) : []),
-    ...(reasons.has('Region') ? otherRegion(problem, settings, explanation.facts.region ?? '') : []),
+    ...(reasons.has('Region') ? allowOtherRegion(problem, settings, explanation.facts.region ?? '') : []),
     ...stopOldInstancesFirst(problem, settings),
   ]
 }
@@ -62,7 +62,7 @@ function changesToRemove(problem: WaitProblem, settings: AppSettings, misfit: Mi
   if (reason === 'InsufficientPorts') return relaxPorts(problem, settings).slice(0, 1)
   if (reason === 'InsufficientDisk') return moveToRootDisk(problem, settings)
   if (reason === 'DeclinedScarceResources') return allowGpuAgents(problem, settings)
-  return reason === 'Region' ? otherRegion(problem, settings, offered) : []
+  return reason === 'Region' ? allowOtherRegion(problem, settings, offered) : []
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */

@@ -19,7 +19,7 @@ import { actionTextParams } from './actionParams.ts'
 import { actionText } from './actionText.ts'
 import { clusterConsequences } from './consequences.ts'
 import type { ChapterLine, Consequence } from './line.ts'
-import { ranTwiceSentences, returnedTaskConsequences, taskFateConsequences } from './outages.ts'
+import { duplicateProcessSentences, returnedTaskConsequences, taskFateConsequences } from './outages.ts'
 import { joinText } from './startLine.ts'
 import { statusConsequences } from './taskConsequences.ts'
 
@@ -61,7 +61,7 @@ export function actionLine(context: LineContext): ChapterLine {
     outcome: outcomeOf(context),
     isTrouble: isFault(chapter),
     caption: () => captionOf(context, consequences),
-    details: () => [...ranTwiceSentences(context), generalExplanation(context)],
+    details: () => [...duplicateProcessSentences(context), generalExplanation(context)],
   }
 }
 
@@ -118,7 +118,7 @@ function captionOf(context: LineContext, consequences: readonly Consequence[]): 
   const others = consequences.filter((other) => other !== main && !isRedundant(other)).toReversed()
   return phrases.caption(
     headlineOf(context, consequences) || phrases.t('after.other'), // "The change takes effect"
-    ...ranTwiceSentences(context), // "For 69 s, /cache had 4 processes instead of 2."
+    ...duplicateProcessSentences(context), // "For 69 s, /cache had 4 processes instead of 2."
     main?.explanation || generalExplanation(context),
     ...others.map(({ text }) => phrases.sentence(text)),
   )

@@ -5,7 +5,7 @@
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import { shortTask } from '../../text/names.ts'
+import { shortTaskId } from '../../text/names.ts'
 import { capacityText } from '../../text/factText.ts'
 import { eventsUntil, type OverviewContext } from '../context.ts'
 import { endpointsOfAction } from '../scan/actionTargets.ts'
@@ -90,7 +90,7 @@ function endpointName({ phrases, scan }: OverviewContext, component: string): st
 function targetTaskText({ phrases, cursor, chapter }: OverviewContext, action: ActionBody): string {
   const task = eventsUntil(chapter.events, cursor)[0]?.task
   const wasRefused = action.impossible !== undefined
-  if (!task || wasRefused) return shortTask(String(action['task'] ?? action['executor']))
+  if (!task || wasRefused) return shortTaskId(String(action['task'] ?? action['executor']))
   return task.app
     ? phrases.t('instanceOf', { name: task.app, agent: task.agent })
     : phrases.t('task', { id: task.id, count: 1 })

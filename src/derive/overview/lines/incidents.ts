@@ -66,7 +66,7 @@ export function returnedInstancesText({ phrases, chapter, workload, moment }: Wo
 }
 
 /** The instances that run on because their scheduler cannot deliver their kill, and why; null if there are none. */
-export function undeliveredKills({ phrases, scan, workload, moment, events }: WorkloadContext) {
+export function describeUndeliveredKills({ phrases, scan, workload, moment, events }: WorkloadContext) {
   const awaitsKill = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
   const count = instanceCount(workload.tasks.filter((task) => awaitsKill(taskStepAt(task, moment.ordinal))))
   if (count === 0) return null

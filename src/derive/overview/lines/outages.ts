@@ -67,7 +67,7 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
 }
 
 /** Sentences about the apps whose tasks ran beside their replacements while an agent was unreachable. */
-export function ranTwiceSentences(context: LineContext): readonly string[] {
+export function duplicateProcessSentences(context: LineContext): readonly string[] {
   const { events } = context
   // An agent has returned if it asked to reregister, and the master took it back. `subject` is the agent's id.
   const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>

@@ -21,10 +21,10 @@ import { nonEmptyTexts } from '../phrases.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { stepExplainingLoss } from './beginning.ts'
 import { earlierEndText } from './earlierEnd.ts'
-import { incidentSentences, returnedInstancesText, undeliveredKills } from './incidents.ts'
+import { incidentSentences, returnedInstancesText, describeUndeliveredKills } from './incidents.ts'
 import { describeLaunchTime, type LaunchTime, newRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { replacementSentences } from './versions.ts'
+import { upgradeSentences } from './versions.ts'
 import { endCountsText, tasksShownAsRunning, type WorkloadContext } from './workloadStatus.ts'
 
 /** The last part of a text key: "/web is running", "is running again", "keeps running", "was stopped and started". */
@@ -42,14 +42,14 @@ function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], p
   const { phrases } = context
   const wording = chooseWording(context)
   const timing = describeLaunchTime(context)
-  const undeliveredKillTexts = undeliveredKills(context)
+  const undeliveredKillTexts = describeUndeliveredKills(context)
   const sentences = () => [
     reloadText(context),
     undeliveredKillTexts?.sentence,
     returnedInstancesText(context),
     earlierEndText(context),
     ...incidentSentences(context),
-    ...replacementSentences(context),
+    ...upgradeSentences(context),
   ]
   return {
     outcome: 'running',

@@ -26,11 +26,11 @@ function textsFor({ phrases }: WorkloadContext, wording: Wording) {
   return { result: phrases.t(`brief.${wording}`), statement: (name: string) => phrases.t(`line.${wording}`, { name }) }
 }
 
-export function describeStopping(context: WorkloadContext): WorkloadLineParts {
+export function describeStoppingApp(context: WorkloadContext): WorkloadLineParts {
   return textsFor(context, isForgotten(context) ? 'forgotten' : 'stopping')
 }
 
-export function describeStopped(context: WorkloadContext): WorkloadLineParts {
+export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts {
   const { phrases, scan, chapter, counts: app, moment, workload } = context
   if (isForgotten(context)) return { ...textsFor(context, 'forgotten'), outcome: 'stopped' }
   const taskStates = workload.tasks.flatMap((task) => taskStepAt(task, moment.ordinal) ?? [])
@@ -50,7 +50,7 @@ export function describeStopped(context: WorkloadContext): WorkloadLineParts {
   }
 }
 
-export function describeEnded(context: WorkloadContext): WorkloadLineParts {
+export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, moment } = context
   const endings = taskEnds(context)
   const hasFailed = endings.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')

@@ -128,7 +128,7 @@ export function blockedByOldText({ phrases, workload, cursor, counts, diagnosis 
 }
 
 /** After an upgrade: whether the app stayed available, which version a rollback restored, which were replaced. */
-export function replacementSentences(context: WorkloadContext): OptionalTexts {
+export function upgradeSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, chapter, cursor } = context
   const version = versionCreatedBy(chapter, cursor)
   if (!version) return []

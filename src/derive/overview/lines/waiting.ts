@@ -15,7 +15,7 @@ import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { whyText } from '../../text/whyText.ts'
 import { agentsAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { type OptionalTexts, nonEmptyTexts, sumInThousandths } from '../phrases.ts'
+import { type OptionalTexts, nonEmptyTexts, sumResourcesMilli } from '../phrases.ts'
 import { healthCheckRuleText } from '../rows/rules.ts'
 import { NORMAL_WAIT_MS } from '../scan/scan.ts'
 import { diagnoseAt, explainAt } from '../waits.ts'
@@ -147,7 +147,7 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
 
 /** The unused amount of a resource on all active agents, in its own unit. */
 function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
-  const sumMilli = (texts: readonly string[]): number => sumInThousandths(texts).get(resource) ?? 0
+  const sumMilli = (texts: readonly string[]): number => sumResourcesMilli(texts).get(resource) ?? 0
   const agents = agentsAt(scan.trace, moment.ordinal).flatMap(({ active, point: state }) => (active ? [state] : []))
   const usedMilli = sumMilli(agents.flatMap(({ used }) => Object.values(used)))
   return (sumMilli(agents.map(({ total }) => total)) - usedMilli) / 1000

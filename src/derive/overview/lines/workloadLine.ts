@@ -23,7 +23,7 @@ import { describeFailing } from './failures.ts'
 import { describeLaunching, failsHealthCheck } from './launching.ts'
 import type { ChapterLine, WorkloadLineParts } from './line.ts'
 import { describeRunning } from './running.ts'
-import { describeEnded, describeStopped, describeStopping } from './stopped.ts'
+import { describeEndedJob, describeStoppedApp, describeStoppingApp } from './stopped.ts'
 import { oldVersionServesText } from './versions.ts'
 import { describeWaiting } from './waiting.ts'
 import { nameAfterOpening, nameWithVersion, workloadName } from './workloadNames.ts'
@@ -61,9 +61,9 @@ function describeState(context: WorkloadContext): WorkloadLineParts {
   const { state, diagnosis } = context
   if (state === 'running') return describeRunning(context)
   if (state === 'failing') return describeFailing(context)
-  if (state === 'ended') return describeEnded(context)
-  if (state === 'stopping') return describeStopping(context)
-  if (state === 'stopped') return describeStopped(context)
+  if (state === 'ended') return describeEndedJob(context)
+  if (state === 'stopping') return describeStoppingApp(context)
+  if (state === 'stopped') return describeStoppedApp(context)
   if (state === 'waiting' && diagnosis) return describeWaiting(context, diagnosis)
   // This includes `requested`, and a wait whose cause (`diagnosis`) is unknown.
   return describeLaunching(context)

@@ -27,7 +27,7 @@ export function isClusterStarting(scan: Scan, ordinal: number): boolean {
 }
 
 /** Adds an event of the master or a member to a chapter. Without a chapter, the event is not shown. */
-export function addEventIfExplained(scan: Scan, chapter: ChapterLog | null, event: NewEvent): void {
+export function addEventToChapter(scan: Scan, chapter: ChapterLog | null, event: NewEvent): void {
   if (!chapter) return
   const { ordinal, kind } = event
   const isMessage = scan.trace.typeOf(ordinal) === 'sent'

@@ -15,7 +15,7 @@ import {
   isClusterStarting,
   openDepartureChapter,
   roleChangeChapterBehind,
-  addEventIfExplained,
+  addEventToChapter,
 } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
@@ -34,22 +34,22 @@ function chapterOfOngoingStartup(scan: Scan, ordinal: number): ChapterLog | null
 }
 
 function addFromScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
-  addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.sendingFramework(ordinal) })
+  addEventToChapter(scan, chapter, { ordinal, kind, subject: scan.sendingFramework(ordinal) })
 }
 
 function addToScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
-  addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.receivingFramework(ordinal) })
+  addEventToChapter(scan, chapter, { ordinal, kind, subject: scan.receivingFramework(ordinal) })
 }
 
 function addToAgent(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
-  addEventIfExplained(scan, chapter, { ordinal, kind, subject: scan.receiverOf(ordinal) })
+  addEventToChapter(scan, chapter, { ordinal, kind, subject: scan.receiverOf(ordinal) })
 }
 
 function scanAgentRegistration(scan: Scan, ordinal: number, kind: 'register' | 'reregister' | 'unregister'): void {
   const agent = scan.senderOf(ordinal)
   // Noted so that the end of the agent's tasks can be explained later.
   if (kind === 'unregister') pushTo(scan.unregisterOrdinals, agent, ordinal)
-  addEventIfExplained(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), { ordinal, kind, subject: agent })
+  addEventToChapter(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), { ordinal, kind, subject: agent })
 }
 
 /** The master tells the schedulers at once when it loses an agent, so the cause lies in the same millisecond. */

@@ -3,12 +3,12 @@
  * the Overview. A chapter is a cause with its consequences: "agent-1 is unreachable" belongs to "Crash agent-1".
  *
  * A change goes to the latest chapter about its agent or framework, or about the master. If there is none, a departure
- * (a disconnection or removal) opens its own chapter, and other changes are not shown: `addEventIfExplained` does
+ * (a disconnection or removal) opens its own chapter, and other changes are not shown: `addEventToChapter` does
  * nothing for a null chapter. `ordinal` is the index of the trace record with the change.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { type StateChange, stateChangeAt } from '../../history/records.ts'
-import { openDepartureChapter, addEventIfExplained } from './cluster.ts'
+import { openDepartureChapter, addEventToChapter } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
 
@@ -50,15 +50,15 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
   const causeChapter = scan.latest.chapterAboutMasterOrMember('agent', agent)
   const event = { ordinal, kind, subject: agent }
   if (!isConnected(newState)) {
-    addEventIfExplained(scan, causeChapter ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
+    addEventToChapter(scan, causeChapter ?? openDepartureChapter(scan, ordinal, 'agent', agent), event)
   } else if (isConnected(oldState)) {
     // An operator has drained, deactivated or reactivated the agent.
-    addEventIfExplained(scan, scan.latest.chapterAbout('operatorCall', agent) ?? causeChapter, event)
+    addEventToChapter(scan, scan.latest.chapterAbout('operatorCall', agent) ?? causeChapter, event)
   } else {
     // The agent is back. Its tasks may have been replaced meanwhile, so this chapter may explain later kills.
     if (causeChapter) scan.latest.agentReturnChapter = causeChapter
     // The agent may return as deactivated or draining, but we only show that it is back.
-    addEventIfExplained(scan, causeChapter, { ordinal, kind: 'agentBack', subject: agent })
+    addEventToChapter(scan, causeChapter, { ordinal, kind: 'agentBack', subject: agent })
   }
 }
 
@@ -68,13 +68,13 @@ function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { ol
   const causeChapter = scan.latest.chapterAboutMasterOrMember('framework', framework)
   if (kind === 'frameworkBack') {
     const isFirstSubscription = oldState === 'absent'
-    if (!isFirstSubscription) addEventIfExplained(scan, causeChapter, { ordinal, kind, subject: framework })
+    if (!isFirstSubscription) addEventToChapter(scan, causeChapter, { ordinal, kind, subject: framework })
   } else {
     // A chapter of the kind `other`, such as a join or a SUPPRESS, cannot explain why the framework has left. The
     // exception is the action `call`, which can send any call of the scheduler API.
     const canExplainLeaving = causeChapter && (causeChapter.kind !== 'other' || causeChapter.action?.do === 'call')
     const chapter = canExplainLeaving ? causeChapter : openDepartureChapter(scan, ordinal, 'framework', framework)
-    addEventIfExplained(scan, chapter, { ordinal, kind, subject: framework })
+    addEventToChapter(scan, chapter, { ordinal, kind, subject: framework })
   }
 }
 
@@ -82,11 +82,11 @@ function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { ol
 export function scanMasterLeads(scan: Scan, ordinal: number): void {
   const subject = scan.trace.machineAt(ordinal)
   if (subject === 'master')
-    addEventIfExplained(scan, scan.latest.masterChapter, { ordinal, kind: 'masterLeads', subject })
+    addEventToChapter(scan, scan.latest.masterChapter, { ordinal, kind: 'masterLeads', subject })
 }
 
 /** Marathon exits because the leading master has changed. */
 export function scanAbdication(scan: Scan, ordinal: number): void {
   const subject = baseComponentOf(scan.trace.machineAt(ordinal))
-  addEventIfExplained(scan, scan.latest.masterChapter, { ordinal, kind: 'abdicates', subject })
+  addEventToChapter(scan, scan.latest.masterChapter, { ordinal, kind: 'abdicates', subject })
 }

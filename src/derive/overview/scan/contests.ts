@@ -38,10 +38,10 @@ export class Contests {
     // The chapter of a request such as "Scale /web" shows the offer too, and Next already stops for it there.
     const isAwaitedByUser = workloads.some(({ currentChapter }) => currentChapter?.isBegunByUser)
     if (allocation.contestChapter) {
-      showRound(allocation.contestChapter, round, { isSkippedByNext: isAwaitedByUser })
+      addRoundToChapter(allocation.contestChapter, round, { isSkippedByNext: isAwaitedByUser })
     } else {
       const isSkippedByNext = isAwaitedByUser || this.isSoonAfterAction(round)
-      showRound(this.ensureIdleChapter(round), round, { isSkippedByNext })
+      addRoundToChapter(this.ensureIdleChapter(round), round, { isSkippedByNext })
     }
   }
 
@@ -60,7 +60,7 @@ export class Contests {
     usableRound.allocation.contestChapter = chapter
     this.lastContestChapter = chapter
     // The allocation's rounds so far went to the idle chapter. The contest repeats them, without a second stop.
-    for (const round of usableRound.allocation.rounds) showRound(chapter, round, { isSkippedByNext: true })
+    for (const round of usableRound.allocation.rounds) addRoundToChapter(chapter, round, { isSkippedByNext: true })
   }
 
   private ensureIdleChapter(round: OfferRound): ChapterLog {
@@ -109,7 +109,7 @@ export class Contests {
 }
 
 /** Adds a round to a chapter. The round remembers the chapter, so that a later ACCEPT or DECLINE can update it. */
-export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
+export function addRoundToChapter(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
   round.offerChapters.push(chapter)
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }

@@ -18,7 +18,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import { unplacedCountAt } from '../facts.ts'
 import { resolveCurrentChapter, msSinceLastEvent } from './chapters.ts'
 import { chapterOfSameInstant, isClusterStarting, roleChangeChapterBehind } from './cluster.ts'
-import { Contests, hasSeveralContenders, showRound, USER_ATTENTION_MS } from './contests.ts'
+import { Contests, hasSeveralContenders, addRoundToChapter, USER_ATTENTION_MS } from './contests.ts'
 import { scanLaunches, scanReservation } from './launches.ts'
 import { type Allocation, type AnswerKind, OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
@@ -65,7 +65,7 @@ export class OfferScan {
     if (isContested) this.contests.addRound(round, workloads)
     for (const workload of workloads) showInWorkloadChapter(scan, workload, round)
     const answerChapter = consumeManualAnswer(scan, round)
-    if (answerChapter) showRound(answerChapter, round, { isSkippedByNext: workloads.length > 0 })
+    if (answerChapter) addRoundToChapter(answerChapter, round, { isSkippedByNext: workloads.length > 0 })
     const isNeeded = isContested || workloads.length > 0 || answerChapter !== null
     if (!isNeeded) this.showUnneededRound(round)
   }
@@ -74,11 +74,11 @@ export class OfferScan {
   private showUnneededRound(round: OfferRound): void {
     const { scan } = this
     const { actionChapter } = scan.latest
-    if (actionChapter && this.isFirstResultOf(actionChapter, round)) return showRound(actionChapter, round)
+    if (actionChapter && this.isFirstResultOf(actionChapter, round)) return addRoundToChapter(actionChapter, round)
     if (!isClusterStarting(scan, round.sentOrdinal)) return
     const hasHadWorkload = scan.chapters.some(({ workload }) => workload?.framework === round.framework)
     // Once the framework has had a workload, its offers are no longer part of the cluster's start.
-    if (!hasHadWorkload) showRound(scan.startChapter, round)
+    if (!hasHadWorkload) addRoundToChapter(scan.startChapter, round)
   }
 
   /** Whether the round is the first that the chapter's action has brought its framework. */

@@ -23,7 +23,7 @@ import { beginNextChapter, minStableRunMs } from './chapters.ts'
 import { deploymentHangsSinceMs, waitsInSchedulerView } from './schedulerView.ts'
 import { NORMAL_WAIT_MS } from './scan.ts'
 import type { ChapterEnd, ProgressCheck, WorkloadChapter, WorkloadLog } from './types.ts'
-import { causeBeganMs, needsSequel, hadStretchWithoutWait } from './waitStart.ts'
+import { sequelStartMs, needsSequel, hadStretchWithoutWait } from './waitStart.ts'
 
 /** Marathon limits how often it sends REVIVE, so even a sound launch may have to wait this long for the next one. */
 const MAX_REVIVE_WAIT_MS = 2 * NORMAL_WAIT_MS
@@ -67,7 +67,7 @@ function isWorthReporting(chapter: WorkloadChapter, why: Why): boolean {
 /** Returns the chapter that reports the cause: the new sequel, or the given chapter. */
 function ensureChapterForCause(check: ProgressCheck, chapter: WorkloadChapter, why: Why): WorkloadChapter {
   if (!needsSequel(check, chapter, why)) return chapter
-  return beginWaitChapter(check, chapter.workload, 'sequel', causeBeganMs(check, chapter, why))
+  return beginWaitChapter(check, chapter.workload, 'sequel', sequelStartMs(check, chapter, why))
 }
 
 /**

@@ -50,7 +50,7 @@ export function hadStretchWithoutWait(scan: Scan, chapter: WorkloadChapter, atMs
 }
 
 /** The time at which the sequel for a cause begins. */
-export function causeBeganMs(check: ProgressCheck, chapter: WorkloadChapter, why: Why): number {
+export function sequelStartMs(check: ProgressCheck, chapter: WorkloadChapter, why: Why): number {
   const { scan, moment } = check
   const estimateMs = Math.max(estimateStartMs(check, chapter, why), earliestSequelMs(check, chapter))
   // Only an obstacle holds without interruption. For another cause, the probe below might hit a mere gap.

@@ -17,7 +17,7 @@ import { appMenuEntries, taskMenuEntries } from '../../../acting/workMenus.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
-import { frameworkName, shortTask } from '../../../widgets/names.ts'
+import { frameworkName, shortTaskId } from '../../../widgets/names.ts'
 import { useHasOpenQuestion } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
@@ -54,7 +54,7 @@ const SUFFIX_LENGTH = 6
 
 /** The task's name, truncated in the middle if there is not enough room. */
 function TaskName({ id }: { readonly id: string }): ReactNode {
-  const name = shortTask(id)
+  const name = shortTaskId(id)
   return (
     <span className={styles.taskName} title={id}>
       <span>{name.slice(0, -SUFFIX_LENGTH)}</span>
@@ -77,7 +77,7 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
   const menuGroups = (): readonly MenuGroup[] => [
     { items: taskMenuEntries(page, words, { id, framework, isRunning, hasVolume: keptMb !== undefined }) },
   ]
-  const menuTrigger = <IconButton icon="more" label={t('apps.taskMenu', { name: shortTask(id) })} />
+  const menuTrigger = <IconButton icon="more" label={t('apps.taskMenu', { name: shortTaskId(id) })} />
   return (
     <li className={styles.task}>
       <span className={styles.taskText}>

@@ -5,7 +5,7 @@
  */
 import { reachableAgents } from '#derive/cluster/agents.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
-import { machineStateAt } from '#derive/why/connections.ts'
+import { recordedStateAt } from '#derive/why/connections.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { groups, sum } from 'd3'
@@ -82,7 +82,7 @@ export function Cluster(): ReactNode {
   const model = useHidesCauses() ? { ...modelWithFit, fit: null } : modelWithFit
   const { agents } = model
   // The master's state machine has the empty state while the process is down.
-  const isMasterDown = machineStateAt(moment, 'master').state === ''
+  const isMasterDown = recordedStateAt(moment, 'master').state === ''
   const reachable = reachableAgents(agents)
   const [used, total] = [sum(reachable, (agent) => agent.used.cpus), sum(reachable, (agent) => agent.total.cpus)]
   const layout = (width: number) => {

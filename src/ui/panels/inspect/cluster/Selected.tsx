@@ -21,7 +21,7 @@ import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
-import { shortTask } from '../../../widgets/names.ts'
+import { shortTaskId } from '../../../widgets/names.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import styles from './cluster.module.css'
 import { nonZeroAmountsText, ownerName, taskStateLabel } from './clusterText.ts'
@@ -94,7 +94,7 @@ function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly 
             style={{ '--color': color(task.owner) } as CSSProperties}
             onClick={() => app.highlight.toggleTask(task.id, task.owner)}
           >
-            {shortTask(task.id)}
+            {shortTaskId(task.id)}
           </button>
         ))}
         {tasks.length > MAX_LISTED_TASKS ? words.t('legend.more', { count: tasks.length - MAX_LISTED_TASKS }) : null}
@@ -143,7 +143,7 @@ function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
   const { health, version, discrepancy, isStopping } = taskMarksAt(moment, launch)
   const hasEnded = isTerminal(launch.states.at(-1) ?? '')
   const facts = [
-    t('selected.where', { task: shortTask(launch.id), agent: launch.agent }),
+    t('selected.where', { task: shortTaskId(launch.id), agent: launch.agent }),
     (discrepancy === 'dead' || discrepancy === 'stillRunning') && t(`fact.${discrepancy}`),
     isStopping && t('stopping'),
     ...(hasEnded ? [launch.reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),

@@ -11,7 +11,7 @@ import type { BoxState } from '#derive/concept/boxStates.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { componentName, frameworkName, shortTask, stateText } from '../../../widgets/names.ts'
+import { componentName, frameworkName, shortTaskId, stateText } from '../../../widgets/names.ts'
 
 /** Ids of tasks that run in a container from a Docker image, at the trace record with this index. */
 export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<string> {
@@ -58,7 +58,7 @@ export function boxDetail(context: BoxTextContext, { box, newest, alive }: BoxSt
   const { t } = context.words
   if (box.role === 'scheduler') return t('concept.scheduler')
   if (newest === null) return ''
-  if (box.role === 'task') return alive > 1 ? t('concept.tasks', { count: alive }) : shortTask(newest)
+  if (box.role === 'task') return alive > 1 ? t('concept.tasks', { count: alive }) : shortTaskId(newest)
   if (box.role !== 'executor') return ''
   if (newest.startsWith('daemon:')) return t('lane.daemon')
   // An executor's id is `executor:TASK@AGENT`. A framework's own executor has `custom` in place of a task.

@@ -6,7 +6,7 @@ import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
 import { latestOffer } from '#derive/drf/latest.ts'
 import { type NextOffer, nextOffer, quotaAt } from '#derive/drf/next.ts'
 import { type GrantOrder, drfOrderForGrant } from '#derive/drf/order.ts'
-import { machineStateAt } from '#derive/why/connections.ts'
+import { recordedStateAt } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
@@ -80,7 +80,7 @@ function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode
   const words = useDrfWords()
   const next = nextOffer(moment)
   if (!next || next.entries.length === 0) return <p>{words.t('next.noFramework')}</p>
-  const isMasterDown = machineStateAt(moment, 'master').state === '' // Its state machine is not running.
+  const isMasterDown = recordedStateAt(moment, 'master').state === '' // Its state machine is not running.
   if (isMasterDown) return <p data-lead>{words.t('next.noMaster')}</p>
   return <Cards order={next} moment={moment} />
 }

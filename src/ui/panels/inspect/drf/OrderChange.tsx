@@ -5,7 +5,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
 import styles from './drf.module.css'
-import { decidingShare, type DrfWords, useDrfWords } from './drfText.ts'
+import { decidingShareText, type DrfWords, useDrfWords } from './drfText.ts'
 import { MAX_CARDS } from './orderScene.ts'
 
 /** Each framework with the share that decides its place. An unmet guarantee comes before all shares. */
@@ -14,7 +14,7 @@ function rankingLines(words: DrfWords, order: NextOffer): readonly string[] {
   const guaranteed = guaranteedRole === null ? undefined : entries[winner]
   const sorted = guaranteed ? [guaranteed, ...entries.filter((entry) => entry !== guaranteed)] : entries
   return sorted.slice(0, MAX_CARDS).map((entry) => {
-    const params = { name: frameworkName(entry.framework), share: decidingShare(words, order, entry) }
+    const params = { name: frameworkName(entry.framework), share: decidingShareText(words, order, entry) }
     if (entry === guaranteed) return words.t('change.guaranteed', params)
     return words.t(frameworksAtLimit.includes(entry.framework) ? 'change.limited' : 'change.place', params)
   })

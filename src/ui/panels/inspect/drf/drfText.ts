@@ -41,7 +41,7 @@ export function weightedText(words: DrfWords, { share, weight }: SorterNodeShare
 }
 
 /** The share on a framework's card. If it is alone in a top-level role, it is divided by that role's weight. */
-export function decidingShare(words: DrfWords, { entries }: DrfOrder, entry: RankedFramework): string {
+export function decidingShareText(words: DrfWords, { entries }: DrfOrder, entry: RankedFramework): string {
   const isAloneInTopLevelRole =
     entry.sorterPath.length === 2 && entries.every((other) => other === entry || other.role !== entry.role)
   return percent(words, isAloneInTopLevelRole ? entry.share / entry.weight : entry.share)

@@ -25,7 +25,7 @@ import {
   stackVertically,
 } from '../cluster/scene.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
-import { decidingShare, type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
+import { decidingShareText, type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
 
 export interface OrderView {
   readonly order: DrfOrder
@@ -86,7 +86,7 @@ function cardHead(view: OrderView, entry: RankedFramework, index: number) {
   const key = cardKey(entry)
   const color = view.color({ framework: entry.framework, app: null })
   const title = `${index + 1}. ${frameworkName(entry.framework)}`
-  const share = decidingShare(words, order, entry)
+  const share = decidingShareText(words, order, entry)
   // An order either explains an offer that was granted, or predicts the next one.
   const isGranted = 'grant' in order
   const badge = index === order.winner ? words.t(isGranted ? 'winner' : 'winner.next') : ''

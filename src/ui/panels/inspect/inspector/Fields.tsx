@@ -69,7 +69,7 @@ export function Fields({ body }: { readonly body: unknown }): ReactNode {
   )
 }
 
-export function Json({ record }: { readonly record: TraceRecord }): ReactNode {
+export function RecordJson({ record }: { readonly record: TraceRecord }): ReactNode {
   const { t } = useWords(INSPECTOR_TEXTS)
   const text = JSON.stringify(record, null, 2)
   return (

@@ -15,7 +15,7 @@ import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { componentName, stateText } from '../../../widgets/names.ts'
 import { recordSentence, recordTitle } from '../../../wording/sentence.ts'
 import { machineName } from '../machine/choices.ts'
-import { Fields, Json } from './Fields.tsx'
+import { Fields, RecordJson } from './Fields.tsx'
 import { inspectRecord, type InspectedRecord, type RecordWithType } from './inspected.ts'
 import styles from './inspector.module.css'
 import { ReasonOf } from './Reason.tsx'
@@ -133,7 +133,7 @@ function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): 
       {inspected.receipts.map((receipt) => (
         <Receipt key={receipt.source} receipt={receipt} />
       ))}
-      <Json record={inspected.record} />
+      <RecordJson record={inspected.record} />
     </>
   )
 }

@@ -14,7 +14,7 @@ import { DEFAULT_VIEW } from '#derive/view.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { LessonView, Subject } from '#model/lesson/document.ts'
-import { componentName, frameworkName, shortTask, stateText } from '../../../widgets/names.ts'
+import { componentName, frameworkName, shortTaskId, stateText } from '../../../widgets/names.ts'
 import { allMachineChoices, machineName } from '../../inspect/machine/choices.ts'
 import type { EditorWords } from './useEditor.ts'
 
@@ -43,7 +43,7 @@ export function subjectOptions(words: EditorWords, moment: TraceMoment, view: Le
     things.slice(0, MAX_OPTIONS).map(({ id }) => ({ subject: { kind, id }, label: defaultLabel(words, { kind, id }) }))
   const tasks = agents.flatMap((agent) =>
     tasksOn(moment, agent).map(({ id }): SubjectOption => {
-      const label = words.t('subject.task', { task: shortTask(id), agent: agent.id })
+      const label = words.t('subject.task', { task: shortTaskId(id), agent: agent.id })
       return { subject: { kind: 'task', id }, label }
     }),
   )
@@ -100,9 +100,9 @@ function defaultLabel(words: EditorWords, subject: Subject): string {
   }
   if (kind === 'track')
     return id === 'shares' || id === 'actions' ? t(`subject.${id}`) : t('subject.track', { name: id })
-  if (kind === 'bar') return t('subject.bar', { name: shortTask(id) })
+  if (kind === 'bar') return t('subject.bar', { name: shortTaskId(id) })
   if (kind === 'app' || kind === 'agent') return id
-  if (kind === 'task') return shortTask(id)
+  if (kind === 'task') return shortTaskId(id)
   if (kind === 'share') return t('subject.share', { name: frameworkName(id) })
   return t(`subject.${kind satisfies 'lane' | 'state'}`, { name: componentName(words, id) })
 }

@@ -3,7 +3,7 @@ import { LESSONS } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { beginLesson, endLesson, loadLesson } from '#store/learning/lessonOpening.ts'
+import { beginLesson, endLesson, loadBuiltInLesson } from '#store/learning/lessonOpening.ts'
 import { pressNext, playToNextPart } from '#store/learning/lessonNext.ts'
 import { pressBack } from '#store/learning/lessonPlay.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -39,7 +39,7 @@ function useExit(lesson: Lesson): { label: string; run: () => void } {
   if (builtInIndex < 0) return { label: t('finish'), run: () => endLesson(app) }
   const nextLesson = LESSONS[builtInIndex + 1]
   if (!nextLesson) return { label: t('real'), run: () => openDialog(app.panels, 'gallery') }
-  const run = () => void loadLesson(nextLesson.id).then((loaded) => loaded && beginLesson(app, loaded))
+  const run = () => void loadBuiltInLesson(nextLesson.id).then((loaded) => loaded && beginLesson(app, loaded))
   return { label: t('lesson.following'), run }
 }
 

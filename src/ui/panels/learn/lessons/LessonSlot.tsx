@@ -14,7 +14,11 @@ async function openAtStart(app: App): Promise<void> {
   // A URL fragment (more than a bare `#`) links to a run, and takes precedence over `?lesson=`.
   const lessonId = location.hash.length < 2 ? /[?&]lesson=([\w-]+)/.exec(location.search)?.[1] : undefined
   if (lessonId === undefined && learnerProgressStore(app).getState().current === null) return
-  const { beginLesson, loadLesson, restoreLessonAfterReload } = await import('#store/learning/lessonOpening.ts')
+  const {
+    beginLesson,
+    loadBuiltInLesson: loadLesson,
+    restoreLessonAfterReload,
+  } = await import('#store/learning/lessonOpening.ts')
   const [lesson] = await Promise.all([lessonId === undefined ? null : loadLesson(lessonId), app.page.ready])
   if (!lesson) return restoreLessonAfterReload(app)
   beginLesson(app, lesson)

@@ -5,7 +5,7 @@ import type { App } from '#store/app.ts'
 import { lessonEditorStore } from '#store/authoring/editorState.ts'
 import { storyboardLesson } from '#store/authoring/storyboardLesson.ts'
 import { playableLesson } from '#store/authoring/lessonEdits.ts'
-import { loadLesson } from '#store/learning/lessonOpening.ts'
+import { loadBuiltInLesson } from '#store/learning/lessonOpening.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { lessonDocuments } from '#store/links/lessonSecrets.ts'
 import { isPrivate } from '#store/links/privacy.ts'
@@ -94,7 +94,7 @@ export function Handout({ about: lessonId }: { readonly about: string | null }):
   const app = useApp()
   const words = useEditorWords()
   const [pageLesson] = useState(() => (lessonId === null ? lessonOnPage(app, words) : null))
-  const loadBuiltIn = useCallback(async () => (lessonId === null ? null : loadLesson(lessonId)), [lessonId])
+  const loadBuiltIn = useCallback(async () => (lessonId === null ? null : loadBuiltInLesson(lessonId)), [lessonId])
   const lesson = useResolved(loadBuiltIn) ?? pageLesson
   useEffect(() => forceLightTheme(), [])
   return (
