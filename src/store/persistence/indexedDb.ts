@@ -63,6 +63,7 @@ function createTransact(page: Window): Transact {
       const [, result] = await Promise.all([waitForCommit(transaction), work(transaction.objectStore(OBJECT_STORE))])
       return result
     } catch (error) {
+      tryStorage(() => transaction.abort()) // Otherwise the writes before the error would be committed.
       const wasAbortedByFreeze = !running.has(transaction)
       if (!wasAbortedByFreeze) throw error
     } finally {
