@@ -25,6 +25,12 @@ describe('markers', () => {
     expect(withMarker(branch(two), { ordinal: 9, at: 90 })).toBe(two)
   })
 
+  it('keep distinct ids and their positions when a new marker takes the id of a stale one', () => {
+    const markers = withMarker(branch([A, { ordinal: 4, at: 50, name: 'b' }]), { ordinal: 3, at: 30 })
+    expect(new Set(markers.map(({ ordinal }) => ordinal)).size).toBe(3)
+    expect(markers.map((marker) => cursorOfMarker(trace, marker).ordinal)).toEqual([3, 4, 5])
+  })
+
   it('are limited in number', () => {
     const many = Array.from({ length: MAX_MARKERS }, (_, n) => ({ ordinal: n, at: n, name: '' }))
     expect(withMarker(branch(many), { ordinal: 1000, at: 1000 })).toBe(many)

@@ -35,14 +35,21 @@ export function markerAtCursor(session: Session): Marker | null {
   return markersOf(session).find(isAtCursor) ?? null
 }
 
+/** Gives a stale marker the first unused ordinal from the one at which it is shown. Its time keeps it in place. */
+function withUnusedId(stale: Marker, markers: readonly Marker[], trace: TraceStore): Marker {
+  const used = new Set(markers.map((marker) => marker.ordinal))
+  let { ordinal } = cursorOfMarker(trace, stale)
+  while (used.has(ordinal)) ordinal += 1
+  return { ...stale, ordinal }
+}
+
 /** Adds a marker at the cursor. Returns the same array if the record has a marker or the limit is reached. */
 export function withMarker({ markers, trace }: Branch, cursor: Cursor, name = ''): readonly Marker[] {
   const { ordinal } = cursor
   const isMarked = markers.some((marker) => cursorOfMarker(trace, marker).ordinal === ordinal)
   if (isMarked || markers.length >= MAX_MARKERS) return markers
-  // A stale marker that is shown elsewhere may still store this ordinal. It gets the ordinal at which it is shown, so
-  // that it does not share its id with the new marker.
-  const others = markers.map((old) => (old.ordinal === ordinal ? { ...old, ...cursorOfMarker(trace, old) } : old))
+  // A stale marker that is shown elsewhere may still store this ordinal. It needs another id.
+  const others = markers.map((old) => (old.ordinal === ordinal ? withUnusedId(old, markers, trace) : old))
   return sortedByTime([...others, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, MAX_MARKER_NAME_LENGTH) }])
 }
 
