@@ -30,10 +30,14 @@ const MAX_BATCH_TASKS = 2000
 const queuedCounts = new WeakMap<Series, { readonly snapshotId: number | undefined; readonly count: number }>()
 
 /** At most `limit` apps (newest first) and batch frameworks. `more` counts the queued apps that are left out. */
-export function waitingAt(moment: TraceMoment, limit: number): { readonly shown: Waiting[]; readonly more: number } {
+export function waitingAt(
+  moment: TraceMoment,
+  limit: number,
+  isIncluded: (owner: Owner) => boolean = () => true,
+): { readonly shown: Waiting[]; readonly more: number } {
   const queuedApps = seriesIndex(moment.trace)
     .withTopic('app')
-    .filter((series) => queuedCountAt(moment, series) > 0)
+    .filter((series) => queuedCountAt(moment, series) > 0 && isIncluded(ownerOfSeries(series)))
   const shown: Waiting[] = []
   let more = 0
   for (const series of queuedApps.toReversed()) {
@@ -41,7 +45,8 @@ export function waitingAt(moment: TraceMoment, limit: number): { readonly shown:
     else more += 1
   }
   for (const spec of moment.scenario.frameworks)
-    if (spec.kind === 'batch' && shown.length < limit) shown.push(...waitingOfBatch(moment, spec))
+    if (spec.kind === 'batch' && shown.length < limit && isIncluded({ framework: spec.id, app: null }))
+      shown.push(...waitingOfBatch(moment, spec))
   return { shown, more }
 }
 
@@ -61,10 +66,15 @@ function needOf({ scalars, anyPorts, fixedPorts }: Demand): Amounts {
   return mapAmounts((measure) => (measure === 'ports' ? anyPorts + fixedPorts.length : scalars[measure] / 1000))
 }
 
-function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
-  // The series is named `app/FRAMEWORK/APP`, and an app's id may contain slashes.
+/** The series is named `app/FRAMEWORK/APP`, and an app's id may contain slashes. */
+function ownerOfSeries(series: Series) {
   const [, framework = '', ...idParts] = series.name.split('/')
-  const owner = { framework, app: idParts.join('/') }
+  return { framework, app: idParts.join('/') }
+}
+
+function waitingOfApp(moment: TraceMoment, series: Series): Waiting[] {
+  const owner = ownerOfSeries(series)
+  const { framework } = owner
   const snapshot = appPointOf(moment, owner)
   if (!snapshot) return []
   // Only Marathon records a definition. Without one, the app is a "process" of Tencent's scheduler BCS.

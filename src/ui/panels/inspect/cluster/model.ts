@@ -39,7 +39,8 @@ export type ClusterView = ClusterModel & SceneLayoutContext
 
 /** The fit of the selected owner if it waits, else of the first one that does. */
 function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner | null): Fit | null {
-  const { owner } = waiting.find((one) => isHighlighted(selected, one.owner)) ?? waiting[0] ?? {}
+  const selectedWaiting = selected && waitingAt(moment, 1, (other) => isHighlighted(selected, other)).shown[0]
+  const { owner } = selectedWaiting ?? waiting[0] ?? {}
   if (!owner) return null
   const subject = owner.app === null ? { framework: owner.framework } : { app: owner.app }
   const { why, agents, filters } = explain(moment, subject)
