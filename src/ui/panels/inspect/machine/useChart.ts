@@ -34,10 +34,14 @@ export function useChart(of: string): Chart | null | undefined {
   const key = JSON.stringify(questionOf(store.getState(), of))
   const [last, setLast] = useKeyedState<Chart | null>(of) // Undefined again when `of` changes.
   useEffect(() => {
-    if (CHART_CACHE.has(key)) return
+    const cached = CHART_CACHE.get(key)
+    if (cached !== undefined) {
+      setLast(cached)
+      return
+    }
     void client.ask(JSON.parse(key) as ChartQuestion).then((reply) => {
       const chart = reply.ok ? reply.answer : null
-      CHART_CACHE.set(key, chart)
+      if (reply.ok) CHART_CACHE.set(key, chart)
       setLast(chart)
     })
   }, [client, key, setLast])
