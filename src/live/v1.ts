@@ -14,8 +14,10 @@ export const JSON_ONLY_MESSAGE =
 
 /** Refusal of a request because of its method or headers, or null. */
 export function methodOrTypeRefusal({ method, headers }: HttpRequest): Reply | null {
-  if (method !== 'POST')
-    return { ...textReply(405, `Expecting one of { 'POST' }, but received '${method}'`), headers: { allow: 'POST' } }
+  if (method !== 'POST') {
+    const reply = textReply(405, `Expecting one of { 'POST' }, but received '${method}'`)
+    return { ...reply, headers: { ...reply.headers, allow: 'POST' } }
+  }
   const type = headers['content-type']
   if (type === undefined) return textReply(400, "Expecting 'Content-Type' to be present")
   return /^application\/json\b/i.test(type) ? null : textReply(415, JSON_ONLY_MESSAGE)
