@@ -23,10 +23,10 @@ function timesAfter({ timesMs }: Series, afterMs: number): readonly number[] {
   return timesMs.slice(lastAtMost(timesMs, afterMs) + 1)
 }
 
-/** When anything was recorded, or a maintenance window began or ended. */
+/** When anything was recorded, or a maintenance window was scheduled to begin or end. */
 export function timesOfAnyChange(run: Replay, afterMs: number, untilMs: number): readonly number[] {
   const times = historyEventsAfter(run, afterMs).map(({ step }) => step.atMs)
-  for (const steps of historyOf(run).maintenance.values()) times.push(...(steps.at(-1)?.window ?? []))
+  for (const steps of historyOf(run).maintenance.values()) times.push(...steps.flatMap((step) => step.window ?? []))
   for (const series of run.trace.series.values()) for (const ms of timesAfter(series, afterMs)) times.push(ms)
   return sortedWithin(times, afterMs, untilMs)
 }
