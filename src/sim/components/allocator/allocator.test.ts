@@ -4,6 +4,7 @@ import {
   accept,
   calls,
   decline,
+  frameworkInfo,
   play,
   registerAgent,
   reregisterAgent,
@@ -168,5 +169,30 @@ describe('an ACCEPT', () => {
       record.type === 'state' && record.of === 'allocator' && record.at > 110 ? [record.to] : [],
     )
     expect(states).toEqual(['paused', 'idle'])
+  })
+})
+
+describe('an inverse offer filter', () => {
+  const declineInverse: Say = {
+    ...calls(600, 'f', 'DECLINE_INVERSE_OFFERS'),
+    body: ({ frameworkId, messages }) => {
+      const body = messages.find(({ name }) => name === 'InverseOffersMessage')?.body
+      const { inverseOffers } = body as { inverseOffers: { id: string }[] }
+      return { frameworkId, inverseOfferIds: inverseOffers.map(({ id }) => id), filters: { refuseSeconds: 1000 } }
+    },
+  }
+  const update: Say = {
+    ...calls(1500, 'f', 'UPDATE_FRAMEWORK'),
+    body: ({ frameworkId }) => ({
+      frameworkId,
+      frameworkInfo: frameworkInfo('f', { id: frameworkId }),
+      suppressedRoles: [],
+    }),
+  }
+
+  it.each([calls(1500, 'f', 'REVIVE', { roles: [] }), update])('is dropped by $name', (call) => {
+    const actions = [{ atMs: 500, do: 'scheduleMaintenance', agent: 'a1', startMs: 60_000 }]
+    const { lines } = play({ says: [...start, declineInverse, call], actions, untilMs: 2500 })
+    expect(lines.filter((line) => line.includes(' InverseOffersMessage'))).toHaveLength(2)
   })
 })

@@ -127,6 +127,7 @@ export const MASTER_CALL_EFFECTS = {
       const isRevived = suppressedBefore.includes(role) && !suppressedRoles.includes(role)
       return isRevived || !frameworkInfo.roles.includes(role)
     })
+    dropInverseFilters(api, frameworkId) // Mesos' reviveRoles does this even if no role is revived.
     writeAllSuppressed(api, body)
     markAllSharesChanged(api)
   }),
@@ -215,6 +216,7 @@ export const MASTER_CALL_EFFECTS = {
     const revivedRoles = rolesOrAll(api, frameworkId, roles)
     const needsRun = frameworks.reviveOffers(api.data.state, frameworkId, roles)
     cancelFilterTimers(api, frameworkId, ({ role }) => revivedRoles.includes(role))
+    dropInverseFilters(api, frameworkId)
     for (const role of revivedRoles) writeSuppressed(api, frameworkId, role, false)
     dispatchRunIf(api, needsRun)
   }),
