@@ -2,10 +2,12 @@
  * Validates launches in Mesos' order of checks. The first error is reported to the scheduler. Source: validation.cpp,
  * task::validate, executor::validate, task::group::validate.
  */
+import { sameJson } from '#base/json.ts'
 import type { ContainerInfo, ExecutorInfo, HealthCheckInfo, TaskInfo } from '#model/messages/objects.ts'
 import {
   addResources,
   containsResources,
+  equalResources,
   formatMilli,
   NO_RESOURCES,
   type Resources,
@@ -132,9 +134,13 @@ function typeError({ type, command }: ExecutorInfo): string | null {
 
 /** Whether two executors are equal, except for fields that the master sets. */
 function sameExecutor(a: ExecutorInfo, b: ExecutorInfo): boolean {
-  const comparableJson = ({ frameworkId: _framework, allocationInfo: _role, ...rest }: ExecutorInfo): string =>
-    JSON.stringify(Object.entries(rest).sort(([x], [y]) => (x < y ? -1 : 1)))
-  return comparableJson(a) === comparableJson(b)
+  const otherFields = ({
+    frameworkId: _framework,
+    allocationInfo: _role,
+    resources: _resources,
+    ...rest
+  }: ExecutorInfo) => rest
+  return sameJson(otherFields(a), otherFields(b)) && equalResources(toResources(a.resources), toResources(b.resources))
 }
 
 /** Resources of a new executor; none if it runs on the agent already. */
