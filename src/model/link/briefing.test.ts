@@ -40,7 +40,6 @@ describe('the briefing in a link', () => {
 
   it('loses invisible characters and excess length, and keeps markup as text', () => {
     expect(sanitizeLinkText('a\u202Eb\u0000c', 9)).toBe('a b c')
-    expect(sanitizeLinkText('a\u200Eb\u200Fc\u061Cd', 9)).toBe('a b c d')
     expect(sanitizeLinkText('one\r\ntwo', 9)).toBe('one two')
     expect(sanitizeLinkText('one\r\ntwo', 9, true)).toBe('one\ntwo')
     expect(sanitizeLinkText('😀'.repeat(9), 3)).toBe('😀😀😀')

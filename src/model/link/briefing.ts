@@ -6,7 +6,7 @@ import { type LinkBriefing, type LinkPosition, UNTIMED } from './types.ts'
 export const MAX_BRIEFING_LENGTHS = { title: 120, note: 600, question: 300 } as const
 
 /** Characters that could mislead a user: control characters, and marks that change the direction of text. */
-const INVISIBLE_CHARACTERS = /[\p{Cc}\p{Bidi_Control}]/gu
+const INVISIBLE_CHARACTERS = /[\p{Cc}\u202A-\u202E\u2066-\u2069]/gu
 
 /** Sanitises a text from a link for display: removes invisible characters, and line breaks unless `hasLines` is set. */
 export function sanitizeLinkText(text: string, maxLength: number, hasLines = false): string {

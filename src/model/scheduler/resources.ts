@@ -34,10 +34,6 @@ const rangeOf = ({ begin, end }: Fields): Range => [Number(begin), Number(end)]
 
 /** Parses one resource. An invalid one adds an error and gives `[]`, which `flatMap` drops. */
 function readResource(errors: ParseErrors, entry: Fields): Resource | [] {
-  if (entry['type'] === 'SET') {
-    errors.push('Resources of type SET are not simulated')
-    return []
-  }
   const name = asText(entry['name']) ?? ''
   const role = roleIn(entry)
   const isRanges = entry['type'] === 'RANGES' || entry['ranges'] !== undefined
