@@ -8,5 +8,5 @@ it('lists the start and the end of a maintenance window that is cancelled later'
     { atMs: 8000, do: 'cancelMaintenance', agent: 'a' },
   ]
   const run = momentOf(cluster([{ id: 'a', resources: 'cpus:1;mem:64' }], actions, { untilMs: 9000 }), 9000)
-  expect(timesOfAnyChange(run as never, 4000, 9000)).toEqual(expect.arrayContaining([5123, 6123]))
+  expect(timesOfAnyChange(run, 4000, 9000)).toEqual(expect.arrayContaining([5123, 6123]))
 })

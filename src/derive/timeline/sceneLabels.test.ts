@@ -7,6 +7,6 @@ it("starts a bar's label after a glyph that covers a thin box", () => {
   const glyph = { ...band, x: 0, width: 12, mark: { text: () => ({ labels: [] }) } }
   const shapes = { band, boxes: [{ ...band, x: 0, width: 200, bar }], glyphs: [glyph], slivers: [{ x: 2, width: 2 }] }
   const context = { axis: { width: 200 }, seenMs: 200, measure: () => 40 }
-  const [label] = rowLabels({ kind: 'instance' } as never, shapes as never, context as never)
+  const [label] = rowLabels({ kind: 'instance' }, shapes, context)
   expect(label?.x).toBeGreaterThan(glyph.x + glyph.width)
 })

@@ -11,7 +11,7 @@ function errorOfSecondTask(environment: Record<string, string>, resources = 'cpu
     remaining: toResources('cpus:1'),
   }
   const executor = { ...info, resources, command: { ...command, environment } }
-  return taskError(accept as never, { name: 't', taskId: 't', slaveId: 'a', resources: 'cpus:1', executor })
+  return taskError(accept, { name: 't', taskId: 't', slaveId: 'a', resources: 'cpus:1', executor })
 }
 
 it('compares executors regardless of the order of variables and resources', () => {
