@@ -299,6 +299,7 @@ const ROWS: readonly Row[] = [
   },
   { do: 'loseNext', in: BATCH, keys: pong, tells: /a -x observer:a PongSlaveMessage lost by an action/ },
   { do: 'loseNext', in: BATCH, keys: { from: 'driver:f', to: 'master', count: 3 }, tells: /driver:f -x master/ },
+  { do: 'loseMessage', in: BATCH, keys: { message: 'observer:a#2' }, tells: /observer:a -x a PingSlaveMessage/ },
   { do: 'duplicateNext', in: BATCH, keys: pong, tells: /a >> observer:a PongSlaveMessage/ },
   { do: 'delayNext', in: BATCH, keys: { ...pong, byMs: 2000 }, tells: /^17\d+ ms a >> observer:a PongSlaveMessage/ },
   {
@@ -331,6 +332,7 @@ describe('an action', () => {
     [BATCH, 'crashExecutor', { executor: 'nope@a' }],
     [BATCH, 'unreserve', { agent: 'a', role: 'prod', resources: 'cpus:1' }],
     [BATCH, 'healLink', { between: ['a', 'master'] }],
+    [BATCH, 'loseMessage', { message: 'driver:f#1' }],
     [BATCH, 'loseNext', { from: 'driver:f', to: 'f' }],
     [BATCH, 'deliverAt', { message: 'driver:f#1', deliverMs: 9000 }],
     [BATCH, 'deliverAt', { message: 'observer:a#9', deliverMs: 10 }],

@@ -173,6 +173,8 @@ const TABLE = {
   loseNext: { keys: { from: component, to: component, name, count: withDefault(integer(1, 1_000_000), 1) } },
   duplicateNext: { keys: { from: component, to: component, name, count: withDefault(integer(1, 1_000_000), 1) } },
   delayNext: { keys: { from: component, to: component, name, byMs: required(ms()) } },
+  /** An earlier edit can give the id to another message. `name` and `to` keep that one from being lost. */
+  loseMessage: { keys: { message, name, to: optional(nonEmptyText('componentId')) } },
   deliverAt: { keys: { message, deliverMs: required(ms()) } },
 }
 

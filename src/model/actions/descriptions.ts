@@ -85,6 +85,7 @@ export const ACTION_GROUPS = {
     loseNext: 'The next messages from one component to the other are lost.',
     duplicateNext: 'The next messages from one component to the other arrive twice.',
     delayNext: 'The next message from one component to the other is delayed.',
+    loseMessage: 'One message is lost, unless it has another `name` or receiver (`to`).',
     deliverAt: 'Sets the arrival time of one message.',
   },
 } satisfies Record<string, Partial<Record<ActionName, string>>>

@@ -151,6 +151,7 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   loseNext: (random) => onRandomRoute(random, { count: random.integer(1, 2) }),
   duplicateNext: (random) => random.messageRoute(),
   delayNext: (random) => onRandomRoute(random, { byMs: random.integer(10, 3000) }),
+  loseMessage: (random) => keyUnlessNull('message', random.message()),
   deliverAt: (random) => {
     const message = random.message()
     return message === null ? null : { message, deliverMs: random.atMs + random.integer(1, 500) }

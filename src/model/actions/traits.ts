@@ -113,6 +113,7 @@ export const TRAITS: Readonly<Record<ActionName, ActionTraits>> = {
   loseNext: { kind: 'fault', subject: 'message', fault: 'failure' },
   duplicateNext: { kind: 'fault', subject: 'message', fault: 'failure' },
   delayNext: { kind: 'fault', subject: 'message', fault: 'failure' },
+  loseMessage: { kind: 'fault', subject: 'message', fault: 'failure' },
   deliverAt: { kind: 'fault', subject: 'message', fault: 'failure' },
 }
 

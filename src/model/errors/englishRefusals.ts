@@ -52,6 +52,7 @@ export const ENGLISH_REFUSALS = {
   'refusal.notConnected': '{framework} is not connected',
   'refusal.arrivalInPast': 'it cannot arrive before now',
   'refusal.messageNotInFlight': 'this message is not under way any more',
+  'refusal.otherMessage': 'this id belongs to another message, {name} to {to}',
   'refusal.sameProcess': 'they are one process: what they call reaches the other at once',
   'refusal.linkCut': 'this link is cut already',
   'refusal.directionCut': 'this direction is cut already',

@@ -8,9 +8,9 @@ import { repetitions } from './repeats.ts'
 import { type ObjectSpec, constant, ms, required, object, withDefault, variants } from './shape.ts'
 import type { Action, ActionOf, AgentSpec, TaskSpec } from './types.ts'
 
-/** `deliverAt` names its delivery time itself, so that `atMs`, the time from which it applies, is optional. */
+/** An action on one message names it by its id, so that `atMs`, the time from which it applies, is optional. */
 function spec(action: ActionName): ObjectSpec {
-  const atMs = action === 'deliverAt' ? withDefault(ms(), 0) : required(ms())
+  const atMs = action === 'deliverAt' || action === 'loseMessage' ? withDefault(ms(), 0) : required(ms())
   return object({ atMs, do: required(constant(action)), ...ACTIONS[action].keys })
 }
 

@@ -147,6 +147,7 @@ function* actionWarnings(action: Action, path: string, context: Context): Genera
     case 'restartProcess':
       if (framework?.kind === 'bcs' && framework.asImplemented) yield warning('notWith', path, { key: 'asImplemented' })
       return
+    case 'loseMessage':
     case 'loseNext':
     case 'duplicateNext':
     case 'delayNext': {

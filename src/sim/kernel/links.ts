@@ -4,10 +4,11 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
+import { isExpectedMessage } from '#model/actions/losses.ts'
 import type { Span } from '#model/scenario/types.ts'
 import { matchesComponent } from '#model/roles.ts'
 import { hostOf, type Sim } from './sim.ts'
-import type { MessageFault, Pair } from './world.ts'
+import type { MessageFault, Pair, Route } from './world.ts'
 
 /** Key of one direction of a link in `faults.cuts`. */
 export function directionKey(from: string, to: string): string {
@@ -66,6 +67,13 @@ export function consumeFault(sim: Sim, from: string, to: string, name: string): 
   rule.messagesLeft -= 1
   if (rule.messagesLeft === 0) rules.splice(index, 1)
   return rule
+}
+
+/** Whether a `loseMessage` action names the sender's n-th message. */
+export function isChosenForLoss({ world }: Sim, { from, to, name }: Route, number: number): boolean {
+  const { losses } = world.faults
+  if (losses.length === 0) return false
+  return losses.some((loss) => loss.message === `${from}#${number}` && isExpectedMessage(loss, name, to))
 }
 
 /** Arrival time that a `deliverAt` action sets for the sender's n-th message, but not before now. */

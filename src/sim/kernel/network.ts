@@ -9,11 +9,12 @@
  * child machines have none. Sending, delivery and loss each add a record to the trace, the log of the run. Each record
  * has a `cause`, which is the index (ordinal) of the record that led to it.
  */
+import { LOST_BY_ACTION } from '#model/actions/losses.ts'
 import { launchStepOf } from './launchStep.ts'
 import { stepInstance } from './machines.ts'
 import { enqueueJob, addToQueue, instanceOf, type Sim } from './sim.ts'
 import { flightId, sentCounterOf, type Flight, type Instance, type MessageFault, type Route } from './world.ts'
-import { consumeFault, drawArrivalTime, forcedArrival, isCut, pairOf } from './links.ts'
+import { consumeFault, drawArrivalTime, forcedArrival, isChosenForLoss, isCut, pairOf } from './links.ts'
 import { routeOf } from './routes.ts'
 
 const NEVER_ARRIVES = Number.NaN
@@ -44,7 +45,7 @@ function recordSent(sim: Sim, route: Route, serial: number, at: number, body: un
 function sendOverNetwork(sim: Sim, route: Route, serial: number, body: unknown): void {
   const { from, to, name } = route
   const fault = consumeFault(sim, from, to, name)
-  const why = lossReason(sim, from, to, fault)
+  const why = isChosenForLoss(sim, route, serial) ? LOST_BY_ACTION : lossReason(sim, from, to, fault)
   route.pair ??= pairOf(sim, from, to) // The state of the connection, cached to save a look-up.
   const extraDelayMs = fault?.what === 'delay' ? fault.byMs : 0
   // Drawn even for a lost or forced message, so that later messages get the same random latencies as without the fault.
@@ -57,7 +58,7 @@ function sendOverNetwork(sim: Sim, route: Route, serial: number, body: unknown):
 }
 
 function lossReason(sim: Sim, from: string, to: string, fault: MessageFault | null): string | null {
-  if (fault?.what === 'lose') return 'lost by an action'
+  if (fault?.what === 'lose') return LOST_BY_ACTION
   if (isCut(sim, from, to)) return 'the link is cut'
   return null
 }

@@ -1,12 +1,14 @@
 /** Implements the scenario actions that inject network faults: cut links, and lost, late or duplicated messages. */
 import type { NetworkAction } from '#model/actions/descriptions.ts'
+import { isExpectedMessage, LOST_BY_ACTION } from '#model/actions/losses.ts'
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionOf, Span } from '#model/scenario/types.ts'
 import type { ActionDefinition, ActionTable } from './definition.ts'
+import { dropFlight } from './network.ts'
 import { hangUp } from './processes.ts'
-import { hasEntry, moveEntry } from './queue.ts'
+import { findEntries, moveEntry, removeEntry } from './queue.ts'
 import { instanceOf, type Sim } from './sim.ts'
-import { flightId, type MessageFault, type QueueEntry } from './world.ts'
+import { flightId, type Flight, type MessageFault, type QueueEntry } from './world.ts'
 import { directionKey } from './links.ts'
 
 type NextMessageAction = ActionOf<'loseNext' | 'duplicateNext' | 'delayNext'>
@@ -31,18 +33,31 @@ function directionsOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): re
   return [directionKey(a, b), directionKey(b, a)]
 }
 
-/** `deliverAt` may name a message that is not sent yet; one that was sent must still be in flight. */
 function deliverAtRefusal(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): ActionRefusal | null {
-  if (deliverMs < sim.world.now) return refuse('arrivalInPast')
+  return deliverMs < sim.world.now ? refuse('arrivalInPast') : arrivedRefusal(sim, message)
+}
+
+function loseMessageRefusal(sim: Sim, action: ActionOf<'loseMessage'>): ActionRefusal | null {
+  const [flight] = findEntries(sim.world.queue, isMessageWithId(action.message))
+  if (!flight) return arrivedRefusal(sim, action.message)
+  const { name, to, isLocal } = flight.route
+  if (!isExpectedMessage(action, name, to)) return refuse('otherMessage', { name, to })
+  return isLocal ? refuse('sameProcess') : null
+}
+
+/** An action may name a message that is not sent yet; one that was sent must still be in flight. */
+function arrivedRefusal(sim: Sim, message: string): ActionRefusal | null {
   const separatorAt = message.lastIndexOf('#') // The id `SENDER#n` names the sender's n-th message.
   const [sender, serial] = [message.slice(0, separatorAt), Number(message.slice(separatorAt + 1))]
   const wasSent = serial <= (sim.world.sentBy.get(sender)?.count ?? 0)
-  return wasSent && !hasEntry(sim.world.queue, isMessageWithId(message)) ? refuse('messageNotInFlight') : null
+  return wasSent && findEntries(sim.world.queue, isMessageWithId(message)).length === 0
+    ? refuse('messageNotInFlight')
+    : null
 }
 
 /** Predicate for the queue entry of the undelivered message with this id. */
-function isMessageWithId(id: string): (queued: QueueEntry) => boolean {
-  return (queued) => queued.kind === 'flight' && flightId(queued) === id
+function isMessageWithId(id: string): (queued: QueueEntry) => queued is Flight {
+  return (queued): queued is Flight => queued.kind === 'flight' && flightId(queued) === id
 }
 
 /**
@@ -95,6 +110,18 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   loseNext: nextMessageFault('lose'),
   duplicateNext: nextMessageFault('duplicate'),
   delayNext: nextMessageFault('delay'),
+  loseMessage: {
+    whyNot: loseMessageRefusal,
+    /** Drops a message in flight, with its duplicate, or remembers the id until the message is sent. */
+    perform: (sim, { message, name, to }) => {
+      const flights = findEntries(sim.world.queue, isMessageWithId(message))
+      if (flights.length === 0) sim.world.faults.losses.push({ message, name, to })
+      for (const flight of flights) {
+        removeEntry(sim.world.queue, flight)
+        dropFlight(sim, flight, LOST_BY_ACTION)
+      }
+    },
+  },
   deliverAt: {
     whyNot: deliverAtRefusal,
     /** Moves a message in flight to the new arrival time, or stores that time until the message is sent. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { dropFirst, hasEntry, makeQueue, moveEntry, peekEntry, putEntry } from './queue.ts'
+import { dropFirst, findEntries, makeQueue, moveEntry, peekEntry, putEntry } from './queue.ts'
 import type { QueueEntry } from './world.ts'
 
 function queueOf(...times: readonly number[]) {
@@ -9,7 +9,10 @@ function queueOf(...times: readonly number[]) {
   return queue
 }
 
-const numbered = (seq: number) => (entry: QueueEntry) => entry.seq === seq
+const numbered =
+  (seq: number) =>
+  (entry: QueueEntry): entry is QueueEntry =>
+    entry.seq === seq
 
 /** Takes all entries and returns the time and number of each. */
 function drained(queue: ReturnType<typeof makeQueue>): readonly (readonly [at: number, seq: number])[] {
@@ -33,11 +36,11 @@ describe('the event queue', () => {
 
   it('does not find an entry that was taken, while later entries wait', () => {
     const queue = queueOf(5, 5, 9)
-    expect(hasEntry(queue, numbered(0))).toBe(true)
+    expect(findEntries(queue, numbered(0))).toHaveLength(1)
     peekEntry(queue)
     dropFirst(queue)
-    expect(hasEntry(queue, numbered(0))).toBe(false)
-    expect(hasEntry(queue, numbered(2))).toBe(true)
+    expect(findEntries(queue, numbered(0))).toEqual([])
+    expect(findEntries(queue, numbered(2))).toHaveLength(1)
   })
 
   it('places a moved entry among those of its new time by the order of queueing', () => {

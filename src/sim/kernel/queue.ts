@@ -64,9 +64,16 @@ export function dropFirst(queue: DueQueue): void {
   instant.head += 1
 }
 
-/** Whether an entry that matches is queued. O(n). */
-export function hasEntry(queue: DueQueue, matches: (entry: QueueEntry) => boolean): boolean {
-  return queue.heap.some(({ entries }) => entries.some((entry) => entry !== null && matches(entry)))
+/** The queued entries that match. O(n). */
+export function findEntries<T extends QueueEntry>(queue: DueQueue, matches: (entry: QueueEntry) => entry is T): T[] {
+  return queue.heap.flatMap(({ entries }) => entries.filter((entry): entry is T => entry !== null && matches(entry)))
+}
+
+/** Removes an entry that `findEntries` returned. */
+export function removeEntry(queue: DueQueue, entry: QueueEntry): void {
+  const { entries } = instantAt(queue, entry.at)
+  entries.splice(entries.indexOf(entry), 1)
+  queue.size -= 1
 }
 
 /** Moves a queued entry to another time. Among the entries of that instant it is ordered by its `seq`. */

@@ -11,6 +11,7 @@
  * string only once, and refers to it by a number, its "string id".
  */
 import { getOrAdd } from '#base/collections.ts'
+import type { ExpectedMessage } from '#model/actions/losses.ts'
 import type { RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Span } from '#model/scenario/types.ts'
@@ -71,7 +72,7 @@ export class World {
   halted: Halt | null = null
 
   constructor(latency: Span, linkLatencies: Faults['linkLatencies']) {
-    this.faults = { cuts: new Set(), pending: [], deliverAt: new Map(), latency, linkLatencies }
+    this.faults = { cuts: new Set(), pending: [], deliverAt: new Map(), losses: [], latency, linkLatencies }
   }
 }
 
@@ -255,6 +256,8 @@ export interface Faults {
   readonly pending: MessageFault[]
   /** Message id to the virtual time at which it is delivered. */
   readonly deliverAt: Map<string, SimTime>
+  /** The `loseMessage` actions whose message was not sent yet. */
+  readonly losses: (ExpectedMessage & { readonly message: string })[]
   latency: Span
   readonly linkLatencies: { between: readonly [string, string]; latency: Span }[]
 }

@@ -142,6 +142,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   suppress: findConnectedFrameworks,
   revive: findConnectedFrameworks,
   reconcile: findConnectedFrameworks,
+  loseMessage: ({ nextMessage }) => [{ message: nextMessage }],
   deliverAt: ({ nextMessage, at }) => [{ message: nextMessage, deliverMs: Math.floor(at) + DEFAULT_DELAY_MS }],
   stopProcess: findProcesses,
   reloadProcess: findProcesses,

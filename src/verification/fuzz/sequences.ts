@@ -110,7 +110,7 @@ function oneOf(...names: readonly ActionName[]): Sequence {
   return (rng) => [step(rng, NOW, pick(rng, names))]
 }
 
-const network = oneOf('loseNext', 'duplicateNext', 'delayNext', 'deliverAt', 'setLatency')
+const network = oneOf('loseNext', 'loseMessage', 'duplicateNext', 'delayNext', 'deliverAt', 'setLatency')
 const tasks = oneOf(
   ...weighted(3, 'failTask'),
   ...weighted(3, 'exceedMemory'),

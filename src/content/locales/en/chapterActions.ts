@@ -76,6 +76,7 @@ export default {
   'do.loseNext': 'The next {what} from {one} to {other} will be lost',
   'do.duplicateNext': 'The next {what} from {one} to {other} will arrive twice',
   'do.delayNext': 'The next {what} from {one} to {other} will be {time} late',
+  'do.loseMessage': 'Lose one {what} from {one}',
   'do.deliverAt': 'A message of {one} is held back until {at}',
   'about.submitApp': 'Nothing runs yet, because {scheduler} needs an offer first.',
   'about.updateApp': '{scheduler} replaces the instances as the app’s upgrade strategy allows.',

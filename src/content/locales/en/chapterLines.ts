@@ -140,6 +140,7 @@ export default {
   'after.cutOneWay': 'The link works in one direction only',
   'after.closeConnection': 'The connection is half open',
   'after.healLink': 'Messages get through again',
+  'after.loseMessage': 'Nothing is lost: no such message has been sent',
   'after.loseNext': 'No such message has been sent yet',
   'after.duplicateNext': 'No such message has been sent yet',
   'after.delayNext': 'No such message has been sent yet',

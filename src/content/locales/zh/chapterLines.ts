@@ -126,6 +126,7 @@ export default {
   'after.cutOneWay': '链路只剩单向可用',
   'after.closeConnection': '连接处于半开状态',
   'after.healLink': '消息又能送达了',
+  'after.loseMessage': '没有消息丢失：这样的消息没有发出',
   'after.loseNext': '这样的消息还没有发出',
   'after.duplicateNext': '这样的消息还没有发出',
   'after.delayNext': '这样的消息还没有发出',

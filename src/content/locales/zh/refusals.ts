@@ -48,6 +48,7 @@ export default {
   'refusal.notConnected': '{framework} 尚未连接',
   'refusal.arrivalInPast': '消息不能在当前时刻之前送达',
   'refusal.messageNotInFlight': '这条消息已不在途中',
+  'refusal.otherMessage': '这个 ID 属于另一条消息：发往 {to} 的 {name}',
   'refusal.sameProcess': '它们属于同一个进程，相互调用会立即到达',
   'refusal.linkCut': '这条链路已经断开',
   'refusal.directionCut': '这个方向已经断开',

@@ -54,6 +54,7 @@ function specificParams(context: OverviewContext, action: ActionBody): Params {
     }
     case 'call':
       return { what: String(fieldOf(action['call'], 'type') ?? phrases.t('message')) }
+    case 'loseMessage':
     case 'loseNext':
     case 'duplicateNext':
     case 'delayNext':

@@ -29,10 +29,11 @@ export function clusterConsequences(context: LineContext): readonly Consequence[
   // In a chapter such as a 'fault', the scheduler has crashed and cannot receive the master's error, so we omit it.
   const canReceiveError = chapter.kind === 'recovery' || chapter.kind === 'other'
   const reported = canReceiveError ? events : events.filter(({ kind }) => kind !== 'frameworkError')
+  const isLoss = chapter.action?.do === 'loseNext' || chapter.action?.do === 'loseMessage'
   return CONSEQUENCE_GROUPS.flatMap((kinds) => {
     const newest = reported.findLast(({ kind }) => isKind(kind, ...kinds))
     // Every fault loses messages, so we report a loss only if the action was to lose one.
-    if (!newest || (newest.kind === 'lost' && chapter.action?.do !== 'loseNext')) return []
+    if (!newest || (newest.kind === 'lost' && !isLoss)) return []
     const sameKind = reported.filter(({ kind }) => kind === newest.kind)
     // What repeats, such as a lost health check, is dated by its first occurrence.
     const firstOccurrence = sameKind.find(({ subject }) => subject === newest.subject) ?? newest

@@ -21,7 +21,7 @@ export function endpointsOfAction(action: ActionBody): readonly string[] {
   const { from, to, of, peer, message } = action
   // A message's id is `SENDER#NUMBER`.
   const sender = typeof message === 'string' ? message.slice(0, message.lastIndexOf('#')) : undefined
-  return [...listOf(action, 'between'), from, to, of, peer, sender].filter((end) => typeof end === 'string')
+  return [...listOf(action, 'between'), from, sender, to, of, peer].filter((end) => typeof end === 'string')
 }
 
 /** The live tasks that an action names: by their executor, or in `task`, which holds the id of a task or of an app. */

@@ -4,6 +4,7 @@
  * event's `subject` is the agent or message that its text names. `ordinal` is the index of the trace record being read.
  */
 import { fieldOf } from '#base/json.ts'
+import { LOST_BY_ACTION } from '#model/actions/losses.ts'
 import { matchesComponent } from '#model/roles.ts'
 import { hasEnded } from '../facts.ts'
 import type { EventKind } from './eventKinds.ts'
@@ -21,6 +22,7 @@ const EVENT_BY_ACTION: Partial<Record<ActionBody['do'], EventKind>> = { loseNext
 
 /** A message does not arrive, because a link is cut or its receiver is down. */
 export function scanLostMessage(scan: Scan, ordinal: number): void {
+  if (scanChosenLoss(scan, ordinal)) return
   const [from, to] = [scan.senderOf(ordinal), scan.receiverOf(ordinal)]
   const observer = [from, to].find((component) => component.startsWith(OBSERVER_PREFIX))
   if (observer) return scanLostPing(scan, ordinal, observer.slice(OBSERVER_PREFIX.length))
@@ -28,6 +30,18 @@ export function scanLostMessage(scan: Scan, ordinal: number): void {
   const subject = scan.trace.nameAt(ordinal)
   if (!REGISTRATION.test(subject))
     addIfFaultChapter(scan, chapterOfLink(scan, from, to), { ordinal, kind: 'lost', subject })
+}
+
+/** `loseMessage` can hit a message that is already in flight, or none at all, so it is read from the `lost` record. */
+function scanChosenLoss({ trace, latest }: Scan, ordinal: number): boolean {
+  const sent = trace.sentRecordOf(ordinal)
+  const fault = latest.messageFaults.findLast(
+    ({ action }) => action.do === 'loseMessage' && action['message'] === trace.messageId(sent),
+  )
+  if (!fault || fieldOf(trace.body(ordinal), 'why') !== LOST_BY_ACTION) return false
+  fault.chapter.addEvent({ ordinal, kind: 'lost', messages: [sent], subject: trace.nameAt(sent) })
+  latest.messageFaults.splice(latest.messageFaults.indexOf(fault), 1)
+  return true
 }
 
 function scanLostPing(scan: Scan, ordinal: number, agent: string): void {
@@ -70,6 +84,7 @@ export function scanMessageFault(scan: Scan, ordinal: number): void {
 
 /** `deliverAt` names one message. The other actions have the optional filters `from`, `to` and `name`. */
 function isAimedAtMessage({ trace }: Scan, action: ActionBody, ordinal: number): boolean {
+  if (action.do === 'loseMessage') return false
   if (action.do === 'deliverAt') return action['message'] === trace.messageId(ordinal)
   const { from, to, name } = action
   if (!matchesComponent(from, trace.fromAt(ordinal)) || !matchesComponent(to, trace.toAt(ordinal))) return false
