@@ -71,9 +71,13 @@ export function migrate(app: RawApp, defaultRole: string): CanonicalApp {
   }
 }
 
-function withDefaultPortIndex(check: HealthCheck): HealthCheck {
-  const needsNoIndex = check.protocol === 'COMMAND' || check.port !== null || check.portIndex !== null
-  return needsNoIndex ? check : { ...check, portIndex: 0 }
+/** Whether the check probes a port, but does not say which. */
+export function lacksPort({ protocol, port, portIndex }: HealthCheck): boolean {
+  return protocol !== 'COMMAND' && port === null && portIndex === null
+}
+
+export function withDefaultPortIndex(check: HealthCheck): HealthCheck {
+  return lacksPort(check) ? { ...check, portIndex: 0 } : check
 }
 
 const ARCHIVE_SUFFIXES = ['.tgz', '.tar.gz', '.tbz2', '.tar.bz2', '.txz', '.tar.xz', '.zip']

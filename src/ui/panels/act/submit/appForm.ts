@@ -172,6 +172,18 @@ const PROTOCOL: AppFormField = {
     text === '' ? withValue(doc, HEALTH_CHECK, undefined) : withValue(doc, [...HEALTH_CHECK, 'protocol'], text),
 }
 
+/** Makes a field also name the port of the health check: Marathon fills it in only for an app that declares ports. */
+function namingPort(field: AppFormField): AppFormField {
+  const write = (doc: AppJson, text: string): AppJson => {
+    const changed = field.write(doc, text)
+    const check = asObject(memberAt(changed, HEALTH_CHECK))
+    if (!check || text === '' || check['port'] !== undefined) return changed
+    const portIndex = check['protocol'] === 'COMMAND' ? undefined : (check['portIndex'] ?? 0)
+    return withValue(changed, [...HEALTH_CHECK, 'portIndex'], portIndex)
+  }
+  return { ...field, write }
+}
+
 /** Makes a simulated launch step fail, through `env`. Adds an image to pull or a file to fetch if there is none. */
 const FAILING_STEP: AppFormField = {
   id: 'failingStep',
@@ -222,7 +234,7 @@ export const SECTIONS: readonly Section[] = [
       numberField('timeout', [...HEALTH_CHECK, 'timeoutSeconds']),
       numberField('grace', [...HEALTH_CHECK, 'gracePeriodSeconds']),
       numberField('failures', [...HEALTH_CHECK, 'maxConsecutiveFailures']),
-    ],
+    ].map(namingPort),
   },
   {
     id: 'upgrade',
