@@ -1,5 +1,5 @@
 // Finds a Chromium for tests or installs one. Tried in this order: environment variable, Playwright's own, the
-// system's, Playwright's download, and with E2E_APT=1 Debian's package.
+// system's, Playwright's download, and as root Debian's package, unless E2E_APT=0.
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
@@ -74,12 +74,15 @@ async function download() {
   return result.status === 0 ? managed() : undefined
 }
 
-/** Installs the distribution's package with Chinese fonts, on Debian as root and only on request. */
+const osRelease = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : ''
+// Ubuntu does not count: its package installs a snap, which does not run in a container.
+const isDebian = /^ID(_LIKE)?=.*debian/m.test(osRelease) && !/ubuntu/i.test(osRelease)
+const isRoot = process.getuid?.() === 0
+
+/** Installs the distribution's package with Chinese fonts, on Debian as root. */
 function debian() {
-  if (process.env.E2E_APT !== '1') return undefined
-  const os = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : ''
-  if (!/^ID(_LIKE)?=.*debian/m.test(os) || process.getuid?.() !== 0) return undefined
-  console.log('Debian and root: installing a browser for tests.')
+  if (process.env.E2E_APT === '0' || !isDebian || !isRoot) return undefined
+  console.log('No browser found; installing Debian’s Chromium and Chinese fonts with apt-get (E2E_APT=0 forbids this).')
   const options = { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } }
   const lock = ['-qq', '-o', 'DPkg::Lock::Timeout=300']
   spawnSync('apt-get', [...lock, 'update'], options)
@@ -92,8 +95,11 @@ function debian() {
   return undefined
 }
 
-export const NO_BROWSER =
-  'The browser tests need Chromium or Chrome: install one, set E2E_CHROMIUM to its path, or on Debian as root set E2E_APT=1.'
+const INSTALL_COMMAND = isDebian
+  ? `${isRoot ? '' : 'sudo '}apt-get install chromium fonts-noto-cjk`
+  : 'npx playwright install --with-deps chromium'
+
+export const NO_BROWSER = `The browser tests need Chromium or Chrome. To install it, run:\n  ${INSTALL_COMMAND}`
 
 /** `{ path, how }` of a working browser, or null. */
 export async function findChromium() {
