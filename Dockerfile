@@ -2,7 +2,7 @@
 FROM node:22-alpine AS build
 WORKDIR /mesoscope
 COPY . .
-RUN npm ci && npm run build
+RUN npm ci
 
 FROM build AS package
 RUN npm pack --pack-destination /tmp

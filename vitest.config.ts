@@ -1,10 +1,12 @@
-import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
-import { defineConfig } from 'vitest/config'
+import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { testFiles } from './tools/testFiles.mjs'
+
+const { long } = testFiles()
 
 const isComponentTest = ({ moduleId }: TestSpecification): boolean => moduleId.endsWith('.tsx')
-const isLong = ({ moduleId }: TestSpecification): boolean => readFileSync(moduleId, 'utf8').includes('@module-tag long')
+const isLong = ({ moduleId }: TestSpecification): boolean => long.some((file) => moduleId.endsWith(file))
 
 /** 0: other projects; then the unit tests: long, short, and components. */
 function rankOf(file: TestSpecification): number {
@@ -25,7 +27,33 @@ class LongFirst extends BaseSequencer {
   }
 }
 
-export default defineConfig({
+const unitProject = (excluded: readonly string[]): TestProjectConfiguration => ({
+  extends: true,
+  test: {
+    name: 'unit',
+    include: ['src/**/*.test.{ts,tsx}'],
+    exclude: ['src/**/*.fuzz.test.*', 'src/**/*.package.test.*', ...excluded],
+    isolate: false,
+  },
+})
+
+const ALL_PROJECTS: TestProjectConfiguration[] = [
+  unitProject([]),
+  { extends: true, test: { name: 'fuzz', include: ['src/**/*.fuzz.test.ts'], isolate: false } },
+  {
+    extends: true,
+    test: {
+      name: 'package',
+      include: ['src/**/*.package.test.ts'],
+      globalSetup: 'tools/packageSetup.mjs',
+      hookTimeout: 300_000,
+    },
+  },
+  { extends: true, test: { name: 'webkit', include: ['e2e/webkit/*.test.ts'], hookTimeout: 120_000 } },
+]
+
+/** `vitest` runs the quick unit tests; `vitest --mode all` runs every test outside Playwright. */
+export default defineConfig(({ mode }) => ({
   plugins: [react()],
   test: {
     coverage: { provider: 'v8', include: ['src/**'] },
@@ -34,28 +62,7 @@ export default defineConfig({
     // Simulations make many short-lived objects; a larger young generation halves the time of garbage collection.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     sequence: { sequencer: LongFirst },
-    tags: [{ name: 'long', description: 'runs many or large clusters; only `npm test -- --all` includes it' }],
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: 'unit',
-          include: ['src/**/*.test.{ts,tsx}'],
-          exclude: ['src/**/*.fuzz.test.*', 'src/**/*.package.test.*'],
-          isolate: false,
-        },
-      },
-      { extends: true, test: { name: 'fuzz', include: ['src/**/*.fuzz.test.ts'], isolate: false } },
-      {
-        extends: true,
-        test: {
-          name: 'package',
-          include: ['src/**/*.package.test.ts'],
-          globalSetup: 'tools/packageSetup.mjs',
-          hookTimeout: 300_000,
-        },
-      },
-      { extends: true, test: { name: 'webkit', include: ['e2e/webkit/*.test.ts'], hookTimeout: 120_000 } },
-    ],
+    tags: [{ name: 'long', description: 'runs many or large clusters; only `--mode all` includes it' }],
+    projects: mode === 'all' ? ALL_PROJECTS : [unitProject(long)],
   },
-})
+}))

@@ -4,19 +4,18 @@ import { spawnSync } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import { ensureDeps, root } from './ensure.mjs'
 import { seconds, statics, step } from './steps.mjs'
-import { testFiles } from './testFiles.mjs'
 
 const started = Date.now()
 ensureDeps()
 const mergeBase = spawnSync('git', ['merge-base', 'HEAD', process.argv[2] ?? 'main'], { cwd: root, encoding: 'utf8' })
 const changed = `--changed=${mergeBase.stdout.trim() || 'HEAD'}`
 const vitest = (name, selection) => {
-  const args = ['run', '--project=unit', '--passWithNoTests', `--maxWorkers=${availableParallelism()}`, ...selection]
+  const args = ['run', '--passWithNoTests', `--maxWorkers=${availableParallelism()}`, ...selection]
   return step(name, 'node_modules/vitest/vitest.mjs', args, { show: 'failed' })
 }
 const results = await Promise.all([
   ...statics(),
-  vitest('unit', [changed, ...testFiles().unit]),
+  vitest('unit', [changed]),
   // These tests read the repository instead of importing it, so that Vitest cannot tell when they are affected.
   vitest(
     'repository',

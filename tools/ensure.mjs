@@ -49,7 +49,8 @@ export function ensureDeps() {
   if (isInstalled()) return false
   console.error('Installing dependencies (npm ci)…')
   // --include=dev: NODE_ENV=production or omit=dev in a user's npmrc would omit the build tools.
-  const result = npm(['ci', '--include=dev', '--no-audit', '--no-fund'])
+  // --ignore-scripts: `prepare` would build the whole package, while each caller builds only what it needs.
+  const result = npm(['ci', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund'])
   if (result.status !== 0) {
     console.error('npm ci failed.')
     process.exit(result.status ?? 1)

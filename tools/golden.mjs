@@ -5,6 +5,7 @@ import { ensureDeps, run } from './ensure.mjs'
 ensureDeps()
 const args = [
   'run',
+  '--mode=all',
   'src/content/scenarios/golden.test.ts',
   'src/content/scenarios/large.fuzz.test.ts',
   'src/model/scenario/keys.test.ts',

@@ -1,7 +1,5 @@
 // Builds the content of the package: the page (dist), and the program and the library with its types (lib).
-// `--for-git`: npm runs this script after every install in a checkout, where nothing has to be packed. Only when npm
-// prepares a package from a Git URL, it sets the variable checked here. A script named `prepare` would cause a
-// warning for everyone who installs the package.
+// This is npm's `prepare` script, so it runs for `npm pack`, an install from a Git URL, and `npm ci` in a checkout.
 import { rmSync } from 'node:fs'
 import path from 'node:path'
 import { buildCli } from './cli.mjs'
@@ -9,8 +7,6 @@ import { writeDeclarations } from './declarations.mjs'
 import { ensureDeps, root } from './ensure.mjs'
 import { buildIfChanged } from './fingerprint.mjs'
 import { buildPage, PAGE_SOURCES } from './page.mjs'
-
-if (process.argv.includes('--for-git') && process.env._PACOTE_NO_PREPARE_ === undefined) process.exit(0)
 
 ensureDeps()
 buildPage()

@@ -39,9 +39,9 @@ export function step(name, script, args, { show = 'ended', env = process.env } =
 /** Types, lint, format and unused code; they print only failures. */
 export const statics = () => [
   step('types', 'tools/types.mjs', [], { show: 'failed' }),
-  step('lint', 'node_modules/oxlint/bin/oxlint', ['src', 'e2e', 'tools'], { show: 'failed' }),
+  step('lint', 'node_modules/oxlint/bin/oxlint', [], { show: 'failed' }),
   step('unused', 'node_modules/knip/bin/knip.js', ['--no-progress'], { show: 'failed' }),
-  step('format', 'node_modules/oxfmt/bin/oxfmt', ['--check', 'src', 'e2e', 'tools'], { show: 'failed' }),
+  step('format', 'node_modules/oxfmt/bin/oxfmt', ['--check', 'src', 'e2e', 'tools', '*.config.ts'], { show: 'failed' }),
 ]
 
 const read = (report) => JSON.parse(readFileSync(path.join(root, report), 'utf8'))

@@ -41,7 +41,7 @@ function omissions() {
 
 function nodeTests() {
   // All projects share one pool, so that no core waits for the longest file.
-  const selection = all ? [] : ['--project=unit', ...files.unit]
+  const selection = all ? ['--mode=all'] : []
   const reporters = ['--reporter=default', '--reporter=json', '--outputFile.json=test-results/vitest.json']
   const args = ['run', `--maxWorkers=${availableParallelism()}`, ...reporters, ...selection]
   return step('tests', 'node_modules/vitest/vitest.mjs', args, { show: 'live' })
@@ -49,7 +49,7 @@ function nodeTests() {
 
 function browserTests(browser) {
   const selection = all ? [] : ['--project=chromium', '--grep=@smoke']
-  const args = ['test', '--config', 'e2e/playwright.config.ts', ...selection]
+  const args = ['test', ...selection]
   const env = { ...process.env, E2E_CHROMIUM: browser.path }
   return step('e2e', 'node_modules/@playwright/test/cli.js', args, { show: 'live', env })
 }

@@ -27,7 +27,6 @@ jobs:
         with:
           node-version: 22
           cache: npm
-      - run: npm ci
       - run: npm run build
       - uses: actions/upload-pages-artifact@v4
         with:

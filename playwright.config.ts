@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { defineConfig } from '@playwright/test'
-import { PATIENCE } from './slow.ts'
+import { PATIENCE } from './e2e/slow.ts'
+import { requireChromium } from './tools/browser.mjs'
 
 const args = [
   ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
@@ -13,18 +14,20 @@ const args = [
   '--disable-dev-shm-usage',
 ]
 const cores = availableParallelism()
-const chromium = process.env['E2E_CHROMIUM']
+// Playwright's workers load this file too, and inherit the variable, so the browser is searched only once.
+const chromium = (process.env['E2E_CHROMIUM'] ||= await requireChromium())
 const firefox = process.env['E2E_FIREFOX'] ?? (existsSync('/usr/bin/firefox-esr') ? '/usr/bin/firefox-esr' : undefined)
 
 /** A separate port, so that a running `npm start` is not tested by mistake. */
 const port = Number(process.env['E2E_PORT'] ?? 4273)
 /** Folder of the built page. Parallel runs use separate ports, builds and results. */
 const dist = process.env['E2E_DIST'] ?? 'dist'
-const results = `../test-results/${process.env['E2E_PORT'] ? `pw-${port}` : 'pw'}`
+const buildOptions = process.env['E2E_DIST'] ? `--logLevel warn --emptyOutDir --outDir ${dist}` : ''
+const results = `test-results/${process.env['E2E_PORT'] ? `pw-${port}` : 'pw'}`
 
-/** Tests the built page by roles and names. Firefox is tested if Debian's firefox-esr is installed. */
+/** Builds and serves the page, and tests it by roles and names. Firefox is tested if Debian's firefox-esr is installed. */
 export default defineConfig({
-  testDir: '.',
+  testDir: 'e2e',
   // The tests in `webkit/` run in Vitest.
   testMatch: '*.spec.ts',
   outputDir: results,
@@ -36,10 +39,7 @@ export default defineConfig({
   timeout: 60_000,
   // Generous timeouts for busy machines: speed is measured by `npm run bench`.
   expect: { timeout: 15_000 * PATIENCE },
-  reporter: [
-    ['line'],
-    ['json', { outputFile: process.env['E2E_DIST'] ? `${results}.json` : '../test-results/e2e.json' }],
-  ],
+  reporter: [['line'], ['json', { outputFile: process.env['E2E_DIST'] ? `${results}.json` : 'test-results/e2e.json' }]],
   use: {
     baseURL: `http://localhost:${port}`,
     viewport: { width: 1440, height: 900 },
@@ -49,7 +49,7 @@ export default defineConfig({
   projects: [
     {
       name: 'chromium',
-      use: { browserName: 'chromium', launchOptions: { ...(chromium ? { executablePath: chromium } : {}), args } },
+      use: { browserName: 'chromium', launchOptions: { executablePath: chromium, args } },
     },
     ...(firefox
       ? [
@@ -66,8 +66,8 @@ export default defineConfig({
       : []),
   ],
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --port ${port} --strictPort --outDir ${dist}`,
-    cwd: '..',
+    command: `node tools/build.mjs ${buildOptions} && node node_modules/vite/bin/vite.js preview --config e2e/preview.config.ts --port ${port} --strictPort --outDir ${dist}`,
+    timeout: 300_000,
     url: `http://localhost:${port}`,
     reuseExistingServer: false,
   },

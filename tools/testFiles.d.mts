@@ -1,0 +1,1 @@
+export function testFiles(): Record<'unit' | 'long' | 'fuzz' | 'package', string[]>
