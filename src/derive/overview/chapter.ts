@@ -8,6 +8,7 @@
  *     label: result     Submit /api: running after 7.1 s
  *     title (remark)    /api is running: 2 on agent-2, 1 on agent-3 (took 7.1 s, mostly pulling nginx)
  */
+import type { Decision } from '../drf/decision.ts'
 import type { Owner } from '../trace/owners.ts'
 
 export type Outcome = 'running' | 'waiting' | 'failing' | 'finished' | 'stopped' | 'refused'
@@ -21,6 +22,8 @@ export type LaneId = 'client' | 'master' | 'agents' | 'executors' | `framework:$
 export interface Caption {
   readonly headline: string
   readonly sentences: readonly string[]
+  /** Set if a chapter's summary says why a framework came first. */
+  readonly decision?: Decision | undefined
 }
 
 /** A framework's place in the allocator's order. `share` is the unweighted dominant share, 0 to 1. */
@@ -69,6 +72,8 @@ export interface OverviewRow {
   /** Only for an offer among competing frameworks: the allocator's stage (1: quota, 2: fair share) and DRF order. */
   readonly stage?: 1 | 2
   readonly order?: readonly OrderEntry[]
+  /** Among competing frameworks: the decision that the row explains, or whose offer it answers. */
+  readonly decision?: Decision | undefined
 }
 
 /** One cause and its outcome, as at the cursor. */

@@ -16,7 +16,7 @@ import { createStore } from 'zustand/vanilla'
 
 export class Playback {
   /** For the UI: which arrow is being animated, why playback has paused itself, and which app the diagram is about. */
-  readonly status = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
+  readonly status = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, clickedRow: null, owner: null }))
   private player: RowPlayer | null = null
   /** The page's state (`store`) and the functions that change it (`intents`). */
   private readonly host: Host

@@ -13,6 +13,8 @@ export interface PlaybackStatus {
   readonly flight: Flight | null
   /** Why playback paused by itself. Valid only while the session's cursor is still this `cursor`. */
   readonly pause: { readonly reason: 'outcome' | 'quiet'; readonly cursor: Cursor } | null
+  /** Id of the row that the user clicked last: several rows can show the selected record. */
+  readonly clickedRow: string | null
   /** The app or framework of the open chapter. */
   readonly owner: Owner | null
 }

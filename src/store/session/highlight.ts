@@ -9,6 +9,8 @@ export interface Highlight {
   /** Id of a task of `owner`. */
   readonly task: string | null
   readonly agent: string | null
+  /** Where the cursor stood when the user selected it. Its chapter is open until the cursor moves. */
+  readonly ordinal?: number
 }
 
 export type HighlightStore = ReturnType<typeof makeHighlight>
@@ -25,7 +27,7 @@ export function isHighlighted(selected: Owner | null, owner: Owner | null): bool
 export function makeHighlight(session: SessionStore) {
   const store = createStore<Highlight>(() => NOTHING)
   const toggle = (isSame: boolean, next: Partial<Highlight>): void =>
-    store.setState(isSame ? NOTHING : { ...NOTHING, ...next })
+    store.setState(isSame ? NOTHING : { ...NOTHING, ...next, ordinal: session.getState().cursor.ordinal })
   session.subscribe((now, before) => {
     if (now.workspace !== before.workspace) store.setState(NOTHING)
   })

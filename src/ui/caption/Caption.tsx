@@ -5,12 +5,11 @@
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { isAwaitingLink } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import { useCaptionAtCursor } from '../diagram/useOverview.ts'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import { Unbroken } from '../widgets/Unbroken.tsx'
+import { useMoment } from '../widgets/useMoment.ts'
 import styles from './caption.module.css'
-import { type CaptionState, useDiagramCaption } from './captionState.ts'
 import { WithTerms } from './WithTerms.tsx'
 
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
@@ -22,13 +21,13 @@ function useIsAtRest(): boolean {
   return !isPlayingOrEmbedded && !isScrubbingOrPresenting
 }
 
-/** `open` has the open chapter, its current row and their caption. It is null before the first chapter. */
-function Text({ open, pause: pauseReason, flight }: CaptionState): ReactNode {
+function Text(): ReactNode {
   const { t, gap } = useWords(OVERVIEW_TEXTS)
-  const { headline, sentences } = open?.caption ?? { headline: t('before'), sentences: [t('before.how')] }
-  const isTrouble = (open?.current ?? open?.chapter)?.isTrouble
-  const isAnimating = Boolean(flight)
-  const hasExperiments = useIsAtRest() && !isAnimating && open && open.chapter.kind !== 'start'
+  const { chapter, overviewRow, caption, isSummary, isResult, isArriving } = useMoment()
+  const { headline, sentences } = caption ?? { headline: t('before'), sentences: [t('before.how')] }
+  const isTrouble = (overviewRow ?? chapter)?.isTrouble
+  const isPlaying = useSession(({ playing }) => playing)
+  const hasExperiments = useIsAtRest() && !isArriving && chapter && chapter.kind !== 'start'
   return (
     <>
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
@@ -39,27 +38,20 @@ function Text({ open, pause: pauseReason, flight }: CaptionState): ReactNode {
         <p key={headline}>
           <WithTerms text={sentences.join(gap)} />
         </p>
-        {pauseReason === null ? null : <small>{t(`paused.${pauseReason}`)}</small>}
+        {isResult && !isPlaying ? <small>{t('paused.outcome')}</small> : null}
       </div>
-      {hasExperiments ? <Experiments chapter={open.chapter} isAtRow={open.current !== null} /> : null}
+      {hasExperiments ? <Experiments chapter={chapter} isAtRow={!isSummary} /> : null}
     </>
   )
 }
 
-/** Derives the caption from the playback position, for views without a diagram that supplies one. */
-function TextAtCursor(): ReactNode {
-  return <Text {...useCaptionAtCursor()} />
-}
-
 export function Caption(): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const fromDiagram = useDiagramCaption()
   const isRunLoading = useSession((session) => session.opening || isAwaitingLink(session))
-  const text = fromDiagram ? <Text {...fromDiagram} /> : <TextAtCursor />
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action
     <section className={styles.caption} aria-label={t('caption')} tabIndex={0} data-caption>
-      {isRunLoading ? null : text}
+      {isRunLoading ? null : <Text />}
     </section>
   )
 }

@@ -5,17 +5,16 @@ import { searchResultsStore } from '#store/search/searchResults.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { machineChoice } from '#store/session/machineChoice.ts'
 import { useStore } from 'zustand'
-import { useBranch, useWords } from '../widgets/context.ts'
+import { useBranch, useSession, useWords } from '../widgets/context.ts'
 import { markerName } from '../widgets/names.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import type { DiagramProps } from './Diagram.tsx'
-import { useSelectedRecord } from './useOverview.ts'
 
 /** `isOverview`: whether the diagram shows a summary instead of single messages. */
 export function useHighlights(lastShownRecord: number, isOverview: boolean) {
   const words = useWords()
   const [trace, markers] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.markers)]
-  const selection = useSelectedRecord()
+  const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
   const { owner: highlighted } = useHighlight()
   const showsCausesAndEffects = !isOverview && selection !== null && selection <= lastShownRecord
   const related = showsCausesAndEffects

@@ -15,7 +15,14 @@ import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext } from '../context.ts'
-import { activeOrderEntries, explainOrder, orderForGrant, orderForRound, QUOTA_STAGE } from '../rows/shares.ts'
+import {
+  activeOrderEntries,
+  decisionOfRound,
+  explainOrder,
+  orderForGrant,
+  orderForRound,
+  QUOTA_STAGE,
+} from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import { frameworkParams, idleLine, mayHoldOffers } from './idleLine.ts'
 import type { ChapterLine } from './line.ts'
@@ -66,7 +73,10 @@ function contestLine(
     remark: shares ? phrases.t('remark.share', shares) : '',
     // The line may still change while it waits for the share after a launch, or for the answers to the offers.
     dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),
-    caption: () => phrases.caption(clause || statement, ...sentences),
+    caption: () => ({
+      ...phrases.caption(clause || statement, ...sentences),
+      decision: decisionOfRound(context, round),
+    }),
   }
 }
 

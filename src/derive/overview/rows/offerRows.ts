@@ -63,10 +63,12 @@ function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offe
     return order ? [describeWithOrder(context, round, offers, order)] : []
   }
   const wasOffered = ({ grant }: GrantOrder): boolean => offers.some(({ agent }) => agent === grant.agent)
-  return grantIndexes
-    .flatMap((index) => orderForGrant(context, round.allocation.ordinal, index) ?? [])
-    .filter(wasOffered)
-    .map((order) => describeWithOrder(context, round, [order.grant], order))
+  const allocation = round.allocation.ordinal
+  return grantIndexes.flatMap((grant) => {
+    const order = orderForGrant(context, allocation, grant)
+    if (!order || !wasOffered(order)) return []
+    return { ...describeWithOrder(context, round, [order.grant], order), decision: { allocation, grant } }
+  })
 }
 
 /** Describes offers, and why their framework came first in DRF order. */
@@ -138,11 +140,12 @@ function isAtQuotaLimit({ trace, ordinal }: TraceMoment, role: string): boolean 
 function shareComparisonRow(context: RowContext): RowTexts {
   const { phrases, scan, firstEvent } = context
   const { allocation } = firstEvent.round as OfferRound
-  const order = orderForGrant(context, allocation.ordinal, firstGrantIndex(scan.trace, allocation.ordinal))
+  const decision = { allocation: allocation.ordinal, grant: firstGrantIndex(scan.trace, allocation.ordinal) }
+  const order = orderForGrant(context, decision.allocation, decision.grant)
   // For example, the clause "a has the lower share (33 % < 44 %)" with the figures "33 % < 44 %".
   const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
-  return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption }
+  return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption, decision }
 }
 
 /** Says that a launch uses an offer which the scheduler has held since before this chapter. */

@@ -17,7 +17,9 @@ export interface RowContext<Kind extends EventKind = EventKind> extends Overview
 }
 
 /** `lane` (the lifeline of a row without arrows) and `isTrouble` default to the `EVENT_TRAITS` of the row's kind. */
-export interface RowTexts extends Partial<Pick<OverviewRow, 'shortLabel' | 'lane' | 'isTrouble' | 'agents'>> {
+export interface RowTexts extends Partial<
+  Pick<OverviewRow, 'shortLabel' | 'lane' | 'isTrouble' | 'agents' | 'decision'>
+> {
   readonly label: string
   readonly caption: Caption
   /** The DRF order behind an offer among competing frameworks. */

@@ -19,6 +19,7 @@ import { describeRow } from './describeRow.ts'
 import { planRows, type RowPlan } from './plan.ts'
 import { loopFrameOf } from './repeats.ts'
 import type { RowContext } from './rowTexts.ts'
+import { decisionOfRound } from './shares.ts'
 
 /** The rows in the order in which their messages arrive. Rows with messages still in flight come last. */
 export function buildChapterRows(context: OverviewContext): readonly OverviewRow[] {
@@ -50,6 +51,7 @@ function completeOrdinalsByPlanId({ scan, chapter }: OverviewContext, plans: rea
 /** Usually one row. An offer may be split into a row per agent, of which the last keeps the plan's id. */
 function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeOrdinal: number): OverviewRow[] {
   const { phrases, cursor, chapter, plan, tasks } = context
+  const { round } = context.firstEvent
   const arrows = arrowsOf(context)
   const hasLostMessage = arrows.some(({ fate }) => fate === 'lost')
   // The row also stands for the `folded` events, which repeat its own and get no rows.
@@ -68,6 +70,7 @@ function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeO
     ...commonFields,
     ...texts.allocatorOrder, // Adds the DRF `order` and `stage` to an offer for which frameworks compete.
     id: index === allTexts.length - 1 ? id : `${id}/${index}`,
+    decision: texts.decision ?? (round && decisionOfRound(context, round, tasks[0]?.agent)),
     label: texts.label,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.label),
     lane: commonFields.shape === 'note' ? (texts.lane ?? noteLane(context)) : null,

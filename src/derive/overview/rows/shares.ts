@@ -10,6 +10,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { indexedAllocationAt } from '../../drf/allocationIndex.ts'
+import type { Decision } from '../../drf/decision.ts'
 import {
   drfOrderForGrant,
   explainPrecedence,
@@ -134,6 +135,16 @@ export function orderForGrant({ scan }: OverviewContext, allocationOrdinal: numb
   if (!order) return null
   const entries = order.entries.map((rank) => ({ ...rank, framework: scan.history.frameworkIdOfName(rank.framework) }))
   return { ...order, entries }
+}
+
+/** The decision behind a round's offer of `agent`, or else behind its first offer. */
+export function decisionOfRound(context: OverviewContext, round: OfferRound, agent?: string): Decision | undefined {
+  if (!round.allocation.isContested) return undefined
+  const allocation = round.allocation.ordinal
+  const indexes = grantIndexesOf(context, round)
+  const grants = agent === undefined ? [] : indexedAllocationAt(context.scan.trace, allocation)?.record.grants
+  const grant = indexes.find((index) => grants?.[index]?.agent === agent) ?? indexes[0]
+  return grant === undefined ? undefined : { allocation, grant }
 }
 
 /** A round is explained by the order for its first grant. */

@@ -1,6 +1,5 @@
 /** Creates parts (stops) of a lesson: one at the cursor, or one for each of the twelve numbered steps of a launch. */
 import type { Words } from '#content/locales/words.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
 import type { Part, Subject } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -9,8 +8,8 @@ import { momentOfRecord, currentMomentAndView } from '#store/authoring/editorRun
 import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts'
 import { insertParts } from '#store/authoring/lessonEdits.ts'
 import { launchStepsIn, LAUNCH_STEP_NUMBERS, type LaunchStepNumber } from '#store/playback/launchSteps.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
-import { captionedChapter } from '../../../diagram/openChapter.ts'
+import { momentOf } from '#store/playback/moment.ts'
+import type { Session } from '#store/session/session.ts'
 
 /** One part for each of the twelve steps of a launch: the numbered arrows at the diagram's depth "Messages". */
 export function launchStepParts(words: Words, trace: TraceStore): readonly Part[] {
@@ -26,19 +25,8 @@ export function launchStepParts(words: Words, trace: TraceStore): readonly Part[
 
 /** Default title of a new part: the caption's headline for the picked diagram row, or else at the cursor. */
 function defaultTitle(words: Words, session: Session, subject: Subject | null): string {
-  const branch = currentBranch(session)
-  const ordinal = Math.min(session.cursor.ordinal, branch.trace.count - 1)
-  // The overview diagram is divided into chapters (episodes) of rows. Both have captions.
-  const overview = overviewOf(branch.trace, branch.scenario, words)
-  const chapterId = overview.defaultChapterAt(ordinal)
-  const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === chapterId)
-  if (!chapter) return ''
-  const pickedRecord = subject?.kind === 'row' ? subject.ordinal : undefined
-  if (pickedRecord !== undefined) {
-    const row = overview.bodyAt(chapter.id, ordinal).rows.findLast(({ records }) => records.includes(pickedRecord))
-    if (row) return row.caption.headline
-  }
-  return captionedChapter(overview, chapter, { ordinal }).caption.headline
+  const record = subject?.kind === 'row' ? (subject.ordinal ?? null) : null
+  return momentOf(session, words, session.cursor, { record }).caption?.headline ?? ''
 }
 
 /** Adds parts after the open one, or at the end, as far as there is room. `opensLast`: show the last one's form. */

@@ -1,7 +1,8 @@
-import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
+import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
+import { overviewOf } from '../overview/overview.ts'
 import { expect, it } from 'vitest'
-import { defaultChapter, captionedChapter } from './openChapter.ts'
+import { DEFAULT_VIEW, type Figure } from '../view.ts'
+import { momentAt } from './moment.ts'
 
 const app = { id: '/shop', cmd: 'serve', cpus: 1, mem: 512, instances: 4 }
 
@@ -14,10 +15,8 @@ function shop(actions) {
     untilMs: 200_000,
   })
   const overview = overviewOf(run.trace, run.scenario, WORDS)
-  const headlineAt = (ordinal, position = {}) => {
-    const chapter = defaultChapter(overview, overview.chaptersAt(ordinal), ordinal)
-    return captionedChapter(overview, chapter, { ordinal, ...position }).caption.headline
-  }
+  const headlineAt = (ordinal: number, figure: Figure = 'overview') =>
+    momentAt({ ...run, ordinal, at: run.trace.at[ordinal] }, { ...DEFAULT_VIEW, figure }, WORDS).caption.headline
   return { ...run, overview, headlineAt }
 }
 
@@ -57,5 +56,5 @@ it('does not tell an earlier recovery again while an agent returns', () => {
 it('explains the accept, not the declines that are still in flight, at a finer step', () => {
   const { trace, headlineAt } = shop([])
   const accept = trace.name.findIndex((name, i) => trace.text(name) === 'ACCEPT' && trace.typeOf(i) === 'delivered')
-  expect(headlineAt(accept - 1, { hasFinerSteps: true })).toMatch(/agent-1/)
+  expect(headlineAt(accept, 'sequence')).toMatch(/agent-1/)
 })

@@ -1,0 +1,165 @@
+/**
+ * What "now" is on the screen: the open chapter, the marked row, and the decision of DRF behind that row. It depends
+ * only on the run, the cursor, the view and the selection, so a link shows what its sender saw.
+ */
+import type { Words } from '#content/locales/words.ts'
+import { diagramModelOf } from '../diagram/diagram.ts'
+import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
+import type { Decision } from '../drf/decision.ts'
+import type { Caption, Chapter, Overview, OverviewRow } from '../overview/chapter.ts'
+import { overviewOf } from '../overview/overview.ts'
+import type { Formats } from '../text/whyText.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { type Owner, ownerKey } from '../trace/owners.ts'
+import type { ViewOptions } from '../view.ts'
+import { isPauseAfterChange } from './result.ts'
+
+/** Beyond so many records, a detailed view does without the Overview's rows, which would slow each step. */
+const MAX_CHAPTER_RECORDS = 20_000
+
+export type MomentWords = Words & Pick<Formats, 'hidesCauses'>
+
+/** What takes the place of the chapter and the row at the cursor. */
+export interface Focus {
+  /** The selected record. */
+  readonly record?: number | null
+  /** Id of the row that was clicked, since several rows can show that record. */
+  readonly rowId?: string | null
+  /** An app or framework, whose newest chapter opens. */
+  readonly owner?: Owner | null
+  /** The chapter that a lesson points at. */
+  readonly chapterId?: string | null
+  /** Whether the row at the cursor is still being animated, so that its result is not due yet. */
+  readonly isArriving?: boolean
+}
+
+export interface Moment {
+  /** The run at the cursor. */
+  readonly now: TraceMoment
+  /** Null before the first chapter. */
+  readonly chapter: Chapter | null
+  /** The marked row at the view's depth: the selected one, or else the last that has arrived. */
+  readonly row: DiagramRow | null
+  readonly isSelected: boolean
+  readonly isArriving: boolean
+  /** Whether the caption sums up the chapter instead of explaining `row`. */
+  readonly isSummary: boolean
+  /** Whether that summary is a result, at which playback pauses after a change. */
+  readonly isResult: boolean
+  /** The Overview's row that `row` is, or is a part of. Null for a summary. */
+  readonly overviewRow: OverviewRow | null
+  /** The caption of `overviewRow`, or else the chapter's summary. */
+  readonly caption: Caption | null
+  /** The decision that the caption is about; null if it is about none in which frameworks competed. */
+  readonly decision: Decision | null
+}
+
+/** The last three fields are computed when they are first read, as few views need them. */
+export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords, focus: Focus = {}): Moment {
+  const { trace, scenario, ordinal } = now
+  const isOverview = view.figure === 'overview'
+  const overview = overviewOf(trace, scenario, words)
+  const model = diagramModelOf(trace, scenario, view, words)
+  const selected = focus.isArriving ? null : selectedRow(now, view, words, focus)
+  const chapters = overview.chaptersAt(ordinal)
+  const chapterId =
+    newestChapterOf(chapters, focus.owner) ??
+    selected?.chapterId ??
+    chapters.find(({ id }) => id === focus.chapterId)?.id ??
+    (isOverview ? idleImport(overview, chapters, ordinal) : undefined) ??
+    model.defaultChapterAt(ordinal)
+  const chapter = chapters.find(({ id }) => id === chapterId)
+  if (!chapter) return { now, ...BEFORE_FIRST_CHAPTER }
+
+  const isSelected = selected?.chapterId === chapter.id
+  const row = isSelected ? selected.row : newestRow(model, chapter, ordinal)
+  const isHeldAtRow = row !== null && (isSelected || focus.isArriving === true)
+  const isPause = !isHeldAtRow && isPauseAfterChange(overview, now)
+  const isPastRow = row === null || (isOverview ? row.completeOrdinal < ordinal : (row.atMs ?? now.at) < now.at)
+  const hasOutcome = chapter.outcome !== null
+  const isSummary = !isHeldAtRow && (isPause || isPastRow || (isOverview && hasOutcome))
+
+  const overviewRow = once(() => (row && !isSummary ? overviewRowOf(overview, chapter, row, ordinal, view) : null))
+  const caption = once(() => overviewRow()?.caption ?? overview.captionAt(chapter.id, ordinal))
+  return {
+    now,
+    chapter,
+    row,
+    isSelected,
+    isArriving: focus.isArriving ?? false,
+    isSummary,
+    isResult: isSummary && (isPause || hasOutcome),
+    get overviewRow() {
+      return overviewRow()
+    },
+    get caption() {
+      return caption()
+    },
+    get decision() {
+      return (overviewRow() ?? caption()).decision ?? null
+    },
+  }
+}
+
+const BEFORE_FIRST_CHAPTER: Omit<Moment, 'now'> = {
+  chapter: null,
+  row: null,
+  isSelected: false,
+  isArriving: false,
+  isSummary: true,
+  isResult: false,
+  overviewRow: null,
+  caption: null,
+  decision: null,
+}
+
+function once<T>(compute: () => T): () => T {
+  let result: { readonly value: T } | undefined
+  return () => (result ??= { value: compute() }).value
+}
+
+function newestChapterOf(chapters: readonly Chapter[], wanted: Owner | null | undefined): string | undefined {
+  return wanted ? chapters.findLast(({ owner }) => owner && ownerKey(owner) === ownerKey(wanted))?.id : undefined
+}
+
+/** An imported cluster stays on its import, not on the unused offers that follow, until the user steps or acts. */
+function idleImport(overview: Overview, chapters: readonly Chapter[], ordinal: number): string | undefined {
+  const isIdle = chapters[0]?.kind === 'import' && chapters.every(({ kind }) => kind === 'import' || kind === 'offer')
+  return isIdle && overview.previousStop(ordinal + 1)?.ordinal !== ordinal ? chapters[0]?.id : undefined
+}
+
+function newestRow(model: DiagramModel, chapter: Chapter, ordinal: number): DiagramRow | null {
+  const body = model.bodyAt(chapter.id, ordinal)
+  return body.newest < 0 ? null : (body.slice(body.newest, body.newest + 1)[0] ?? null)
+}
+
+/** A selected record has a row even if the view leaves it out. */
+function selectedRow(now: TraceMoment, view: ViewOptions, words: MomentWords, { record, rowId }: Focus) {
+  if (typeof record !== 'number' || record > now.ordinal) return null
+  const findIn = (options: ViewOptions) => {
+    const model = diagramModelOf(now.trace, now.scenario, options, words)
+    const chapterId = model.chapterOf(record, now.ordinal)
+    if (chapterId === null) return null
+    const body = model.bodyAt(chapterId, now.ordinal)
+    const index = body.indexOf(record)
+    if (index < 0) return null
+    const candidates = view.figure === 'overview' ? body.slice(0, body.count) : []
+    const clicked = candidates.find(({ id, records }) => id === rowId && records.includes(record))
+    return { chapterId, row: clicked ?? (body.slice(index, index + 1)[0] as DiagramRow) }
+  }
+  return findIn(view) ?? findIn({ ...view, revealed: [...(view.revealed ?? []), record] })
+}
+
+function overviewRowOf(overview: Overview, chapter: Chapter, row: DiagramRow, ordinal: number, view: ViewOptions) {
+  const isOverview = view.figure === 'overview'
+  if (!isOverview && ordinal - chapter.firstOrdinal > MAX_CHAPTER_RECORDS) return null
+  const { rows } = overview.bodyAt(chapter.id, ordinal)
+  if (isOverview) return rows.find(({ id }) => id === row.id) ?? null
+  // A call inside a program is in none of the Overview's rows. It follows from the last one that began before it.
+  const [record = ordinal] = row.records
+  return (
+    rows.find(({ records, hops }) => hops.length > 0 && records.includes(record)) ??
+    rows.findLast(({ records }) => (records[0] ?? Infinity) <= record) ??
+    null
+  )
+}

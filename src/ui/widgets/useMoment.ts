@@ -1,0 +1,51 @@
+/** Gives components the moment (`derive/moment`): the open chapter, the marked row and its decision. */
+import type { Moment } from '#derive/moment/moment.ts'
+import { diagramSubjectsStore } from '#store/learning/lessonStores.ts'
+import { momentOf } from '#store/playback/moment.ts'
+import type { Flight } from '#store/playback/status.ts'
+import { currentBranch, type Cursor, cursorAtRecord, isAwaitingLink } from '#store/session/session.ts'
+import { useStore } from 'zustand'
+import { useApp, useSession, useSessionShallow, useWords } from './context.ts'
+import { useRerenderOnRecordsUpTo, useThrottledCursor } from './moment.ts'
+import { useHidesCauses } from './useHidesCauses.ts'
+
+/** Rows that take less time pass too quickly to be read, so only the diagram follows each of them. */
+const MIN_READABLE_FLIGHT_MS = 150
+
+/** The row that is being animated. It is the marked one already, although the cursor moves only when it arrives. */
+export function useFlight(): Flight | null {
+  return useStore(useApp().playback.status, ({ flight }) => flight)
+}
+
+/** Follows every move of the cursor, as the diagram must. */
+export function useUnthrottledMoment(): Moment {
+  const cursor = useSession((session) => session.cursor)
+  return useMomentAt(cursor, useFlight())
+}
+
+/** Follows each step at once, but fast playback and scrubbing only a few times a second. */
+export function useMoment(): Moment {
+  const { store, playback } = useApp()
+  const flight = useStore(playback.status, (status) =>
+    status.flight && status.flight.durationMs >= MIN_READABLE_FLIGHT_MS ? status.flight : null,
+  )
+  // The throttle only decides when to render. Its cursor would be a row behind when a flight has just ended.
+  useThrottledCursor()
+  return useMomentAt(store.getState().cursor, flight)
+}
+
+function useMomentAt(cursor: Cursor, flight: Flight | null): Moment {
+  const { store, playback, highlight } = useApp()
+  const [words, hidesCauses] = [useWords(), useHidesCauses()]
+  const session = store.getState()
+  const shown = flight ? cursorAtRecord(currentBranch(session).trace, flight.stop.ordinal) : cursor
+  useSessionShallow((state) => [state.view, state.selection, isAwaitingLink(state)])
+  useRerenderOnRecordsUpTo(shown.ordinal)
+  const focus = {
+    rowId: useStore(playback.status, ({ clickedRow }) => clickedRow),
+    owner: useStore(highlight, ({ owner, ordinal }) => (ordinal === shown.ordinal ? owner : null)),
+    chapterId: useStore(diagramSubjectsStore, ({ chapter }) => chapter),
+    isArriving: flight !== null,
+  }
+  return momentOf(session, hidesCauses ? { ...words, hidesCauses } : words, shown, focus)
+}
