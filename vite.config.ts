@@ -4,11 +4,8 @@ import { licenses } from './tools/licenses.mjs'
 import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
 import { CHUNKS, preloadsOf, sharedWorker } from './tools/chunks.mjs'
-import { errorReporting } from './tools/errorReporting.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
 import { firstRecords } from './tools/firstRecords.mjs'
-import { firstTexts } from './tools/firstTexts.mjs'
-import { workloadCode } from './tools/workloadCode.mjs'
 
 const bundled = licenses({ serviceWorker: true })
 
@@ -18,11 +15,8 @@ export default defineConfig({
   plugins: [
     react(),
     sharedWorker(),
-    workloadCode(),
-    errorReporting(),
     firstPaint(),
     firstRecords(),
-    firstTexts(),
     contentPolicy(),
     offline(),
     bundled.write,
@@ -32,7 +26,7 @@ export default defineConfig({
     target: 'es2023',
     sourcemap: true,
     modulePreload: { resolveDependencies: preloadsOf },
-    // The page's script is one file; what it may weigh is what `bench size` says.
+    // Few large files are intended (tools/chunks.mjs); `bench size` measures them.
     chunkSizeWarningLimit: 700,
     rollupOptions: { output: { codeSplitting: { groups: CHUNKS } }, checks: { pluginTimings: false } },
   },

@@ -74,7 +74,7 @@ for (const [name, fragment] of [
     expect(errors).toEqual([])
   })
 
-test('a link with an invalid scenario loads the error texts', async ({ mesoscope, page }) => {
+test('a link with an invalid scenario says what is wrong', async ({ mesoscope, page }) => {
   const scenario = JSON.stringify({ version: 1, agemts: [], frameworks: [] })
   await page.goto(`/#/d/${deflateRawSync(scenario).toString('base64url')}?v=1`)
   await expect(mesoscope.notices).toContainText('there is no such key here; did you mean "agents"?')

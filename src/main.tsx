@@ -3,10 +3,9 @@
  * diagram on the screen early:
  * 1. the run's first trace records, if the build has precomputed them for this link, and the diagram's code;
  * 2. the simulation worker;
- * 3. code that the first paint does not need: error texts, the live cluster, offline use.
+ * 3. code that the first paint does not need: the live cluster, offline use.
  */
 import { loadDictionary } from '#content/locales/index.ts'
-import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { parseFirstRecords } from '#model/trace/firstRecords.ts'
 import type { PageApi } from '#store/api/pageApi.ts'
 import { type App, makeApp, type BrowserEnvironment } from '#store/app.ts'
@@ -36,28 +35,6 @@ async function startSimulator({ client }: App, records: Promise<string | null> |
   const text = await records
   if (!text) return client.start()
   client.startWithPrebuilt(parseFirstRecords(text), import('./ui/diagram/LiveDiagram.tsx'))
-}
-
-/**
- * The code that describes apps and tasks loads lazily, and the worker's records are held back until it is there. A run
- * that opens at its start first shows an idle cluster, which can be drawn without that code.
- */
-function loadWorkloadCode({ client, store, firstDiagramDrawn }: App): void {
-  // If the download fails, the page's handler of `vite:preloadError` offers a reload.
-  const load = (): void => void import('#derive/overview/workloadCode.ts').then(() => client.releaseRecords())
-  // Set from the link by the inline script `early.js`.
-  const opensAtStart = 'atStart' in document.documentElement.dataset
-  client.holdRecords((branchId, chunk) => {
-    const scenario = store.getState().branches[branchId]?.scenario
-    const chunkEndMs = chunk.at[chunk.count - 1] ?? Infinity
-    const mustHold = !opensAtStart || !scenario || chunkEndMs >= idleUntilMs(scenario)
-    // If even the first chunk is held, no diagram is drawn, so the download cannot wait for that.
-    const isFirstChunk = chunk.first === 0
-    if (mustHold && isFirstChunk) load()
-    return mustHold
-  })
-  if (opensAtStart) void firstDiagramDrawn.then(load)
-  else load()
 }
 
 /** Ms after which a frame is no longer awaited: a tab in the background has none. */
@@ -103,9 +80,6 @@ export function openLab(handover: LabHandover | null, records: Promise<string | 
   const app = makeApp(browser)
   // Extends the object of the first script, because programs may already hold a reference to it.
   window.mesoscope = Object.assign(window.mesoscope ?? {}, app.page)
-  loadWorkloadCode(app)
-  // Loading this module gives the scenario parser its error texts.
-  void app.firstDiagramDrawn.then(() => import('#model/errors/reporting.ts'))
   void startSimulator(app, records).then(() => showPage(app, browser, handover))
   return app.page
 }

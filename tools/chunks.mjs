@@ -8,8 +8,6 @@ const LAB = /\/src\/main\.tsx$/
 /** The codec of links, which the lab imports on demand. */
 const LINK = /\/src\/store\/links\/link\.ts$/
 const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$|\/shownDiagram\.ts$/
-const ERRORS = /\/src\/model\/errors\/reporting\.ts$/
-const WORKLOADS = /\/workloadCode\.ts$/
 /** What every visit loads besides: the cluster (on a phone as a strip), and after the first chapter the rest. */
 const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
 const STRIP = /\/ClusterStrip\.tsx$/
@@ -22,8 +20,8 @@ const SHARING = /\/DropOverlay\.tsx$|\/locales\/\w+\/index\.ts$/
 const SCENARIOS = /\/src\/content\/scenarios\/index\.ts$/
 const PAGE = /\/src\/start\.ts$/
 const SIMULATOR = /\/src\/worker\/host\.ts$/
-/** Small modules that are kept separate from the page's chunks: those of start.ts, and the list of loaded texts. */
-const BEFORE = /\/src\/simulator\.ts$|preload-helper|virtual:first-texts/
+/** Small modules that are kept separate from the page's chunks: those of start.ts. */
+const BEFORE = /\/src\/simulator\.ts$|preload-helper/
 /**
  * D3's index imports all its modules, so each entry would seem to need those that any part of the page uses. The
  * bundler adds the ones that a chunk really uses as its dependencies.
@@ -68,9 +66,7 @@ export const CHUNKS = [
   chunk('model', neededBy(SIMULATOR), neededBy(LAB, LINK, DIAGRAM)),
   chunk('appModel', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('workerCore', neededBy(SIMULATOR)),
-  chunk('errors', neededBy(ERRORS)),
   chunk('history', usedBy(SIMULATOR), neededBy(LAB, LINK, DIAGRAM, STRIP, CLUSTER)),
-  chunk('diagnosis', usedBy(SIMULATOR), neededBy(WORKLOADS)),
   chunk('panelModel', usedBy(SIMULATOR), neededBy(...AFTER_VIEW)),
   chunk('common', neededBy(STORY), neededBy(LAB, LINK, DIAGRAM, SHARING, SCENARIOS, ...AFTER_VIEW)),
   chunk('story', neededBy(STORY)),
@@ -80,7 +76,6 @@ export const CHUNKS = [
   chunk('diagram', neededBy(DIAGRAM)),
   chunk('strip', neededBy(STRIP)),
   chunk('cluster', neededBy(CLUSTER)),
-  chunk('workloads', neededBy(WORKLOADS)),
   chunk('column', neededBy(COLUMN)),
   chunk('timeline', neededBy(TIMELINE)),
   chunk('saving', neededBy(SAVING)),

@@ -62,7 +62,6 @@ function filesOf(bundle = {}, languages) {
     dictionaries: Object.fromEntries(languages.map((code) => [code, preloads([code], lab)])),
     scenarios: preloads(['scenarios'], lab),
     diagram: preloads(['diagram'], lab),
-    workloads: preloads(['workloads'], [...lab, 'diagram']),
     worker: withImports(bundle, ['host']).map(({ fileName }) => `./${fileName}`),
     runs: Object.fromEntries(runs),
   }

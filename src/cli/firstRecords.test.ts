@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseFirstRecords } from '#model/trace/firstRecords.ts'
+import type { TraceChunk } from '#model/trace/chunk.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { jsonLine } from '#model/trace/decode.ts'
 import { CLUSTER } from '#sim/components/index.ts'
@@ -7,9 +8,9 @@ import { RunManager } from '#worker/runManager.ts'
 import { firstRecordFiles } from './firstRecords.ts'
 
 /** The page's trace after the worker has continued a run of which the page has `first`. */
-function continued(text: string, first: ReturnType<typeof parseFirstRecords>['parts'] = []) {
+function continued(text: string, first?: TraceChunk) {
   const trace = new TraceStore()
-  for (const { chunk } of first) trace.append(chunk)
+  if (first) trace.append(first)
   const worker = new RunManager(CLUSTER, {
     nowMs: () => 0,
     post: (message) => {
@@ -33,10 +34,9 @@ function contentOf(trace: TraceStore, count: number) {
 }
 
 it.each([...firstRecordFiles()])('the first records of %s, continued by the worker, are its run', (_, file) => {
-  const { text, parts } = parseFirstRecords(file)
-  const { chunk, aheadMs } = parts.at(-1)
+  const { text, chunk, aheadMs } = parseFirstRecords(file)
   const end = chunk.first + chunk.count
-  const [joined, whole] = [continued(text, parts), continued(text)]
+  const [joined, whole] = [continued(text, chunk), continued(text)]
   const count = Math.min(joined.count, whole.count)
   expect(chunk.count).toBeGreaterThan(0)
   expect(count).toBeGreaterThanOrEqual(end)

@@ -4,7 +4,6 @@
  */
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { printFirstRecords } from '#model/trace/firstRecords.ts'
 import { startRun } from '#sim/simulate.ts'
@@ -20,16 +19,9 @@ const LIMITS = { records: 250, untilMs: 15_000 }
 function firstRecordsOf(document: ScenarioDocument): string {
   const scenario = parseScenarioOrFail(document)
   const [countingRun, run] = [startRun(scenario), startRun(scenario)]
-  // End a separate chunk just before the first action, so that the idle start can be shown alone.
-  const idleMs = idleUntilMs(scenario) - 1
-  const chunkEndsMs = idleMs > 0 && idleMs < LIMITS.untilMs ? [idleMs, LIMITS.untilMs] : [LIMITS.untilMs]
-  const parts = chunkEndsMs.flatMap((untilMs) => {
-    countingRun.advance({ ...LIMITS, untilMs })
-    if (countingRun.records === run.records) return []
-    run.advance({ records: countingRun.records })
-    return { chunk: run.takeChunk(), aheadMs: countingRun.now }
-  })
-  return printFirstRecords({ text: printScenario(document), parts })
+  countingRun.advance(LIMITS)
+  run.advance({ records: countingRun.records })
+  return printFirstRecords({ text: printScenario(document), chunk: run.takeChunk(), aheadMs: countingRun.now })
 }
 
 /** The content of each file, by the scenario's id. */

@@ -10,7 +10,6 @@
  */
 import type { FromWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { transferables } from '#model/trace/chunk.ts'
 import type { Limits, Run } from '#sim/kernel/run.ts'
 import type { Checkpoints } from './checkpoints.ts'
@@ -102,18 +101,11 @@ export function endReplay(managed: ManagedRun, host: RunHost, size = traceSize(m
 
 /** Simulates some events whose records are new to the page. If the user is waiting, the step is kept short. */
 function advance(managed: ManagedRun, host: RunHost): void {
-  const { run, goal, chunksSent, epoch } = managed
+  const { run, goal, chunksSent } = managed
   const limits = { events: EVENTS_PER_CLOCK_READ, untilMs: Math.max(goal.untilMs, run.now + MIN_ADVANCE_MS) }
 
   const isFirstAfterEdit = chunksSent === 0 && run.records > 0 // Only a resumed run starts out with records.
   if (isFirstAfterEdit) return advanceAndPost(managed, host, { ...limits, events: EVENTS_AFTER_EDIT })
-
-  const isPageLoad = epoch === 1 && run.records === 0
-  if (isPageLoad) {
-    // The page can draw the part before the scenario's first action while the rest of its code is still loading.
-    const lastIdleMs = Math.min(idleUntilMs(run.scenario) - 1, limits.untilMs)
-    if (lastIdleMs > 0) return advanceAndPost(managed, host, { ...limits, untilMs: lastIdleMs })
-  }
   run.advance(limits)
 }
 

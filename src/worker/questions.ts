@@ -5,7 +5,6 @@
  * In a question (`#model/questions.ts`), `text` is the scenario's JSON, and `at` a virtual time in ms. A trace is the
  * list of records that a run produces, and an ordinal is an index in that list.
  */
-import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
 import type { FromWorker } from '#model/protocol.ts'
 import type { Question, QuestionKind, QuestionMap, Reply } from '#model/questions.ts'
 import { GOAL } from '#model/lesson/goalShape.ts'

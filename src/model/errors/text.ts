@@ -1,11 +1,10 @@
 /** Formats a coded error. Separate from `coded.ts` to keep the English texts out of the landing page's bundle. */
 import { type CodedError, fillIn } from './coded.ts'
-import { ENGLISH_ERRORS } from './reporting.ts'
+import { ENGLISH_ERRORS } from './english.ts'
 
 type Fill = (key: keyof typeof ENGLISH_ERRORS, params: Readonly<Record<string, string>>) => string
 
-/** Returns the key while the page has not loaded the texts: see `lazyReporting.ts`. */
-const fillEnglish: Fill = (key, params) => fillIn(ENGLISH_ERRORS[key] ?? key, params)
+const fillEnglish: Fill = (key, params) => fillIn(ENGLISH_ERRORS[key], params)
 
 /** The text of an error: in English, or in the language that `fill` writes. */
 export function errorText({ code, params }: CodedError, fill: Fill = fillEnglish): string {

@@ -1,7 +1,7 @@
 /** Parses a scenario: converts the user's JSON to the simulator's form, or returns every error in it. */
 import { type Result, err, ok } from '#base/result.ts'
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
-import { jsonSyntaxError } from '../errors/reporting.ts'
+import { jsonSyntaxError } from '#base/jsonSyntax.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTION, expandAction } from './action.ts'
 import { agentSpecs } from './agent.ts'

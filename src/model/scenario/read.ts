@@ -10,7 +10,7 @@ import { err } from '#base/result.ts'
 import { type CodedError, type ErrorParam, coded, noun } from '../errors/coded.ts'
 import { errorText, withError } from '../errors/text.ts'
 import { pointerStep } from '../pointer.ts'
-import { closestName } from '../errors/reporting.ts'
+import { closestName } from './closest.ts'
 import { type Key, type ObjectSpec, type Shape, type Spec, type SpecOfKind, variantOf } from './shape.ts'
 import type { ParseIssue } from './types.ts'
 

@@ -5,8 +5,9 @@ import type { TraceChunk } from './chunk.ts'
 export interface FirstRecords {
   /** The document, as the page sends it to the worker. */
   readonly text: string
-  /** The records before the first workload, if any, then the rest. Each part is complete up to the time `aheadMs`. */
-  readonly parts: readonly { readonly chunk: TraceChunk; readonly aheadMs: number }[]
+  readonly chunk: TraceChunk
+  /** The records are complete up to this time. */
+  readonly aheadMs: number
 }
 
 const ARRAY_TYPES = { Float64Array, Int32Array, Uint32Array, Uint16Array, Uint8Array }

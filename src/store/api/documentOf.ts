@@ -1,5 +1,4 @@
 /** Opens the argument of `window.mesoscope.load`: a scenario, Marathon apps or pods, or a dump of a real cluster. */
-import '#model/errors/reporting.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { openScenarioInput, type Opener } from '../links/opening.ts'

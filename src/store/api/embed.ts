@@ -2,7 +2,6 @@
  * Lets a page that embeds the simulator in an iframe call its scripting API (`PageApi`, also `window.mesoscope`)
  * through postMessage. Messages from windows other than the parent are ignored. Described in docs/embed.md.
  */
-import '#model/errors/reporting.ts' // Installs the scenario's error texts, which the page otherwise loads on demand.
 import { isPlainObject } from '#base/json.ts'
 import { errorText } from '#model/errors/text.ts'
 import { plainDataError } from '#model/scenario/plain.ts'

@@ -4,7 +4,6 @@
  * `app.store` holds the run and the cursor (the playback position). A workspace is the user's copy of a scenario. A
  * lesson normally opens its scenario in a new one, but a link has done that already, hence `keepWorkspace`.
  */
-import '#model/errors/reporting.ts' // Loads the texts of parse errors, which the page starts without.
 import { sameJson } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
 import { lessonProgress } from '#derive/lessons/lessonProgress.ts'

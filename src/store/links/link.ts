@@ -8,11 +8,7 @@ import { inflate } from './deflate.ts'
 
 export { parseWorkspaceQuery } from './workspaceQuery.ts'
 
-export async function decodeFragment(fragment: string): Promise<DecodedLink> {
-  const link = await decodeLink(fragment, inflate, builtIn)
-  if (link.problems.length === 0) return link
-  // Only a broken link waits for the error texts. Decoding it again adds them to its problems.
-  await import('#model/errors/reporting.ts')
+export function decodeFragment(fragment: string): Promise<DecodedLink> {
   return decodeLink(fragment, inflate, builtIn)
 }
 

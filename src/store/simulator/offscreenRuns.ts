@@ -1,6 +1,4 @@
 /** Simulates off-screen runs, such as those of thumbnails, one after the other in a separate worker. */
-// Imported for its side effect: callers need this code to draw the runs, and the page may not have loaded it yet.
-import '#derive/overview/workloadCode.ts'
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'

@@ -159,7 +159,6 @@ export class SimClient {
   private onRunMessage(message: RunMessage): void {
     const openRun = this.runs.get(message.run)
     if (openRun?.epoch !== message.epoch) return
-    if (this.mustHold(message)) return void this.heldMessages.push(message)
     switch (message.type) {
       case 'reset':
         openRun.receivedRecords = message.records
@@ -199,7 +198,6 @@ export class SimClient {
     if (!hasGivenUpRun) this.handlers.onRestart()
     for (const resolve of this.pendingQuestions.values()) resolve({ ok: false, answer: 'the worker was restarted' })
     this.pendingQuestions.clear()
-    this.heldMessages.length = 0 // The new worker sends these records again.
     this.start()
     for (const [run, { epoch, text, receivedRecords }] of this.runs)
       this.post({ type: 'open', run, epoch, text, from: null, have: receivedRecords })
@@ -236,35 +234,13 @@ export class SimClient {
   }
 
   /** Tells the worker to skip the prebuilt records, and passes them to the handlers as if it had sent them. */
-  private openWithPrebuilt(run: string, epoch: number, { text, parts }: FirstRecords): void {
-    const lastChunk = parts.at(-1)?.chunk
-    this.post({ type: 'open', run, epoch, text, from: null, have: lastChunk ? recordCountAfter(lastChunk) : 0 })
+  private openWithPrebuilt(run: string, epoch: number, { text, chunk, aheadMs }: FirstRecords): void {
+    const records = recordCountAfter(chunk)
+    this.post({ type: 'open', run, epoch, text, from: null, have: records })
     // Like real messages, they must arrive only after `open` has returned.
     queueMicrotask(() => {
-      for (const { chunk, aheadMs } of parts) {
-        this.onRunMessage({ type: 'chunk', run, epoch, chunk })
-        this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: recordCountAfter(chunk), halted: null })
-      }
+      this.onRunMessage({ type: 'chunk', run, epoch, chunk })
+      this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records, halted: null })
     })
-  }
-
-  // Holding records: while the page loads, records can arrive before the code that draws them, and must then wait.
-
-  private shouldHold: ((run: string, chunk: TraceChunk) => boolean) | null = null
-  private readonly heldMessages: RunMessage[] = []
-
-  /** Once `shouldHold` returns true for a chunk, buffers it and all later run messages until `releaseRecords`. */
-  holdRecords(shouldHold: (run: string, chunk: TraceChunk) => boolean): void {
-    this.shouldHold = shouldHold
-  }
-
-  releaseRecords(): void {
-    this.shouldHold = null
-    for (const message of this.heldMessages.splice(0)) this.onRunMessage(message)
-  }
-
-  private mustHold(message: RunMessage): boolean {
-    const startsHold = message.type === 'chunk' && this.shouldHold?.(message.run, message.chunk)
-    return startsHold || this.heldMessages.length > 0
   }
 }

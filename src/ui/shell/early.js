@@ -41,10 +41,8 @@ const preload = ([rel, href]) => {
   document.head.append(link)
   return new Promise((resolve) => link.addEventListener('load', resolve))
 }
-// A link without a moment or changes opens at the start of its run. The code about workloads then comes later (main.tsx).
-const [isAtStart, id] = /^#\/(?:s\/([\w-]+)|d\/[\w-]+)(?:[?&](?:v|view|lang)=\w+)*$/.exec(location.hash) ?? []
-if (isAtStart && !query.has('lesson')) dataset.atStart = ''
-const viewFiles = [...FILES.diagram, ...('atStart' in dataset ? [] : FILES.workloads)]
+// A link without a moment or changes opens at the start of its run.
+const [, id] = /^#\/s\/([\w-]+)(?:[?&](?:v|view|lang)=\w+)*$/.exec(location.hash) ?? []
 // Such a link to a built-in scenario starts with records from the build, unless the worker is stored for offline use.
 const hasRecords = Object.hasOwn(FILES.runs, id) && isOverview && !navigator.serviceWorker?.controller
 if (hasRecords) dataset.firstRecords = FILES.runs[id]
@@ -60,7 +58,7 @@ const prefetch = (href) =>
     .then((response) => response.blob())
     .catch(() => null)
 const loadWorker = () => FILES.worker.filter((file) => !firstFiles.some(([, href]) => href === file)).map(prefetch)
-const loadNext = () => (opens === 'lab' ? viewFiles.map(preload) : loadWorker())
+const loadNext = () => (opens === 'lab' ? FILES.diagram.map(preload) : loadWorker())
 // Request the next files when only one of the first is pending, so that the page starts while they load.
 let missing = firstFiles.length
 for (const loaded of firstFiles.map(preload)) void loaded.then(() => (missing -= 1) === 1 && loadNext())

@@ -5,7 +5,6 @@
  * Some actions have a variant for each kind of framework, which is chosen here. BCS is Tencent's framework, whose tasks
  * are run by a daemon on each host. `acceptingAppIdAsTask` lets the user give an app's id in place of a task's id.
  */
-import '#model/errors/reporting.ts' // Loading this module installs the English error texts in the built page.
 import type { NetworkAction } from '#model/actions/descriptions.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'

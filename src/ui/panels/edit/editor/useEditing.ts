@@ -1,5 +1,4 @@
 /** State of the edited text: valid text runs immediately, invalid text is kept as a draft. */
-import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
 import { translatedError } from '#content/locales/errorText.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'

@@ -4,7 +4,6 @@
  * 2. `routeLogs` sends logs to the log viewer. A `post` is a mail or an issue that quotes an app and perhaps a log.
  * 3. `openFiles` opens the rest as a link, lesson, scenario, cluster dump or apps, and reports what it skipped.
  */
-import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Words } from '#content/locales/words.ts'
