@@ -75,13 +75,14 @@ function sentenceCount(text: string): number {
 }
 
 /** Cuts a caption to `MAX_SENTENCES`. Its texts are kept or dropped whole, and the first is always kept. */
-export function truncateCaption({ headline, sentences: texts }: Caption): Caption {
+export function truncateCaption(caption: Caption): Caption {
+  const texts = caption.sentences
   let total = 0
   for (const [index, text] of texts.entries()) {
     total += sentenceCount(text)
-    if (index > 0 && total > MAX_SENTENCES) return { headline, sentences: texts.slice(0, index) }
+    if (index > 0 && total > MAX_SENTENCES) return { ...caption, sentences: texts.slice(0, index) }
   }
-  return { headline, sentences: texts }
+  return caption
 }
 
 /** Adds up texts such as `cpus:1;mem:256`. Ports are dropped, so that many texts are equal and are parsed once. */
