@@ -5,7 +5,7 @@ import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { historyOf } from '../history/history.ts'
 import { latestOffer } from './latest.ts'
-import { drfOrderForGrant } from './order.ts'
+import { drfOrderAfter, drfOrderForGrant } from './order.ts'
 import { roleSettingAction, frameworkSettingsAt, TASK_SETTINGS, withTaskSetting } from './settings.ts'
 
 function scenarioOf(document) {
@@ -31,6 +31,14 @@ describe('the latest offer', () => {
       }
     },
   )
+})
+
+it.each([TWO_FRAMEWORKS, WEIGHTED_ROLES])('a role has its weight before the allocator first sorts it', (document) => {
+  const scenario = scenarioOf(document)
+  const { trace } = simulate(scenario, { untilMs: 100 })
+  const entries = Array.from({ length: trace.count }, (_, i) => drfOrderAfter(trace, i)?.entries ?? []).flat()
+  expect(entries.length).toBeGreaterThan(0)
+  for (const { role, weight } of entries) expect(weight, role).toBe(scenario.roles[role]?.weight ?? 1)
 })
 
 describe('the settings of a framework', () => {

@@ -30,8 +30,13 @@ export function setWeight(sorter: Sorter, path: string, weight: number): void {
   if (node) node.weight = weight
 }
 
+/** The weight that the next sort will use. A node's cache is 0 until it is first sorted. */
+export function weightOfNode(sorter: Sorter, node: SorterNode): number {
+  return node.weight || (sorter.weights.get(node.path) ?? 1)
+}
+
 function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
-  node.weight ||= sorter.weights.get(node.path) ?? 1 // The weight is 0 until it is first looked up.
+  node.weight ||= weightOfNode(sorter, node)
   return shareOf(sorter.totals, node.held, node.weight)
 }
 

@@ -12,6 +12,7 @@ import {
   sortersSeries,
 } from '#model/trace/series.ts'
 import type { AllocationPlan } from '../../allocator/plan.ts'
+import { weightOfNode } from '../../allocator/sorter.ts'
 import type { SorterNode } from '../../allocator/sorterTree.ts'
 import type { AllocatorApi } from './data.ts'
 import { scenarioFrameworkId } from './series.ts'
@@ -54,7 +55,7 @@ function roleEntry(api: AllocatorApi, node: SorterNode, resourceIndexes: readonl
   const sorterOfFrameworks = isLeaf ? api.data.state.roles[roleIndex]?.sorter : null
   return {
     name: node.path,
-    weight: node.weight,
+    weight: weightOfNode(api.data.state.roleSorter, node),
     count: node.count,
     held: resourceIndexes.map((index) => node.held[index] ?? 0),
     children: sorterOfFrameworks
