@@ -16,7 +16,7 @@ import {
 } from '../session/markers.ts'
 import { currentBranch, type Marker } from '../session/session.ts'
 import { decisionsShownStore } from '../session/decisionsShown.ts'
-import { isPanelOpen, togglePanel } from '../session/sidePanels.ts'
+import { isPanelOpen, showColumnTab } from '../session/sidePanels.ts'
 
 export function goToMarker({ store, playback }: App, marker: Marker): void {
   playback.pauseAt(cursorOfMarker(currentBranch(store.getState()).trace, marker))
@@ -31,18 +31,12 @@ function markerJumpCommand(direction: 1 | -1): Pick<Command, 'when' | 'run'> {
   return { when: ({ store }) => adjacentMarker(store.getState(), direction) !== null, run }
 }
 
-/** The side panels that show the allocator's decisions: the cluster's capacity, and the DRF shares. */
-const DECISION_PANELS = ['capacity', 'shares'] as const
-
-/** Hides the allocator's decisions if they are fully visible. Otherwise shows them, and opens their panels. */
+/** Hides the allocator's decisions if they are visible. Otherwise shows them, in their tab. */
 function toggleDecisions(app: App): void {
-  const closedPanels = DECISION_PANELS.filter((name) => !isPanelOpen(name, app.store.getState()))
-  const areVisible = closedPanels.length === 0 && decisionsShownStore.getState()
-  if (areVisible) return decisionsShownStore.setState(false)
-  for (const name of closedPanels) togglePanel(app, name)
+  const isTabShown = app.panels.getState().columnTab === 'shares' && isPanelOpen('capacity', app.store.getState())
+  if (isTabShown && decisionsShownStore.getState()) return decisionsShownStore.setState(false)
+  showColumnTab(app, 'shares', 'high')
   decisionsShownStore.setState(true)
-  // On a narrow screen, the side panels are inside a bottom sheet, which must be pulled up too.
-  app.panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
 }
 
 /** The dock is not available while two runs are compared. */

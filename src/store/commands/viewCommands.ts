@@ -14,7 +14,7 @@ import { preferredFigure } from '../links/preferredView.ts'
 import { copyText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog } from '../session/openPanels.ts'
-import { togglePanel } from '../session/sidePanels.ts'
+import { showColumnTab, togglePanel } from '../session/sidePanels.ts'
 
 export const THEMES = ['system', 'light', 'dark'] as const
 
@@ -49,7 +49,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
     },
     inspector: { keys: ['i'], run: (app) => togglePanel(app, 'inspector') },
     capacity: { when: isSingleRun, run: (app) => togglePanel(app, 'capacity') },
-    shares: { when: isSingleRun, run: (app) => togglePanel(app, 'shares') },
+    shares: { when: isSingleRun, run: (app) => showColumnTab(app, 'shares', 'high') },
     search: { keys: ['/'], run: openMessageSearch },
   }),
   ...defineCommands('page', {

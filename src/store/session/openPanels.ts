@@ -31,12 +31,17 @@ export type DialogName =
   | 'plan'
   | 'decide'
 
-export const SHEET_TABS = ['apps', 'cluster', 'details'] as const
+/** The tabs below the cluster. */
+export const COLUMN_TABS = ['machines', 'shares', 'timing'] as const
+export type ColumnTab = (typeof COLUMN_TABS)[number]
+
+export const SHEET_TABS = ['apps', 'cluster', ...COLUMN_TABS, 'details'] as const
 export type SheetTab = (typeof SHEET_TABS)[number]
 
 export interface OpenPanels {
   /** `about`: the dialog's argument, such as the message to deliver. */
   readonly dialog: { readonly name: DialogName; readonly about: string | null } | null
+  readonly columnTab: ColumnTab
   /** The bottom sheet, which holds the side panels on narrow screens. */
   readonly sheet: { readonly tab: SheetTab; readonly size: 'closed' | 'low' | 'high' }
   readonly find: { readonly open: boolean; readonly text: string }
@@ -88,6 +93,7 @@ export type OpenPanelsStore = StoreApi<OpenPanels>
 export function makeOpenPanels(sheetSize: 'closed' | 'low'): OpenPanelsStore {
   return createStore<OpenPanels>(() => ({
     dialog: null,
+    columnTab: 'machines',
     sheet: { tab: 'apps', size: sheetSize },
     find: { open: false, text: '' },
     menu: null,

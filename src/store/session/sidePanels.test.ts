@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
-import { isPanelOpen, type SidePanel, togglePanel } from './sidePanels.ts'
+import { isPanelOpen, showColumnTab, type SidePanel, togglePanel } from './sidePanels.ts'
 
 function lab() {
   const { app } = nearApp()
@@ -10,14 +10,15 @@ function lab() {
 }
 
 describe('the cluster', () => {
-  it('is open at every depth until the user closes it, and opens with the order of offers', () => {
+  it('is open at every depth until the user closes it, and opens with one of its tabs', () => {
     const { app, isOpen } = lab()
-    expect([isOpen('capacity'), isOpen('shares')]).toEqual([true, false])
+    expect([isOpen('capacity'), app.panels.getState().columnTab]).toEqual([true, 'machines'])
     togglePanel(app, 'capacity')
     app.intents.setView({ figure: 'overview' })
     expect(isOpen('capacity')).toBe(false)
-    togglePanel(app, 'shares')
-    expect([isOpen('capacity'), isOpen('shares')]).toEqual([true, true])
+    app.intents.select({ kind: 'component', id: 'master' })
+    showColumnTab(app, 'shares')
+    expect([isOpen('capacity'), isOpen('inspector'), app.panels.getState().columnTab]).toEqual([true, false, 'shares'])
   })
 })
 

@@ -12,10 +12,9 @@ import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
 import { waitForSession } from '#store/links/opening.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
-import { openDockTab } from '#store/session/dock.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { isPanelOpen, togglePanel } from '#store/session/sidePanels.ts'
+import { showColumnTab } from '#store/session/sidePanels.ts'
 import { focusResultAfterDialog } from '../widgets/focus.ts'
 import { isPhone } from '../widgets/media.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
@@ -64,18 +63,14 @@ export function showOutcome(app: App, atMs: number, { isInSharesPanel = false } 
   if (dialog !== null) focusResultAfterDialog()
   // A half-open (`low`) sheet is in the way only on a phone, and stays even there while it holds the lesson editor.
   const sheetCoversDiagram = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
-  // The sheet has the shares panel in its Cluster tab.
-  const sheetShowsOutcome = isInSharesPanel && sheet.tab === 'cluster'
+  const sheetShowsOutcome = isInSharesPanel && sheet.tab === 'shares'
   if (sheetCoversDiagram && !sheetShowsOutcome) app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
   playToOutcome(app, { atMs })
 }
 
 /** Opens the panel of DRF shares in the right column, where a new weight or quota shows, and plays to the outcome. */
 function showOutcomeInShares(app: App, atMs: number): void {
-  // Close the inspector and the docked panel, which would take the column.
-  app.intents.select(null)
-  openDockTab(null)
-  if (!isPanelOpen('shares', app.store.getState())) togglePanel(app, 'shares')
+  showColumnTab(app, 'shares')
   showOutcome(app, atMs, { isInSharesPanel: true })
 }
 

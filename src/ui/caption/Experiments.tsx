@@ -84,7 +84,7 @@ function suggestionsAt(moment: TraceMoment, { chapter, isAtRow }: ExperimentsPro
 
 /** Smaller screens have no panel for the DRF order, so its last change is shown here unless the bottom sheet has it. */
 function useShowsDrfOrder(moment: TraceMoment): boolean {
-  const isInSheet = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
+  const isInSheet = useOpenPanels(({ sheet }) => sheet.tab === 'shares' && sheet.size !== 'closed')
   return useScreenSize() !== 'desktop' && !isInSheet && latestRoleChange(moment) !== null
 }
 

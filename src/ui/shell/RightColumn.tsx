@@ -1,4 +1,4 @@
-/** The right column of a wide screen. It has one subject: a state chart, the transcript, the selection, or the cluster. */
+/** The right column of a wide screen. The cluster with a tab or details below it, or one view such as a chart. */
 import { dockStore } from '#store/session/dock.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
@@ -12,7 +12,7 @@ export function RightColumn(): ReactNode {
   const { t } = useWords()
   const tab = useStore(dockStore, (state) => state.tab)
   const hasInspector = usePanel('inspector')
-  const lessonShowsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
+  const lessonShowsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster || lessonPanels?.order)
   // `capacity` is the stored name of the cluster panel.
   const userShowsCluster = usePanel('capacity')
   // The run up to a link's moment arrives in many chunks; drawing the cluster for each would block the page.
@@ -34,16 +34,20 @@ export function RightColumn(): ReactNode {
         {tab === 'transcript' && hasInspector ? inspector : null}
       </div>
     )
-  if (hasInspector) return inspector
-  if (!userShowsCluster && !lessonShowsCluster) return null
+  if (!userShowsCluster && !lessonShowsCluster) return hasInspector ? inspector : null
   return (
-    <aside key="cluster" className={styles.right} aria-label={t('shell.right')}>
-      {isEditingLesson ? (
-        <div data-editor-apps>
-          <Apps />
-        </div>
-      ) : null}
-      <ErrorBoundary>{isClusterHidden ? null : <ClusterColumn fallback={<ClusterPicture />} />}</ErrorBoundary>
-    </aside>
+    <div className={styles.stackedRight}>
+      <aside className={styles.right} aria-label={t('shell.right')}>
+        {isEditingLesson ? (
+          <div data-editor-apps>
+            <Apps />
+          </div>
+        ) : null}
+        <ErrorBoundary>
+          {isClusterHidden ? null : <ClusterColumn hasTabs={!hasInspector} fallback={<ClusterPicture />} />}
+        </ErrorBoundary>
+      </aside>
+      {hasInspector ? inspector : null}
+    </div>
   )
 }

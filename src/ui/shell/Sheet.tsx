@@ -5,6 +5,7 @@ import { BreakMenu } from '../panels/act/buttons/BreakMenu.tsx'
 import { SubmitButton, useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { Apps } from '../panels/inspect/apps/Apps.tsx'
 import { ClusterColumn } from '../panels/inspect/cluster/ClusterColumn.tsx'
+import { TabContents } from '../panels/inspect/cluster/ColumnTabs.tsx'
 import { Inspector } from '../panels/inspect/inspector/Inspector.tsx'
 import { IconButton } from '../widgets/Button.tsx'
 import { Tabs } from '../widgets/Tabs.tsx'
@@ -30,7 +31,14 @@ function AppsTab(): ReactNode {
 
 const NEXT_SIZE = { closed: 'low', low: 'high', high: 'closed' } as const
 
-const CONTENTS: Record<SheetTab, ReactNode> = { apps: <AppsTab />, cluster: <ClusterColumn />, details: <Inspector /> }
+const CONTENTS: Record<SheetTab, ReactNode> = {
+  apps: <AppsTab />,
+  cluster: <ClusterColumn hasTabs={false} />,
+  machines: <TabContents tab="machines" />,
+  shares: <TabContents tab="shares" />,
+  timing: <TabContents tab="timing" />,
+  details: <Inspector />,
+}
 
 export function Sheet(): ReactNode {
   const { panels } = useApp()

@@ -16,7 +16,6 @@ import { isNetworkFault } from '#model/actions/traits.ts'
 import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { currentBranch, isAwaitingLink, type Session } from '#store/session/session.ts'
 import { START_CURSOR } from '#store/session/sessionWriter.ts'
-import { panelChoice } from '#store/session/sidePanels.ts'
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
 import { actionLabel } from '../acting/actionLabel.ts'
@@ -71,8 +70,7 @@ export function useSeenRun(branchId: string, furthest: Cursor): SeenRun {
     const isCurrent = branchId === session.current
     const at = isCurrent ? furthest.at : Math.min(furthest.at, simulatedUntilMs)
     const ordinal = isCurrent ? Math.min(furthest.ordinal, trace.count - 1) : trace.ordinalAt(at)
-    // DRF shares are shown if frameworks compete, unless the user has opened or closed their panel.
-    const hasShares = panelChoice('shares', session) ?? scenario.frameworks.length > 1
+    const hasShares = scenario.frameworks.length > 1
     // `truncationCount` is included only so that an edit changes the snapshot.
     return { trace, truncationCount: trace.truncationCount, scenario, markers, hasShares, ordinal, at }
   })

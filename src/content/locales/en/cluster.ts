@@ -122,4 +122,10 @@ export default {
   'newest.done': 'The newest instance took {time} to start',
   'newest.underWay': 'The newest instance: {time} so far',
   'newest.failed': 'The newest instance failed after {time}',
+  'bar.memory': '{amount} memory',
+  'bar.offeredTo': 'on offer to {framework}',
+  'bar.offered': 'offer',
+  'bar.declinedBy': 'declined by {framework}',
+  'bar.declined': 'declined',
+  'launch.none': 'Once a task is launched, this shows where its time went.',
 } as const

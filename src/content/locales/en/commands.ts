@@ -24,7 +24,7 @@ export default {
   'command.showLanes': 'Show all lanes',
   'command.inspector': 'Selection details',
   'command.capacity': 'Cluster',
-  'command.shares': 'Order of offers',
+  'command.shares': 'Fair shares',
   'command.search': 'Search messages',
   'command.theme': 'Theme: system, light, dark',
   'command.language': '中文 / English',

@@ -74,4 +74,7 @@ export default {
   'branch.save': 'Save',
   'top.logs': 'Logs',
   'scenario.file': 'Open a file: scenario, app or cluster…',
+  'sheet.machines': 'State machines',
+  'sheet.shares': 'Fair shares',
+  'sheet.timing': 'Timing',
 } as const

@@ -112,4 +112,10 @@ export default {
   'newest.done': '最新实例启动用时 {time}',
   'newest.underWay': '最新实例仍在启动，已用 {time}',
   'newest.failed': '最新实例在 {time}后启动失败',
+  'bar.memory': '内存 {amount}',
+  'bar.offeredTo': '邀约给 {framework}',
+  'bar.offered': '邀约',
+  'bar.declinedBy': '{framework} 已拒绝',
+  'bar.declined': '已拒绝',
+  'launch.none': '任务启动后，这里会显示时间花在了哪里。',
 }

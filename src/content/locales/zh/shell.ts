@@ -73,4 +73,7 @@ export default {
   'branch.save': '保存',
   'top.logs': '日志',
   'scenario.file': '打开文件：场景、应用或集群…',
+  'sheet.machines': '状态机',
+  'sheet.shares': '公平份额',
+  'sheet.timing': '耗时',
 }

@@ -11,11 +11,12 @@ import { isHighlighted } from '#store/session/highlight.ts'
 import { groups, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
-import { useApp } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels } from '../../../widgets/context.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'
+import columnStyles from './column.module.css'
 import { ownerName } from './clusterText.ts'
 import { type ClusterModel, clusterModel, MIN_AGENTS_FOR_GROUPS, MIN_AGENTS_FOR_TILES } from './model.ts'
 import type { Target } from './scene.ts'
@@ -81,12 +82,13 @@ export function Cluster(): ReactNode {
   // While a lesson asks why an app waits, hide the notes on whether it fits: they give the answer away.
   const model = useHidesCauses() ? { ...modelWithFit, fit: null } : modelWithFit
   const { agents } = model
+  const showsAllNotes = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === true && !lessonPanels.order)
   // The master's state machine has the empty state while the process is down.
   const isMasterDown = recordedStateAt(moment, 'master').state === ''
   const reachable = reachableAgents(agents)
   const [used, total] = [sum(reachable, (agent) => agent.used.cpus), sum(reachable, (agent) => agent.total.cpus)]
   const layout = (width: number) => {
-    const view = { ...model, ...sceneContext, width }
+    const view = { ...model, ...sceneContext, width, showsAllNotes }
     return agents.length < MIN_AGENTS_FOR_TILES ? cardsScene(view) : tilesScene(view, openGroup)
   }
   const onSelect = (target: Target): void => {
@@ -111,7 +113,7 @@ export function Cluster(): ReactNode {
 /** The cluster alone: a placeholder for the page's right column until that column's code has loaded. */
 export function ClusterPicture(): ReactNode {
   return (
-    <div className={styles.column}>
+    <div className={columnStyles.cluster}>
       <Cluster />
     </div>
   )

@@ -1,15 +1,14 @@
-/** The right-hand column of the main page: frameworks in DRF order, the agents, and the selected task or agent. */
+/** The right-hand column of the main page: the cluster, and below it the tabs or the selected task or agent. */
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
-import { panelChoice } from '#store/session/sidePanels.ts'
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useBranch, useOpenPanels, usePanel, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { MenuButton } from '../../../widgets/Menu.tsx'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
-import { DrfOrder } from '../drf/DrfOrder.tsx'
-import styles from './cluster.module.css'
+import styles from './column.module.css'
+import { ColumnTabs } from './ColumnTabs.tsx'
 import { Cluster } from './Cluster.tsx'
 import { Selected } from './Selected.tsx'
 
@@ -18,14 +17,14 @@ function AddButtons(): ReactNode {
   const words = useWords(DRF_TEXTS)
   const agent = addAgentEntry(app, words)
   const trigger = (
-    <Button>
+    <Button variant="link">
       <Icon name="plus" small />
       {words.t('add')}
     </Button>
   )
   return (
-    <div className="flex-wrap">
-      <Button onClick={agent.run}>
+    <div className={styles.add}>
+      <Button variant="link" onClick={agent.run}>
         <Icon name="plus" small />
         {agent.label}
       </Button>
@@ -34,30 +33,29 @@ function AddButtons(): ReactNode {
   )
 }
 
-/** Whether the DRF order (the panel `shares`) is shown. A lesson decides that, unless the user has opened the panel. */
-function useShowsDrfOrder(): boolean {
-  const isOpenedByUser = useSession((session) => panelChoice('shares', session) === true)
-  const isWantedByLesson = useOpenPanels(({ lesson, lessonPanels }) => (lesson ? lessonPanels?.order : undefined))
-  const isOpenOutsideLesson = usePanel('shares')
-  return isOpenedByUser || (isWantedByLesson ?? isOpenOutsideLesson)
-}
+/** More cards than these leave no spare room below them. */
+const MAX_AGENTS_WITH_SPARE_ROOM = 3
 
-export function ClusterColumn(): ReactNode {
-  // With over 3 frameworks, the DRF order goes below the cluster, which it would otherwise push out of view.
-  const isOrderShort = useBranch(({ scenario }) => scenario.frameworks.length <= 3)
+export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
+  const agentCount = useBranch(({ scenario }) => Math.min(scenario.agents.length, MAX_AGENTS_WITH_SPARE_ROOM))
   const { task, agent } = useHighlight()
   const hasSelection = task !== null || agent !== null
-  const lessonSetsPanels = useOpenPanels(({ lessonPanels }) => lessonPanels !== null)
-  const showsDrfOrder = useShowsDrfOrder()
+  const preferred = useOpenPanels(({ lessonPanels }) => {
+    if (lessonPanels?.order) return 'tab'
+    return lessonPanels?.cluster ? 'cluster' : undefined
+  })
   return (
-    <div className={styles.column}>
-      {showsDrfOrder && isOrderShort ? <DrfOrder /> : null}
-      <Cluster />
-      {hasSelection ? <Selected /> : null}
-      {showsDrfOrder && !isOrderShort ? <DrfOrder /> : null}
-      <AddButtons />
-      {/* Without a selected task or agent, `Selected` shows the current app's newest launch, and comes last. */}
-      {hasSelection || lessonSetsPanels ? null : <Selected />}
+    <div className={styles.column} data-prefers={preferred}>
+      <div className={styles.cluster} style={{ '--agents': agentCount } as CSSProperties}>
+        <Cluster />
+        <AddButtons />
+      </div>
+      {hasSelection ? (
+        <div className={styles.details}>
+          <Selected />
+        </div>
+      ) : null}
+      {hasTabs && !hasSelection ? <ColumnTabs /> : null}
     </div>
   )
 }

@@ -37,7 +37,7 @@ export function FitPicture({ moment, owner, fit: explanation }: FitPictureProps)
     fit: { owner, candidates }, // Makes each card show how the instance fits.
   }
   const layout = (width: number) => {
-    const scene = cardsScene({ ...reducedCluster, ...sceneContext, width })
+    const scene = cardsScene({ ...reducedCluster, ...sceneContext, width, showsAllNotes: true })
     return { ...scene, boxes: scene.boxes.map((box) => ({ ...box, target: undefined })) } // Nothing is clickable.
   }
   const hiddenAgentCount = cluster.agents.length - shownAgents.length

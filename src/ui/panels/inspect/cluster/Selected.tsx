@@ -1,6 +1,6 @@
 /**
  * Details and actions of the agent or task that the user has selected in the cluster picture; `highlight` holds that
- * selection. Without one, shows the latest launch of the app that is open in the sequence diagram. A `Launch` is one
+ * selection. `Timing` shows the latest launch of the app that is open in the sequence diagram. A `Launch` is one
  * task with its states and the phases of its start, up to the `moment` of playback. Its `owner` is an app or framework.
  */
 import { agentViews } from '#derive/cluster/agents.ts'
@@ -8,7 +8,7 @@ import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.
 import { taskMarksAt, tasksOn } from '#derive/cluster/tasks.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { type Highlight, isHighlighted } from '#store/session/highlight.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
 import { type ActionDraft, noEffectReason, clusterStatusAt } from '#store/session/possible.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
@@ -169,7 +169,6 @@ function LaunchSection({ moment, launch }: LaunchProps): ReactNode {
   const { t } = context.words
   const { owner, phases, progress } = launch
   const isSelected = context.highlight.task === launch.id
-  if (!isSelected && phases.length === 0) return null
   const isBcsProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs' // Tencent's scheduler.
   const time = phaseTime(context.words, (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
   const title = t(owner.app === null ? 'selected.task' : 'selected.instance', { name: ownerName(owner) })
@@ -184,18 +183,32 @@ function LaunchSection({ moment, launch }: LaunchProps): ReactNode {
   )
 }
 
-/** The selected task's launch; else the newest of the selected owner, or of `defaultApp`. */
-function launchToShow(moment: TraceMoment, selected: Highlight, defaultApp: Highlight['owner']) {
-  if (selected.owner && selected.task !== null) return launchOfTask(moment, selected.owner.framework, selected.task)
-  const owner = selected.owner ?? defaultApp
-  return owner && newestLaunch(moment, (candidate) => isHighlighted(owner, candidate))
+/** The newest launch of the selected owner, else of the one in the diagram, else of any. */
+export function Timing(): ReactNode {
+  const moment = useShownMoment()
+  const { highlight, words } = useSceneContext()
+  const ownerInDiagram = useStore(useApp().playback.status, (status) => status.owner)
+  const owner = highlight.owner ?? ownerInDiagram
+  const launch = newestLaunch(moment, (candidate) => owner === null || isHighlighted(owner, candidate))
+  if (!launch || launch.phases.length === 0) return <p className="muted">{words.t('launch.none')}</p>
+  return <LaunchSection moment={moment} launch={launch} />
 }
 
 export function Selected(): ReactNode {
   const moment = useShownMoment()
-  const selected = useSceneContext().highlight
-  const ownerInDiagram = useStore(useApp().playback.status, (status) => status.owner)
-  if (selected.agent !== null) return <SelectedAgent moment={moment} id={selected.agent} />
-  const launch = launchToShow(moment, selected, ownerInDiagram?.app ? ownerInDiagram : null)
-  return launch ? <LaunchSection moment={moment} launch={launch} /> : null
+  const {
+    highlight: { agent, task, owner },
+    words,
+  } = useSceneContext()
+  if (agent !== null) return <SelectedAgent moment={moment} id={agent} />
+  if (task === null || owner === null) return null
+  const launch = launchOfTask(moment, owner.framework, task)
+  if (launch) return <LaunchSection moment={moment} launch={launch} />
+  // The cursor is before the launch. The head still leads back to the tabs.
+  return (
+    <section className={styles.section} aria-label={words.t('selected.title')}>
+      <Head title={shortTaskId(task)} isSelected />
+      <p>{words.t('state.notStarted')}</p>
+    </section>
+  )
 }

@@ -1,8 +1,8 @@
 /**
  * Lays out a small cluster as a `Scene` (boxes, labels and a height): a card per agent, then the waiting instances.
  *
- *     agent-1            1 CPU, 2 GB free     head: title and summary
- *     4 CPUs [/web][/web][/db ][         ]    a bar per resource (`measure`), at the same scale in all cards
+ *     agent-1  [/web][/db ]  2 CPUs free     a bar per resource (`measure`), at the same scale in all cards
+ *     4 CPUs   4 GB memory  [==][=]_____
  *
  * A waiting instance is drawn as bars at the same scale, so that one sees where it would fit. Its `owner` is its app,
  * or its framework for a batch task. Lengths are in px.
@@ -17,36 +17,24 @@ import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { barScale, type Bar, firstTextThatFits, isDimmed, barSegment, waitingKey } from './bars.ts'
 import { agentBar } from './taskBlocks.ts'
 import { amountsText, nonZeroAmountsText, ownerName, CPUS_AND_MEM } from './clusterText.ts'
+import type { Note } from './fitNote.ts'
 import { resourcesToDraw, type ClusterView } from './model.ts'
 import { agentCardNotes, statusTone } from './notes.ts'
-import {
-  type Box,
-  type Label,
-  type Rect,
-  TEXT_LINE_HEIGHT,
-  type Scene,
-  stackVertically,
-  CARD_PADDING,
-  onCard,
-  paragraph,
-  shifted,
-} from './scene.ts'
+import { type Box, type Label, type Rect, type Scene, stackVertically, onCard, paragraph, shifted } from './scene.ts'
 
-const CARD_GAP = 6
-const WAITING_SECTION = { headHeight: 20, headTextY: 14, gap: 8 }
-const BAR_GAP = 3
-const HEAD_HEIGHT = 28
-const HEAD_TEXT_Y = 15
+const CARD_GAP = 3
+const PADDING = { x: 8, top: 4, bottom: 2 }
+const WAITING_SECTION = { headHeight: 17, headTextY: 9, gap: 1 }
+/** The CPU bar is tall enough for task names. The others are thin, in the middle of a line of text. */
+const CPU_BAR = { y: 0, height: 20 }
+const THIN_BAR = { y: 5, height: 7 }
+const THIN_ROW_HEIGHT = 16
 const LABEL_GAP = 6
-const MIN_LABEL_WIDTH = 44
-const BOTTOM_PADDING = 5
+const NAME_WIDTH = { min: 48, max: 104 }
 /** Width of a title relative to the normal text that `truncate` measures. */
 const TITLE_WIDTH_FACTOR = 1.15
 /** The full width of a bar stands for at most this many times the largest agent. */
 const MAX_NEED_TO_AGENT_RATIO = 3
-
-/** The CPU bar is tall enough for task names. */
-const barHeight = (measure: Measure): number => (measure === 'cpus' ? 28 : 14)
 
 type Scales = ReadonlyMap<Measure, Bar['scale']>
 
@@ -59,33 +47,53 @@ export function cardsScene(view: ClusterView, agentsWithCard = view.agents): Sce
 
 /** One scale for each resource, shared by all agents and the waiting instances. */
 function scalesOf(view: ClusterView): Scales {
-  const { words, width } = view
+  const { width } = view
   const measures = resourcesToDraw(view)
   const sizes = [...new Set(view.agents.map(({ total }) => total)), ...view.waiting.map(({ need }) => need)]
-  // All bars begin after the widest of their labels, such as "4 CPUs".
-  const labels = measures.flatMap((measure) => sizes.map((size) => amountText(words, measure, size[measure])))
-  const left = CARD_PADDING + Math.max(MIN_LABEL_WIDTH, max(labels, textWidth) ?? 0) + LABEL_GAP
+  const widestLabel = (measure: Measure) => max(sizes, (size) => textWidth(sizeText(view, measure, size))) ?? 0
+  const widestName = (max(view.agents, ({ id }) => textWidth(id)) ?? 0) * TITLE_WIDTH_FACTOR
+  const nameWidth = Math.max(NAME_WIDTH.min, widestLabel('cpus'), Math.min(widestName, NAME_WIDTH.max))
+  const cpuLeft = Math.ceil(PADDING.x + nameWidth + LABEL_GAP)
+  const thinLeft =
+    cpuLeft +
+    (max(
+      measures.filter((measure) => measure !== 'cpus'),
+      widestLabel,
+    ) ?? 0) +
+    LABEL_GAP
   const scaleOf = (measure: Measure): Bar['scale'] => {
     const largestAgent = max(view.agents, ({ total }) => total[measure]) ?? 0
     const largestNeed = max(view.waiting, (waiting) => waiting.need[measure]) ?? 0
     // An instance that fits no agent should be seen to be larger, but must not shrink the agents to slivers.
     const shownNeed = largestAgent > 0 ? Math.min(largestNeed, largestAgent * MAX_NEED_TO_AGENT_RATIO) : largestNeed
-    return barScale(Math.max(largestAgent, shownNeed), [left, width - CARD_PADDING])
+    return barScale(Math.max(largestAgent, shownNeed), [measure === 'cpus' ? cpuLeft : thinLeft, width - PADDING.x])
   }
   return new Map(measures.map((measure) => [measure, scaleOf(measure)]))
 }
 
-/** Empty bars for CPUs, memory and any other resource in `size`. Their `y` is 0 until the rows are stacked. */
+/** Empty bars for CPUs, memory and any other resource in `size`. */
 function barsFor(scales: Scales, key: string, size: Amounts): Bar[] {
   return [...scales]
     .filter(([measure]) => measure === 'cpus' || measure === 'mem' || size[measure] > 0)
-    .map(([measure, scale]) => ({ key: `${key} ${measure}`, measure, scale, y: 0, height: barHeight(measure) }))
+    .map(([measure, scale]) => ({
+      key: `${key} ${measure}`,
+      measure,
+      scale,
+      ...(measure === 'cpus' ? CPU_BAR : THIN_BAR),
+    }))
 }
 
-/** A bar's boxes, with its amount in `size` on their left. */
-function labelledRow({ words }: ClusterView, { key, measure, height }: Bar, size: Amounts, boxes: Box[]): Scene {
-  const label = { key, x: CARD_PADDING, y: height / 2, text: amountText(words, measure, size[measure]) }
-  return { height, boxes, labels: [label] }
+function sizeText({ words }: ClusterView, measure: Measure, size: Amounts): string {
+  const amount = amountText(words, measure, size[measure])
+  return measure === 'mem' ? words.t('bar.memory', { amount }) : amount
+}
+
+const cpuBarLeft = (scales: Scales): number => scales.get('cpus')?.(0) ?? 0
+
+/** A thin bar's boxes, with its amount in `size` on their left. */
+function thinRow(view: ClusterView, scales: Scales, { key, measure }: Bar, size: Amounts, boxes: Box[]): Scene {
+  const label = { key, x: cpuBarLeft(scales), y: THIN_ROW_HEIGHT / 2, text: sizeText(view, measure, size) }
+  return { height: THIN_ROW_HEIGHT, boxes, labels: [label] }
 }
 
 export function agentSummary({ words }: ClusterView, { status, unused }: AgentView): string {
@@ -99,17 +107,28 @@ export function agentButtonProps({ words, highlight }: ClusterView, agent: strin
   return { ariaLabel, target: { kind: 'agent', agent }, isSelected: highlight.agent === agent } as const
 }
 
-/** The head of a card: the agent's name on the left, and its summary on the right. */
-function headLabels(key: string, { id, status }: AgentView, summary: string, width: number): Label[] {
-  const titleRoom = width - textWidth(summary) - 3 * CARD_PADDING // At both edges, and before the summary.
-  const tone = statusTone(status)
-  return [
-    { key, x: CARD_PADDING, y: HEAD_TEXT_Y, text: truncate(id, titleRoom / TITLE_WIDTH_FACTOR), tone: 'title' },
-    { key: `${key} free`, x: width - CARD_PADDING, y: HEAD_TEXT_Y, text: summary, anchor: 'end', tone },
+/** An agent's name and CPU bar. The bar's free part says what happens to it, if there is room. */
+function cpuRow(view: ClusterView, bar: Bar, agent: AgentView, notes: readonly Note[]): Scene {
+  const { key, scale, height } = bar
+  const boxes = agentBar(view, bar, agent)
+  const y = height / 2
+  const name = truncate(agent.id, (scale(0) - PADDING.x - 2) / TITLE_WIDTH_FACTOR)
+  const labels: Label[] = [
+    { key, x: PADDING.x, y, text: name, tone: 'title' },
+    { key: `${key} size`, x: PADDING.x, y: height + THIN_ROW_HEIGHT / 2, text: sizeText(view, 'cpus', agent.total) },
   ]
+  const blocks = boxes.filter(({ variant }) => variant !== 'track' && variant !== 'hatched')
+  const right = scale(agent.total.cpus) - LABEL_GAP
+  const room = right - (max(blocks, ({ x, width }) => x + width) ?? scale(0)) - 2
+  const activity = notes.find(({ inBar }) => inBar)?.inBar
+  const free = view.words.t('strip.free', { amount: amountText(view.words, 'cpus', agent.unused.cpus) })
+  const text = (activity ?? [free]).find((candidate) => textWidth(candidate) <= room)
+  if (text && agent.status === 'active')
+    labels.push({ key: `${key} free`, x: right, y, text, anchor: 'end', tone: activity && 'strong' })
+  return { height, boxes, labels }
 }
 
-/** An agent's card: a head, a bar for each resource, then lines of text (notes). */
+/** An agent's card: a bar for each resource, then lines of text (notes). */
 function agentCardScene(view: ClusterView, scales: Scales, agent: AgentView): Scene {
   const { words, width } = view
   const { id, total } = agent
@@ -117,16 +136,24 @@ function agentCardScene(view: ClusterView, scales: Scales, agent: AgentView): Sc
   const summary = agentSummary(view, agent)
   const notes = agentCardNotes(words, view, agent)
 
-  const barRows = barsFor(scales, key, total).map((bar) => labelledRow(view, bar, total, agentBar(view, bar, agent)))
-  const noteRows = notes.map((note, n) => paragraph({ key: `${key} note ${n}`, x: CARD_PADDING, ...note }, width))
-  const body = shifted(stackVertically([...barRows, stackVertically(noteRows)], BAR_GAP), 0, HEAD_HEIGHT)
-  // Room for one note is always kept, so that the cards do not jump with each offer.
-  const height = body.height + (notes.length === 0 ? TEXT_LINE_HEIGHT + BAR_GAP : 0) + BOTTOM_PADDING
-  const content = { ...body, height, labels: [...headLabels(key, agent, summary, width), ...body.labels] }
+  const barRows = barsFor(scales, key, total).map((bar) =>
+    bar.measure === 'cpus'
+      ? cpuRow(view, bar, agent, notes)
+      : thinRow(view, scales, bar, total, agentBar(view, bar, agent)),
+  )
+  const noteRows = notes
+    .filter(({ isMinor }) => view.showsAllNotes || !isMinor)
+    .map(({ text, tone }, n) => {
+      const status = n === 0 && agent.status !== 'active' ? `${summary} · ` : ''
+      return paragraph({ key: `${key} note ${n}`, x: PADDING.x, text: status + text, tone }, width)
+    })
+  const body = shifted(stackVertically([...barRows, ...noteRows]), 0, PADDING.top)
+  const content = { ...body, height: body.height + PADDING.bottom }
 
   const background = { isTrouble: statusTone(agent.status) === 'trouble' }
-  const facts = [amountsText(words, total, [...scales.keys()]), summary, ...notes.map(({ text }) => text)]
-  return onCard(content, key, width, background, agentButtonProps(view, id, facts))
+  const facts = [summary, ...notes.map(({ text }) => text)]
+  const button = agentButtonProps(view, id, [amountsText(words, total, [...scales.keys()]), ...facts])
+  return onCard(content, key, width, background, { ...button, tip: facts.join(' · ') })
 }
 
 /** A label between a box and the picture's right edge: `text` if it fits, else `shortText`. */
@@ -155,13 +182,14 @@ function waitingInstanceScene(view: ClusterView, scales: Scales, { owner, count,
     const rect = barSegment(bar, 0, need[bar.measure])
     const innerTitle = firstTextThatFits([title], rect) // Undefined if the box is too narrow or too low.
     const box = { key: waitingKey(owner, bar.measure), ...rect, ...appearance, label: innerTitle, tip, target }
-    if (bar.measure !== 'cpus') return labelledRow(view, bar, need, [box])
+    if (bar.measure !== 'cpus') return thinRow(view, scales, bar, need, [box])
     // The CPU bar stands for the instance: screen readers name it, and its title is always shown.
-    const row = labelledRow(view, bar, need, [{ ...box, ariaLabel: tip }])
+    const size = { key: bar.key, x: PADDING.x, y: bar.height / 2, text: sizeText(view, 'cpus', need) }
+    const row = { height: bar.height, boxes: [{ ...box, ariaLabel: tip }], labels: [size] }
     if (innerTitle) return row
     return { ...row, labels: [...row.labels, labelBeside(key, rect, title, nameWithCount, width)] }
   })
-  return stackVertically(rows, BAR_GAP)
+  return stackVertically(rows)
 }
 
 function waitingSectionScene(view: ClusterView, scales: Scales): Scene {

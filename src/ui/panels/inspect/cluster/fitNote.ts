@@ -10,17 +10,24 @@ import { type ClusterWords, ownerName } from './clusterText.ts'
 import type { Fit } from './model.ts'
 import type { Label } from './scene.ts'
 
-export type Note = Pick<Label, 'text' | 'tone'>
+export interface Note extends Pick<Label, 'text' | 'tone'> {
+  /** A note that comes and goes with every round of offers. It is in the card's tip, so that the cards do not jump. */
+  readonly isMinor?: boolean
+  /** Its short forms for the free part of the CPU bar, longest first. */
+  readonly inBar?: readonly string[]
+}
 
 /** Says whether the waiting instance fits on this agent; red only if an app fits on no agent. */
 export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView): Note | null {
   const candidate = fit?.candidates.find((capacity) => capacity.agent === agent.id)
   if (!fit || !candidate || agent.status !== 'active' || !needsFitNotes(fit)) return null
   const name = ownerName(fit.owner)
+  const isMinor = fit.owner.app === null // A batch framework's queue is no sign of trouble.
   if (hasRoom(candidate) && candidate.heldBy !== undefined) return null // It is on offer to another framework.
-  if (hasRoom(candidate) && fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }) }
+  if (hasRoom(candidate) && fit.filtered?.includes(agent.id))
+    return { text: words.t('fit.filtered', { name }), isMinor }
   const appFitsNowhere = fit.owner.app !== null && !fit.candidates.some(hasRoom)
-  return { text: fitText(words, name, candidate), tone: appFitsNowhere ? 'trouble' : undefined }
+  return { text: fitText(words, name, candidate), tone: appFitsNowhere ? 'trouble' : undefined, isMinor }
 }
 
 function refusalText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {

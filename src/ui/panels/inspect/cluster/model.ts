@@ -33,6 +33,8 @@ export interface SceneLayoutContext {
   readonly color: OwnerColor
   readonly highlight: Highlight
   readonly width: number
+  /** Whether cards spell out their minor notes too. */
+  readonly showsAllNotes?: boolean
 }
 
 export type ClusterView = ClusterModel & SceneLayoutContext

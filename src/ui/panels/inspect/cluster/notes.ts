@@ -23,7 +23,7 @@ export function agentCardNotes(words: ClusterWords, model: ClusterModel, agent: 
 /** Returns only the most important kind of note that applies. `model.fit` says where a waiting instance fits. */
 function activeAgentNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const aboutFit = fitNote(words, model.fit, agent)
-  const activity = activityTexts(words, model, agent).map((text) => ({ text }))
+  const activity = activityNotes(words, model, agent)
   if (aboutFit?.tone === 'trouble') return [aboutFit, ...activity] // The waiting app fits on no agent.
   if (activity.length > 0) return activity
   const fitAndDecline = [aboutFit, declineNote(words, model, agent)].filter((note) => note !== null)
@@ -55,17 +55,22 @@ function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, age
 }
 
 /** What happens on an agent right now: a download, or else its open offers. */
-function activityTexts(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly string[] {
+function activityNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
+  const { t } = words
   const download = downloadText(words, model, agent)
-  if (download !== null) return [download]
-  return agent.offeredTo.map(([framework, amounts]) =>
-    words.t('note.offered', { amount: offerText(words, amounts), framework: frameworkName(framework) }),
-  )
+  if (download !== null) return [{ text: download }]
+  return agent.offeredTo.map(([id, amounts]) => {
+    const framework = frameworkName(id)
+    const inBar = [...(agent.offeredTo.length === 1 ? [t('bar.offeredTo', { framework })] : []), t('bar.offered')]
+    return { text: t('note.offered', { amount: offerText(words, amounts), framework }), isMinor: true, inBar }
+  })
 }
 
 /** Names the framework that has declined the agent, unless the waiting instance fits there. */
 function declineNote({ t }: ClusterWords, { fit, moment }: ClusterModel, { id }: AgentView): Note | null {
   const fitsHere = fit?.candidates.some(({ agent, misfits }) => agent === id && misfits.length === 0)
   const framework = fitsHere ? null : declinedBy(moment, id)
-  return framework === null ? null : { text: t('note.declined', { framework: frameworkName(framework), agent: id }) }
+  if (framework === null) return null
+  const names = { framework: frameworkName(framework), agent: id }
+  return { text: t('note.declined', names), isMinor: true, inBar: [t('bar.declinedBy', names), t('bar.declined')] }
 }

@@ -18,7 +18,9 @@ export function useShowSubjectPanels({ goal }: Part, subjects: readonly Subject[
     // `order` is the panel with the DRF order, which shows the frameworks' shares.
     const used = { apps: false, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
     panels.setState({ lessonPanels: keepsWholePage ? null : used })
-    return () => panels.setState({ lessonPanels: null })
+    const { columnTab } = panels.getState()
+    if (used.order) panels.setState({ columnTab: 'shares' })
+    return () => panels.setState({ lessonPanels: null, ...(used.order && { columnTab }) })
   }, [panels, keepsWholePage, subjects])
 }
 

@@ -1,0 +1,39 @@
+/** The tabs below the cluster. A small screen has their contents in its sheet. */
+import { COLUMN_TABS, type ColumnTab } from '#store/session/openPanels.ts'
+import type { ReactNode } from 'react'
+import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { lazily } from '../../../widgets/lazily.tsx'
+import { Tabs } from '../../../widgets/Tabs.tsx'
+import styles from './column.module.css'
+import { Timing } from './Selected.tsx'
+
+const DrfOrder = lazily(async () => (await import('../drf/DrfOrder.tsx')).DrfOrder)
+
+const CONTENTS: Readonly<Record<ColumnTab, ReactNode>> = { machines: null, shares: <DrfOrder />, timing: <Timing /> }
+
+export function TabContents({ tab }: { readonly tab: ColumnTab }): ReactNode {
+  return (
+    <div key={tab} className={styles.contents}>
+      {CONTENTS[tab]}
+    </div>
+  )
+}
+
+export function ColumnTabs(): ReactNode {
+  const { panels } = useApp()
+  const { t } = useWords()
+  const tab = useOpenPanels(({ columnTab }) => columnTab)
+  return (
+    <div className={styles.tabs}>
+      <Tabs
+        label={t('sheet.title')}
+        value={tab}
+        options={COLUMN_TABS}
+        nameOf={(value) => t(`sheet.${value}`)}
+        onChange={(columnTab) => panels.setState({ columnTab })}
+      >
+        <TabContents tab={tab} />
+      </Tabs>
+    </div>
+  )
+}
