@@ -44,8 +44,8 @@ test.describe('comparing two branches', () => {
     const compare = await openComparison(mesoscope)
     await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in B')
     await expect(compare.outcomes).toContainText('agent-1 is down only in A')
-    await expect(compare.outcomes).toContainText('A has one more action: Crash agent-1')
-    for (const side of [compare.side('left', 'Crash agent-1'), compare.side('right', 'main')]) {
+    await expect(compare.outcomes).toContainText('A has one more action: Crash agent-1’s process')
+    for (const side of [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')]) {
       await expect(side.locator('[data-chapter] > [aria-expanded=true]')).toContainText('/my-app')
       await expect(side.locator('[data-marked]')).toBeInViewport()
     }
@@ -65,7 +65,7 @@ test.describe('comparing two branches', () => {
 
   test('stays open at every depth, with the same lanes and chapter on both sides', async ({ mesoscope, page }) => {
     const compare = await openComparison(mesoscope)
-    const sides = [compare.side('left', 'Crash agent-1'), compare.side('right', 'main')] as const
+    const sides = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')] as const
     const lanesOf = (side: Locator) =>
       side.locator('[data-lane]').evaluateAll((all) => all.map(({ dataset }) => dataset['lane']))
     for (const depth of ['depth.1', 'depth.3'] as const) {
@@ -80,7 +80,7 @@ test.describe('comparing two branches', () => {
 
   test('shows the selection, a state chart and the cluster of either side', async ({ mesoscope }) => {
     const compare = await openComparison(mesoscope)
-    const [left, right] = [compare.side('left', 'Crash agent-1'), compare.side('right', 'main')]
+    const [left, right] = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')]
     await left.locator('[data-marked]').press('Enter')
     await expect(compare.details('left')).toContainText('launch task from Master to agent-1 is lost')
     await right.locator('[data-marked]').press('Enter')
@@ -103,10 +103,10 @@ test.describe('comparing two branches', () => {
     await crashedBranch(mesoscope)
     await page.getByRole('button', { name: /^Branch:/ }).click()
     await mesoscope.menuItem(mesoscope.word('command.compare')).click()
-    await expect(compare.side('left', 'Crash agent-1')).toBeVisible()
+    await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
     await compare.button('swap').click()
     await expect(compare.side('left', 'main')).toBeVisible()
-    await expect(compare.region).toContainText('B has one more action: Crash agent-1')
+    await expect(compare.region).toContainText('B has one more action: Crash agent-1’s process')
     expect((await mesoscope.state()).scenario).toBe('first-app')
   })
 
@@ -127,9 +127,9 @@ test.describe('comparing two branches', () => {
     await elsewhere.page.goto(page.url())
     await elsewhere.ready()
     const again = new ComparePage(elsewhere)
-    await expect(again.side('left', 'Crash agent-1')).toBeVisible()
+    await expect(again.side('left', 'Crash agent-1’s process')).toBeVisible()
     await expect(again.side('right', 'main')).toBeVisible()
-    await expect(again.region).toContainText('A has one more action: Crash agent-1')
+    await expect(again.region).toContainText('A has one more action: Crash agent-1’s process')
     await elsewhere.page.context().close()
 
     // Back closes the comparison, and Forward opens it again.
@@ -173,11 +173,11 @@ test.describe('comparing on a phone', () => {
     const compare = new ComparePage(mesoscope)
     await crashedBranch(mesoscope)
     await page.keyboard.press('c')
-    await expect(compare.side('left', 'Crash agent-1')).toBeVisible()
+    await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
     const { at } = await mesoscope.state()
     await page.getByRole('radio', { name: compare.word('right'), exact: true }).check()
     await expect(compare.side('right', 'main')).toBeVisible()
-    await expect(compare.side('left', 'Crash agent-1')).toBeHidden()
+    await expect(compare.side('left', 'Crash agent-1’s process')).toBeHidden()
     expect((await mesoscope.state()).at).toBe(at)
     await expect(compare.outcomes.getByRole('heading')).toBeVisible()
     expect(await violations(page)).toEqual([])

@@ -40,7 +40,7 @@ test('a crashed Marathon is restarted from the caption, and a destroyed app leav
 const TOUR = [
   'Ship a broken version',
   'Roll back /web',
-  'Crash agent-1',
+  'Power off agent-1',
   'Crash the master',
   'Restart the master',
   'Restart agent-1',

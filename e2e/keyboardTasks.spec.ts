@@ -43,10 +43,12 @@ test.describe('by keyboard alone', () => {
     await keyboard.press('Shift+ArrowLeft')
     await keyboard.use(page.getByRole('button', { name: LAB_TEXTS.en.break, exact: true }))
     await keyboard.choose(mesoscope.menuItem(mesoscope.word('act.crash')))
-    await keyboard.choose(mesoscope.menuItem(/^Crash agent-1/))
-    await expect(mesoscope.notices).toContainText(mesoscope.word('notice.branched', { name: 'Crash agent-1' }))
+    await keyboard.choose(mesoscope.menuItem(/^Crash agent-1’s process/))
+    await expect(mesoscope.notices).toContainText(
+      mesoscope.word('notice.branched', { name: 'Crash agent-1’s process' }),
+    )
     await keyboard.keepsFocus()
-    await keyboard.use(page.getByRole('button', { name: 'Branch: Crash agent-1, 2 in total' }))
+    await keyboard.use(page.getByRole('button', { name: 'Branch: Crash agent-1’s process, 2 in total' }))
     await keyboard.choose(page.getByRole('menuitemradio', { name: mesoscope.word('branch.main') }))
     await expect(page.getByRole('button', { name: 'Branch: main, 2 in total' })).toBeFocused()
   })

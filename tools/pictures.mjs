@@ -117,7 +117,7 @@ async function playground() {
     }
   }
   await play(page.getByRole('button', { name: 'Submit app', exact: true }))
-  await play(page.locator('[data-caption]').getByRole('button', { name: /^Crash agent/ }))
+  await play(page.locator('[data-caption]').getByRole('button', { name: /^Power off agent/ }))
   await take(6000)
   await page.close()
   return frames

@@ -57,7 +57,7 @@ describe('the experiments', () => {
   const launched = act(start, submit('/web', 1, 3))
 
   it('lead through a broken upgrade, two crashes, their repairs, a second framework and a weight', () => {
-    expect(offered(launched)).toEqual(['brokenVersion', 'crashAgent', 'addFramework'])
+    expect(offered(launched)).toEqual(['brokenVersion', 'powerOff', 'addFramework'])
     const broken = choose(launched, 'brokenVersion')
     expect([broken.chapter.outcome, offered(broken)]).toEqual(['waiting', ['cancelDeployment']])
     expect(servingVersions(broken)).toHaveLength(3)
@@ -65,7 +65,7 @@ describe('the experiments', () => {
     const rolledBack = choose(broken, 'cancelDeployment')
     expect(countsOf(rolledBack)).toMatchObject({ running: 3, serving: 3 })
     expect(offered(rolledBack)).toContain('addFramework')
-    const masterDown = choose(choose(rolledBack, 'crashAgent'), 'crashMaster')
+    const masterDown = choose(choose(rolledBack, 'powerOff'), 'crashMaster')
     expect(masterDown.chapter.subject).toBe('master')
     expect(offered(masterDown)).toEqual(['restartMaster', 'restartAgent'])
     const repaired = choose(choose(masterDown, 'restartMaster'), 'restartAgent')

@@ -1,9 +1,9 @@
 /**
  * Suggests up to three things for the user to try next. Repairs come first, then changes that the run has not had yet:
  *
- *     after a launch         ship a broken version, crash its agent, add a second framework
+ *     after a launch         ship a broken version, power off its host, add a second framework
  *     after the bad version  roll back
- *     after the agent crash  restart the agent, crash the master
+ *     after the power-off    restart the agent, crash the master
  *     with two frameworks    raise a weight, set a limit
  *
  * `moment` is the playback position. A workload is an app or job; `stepAt` finds the current entry of its history.
@@ -74,9 +74,9 @@ function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonl
   const app = workloads.find((workload) => isStableApp(workload, ordinal))
   const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
   if (app && !wasRolledBack) experiments.push(brokenVersion(moment, app))
-  const crashAgent: Experiment = { kind: 'crash', action: { do: 'crashAgent', agent } }
+  const powerOff: Experiment = { kind: 'crash', action: { do: 'powerOff', agent } }
   const cutLink: Experiment = { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } }
-  return [...experiments, crashAgent, ...addFramework, crashMaster, cutLink]
+  return [...experiments, powerOff, ...addFramework, crashMaster, cutLink]
 }
 
 /** An update of the app whose instances start but never turn healthy. Simulated tasks read that from their `env`. */

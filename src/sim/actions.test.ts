@@ -181,6 +181,7 @@ const ROWS: readonly Row[] = [
     tells: /c -> master RegisterSlaveMessage/,
   },
   { do: 'unregisterAgent', in: BATCH, keys: { agent: 'a' }, tells: /a -> master UnregisterSlaveMessage/ },
+  { do: 'powerOff', in: BATCH, keys: { agent: 'a' }, tells: /observer:a -x a PingSlaveMessage/ },
   { do: 'crashAgent', in: BATCH, keys: { agent: 'a' }, tells: /master: a exited/ },
   {
     do: 'restartAgent',

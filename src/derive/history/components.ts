@@ -94,6 +94,10 @@ export class ComponentWriter {
     return this.entries.get(id)?.component.steps.at(-1)?.states ?? NO_STATES
   }
 
+  isPoweredOff(agent: string): boolean {
+    return this.entries.get(agent)?.downReason === 'powerOff'
+  }
+
   hasOutage(id: string): boolean {
     return this.statesOf(id).length > 0
   }
@@ -157,6 +161,7 @@ export class ComponentWriter {
     // A scheduler that waits for its restart has no process whose exit would show the crash, so we record it here.
     if (action.do === 'crashScheduler' && this.entries.get(action.framework)?.downReason === 'restarting')
       this.onProcessDown(action.framework, 'scheduler', 'crash')
+    if (action.do === 'powerOff') this.onProcessDown(action.agent, 'agent', 'powerOff')
     if (action.do === 'startMaintenance' || action.do === 'stopMaintenance') {
       const entry = this.ensureEntry(action.agent, 'agent')
       entry.isInMaintenance = action.do === 'startMaintenance'

@@ -112,7 +112,8 @@ export class StateChangeReader {
   private readAgent({ machine, newState }: StateChange): void {
     const { components } = this.writers
     if (newState !== NOT_RUNNING) components.onProcessUp(machine, 'agent')
-    else components.onProcessDown(machine, 'agent', this.isCausedByCrashAction() ? 'crash' : 'shutdown')
+    else if (!components.isPoweredOff(machine))
+      components.onProcessDown(machine, 'agent', this.isCausedByCrashAction() ? 'crash' : 'shutdown')
   }
 
   private readScheduler({ machine, oldState, newState }: StateChange): void {

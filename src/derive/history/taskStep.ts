@@ -20,6 +20,7 @@ interface Situation extends RecordStamp {
   readonly known: TaskKnowledge
   readonly agentStates: readonly ComponentState[]
   readonly isMasterDown: boolean
+  readonly isPoweredOff: boolean
 }
 
 /** Returns the step to append to the task's history, or null if the last step still holds. */
@@ -66,6 +67,9 @@ function hasMasterMissedExit(situation: Situation): boolean {
 
 function discrepancyOf(situation: Situation): Discrepancy | null {
   const { status, process } = situation.known
+  // The ends of a host's processes are recorded one by one, but happen together.
+  if (situation.isPoweredOff && process.state === 'alive')
+    return status === 'TASK_UNREACHABLE' || !isEndStatus(status) ? 'dead' : null
   if (status === 'TASK_UNREACHABLE' && process.state === 'dead') return 'dead'
   if (status === 'TASK_UNREACHABLE' || isEndStatus(status))
     return process.state === 'alive' && mayReturn(situation.known) ? 'stillRunning' : null

@@ -122,7 +122,8 @@ export class TaskWriter {
 
     const agentStates = components.statesOf(task.agent)
     const isMasterDown = components.statesOf('master').includes('down')
-    const step = nextTaskStep({ ordinal: log.ordinal, atMs: log.atMs, task, known, agentStates, isMasterDown })
+    const outages = { agentStates, isMasterDown, isPoweredOff: components.isPoweredOff(task.agent) }
+    const step = nextTaskStep({ ordinal: log.ordinal, atMs: log.atMs, task, known, ...outages })
     if (!step) return
     task.steps.push(step)
     log.events.push({ kind: 'task', step, task })

@@ -188,7 +188,7 @@ export interface ComponentStep extends RecordStamp {
    * With `down`: `shutdown` is an orderly stop; `recovering`: a master that runs again, but does not lead yet;
    * `restarting`: a Marathon that exited because the leading master changed, and waits for its supervisor.
    */
-  readonly down?: 'crash' | 'shutdown' | 'recovering' | 'restarting'
+  readonly down?: 'crash' | 'powerOff' | 'shutdown' | 'recovering' | 'restarting'
 }
 
 /** The master, an agent or a scheduler (by its framework's id) that has had an outage. */

@@ -102,7 +102,7 @@ const CHANGES: readonly ((draw: Draw) => readonly Action[])[] = [
     ]
   },
   ({ rng, atMs, laterMs, agent }) => [
-    { atMs, do: chance(rng, 75) ? 'crashAgent' : 'unregisterAgent', agent },
+    { atMs, do: pick(rng, ['crashAgent', 'crashAgent', 'powerOff', 'unregisterAgent'] as const), agent },
     { atMs: laterMs, do: 'restartAgent', agent, rebooted: chance(rng, 30) },
   ],
   ({ atMs, laterMs }) => [

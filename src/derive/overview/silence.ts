@@ -22,7 +22,9 @@ export function maxSilenceMs(scan: Scan, chapter: ChapterLog, seen: ReadonlySet<
   const isAboutAgent = target !== null && target !== 'master' && !framework
 
   const awaitsPingTimeouts =
-    isAboutAgent && (action.do === 'crashAgent' || fault === 'cut') && !seen.has('agentUnreachable')
+    isAboutAgent &&
+    (action.do === 'crashAgent' || action.do === 'powerOff' || fault === 'cut') &&
+    !seen.has('agentUnreachable')
   if (awaitsPingTimeouts) return master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1) + DEFAULT_SILENCE_MS
 
   const awaitsAgent = isAboutAgent && action.do === 'healLink' && !seen.has('agentBack')

@@ -20,7 +20,7 @@ function outageNames({ t, series: joinList }: SeenRun['words'], { states, down }
   const isUnreachable = states.includes('unreachable')
   const names = states
     .filter((state) => !(isUnreachable && state === 'disconnected'))
-    .map((state) => t(`trouble.${state === 'down' && down === 'recovering' ? 'recovering' : state}`))
+    .map((state) => t(`trouble.${state === 'down' && (down === 'recovering' || down === 'powerOff') ? down : state}`))
   const what = joinList(names)
   if (variant === 'unnoticed') return { full: t('trouble.unnoticed', { what }), short: t('trouble.short.unnoticed') }
   return { full: what, short: isUnreachable ? t('trouble.short.unreachable') : (names[0] ?? '') }

@@ -76,7 +76,11 @@ function disturber(live: TestCluster, seed: number): () => void {
     () => live.ask('DELETE', `/v2/apps${id()}?force=true`),
     () => act(live, { do: 'setHealth', task: pick(live.json<Loose>('GET', '/v2/tasks').tasks)?.id, healthy: false }),
     () => act(live, { do: pick(['cutLink', 'healLink']), between: ['master', agent()] }),
-    () => act(live, { do: pick(['crashAgent', 'restartAgent', 'markAgentGone', 'drainAgent']), agent: agent() }),
+    () =>
+      act(live, {
+        do: pick(['crashAgent', 'powerOff', 'restartAgent', 'markAgentGone', 'drainAgent']),
+        agent: agent(),
+      }),
     () => act(live, { do: 'addAgent', agent: { id: `more-${live.cluster.session.now}` } }),
     () => act(live, { do: 'duplicateNext', from: agent(), to: 'master', name: 'StatusUpdateMessage' }),
     launch,

@@ -134,6 +134,7 @@ const TABLE = {
   restartMaster: { keys: {} },
   addAgent: { keys: { agent: required(AGENT) } },
   unregisterAgent: { keys: { agent } },
+  powerOff: { keys: { agent } },
   crashAgent: { keys: { agent } },
   /** `rebooted`: no executor survived. `newId`: the work directory was deleted. `resources`: valid from now on. */
   restartAgent: {

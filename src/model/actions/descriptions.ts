@@ -45,6 +45,8 @@ export const ACTION_GROUPS = {
   agents: {
     addAgent: 'Starts one more agent. Its `tasks`, `executors` and `reserved` need an `agentId`.',
     unregisterAgent: 'The agent shuts down and unregisters.',
+    powerOff:
+      "The agent's host dies with all its processes. No connection is closed, so the master notices only by its pings. `restartAgent` then counts as a reboot.",
     crashAgent: "Ends the agent's process. Its executors continue to run.",
     restartAgent:
       "Starts the agent's process again: with `rebooted` after a reboot of its host, with `newId` as a new agent. Other `resources` need one of the two.",
@@ -109,7 +111,7 @@ export const MENU_SECTIONS = {
   scheduler: ['crashScheduler', 'restartScheduler', 'teardown'],
   offers: ['suppress', 'revive', 'reconcile'],
   master: ['crashMaster', 'restartMaster'],
-  agentProcess: ['crashAgent', 'restartAgent', 'unregisterAgent'],
+  agentProcess: ['powerOff', 'crashAgent', 'restartAgent', 'unregisterAgent'],
   agentService: ['drainAgent', 'deactivateAgent', 'reactivateAgent', 'markAgentGone'],
   link: ['cutLink', 'healLink', 'cutOneWay'],
   nextMessage: ['loseNext', 'duplicateNext', 'delayNext'],

@@ -116,6 +116,7 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   restartMaster: () => ({}),
   addAgent: (random) => ({ agent: { id: `late-${random.atMs}`, resources: 'cpus:2;mem:1024;ports:[31000-31009]' } }),
   unregisterAgent: (random) => random.agent(),
+  powerOff: (random) => random.agent(),
   crashAgent: (random) => random.agent(),
   restartAgent: (random) => random.agent(),
   markAgentGone: (random) => random.agent(),

@@ -20,7 +20,7 @@ export type ActionSubject =
   | 'scheduler'
   | 'master'
   | 'role'
-  /** The process of an agent. */
+  /** The process of an agent, alone or with its host. */
   | 'agent'
   /** How the master uses an agent; the agent itself stays reachable. */
   | 'agentUse'
@@ -88,6 +88,7 @@ export const TRAITS: Readonly<Record<ActionName, ActionTraits>> = {
   restartMaster: { kind: 'recovery', subject: 'master', hasLateEffects: true },
   addAgent: { kind: 'other', subject: 'agent' },
   unregisterAgent: { kind: 'fault', subject: 'agent', repair: 'restartAgent' },
+  powerOff: { kind: 'fault', subject: 'agent', fault: 'crash', repair: 'restartAgent' },
   crashAgent: { kind: 'fault', subject: 'agent', fault: 'crash', repair: 'restartAgent' },
   restartAgent: { kind: 'recovery', subject: 'agent', hasLateEffects: true },
   markAgentGone: { kind: 'fault', subject: 'machine' },

@@ -25,6 +25,7 @@ export const ENGLISH_REFUSALS = {
   'refusal.agentExists': '{agent} is there already',
   'refusal.noAgent': 'there is no agent {agent}',
   'refusal.agentResourcesChanged': '{agent} would not start: with other resources it must be new, or its host rebooted',
+  'refusal.poweredOff': '{agent} is powered off',
   'refusal.agentRecovering': '{agent} is still recovering',
   'refusal.agentTerminating': '{agent} is ending already',
   'refusal.containerNotWatched': 'no agent watches the container of {task} now',

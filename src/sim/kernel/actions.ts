@@ -4,6 +4,7 @@ import type { Action } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition } from './definition.ts'
 import { stepInstance } from './machines.ts'
 import { NETWORK_ACTIONS } from './networkActions.ts'
+import { powerOff, powerOn } from './power.ts'
 import { endProcess, startProcess } from './processes.ts'
 import { instanceOf, viewOf, type Sim } from './sim.ts'
 
@@ -18,6 +19,9 @@ function actionApi(sim: Sim): ActionApi {
     startProcess: (plan) => startProcess(sim, plan),
     endProcess: (process) => endProcess(sim, process),
     processUp: (process) => sim.world.processes.has(process),
+    powerOff: (host) => powerOff(sim, host),
+    powerOn: (host) => powerOn(sim, host),
+    isPoweredOff: (host) => sim.world.poweredOff.has(host),
     processesOn: (host) => [...sim.world.processes.values()].filter((one) => one.host === host).map(({ name }) => name),
     restartsAt: (process) => sim.world.restarts.get(process) ?? null,
   }

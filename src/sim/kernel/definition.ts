@@ -194,6 +194,10 @@ export interface ActionApi extends WorldView {
   startProcess(plan: ProcessPlan): void
   endProcess(process: string): void
   processUp(process: string): boolean
+  /** Ends all processes of a host, and tells nobody. */
+  powerOff(host: string): void
+  powerOn(host: string): void
+  isPoweredOff(host: string): boolean
   processesOn(host: string): readonly string[]
   /** When the supervisor will start an ended process again, or null. `endProcess` cancels that restart. */
   restartsAt(process: string): SimTime | null

@@ -74,9 +74,11 @@ export function isQuiet(sim: Sim, at: number): boolean {
   return at - world.busyUntil > 2 * scenario.master.allocationIntervalMs && !awaitsPings(scenario, at)
 }
 
-/** Pings are periodic, but they are how master and agent learn that their link was cut or repaired. */
+/** Pings are periodic, but they are how master and agent learn that their link was cut or repaired, or a host died. */
 function awaitsPings({ actions, master }: Scenario, at: number): boolean {
-  const linkChange = actions.findLast((action) => TRAITS[action.do].fault === 'cut' || action.do === 'healLink')
+  const linkChange = actions.findLast(
+    (action) => TRAITS[action.do].fault === 'cut' || action.do === 'healLink' || action.do === 'powerOff',
+  )
   const detectionMs = master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1)
   return linkChange !== undefined && at - linkChange.atMs <= detectionMs
 }

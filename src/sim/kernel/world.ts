@@ -38,6 +38,8 @@ export class World {
   readonly processes = new Map<string, Process>()
   /** Ended processes that their supervisor will start again, with the time at which it will. */
   readonly restarts = new Map<string, SimTime>()
+  /** Hosts without power, each with the components that died with it. */
+  readonly poweredOff = new Map<string, readonly string[]>()
   /** Files on disk, by process; they survive its end. */
   readonly disks = new Map<string, Record<string, unknown>>()
   /** Number of messages sent so far, by sender. */

@@ -8,6 +8,7 @@ import { stepsUntil } from '#derive/history/steps.ts'
 import type { Component, ComponentState } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { blockedDirections } from '#model/actions/cutWays.ts'
+import { actsOn } from '#model/actions/traits.ts'
 import { agentOf } from '#model/roles.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
 import type { ActionName } from '#model/scenario/types.ts'
@@ -36,6 +37,7 @@ function flagsAt({ kind, steps }: Component, ordinal: number) {
   const lastConnectedStates = pastSteps.findLast((step) => !step.states.some(isAway))?.states ?? []
   return {
     down: isProcessDown || (kind === 'scheduler' && states.includes('removed')),
+    poweredOff: downReason === 'powerOff',
     gone: isMarkedGone,
     draining: lastConnectedStates.includes('draining'),
     deactivated: lastConnectedStates.includes('draining') || lastConnectedStates.includes('deactivated'),
@@ -54,6 +56,7 @@ export function clusterStatusAt(moment: TraceMoment) {
     scenario,
     agents: [...scenario.agents.map(({ id }) => id), ...addedAgents(scenario, timeMs)],
     down: idsThatAre('down'),
+    poweredOff: idsThatAre('poweredOff'),
     draining: idsThatAre('draining'),
     deactivated: idsThatAre('deactivated'),
     gone: idsThatAre('gone'),
@@ -78,6 +81,7 @@ function agentNoEffectReason(draft: ActionDraft, status: ClusterStatus): NoEffec
   const { agent } = draft
   if (draft.do === 'restartAgent') return down.has(agent) ? null : 'isUp'
   if (gone.has(agent)) return 'isGone'
+  if (draft.do === 'powerOff' || actsOn(draft, 'daemon')) return status.poweredOff.has(agent) ? 'isDown' : null
   if (draft.do === 'reactivateAgent') return deactivated.has(agent) ? null : 'isActive'
   if (draft.do === 'drainAgent' && draining.has(agent)) return 'isDraining'
   if (draft.do === 'deactivateAgent' && deactivated.has(agent)) return 'isInactive'

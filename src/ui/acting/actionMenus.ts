@@ -25,6 +25,8 @@ const MAX_AGENTS = 12
 const MAX_LOSSY_AGENTS = 4
 const MAX_DUPLICATING_DIRECTIONS = 4
 
+const AGENT_CRASHES = ['powerOff', 'crashAgent'] as const
+
 type EntryFactory = (draft: ActionDraft) => MenuAction
 
 /** The cluster's status at the playback cursor, and `entryFor`, which builds the menu entry of an action. */
@@ -51,7 +53,10 @@ export function crashMenu(app: App, words: Words): readonly MenuGroup[] {
   const itemsByLane = [
     ['scheduler', frameworks.map(({ id }) => entryFor({ do: 'crashScheduler', framework: id }))],
     ['master', [entryFor({ do: 'crashMaster' })]],
-    ['agent', agents.slice(0, MAX_AGENTS).map((agent) => entryFor({ do: 'crashAgent', agent }))],
+    [
+      'agent',
+      agents.slice(0, MAX_AGENTS).flatMap((agent) => AGENT_CRASHES.map((name) => entryFor({ do: name, agent }))),
+    ],
   ] as const
   const groups = itemsByLane.map(([lane, items]) => ({ label: words.t(`lane.${lane}`), items }))
   return [...groups, crashExecutorGroup(app, words)]

@@ -18,7 +18,11 @@ function inChinese(name: BranchName): string {
 
 describe('the name of a branch that the page made', () => {
   it.each<readonly [BranchName, string, string]>([
-    [branchNameFromAction(english, { do: 'crashAgent', agent: 'agent-1' }), 'Crash agent-1', '让 agent-1 崩溃'],
+    [
+      branchNameFromAction(english, { do: 'crashAgent', agent: 'agent-1' }),
+      'Crash agent-1’s process',
+      '让 agent-1 的代理进程崩溃',
+    ],
     [branchNameFromFeatureText(english, LESSON_TEXTS, 'back'), 'back to the lesson', '回到课程'],
     [
       branchNameFromFeatureText(

@@ -130,6 +130,7 @@ const SEQUENCES: readonly Sequence[] = [
   ...weighted(2, commands),
   ...weighted(2, agents),
   ...weighted(2, twoSteps('crashMaster', 'restartMaster')),
+  twoSteps('powerOff', 'restartAgent', anAgent),
   ...weighted(2, twoSteps('crashAgent', 'restartAgent', anAgent)),
   twoSteps('crashScheduler', 'restartScheduler', (r, d) => ({ ...aFramework(r, d), takeover: false })),
   twoSteps('crashDaemon', 'restartDaemon', anAgent),

@@ -48,7 +48,8 @@ export default {
   'do.restartMaster': 'The master restarts',
   'do.addAgent': { one: '{agent} is added', other: '{agent} are added' },
   'do.unregisterAgent': '{agent} shuts down',
-  'do.crashAgent': '{agent} crashes',
+  'do.powerOff': '{agent} loses power',
+  'do.crashAgent': 'The agent process on {agent} crashes',
   'do.restartAgent': '{agent} restarts',
   'do.restartAgent.new': '{agent} restarts with a new agent id',
   'do.restartAgent.rebooted': '{agent} restarts after a reboot',
@@ -93,6 +94,7 @@ export default {
     'Running tasks do not need the master, but nothing is offered or launched until one leads again.',
   'about.restartMaster':
     'A new master gets agents, quotas, weights and maintenance from its registry. It learns about tasks only as the agents register again.',
+  'about.powerOff': 'A dead host closes no connection, so the master notices only when its pings go unanswered.',
   'about.crashAgent': 'Tasks survive the agent process if their framework uses checkpointing.',
   'about.cutLink': 'Neither end is told. Each notices only when the responses stop.',
   'about.deactivateAgent': 'Its tasks keep running, but its resources are no longer offered.',

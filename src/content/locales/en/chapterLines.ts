@@ -127,6 +127,7 @@ export default {
   'after.addAgent': 'The cluster has more room',
   'after.crashMaster': 'The cluster has no leader',
   'after.restartMaster': 'A new master is starting',
+  'after.powerOff': 'The host is down with all its processes',
   'after.crashAgent': 'The agent process is down',
   'after.restartAgent': 'The agent process is up again',
   'after.unregisterAgent': 'The agent leaves the cluster',

@@ -10,6 +10,7 @@ export default {
   'row.do.scaleApp': 'run {name} × {count}',
   'row.do.restartApp': 'replace all instances of {name}',
   'row.do.destroyApp': 'delete {name}',
+  'row.do.powerOff': 'the host dies',
   'row.do.crash': 'the process dies',
   'row.do.restart': 'a new process starts',
   'row.do.cut': 'messages stop here',

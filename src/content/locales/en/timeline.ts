@@ -73,6 +73,7 @@ export default {
   'end.short.killed': 'killed',
   // Components
   'trouble.down': 'down',
+  'trouble.powerOff': 'powered off',
   'trouble.recovering': 'recovering',
   'trouble.cutOff': 'cut off',
   'trouble.disconnected': 'disconnected',

@@ -48,7 +48,8 @@ export default {
   'do.restartMaster': '管理节点重启',
   'do.addAgent': '加入 {agent}',
   'do.unregisterAgent': '{agent} 正常关闭',
-  'do.crashAgent': '{agent} 崩溃',
+  'do.powerOff': '{agent} 断电',
+  'do.crashAgent': '{agent} 的代理进程崩溃',
   'do.restartAgent': '{agent} 重启',
   'do.restartAgent.new': '{agent} 以新的 ID 重启',
   'do.restartAgent.rebooted': '{agent} 随主机一起重启',
@@ -90,6 +91,7 @@ export default {
   'about.crashMaster': '运行中的任务不依赖管理节点，但在选出新的主管理节点之前，不会有邀约，也不会启动任务。',
   'about.restartMaster':
     '新的管理节点从注册表中读到代理节点、配额、权重和维护计划。任务要等代理节点重新注册后才能得知。',
+  'about.powerOff': '断电的主机不会关闭连接，管理节点只能从 ping 没有回应发现问题。',
   'about.crashAgent': '只要框架启用了检查点，任务就不会随代理进程结束。',
   'about.cutLink': '两端都不会得到通知，只有在收不到应答时才会察觉。',
   'about.deactivateAgent': '它的任务继续运行，但它的资源不再被提供。',

@@ -113,6 +113,7 @@ export default {
   'after.addAgent': '集群的容量变大了',
   'after.crashMaster': '集群没有主管理节点了',
   'after.restartMaster': '新的管理节点正在启动',
+  'after.powerOff': '主机及其所有进程都已停止',
   'after.crashAgent': '代理进程已停止',
   'after.restartAgent': '代理进程重新运行',
   'after.unregisterAgent': '代理节点离开集群',

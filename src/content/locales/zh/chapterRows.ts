@@ -6,6 +6,7 @@ export default {
   'row.do.scaleApp': '运行 {name} × {count}',
   'row.do.restartApp': '替换 {name} 的所有实例',
   'row.do.destroyApp': '删除 {name}',
+  'row.do.powerOff': '主机断电',
   'row.do.crash': '进程退出',
   'row.do.restart': '新进程启动',
   'row.do.cut': '消息到此中断',

@@ -21,6 +21,7 @@ export default {
   'refusal.agentExists': '{agent} 已存在',
   'refusal.noAgent': '没有代理节点 {agent}',
   'refusal.agentResourcesChanged': '{agent} 无法启动：资源变化后，它必须作为新节点注册，或先重启主机',
+  'refusal.poweredOff': '{agent} 已断电',
   'refusal.agentRecovering': '{agent} 仍在恢复',
   'refusal.agentTerminating': '{agent} 已在关闭',
   'refusal.containerNotWatched': '目前没有代理节点在监视 {task} 的容器',

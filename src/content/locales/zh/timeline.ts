@@ -68,6 +68,7 @@ export default {
   'end.killed': '被调度器终止',
   'end.short.killed': '被终止',
   'trouble.down': '宕机',
+  'trouble.powerOff': '已断电',
   'trouble.recovering': '恢复中',
   'trouble.cutOff': '链路中断',
   'trouble.disconnected': '连接已断开',

@@ -20,6 +20,7 @@ function didToAgent({ actions, task }: Ended, ...names: readonly Action['do'][])
 const wasAway = (ended: Ended): boolean =>
   didToAgent(
     ended,
+    'powerOff',
     'crashAgent',
     'unregisterAgent',
     'restartAgent',

@@ -91,7 +91,7 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
   Pulling: () => rewrite(['imagePullMs'], () => 1),
   Starting: ({ how }) =>
     how === 'unheard'
-      ? undo('loseNext', 'cutLink', 'cutOneWay', 'crashMaster', 'crashAgent')
+      ? undo('loseNext', 'cutLink', 'cutOneWay', 'crashMaster', 'crashAgent', 'powerOff')
       : omit('containerLaunchMs'),
   Unhealthy: () => omit('healthChecks'),
   NotReady: () => omit('readinessChecks'),

@@ -12,11 +12,12 @@ import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { changedFields } from '../../history/changes.ts'
+import { stepAt } from '../../history/steps.ts'
 import type { Version } from '../../history/types.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
 import type { OverviewContext } from '../context.ts'
 import { countsAt, versionCreatedBy } from '../facts.ts'
-import type { ActionBody, ChapterLog } from '../scan/types.ts'
+import type { ActionBody } from '../scan/types.ts'
 import { actionTextParams } from './actionParams.ts'
 import { changesText } from './versions.ts'
 
@@ -38,7 +39,7 @@ export function actionText(context: OverviewContext, { isBrief = false } = {}): 
     if (before !== undefined && before !== params['count'])
       return phrases.tUnchecked('do.scaleApp.from', { ...params, before })
   }
-  return phrases.tUnchecked(variantTextKey(chapter, action) ?? `do.${action.do}`, params)
+  return phrases.tUnchecked(variantTextKey(context, action) ?? `do.${action.do}`, params)
 }
 
 /** "Update /web: mem 128 → 256", or in brief "Update /web: mem and 3 more changed". */
@@ -60,13 +61,15 @@ function versionOfAction({ cursor, chapter }: OverviewContext) {
 }
 
 /** The key of the text for a variant of an action; null if the action's plain text applies. */
-function variantTextKey(chapter: ChapterLog, action: ActionBody) {
+function variantTextKey({ scan, chapter }: OverviewContext, action: ActionBody) {
   switch (action.do) {
-    case 'restartAgent':
+    case 'restartAgent': {
       if (action['newId']) return 'do.restartAgent.new'
-      if (!action['rebooted']) return null
+      const outage = stepAt(scan.history.component(String(action['agent']))?.steps ?? [], chapter.firstOrdinal)
+      if (!action['rebooted'] && outage?.down !== 'powerOff') return null
       // An agent that comes back from a reboot with other resources gets a new id too.
       return action['resources'] === undefined ? 'do.restartAgent.rebooted' : 'do.restartAgent.new'
+    }
     case 'setHealth':
       return action['healthy'] ? 'do.setHealth.yes' : null // "Make … healthy"
     case 'restartScheduler':
@@ -93,6 +96,7 @@ export function actionRowLabel(context: OverviewContext): string {
   // "run version 2 of /web". An app's restart creates a version too, but its definition is the same as before.
   if (version && version.cause !== 'restart')
     return context.phrases.tUnchecked('row.do.version', { ...params, number: version.number })
+  if (action.do === 'powerOff') return context.phrases.t('row.do.powerOff')
   // All crashes share one text ("the process dies"), and so do all cuts of links and all restarts of components.
   const { fault } = TRAITS[action.do]
   if (fault === 'crash' || fault === 'cut') return context.phrases.tOrEmpty(`row.do.${fault}`, params)

@@ -54,6 +54,8 @@ function updateOutageChapter(
   const lastAgentChange = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
   const isCausedByOutage = atMs === lastAgentChange?.atMs // An outage hits the agent and its tasks in the same ms.
   const isNewDiscrepancy = previous?.discrepancy === null
-  if (isNewDiscrepancy && isCausedByOutage) agentChapter.losses.push({ ordinal, task })
+  // Tasks that had outlived the agent's process, or ran behind a cut link, still die with the host.
+  const diesWithHost = lastAgentChange?.down === 'powerOff' && previous?.discrepancy === 'cutOff'
+  if ((isNewDiscrepancy || diesWithHost) && isCausedByOutage) agentChapter.losses.push({ ordinal, task })
   agentChapter.invalidateSummary(ordinal)
 }

@@ -17,6 +17,11 @@ function specOf({ scenario }: ActionApi, agent: string): AgentSpec | undefined {
   return [...scenario.agents, ...added].find(({ id }) => id === agent)
 }
 
+function startTimeOf({ scenario }: ActionApi, agent: string): number {
+  const addition = scenario.actions.find((action) => action.do === 'addAgent' && action.agent.id === agent)
+  return addition?.atMs ?? scenario.agents.find(({ id }) => id === agent)?.startAtMs ?? Infinity
+}
+
 const containerOf = (executor: string): string => `container:${executor}`
 
 /** Converts `ID@AGENT` to `AGENT/executor:ID`, the state machine with which the agent tracks that executor. */
@@ -36,7 +41,7 @@ const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
   whyNot: (api, { agent, resources, rebooted, newId }) => {
     if (!specOf(api, agent)) return refuse('noAgent', { agent })
     if (api.processUp(agent)) return refuse('alreadyRunning', { id: agent })
-    const mayChangeResources = rebooted === true || newId === true
+    const mayChangeResources = rebooted === true || newId === true || api.isPoweredOff(agent)
     return resources === undefined || mayChangeResources ? null : refuse('agentResourcesChanged', { agent })
   },
   /** Starts the agent again. Other resources after a reboot make it a new agent. Source: slave.cpp, recover. */
@@ -96,6 +101,15 @@ export const AGENT_ACTIONS = {
   addAgent: {
     whyNot: (api, { agent: { id } }) => (api.processUp(id) ? refuse('agentExists', { agent: id }) : null),
     perform: (api, action) => api.startProcess(agentProcess(addedAgent(action))),
+  },
+  powerOff: {
+    whyNot: (api, { agent }) => {
+      if (api.isPoweredOff(agent)) return refuse('poweredOff', { agent })
+      // The host outlives the agent's process, and may still run its tasks.
+      const hasStarted = api.processUp(agent) || startTimeOf(api, agent) < api.now
+      return hasStarted ? null : refuse('notStarted', { id: agent })
+    },
+    perform: (api, { agent }) => api.powerOff(agent),
   },
   crashAgent: {
     whyNot: (api, { agent }) => (api.processUp(agent) ? null : refuseNotRunning(api, agent)),

@@ -58,6 +58,7 @@ export const BCS_ACTIONS = {
   restartDaemon: {
     whyNot: (api, { agent }) => {
       if (!usesBcs(api)) return refuse('noBcs')
+      if (api.isPoweredOff(agent)) return refuse('poweredOff', { agent })
       return api.processUp(daemonId(agent)) ? refuse('daemonRunning', { agent }) : null
     },
     perform: (api, { agent }) => api.startProcess(daemonProcess(agent)),

@@ -65,8 +65,10 @@ export const actions: ActionTable<Exclude<ActionName, DefinedElsewhere>> = {
   restartAgent: {
     ...AGENT_ACTIONS.restartAgent,
     perform: (api, action) => {
-      if (action.rebooted === true && usesBcs(api)) rebootBcsHost(api, action.agent)
-      AGENT_ACTIONS.restartAgent.perform(api, action)
+      const rebooted = action.rebooted === true || api.isPoweredOff(action.agent)
+      api.powerOn(action.agent)
+      if (rebooted && usesBcs(api)) rebootBcsHost(api, action.agent)
+      AGENT_ACTIONS.restartAgent.perform(api, { ...action, rebooted })
     },
   },
   addAgent: {

@@ -14,7 +14,7 @@ it('finds the verbs of the menus, and runs them', async () => {
   const link = '#/s/first-app?v=1&at=400&view=overview'
   const { app, user, branch } = await renderInApp(<Palette about={null} />, { link })
   await vi.waitFor(() => expect(app.store.getState().cursor.ordinal).toBe(400))
-  expect(found('crash')).toEqual(expect.arrayContaining(['Crash Marathon', 'Crash agent-1']))
+  expect(found('crash')).toEqual(expect.arrayContaining(['Crash Marathon', 'Crash agent-1’s process']))
   expect(found('quota')).toEqual([expect.stringMatching(/^Set a role’s quota/)])
   expect(found('branch')[0]).toBe('Branch from here')
   expect(found('framework')).toEqual(expect.arrayContaining([expect.stringContaining('BCS')]))

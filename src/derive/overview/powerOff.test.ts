@@ -1,0 +1,68 @@
+import { sampleProcess } from '#model/actions/samples.ts'
+import { recordAt } from '#model/trace/decode.ts'
+import { expect, it } from 'vitest'
+import { historyOf } from '../history/history.ts'
+import { act, cluster, read, submit } from './chapters.fixture.ts'
+import { summaryLines } from './summary.ts'
+
+const agent = 'node'
+const POD = {
+  id: '/pod',
+  containers: [{ name: 'a', resources: { cpus: 1, mem: 64 }, exec: { command: { shell: 'sleep 999' } } }],
+}
+const WORK = {
+  app: submit(2000, { id: '/web' }),
+  pod: act(2000, 'request', { method: 'POST', path: '/v2/pods', body: POD }),
+  process: { atMs: 2000, do: 'submitProcess', framework: 'bcs', process: sampleProcess('game') },
+}
+const on = (atMs, name) => ({ atMs, do: name, agent })
+
+function runOf(kind, actions, untilMs = 130_000) {
+  const framework = kind === 'process' ? 'bcs' : 'marathon'
+  const run = read({
+    ...cluster([WORK[kind], ...actions], untilMs),
+    agents: [{ id: agent, resources: 'cpus:4;mem:4096;disk:1000' }],
+    frameworks: [{ id: framework, kind: framework }],
+  })
+  const records = Array.from({ length: run.trace.count }, (_, i) => recordAt(run.trace, i))
+  return { records, history: historyOf(run), summary: summaryLines(run.overview, run.end, ' ').join('\n') }
+}
+
+it.each(Object.keys(WORK))('kills the %s at once, and the master notices only by its pings', (kind) => {
+  const { records, history, summary } = runOf(kind, [on(30_000, 'powerOff')])
+  expect(records.filter(({ type, at }) => type === 'exited' && at >= 30_000)).toEqual([])
+  expect(history.tasks[0].steps.filter(({ atMs }) => atMs === 30_000)).toMatchObject([{ discrepancy: 'dead' }])
+  const { steps } = history.component(agent)
+  expect(steps.map(({ states }) => states.join())).toEqual(['down', 'down,unreachable'])
+  expect(steps[1].atMs).toBeGreaterThanOrEqual(30_000 + 5 * 15_000)
+  expect(summary).toMatch(/node loses power\. .*dies/)
+})
+
+it.each(Object.keys(WORK))('makes the restart a reboot, which reports the %s as ended', (kind) => {
+  const { history, summary } = runOf(kind, [on(30_000, 'powerOff'), on(35_000, 'restartAgent')])
+  expect(history.tasks[0].steps.at(-1).end).toMatchObject({
+    cause: 'lost',
+    message: expect.stringContaining('unknown container'),
+  })
+  expect(summary).toContain('node restarts after a reboot')
+})
+
+it('kills the tasks that outlived the agent process', () => {
+  expect(runOf('app', [on(20_000, 'crashAgent'), on(30_000, 'powerOff')]).summary).toMatch(/loses power\. .*dies/)
+})
+
+it('leaves the next crash an ordinary one', () => {
+  const names = ['powerOff', 'restartAgent', 'crashAgent', 'restartAgent']
+  const { history, summary } = runOf(
+    'app',
+    names.map((name, n) => on(20_000 + 25_000 * n, name)),
+  )
+  expect(summary).toContain('The master loses its connection to node')
+  expect(history.tasks.map(({ steps }) => steps.at(-1).state)).toEqual(['ended', 'running'])
+})
+
+it('is refused before the start and without power, as is the start of a daemon', () => {
+  const actions = [on(0, 'powerOff'), on(9000, 'powerOff'), on(9001, 'powerOff'), on(9002, 'restartDaemon')]
+  const refusals = runOf('process', actions, 10_000).records.flatMap(({ impossible }) => impossible ?? [])
+  expect(refusals).toEqual(['node has not started yet', 'node is powered off', 'node is powered off'])
+})
