@@ -8,6 +8,10 @@ import { parseOrUndefined } from '#base/json.ts'
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { warningText } from '#content/locales/warningText.ts'
+import { parseProcess } from '#model/bcs/process.ts'
+import type { Advice } from '#model/import/advice.ts'
+import { DCOS_ROLE } from '#model/import/dcos.ts'
+import { processesIn } from '#model/import/processes.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import { type ValidatedApp, validateAppsText, type AppError } from '#model/import/validateApps.ts'
 import { type LocatedDefinition, listDefinitions } from '#model/import/members.ts'
@@ -42,7 +46,7 @@ export async function checkApps(args: Args, cluster: ClusterView, context: CliCo
   const input = await readNamedFiles(args.values, context)
   const errors = input.unreadable.map(unreadFileError)
   const idsInAllFiles = knownIds(input.files.flatMap(definitionsIn))
-  let appCount = 0
+  let appCount = processesIn(input.files).length
   for (const file of input.files) {
     const { name, found } = file
     const { apps, errorLines } = validateFile(file, cluster)
@@ -59,10 +63,30 @@ export async function checkApps(args: Args, cluster: ClusterView, context: CliCo
   return errors.length === 0 ? 0 : 1
 }
 
+/** Names the options under which Marathon accepts an app that only its settings forbid. */
+function optionHint({ key, params: { role = DCOS_ROLE } }: Advice): string {
+  if (key !== 'setting') return ''
+  return `: check it with --dcos${role === DCOS_ROLE ? '' : ` --role ${role}`}`
+}
+
+function processErrorLines(file: ReadFile): readonly string[] {
+  const offsetOf = createOffsetFinder(file.text)
+  const isList = file.text.trimStart().startsWith('[')
+  return processesIn([file]).flatMap((process, index) => {
+    const parsed = parseProcess(process)
+    return (parsed.ok ? [] : parsed.error).map(({ path, message }) => {
+      const offset = offsetOf(pointerParts(isList ? `/${index}${path}` : path) ?? [])
+      return errorLine(file, { line: lineNumberAt(file.text, offset), offset, path, message, advice: null })
+    })
+  })
+}
+
 /** Formats `file:line: path: message; advice`. YAML is checked as JSON; `sourceLineAt` gives the original line. */
 function errorLine(file: ReadFile, { line, offset, path, message, advice }: AppError): string {
   const where = path === '' ? '' : `${path}: `
-  const hint = advice ? `; ${sayOrFallback(`advice.${advice.key}`, advice.params, advice.key)}` : ''
+  const hint = advice
+    ? `; ${sayOrFallback(`advice.${advice.key}`, advice.params, advice.key)}${optionHint(advice)}`
+    : ''
   return `${file.name}:${file.sourceLineAt?.(offset) ?? line}: ${where}${message}${hint}`
 }
 
@@ -70,6 +94,7 @@ function errorLine(file: ReadFile, { line, offset, path, message, advice }: AppE
 function validateFile(file: ReadFile, cluster: ClusterView) {
   const { name, text, found } = file
   if (found.kind === 'unknown') return { apps: [], errorLines: [`${name}:1: this is no app, group or list of apps`] }
+  if (found.kind === 'processes') return { apps: [], errorLines: processErrorLines(file) }
   // A `foreign` file has another format than apps, such as Kubernetes or Compose. That is an error, except for pods.
   const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []
   const { apps, problems: syntaxErrors } = validateAppsText(text, cluster)

@@ -4,8 +4,12 @@
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
+import { warningText } from '#content/locales/warningText.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { logChapters, mainChapter } from '#derive/logs/cases.ts'
+import { adviceForDeviations } from '#model/import/advice.ts'
+import { lineNumberAt } from '#model/import/places.ts'
+import { repeatedKeysIn } from '#model/warnings/repeatedKeys.ts'
 import type { ReadFile, ReadFilesResult } from '#model/import/files.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import type { RecognisedFile } from '#model/import/recognise.ts'
@@ -16,6 +20,23 @@ import { unreadFileError } from './namedFiles.ts'
 import { printNote, CliError } from './cliError.ts'
 
 const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
+
+const MAX_HINTS = 20
+
+/** Names the placeholders, comments and stray commas that keep a file from being JSON. */
+export function syntaxHints({ name, text, found, sourceLineAt }: ReadFile): readonly string[] {
+  const hints = found.kind === 'notJson' ? adviceForDeviations(found.deviations).slice(0, MAX_HINTS) : []
+  return hints.map(({ offset, hint: { key, params } }) => {
+    const line = sourceLineAt?.(offset) ?? lineNumberAt(text, offset)
+    return `${name}:${line}: ${sayOrFallback(`advice.${key}`, params, key)}`
+  })
+}
+
+export function printRepeatedKeys(files: readonly ReadFile[]): void {
+  for (const file of files)
+    for (const warning of repeatedKeysIn(file))
+      printNote(`${file.name}:${warning.params['line']}: warning: ${warning.path}: ${warningText('en')(warning)}`)
+}
 
 /** Error text for a file that contains no scenario, app or cluster. */
 function unusableFileError({ name, found }: RecognisedFile): string {
@@ -48,6 +69,7 @@ function printPostedLog({ name, post }: ReadFile): void {
 
 /** Prints remarks on an import: the given `notes`, what was taken from posts, and which files were not needed. */
 export function printImportNotes({ files, unneeded }: ReadFilesResult, notes = new Notes()): void {
+  printRepeatedKeys(files)
   notePosts(files, notes)
   for (const name of unneeded) notes.add('unneeded', name)
   for (const { key, params } of notes.all()) printNote(sayOrFallback(`note.${key}`, params, key))
@@ -71,10 +93,12 @@ export function importDocument(read: ReadFilesResult): ScenarioDocument {
   const imported = isIncomplete ? null : scenarioFromFiles(files)
   if (!imported) {
     printImportNotes(read)
-    const lines = [...unreadable.map(unreadFileError), ...(isIncomplete ? [] : files.map(unusableFileError))]
+    const unusable = isIncomplete ? [] : files.flatMap((file) => [unusableFileError(file), ...syntaxHints(file)])
+    const lines = [...unreadable.map(unreadFileError), ...unusable]
     throw new CliError(lines.length === 0 ? 'no file to read' : lines)
   }
   for (const file of unreadable) printNote(unreadFileError(file))
   printImportNotes(read, imported.notes)
+  for (const hint of files.flatMap(syntaxHints)) printNote(hint)
   return imported.document
 }

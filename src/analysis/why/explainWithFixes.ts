@@ -1,7 +1,7 @@
 /** Answers why an app or a framework (the subject) waits, and which changes help. Used by the CLI and the library. */
+import { processNameOf } from '#model/bcs/keyCase.ts'
 import { explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { objectAt, textAt } from '#model/import/dump/values.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
@@ -30,9 +30,7 @@ export function explainWithFixes<S extends Subject>(
 
 /** The subject that a user's id means: Marathon's apps have paths, the processes of Tencent's BCS plain names. */
 export function appSubject(id: string, { actions = [] }: ScenarioDocument): { readonly app: string } {
-  const isBcsProcess = actions.some(
-    (action) => action.do === 'submitProcess' && textAt(objectAt(action.process, 'metadata'), 'name') === id,
-  )
+  const isBcsProcess = actions.some((action) => action.do === 'submitProcess' && processNameOf(action.process) === id)
   return { app: isBcsProcess ? id : canonicalPath(id) }
 }
 

@@ -5,8 +5,9 @@ import { readPasted } from '#model/import/files.ts'
 import { answerPostApp, type ClusterView, EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
-import { CliError } from '../cliError.ts'
+import { CliError, printNote } from '../cliError.ts'
 import { print, readBytes, encodingErrorText, type CliContext } from '../io.ts'
+import { printRepeatedKeys, syntaxHints } from '../scenarioFromFiles.ts'
 import { checkApps } from '../checkApps.ts'
 
 /** The cluster with the settings that the options choose. */
@@ -27,7 +28,10 @@ async function answerApps(args: Args, context: CliContext): Promise<number> {
   for (const { file, text } of files) {
     if (!text.ok) continue
     // Converts YAML. Any other text is posted as it is.
-    const json = (await readPasted(file, text.value)).files[0]?.text ?? text.value
+    const documents = (await readPasted(file, text.value)).files
+    printRepeatedKeys(documents)
+    for (const hint of documents.flatMap(syntaxHints)) printNote(hint)
+    const json = documents[0]?.text ?? text.value
     const { status, body } = answerPostApp(json, cluster)
     await print(`${JSON.stringify({ file, status, body })}\n`)
   }

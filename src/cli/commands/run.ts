@@ -8,6 +8,7 @@
 import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/diagramSyntax.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import { roleOf } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
@@ -23,7 +24,8 @@ import type { Command } from '../command.ts'
 import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { translatedLabels, type TranslatedLabels } from '../translatedLabels.ts'
 import { type OverviewFormat, overviewText } from '../overviewText.ts'
-import { CliError } from '../cliError.ts'
+import { CliError, printNote } from '../cliError.ts'
+import { PendingChecks } from '../pendingChecks.ts'
 import { Progress } from '../progress.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
@@ -64,7 +66,10 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
     bodies: format !== 'text', // The text log does not show the bodies of messages.
     strings: false, // The simulator needs to keep its string table only if the run is to be resumed.
   })
-  const chunks = withProgressAndWarnings(run, runWarnings)
+  const pendingChecks = new PendingChecks()
+  // A scenario's author has chosen its end, while the default one may surprise.
+  const hasDefaultEnd = scenario.untilMs === null
+  const chunks = withProgressAndWarnings(run, hasDefaultEnd ? [runWarnings, pendingChecks] : [runWarnings])
   const display = { depth, components: componentsOf(scenario) }
   if (overviewFormat) {
     const overview = overviewText(overviewFormat, await collectTrace(chunks), scenario, lang)
@@ -78,16 +83,18 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
     await printWithSizeHint(diagram, format, 'a lower --depth')
   }
   printWarnings(given.document, scenario, runWarnings.found)
+  const pendingCheck = pendingChecks.note(DEFAULT_END_MS)
+  if (pendingCheck) printNote(`note: ${pendingCheck}`)
   return 0
 }
 
 type Chunks = ReturnType<typeof streamTraceChunks>
 
 /** Passes chunks on and collects their warnings. If output is redirected, the terminal shows the record count. */
-async function* withProgressAndWarnings(chunks: Chunks, runWarnings: RunWarnings): Chunks {
+async function* withProgressAndWarnings(chunks: Chunks, readers: readonly Pick<RunWarnings, 'addChunk'>[]): Chunks {
   const progress = new Progress()
   for await (const chunk of chunks) {
-    runWarnings.addChunk(chunk)
+    for (const reader of readers) reader.addChunk(chunk)
     if (!process.stdout.isTTY) progress.show(() => `${chunk.first} records`)
     yield chunk
   }

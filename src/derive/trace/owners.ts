@@ -2,6 +2,7 @@
  * Assigns colours to apps and frameworks in the order of their first appearance in the scenario, so that a later
  * arrival or departure changes no earlier colour.
  */
+import { processNameOf } from '#model/bcs/keyCase.ts'
 import { getOrAdd } from '#base/collections.ts'
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -51,7 +52,7 @@ function appsOfAction(action: Action): string[] {
   if (action.do === 'submitGroup') return appsOfGroup(action.group, '/')
   if (action.do === 'request') return appsOfRequest(action)
   if (action.do !== 'submitProcess') return []
-  const name = fieldOf(fieldOf(action.process, 'metadata'), 'name')
+  const name = processNameOf(action.process)
   return typeof name === 'string' ? [name] : []
 }
 

@@ -1,4 +1,5 @@
 /** Finds out why a submitted app does not exist: the scheduler rejected it, or no scheduler was running. */
+import { processNameOf } from '#model/bcs/keyCase.ts'
 import { fieldOf, listOf } from '#base/json.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -8,15 +9,18 @@ import { appsOfGroup } from '../trace/owners.ts'
 
 /** The document may define one app or a group, so we search a made-up root group that lists it as both. */
 function containsApp(document: unknown, app: string): boolean {
-  return appsOfGroup({ apps: [document], groups: [document] }, '/').includes(app)
+  return processNameOf(document) === app || appsOfGroup({ apps: [document], groups: [document] }, '/').includes(app)
 }
 
 /** The errors in a scheduler's answer, or else its message, and the paths of the fields that they are about. */
 export function errorsOf(trace: TraceStore, responseOrdinal: number): { message: string; paths: string } {
   const body = fieldOf(trace.body(responseOrdinal), 'body')
-  const details = listOf(body, 'details').flatMap((detail) =>
-    listOf(detail, 'errors').map((error) => ({ path: String(fieldOf(detail, 'path') ?? '/'), error: String(error) })),
-  )
+  const details = listOf(body, 'details').flatMap((detail) => {
+    // Marathon lists the `errors` of a path; BCS has one `message` for each.
+    const message = fieldOf(detail, 'message')
+    const errors = message === undefined ? listOf(detail, 'errors') : [message]
+    return errors.map((error) => ({ path: String(fieldOf(detail, 'path') ?? '/'), error: String(error) }))
+  })
   const messages = details.map(({ path, error }) => (path === '/' ? error : `${path}: ${error}`))
   return {
     message: messages.length > 0 ? messages.join('; ') : String(fieldOf(body, 'message') ?? ''),
@@ -42,7 +46,7 @@ function rejectionFacts({ trace }: TraceMoment, record: number, app: string): Wh
 /** Facts of an action that submits the app while no scheduler is running (it is marked `impossible`), or null. */
 function noSchedulerFacts({ trace }: TraceMoment, record: number, app: string): WhyFacts | null {
   const action = trace.body(record)
-  const document = fieldOf(action, 'group') ?? fieldOf(action, 'app')
+  const document = fieldOf(action, 'group') ?? fieldOf(action, 'app') ?? fieldOf(action, 'process')
   if (fieldOf(action, 'impossible') === undefined || !containsApp(document, app)) return null
   return { framework: String(fieldOf(action, 'framework') ?? ''), how: 'unheard' }
 }

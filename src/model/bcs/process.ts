@@ -2,12 +2,12 @@
  * Parses the Process documents of BCS (Tencent's bk-bcs, a Mesos framework that runs plain host processes). They are
  * its counterpart of Marathon's app definitions. Source: docs/reference/bcs.md#process-documents.
  */
-import { asObject, fieldOf } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import { coded } from '../errors/coded.ts'
 import { parseCommand } from '../process.ts'
 import { type Issues, issueAt, read } from '../scenario/read.ts'
 import type { ParseIssue } from '../scenario/types.ts'
+import { fieldInAnyCase, withSchemaKeys } from './keyCase.ts'
 import {
   DOCUMENT,
   type ParsedDocument,
@@ -50,17 +50,17 @@ const DEFAULT_STOP_MS = 200
 /** Parses the user's document. Returns the spec with defaults, or all errors with their paths. */
 export function parseProcess(input: unknown): Result<ProcessSpec, readonly ParseIssue[]> {
   const issues: Issues = []
-  const spec = asObject(fieldOf(input, 'spec')) ?? {}
-  if (fieldOf(fieldOf(spec['template'], 'spec'), 'containers') !== undefined)
+  const hasInSpec = (...path: string[]): boolean => fieldInAnyCase(input, 'spec', ...path) !== undefined
+  if (hasInSpec('template', 'spec', 'containers'))
     return err([issueAt('/spec/template/spec/containers', coded('processWithContainers'))])
   // The short form has the keys of a single process directly in `spec`. Policies there override the outer ones.
-  if (spec['template'] === undefined && spec['procName'] !== undefined) {
-    const short = read<ParsedShortDocument>(SHORT_DOCUMENT, input, '', issues)
+  if (!hasInSpec('template') && hasInSpec('procName')) {
+    const short = read<ParsedShortDocument>(SHORT_DOCUMENT, withSchemaKeys(SHORT_DOCUMENT, input), '', issues)
     if (issues.length > 0) return err(issues)
     const { instance, restartPolicy = short.restartPolicy, constraint = short.constraint, ...process } = short.spec
     return checkPortNames(specOf({ ...short, restartPolicy, constraint }, instance, [process]), () => '/spec')
   }
-  const long = read<ParsedDocument>(DOCUMENT, input, '', issues)
+  const long = read<ParsedDocument>(DOCUMENT, withSchemaKeys(DOCUMENT, input), '', issues)
   if (issues.length > 0) return err(issues)
   const fullSpec = specOf(long, long.spec.instance, long.spec.template.spec.processes)
   return checkPortNames(fullSpec, (index) => `/spec/template/spec/processes/${index}`)

@@ -33,7 +33,7 @@ const amountText = () => text('amount', 20, (value) => (/^\d+(\.\d+)?$/.test(val
 const amount = () => textOr(amountText(), number(0, 1e6))
 
 const PORT = object({
-  name: required(nameText()),
+  name: required(text('name', 100)),
   hostPort: withDefault(integer(0, 65_535), 0),
   protocol: withDefault(shortText(), 'TCP'),
 })

@@ -3,7 +3,7 @@
  * `error.expected.jsnumber`. `AdviceKey` is a key of the texts in `content/locales/en/import.ts`.
  */
 import { isPlainObject } from '#base/json.ts'
-import { findJsonDeviations } from './jsonDeviations.ts'
+import { findJsonDeviations, type JsonDeviations } from './jsonDeviations.ts'
 
 export type AdviceKey =
   | 'placeholder'
@@ -37,6 +37,16 @@ export interface Advice {
 }
 
 export const advice = (key: AdviceKey, params: Advice['params'] = {}): Advice => ({ key, params })
+
+/** Advice for each comment, stray comma and placeholder outside quotes, in the order of the text. */
+export function adviceForDeviations({ comments, commas, placeholders }: JsonDeviations) {
+  const unquoted = placeholders.filter(({ isQuoted }) => !isQuoted)
+  return [
+    ...comments.map(({ from }) => ({ offset: from, hint: advice('comment') })),
+    ...commas.map((offset) => ({ offset, hint: advice('comma') })),
+    ...unquoted.map(({ from, text: name }) => ({ offset: from, hint: advice('placeholder', { name }) })),
+  ].sort((a, b) => a.offset - b.offset)
+}
 
 const previewOf = (value: unknown): string => (JSON.stringify(value) ?? '').slice(0, 80)
 

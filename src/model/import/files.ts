@@ -64,7 +64,7 @@ async function isWorthReading({ name, size, bytes }: Input): Promise<boolean> {
 /** The test after a file is read. With an unexpected name, such as `state.bak`, it needs apps, pods or a cluster. */
 function isWorthKeeping(name: string, documents: readonly ReadFile[]): boolean {
   if (DOCUMENT_NAME.test(name) || VAGUE_NAME.test(name)) return true
-  return documents.some(({ found }) => hasAppsOrPods(found) || found.kind === 'cluster')
+  return documents.some(({ found }) => hasAppsOrPods(found) || found.kind === 'cluster' || found.kind === 'processes')
 }
 
 class FileCollector implements ReadFilesResult {
@@ -88,7 +88,8 @@ class FileCollector implements ReadFilesResult {
       await read()
     } catch (error) {
       if (!(error instanceof UnreadableFileError)) throw error
-      if (isInside && error.reason.why === 'binary') this.#skip(name)
+      if (isInside && (error.reason.why === 'binary' || (error.reason.why === 'empty' && !DOCUMENT_NAME.test(name))))
+        this.#skip(name)
       else this.unreadable.push({ name, isInside, reason: error.reason })
     }
   }

@@ -17,18 +17,21 @@ import { textAt } from './dump/values.ts'
 import { declineReasons, queueEntries, queuedRunSpec, withEvidence } from './evidence.ts'
 import { Notes } from './note.ts'
 import { offeredAgents } from './offeredAgents.ts'
+import { BCS_CLUSTER, processesIn, withProcesses } from './processes.ts'
 import type { RecognisedFile } from './recognise.ts'
 import { type Submit, appsOfSubmit, podsOf, submitOf, submitsOf, withSubmits } from './submits.ts'
-import { responsesOfKind, clusterIn, rolesIn } from './masterResponses.ts'
+import { responsesOfKind, clusterIn, listsFrameworks, rolesIn, withMarathon } from './masterResponses.ts'
 
 const idOf = (app: JsonDocument): string => canonicalPath(textAt(app, 'id'))
 
-/** Combined scenario, or null if no document is a cluster, an app, a pod or a group. */
+/** Combined scenario, or null if no document is a cluster, an app, a pod, a group or a BCS process. */
 export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new Notes()) {
   const cluster = clusterIn(files, notes)
   for (const file of files) noteIfIgnored(file, notes)
   const waiting = waitingApps(files, notes)
-  const document = cluster ? rebuildCluster(cluster, files, waiting, notes) : submitToNewCluster(files, waiting, notes)
+  const withApps = cluster ? rebuildCluster(cluster, files, waiting, notes) : submitToNewCluster(files, waiting, notes)
+  const processes = processesIn(files)
+  const document = processes.length > 0 ? withProcesses(withApps ?? BCS_CLUSTER, processes) : withApps
   // Evidence is what the real Marathon reported about an app: its last task failure and its unused offers.
   return document && { document: withEvidence(document, files, notes), notes }
 }
@@ -50,7 +53,13 @@ function rebuildCluster(cluster: DumpedCluster, files: readonly RecognisedFile[]
   const apps = [onlyInQueue, ...appsByFile]
   // Marathon's `/v2/info` has its framework id.
   const frameworkIds = responsesOfKind(files, 'info').map((info) => textAt(info, 'frameworkId'))
-  return scenarioFromDump(cluster, { apps, frameworkIds, roles: rolesIn(responsesOfKind(files, 'roles')) }, notes)
+  const needsMarathon = apps.some(({ size }) => size > 0) && !listsFrameworks(files)
+  if (needsMarathon) for (const { name, found } of files) if (found.kind === 'cluster') notes.add('marathonAdded', name)
+  return scenarioFromDump(
+    needsMarathon ? withMarathon(cluster) : cluster,
+    { apps, frameworkIds, roles: rolesIn(responsesOfKind(files, 'roles')) },
+    notes,
+  )
 }
 
 /** A scenario with a `Submit` (a request to Marathon) for each app, pod or group. Null if there is none. */

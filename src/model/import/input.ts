@@ -12,10 +12,11 @@ export interface Input {
 
 export type UnreadableReason =
   | DecodeError
-  | { readonly why: 'damaged' | 'checksum' | 'password' }
+  | { readonly why: 'empty' | 'damaged' | 'checksum' | 'password' }
   | { readonly why: 'method'; readonly method: string }
   /** `limit`: MB. `noRoom`: too large together with the files before it. */
   | { readonly why: 'tooLarge' | 'noRoom' | 'yamlTooLarge' | 'postTooLarge'; readonly limit: number }
+  | { readonly why: 'tooDeep'; readonly limit: number }
   | { readonly why: 'yaml'; readonly line: number; readonly error: string }
 
 export class UnreadableFileError extends Error {

@@ -5,7 +5,7 @@
 import { parseOrUndefined } from '#base/json.ts'
 
 export interface Placeholder {
-  /** Text of the placeholder: `${STAGE}`, `{{ stage }}`. */
+  /** Text of the placeholder: `$STAGE`, `${STAGE}`, `{{ stage }}`. */
   readonly text: string
   readonly name: string
   readonly from: number
@@ -23,12 +23,12 @@ export interface JsonDeviations {
 
 const STRING = /"(?:[^"\\]|\\[\s\S])*"?/
 const COMMENT = /\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|#[^\n]*/
-const UNQUOTED_PLACEHOLDER = /\$\{[^{}"\n]*\}|\{\{[^{}"\n]*\}\}|<%[^"\n]*?%>/
+const UNQUOTED_PLACEHOLDER = /\$\{[^{}"\n]*\}|\{\{[^{}"\n]*\}\}|<%[^"\n]*?%>|\$[A-Za-z_]\w*/
 /** A number or a word, or any single character except white space. */
 const OTHER = /[^"/#${<,\]}\s]+|\S/
 const TOKEN = new RegExp(`(${STRING.source})|(${COMMENT.source})|(${UNQUOTED_PLACEHOLDER.source})|${OTHER.source}`, 'g')
-/** Captures the name in `${name}`, `{{name}}` or `<%= name %>`. */
-const PLACEHOLDER = /\$\{([^{}\n]*)\}|\{\{([^{}\n]*)\}\}|<%=?([^\n]*?)%>/g
+/** Captures the name in `${name}`, `{{name}}`, `<%= name %>` or `$name`. */
+const PLACEHOLDER = /\$\{([^{}\n]*)\}|\{\{([^{}\n]*)\}\}|<%=?([^\n]*?)%>|\$([A-Za-z_]\w*)/g
 
 export function findJsonDeviations(text: string): JsonDeviations {
   const commas: number[] = []
@@ -46,8 +46,8 @@ export function findJsonDeviations(text: string): JsonDeviations {
     precedingCommaAt = token === ',' ? from : null
     if (!string && !unquotedPlaceholder) continue
     for (const found of token.matchAll(PLACEHOLDER)) {
-      const [written, shell, mustache, erb] = found
-      const name = (shell ?? mustache ?? erb ?? '').trim()
+      const [written, shell, mustache, erb, bare] = found
+      const name = (shell ?? mustache ?? erb ?? bare ?? '').trim()
       placeholders.push({ text: written, name, from: from + found.index, isQuoted: string !== undefined })
     }
   }

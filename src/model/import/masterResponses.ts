@@ -1,5 +1,6 @@
 /** Merges the saved responses of Mesos masters (`/state`, `/slaves`, GET_STATE, `/roles`, …) among imported files. */
 import type { JsonDocument, RoleDocument } from '../scenario/document.ts'
+import { DCOS_ROLE } from './dcos.ts'
 import { type DumpedAgent, type DumpedCluster, parseMasterResponse } from './dump/read.ts'
 import { objectAt, objectsAt, numberOf, textAt } from './dump/values.ts'
 import type { Notes } from './note.ts'
@@ -40,6 +41,26 @@ export function clusterIn(files: readonly RecognisedFile[], notes: Notes): Dumpe
     if (cluster?.agents.some(({ id }) => !known.has(id))) notes.add('otherAgents', name)
   }
   return others.reduce(mergeClusters, primary)
+}
+
+/** False if the responses, such as `/slaves` or GET_AGENTS, do not say which frameworks there are. */
+export function listsFrameworks(files: readonly RecognisedFile[]): boolean {
+  return stateResponses(files).some((response) =>
+    ['frameworks', 'get_frameworks', 'get_state'].some((key) => key in response),
+  )
+}
+
+/** Gives a cluster of unknown frameworks a Marathon. Public agents show that it is the one of DC/OS. */
+export function withMarathon(cluster: DumpedCluster): DumpedCluster {
+  const isDcos = cluster.agents.some(({ total }) => total.some(({ role }) => role === DCOS_ROLE))
+  const marathon = {
+    id: 'marathon',
+    name: 'marathon',
+    role: isDcos ? DCOS_ROLE : '*',
+    capabilities: ['PARTITION_AWARE', 'REGION_AWARE', 'MULTI_ROLE', ...(isDcos ? ['GPU_RESOURCES'] : [])],
+    failover_timeout: 604_800,
+  }
+  return { ...cluster, frameworks: parseMasterResponse({ frameworks: [marathon] }).frameworks }
 }
 
 function countTasks({ frameworks }: DumpedCluster): number {

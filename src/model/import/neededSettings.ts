@@ -2,6 +2,7 @@
 import { asList } from '#base/json.ts'
 import type { ClusterView } from '../marathon/answer.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
+import { valueAt } from '../pointer.ts'
 import type { JsonDocument } from '../scenario/document.ts'
 import { DCOS_FEATURES, DCOS_ROLE } from './dcos.ts'
 
@@ -22,7 +23,8 @@ function isAccepted(app: JsonDocument, cluster: ClusterView, role: string, featu
 export function settingsToAccept(app: JsonDocument, cluster: ClusterView): Setting | null {
   const { defaultRole, features } = cluster
   const allFeatures = new Set([...features, ...FEATURES])
-  const wanted = [app['role'], ...asList(app['acceptedResourceRoles'])].find(
+  const roles = app['acceptedResourceRoles'] ?? valueAt(app, ['scheduling', 'placement', 'acceptedResourceRoles'])
+  const wanted = [app['role'], ...asList(roles)].find(
     (role): role is string => typeof role === 'string' && role !== '*',
   )
   const role = wanted ?? DCOS_ROLE

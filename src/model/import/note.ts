@@ -8,6 +8,7 @@ import type { ReadFile } from './files.ts'
 export type NoteKey =
   | 'noAgents'
   | 'noMarathon'
+  | 'marathonAdded'
   | 'taskTooLarge'
   | 'taskUnreadable'
   | 'taskWithoutAgent'

@@ -25,7 +25,7 @@ export interface PostedDocument {
 /** A line that opens or closes a code block in Markdown, Jira or HTML. */
 const FENCE = /^[ \t]{0,3}(?:```+|~~~+|\{(?:code|noformat)[^}\n]*\}|<\/?pre>)[ \w-]*$/gm
 /** Keys that mark JSON or YAML as an importable document: an app, a group, a scenario or a cluster's state. */
-const DOCUMENT_KEYS = 'cmd|args|container|containers|cpus|mem|instances|apps|groups|agents|slaves|queue'
+const DOCUMENT_KEYS = 'cmd|args|container|containers|cpus|mem|instances|apps|groups|agents|slaves|queue|procName'
 const JSON_KEY = new RegExp(`"(?:${DOCUMENT_KEYS})"\\s*:`)
 const YAML_KEY = new RegExp(`^[ -]*(?:${DOCUMENT_KEYS}):`, 'm')
 const YAML_IDENTIFYING_KEY = /^[ -]*(?:id|apps|agents):/m

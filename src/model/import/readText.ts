@@ -23,6 +23,7 @@ const MAX_YAML_MB = 4
 
 /** Tries JSON, a post, a log and YAML, in this order. Only a post can have several documents. */
 export async function readText(name: string, text: string): Promise<readonly ReadFile[]> {
+  if (text.trim() === '') throw new UnreadableFileError({ why: 'empty' })
   const found = recogniseText(text)
   if (found.kind !== 'unknown' && found.kind !== 'notJson') return [{ name, text, found }]
   const posted = documentsInPost(text)
@@ -30,7 +31,8 @@ export async function readText(name: string, text: string): Promise<readonly Rea
   if (posted.length > 0) return Promise.all(posted.map((part) => readPosted(name, part, isLog ? text : null)))
   if (isLog) return [{ name, text, found: { kind: 'foreign', what: 'log' } }]
   // Only a file with a YAML name or a known top-level key is parsed as YAML.
-  const mayBeYaml = /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps):/m.test(text.slice(0, 20_000))
+  const mayBeYaml =
+    /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps|apiVersion):/m.test(text.slice(0, 20_000))
   if (mayBeYaml && beginsLikeYaml(text)) return [await readYaml(name, text)]
   if (isOversizedPost(text)) throw new UnreadableFileError({ why: 'postTooLarge', limit: MAX_POST_LENGTH / MB })
   return [{ name, text, found }]

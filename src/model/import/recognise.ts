@@ -4,6 +4,7 @@
  */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { jsonError } from '#base/jsonSyntax.ts'
+import { fieldInAnyCase } from '../bcs/keyCase.ts'
 import type { JsonDocument } from '../scenario/document.ts'
 import { podsIn } from './apps.ts'
 import { findJsonDeviations, type JsonDeviations } from './jsonDeviations.ts'
@@ -13,7 +14,7 @@ export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles
 
 /**
  * Formats that are neither apps, groups, cluster dumps nor scenarios. Only a Marathon `pod` can be run. `job`: of
- * Metronome. `tasks`: a saved task list. `bcs`: a process of Tencent's framework. `log`: recognised by readText.ts.
+ * Metronome. `tasks`: a saved task list. `bcs`: a BCS document but no process. `log`: recognised by readText.ts.
  */
 export type ForeignFormat = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs' | 'log'
 
@@ -25,6 +26,7 @@ export type Recognised =
   /** `single`: the document is one app and not a list or a saved answer. */
   | { readonly kind: 'apps'; readonly apps: readonly JsonDocument[]; readonly single: boolean }
   | { readonly kind: 'group'; readonly group: JsonDocument }
+  | { readonly kind: 'processes'; readonly processes: readonly JsonDocument[] }
   | { readonly kind: 'cluster'; readonly part: ClusterPart; readonly value: JsonDocument }
   | { readonly kind: 'foreign'; readonly what: ForeignFormat; readonly pods?: readonly JsonDocument[] }
   /** JSON lines of a recorded run. */
@@ -68,6 +70,7 @@ function isRun(text: string): boolean {
 function yamlFormatOf(text: string): ForeignFormat | null {
   const top = text.slice(0, SEARCHED_LENGTH.yamlKeys)
   if (/^\s*[{[]/.test(top)) return null
+  if (/^(?:apiVersion: *["']?v4|kind: *["']?process)\b/m.test(top)) return null // BCS
   if (/^apiVersion:/m.test(top) && /^kind:/m.test(top)) return 'kubernetes'
   return /^services:\s*$/m.test(top) ? 'compose' : null
 }
@@ -79,6 +82,7 @@ function objectsIn(value: unknown): readonly JsonDocument[] | null {
 export function recognise(value: unknown): Recognised {
   if (Array.isArray(value)) return recogniseList(value)
   if (!isPlainObject(value)) return { kind: 'unknown' }
+  if (isProcess(value)) return { kind: 'processes', processes: [value] }
   if (isScenario(value)) return { kind: 'scenario', value }
   return recogniseCluster(value) ?? recogniseForeign(value) ?? recogniseAppsOrGroup(value)
 }
@@ -87,11 +91,14 @@ function recogniseList(value: readonly unknown[]): Recognised {
   const items = objectsIn(value)
   const [first] = items ?? []
   if (!items || !first) return { kind: 'unknown' }
+  if (items.every(isProcess)) return { kind: 'processes', processes: items }
   const pods = items.flatMap(podsIn)
   if (pods.length === items.length) return { kind: 'foreign', what: 'pod', pods }
   const firstRecognised = recogniseForeign(first) ?? recogniseAppsOrGroup(first)
   return firstRecognised.kind === 'apps' ? { kind: 'apps', apps: items, single: false } : firstRecognised
 }
+
+const isProcess = (value: JsonDocument): boolean => fieldInAnyCase(value, 'kind') === 'process' && !('id' in value)
 
 /** Excludes saved apps, which also have a `version`, and a master's answers, which also have `frameworks`. */
 function isScenario(value: JsonDocument): boolean {
@@ -136,7 +143,7 @@ function recogniseForeign(value: JsonDocument): Recognised | null {
 }
 
 function foreignFormatOf(value: JsonDocument): ForeignFormat | null {
-  if (value['kind'] === 'process' && isPlainObject(value['metadata'])) return 'bcs'
+  if (fieldInAnyCase(value, 'apiVersion') === 'v4' || value['kind'] === 'application') return 'bcs'
   if (typeof value['apiVersion'] === 'string' && typeof value['kind'] === 'string') return 'kubernetes'
   if (isPlainObject(value['services']) && !('id' in value)) return 'compose'
   if (isPlainObject(value['run']) && typeof value['id'] === 'string') return 'job'

@@ -115,7 +115,10 @@ describe('a cluster from its dump', () => {
   })
 
   it('names the apps that are left out because the dump has no Marathon', () => {
-    const { notes } = importOf({ slaves: objectsAt(STATE_1_11, 'slaves') }, { id: '/new', cmd: 'sleep 9' })
+    const { notes } = importOf(
+      { slaves: objectsAt(STATE_1_11, 'slaves'), frameworks: [] },
+      { id: '/new', cmd: 'sleep 9' },
+    )
     expect(notes).toContainEqual({ key: 'noMarathon', params: { count: 1, names: '/new' } })
   })
 

@@ -8,7 +8,7 @@ import type { Notes } from './note.ts'
 import type { Recognised, RecognisedFile } from './recognise.ts'
 
 /** Time at which the first imported app is submitted: Marathon is registered and has received offers by then. */
-const FIRST_SUBMIT_MS = 3000
+export const FIRST_SUBMIT_MS = 3000
 const BETWEEN_SUBMITS_MS = 10
 /** Many apps follow each other faster, so that all are submitted well before a run's default end. */
 const ALL_SUBMITS_MS = 15_000

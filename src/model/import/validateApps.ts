@@ -7,10 +7,11 @@ import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
 import { describeJsonError, parseJson as parseJsonLikeMarathon } from '../marathon/jsonText.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
+import { isPodDocument } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
 import { pointerParts, valueAt } from '../pointer.ts'
 import type { JsonDocument } from '../scenario/document.ts'
-import { type Advice, advice, adviceFor } from './advice.ts'
+import { type Advice, advice, adviceFor, adviceForDeviations } from './advice.ts'
 import { withoutStatusFields } from './apps.ts'
 import { findJsonDeviations, blankOutDeviations, type JsonDeviations } from './jsonDeviations.ts'
 import { type LocatedDefinition, listDefinitions } from './members.ts'
@@ -67,13 +68,8 @@ function syntaxErrors(text: string, deviations: JsonDeviations, fallbackMessage:
   const errorAt = (offset: number, hint: Advice | null): AppError => {
     return { line: lineNumberAt(text, offset), path: '', message, offset, advice: hint }
   }
-  const unquoted = deviations.placeholders.filter(({ isQuoted }) => !isQuoted)
-  const errors = [
-    ...deviations.comments.map(({ from }) => errorAt(from, advice('comment'))),
-    ...deviations.commas.map((offset) => errorAt(offset, advice('comma'))),
-    ...unquoted.map(({ from, text: name }) => errorAt(from, advice('placeholder', { name }))),
-  ]
-  if (errors.length > 0) return errors.sort((a, b) => a.offset - b.offset)
+  const errors = adviceForDeviations(deviations).map(({ offset, hint }) => errorAt(offset, hint))
+  if (errors.length > 0) return errors
   const stoppedAt = parsed.ok ? 0 : parsed.error.offset
   return [errorAt(stoppedAt, text[stoppedAt] === '\u00A0' ? advice('noBreakSpace') : null)]
 }
@@ -116,13 +112,15 @@ function withoutQuotedObject(error: string): string {
 /** Marathon's errors about an app, with advice. If other Marathon settings would accept it, the advice says so. */
 export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: ClusterView): readonly ErrorAtPath[] {
   const { details, message } = error.body
-  const wouldOtherSettingsHelp = settingsToAccept(app, cluster) !== null
-  const settingAdvice = wouldOtherSettingsHelp ? advice('setting') : null
+  const setting = settingsToAccept(app, cluster)
+  const settingAdvice = setting && advice('setting', setting.role ? { role: setting.role } : {})
   if (!Array.isArray(details)) {
     return [{ path: '', parts: [], message: typeof details === 'string' ? details : message, advice: settingAdvice }]
   }
   return details.flatMap(({ path, errors }: { readonly path: string; readonly errors: readonly string[] }) => {
-    const parts = pathParts(path)
+    // Marathon reports a pod's roles under the path that they have in an app.
+    const isPodRole = isPodDocument(app) && path.startsWith('/acceptedResourceRoles')
+    const parts = pathParts(isPodRole ? `/scheduling/placement${path}` : path)
     const value = valueAt(app, parts)
     return errors.map((text) => ({
       path,

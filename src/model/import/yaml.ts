@@ -1,5 +1,6 @@
 /** Converts YAML to JSON text, so that everything else reads one format. This module is loaded on demand. */
-import { isNode, parseAllDocuments } from 'yaml'
+import { isNode, Lexer, parseAllDocuments, Parser } from 'yaml'
+import { MAX_DEPTH } from '../scenario/plain.ts'
 import { UnreadableFileError } from './input.ts'
 import { lineNumberAt, pathAt } from './places.ts'
 
@@ -17,9 +18,21 @@ function withPlainSpaces(yaml: string): string {
   return yaml.replace(/"[^"\n]*"|'[^'\n]*'|[\u00A0\u2007\u202F\u3000]/g, (part) => (part.length === 1 ? ' ' : part))
 }
 
+/** The parser recurses when it closes collections and builds values, so the depth is checked while they open. */
+function isTooDeep(yaml: string): boolean {
+  const parser = new Parser()
+  for (const lexeme of new Lexer().lex(yaml)) {
+    Array.from(parser.next(lexeme))
+    // Besides the collections, the stack holds the document and a scalar.
+    if (parser.stack.length > MAX_DEPTH + 2) return true
+  }
+  return false
+}
+
 /** Several documents in one file become a list. */
 export function yamlAsJson(given: string): Converted {
   const yaml = withPlainSpaces(given)
+  if (isTooDeep(yaml)) throw new UnreadableFileError({ why: 'tooDeep', limit: MAX_DEPTH })
   // Without `prettyErrors` a message does not quote the file.
   const parsed = parseAllDocuments(yaml, { merge: true, prettyErrors: false, logLevel: 'silent' })
   const [error] = parsed.flatMap(({ errors }) => errors)

@@ -6,6 +6,7 @@
  * For example, the rule `{ id: KEEP }` turns `{ id: '/db', user: 'ann' }` into `{ id: '/db', user: 'redacted-1' }`.
  * The user is shown a report of the replaced values, grouped by `kind`, and of the names that remain.
  */
+import { fieldInAnyCase } from '../bcs/keyCase.ts'
 import { type Fields, isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { childPath } from '../scenario/read.ts'
@@ -111,8 +112,8 @@ function memberRulesOf(rule: Rule, at: Position): Rules {
 function bcsConstraintsText(documents: readonly ScenarioDocument[]): string {
   const actions = documents.flatMap((document) => document.actions ?? [])
   const processes = actions.flatMap((action) => (action.do === 'submitProcess' ? [action.process] : []))
-  const specs = processes.map((process) => process['spec']).filter(isPlainObject)
-  return JSON.stringify([...processes, ...specs].map((processOrSpec) => processOrSpec['constraint']))
+  const specs = processes.map((process) => fieldInAnyCase(process, 'spec')).filter(isPlainObject)
+  return JSON.stringify([...processes, ...specs].map((processOrSpec) => fieldInAnyCase(processOrSpec, 'constraint')))
 }
 
 /** A member is reported under its key, except that the value in `{ name: 'PIN', value: '1' }` is reported as `PIN`. */

@@ -2,7 +2,7 @@
  * Warns of an app, pod or group that Marathon accepts, but that does not do what it seems to say. Used for scenarios,
  * the command `app --check` and the page's app form. Paths are JSON pointers into the given document.
  */
-import { asObjects, asTexts, fieldOf, listOf } from '#base/json.ts'
+import { asList, asObjects, asTexts, fieldOf, listOf } from '#base/json.ts'
 import { withoutStatusFields } from '../import/apps.ts'
 import type { LocatedDefinition } from '../import/members.ts'
 import { canonicalPath, groupsAbove } from '../marathon/ids.ts'
@@ -56,9 +56,25 @@ function* healthCheckWarnings(document: JsonDocument): Generator<Warning> {
     if (isZero(fieldOf(container, 'healthCheck'))) yield killsAtOnce('containers', k, 'healthCheck')
 }
 
+/** Marathon replaces a port of 0 by a service port, which `requirePorts` then demands. Source: PortsMatcher.scala. */
+export function requiredPortWarnings(document: JsonDocument): readonly Warning[] {
+  const { requirePorts, ports, portDefinitions, networks } = document
+  const dockerNetwork = valueAt(document, ['container', 'docker', 'network']) ?? 'HOST'
+  const usesHostNetwork = dockerNetwork === 'HOST' && asObjects(networks).every(({ mode }) => mode === 'host')
+  // An app that lists no ports gets one of 0.
+  const numbers = portDefinitions ? asObjects(portDefinitions).map(({ port }) => port ?? 0) : asList(ports ?? [0])
+  return requirePorts === true && usesHostNetwork && numbers.includes(0)
+    ? [warning('requiredPortZero', '/requirePorts')]
+    : []
+}
+
 /** `app`: the app or pod as Marathon stores it after this document; null if that is unknown. */
 export function definitionWarnings(document: JsonDocument, app: App | null): readonly Warning[] {
-  return [...(app ? portWarnings(document, app) : []), ...healthCheckWarnings(document)]
+  return [
+    ...(app ? portWarnings(document, app) : []),
+    ...requiredPortWarnings(document),
+    ...healthCheckWarnings(document),
+  ]
 }
 
 /** What a dependency can name. */

@@ -8,6 +8,7 @@ import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument, podOfAction } from '../marathon/podDocument.ts'
 import type { JsonDocument } from '../scenario/document.ts'
 import type { Action, Scenario } from '../scenario/types.ts'
+import { requiredPortWarnings } from './definition.ts'
 import { warning, type Warning } from './warning.ts'
 
 /** Unvalidated constraints in an app's form, `[field, operator, value]`; a pod writes them as objects. */
@@ -38,17 +39,14 @@ function documentsOf(action: Action): readonly JsonDocument[] {
   return pod ? [pod] : []
 }
 
-/** The warnings about the constraints that an app or pod has at a time. */
+/** The warnings about the hosts and host ports that an app or pod asks for at a time. */
 export function hostWarningsAt(scenario: Scenario, app: string, atMs: number): readonly Warning[] {
   const hosts = hostnamesAt(scenario, atMs)
-  if (hosts.size === 0) return []
   const documents = [
     ...scenario.frameworks.flatMap((spec) => (spec.kind === 'marathon' ? [...spec.apps, ...spec.pods] : [])),
     ...scenario.actions.filter((action) => action.atMs <= atMs).flatMap(documentsOf),
-  ]
-  // An update without constraints keeps the old ones.
-  const newest = documents.findLast(
-    (one) => canonicalPath(String(one['id'])) === app && ('constraints' in one || isPodDocument(one)),
-  )
-  return newest ? [...hostWarnings(newest, hosts)] : []
+  ].filter((one) => canonicalPath(String(one['id'])) === app)
+  // An update keeps the keys that it does not name, while a pod is replaced as a whole.
+  const newest = documents.findLast(isPodDocument) ?? Object.assign({}, ...documents)
+  return [...hostWarnings(newest, hosts), ...requiredPortWarnings(newest)]
 }

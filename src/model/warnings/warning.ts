@@ -14,6 +14,8 @@ export type WarningCode =
   | 'unknownAgent'
   | 'unknownMessage'
   | 'unknownKey'
+  | 'repeatedKey'
+  | 'requiredPortZero'
   | 'unknownVariable'
   | 'badVariable'
   | 'pinnedToId' // A constraint names an agent by its id instead of its host name.

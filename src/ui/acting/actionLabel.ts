@@ -1,5 +1,5 @@
 /** Labels of user actions (such as crashing an agent), for menus and as names of the forked runs that they create. */
-import { memberAt } from '#base/json.ts'
+import { processNameOf } from '#model/bcs/keyCase.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
@@ -17,9 +17,7 @@ function subjectOf(words: Words, draft: ActionDraft): string {
   if ('task' in draft) return componentName(words, `task:${draft.task}`)
   if ('executor' in draft) return componentName(words, `executor:${draft.executor}`)
   if ('process' in draft)
-    return typeof draft.process === 'string'
-      ? draft.process
-      : String(memberAt(draft.process, ['metadata', 'name']) ?? '')
+    return typeof draft.process === 'string' ? draft.process : (processNameOf(draft.process) ?? '')
   if ('tasks' in draft) return words.series(draft.tasks.map(({ id }) => id))
   if ('app' in draft) return typeof draft.app === 'string' ? draft.app : String(draft.app['id'] ?? '')
   if ('agent' in draft) return typeof draft.agent === 'string' ? draft.agent : draft.agent.id

@@ -28,6 +28,7 @@ export default {
   'note.waits': 'Waiting for offers in the dump: {names}',
   'note.noAgents': 'No agent is listed in {names}. The answers of GET /state and GET_AGENTS list them.',
   'note.noMarathon': 'The dump lists no Marathon, so these apps were left out: {names}',
+  'note.marathonAdded': 'No framework is listed in {names}, so a Marathon was added for the apps.',
   'note.foreign': 'Neither an app nor a cluster: {names}',
   'note.run': 'These are recorded runs, which cannot be opened: {names}',
   'note.notJson': 'Left out, since it is not valid JSON: {names}',
@@ -46,6 +47,8 @@ export default {
   'unread.noRoom': '{name} was not read: with it the files are larger than {limit} MB.',
   'unread.yamlTooLarge': '{name} is larger than {limit} MB, the limit for YAML. Convert it to JSON.',
   'unread.postTooLarge': '{name} is larger than {limit} MB, the limit for a post. Give the document by itself.',
+  'unread.empty': '{name} is empty.',
+  'unread.tooDeep': '{name} is nested deeper than the limit of {limit} levels.',
   'unread.yaml': '{name}:{line}: invalid YAML: {error}',
   'unread.binary': '{name} is not a text file. Scenarios, app documents and links are text.',
   'unread.encoding':
@@ -67,7 +70,8 @@ export default {
   'foreign.tasks': 'This is a list of tasks. Bring the apps themselves: the answer of GET /v2/apps.',
   'foreign.run': 'This is the record of a run. Bring the scenario or the apps that made it.',
   'foreign.unknown': 'This is not a document of an app, a group or a cluster.',
-  'foreign.bcs': 'This is a BCS process. Give it to a scenario with a BCS scheduler.',
+  'foreign.bcs':
+    'This is a BCS document with containers or settings. Only BCS processes ("kind": "process") are simulated.',
   'release.groupBy': 'Marathon 1.11 finds no offer for this app: its GROUP_BY needs the number of values, such as "3".',
   'release.groupByScaled':
     'Marathon 1.11 finds no offer for more instances when this app with GROUP_BY is scaled up: restart the app to place them anew.',
@@ -98,7 +102,7 @@ export default {
   'advice.gpuContainer': 'GPUs need a container of "type": "MESOS"; it runs Docker images too',
   'advice.discovery': 'list the ports as "portMappings" of the container, without "discovery"',
   'advice.checkTimeout': '"timeoutSeconds" must be less than "intervalSeconds"; it is 10 where nothing is written',
-  'advice.setting': "this Marathon's settings forbid it; one as DC/OS starts it takes the app",
+  'advice.setting': "this Marathon's settings forbid it",
   'plan.title': 'Your apps in this cluster',
   'plan.sum': '{running} of {count} running. Rejected: {refused}.',
   'plan.runs': 'Running on {where}',

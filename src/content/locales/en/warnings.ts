@@ -9,6 +9,9 @@ export default {
   'warning.unknownAgent': 'there is no agent "{id}"',
   'warning.unknownMessage': 'no message is named "{name}", so the action has no effect',
   'warning.unknownKey': 'Marathon ignores this key',
+  'warning.repeatedKey': 'this key is written twice, in line {earlier} and in line {line}; only the last value is used',
+  'warning.requiredPortZero':
+    'Marathon replaces a port of 0 by a service port (10000 and up), and "requirePorts" then demands that port on the host; name a port that the agents offer, or remove "requirePorts"',
   'warning.unknownVariable': 'Mesoscope knows no variable {name}',
   'warning.badVariable': 'this value of {name} is ignored; valid values look like {examples}',
   'warning.pinnedToId':

@@ -8,6 +8,7 @@
  *
  * `tUnchecked` translates a text whose placeholders the compiler cannot check. `tOrEmpty` allows a missing text.
  */
+import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -112,7 +113,7 @@ export function submissionText(context: OverviewContext): string | null {
     )
   if (!action || !workload || kind !== 'launch') return null
   if (workload.kind === 'process') {
-    const count = Number(fieldOf(fieldOf(action['process'], 'spec'), 'instance') ?? 1)
+    const count = Number(fieldInAnyCase(action['process'], 'spec', 'instance') ?? 1)
     return count === 1 ? workload.id : `${workload.id} × ${count}`
   }
   const [count, cpus, mem] = (['instances', 'cpus', 'mem'] as const).map(

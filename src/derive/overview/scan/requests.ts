@@ -3,7 +3,8 @@
  * `{ do: 'scaleApp', app: '/web', instances: 3 }`. It goes to Marathon, or to BCS, a framework whose apps are called
  * processes.
  */
-import { fieldOf, listOf } from '#base/json.ts'
+import { processNameOf } from '#model/bcs/keyCase.ts'
+import { listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
 import { appsOfGroup, idOfDefinition } from '../../trace/owners.ts'
@@ -45,7 +46,7 @@ export function appOfAction({ app, process, task, framework }: ActionBody): stri
   if (typeof app === 'string') return canonicalPath(app)
   if (app !== undefined) return idOfDefinition(app)
   if (typeof process === 'string') return process
-  const processName = fieldOf(fieldOf(process, 'metadata'), 'name')
+  const processName = processNameOf(process)
   if (typeof processName === 'string') return processName
   // An action that asks a framework to kill a task is about the app whose id is part of the task's id.
   return typeof task === 'string' && framework !== undefined ? (parseTaskId(task)?.app ?? null) : null

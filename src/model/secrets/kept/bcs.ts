@@ -1,6 +1,7 @@
 /** Redaction allowlist for a BCS Process document: strings without a rule (`../rules.ts`) become placeholders. */
 import { isPlainObject } from '#base/json.ts'
 import type { Allowlist } from '../allowlist.ts'
+import { fieldInAnyCase, keyInAnyCase } from '../../bcs/keyCase.ts'
 import {
   DOCUMENT,
   type ParsedDocument,
@@ -10,7 +11,9 @@ import {
 } from '../../bcs/shape.ts'
 import {
   APP_ID,
+  type Rule,
   type RuleSelector,
+  TextRule,
   COMMAND,
   CREDENTIAL,
   KEEP,
@@ -27,7 +30,7 @@ const label: RuleSelector = (value, { key, constraints }) =>
   constraints.includes(JSON.stringify(`${key}:${String(value)}`)) ? KEEP : redactAs('label')
 const LABELS = { '*': label }
 /** The rule for an `env` value depends on the variable's name; `parent` is the `{ name, value }` object. */
-const variable: RuleSelector = (_, { parent }) => variableValueRule(parent['name'])
+const variable: RuleSelector = (_, { parent }) => variableValueRule(fieldInAnyCase(parent, 'name'))
 const SECRET_ITEMS = [{ dataKey: KEEP }] as const
 
 const PROCESS = {
@@ -62,8 +65,22 @@ const SHORT = rulesFromSchema(SHORT_DOCUMENT, {
   spec: { ...PROCESS, constraint: KEEP },
 } satisfies Allowlist<ParsedShortDocument>)
 
+/** Applies the rule of each key to its other spellings too, because BCS accepts them. */
+function inAnyCase(rule: Rule): Rule {
+  if (rule instanceof TextRule || typeof rule === 'function') return rule
+  if (Array.isArray(rule)) return [inAnyCase(rule[0])]
+  const rules = rule as Readonly<Record<string, Rule>>
+  return (value) => {
+    const written = Object.keys(isPlainObject(value) ? value : {}).flatMap((key) => {
+      const own = rules[keyInAnyCase(Object.keys(rules), key) ?? '']
+      return own ? [[key, inAnyCase(own)] as const] : []
+    })
+    return { ...rules, ...Object.fromEntries(written) }
+  }
+}
+
 /** In the short form of the document, `spec` is the process itself and has no `template`. */
 export const BCS_PROCESS: RuleSelector = (value) => {
-  const spec = isPlainObject(value) ? value['spec'] : null
-  return isPlainObject(spec) && spec['template'] === undefined ? SHORT : STANDARD
+  const spec = fieldInAnyCase(value, 'spec')
+  return inAnyCase(isPlainObject(spec) && fieldInAnyCase(spec, 'template') === undefined ? SHORT : STANDARD)
 }

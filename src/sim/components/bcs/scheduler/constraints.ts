@@ -3,6 +3,7 @@
  * each `ConstraintEntry` has an attribute, an operator and values. Source: docs/reference/bcs.md#process-documents.
  */
 import type { ProcessSpec, ConstraintEntry } from '#model/bcs/process.ts'
+import type { Hosts } from '#model/marathon/hostnames.ts'
 import type { Offer } from '#model/messages/objects.ts'
 import { compilePattern, matchesWhole } from '#model/pattern.ts'
 
@@ -15,9 +16,34 @@ export interface Placed extends AgentPlace {
 export type AgentPlace = Pick<Offer, 'hostname' | 'attributes'>
 
 /** The first list of alternatives of which none is met, as `rack:CLUSTER:a|b`; null if the taskgroup may go there. */
-export function unmetConstraint(spec: ProcessSpec, agent: AgentPlace, placed: readonly Placed[]): string | null {
-  const unmet = spec.constraint.find((entries) => !entries.some((entry) => holds(entry, spec.name, agent, placed)))
+export function unmetConstraint(
+  spec: ProcessSpec,
+  agent: AgentPlace,
+  placed: readonly Placed[],
+  hosts: Hosts = new Map(),
+): string | null {
+  const withHostname = <T extends AgentPlace>(place: T): T => ({
+    ...place,
+    hostname: hosts.get(place.hostname) ?? place.hostname,
+  })
+  const isMet = (entry: ConstraintEntry): boolean =>
+    comparesHostnames(entry, hosts)
+      ? holds(entry, spec.name, withHostname(agent), placed.map(withHostname))
+      : holds(entry, spec.name, agent, placed)
+  const unmet = spec.constraint.find((entries) => !entries.some(isMet))
   return unmet?.map(entryText).join(' or ') ?? null
+}
+
+/**
+ * A place's `hostname` is the agent's id, and `hosts` has the real host names, which BCS compares. An entry that names
+ * only ids is compared with the ids, as for Marathon (model/marathon/hosts.ts).
+ */
+function comparesHostnames(entry: ConstraintEntry, hosts: Hosts): boolean {
+  if (entry.name !== 'hostname' || hosts.size === 0) return false
+  const isPattern = entry.operate === 'LIKE' || entry.operate === 'UNLIKE'
+  const isNamed = (name: string): boolean =>
+    operandsOf(entry).some((operand) => (isPattern ? matches(operand, name) : operand === name))
+  return [...hosts.values()].some(isNamed) || ![...hosts.keys()].some(isNamed)
 }
 
 function holds(entry: ConstraintEntry, app: string, agent: AgentPlace, placed: readonly Placed[]): boolean {

@@ -4,6 +4,7 @@
  * `finishTransaction` or `giveUp`. Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
  */
 import { sameJson } from '#base/json.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import {
   type App,
   type BcsApi,
@@ -96,7 +97,12 @@ function unmetConstraintsByAgent(api: BcsApi, { spec }: App) {
   if (spec.constraint.length === 0) return []
   const placements = placedGroups(api)
   return agentsSoFar(api).flatMap(({ id, attributes }) => {
-    const constraint = unmetConstraint(spec, { hostname: id, attributes }, placements)
+    const constraint = unmetConstraint(
+      spec,
+      { hostname: id, attributes },
+      placements,
+      hostnamesAt(api.scenario, api.now),
+    )
     return constraint === null ? [] : [[id, constraint] as const]
   })
 }
@@ -118,10 +124,11 @@ export function recordUnusableAgents(api: BcsApi, app: App): void {
 function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
   const { spec } = app
   const unplaced: number[] = []
+  const hosts = hostnamesAt(api.scenario, api.now)
   let offers = rankedOffers(api).filter((offer) => fits(spec, offer))
   for (const index of transaction.indexesToLaunch) {
     const placements = spec.constraint.length === 0 ? [] : placedGroups(api)
-    const offer = offers.find((candidate) => unmetConstraint(spec, candidate, placements) === null)
+    const offer = offers.find((candidate) => unmetConstraint(spec, candidate, placements, hosts) === null)
     if (offer) {
       launchOn(api, transaction, spec, index, offer)
       offers = offers.filter((candidate) => candidate !== offer)

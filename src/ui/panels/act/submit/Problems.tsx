@@ -10,6 +10,7 @@ import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import { definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from '#model/warnings/definition.ts'
 import { hostWarnings } from '#model/warnings/hosts.ts'
+import { repeatedKeyWarnings } from '#model/warnings/repeatedKeys.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
@@ -87,7 +88,11 @@ export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErro
 }
 
 /** Warns of settings that Marathon accepts but that are probably mistakes, and of Marathon bugs that affect the app. */
-export function Warnings({ draft: { parsed, response, cluster } }: { readonly draft: AppDraft }): ReactNode {
+export function Warnings({
+  draft: { text: source, parsed, response, cluster },
+}: {
+  readonly draft: AppDraft
+}): ReactNode {
   const { t, lang } = useWords(IMPORT_TEXTS)
   const scenario = useBranch((branch) => branch.scenario)
   // `doc` is the app as typed; `app` is what Marathon would store.
@@ -95,6 +100,7 @@ export function Warnings({ draft: { parsed, response, cluster } }: { readonly dr
   if (!doc || !app) return null
   const finalHostnames = hostnamesAt(scenario, /* atMs */ Infinity)
   const warnings = [
+    ...repeatedKeyWarnings(source),
     ...definitionWarnings(doc, app),
     ...dependencyWarnings(listDefinitions(doc), knownIds([...cluster.apps, app])),
     ...hostWarnings(doc, finalHostnames),

@@ -21,7 +21,7 @@ import type { Editing } from './useEditing.ts'
 const MAX_SHOWN = 5
 
 /** Pasted texts that the footer names instead of listing their errors. `foreign`: a format that is not a scenario. */
-const IMPORT_KINDS: readonly Recognised['kind'][] = ['apps', 'group', 'cluster', 'foreign']
+const IMPORT_KINDS: readonly Recognised['kind'][] = ['apps', 'group', 'processes', 'cluster', 'foreign']
 
 function IssueList({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
   const words = useWords()
@@ -35,9 +35,9 @@ function IssueList({ issues }: { readonly issues: readonly ParseIssue[] }): Reac
 }
 
 /** The keys of a valid scenario that have no effect. */
-function Warnings({ document }: { readonly document: ScenarioDocument }): ReactNode {
+function Warnings({ document, text }: { readonly document: ScenarioDocument; readonly text: string }): ReactNode {
   const { lang } = useWords()
-  const { heading, details } = useMemo(() => warningsIn(document, lang), [document, lang])
+  const { heading, details } = useMemo(() => warningsIn(document, lang, text), [document, lang, text])
   if (details.length === 0) return null
   return (
     <>
@@ -72,7 +72,7 @@ export function Status({ text, document, issues, write, discard, isCodeEditor }:
     <div className={styles.status}>
       <output>{verdict()}</output>
       {importCandidate ? null : <IssueList issues={issues} />}
-      {document ? <Warnings document={document} /> : null}
+      {document ? <Warnings document={document} text={text} /> : null}
       {isCodeEditor && issues.length === 0 ? <p className="muted">{t('shortcutHint')}</p> : null}
       {issues.length > 0 ? (
         <div className="flex-wrap">

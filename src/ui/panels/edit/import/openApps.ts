@@ -6,6 +6,8 @@ import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import type { Words } from '#content/locales/words.ts'
 import { withSubmits } from '#model/import/submits.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
+import { processNameOf } from '#model/bcs/keyCase.ts'
+import { BCS_CLUSTER, processesIn, withProcesses } from '#model/import/processes.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import type { Notes } from '#model/import/note.ts'
 import type { App } from '#store/app.ts'
@@ -46,15 +48,20 @@ export function openApps(page: App, words: Words, files: readonly ReadFile[], no
 /** A notice's button that opens the apps in a DC/OS cluster. */
 const dcosButton = (run: () => void) => ({ label: 'notice.import.dcos', run }) as const
 
+const needsMarathon = (file: ReadFile): boolean => mayHaveApps(file) && file.found.kind !== 'processes'
+
 function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]): void {
-  const marathon = currentBranch(page.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
+  const { frameworks } = currentBranch(page.store.getState()).scenario
+  if (processesIn(files).length > 0 && !frameworks.some(({ kind }) => kind === 'bcs')) return openInDcos(page, files)
+  const marathon = frameworks.find(({ kind }) => kind === 'marathon')
   const openInNewCluster = (): void => openInDcos(page, files)
   const button = dcosButton(openInNewCluster)
-  if (!marathon) return page.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button })
-  const submissions = prepareSubmissions(page.store.getState(), marathon.id, files)
+  if (!marathon && files.some(needsMarathon))
+    return page.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button })
+  const submissions = prepareSubmissions(page.store.getState(), marathon?.id ?? '', files)
   const { at } = page.store.getState().cursor
   markImported(page.opener.writer) // Imported apps may be private, and this mark keeps them out of the URL.
-  if (!submitAll(page, words, marathon.id, submissions)) return
+  if (!submitAll(page, words, marathon?.id ?? '', submissions)) return
   notifyOfWarnings(page)
   showImportResult(page, submissions, { openInNewCluster, changedAtMs: at })
 }
@@ -68,9 +75,11 @@ function openInDcos(page: App, files: readonly ReadFile[]): void {
   if (issues.length > 0) return
   const submissions = prepareSubmissions(page.store.getState(), 'marathon', files)
   const submits = submissions.accepted.map(({ request }) => request)
-  if (submits.length > 0) openScenarioInput(page.opener, withSubmits(DCOS_CLUSTER, submits))
+  const hasWork = submits.length + submissions.processes.length > 0
+  const cluster = files.some(needsMarathon) ? withSubmits(DCOS_CLUSTER, submits) : BCS_CLUSTER
+  if (hasWork) openScenarioInput(page.opener, withProcesses(cluster, submissions.processes))
   markImported(page.opener.writer)
-  page.intents.setPlaying(submits.length > 0)
+  page.intents.setPlaying(hasWork)
   // Notices that offer to open a DC/OS cluster are now out of date.
   for (const { n: noticeId, key } of page.store.getState().notices)
     if (NOTICES_WITH_DCOS_BUTTON.has(key)) page.intents.dismiss(noticeId)
@@ -81,10 +90,10 @@ function openInDcos(page: App, files: readonly ReadFile[]): void {
 /** `openInNewCluster` is offered to the user as a button. It is null if the apps are in a new cluster already. */
 function showImportResult(
   { intents, panels }: App,
-  { accepted, refused, unknownFiles }: ValidatedImport,
+  { accepted, refused, processes, unknownFiles }: ValidatedImport,
   { openInNewCluster, changedAtMs }: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs'>,
 ): void {
-  const apps = accepted.flatMap(({ ids }) => ids)
+  const apps = [...accepted.flatMap(({ ids }) => ids), ...processes.flatMap((one) => processNameOf(one) ?? [])]
   const updatedApps = new Set(accepted.flatMap(({ ids, isUpdate }) => (isUpdate ? ids : [])))
   // The dialog `plan` reads this store, and lists what became of each app and file.
   importPlanStore.setState({ openInNewCluster, changedAtMs, apps, refused, unknownFiles, changed: updatedApps })

@@ -20,6 +20,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { openLogs } from '../../explain/logs/openLogs.ts'
 import { openApps, showNotice } from './openApps.ts'
 import { openCluster, openDocument } from './openScenario.ts'
+import { notifyOfRepeatedKeys } from './warnings.ts'
 
 /** Limit for all files that are read, together. */
 const MAX_MB = 64
@@ -96,6 +97,7 @@ function openFiles(app: App, words: Words, input: ReadFilesResult, newCluster: b
 function reportImport(app: App, words: Words, { files, unreadable, unneeded }: ReadFilesResult, notes: Notes): void {
   for (const name of unneeded) notes.add('unneeded', name)
   notePosts(files, notes)
+  notifyOfRepeatedKeys(app, files)
   const { maybe: translateOr, gap } = words.with(IMPORT_TEXTS)
   const allNotes = notes.all(MAX_NAMES)
   const isHarmless = files.length > 0 && allNotes.every(({ key }) => key === 'unneeded' || key === 'posted')

@@ -14,6 +14,8 @@ import {
   withCapacityForDeployments,
   groupWithoutStatusFields,
 } from '#model/import/submits.ts'
+import { processNameOf } from '#model/bcs/keyCase.ts'
+import { processesIn } from '#model/import/processes.ts'
 import { validateAppsText } from '#model/import/validateApps.ts'
 import { repairJson } from '#model/import/jsonDeviations.ts'
 import { recogniseText } from '#model/import/recognise.ts'
@@ -44,6 +46,8 @@ type Outcome = Submission | RefusedApp
 export interface ValidatedImport {
   readonly accepted: readonly Submission[]
   readonly refused: readonly RefusedApp[]
+  /** BCS documents. If the scheduler refuses one, the run tells why. */
+  readonly processes: readonly JsonDocument[]
   readonly unknownFiles: readonly UnknownFile[]
 }
 
@@ -55,6 +59,7 @@ export function prepareSubmissions(session: Session, framework: string, files: r
   return {
     accepted: outcomes.filter((outcome) => 'request' in outcome),
     refused: outcomes.filter((outcome) => 'problems' in outcome),
+    processes: processesIn(files),
     unknownFiles: files.filter((file) => !mayHaveApps(file)).map(unknownFile),
   }
 }
@@ -65,7 +70,7 @@ function idOf(app: JsonDocument): string {
 
 /** A text that is not valid JSON counts too: it may be an app with a typo, which the user can correct. */
 export function mayHaveApps({ found }: ReadFile): boolean {
-  return ['apps', 'group', 'notJson'].includes(found.kind) || 'pods' in found
+  return ['apps', 'group', 'processes', 'notJson'].includes(found.kind) || 'pods' in found
 }
 
 function unknownFile({ name, found }: ReadFile): UnknownFile {
@@ -141,8 +146,13 @@ function groupOutcomes(file: ReadFile, group: JsonDocument, cluster: ClusterView
 }
 
 /** Adds all requests to the scenario, 1 ms after the playback cursor; returns false if the edit is invalid. */
-export function submitAll(page: App, words: Words, framework: string, { accepted }: ValidatedImport): boolean {
-  if (accepted.length === 0) return true
+export function submitAll(
+  page: App,
+  words: Words,
+  framework: string,
+  { accepted, processes }: ValidatedImport,
+): boolean {
+  if (accepted.length + processes.length === 0) return true
   const { store, intents } = page
   const session = store.getState()
   let { document } = currentBranch(session)
@@ -150,9 +160,16 @@ export function submitAll(page: App, words: Words, framework: string, { accepted
     const actionName = request.do === 'submitApp' && isUpdate ? 'updateApp' : request.do
     document = withActionAfter(document, { ...request, do: actionName, framework }, session.cursor.at)
   }
+  const bcs = document.frameworks.find(({ kind }) => kind === 'bcs')?.id ?? ''
+  for (const process of processes)
+    document = withActionAfter(document, { do: 'submitProcess', framework: bcs, process }, session.cursor.at)
   document = withCapacityForDeployments(document, framework) // Raises Marathon's limit of running deployments.
   // If the edit forks the run, the new branch is named as if only the first app had been submitted.
-  const firstSubmit = { do: 'submitApp', framework, app: { id: accepted[0]?.ids[0] ?? '/' } } as ActionDraft
+  const firstSubmit = {
+    do: 'submitApp',
+    framework,
+    app: { id: accepted[0]?.ids[0] ?? processNameOf(processes[0]) ?? '/' },
+  } as ActionDraft
   const errors = intents.edit(document, branchNameFromAction(words, firstSubmit))
   if (errors.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: errors })
   else intents.setPlaying(true)

@@ -4,14 +4,22 @@ import { type Lang, wordsFor } from '#content/locales/words.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
+import type { ReadFile } from '#model/import/files.ts'
+import { repeatedKeysIn, repeatedKeyWarnings } from '#model/warnings/repeatedKeys.ts'
+import type { Warning } from '#model/warnings/warning.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import type { App } from '#store/app.ts'
 import { currentBranch } from '#store/session/session.ts'
 
-export function warningsIn(document: ScenarioDocument, lang: Lang) {
+/** `source`: the document as it is typed. */
+export function warningsIn(document: ScenarioDocument, lang: Lang, source = '') {
   const parsed = parseScenario(document)
   // Without `untilMs`, a run in the page has no end, so no action is too late.
   const warnings = parsed.ok ? scenarioWarnings(document, parsed.value, document.untilMs ?? Infinity) : []
+  return describe([...repeatedKeyWarnings(source), ...warnings], lang)
+}
+
+function describe(warnings: readonly Warning[], lang: Lang) {
   const text = warningText(lang)
   return {
     heading: wordsFor(lang, WARNINGS_TEXTS).t('count', { count: warnings.length }),
@@ -20,9 +28,19 @@ export function warningsIn(document: ScenarioDocument, lang: Lang) {
 }
 
 /** Shows the warnings about the open scenario in a notice. */
-export function notifyOfWarnings({ store, intents }: App): void {
-  const session = store.getState()
-  const { heading, details } = warningsIn(currentBranch(session).document, session.lang)
+export function notifyOfWarnings(app: App): void {
+  const session = app.store.getState()
+  notify(app, warningsIn(currentBranch(session).document, session.lang))
+}
+
+export function notifyOfRepeatedKeys(app: App, files: readonly ReadFile[]): void {
+  const warnings = files.flatMap((file) =>
+    repeatedKeysIn(file).map((one) => ({ ...one, path: `${file.name}: ${one.path}` })),
+  )
+  notify(app, describe(warnings, app.store.getState().lang))
+}
+
+function notify({ intents }: App, { heading, details }: ReturnType<typeof describe>): void {
   if (details.length > 0)
     intents.notify({ key: 'notice.import.said', params: { text: heading }, tone: 'warning', details })
 }

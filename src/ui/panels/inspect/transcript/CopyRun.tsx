@@ -1,12 +1,14 @@
 /** Copies the run as shown in the view: as a Markdown table, text, or a Mermaid diagram. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
+import { SHARE_TEXTS } from '#content/locales/features/share.ts'
+import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/diagramSyntax.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { traceText } from '#derive/text/text.ts'
 import { componentsOf } from '#derive/trace/components.ts'
 import { markdownTable, type Transcript } from '#derive/panels/transcript.ts'
 import type { Words } from '#content/locales/words.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { sequenceText } from '../../../wording/sequenceText.ts'
 import { CopyButton } from '../../../widgets/CopyButton.tsx'
@@ -44,6 +46,13 @@ export function CopyRun({ table }: { readonly table: Transcript }): ReactNode {
   const { store } = useApp()
   const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
+  const shareText = useWords(SHARE_TEXTS).t
+  const [mermaidLength, setMermaidLength] = useState(0)
+  const textToCopy = (format: Format): string => {
+    const text = textOf(format, words, store.getState(), table)
+    setMermaidLength(format === 'mermaid' ? text.length : 0)
+    return text
+  }
   return (
     <p className={styles.copy}>
       <span>{t('transcript.count', { count: table.length })}</span>
@@ -52,9 +61,12 @@ export function CopyRun({ table }: { readonly table: Transcript }): ReactNode {
           key={format}
           variant="bare"
           label={t(`transcript.copy.${format}`)}
-          text={() => textOf(format, words, store.getState(), table)}
+          text={() => textToCopy(format)}
         />
       ))}
+      {mermaidLength > MERMAID_MAX_TEXT_SIZE ? (
+        <output className="muted">{shareText('long', { length: mermaidLength, most: MERMAID_MAX_TEXT_SIZE })}</output>
+      ) : null}
     </p>
   )
 }
