@@ -72,7 +72,7 @@ const pause: ExtraSequence['steps'] = (rng, framework) => [
 
 const SEQUENCES: Readonly<Record<string, ExtraSequence>> = {
   pods: { kind: 'marathon', percent: 20, steps: podSteps },
-  reregistration: { kind: 'marathon', percent: 20, steps: reregistration },
+  reregistration: { kind: 'marathon', percent: 40, steps: reregistration },
   failingChecks: { kind: 'marathon', percent: 10, steps: failingChecks },
   recovery: { kind: 'marathon', percent: 10, steps: recovery },
   reload: { kind: 'bcs', percent: 12, steps: reload },
