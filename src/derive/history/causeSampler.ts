@@ -1,109 +1,116 @@
 /**
- * Finds out why a workload (an app or job) waits for instances at chosen times, and when that cause began or ended. A
- * sample is one diagnosis: the cause (`why`, null if none is known) and its details (`facts`). A diagnosis checks every
- * agent, so a large cluster is sampled less precisely.
+ * Decides when to diagnose a workload during one period of waiting, and keeps the results. A diagnosis checks every
+ * agent, so we take one soon after each change, and ever more rarely while the cause stays the same.
+ *
+ * The times depend only on earlier records, and the sample at a cursor is kept apart. So a cursor gets the same answer
+ * however far the run has been read, and whatever was asked before.
  */
+import { clamp } from '#base/clamp.ts'
 import { partitionPoint } from '#base/search.ts'
-import type { Scenario } from '#model/scenario/types.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type Diagnosis, diagnoseWorkload } from '../why/explain.ts'
+import { diagnoseWorkload } from '../why/explain.ts'
 import { historyOf } from './history.ts'
-import type { History, RecordStamp, Workload } from './types.ts'
+import { type CauseSample, type CauseSource, causeStartMs, type Stretch, withSample } from './stretches.ts'
+import { isLargeCluster, LASTING_MS, samplingFactor } from './thresholds.ts'
+import type { RecordStamp, Workload } from './types.ts'
 
-/** In a small cluster, the end of a cause is dated to within this time. */
-export const PRECISION_MS = 500
-/** How far `heldJustBefore` looks back. These are not whole seconds, because the allocator runs once per second. */
-const RECHECK_OFFSETS_MS = [650, 1300]
+/** The shortest time between samples. With whole seconds, they could fall in step with the allocator. */
+const MIN_GAP_MS = 650
+/** The same for changes of other workloads, and for all changes in a large cluster. */
+const SLOW_GAP_MS = 2000
+const MAX_GAP_MS = 16_000
+/** Time after a change by which its messages have arrived and an allocation has run. */
+const SETTLE_MS = 1100
+/** Multiplied by the sampling factor. A small cluster is exact to the millisecond. */
+const LARGE_CLUSTER_PRECISION_MS = 500
 
-/** A diagnosis with its time, and the index (`ordinal`) of the last trace record up to that time. */
-export interface CauseSample extends RecordStamp, Diagnosis {}
-
-/** Whether an agent (`facts.agent`) has room and is about to be offered: no obstacle (`facts.how`) is known. */
-function isOfferDue({ why, facts }: Diagnosis): boolean {
-  return why === 'NoOffers' && !facts.how && Boolean(facts.agent)
-}
-
-export function hasOfferBecomeDue(earlier: Diagnosis, later: Diagnosis): boolean {
-  return isOfferDue(later) && !isOfferDue(earlier)
-}
-
-/** Whether an earlier cause still holds. A due offer ends a lack of offers, although both are `NoOffers`. */
-export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
-  return earlier.why === later.why && !hasOfferBecomeDue(earlier, later)
+export function sampleCause(moment: TraceMoment, workload: Workload): CauseSample {
+  return { ordinal: moment.ordinal, atMs: moment.at, ...diagnoseWorkload(moment, workload) }
 }
 
 export class CauseSampler {
-  /** The caller replaces this when the user adds an action to the running scenario. */
-  scenario: Scenario
-  /** The factor by which samples are further apart than in a small cluster. */
-  readonly intervalFactor: number
-  readonly isLargeCluster: boolean
-  private readonly trace: TraceStore
-  private readonly history: History
-  private readonly workload: Workload
+  private readonly start: RecordStamp
+  /** What was known after each scheduled sample. */
+  private readonly sampled: Stretch[] = []
+  /** The last result of `stretchAt`. */
+  private latest: Stretch | null = null
 
-  constructor(moment: TraceMoment, workload: Workload, intervalFactor: number) {
-    this.trace = moment.trace
-    this.scenario = moment.scenario
-    this.history = historyOf(moment)
-    this.workload = workload
-    this.intervalFactor = intervalFactor
-    this.isLargeCluster = intervalFactor > 1
+  constructor(start: RecordStamp) {
+    this.start = start
   }
 
-  /** The cause at a record; by default at the last one up to `atMs`. */
-  sampleAt(atMs: number, ordinal = this.trace.ordinalAt(atMs)): CauseSample {
-    const { trace, scenario, workload } = this
-    return { ordinal, atMs, ...diagnoseWorkload({ trace, scenario, ordinal, at: atMs }, workload) }
+  /** The stretch of the last scheduled sample before a moment, which may be some seconds old. */
+  stretchBefore(moment: TraceMoment, workload: Workload): Stretch | null {
+    const { sampled } = this
+    const source = sourceOf(moment, workload)
+    const untilMs = Math.floor(moment.at)
+    this.dropOutdated(({ atMs, ordinal }) => moment.trace.ordinalAt(atMs) !== ordinal)
+    for (let atMs = this.nextSampleMs(moment, workload); atMs < untilMs; atMs = this.nextSampleMs(moment, workload))
+      sampled.push(this.extend(source, sampled.at(-1) ?? null, source.sampleAt(atMs)))
+    return sampled[partitionPoint(0, sampled.length, (k) => (sampled[k] as Stretch).sample.atMs < untilMs) - 1] ?? null
   }
 
-  /**
-   * Whether a sample's cause also held shortly before. Regular samples can fall in step with allocations or a crash
-   * loop, and so make a recurring cause look constant. A large cluster does without this check.
-   */
-  heldJustBefore({ atMs, why }: CauseSample): boolean {
-    return this.isLargeCluster || RECHECK_OFFSETS_MS.every((ms) => this.sampleAt(atMs - ms).why === why)
+  /** The stretch that a moment is in. */
+  stretchAt(moment: TraceMoment, workload: Workload): Stretch {
+    const at = Math.floor(moment.at)
+    if (this.latest?.sample.ordinal === moment.ordinal && this.latest.sample.atMs === at) return this.latest
+    const before = this.stretchBefore(moment, workload)
+    return (this.latest = this.extend(sourceOf(moment, workload), before, sampleCause({ ...moment, at }, workload)))
   }
 
-  /** Bisects for the last sample with the cause of `earlier`, given that this cause is over at `causeGoneMs`. */
-  lastSampleWithCause(earlier: CauseSample, causeGoneMs: number): CauseSample {
-    let [lastWithCause, upperMs] = [earlier, causeGoneMs]
-    while (upperMs - lastWithCause.atMs > PRECISION_MS * this.intervalFactor) {
-      const middle = this.sampleAt(Math.floor((lastWithCause.atMs + upperMs) / 2))
-      if (hasSameCause(earlier, middle)) lastWithCause = middle
-      else upperMs = middle.atMs
-    }
-    return lastWithCause
+  /** Forgets the newest samples: those after an edit, and those taken before their records had arrived. */
+  dropOutdated(isOutdated: (sample: RecordStamp) => boolean): void {
+    this.sampled.length = this.sampled.findLastIndex(({ sample }) => !isOutdated(sample)) + 1
+    if (this.latest && isOutdated(this.latest.sample)) this.latest = null
   }
 
-  /** Dates the end of the cause of `earlier`, given a later sample with another cause. */
-  findEndOfCause(earlier: CauseSample, later: CauseSample): RecordStamp {
-    if (earlier.why === null) return later // There is no cause whose end could be searched for.
-    const lowerMs = this.lastSampleWithCause(earlier, later.atMs).atMs
-    const upperMs = Math.min(later.atMs, lowerMs + PRECISION_MS * this.intervalFactor)
-    // A change in the cluster between the two bounds is most likely what ended the cause.
-    const change = this.clusterChangeAfter(lowerMs)
-    if (change && change.atMs <= upperMs && change.ordinal <= later.ordinal) return change
-    return upperMs === later.atMs ? later : this.sampleAt(upperMs)
+  private extend(source: CauseSource, stretch: Stretch | null, sample: CauseSample): Stretch {
+    return stretch ? withSample(source, stretch, sample) : { start: this.start, sample, previous: null }
   }
 
-  /** The last user action since `sinceMs` that began the sample's cause: 1 ms earlier, the cause was another. */
-  actionThatBeganCause({ ordinal, why }: CauseSample, sinceMs: number): RecordStamp | undefined {
-    if (this.isLargeCluster) return undefined // One more diagnosis per action would be too slow.
-    const recentActions = this.history.actions.filter((action) => action.atMs >= sinceMs && action.ordinal <= ordinal)
-    return recentActions.findLast(({ atMs }) => this.sampleAt(atMs - 1).why !== why)
+  private nextSampleMs(moment: TraceMoment, { counts, tasks }: Workload): number {
+    const [isLarge, factor] = [isLargeCluster(moment.scenario), samplingFactor(moment.scenario)]
+    const stretch = this.sampled.at(-1)
+    if (!stretch) return this.start.atMs + (isLarge ? SLOW_GAP_MS : 0)
+    const { events, actions } = historyOf(moment)
+    const lastMs = stretch.sample.atMs
+    const minGapMs = isLarge ? SLOW_GAP_MS : MIN_GAP_MS
+    const lastingMs = causeStartMs(stretch) + LASTING_MS
+    // A change just before the last sample had not taken effect in that sample, so we look back a little.
+    const settledMs = <T>(list: readonly T[], stampOf: (item: T) => RecordStamp): number =>
+      firstMsAfter(list, stampOf, lastMs - SETTLE_MS) + SETTLE_MS
+    const launchMs = isLarge ? Infinity : firstMsAfter(tasks, ({ steps }) => steps[0] as RecordStamp, lastMs)
+    const actionMs = isLarge ? Infinity : firstMsAfter(actions, (action) => action, lastMs)
+    return Math.min(
+      lastMs + clamp(lastMs - stretch.start.atMs, minGapMs, MAX_GAP_MS * factor),
+      lastingMs > lastMs ? lastingMs : Infinity,
+      Math.max(
+        lastMs + minGapMs,
+        Math.min(
+          launchMs,
+          actionMs,
+          settledMs(counts, (step) => step),
+        ),
+      ),
+      Math.max(
+        lastMs + SLOW_GAP_MS * factor,
+        settledMs(events, ({ step }) => step),
+      ),
+    )
   }
+}
 
-  /** The first action, or change of any task, workload or component, after a time. */
-  clusterChangeAfter(atMs: number): RecordStamp | undefined {
-    const { events } = this.history
-    return events[partitionPoint(0, events.length, (index) => (events[index]?.step.atMs as number) <= atMs)]?.step
-  }
+function firstMsAfter<T>(list: readonly T[], stampOf: (item: T) => RecordStamp, afterMs: number): number {
+  const item = list[partitionPoint(0, list.length, (k) => stampOf(list[k] as T).atMs <= afterMs)]
+  return item ? stampOf(item).atMs : Infinity
+}
 
-  /** The first change of this workload's instance counts after a time. */
-  workloadChangeAfter(atMs: number): RecordStamp | undefined {
-    const { counts } = this.workload
-    return counts[partitionPoint(0, counts.length, (index) => (counts[index]?.atMs as number) <= atMs)]
+function sourceOf(moment: TraceMoment, workload: Workload): CauseSource {
+  const { trace, scenario } = moment
+  return {
+    trace,
+    sampleAt: (at) => sampleCause({ trace, scenario, ordinal: trace.ordinalAt(at), at }, workload),
+    precisionMs: isLargeCluster(scenario) ? LARGE_CLUSTER_PRECISION_MS * samplingFactor(scenario) : 1,
+    actions: historyOf(moment).actions,
   }
 }

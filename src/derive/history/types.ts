@@ -53,6 +53,8 @@ export interface InstanceCounts extends RecordStamp {
   readonly running: number
   /** The instances counted in the field `running` that are neither cut off nor dead. */
   readonly confirmedRunning: number
+  /** Instances of the newest version that a drain is stopping. Their scheduler misses them only once they end. */
+  readonly draining: number
   /** Instances of older versions that have not ended, are not unreachable and are not stopping. */
   readonly old: number
   /** Whether a deployment changes the workload. */
@@ -263,7 +265,7 @@ export interface Span<Step> {
   readonly open: boolean
 }
 
-/** A period in which fewer instances run than are wanted, for one cause. Another lasting cause begins another wait. */
+/** The start of a time in which a workload waits for one cause. */
 export interface Wait extends RecordStamp {
   /** Null for a wait that was too short to have a cause of its own, as in a plain launch. */
   readonly why: Why | null

@@ -1,6 +1,6 @@
 /**
  * Finds the periods in which a workload (an app or job) waits, without diagnosing why. The two kinds may overlap:
- * - In a shortage, too few instances run.
+ * - In a shortage, too few instances run, or their scheduler has not heard that they do.
  * - In a stuck stop, a deployment hangs because an old instance has not stopped within `STUCK_MS`.
  *
  * The input is the run's history, whose lists (`counts`, `steps`) have an entry for each change. An entry is stamped
@@ -10,54 +10,103 @@ import { getOrAdd } from '#base/collections.ts'
 import { readAppSummary } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
+import { servingCountsAt } from '../trace/seriesIndex.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { STUCK_MS } from '../why/instances.ts'
 import { historyOf } from './history.ts'
 import { stepAt } from './steps.ts'
-import type { ComponentStep, InstanceCounts, RecordStamp, Workload } from './types.ts'
+import type { Component, ComponentStep, History, InstanceCounts, RecordStamp, Span, Task, Workload } from './types.ts'
 
-export interface ShortagePeriod {
+/** An unbroken wait. Its `step` is its start. */
+export interface WaitPeriod extends Span<RecordStamp> {
+  readonly hasStuckStop: boolean
+}
+
+interface ShortagePeriod {
   readonly start: RecordStamp
   /** Null while the shortage lasts. */
   end: RecordStamp | null
 }
 
-export interface Period {
+interface Period {
   readonly fromMs: number
   /** Infinity while the period lasts. */
   toMs: number
 }
 
-const PERIODS_BY_WORKLOAD = new WeakMap<Workload, WaitPeriods>()
+const periodsByWorkload = memoizePerTrace(() => new Map<Workload, WaitPeriods>())
 
-/** Returns the periods in the whole trace so far, also those after the moment. */
-export function waitPeriodsOf(moment: TraceMoment, workload: Workload): Pick<WaitPeriods, 'shortages' | 'stuckStops'> {
-  const periods = getOrAdd(PERIODS_BY_WORKLOAD, workload, () => new WaitPeriods())
-  const schedulerSteps = historyOf(moment).component(workload.framework)?.steps ?? []
-  periods.readShortages(workload, schedulerSteps)
-  periods.readStuckStops(workload, moment.trace)
-  return periods
+/** The periods up to a moment, in order of time. Shortages and stuck stops that touch are one period. */
+export function waitPeriodsUntil(moment: TraceMoment, workload: Workload): readonly WaitPeriod[] {
+  const periods: WaitPeriod[] = []
+  for (const part of partsUntil(moment, workload).sort((a, b) => a.fromMs - b.fromMs)) {
+    const last = periods.at(-1)
+    if (!last || last.toMs < part.fromMs) periods.push(part)
+    else
+      periods[periods.length - 1] = {
+        ...last,
+        toMs: Math.max(last.toMs, part.toMs),
+        open: last.open || part.open,
+        hasStuckStop: last.hasStuckStop || part.hasStuckStop,
+      }
+  }
+  return periods.filter(({ fromMs, toMs, open }) => open || fromMs < toMs)
 }
 
-/** Returns the time since which a workload has waited without a break, or null. Periods that touch are one wait. */
+function partsUntil(moment: TraceMoment, workload: Workload): WaitPeriod[] {
+  const { trace, ordinal, at } = moment
+  const all = getOrAdd(periodsByWorkload(trace), workload, () => new WaitPeriods())
+  all.readShortages(trace, workload, historyOf(moment))
+  all.readStuckStops(workload, trace)
+  const parts: WaitPeriod[] = []
+  for (const { start, end } of all.shortages) {
+    if (start.ordinal > ordinal) break
+    const isOver = end !== null && end.ordinal <= ordinal
+    parts.push({
+      step: start,
+      fromMs: start.atMs,
+      toMs: isOver ? end.atMs : Math.max(at, start.atMs),
+      open: !isOver,
+      hasStuckStop: false,
+    })
+  }
+  for (const { fromMs, toMs } of all.stuckStops) {
+    const step = { ordinal: trace.ordinalAt(fromMs), atMs: fromMs }
+    if (fromMs <= at) parts.push({ step, fromMs, toMs: Math.min(toMs, at), open: toMs > at, hasStuckStop: true })
+  }
+  return parts
+}
+
+/** Returns the time since which a workload has waited without a break, or null. */
 export function waitingSinceMs(moment: TraceMoment, workload: Workload): number | null {
-  const { shortages, stuckStops } = waitPeriodsOf(moment, workload)
-  const periods = shortages
-    .filter(({ start }) => start.ordinal <= moment.ordinal)
-    .map(({ start, end }) => ({ fromMs: start.atMs, toMs: end?.atMs ?? Infinity }))
-    .concat(stuckStops.filter(({ fromMs }) => fromMs <= moment.at))
-  // Walk back in time, for as long as each period reaches the start of the one after it.
-  let sinceMs: number | null = null
-  for (const { fromMs, toMs } of periods.sort((a, b) => b.fromMs - a.fromMs))
-    if (toMs >= (sinceMs ?? moment.at)) sinceMs = fromMs
-  return sinceMs
+  const last = waitPeriodsUntil(moment, workload).at(-1)
+  return last && last.toMs >= moment.at ? last.fromMs : null
 }
 
 /** Whether too few instances run on reachable agents, or the workload's scheduler is gone. */
 function lacksInstances(counts: InstanceCounts | undefined, schedulerStep: ComponentStep | undefined): boolean {
   if (!counts || counts.wanted === 0) return false
-  const isSchedulerGone = schedulerStep?.states.some((state) => state === 'down' || state === 'removed') ?? false
-  return isSchedulerGone || counts.confirmedRunning < counts.wanted
+  const { states = [], down } = schedulerStep ?? {}
+  const isSchedulerGone = states.includes('removed') || (down !== undefined && down !== 'restarting')
+  return isSchedulerGone || counts.confirmedRunning + counts.draining < counts.wanted
+}
+
+/** An agent with a running task of the workload, which has restarted and has yet to register again. */
+function disconnectedAgentOf(history: History, workload: Workload, ordinal: number): Component | undefined {
+  const version = stepAt(workload.versions, ordinal)?.number
+  const isRunning = (task: Task): boolean => {
+    const step = task.workload === workload && task.version === version ? stepAt(task.steps, ordinal) : undefined
+    return step?.state === 'running' && step.stopping === null
+  }
+  return history.components.find(
+    ({ id, steps }) => stepAt(steps, ordinal)?.states.includes('disconnected') && history.tasksOn(id).some(isRunning),
+  )
+}
+
+function lacksInSchedulerView(trace: TraceStore, snapshots: Series | undefined, index: number): boolean {
+  const counts = snapshots && index >= 0 ? servingCountsAt(trace, snapshots, index) : null
+  return counts !== null && counts.serving < counts.wanted
 }
 
 /**
@@ -77,24 +126,40 @@ class WaitPeriods {
   readonly shortages: ShortagePeriod[] = []
   /** A period is added as soon as a stop begins, dated `STUCK_MS` ahead. It is removed if the stop ends in time. */
   readonly stuckStops: Period[] = []
+  /** The shortage lasts until this agent is back. */
+  private awaitedAgent: Component | undefined
+  private lastOrdinal = -1
   private countsRead = 0
   private schedulerStepsRead = 0
+  private snapshotsReadForShortages = 0
   private snapshotsRead = 0
 
-  readShortages({ counts }: Workload, schedulerSteps: readonly ComponentStep[]): void {
+  readShortages(trace: TraceStore, workload: Workload, history: History): void {
+    const { counts, framework, id } = workload
+    const schedulerSteps = history.component(framework)?.steps ?? []
+    const snapshots = trace.series.get(appSeries(framework, id))
     for (;;) {
-      // The two lists are merged in the order of the trace.
-      const [nextCounts, nextSchedulerStep] = [counts[this.countsRead], schedulerSteps[this.schedulerStepsRead]]
-      const areCountsFirst = nextCounts && nextCounts.ordinal < (nextSchedulerStep?.ordinal ?? Infinity)
-      const change = areCountsFirst ? nextCounts : nextSchedulerStep
-      if (!change) return
-      if (areCountsFirst) this.countsRead += 1
-      else this.schedulerStepsRead += 1
-      const isLacking = lacksInstances(counts[this.countsRead - 1], schedulerSteps[this.schedulerStepsRead - 1])
+      // The lists are merged in the order of the trace.
+      const ordinal = Math.min(
+        counts[this.countsRead]?.ordinal ?? Infinity,
+        schedulerSteps[this.schedulerStepsRead]?.ordinal ?? Infinity,
+        snapshots?.ordinals[this.snapshotsReadForShortages] ?? Infinity,
+        this.awaitedAgent?.steps.find((step) => step.ordinal > this.lastOrdinal)?.ordinal ?? Infinity,
+      )
+      if (ordinal === Infinity) return
+      while (counts[this.countsRead]?.ordinal === ordinal) this.countsRead += 1
+      while (schedulerSteps[this.schedulerStepsRead]?.ordinal === ordinal) this.schedulerStepsRead += 1
+      while (snapshots?.ordinals[this.snapshotsReadForShortages] === ordinal) this.snapshotsReadForShortages += 1
+      const change = { ordinal, atMs: trace.at[ordinal] as number }
+      const isLacking =
+        lacksInstances(counts[this.countsRead - 1], schedulerSteps[this.schedulerStepsRead - 1]) ||
+        lacksInSchedulerView(trace, snapshots, this.snapshotsReadForShortages - 1)
       const lastPeriod = this.shortages.at(-1)
       const wasLacking = lastPeriod?.end === null
       if (isLacking && !wasLacking) this.shortages.push({ start: change, end: null })
-      if (wasLacking && !isLacking) lastPeriod.end = change
+      this.awaitedAgent = wasLacking && !isLacking ? disconnectedAgentOf(history, workload, ordinal) : undefined
+      if (wasLacking && !isLacking && !this.awaitedAgent) lastPeriod.end = change
+      this.lastOrdinal = ordinal
     }
   }
 

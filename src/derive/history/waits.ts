@@ -1,135 +1,132 @@
 /**
- * Tells why a workload (an app or job) has waited, up to the playback position (`cursor`). A shortage is a period in
- * which the workload lacks instances, and it consists of one wait for each cause. An old instance that does not stop
- * makes a wait too. Finding a cause means checking every agent, so we do it only now and then, and call that a sample:
+ * Tells why a workload (an app or job) has waited, up to the playback position (`cursor`). `waitPeriods.ts` has the
+ * periods, and one `CauseSampler` for each finds its causes. All views read these, in more or less detail:
  *
- *     samples          A    A    B    B      C     the last one is an extra sample at the cursor
- *     lastingWaitsOf   |A-------|B-----------      uses only the regular samples, and so may lag behind
- *     waitsOf          |A-------|B--------|C-      also uses the extra sample
- *     waitCauseAt                            C
- *
- * A wait is returned as a `Span`, which has its times, and is `open` if it still lasts at the cursor. The span's `step`
- * is the `Wait` itself: the cause (`why`, null in a normal launch), its details (`facts`), and the moment of its sample
- * (`diagnosedAt`). A moment is a time in ms (`at` or `atMs`) and an `ordinal`, the index of a trace record.
+ *     stretchesOf       |a|B-------|c|D--------|e      every cause
+ *     waitsOf           |B---------|D----------|e      the lasting causes, and the one at the cursor
+ *     lastingWaitsOf    |B---------|D------------      takes no sample at the cursor, and so may lag behind
+ *     waitCauseAt                               e
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Diagnosis } from '../why/explain.ts'
-import { type CauseSample, CauseSampler } from './causeSampler.ts'
-import { waitStartingAt, Shortage } from './shortage.ts'
+import { CauseSampler, sampleCause } from './causeSampler.ts'
+import { historyOf } from './history.ts'
+import { joinEqualCauses, joinIntoWaits } from './lastingCauses.ts'
 import { stepAt } from './steps.ts'
-import { stuckStopWaits } from './stuckStops.ts'
+import type { CauseSample, Stretch } from './stretches.ts'
+import { isLargeCluster, minWaitMs } from './thresholds.ts'
 import type { Span, Wait, Workload } from './types.ts'
-import { waitPeriodsOf } from './waitPeriods.ts'
+import { type WaitPeriod, waitPeriodsUntil } from './waitPeriods.ts'
 
-/** A cluster with more agents counts as large, and is sampled less often. */
-export const SMALL_CLUSTER_AGENTS = 100
 const SECOND_MS = 1000
-/** The time that a change of a workload may need to show in its diagnosis. */
-const SETTLE_MS = 1000
 
-interface WaitCache {
-  readonly sampler: CauseSampler
-  /** All shortages in the trace so far. */
-  readonly shortages: Shortage[]
-  /** The waits of the shortages that are over, under the same indexes. */
-  readonly endedShortageWaits: (readonly Span<Wait>[])[]
-  /** The last result of `sampleAtCursor`. */
-  cursorSample: CauseSample | null
+class Samples {
+  /** By workload and start of the period. */
+  readonly samplers = new Map<string, CauseSampler>()
+  /** The last result of `waitCauseAt`. */
+  readonly atCursor = new Map<Workload, CauseSample>()
 }
 
-const CACHES = new WeakMap<Workload, WaitCache>()
+const samplesOf = memoizePerTrace(() => new Samples())
 
-/** The waits up to the cursor, in order of time. A cause begins a wait only once it has lasted for a few seconds. */
-export function lastingWaitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
-  const cache = updatedCache(cursor, workload)
-  const waits = shortageWaits(cache, cursor)
-  const stopWaits = stuckStopWaits(cursor, workload, cache.sampler)
-  return stopWaits.length === 0 ? waits : [...waits, ...stopWaits].sort((a, b) => a.fromMs - b.fromMs)
+/** Each stretch of time with one cause. A period as short as a plain launch is one stretch without a cause. */
+export function stretchesOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
+  return waitPeriodsUntil(cursor, workload).flatMap((period) =>
+    needsCause(cursor, period)
+      ? stretchesIn(roundedCursor(cursor, workload, period), workload, period)
+      : withoutCause(period),
+  )
 }
 
-/** As `lastingWaitsOf`, but an open wait has the cause at the cursor, however new that cause is. */
+/** The stretches that end after a time, with a cause even in the shortest period. */
+export function stretchesSince(cursor: TraceMoment, workload: Workload, sinceMs: number): readonly Span<Wait>[] {
+  const isRecent = ({ toMs, open }: Span<unknown>): boolean => open || toMs > sinceMs
+  const periods = waitPeriodsUntil(cursor, workload).filter(isRecent)
+  return periods.flatMap((period) => stretchesIn(cursor, workload, period).filter(isRecent))
+}
+
+/** The waits cover each period without a gap. */
 export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
-  const waits = lastingWaitsOf(cursor, workload)
-  const openWait = openWaitWithCause(waits)
-  if (!openWait) return waits
-  const isUpToDate = openWait.step.diagnosedAt.atMs >= cursor.at
-  if (isUpToDate) return waits
-  const cache = updatedCache(cursor, workload)
-  const sample = sampleAtCursor(cache, cursor, workload)
-  return [...waits.slice(0, -1), ...refreshOpenWait(openWait, sample, cache.sampler)]
+  return waitPeriodsUntil(cursor, workload).flatMap((period) => {
+    if (!needsCause(cursor, period)) return withoutCause(period)
+    const stretches = stretchesIn(roundedCursor(cursor, workload, period), workload, period)
+    return joinEqualCauses(joinIntoWaits(stretches, historyOf(cursor).actions, /* isLastKept */ true))
+  })
+}
+
+/** The waits for a lasting cause, in the periods that end after `sinceMs`. */
+export function lastingWaitsOf(cursor: TraceMoment, workload: Workload, sinceMs: number): readonly Span<Wait>[] {
+  return waitPeriodsUntil(cursor, workload).flatMap((period) => {
+    if (period.toMs < sinceMs || !needsCause(cursor, period)) return []
+    const stretches = period.open
+      ? spansOf(samplerOf(cursor, workload, period).stretchBefore(cursor, workload), period)
+      : stretchesIn(cursor, workload, period)
+    return joinIntoWaits(stretches, historyOf(cursor).actions, /* isLastKept */ false).filter(
+      ({ isLasting }) => isLasting,
+    )
+  })
 }
 
 /** The cause for which a workload waits at the cursor; null if it has none. */
 export function waitCauseAt(cursor: TraceMoment, workload: Workload): Diagnosis | null {
-  const cache = updatedCache(cursor, workload)
-  // A large cluster may have hundreds of launches under way, so we diagnose only those that have a lasting cause.
-  if (cache.sampler.isLargeCluster) return openWaitWithCause(waitsOf(cursor, workload))?.step ?? null
-  const sample = sampleAtCursor(cache, cursor, workload)
+  let moment = cursor
+  if (isLargeCluster(cursor.scenario)) {
+    // Hundreds of launches may be under way, so we diagnose only those that take long.
+    const period = waitPeriodsUntil(cursor, workload).at(-1)
+    if (!period?.open || !needsCause(cursor, period)) return null
+    moment = roundedCursor(cursor, workload, period)
+  }
+  const { atCursor } = samplesOf(cursor.trace)
+  const cached = atCursor.get(workload)
+  const sample =
+    cached?.ordinal === moment.ordinal && cached.atMs === moment.at ? cached : sampleCause(moment, workload)
+  atCursor.set(workload, sample)
   return sample.why ? sample : null
 }
 
-/** The last wait, if it still lasts at the cursor and has a cause. */
-function openWaitWithCause(waits: readonly Span<Wait>[]): Span<Wait> | null {
-  const last = waits.at(-1)
-  return last?.open && last.step.why !== null ? last : null
+function needsCause({ scenario }: TraceMoment, { fromMs, toMs, hasStuckStop }: WaitPeriod): boolean {
+  return hasStuckStop || toMs - fromMs > minWaitMs(scenario)
 }
 
-/** The workload's cache, extended by the shortages that the growing trace has gained since the last call. */
-function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
-  const cache = getOrAdd(CACHES, workload, () => {
-    // With 300 agents, samples are three times as far apart as in a small cluster.
-    const intervalFactor = Math.max(1, Math.ceil(cursor.scenario.agents.length / SMALL_CLUSTER_AGENTS))
-    const sampler = new CauseSampler(cursor, workload, intervalFactor)
-    return { sampler, shortages: [], endedShortageWaits: [], cursorSample: null }
-  })
-  // The sampler's scenario may be outdated, because a live session makes a new one whenever it adds an action.
-  cache.sampler.scenario = cursor.scenario
-  const newPeriods = waitPeriodsOf(cursor, workload).shortages.slice(cache.shortages.length)
-  for (const period of newPeriods) cache.shortages.push(new Shortage(period, cache.sampler))
-  return cache
+function withoutCause({ step, fromMs, toMs, open }: WaitPeriod): Span<Wait> {
+  return { step: { ...step, why: null, facts: {}, diagnosedAt: step }, fromMs, toMs, open }
 }
 
-function shortageWaits({ shortages, endedShortageWaits }: WaitCache, cursor: TraceMoment): Span<Wait>[] {
-  const begun = shortages.filter(({ period }) => period.start.ordinal <= cursor.ordinal)
-  // Only the last shortage may still go on at the cursor, so the waits of the others are cached.
-  const ended = begun
-    .slice(0, -1)
-    .flatMap((shortage, index) => (endedShortageWaits[index] ??= shortage.waitsUntil(cursor)))
-  return [...ended, ...(begun.at(-1)?.waitsUntil(cursor) ?? [])]
+function samplerOf({ trace }: TraceMoment, { framework, id }: Workload, { step }: WaitPeriod): CauseSampler {
+  const key = `${framework} ${id} ${step.ordinal} ${step.atMs}`
+  return getOrAdd(samplesOf(trace).samplers, key, () => new CauseSampler(step))
 }
 
-function sampleAtCursor(cache: WaitCache, cursor: TraceMoment, workload: Workload): CauseSample {
-  const atMs = cache.sampler.isLargeCluster ? roundedSampleTime(cursor, workload) : cursor.at
-  // One millisecond can have many records, so at the time of the cursor we must use its own record.
-  const ordinal = atMs === cursor.at ? cursor.ordinal : cursor.trace.ordinalAt(atMs)
-  if (cache.cursorSample?.ordinal !== ordinal || cache.cursorSample.atMs !== atMs)
-    cache.cursorSample = cache.sampler.sampleAt(atMs, ordinal)
-  return cache.cursorSample
+function stretchesIn(cursor: TraceMoment, workload: Workload, period: WaitPeriod): readonly Span<Wait>[] {
+  const { trace, scenario } = cursor
+  const at = period.toMs - 1
+  const lastMoment = period.open ? cursor : { trace, scenario, ordinal: trace.ordinalAt(at), at }
+  return spansOf(samplerOf(cursor, workload, period).stretchAt(lastMoment, workload), period)
+}
+
+function spansOf(last: Stretch | null, { toMs, open }: WaitPeriod): readonly Span<Wait>[] {
+  const spans: Span<Wait>[] = []
+  for (let stretch = last; stretch; stretch = stretch.previous) {
+    const {
+      start,
+      sample: { ordinal, atMs, why, facts },
+    } = stretch
+    const step = { ordinal: start.ordinal, atMs: start.atMs, why, facts, diagnosedAt: { ordinal, atMs } }
+    spans.push({ step, fromMs: start.atMs, toMs: spans.at(-1)?.fromMs ?? toMs, open: open && stretch === last })
+  }
+  return spans.reverse()
 }
 
 /**
  * Sampling a large cluster at every frame is too slow, so all cursors from 42,000 to 42,999 ms share the sample at
  * 41,999 ms. We keep the exact time if that sample could miss a change of the workload, and at the end of the run.
  */
-function roundedSampleTime({ trace, ordinal, at }: TraceMoment, workload: Workload): number {
-  const roundedMs = Math.floor(at / SECOND_MS) * SECOND_MS - 1
-  const lastCountChange = stepAt(workload.counts, ordinal)
-  const hasSettledByThen = lastCountChange !== undefined && roundedMs - lastCountChange.atMs > SETTLE_MS
-  const hasRunEnded = trace.typeOf(ordinal) === 'halted'
-  return hasSettledByThen && !hasRunEnded ? roundedMs : at
-}
-
-/** Updates an open wait with a fresh sample. Another cause splits the wait in two. */
-function refreshOpenWait(span: Span<Wait>, newSample: CauseSample, sampler: CauseSampler): readonly Span<Wait>[] {
-  const wait = span.step
-  const { ordinal, atMs, why, facts } = newSample
-  if (atMs <= wait.diagnosedAt.atMs) return [span] // A sample at a rounded time can be older than what we know.
-  if (why === wait.why) return [{ ...span, step: { ...wait, facts, diagnosedAt: { ordinal, atMs } } }]
-  const oldSample: CauseSample = { ...wait.diagnosedAt, why: wait.why, facts: wait.facts }
-  const causeEnd = sampler.findEndOfCause(oldSample, newSample)
-  return [
-    { ...span, toMs: causeEnd.atMs, open: false },
-    { ...span, fromMs: causeEnd.atMs, step: waitStartingAt(causeEnd, why, newSample) },
-  ]
+function roundedCursor(cursor: TraceMoment, { counts }: Workload, { fromMs }: WaitPeriod): TraceMoment {
+  const { trace, scenario, ordinal } = cursor
+  if (!isLargeCluster(scenario) || trace.typeOf(ordinal) === 'halted') return cursor
+  const at = Math.floor(cursor.at / SECOND_MS) * SECOND_MS - 1
+  const hasSettled = at - Math.max(fromMs, stepAt(counts, ordinal)?.atMs ?? 0) > SECOND_MS
+  return hasSettled ? { trace, scenario, ordinal: trace.ordinalAt(at), at } : cursor
 }

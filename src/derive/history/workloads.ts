@@ -24,9 +24,17 @@ interface Tally {
   readonly unconfirmed: boolean
   /** Whether a kill or a drain has been decided. The instance may go on serving until the kill is delivered. */
   readonly leaving: boolean
+  readonly draining: boolean
 }
 
-const NO_TALLY: Tally = { live: false, active: false, serving: false, unconfirmed: false, leaving: false }
+const NO_TALLY: Tally = {
+  live: false,
+  active: false,
+  serving: false,
+  unconfirmed: false,
+  leaving: false,
+  draining: false,
+}
 
 /** The tasks of one launch of an instance: one task, the containers of a pod, or a taskgroup of Tencent's BCS. */
 export interface Instance {
@@ -40,7 +48,7 @@ export function newInstance(): Instance {
 
 function tallyOf(tasks: readonly Task[]): Tally {
   // `active` and `serving` must hold for every task, so they start as true. For the other flags, one task is enough.
-  const tally = { live: false, active: true, serving: true, unconfirmed: false, leaving: false }
+  const tally = { live: false, active: true, serving: true, unconfirmed: false, leaving: false, draining: false }
   for (const { steps } of tasks) {
     const step = steps.at(-1)
     // A pod goes on without a container that has finished, so we skip it.
@@ -52,11 +60,12 @@ function tallyOf(tasks: readonly Task[]): Tally {
     if (step.discrepancy !== null) tally.unconfirmed = true
     const isKillDecided = step.stopping !== null
     if (isKillDecided) tally.leaving = true
+    if (step.stopping === 'drain') tally.draining = true
   }
   return tally.live ? tally : NO_TALLY
 }
 
-const COUNT_FIELDS = ['wanted', 'running', 'serving', 'old', 'unconfirmed', 'confirmedRunning'] as const
+const COUNT_FIELDS = ['wanted', 'running', 'serving', 'old', 'unconfirmed', 'confirmedRunning', 'draining'] as const
 
 function sameCounts(a: InstanceCounts, b: InstanceCounts): boolean {
   return a.deploying === b.deploying && a.presence === b.presence && COUNT_FIELDS.every((key) => a[key] === b[key])
@@ -80,7 +89,7 @@ export class WorkloadWriter {
   private readonly versionByKey = new Map<number, number>()
   private readonly totalSums = { live: 0, active: 0, serving: 0, servingUnconfirmed: 0 }
   /** Sums over the newest version only. An instance counts as running if it serves and is not leaving. */
-  private newestSums = { active: 0, running: 0, confirmedRunning: 0 }
+  private newestSums = { active: 0, running: 0, confirmedRunning: 0, draining: 0 }
 
   constructor(log: HistoryLog, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
@@ -148,7 +157,7 @@ export class WorkloadWriter {
     const step = { ordinal: log.ordinal, atMs: log.atMs, number, cause, changes, ...(restores && { restores }) }
     this.versionByKey.set(key, number)
     // All existing instances become old, except at the first definition: earlier tasks already count as version 1.
-    if (number > 1) this.newestSums = { active: 0, running: 0, confirmedRunning: 0 }
+    if (number > 1) this.newestSums = { active: 0, running: 0, confirmedRunning: 0, draining: 0 }
     workload.versions.push(step)
     log.events.push({ kind: 'version', step, workload })
   }
@@ -161,7 +170,11 @@ export class WorkloadWriter {
     this.recordCounts()
   }
 
-  private addTally({ live, active, serving, unconfirmed, leaving }: Tally, version: number, sign: 1 | -1): void {
+  private addTally(
+    { live, active, serving, unconfirmed, leaving, draining }: Tally,
+    version: number,
+    sign: 1 | -1,
+  ): void {
     const { totalSums, newestSums } = this
     if (live) totalSums.live += sign
     if (active) totalSums.active += sign
@@ -171,6 +184,7 @@ export class WorkloadWriter {
     if (active) newestSums.active += sign
     if (serving && !leaving) newestSums.running += sign
     if (serving && !leaving && !unconfirmed) newestSums.confirmedRunning += sign
+    if (draining && !unconfirmed) newestSums.draining += sign
   }
 
   /** Appends the counts to the history if any has changed. */
@@ -184,6 +198,7 @@ export class WorkloadWriter {
       serving: totalSums.serving,
       unconfirmed: totalSums.servingUnconfirmed,
       confirmedRunning: newestSums.confirmedRunning,
+      draining: newestSums.draining,
       old: totalSums.active - newestSums.active,
       deploying: desiredState.deploying,
       presence: desiredState.presence,

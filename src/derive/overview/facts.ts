@@ -56,6 +56,7 @@ export const NO_COUNTS: Counts = {
   serving: 0,
   unconfirmed: 0,
   confirmedRunning: 0,
+  draining: 0,
   old: 0,
   deploying: false,
   presence: 'present',

@@ -10,10 +10,11 @@
  * One launch may span several chapters, such as a long wait and then the tasks' start. The first is the `root`, and
  * the others are sequels. Records are given by their index (ordinal), and null means "not in the trace so far".
  */
+import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import { eventsUntil } from './context.ts'
 import { isComplete } from './rows/completion.ts'
 import type { EventKind } from './scan/eventKinds.ts'
-import { NORMAL_WAIT_MS, type Scan } from './scan/scan.ts'
+import type { Scan } from './scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from './scan/types.ts'
 import { maxSilenceMs } from './silence.ts'
 import { rowsAndStopsOf } from './stops.ts'

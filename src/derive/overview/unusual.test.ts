@@ -279,7 +279,10 @@ it('a BCS process dies with the reboot of its host, whose daemon then starts the
 
 it('the timeline does not date a cause before the crash that brought it about', () => {
   const run = runOf([web({ cpus: 9 }), act(5000, 'crashScheduler')])
-  expect(timelineOf(run).workloads[0].waits).toEqual([{ why: 'SchedulerGone', fromMs: 5000, toMs: 40_000 }])
+  expect(timelineOf(run).workloads[0].waits).toEqual([
+    { why: 'OffersSuppressed', fromMs: 2001, toMs: 5000 },
+    { why: 'SchedulerGone', fromMs: 5000, toMs: 40_000 },
+  ])
 })
 
 it.each([

@@ -1,47 +1,27 @@
 /**
  * Answers the Overview's questions about why a workload (an app or job) waits for instances. The Overview lists a run
- * as chapters: episodes such as "Submit /web". It reports only waits that matter, so causes (`Why`) have three classes:
- *
- * - a launch phase, such as pulling an image, is progress
- * - a transient cause, such as a backoff, counts once it has lasted longer than a plain launch (`NORMAL_WAIT_MS`)
- * - an obstacle, such as too few CPUs, does not usually end by itself
+ * as chapters: episodes such as "Submit /web". The history has all waits. A chapter reports only those that matter: a
+ * transient cause, such as a backoff, counts once it has lasted longer than a plain launch (`NORMAL_WAIT_MS`).
  *
  * `scan` is the trace sorted into chapters, and a `WorkloadLog` its entry for a workload. A `WorkloadHistory` has
  * samples of the diagnosis, joined into waits. A `Moment` is a time with the index (ordinal) of its trace record.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { Explanation, Subject, Why } from '#model/explanation.ts'
+import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
+import { isObstacle, isTransient } from '../history/causeClasses.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import { stepAt } from '../history/steps.ts'
-import type { Workload as WorkloadHistory } from '../history/types.ts'
-import { lastingWaitsOf, waitCauseAt } from '../history/waits.ts'
+import type { Span, Wait, Workload as WorkloadHistory } from '../history/types.ts'
+import { lastingWaitsOf, stretchesSince, waitCauseAt } from '../history/waits.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { diagnose, type Diagnosis, explain } from '../why/explain.ts'
-import { NORMAL_WAIT_MS, type Scan } from './scan/scan.ts'
+import type { Scan } from './scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from './scan/types.ts'
 
-/** Shorter waits are ignored, whatever their cause. */
+/** A chapter ignores a wait of which it has seen less, whatever the cause. */
 const MIN_WAIT_MS = 3000
-/** Times are shown in tenths of a second, so a search need not be more exact. */
-const PRECISION_MS = 100
 const MAX_CACHED_ANSWERS = 8
-
-const LAUNCH_PHASES: ReadonlySet<Why> = new Set(['Pulling', 'Starting', 'Unhealthy', 'NotReady', 'DeploymentWaits'])
-const TRANSIENT_CAUSES: ReadonlySet<Why> = new Set([
-  'NoOffers',
-  'Filtered',
-  'OffersSuppressed',
-  'Backoff',
-  'LaunchTokens',
-  'KillUnanswered',
-])
-
-export function isLaunchPhase(why: Why): boolean {
-  return LAUNCH_PHASES.has(why)
-}
-
-export function isObstacle(why: Why): boolean {
-  return !LAUNCH_PHASES.has(why) && !TRANSIENT_CAUSES.has(why)
-}
 
 export interface SampledWait {
   readonly why: Why
@@ -50,8 +30,6 @@ export interface SampledWait {
   readonly toMs: number
   /** Whether the wait is still going on. */
   readonly isOpen: boolean
-  /** The last moment at which this cause was diagnosed. */
-  readonly diagnosedAt: Moment
 }
 
 /**
@@ -83,26 +61,25 @@ export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: M
   const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
   const history = workload && isDiagnosisDue ? historyToDiagnose(workload, moment) : undefined
   if (!history) return []
-  return lastingWaitsOf(scan.traceMomentAt(moment), history).flatMap((wait) => {
-    const { why, diagnosedAt } = wait.step
+  return lastingWaitsOf(scan.traceMomentAt(moment), history, startMs).flatMap((wait) => {
+    const { why } = wait.step
     if (why === null) return []
     const { toMs, open: isOpen } = wait
     const fromMs = Math.max(wait.fromMs, startMs)
-    const minDurationMs = TRANSIENT_CAUSES.has(why) ? NORMAL_WAIT_MS : MIN_WAIT_MS
-    return toMs - fromMs < minDurationMs ? [] : [{ why, fromMs, toMs, isOpen, diagnosedAt }]
+    const minDurationMs = isTransient(why) ? NORMAL_WAIT_MS : MIN_WAIT_MS
+    return toMs - fromMs < minDurationMs ? [] : [{ why, fromMs, toMs, isOpen }]
   })
 }
 
-/** Bisects for the last moment before `now` at which a condition, such as a cause, holds. It must hold at `earlier`. */
-export function findLastMomentWhere(scan: Scan, earlier: Moment, now: Moment, holds: (at: Moment) => boolean): Moment {
-  let [last, upperMs] = [earlier, now.atMs]
-  while (upperMs - last.atMs > PRECISION_MS) {
-    const middleMs = Math.floor((last.atMs + upperMs) / 2)
-    const middle = scan.momentAtTime(middleMs)
-    if (holds(middle)) last = middle
-    else upperMs = middleMs
-  }
-  return last
+/** Every cause of a workload's waits between a time and a moment. */
+export function stretchesBetween(
+  scan: Scan,
+  workload: WorkloadLog,
+  sinceMs: number,
+  moment: Moment,
+): readonly Span<Wait>[] {
+  const history = historyToDiagnose(workload, moment)
+  return history ? stretchesSince(scan.traceMomentAt(moment), history, sinceMs) : []
 }
 
 /** Why a workload waits at a moment, with the details on each agent and on its failures. */
@@ -117,9 +94,9 @@ export function explainSubjectOf(workload: WorkloadLog): Subject {
 
 /** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
 function cachedPerWorkload<T>(compute: (moment: TraceMoment, subject: Subject) => T) {
-  const answers = new WeakMap<WorkloadLog, Map<string, T>>()
+  const answersOf = memoizePerTrace(() => new WeakMap<WorkloadLog, Map<string, T>>())
   return (scan: Scan, workload: WorkloadLog, ordinalOrMoment: number | Moment): T => {
-    const cache = getOrAdd(answers, workload, () => new Map<string, T>())
+    const cache = getOrAdd(answersOf(scan.trace), workload, () => new Map<string, T>())
     const moment = scan.traceMomentAt(ordinalOrMoment)
     const key = `${moment.ordinal} ${moment.at}`
     const found = cache.get(key) ?? compute(moment, explainSubjectOf(workload))

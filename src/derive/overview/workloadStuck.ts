@@ -3,12 +3,12 @@
  * stuck if it has made no progress for long, or if it waits for something that is no normal phase of a launch. A lack
  * of CPUs counts, for example, but an image pull does not. An ordinal is the index of a trace record.
  */
+import { isLaunchPhase } from '../history/causeClasses.ts'
 import { lastProgressOrdinal, unique } from './context.ts'
 import { workloadStatusAt } from './lines/workloadStatus.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 import { rowsAndStopsOf } from './stops.ts'
-import { isLaunchPhase } from './waits.ts'
 
 /** A launch or deployment is stuck after this time without progress. An executor may take 60 s to register. */
 const STUCK_AFTER_MS = 70_000

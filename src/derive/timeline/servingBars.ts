@@ -11,9 +11,11 @@
  */
 import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/explanation.ts'
+import { isTransient } from '../history/causeClasses.ts'
+import { LASTING_MS } from '../history/thresholds.ts'
 import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
 import type { InstanceCounts, Span, RecordStamp, Wait, Workload } from '../history/types.ts'
-import { waitsOf } from '../history/waits.ts'
+import { stretchesOf } from '../history/waits.ts'
 import { barTextOf } from './servingText.ts'
 import { endMark, taskEndAsOf } from './taskBars.ts'
 import type { Bar, BarVariant, Mark, RowContent, SeenRun } from './types.ts'
@@ -41,7 +43,7 @@ const endMsOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (
 const NO_WAIT = { wait: null, untilMs: Infinity }
 
 export function workloadContent(run: SeenRun, workload: Workload): RowContent {
-  const segments = splitIntoSegments(run, workload.counts, waitsOf(run, workload))
+  const segments = splitIntoSegments(run, workload.counts, stretchesOf(run, workload))
   const failures = tasksUntil(workload, run.ordinal)
     .flatMap((task) => endMark(run, task))
     .filter(({ variant }) => variant === 'failed')
@@ -122,11 +124,23 @@ function barsOf(
     // Fewer instances than before mean a loss, except for a job, whose tasks are meant to end.
     const hasLostInstances = serving < peakServing && workload?.kind !== 'job'
     const failuresInShortage = countFailuresBefore(toMs) - countFailuresBefore(shortageStartMs)
-    const isStuck = wait?.why && !NORMAL_LAUNCH_CAUSES.has(wait.why)
-    const isTrouble = hasLostInstances || failuresInShortage > 0 || isStuck
-    bars.push(barOf(run, segment, isTrouble ? 'missing' : 'starting', workload))
+    const isTrouble = hasLostInstances || failuresInShortage > 0 || (wait !== null && isStuck(wait))
+    const bar = barOf(run, segment, isTrouble ? 'missing' : 'starting', workload)
+    const last = bars.at(-1)
+    // Until its first instance serves, the label of a starting app names no cause, so one bar covers all of them.
+    const continuesStart =
+      last?.toMs === bar.fromMs && wait !== null && workload?.kind !== 'job' && [last, bar].every(isBareStart)
+    if (continuesStart) bars[bars.length - 1] = { ...last, toMs }
+    else bars.push(bar)
   }
   return bars
+}
+
+const isBareStart = ({ variant, level }: Bar): boolean => variant === 'starting' && level === 0
+
+function isStuck({ why, atMs, diagnosedAt }: Wait): boolean {
+  if (why === null || NORMAL_LAUNCH_CAUSES.has(why)) return false
+  return !isTransient(why) || diagnosedAt.atMs - atMs >= LASTING_MS
 }
 
 function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar {

@@ -9,7 +9,7 @@ import type { TraceMoment } from '../../trace/moment.ts'
 import { diagnose, explain } from '../../why/explain.ts'
 import { historyOf } from '../history.ts'
 import type { Workload } from '../types.ts'
-import { waitCauseAt, lastingWaitsOf } from '../waits.ts'
+import { waitCauseAt, waitsOf } from '../waits.ts'
 import { isTrueCause } from './causes.fixture.ts'
 import { falseEnds } from './ends.fixture.ts'
 import { falsehoods } from './states.fixture.ts'
@@ -90,7 +90,7 @@ function passedObstacles(moment: TraceMoment, before: readonly Checked[], now: r
 /** The timeline's waits must have the causes that were checked within them, leave no lasting one out, and begin at `since`. */
 function falseWaits(end: TraceMoment, checked: readonly Checked[]): readonly string[] {
   return historyOf(end).workloads.flatMap((workload) => {
-    const waits = lastingWaitsOf(end, workload)
+    const waits = waitsOf(end, workload)
     return waits.flatMap(({ step: { why, diagnosedAt: seen }, fromMs, toMs }, k) => {
       const found = checked.filter((one) => one.workload === workload && one.atMs >= fromMs && one.atMs < toMs)
       const isOneCause =

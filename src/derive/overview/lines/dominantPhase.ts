@@ -2,10 +2,11 @@
  * Names what took most of a launch's time, for the Overview: "mostly pulling nginx". The answer is a phase of the
  * task's own launch (waiting for an offer, pulling, starting and so on), or else a diagnosed wait of its app or job.
  */
+import { isObstacle } from '../../history/causeClasses.ts'
 import { launchOfTask, type Phase } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
-import { lastingWaitsOf, SMALL_CLUSTER_AGENTS } from '../../history/waits.ts'
-import { isObstacle } from '../waits.ts'
+import { isLargeCluster } from '../../history/thresholds.ts'
+import { waitsOf } from '../../history/waits.ts'
 import { isResourceShortage } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -41,8 +42,8 @@ function waitOutsidePhasesText(context: WorkloadContext, halfMs: number): string
 
 /** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
 function waitsSoFar({ scan, workload: { history }, moment }: WorkloadContext) {
-  if (!history || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return []
-  const spans = lastingWaitsOf(scan.traceMomentAt(moment), history)
+  if (!history || isLargeCluster(scan.scenario)) return []
+  const spans = waitsOf(scan.traceMomentAt(moment), history)
   return spans.map(({ fromMs, toMs, step: { why, facts } }) => ({ fromMs, toMs, why, facts }))
 }
 

@@ -11,9 +11,10 @@
  * (`SampledWait`). `now` is the moment that the summary describes, and an ordinal is the index of a trace record.
  */
 import type { Why } from '#model/explanation.ts'
+import { isLaunchPhase, isObstacle } from '../../history/causeClasses.ts'
+import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { lastProgressOrdinal, ordinalsUntil } from '../context.ts'
-import { NORMAL_WAIT_MS } from '../scan/scan.ts'
-import { diagnoseAt, isLaunchPhase, isObstacle, type SampledWait, sampledWaitsInChapter } from '../waits.ts'
+import { diagnoseAt, type SampledWait, sampledWaitsInChapter } from '../waits.ts'
 import type { ChapterQuery } from './reportedWait.ts'
 
 /** A phase of the launch that takes this long is reported as a wait. */
@@ -41,7 +42,7 @@ function reportableCause(query: ChapterQuery, sampledWaits: readonly SampledWait
 }
 
 /** The phase, such as 'Pulling', in which the launch was stuck at the last sample, or null. */
-function stuckPhaseOf({ isChapterOver }: ChapterQuery, lastWait: SampledWait | undefined): Why | null {
+export function stuckPhaseOf({ isChapterOver }: ChapterQuery, lastWait: SampledWait | undefined): Why | null {
   if (!lastWait?.isOpen || !isLaunchPhase(lastWait.why)) return null
   const isSlow = lastWait.toMs - lastWait.fromMs >= SLOW_PHASE_MS
   // If the app still waited for its dependencies at the chapter's end, its launch never began, however short the wait.

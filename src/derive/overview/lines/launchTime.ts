@@ -2,12 +2,13 @@
  * Describes how long the launch of a workload (an app or job) took: "took 7.1 s, mostly pulling nginx".
  *
  * The Overview lists a run as chapters, such as "Submit /web", and these texts go into a chapter's summary. If /web has
- * to wait long for an offer, its launch gets a second chapter (`isSequel`). The time then counts from the first
- * chapter, the `root`. An ordinal is the index of a trace record, and `moment` is the point that the summary describes.
+ * to wait long for an offer, its launch gets a second chapter (`isSequel`). The time then counts from the start
+ * of the wait. An ordinal is the index of a trace record, and `moment` is the point that the summary describes.
  */
 import { launchOfTask } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
-import { SMALL_CLUSTER_AGENTS } from '../../history/waits.ts'
+import { isLargeCluster } from '../../history/thresholds.ts'
+import { waitPeriodsUntil } from '../../history/waitPeriods.ts'
 import { runningTasks, taskStepAt } from '../facts.ts'
 import { dominantPhaseText } from './dominantPhase.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -31,7 +32,7 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
   const { phrases, chapter } = context
   const lastToRun = newRunningTasks(context).at(-1)
   if (!lastToRun) return null
-  const durationMs = launchDurationMs(context, lastToRun)
+  const durationMs = chapter.isSequel ? waitedMs(context, lastToRun) : launchDurationMs(context, lastToRun)
   const time = phrases.duration(durationMs)
   if (chapter.isSequel)
     return { time, remark: phrases.t('remark.waited', { time }), sentence: () => phrases.t('tell.waited', { time }) }
@@ -57,13 +58,20 @@ export function newRunningTasks({ workload, chapter, moment }: WorkloadContext):
     .sort((a, b) => lastChangeOrdinal(a) - lastChangeOrdinal(b))
 }
 
+/** The length of the wait that the launch has ended. It may have begun before the latest request. */
+function waitedMs({ scan, chapter, moment }: WorkloadContext, { workload, acceptOrdinal }: Task): number {
+  const period = waitPeriodsUntil(scan.traceMomentAt(moment), workload).findLast(
+    ({ step }) => step.ordinal <= acceptOrdinal,
+  )
+  return moment.atMs - (period?.fromMs ?? scan.timeOf(chapter.root.firstOrdinal))
+}
+
 /** The time from the beginning of the root chapter until `moment`, at which all instances run. */
 function launchDurationMs({ scan, workload, chapter, moment }: WorkloadContext, lastToRun: Task): number {
   const durationMs = moment.atMs - scan.timeOf(chapter.root.firstOrdinal)
   // The cluster panel shows this launch too, timed without the request's latency. Two figures for a short launch would
   // confuse, so we adopt the panel's figure if it is close to ours and cheap to compute.
-  const isLargeCluster = scan.scenario.agents.length > SMALL_CLUSTER_AGENTS
-  if (durationMs >= NOTABLE_DELAY_MS || isLargeCluster) return durationMs
+  if (durationMs >= NOTABLE_DELAY_MS || isLargeCluster(scan.scenario)) return durationMs
   // The panel times the task that was launched last, which need not be the last to run.
   const lastLaunched = workload.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? lastToRun
   const { phases = [] } = launchOfTask(scan.traceMomentAt(moment), workload.framework, lastLaunched.id) ?? {}

@@ -11,6 +11,7 @@
  * that only once per simulated second. A cursor and an ordinal are both indexes of trace records.
  */
 import { lastAtMost } from '#base/search.ts'
+import { affordableDiagnoses } from '../../history/thresholds.ts'
 import type { Owner } from '../../trace/owners.ts'
 import type { Chapter } from '../chapter.ts'
 import { eventsUntil, ownerOfWorkload } from '../context.ts'
@@ -20,9 +21,6 @@ import type { ChapterLog } from '../scan/types.ts'
 import { haveSameLine, lazyChapter } from './lazyChapter.ts'
 import type { ChapterLine } from './line.ts'
 import { writeLine } from './writeLine.ts'
-
-/** A run above this size is large. Each chapter's line may have to test every agent, to find out why an app waits. */
-const MAX_AGENTS_TIMES_CHAPTERS = 400
 
 interface CacheEntry {
   /** The cursor that the line describes. */
@@ -100,7 +98,7 @@ export class ChapterLineCache {
   /** With 100 agents, for example, 4 chapters are allowed, so the run is large once the fifth has appeared. */
   private isLargeRunAt(cursor: number): boolean {
     const { scenario, chapters } = this.scan
-    const maxChapters = Math.floor(MAX_AGENTS_TIMES_CHAPTERS / Math.max(1, scenario.agents.length))
+    const maxChapters = Math.floor(affordableDiagnoses(scenario, 'cursor'))
     return cursor >= (chapters[maxChapters]?.visibleFromOrdinal ?? Infinity)
   }
 }

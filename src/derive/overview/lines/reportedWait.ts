@@ -9,13 +9,15 @@
  * The summary must still say "waited: no agent has 3 CPUs free", so it reports the diagnosis from just before 60 s.
  * A moment is a trace record, given by its index (`ordinal`), and a time (`atMs`).
  */
-import { hasSameCause } from '../../history/causeSampler.ts'
+import { isLaunchPhase } from '../../history/causeClasses.ts'
+import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
+import { hasSameCause } from '../../history/stretches.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
+import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, RecordedWait, WorkloadLog } from '../scan/types.ts'
-import { diagnoseAt, findLastMomentWhere, isLaunchPhase, sampledWaitsInChapter } from '../waits.ts'
-import { isWaitReportedEarly } from './earlyWait.ts'
+import { diagnoseAt, sampledWaitsInChapter, stretchesBetween } from '../waits.ts'
+import { isWaitReportedEarly, stuckPhaseOf } from './earlyWait.ts'
 
 export interface ChapterQuery {
   readonly scan: Scan
@@ -40,7 +42,16 @@ export function reportedWait(query: ChapterQuery, playbackOrdinal: number): Wait
   if (wait && wait.visibleFromOrdinal <= playbackOrdinal)
     return query.isChapterOver ? reportForEndedChapter(query, wait) : reportForOngoingChapter(query, wait)
   // Some waits are evident before they are recorded, as when all offers are declined for a lack of CPUs.
-  return isWaitReportedEarly(query) ? reportAt(query, query.now) : null
+  return isWaitReportedEarly(query) ? reportAt(query, query.now) : reportForStuckPhase(query)
+}
+
+/** A launch may have been stuck in one phase until shortly before the sequel for another cause began. */
+function reportForStuckPhase(query: ChapterQuery): WaitReport | null {
+  const { scan, chapter, now, isChapterOver } = query
+  if (!isChapterOver || !chapter.next?.isSequel) return null
+  const [wait, ...others] = sampledWaitsInChapter(scan, chapter, now)
+  const why = others.length === 0 ? stuckPhaseOf(query, wait) : null
+  return why && reportForPastCause(query, { why, facts: {}, diagnosedAt: scan.momentOfRecord(chapter.firstOrdinal) })
 }
 
 /** A chapter that is under way reports the current cause; null once its launch goes ahead. */
@@ -66,17 +77,15 @@ function reportForEndedChapter(query: ChapterQuery, wait: RecordedWait): WaitRep
 }
 
 /** For a cause that is gone, reports the last moment at which it held; null if no such moment is found. */
-function reportForPastCause(query: ChapterQuery, wait: RecordedWait): WaitReport | null {
-  const { scan, chapter, now } = query
-  const holds = (moment: Moment): boolean => causeHoldsAt(query, wait, moment)
-  // We bisect between `now` and the latest known sighting of the cause. It was seen when the scan recorded it, and
-  // perhaps again later, because the run's history samples the cause of each wait periodically.
-  const lastSample = sampledWaitsInChapter(scan, chapter, now).findLast(({ why }) => why === wait.why)
-  const sightings = lastSample ? [lastSample.diagnosedAt, wait.diagnosedAt] : [wait.diagnosedAt]
-  const newestFirst = sightings.toSorted((a, b) => b.atMs - a.atMs)
-  const lastSighting = newestFirst.find((moment) => moment.atMs < now.atMs && holds(moment))
-  if (!lastSighting) return null
-  return { ...reportAt(query, findLastMomentWhere(scan, lastSighting, now, holds)), isCauseGone: true }
+function reportForPastCause(query: ChapterQuery, wait: Omit<RecordedWait, 'visibleFromOrdinal'>): WaitReport | null {
+  const { scan, workload, now } = query
+  const stretches = stretchesBetween(scan, workload, wait.diagnosedAt.atMs, now)
+  const last = stretches.findLast(({ step }) => hasSameCause(wait, step))?.step ?? wait
+  // The history diagnoses one job, and a chapter the job's whole framework, so the two may differ.
+  const sighting = [last.diagnosedAt, wait.diagnosedAt].find(
+    (moment) => moment.atMs < now.atMs && causeHoldsAt(query, wait, moment),
+  )
+  return sighting ? { ...reportAt(query, sighting), isCauseGone: true } : null
 }
 
 /** The user's latest action during the chapter, if it is so recent that its effects may still be unfolding. */
@@ -91,6 +100,6 @@ function reportAt({ scan, workload }: ChapterQuery, moment: Moment): WaitReport 
   return { moment, diagnosis: diagnoseAt(scan, workload, moment) }
 }
 
-function causeHoldsAt({ scan, workload }: ChapterQuery, wait: RecordedWait, moment: Moment): boolean {
+function causeHoldsAt({ scan, workload }: ChapterQuery, wait: Diagnosis, moment: Moment): boolean {
   return hasSameCause(wait, diagnoseAt(scan, workload, moment))
 }

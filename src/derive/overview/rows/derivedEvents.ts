@@ -9,12 +9,13 @@
  * answers. An ordinal is the index of a trace record, and an event's `messages` are ordinals too. The playback's Next
  * button stops at each event, unless that `isSkippedByNext`.
  */
+import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import type { Task } from '../../history/types.ts'
 import { ordinalsUntil } from '../context.ts'
 import { hasEnded, hasTooFewRunning } from '../facts.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
 import type { OfferRound } from '../scan/offers.ts'
-import { NO_MESSAGES, NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
+import { NO_MESSAGES, type Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 
 /** A shorter wait for an offer gets no note. */

@@ -6,8 +6,8 @@
  * `contest` of frameworks for offers, and an `idle` period with offers that nobody needs. A round is one offers message
  * and its answers. `RoundRows` knows the rows that each round has got so far.
  */
+import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
-import { NORMAL_WAIT_MS } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import { isAfterFirstFailure } from './crashLoop.ts'
 import type { RowPlan } from './plan.ts'

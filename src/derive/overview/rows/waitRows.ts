@@ -5,11 +5,12 @@
  * Text keys begin with their place: `row.` is the label, `head.` the caption's headline and `tell.` a sentence under
  * it. `rowTexts` looks them up by a common name, such as `round` for the wait for the next allocation.
  */
+import { isObstacle } from '../../history/causeClasses.ts'
 import { whyText } from '../../text/whyText.ts'
 import { eventsUntil, ordinalsUntil } from '../context.ts'
 import { shortCauseText } from '../lines/why.ts'
 import type { WorkloadLog } from '../scan/types.ts'
-import { diagnoseAt, isObstacle } from '../waits.ts'
+import { diagnoseAt } from '../waits.ts'
 import { type RowContext, type RowTexts, rowTexts } from './rowTexts.ts'
 
 /** An offer counts as that of the next allocation if it comes within this many allocation intervals. */

@@ -2,15 +2,14 @@
  * Limits the time that the Overview spends on diagnoses. A diagnosis finds out why a workload (an app or job) waits,
  * and has to visit every agent. So in a large, busy cluster we diagnose later, when fewer workloads still wait.
  */
-import { NORMAL_WAIT_MS, type Scan } from './scan.ts'
+import { affordableDiagnoses, NORMAL_WAIT_MS } from '../../history/thresholds.ts'
+import type { Scan } from './scan.ts'
 
-/** The budget for diagnosing all unfinished workloads once. */
-const MAX_AGENT_VISITS = 1000
 /** Many workloads finish within seconds, so we count the unfinished ones only shortly before a diagnosis is due. */
 const COUNT_AFTER_MS = NORMAL_WAIT_MS - 2000
 
 export function canDiagnoseAll({ scenario }: Scan, unfinishedCount: number): boolean {
-  return scenario.agents.length * unfinishedCount <= MAX_AGENT_VISITS
+  return unfinishedCount <= affordableDiagnoses(scenario, 'scan')
 }
 
 /**
@@ -19,5 +18,5 @@ export function canDiagnoseAll({ scenario }: Scan, unfinishedCount: number): boo
  */
 export function diagnosisDelayMs({ scenario }: Scan, unfinishedCount: number, waitedMs: number): number | null {
   if (waitedMs < COUNT_AFTER_MS) return null
-  return NORMAL_WAIT_MS * Math.max(1, (scenario.agents.length * unfinishedCount) / MAX_AGENT_VISITS)
+  return NORMAL_WAIT_MS * Math.max(1, unfinishedCount / affordableDiagnoses(scenario, 'scan'))
 }

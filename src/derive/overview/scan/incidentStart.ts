@@ -5,10 +5,11 @@
  *     event                                 KILL   the executor reports   the master has TASK_KILLED
  *     new chapter                           |- begins ------------------- is created -…
  */
+import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import type { Task } from '../../history/types.ts'
 import { beginNextChapter } from './chapters.ts'
 import { isKind } from './eventKinds.ts'
-import { NORMAL_WAIT_MS, type Scan } from './scan.ts'
+import type { Scan } from './scan.ts'
 import { isStartingOrRunning } from './taskEvents.ts'
 import type { ChapterEvent, ChapterLog } from './types.ts'
 

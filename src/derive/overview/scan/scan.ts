@@ -15,8 +15,6 @@ import { LatestChapters } from './latestChapters.ts'
 import type { ChapterLog, Moment, TrackedUpdate } from './types.ts'
 import { type TaskLog, WorkloadLogs } from './workloads.ts'
 
-/** A launch without problems may wait this long: Marathon asks for offers within 5 s, the allocator takes 1 s. */
-export const NORMAL_WAIT_MS = 7000
 export const NO_MESSAGES: readonly number[] = []
 
 export class Scan {

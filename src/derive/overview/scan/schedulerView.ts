@@ -3,7 +3,6 @@
  * cause. A scheduler records a snapshot of an app at each change. A moment is a time and the index (`ordinal`) of a
  * trace record.
  */
-import { partitionPoint } from '#base/search.ts'
 import { readAppSummary } from '#model/trace/appPoints.ts'
 import { troubledComponentsUntil } from '../../history/steps.ts'
 import { servingCountsAt } from '../../trace/seriesIndex.ts'
@@ -13,9 +12,6 @@ import { appSnapshotsOf, countsAt } from '../facts.ts'
 import { explainSubjectOf } from '../waits.ts'
 import type { Scan } from './scan.ts'
 import type { Moment, WorkloadLog } from './types.ts'
-
-/** Time within which a status update gets from the master to a connected scheduler. */
-const MAX_DELIVERY_MS = 50
 
 /** The time since which a deployment hangs because an old instance does not stop; null if it does not hang. */
 export function deploymentHangsSinceMs(scan: Scan, workload: WorkloadLog, moment: Moment): number | null {
@@ -48,13 +44,4 @@ export function waitsInSchedulerView(scan: Scan, workload: WorkloadLog, moment: 
   const app = pendingWorkloadOf(traceMoment, explainSubjectOf(workload))
   const isUnknownToScheduler = app === null
   return isUnknownToScheduler || isWaiting(traceMoment, workload.framework, app)
-}
-
-/** The time at which the scheduler notices a task's failure. If that takes unusually long, the time of the failure. */
-export function failureNoticedMs(scan: Scan, workload: WorkloadLog, failureOrdinal: number, now: Moment): number {
-  const failureMs = scan.timeOf(failureOrdinal)
-  const limitMs = Math.min(failureMs + MAX_DELIVERY_MS, now.atMs)
-  const isUnnoticedAt = (atMs: number): boolean => !waitsInSchedulerView(scan, workload, scan.momentAtTime(atMs))
-  const noticedMs = partitionPoint(failureMs, limitMs, isUnnoticedAt) // A binary search over the milliseconds.
-  return noticedMs < limitMs ? noticedMs : failureMs
 }

@@ -18,10 +18,11 @@
  */
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { diagnoseAt, isLaunchPhase, isObstacle, sampledWaitsInChapter } from '../waits.ts'
+import { isLaunchPhase, isObstacle } from '../../history/causeClasses.ts'
+import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
+import { diagnoseAt, sampledWaitsInChapter } from '../waits.ts'
 import { beginNextChapter, minStableRunMs } from './chapters.ts'
 import { deploymentHangsSinceMs, waitsInSchedulerView } from './schedulerView.ts'
-import { NORMAL_WAIT_MS } from './scan.ts'
 import type { ChapterEnd, ProgressCheck, WorkloadChapter, WorkloadLog } from './types.ts'
 import { sequelStartMs, needsSequel, hadStretchWithoutWait } from './waitStart.ts'
 

@@ -1,0 +1,82 @@
+/**
+ * Divides a wait into stretches, each with one cause. The caller adds samples (diagnoses) in order of time. Where two
+ * of them differ, we bisect for every change between them:
+ *
+ *     true cause   AAAAAAAAAABBBCCCCCCCCxCCCCCCC
+ *     samples      A      A        C    x     C
+ *     stretches    |A--------|B-|C--------------      x is a message on its way, and does not interrupt C
+ */
+import type { TraceStore } from '#model/trace/store.ts'
+import type { Diagnosis } from '../why/explain.ts'
+import { IN_FLIGHT_MS } from './steps.ts'
+import type { RecordStamp } from './types.ts'
+
+/** A diagnosis with its time, and the last record up to that time. */
+export interface CauseSample extends RecordStamp, Diagnosis {}
+
+/** An immutable list, newest first, so that keeping a stretch keeps all that was known at its `sample`. */
+export interface Stretch {
+  readonly start: RecordStamp
+  /** The last sample with this cause. */
+  readonly sample: CauseSample
+  readonly previous: Stretch | null
+}
+
+export interface CauseSource {
+  readonly trace: TraceStore
+  readonly sampleAt: (atMs: number) => CauseSample
+  /** A change of the cause is dated to within this time, and exactly if it comes with one of the `actions`. */
+  readonly precisionMs: number
+  readonly actions: readonly RecordStamp[]
+}
+
+/** Whether an agent (`facts.agent`) has room and is about to be offered: no obstacle (`facts.how`) is known. */
+function isOfferDue({ why, facts }: Diagnosis): boolean {
+  return why === 'NoOffers' && !facts.how && Boolean(facts.agent)
+}
+
+/** Whether an earlier cause still holds. A due offer ends a lack of offers, although both are `NoOffers`. */
+export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
+  return earlier.why === later.why && (isOfferDue(earlier) || !isOfferDue(later))
+}
+
+/** The variants of a cause have texts of their own, so each gets its own stretch. */
+function isSameVariant(a: Diagnosis, b: Diagnosis): boolean {
+  const variantOf = ({ facts }: Diagnosis) => facts.direction ?? facts.check ?? facts.how
+  return a.why === b.why && variantOf(a) === variantOf(b) && isOfferDue(a) === isOfferDue(b)
+}
+
+/** Adds a later sample, and returns the stretch that it is in. */
+export function withSample(source: CauseSource, stretch: Stretch, sample: CauseSample): Stretch {
+  if (isSameVariant(stretch.sample, sample)) return { ...stretch, sample }
+  const probeMs = timeToProbe(source, stretch.sample, sample)
+  if (probeMs !== null) return withSample(source, withSample(source, stretch, source.sampleAt(probeMs)), sample)
+  for (let brief = stretch; brief.previous && sample.atMs - brief.start.atMs < IN_FLIGHT_MS; brief = brief.previous)
+    if (isSameVariant(brief.previous.sample, sample)) return { ...brief.previous, sample }
+  return { start: sample, sample, previous: stretch }
+}
+
+/** Where to look for a change between two samples; null if they are close enough. */
+function timeToProbe(
+  { trace, precisionMs, actions }: CauseSource,
+  earlier: RecordStamp,
+  later: RecordStamp,
+): number | null {
+  const isBetween = (ms: number | undefined): boolean => ms !== undefined && ms > earlier.atMs && ms < later.atMs
+  const actionMs = actions.findLast(({ atMs }) => atMs <= later.atMs)?.atMs ?? 0
+  const besideActionMs = [actionMs, actionMs - 1].find(isBetween)
+  if (later.atMs - earlier.atMs <= precisionMs) return besideActionMs ?? null
+  // Most causes change with a record, and records are sparse. Only a few causes change by time alone.
+  const middleMs = Math.floor((earlier.atMs + later.atMs) / 2)
+  const middle = trace.ordinalAt(middleMs)
+  if (earlier.ordinal === later.ordinal) return middleMs
+  const nextMs = middle < later.ordinal ? trace.at[middle + 1] : undefined
+  return [trace.at[middle], nextMs].find(isBetween) ?? later.atMs - 1
+}
+
+/** The time since which the code of the cause has been that of this stretch, whatever its variant. */
+export function causeStartMs(stretch: Stretch): number {
+  let first = stretch
+  while (first.previous?.sample.why === stretch.sample.why) first = first.previous
+  return first.start.atMs
+}

@@ -1,0 +1,31 @@
+/** When a wait counts, and how much work its diagnosis may take. Chapters, the timeline and `explain` share these. */
+import type { Scenario } from '#model/scenario/types.ts'
+
+/** A wait, or a new cause of one, counts once it has lasted this long. */
+export const LASTING_MS = 4000
+/** A launch without problems may wait this long: Marathon asks for offers within 5 s, the allocator takes 1 s. */
+export const NORMAL_WAIT_MS = 7000
+
+/** A diagnosis visits every agent, so a cluster with more agents is sampled less often. */
+const SMALL_CLUSTER_AGENTS = 100
+/** The visits that we spend on diagnosing everything once: while reading a run, and at each move of the cursor. */
+const MAX_AGENT_VISITS = { scan: 1000, cursor: 400 }
+
+/** 1 in a small cluster. With 300 agents, samples are three times as far apart. */
+export function samplingFactor({ agents }: Scenario): number {
+  return Math.max(1, Math.ceil(agents.length / SMALL_CLUSTER_AGENTS))
+}
+
+export function isLargeCluster(scenario: Scenario): boolean {
+  return samplingFactor(scenario) > 1
+}
+
+/** A shorter wait gets no cause. In a large cluster nearly every launch waits for Marathon's next revive. */
+export function minWaitMs(scenario: Scenario): number {
+  return isLargeCluster(scenario) ? NORMAL_WAIT_MS : LASTING_MS
+}
+
+/** How many workloads can be diagnosed at once; not a whole number. */
+export function affordableDiagnoses({ agents }: Scenario, when: keyof typeof MAX_AGENT_VISITS): number {
+  return MAX_AGENT_VISITS[when] / Math.max(1, agents.length)
+}
