@@ -5,8 +5,6 @@ import path from 'node:path'
 
 const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
-/** The codec of links, which the lab imports on demand. */
-const LINK = /\/src\/store\/links\/link\.ts$/
 const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$|\/shownDiagram\.ts$/
 /** What every visit loads besides: the cluster (on a phone as a strip), and after the first chapter the rest. */
 const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
@@ -14,7 +12,7 @@ const STRIP = /\/ClusterStrip\.tsx$/
 const CLUSTER = /\/Cluster\.tsx$/
 const COLUMN = /\/ClusterColumn\.tsx$/
 const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|BreakMenu|Caption|Definition)\.tsx$/
-const SAVING = /\/src\/store\/.*\/(addressBar|autosave|workspaceStore|indexedDb|offline)\.ts$/
+const SAVING = /\/src\/store\/.*\/(writeLink|autosave|workspaceStore|indexedDb|offline)\.ts$/
 /** Later parts of the lab that share a module with the story, and must not load the rest of it. */
 const SHARING = /\/DropOverlay\.tsx$|\/locales\/\w+\/index\.ts$/
 const SCENARIOS = /\/src\/content\/scenarios\/index\.ts$/
@@ -63,15 +61,15 @@ const AFTER_VIEW = [TIMELINE, STRIP, CLUSTER, COLUMN, PANELS, SAVING]
 export const CHUNKS = [
   { name: 'start', test: BEFORE },
   chunk('base', usedBy(SIMULATOR), neededBy(STORY)),
-  chunk('model', neededBy(SIMULATOR), neededBy(LAB, LINK, DIAGRAM)),
+  chunk('model', neededBy(SIMULATOR), neededBy(LAB, DIAGRAM)),
   chunk('appModel', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('workerCore', neededBy(SIMULATOR)),
-  chunk('history', usedBy(SIMULATOR), neededBy(LAB, LINK, DIAGRAM, STRIP, CLUSTER)),
+  chunk('history', usedBy(SIMULATOR), neededBy(LAB, DIAGRAM, STRIP, CLUSTER)),
   chunk('panelModel', usedBy(SIMULATOR), neededBy(...AFTER_VIEW)),
-  chunk('common', neededBy(STORY), neededBy(LAB, LINK, DIAGRAM, SHARING, SCENARIOS, ...AFTER_VIEW)),
+  chunk('common', neededBy(STORY), neededBy(LAB, DIAGRAM, SHARING, SCENARIOS, ...AFTER_VIEW)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
-  chunk('first', neededBy(LAB, LINK)),
+  chunk('first', neededBy(LAB)),
   chunk('scenarios', neededBy(SCENARIOS)),
   chunk('diagram', neededBy(DIAGRAM)),
   chunk('strip', neededBy(STRIP)),

@@ -13,6 +13,7 @@ import { readSettings, startLang } from './persistence/settings.ts'
 import { SimClient } from './simulator/simClient.ts'
 import { Playback } from './playback/playback.ts'
 import { makeOpenPanels, type OpenPanelsStore } from './session/openPanels.ts'
+import { resetRunState } from './session/resetRunState.ts'
 
 export interface App {
   readonly store: SessionStore
@@ -53,6 +54,8 @@ function initialSession(browser: BrowserEnvironment): Session {
   const embed = new URLSearchParams(browser.window.location.search).get('embed') === '1'
   const figure = preferredFigure(browser.storage, embed)
   return {
+    lifetime: new AbortController().signal,
+    comparedWith: null,
     branches: {}, // The variants of the scenario. `current` is the id of the one that is shown.
     branchIds: [],
     current: '',
@@ -84,8 +87,11 @@ export function makeApp(browser: BrowserEnvironment): App {
   const openLesson: Opener['openLesson'] = (link, positionReached) => {
     // The lesson code is downloaded only if the link has a lesson (formerly a `briefing`), or replaces an open one.
     const startsOrEndsLesson = Boolean(link.lesson ?? link.briefing ?? panels.getState().lesson)
-    if (startsOrEndsLesson)
-      void import('./links/lessonLink.ts').then((code) => code.playLinkedLesson(app, link, positionReached))
+    if (!startsOrEndsLesson) return
+    const { lifetime } = store.getState()
+    void import('./links/lessonLink.ts').then(({ playLinkedLesson }) => {
+      if (!lifetime.aborted) void playLinkedLesson(app, link, positionReached)
+    })
   }
   const opener: Opener = { writer, intents, storage: browser.storage, persistence, openLesson }
   const reducedMotionQuery = browser.window.matchMedia('(prefers-reduced-motion: reduce)')
@@ -106,6 +112,9 @@ export function makeApp(browser: BrowserEnvironment): App {
     makeWorker: browser.makeWorker,
     reducedMotion,
   }
+  store.subscribe(({ lifetime }, before) => {
+    if (lifetime !== before.lifetime) resetRunState(app)
+  })
   return app
 }
 

@@ -22,9 +22,10 @@ export function paramsOf(values: Readonly<Record<string, string | number | undef
  * A link written by hand may have only the index. Its time is then `UNTIMED`.
  */
 export function positionParams(position: LinkPosition): Params {
-  const { ordinal, name, type, checksum } = position
+  const { ordinal, name, type, checksum, afterMs } = position
+  if (ordinal < 0) return { at: 'start' }
   const timeMs = position.at === UNTIMED ? undefined : position.at // Unlike the URL's `at`, this field is a time.
-  return paramsOf({ at: ordinal, t: timeMs, n: name || undefined, r: type, k: checksum ?? undefined })
+  return paramsOf({ at: ordinal, t: timeMs, n: name || undefined, r: type, k: checksum ?? undefined, after: afterMs })
 }
 
 function parseWholeNumber(text: string | undefined): number | null {
@@ -35,6 +36,8 @@ function parseWholeNumber(text: string | undefined): number | null {
 export function readPosition(params: Params, problems: LinkProblem[]): LinkPosition | null {
   const { at: ordinalText, t: timeText, n: name = '', r: type = '', k: checksum = '' } = params
   if (ordinalText === undefined && timeText === undefined) return null
+  if (ordinalText === 'start') return { ordinal: -1, at: UNTIMED, name: '', checksum: null }
+  const afterMs = parseWholeNumber(params['after'])
   const ordinal = parseWholeNumber(ordinalText)
   const timeMs = timeText === undefined ? UNTIMED : parseWholeNumber(timeText)
   if (ordinal === null || timeMs === null || name.length > MAX_VALUE_LENGTH) {
@@ -45,6 +48,7 @@ export function readPosition(params: Params, problems: LinkProblem[]): LinkPosit
     ordinal,
     at: timeMs,
     name,
+    ...(afterMs !== null && { afterMs }),
     ...(/^[a-zA-Z]{1,40}$/.test(type) && { type }),
     checksum: /^[0-9a-f]{8}$/.test(checksum) ? checksum : null,
   }

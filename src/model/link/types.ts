@@ -16,7 +16,7 @@ export const UNTIMED = -1
 
 /** A record of the run, described redundantly so that it can be found even if a newer version replays differently. */
 export interface LinkPosition {
-  /** Index of the record. */
+  /** Index of the record; -1 is the start of the run. */
   readonly ordinal: number
   /** Virtual ms, or `UNTIMED`. */
   readonly at: number
@@ -24,6 +24,8 @@ export interface LinkPosition {
   readonly name: string
   /** The record's type, such as `timer`. Given only where name and time alone would also match a message. */
   readonly type?: string
+  /** Virtual ms by which the clock is past the record, if it stands between two records. */
+  readonly afterMs?: number
   /** 8 hex digits over the records up to this one (`checksum.ts`), or null if none was computed. */
   readonly checksum: string | null
 }

@@ -10,11 +10,12 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { traceAsJsonLines } from './jsonLines.ts'
 import { builtIn } from '../links/builtIn.ts'
-import { openBuiltIn, sameDocument, waitForSession, type Opener } from '../links/opening.ts'
-import { openLink } from '../links/openLink.ts'
+import { openBuiltIn, sameDocument, type Opener } from '../links/opening.ts'
+import { openDefaultIfEmpty, openLink } from '../links/openLink.ts'
 import { branchInComparison } from '../compare/comparing.ts'
-import { currentBranch, isAwaitingLink, type Lang, type Session } from '../session/session.ts'
+import { currentBranch, type Lang, type Session } from '../session/session.ts'
 import type { Playback } from '../playback/playback.ts'
+import { waitForRecords, waitUntilOpen } from '../session/waitForRecords.ts'
 
 export interface PageState {
   /** Argument with which `load` opens the same scenario: the id of a built-in one, or its document without defaults. */
@@ -38,13 +39,13 @@ export interface PageApi {
   /** Resolves when the first scenario is open and has its first records. */
   readonly ready: Promise<void>
   readonly getState: () => PageState
-  /** Moves the cursor to a record, or to the run's last; resolves once the record is simulated. */
+  /** Moves the cursor to a record, or to the run's last; resolves once it is there, or another jump or run has taken over. */
   readonly goto: (record: number) => Promise<void>
   readonly play: () => void
   readonly pause: () => void
   /** Opens a link, the id of a built-in scenario, a document or its JSON text. Rejects with the errors found. */
   readonly load: (scenario: unknown) => Promise<void>
-  /** JSON lines of the records `from` to `to`, inclusive; waits until they are simulated or the run ends. */
+  /** JSON lines of the records `from` to `to`, inclusive; waits until they are simulated or the run ends or is left. */
   readonly lines: (from: number, to: number) => Promise<string>
 }
 
@@ -54,13 +55,7 @@ declare global {
   }
 }
 
-/** Replaces a caller's `Infinity`. It leaves room to add 1, which turns an ordinal into a number of records. */
-const MAX_ORDINAL = Number.MAX_SAFE_INTEGER - 1
 const STARTS_LIKE_JSON = /^\s*[[{]/
-
-function waitUntilOpen({ writer }: Opener): Promise<void> {
-  return waitForSession(writer, () => writer.session.branchIds.length > 0 && !writer.session.opening)
-}
 
 /** The id of the built-in scenario if the document is unchanged, else the document without default values. */
 function scenarioOf({ base: builtInId }: Session, document: ScenarioDocument): string | ScenarioDocument {
@@ -92,32 +87,20 @@ function ordinalOf(given: number): number {
   return Math.trunc(Number(given)) || 0
 }
 
-/** Waits until a record is simulated or the run has ended. */
-async function waitForRecord({ writer }: Opener, ordinal: number): Promise<void> {
-  const id = writer.session.current
-  const isSimulated = (): boolean => {
-    const branch = writer.session.branches[id]
-    if (!branch || branch.halted !== null) return true // No more records will come.
-    // After an edit, records beyond `simulatedUntilMs` are left over from before the edit.
-    return branch.trace.count > ordinal && (branch.trace.at[ordinal] as number) <= branch.simulatedUntilMs
-  }
-  // The simulation normally stays just ahead of the cursor, so we must ask it to go further.
-  const withdrawRequest = isSimulated() ? null : writer.lookAhead.requireRecord(Math.min(ordinal, MAX_ORDINAL))
-  await waitForSession(writer, isSimulated)
-  withdrawRequest?.()
-}
-
 async function load(opener: Opener, scenario: unknown): Promise<void> {
-  if (typeof scenario === 'string') await loadText(opener, scenario)
-  else await loadDocument(opener, scenario)
-  await waitUntilOpen(opener)
+  try {
+    await (typeof scenario === 'string' ? loadText(opener, scenario) : loadDocument(opener, scenario))
+  } catch (error) {
+    await openDefaultIfEmpty(opener) // This call may have superseded the page's first opening.
+    throw error
+  }
+  await waitUntilOpen(opener.writer)
 }
 
 async function loadText(opener: Opener, text: string): Promise<void> {
   const fragment = findLinkFragment(text)
   if (fragment !== null) return loadLink(opener, fragment)
-  const wasBuiltInId = await openBuiltIn(opener, text)
-  if (wasBuiltInId) return
+  if ((await openBuiltIn(opener, text)) !== 'missing') return
   if (STARTS_LIKE_JSON.test(text)) return loadDocument(opener, text)
   throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON') // `/`: the root's JSON pointer.
 }
@@ -131,31 +114,31 @@ async function loadLink(opener: Opener, fragment: string): Promise<void> {
 }
 
 async function loadDocument(opener: Opener, documentOrJson: unknown): Promise<void> {
-  const { openApiInput } = await import('./documentOf.ts')
-  const issues = openApiInput(opener, documentOrJson)
+  const code = await opener.writer.lifetimes.loadForOpening(import('./documentOf.ts'))
+  if (code === 'superseded') return
+  const issues = code.openApiInput(opener, documentOrJson)
   if (issues.length > 0) throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
 }
 
 export function makePageApi(opener: Opener, playback: Playback): PageApi {
   const { intents, writer } = opener
   return {
-    ready: waitUntilOpen(opener),
+    ready: waitUntilOpen(writer),
     getState: () => pageStateOf(opener),
     goto: async (record) => {
       const ordinal = ordinalOf(record)
       intents.setPlaying(false)
-      await waitForRecord(opener, ordinal)
-      // An opened link may still wait for its own record. Cancel that, or it would move the cursor away again.
-      if (isAwaitingLink(writer.session)) writer.set({ awaitedLinkOrdinal: null })
-      playback.jumpToRecord(ordinal)
+      const signal = writer.lifetimes.beginJump()
+      if (await waitForRecords(writer, { ordinal }, { signal })) playback.jumpToRecord(ordinal)
     },
     play: () => intents.setPlaying(true),
     pause: () => intents.setPlaying(false),
     load: (scenario) => load(opener, scenario),
     lines: async (from, to) => {
       const [first, last] = [ordinalOf(from), ordinalOf(to)]
-      await waitForRecord(opener, last)
-      return traceAsJsonLines(currentBranch(writer.session).trace, first, last)
+      const { trace } = currentBranch(writer.session) // It grows in place.
+      await waitForRecords(writer, { ordinal: last })
+      return traceAsJsonLines(trace, first, last)
     },
   }
 }

@@ -13,7 +13,6 @@
 import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
-import { compareWith } from '../compare/comparing.ts'
 import { beginLesson, endLesson } from '../learning/lessonOpening.ts'
 import { sameDocument } from '../links/opening.ts'
 import { isLive } from '../live/live.ts'
@@ -41,7 +40,7 @@ export async function openDraft(app: App, draft: Draft, partIndex: number | null
   const wasEverSaved = draft.edition > 0 // `edition` counts the saves.
   const saveStatus = wasEverSaved ? 'saved' : 'new'
   lessonEditorStore(app).setState({ ...CLOSED_EDITOR, draft, part: partIndex, saving: saveStatus, run: 'scenario' })
-  compareWith(null) // Ends a side-by-side comparison of two runs.
+  app.intents.compareWith(null) // Ends a side-by-side comparison of two runs.
   app.panels.setState({ editor: 'writing', dialog: null })
   lessonEditorStore(app).unsubscribe = combineCallbacks(
     app.store.subscribe((session, before) => onSessionChange(app, session, before)),
@@ -132,7 +131,7 @@ function onSessionChange(app: App, session: Session, before: Session): void {
   if (!draft || session.branches === before.branches) return
   const hasParts = draft.lesson.parts.length > 0
   // Parts refer to moments of their scenario, so they would make no sense in another one.
-  if (hasParts && session.workspace !== before.workspace) return closeEditor(app)
+  if (hasParts && session.lifetime !== before.lifetime) return closeEditor(app)
   const { document } = currentBranch(session)
   const isScenarioEdited = runMode === 'scenario' && document !== currentBranch(before).document
   if (!isScenarioEdited) return

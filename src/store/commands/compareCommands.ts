@@ -3,7 +3,7 @@ import type { App } from '../app.ts'
 import { type Command, defineCommands, hasRun } from './command.ts'
 import {
   branchInComparison,
-  compareWith,
+  closeComparison,
   comparisonStore,
   defaultComparedBranch,
   startComparison,
@@ -14,10 +14,9 @@ const isComparing = ({ store }: App): boolean => branchInComparison(store.getSta
 export const isSingleRun = (app: App): boolean => !isComparing(app)
 
 function toggle(app: App): void {
-  if (isComparing(app)) return compareWith(null)
+  if (isComparing(app)) return closeComparison(app)
   const otherBranch = defaultComparedBranch(app.store.getState())
   if (otherBranch !== null) return startComparison(app, otherBranch)
-  compareWith(null)
   app.intents.notify({ key: 'notice.onlyBranch', params: {}, tone: 'info' })
 }
 

@@ -7,11 +7,11 @@ import { LANGS } from '#content/locales/languages.ts'
 import { type Dialect, DIALECTS } from '#derive/view.ts'
 import type { App } from '../app.ts'
 import { type Command, defineCommands, dialogOpener } from './command.ts'
-import { compareWith, comparisonStore } from '../compare/comparing.ts'
+import { closeComparison, comparisonStore } from '../compare/comparing.ts'
 import { isSingleRun } from './compareCommands.ts'
 import { LANE_COMMANDS, showsSequenceDiagram } from './laneCommands.ts'
 import { preferredFigure } from '../links/preferredView.ts'
-import { copyText } from '../session/clipboard.ts'
+import { copyPendingText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog } from '../session/openPanels.ts'
 import { showColumnTab, togglePanel } from '../session/sidePanels.ts'
@@ -89,24 +89,31 @@ function toggleArchitecture({ intents, store, opener: { storage } }: App): void 
   intents.setView({ figure: view.figure === 'concept' ? preferredFigure(storage, isEmbedded) : 'concept' })
 }
 
-/** Copies a link to the current moment of the run, and shows a notice. The code for links loads on demand. */
-async function copyLink({ store, intents, panels, opener: { storage } }: App): Promise<void> {
+/** The link to the current moment of the run; null if it is too large. The code for links loads on demand. */
+async function currentLink({ store, panels, opener: { storage } }: App) {
+  const [session, openPanels] = [store.getState(), panels.getState()]
   const [{ isRedacted, linkOf }, { lessonForSharedLink }, { isLocalAddress, readPublicAddress, sharedAddress }] =
     await Promise.all([
       import('../links/writeLink.ts'),
       import('../links/playingLesson.ts'),
       import('../links/publicAddress.ts'),
     ])
-  const lesson = lessonForSharedLink(panels.getState())
-  const session = store.getState()
+  const lesson = lessonForSharedLink(openPanels)
   const fragment = await linkOf(session, lesson)
   const pageUrl = sharedAddress(readPublicAddress(storage), globalThis.location)
-  const copied = fragment !== null && (await copyText(`${pageUrl}${fragment}`))
-  if (!copied) return intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
+  if (fragment === null) return null
+  return { url: `${pageUrl}${fragment}`, isRedacted: isRedacted(session, lesson), isLocal: isLocalAddress(pageUrl) }
+}
+
+async function copyLink(app: App): Promise<void> {
+  const { intents } = app
+  const pending = currentLink(app)
+  const [link, isCopied] = await Promise.all([pending, copyPendingText(pending.then((made) => made?.url ?? null))])
+  if (!link || !isCopied) return intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
   // The notices say if secrets were left out of the link, and if its address is a local one.
-  const key = isRedacted(session, lesson) ? 'notice.copiedRedacted' : 'notice.copied'
+  const key = link.isRedacted ? 'notice.copiedRedacted' : 'notice.copied'
   intents.notify({ key, params: {}, tone: 'info' })
-  if (isLocalAddress(pageUrl)) intents.notify({ key: 'notice.copiedLocal', params: {}, tone: 'info' })
+  if (link.isLocal) intents.notify({ key: 'notice.copiedLocal', params: {}, tone: 'info' })
 }
 
 function openMessageSearch({ panels }: App): void {
@@ -114,13 +121,14 @@ function openMessageSearch({ panels }: App): void {
 }
 
 /** Closes the topmost dialog, menu or search; else clears the selection; else stops comparing two runs. */
-function closeTopmost({ panels, intents, store }: App): void {
+function closeTopmost(app: App): void {
+  const { panels, intents, store } = app
   const { dialog, menu, find: messageSearch } = panels.getState()
-  const { selection: comparisonSelection, with: comparedRun } = comparisonStore.getState()
+  const { selection: comparisonSelection } = comparisonStore.getState()
   if (dialog) closeDialog(panels)
   else if (menu) panels.setState({ menu: null })
   else if (messageSearch.open) panels.setState({ find: { open: false, text: '' } })
   else if (comparisonSelection) comparisonStore.setState({ selection: null })
   else if (store.getState().selection) intents.select(null)
-  else if (comparedRun !== null) compareWith(null)
+  else if (store.getState().comparedWith !== null) closeComparison(app)
 }

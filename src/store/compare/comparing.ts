@@ -2,10 +2,11 @@
 import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
 import type { Branch, Selection, Session } from '../session/session.ts'
+import type { SessionWriter } from '../session/sessionWriter.ts'
 
 export interface ComparisonState {
-  /** Id of the branch compared with the current one, or null. */
-  readonly with: string | null
+  /** The session in which the user began the comparison; null if it came from a link. */
+  readonly origin: Session | null
   /** The side that the user touched last. A phone shows only this one. */
   readonly side: 'left' | 'right'
   /** Whether the cursor is still to move to the outcomes. A comparison from a link stays at the link's moment. */
@@ -20,7 +21,7 @@ export interface ComparisonState {
 
 /** Global: the page compares at most one pair. */
 export const comparisonStore = createStore<ComparisonState>(() => ({
-  with: null,
+  origin: null,
   side: 'left',
   seeksOutcome: false,
   goToDifference: null,
@@ -36,14 +37,34 @@ export function defaultComparedBranch({ branches, current, branchIds }: Session)
   return child ?? branchIds.findLast((id) => id !== current) ?? null
 }
 
-export function compareWith(id: string | null): void {
-  comparisonStore.setState({ with: id, side: 'left', seeksOutcome: false, selection: null })
+export function compareWith(writer: SessionWriter, id: string | null): void {
+  comparisonStore.setState({ side: 'left', seeksOutcome: false, selection: null, ...(id === null && { origin: null }) })
+  writer.set({ comparedWith: comparedBranch(writer.session, id) })
 }
 
 /** Opens a comparison at the user's request. The cursor then moves on to the outcomes of both runs. */
-export function startComparison({ intents }: App, id: string): void {
+export function startComparison({ intents, store }: App, id: string): void {
   intents.setPlaying(false)
-  comparisonStore.setState({ with: id, side: 'left', seeksOutcome: true, selection: null })
+  const origin = store.getState()
+  intents.compareWith(id)
+  comparisonStore.setState({ seeksOutcome: true, origin })
+}
+
+/** Returns to the moment from which the comparison began, unless the user has edited the run since. */
+export function closeComparison({ intents, playback, opener: { writer } }: App): void {
+  const { origin } = comparisonStore.getState()
+  intents.compareWith(null)
+  if (!origin) return
+  const { branches, current } = writer.session
+  for (const { id, document, seen } of Object.values(origin.branches)) {
+    const branch = branches[id]
+    if (branch?.document !== document) continue
+    // What only the comparison has shown is not seen, so that the next action does not fork the run.
+    writer.setBranch(id, { seen, ...(id === origin.current && { cursor: origin.cursor }) })
+    if (id !== current) continue
+    const { at } = origin.cursor
+    playback.pauseAt(id === origin.current ? origin.cursor : { ordinal: branch.trace.ordinalAt(at), at })
+  }
 }
 
 /** Returns `id` if that branch still exists and is not the current one, else null. */
@@ -53,5 +74,5 @@ export function comparedBranch(session: Session, id: string | null): string | nu
 
 /** The branch that is shown beside the current one, if there is one. */
 export function branchInComparison(session: Session): Branch | undefined {
-  return session.branches[comparedBranch(session, comparisonStore.getState().with) ?? '']
+  return session.branches[comparedBranch(session, session.comparedWith) ?? '']
 }

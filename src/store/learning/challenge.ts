@@ -97,7 +97,9 @@ export async function retryChallenge(app: App, { scenario }: Lesson): Promise<vo
 
 /** Opens the next unsolved challenge after `id`, or the list if all are solved. */
 export async function openNextChallenge(app: App, id: string): Promise<void> {
-  const { CHALLENGES } = await import('#content/gallery/lessons.ts')
+  const gallery = await app.opener.writer.lifetimes.loadForOpening(import('#content/gallery/lessons.ts'))
+  if (gallery === 'superseded') return
+  const { CHALLENGES } = gallery
   const { lessons } = learnerProgressStore(app).getState()
   const start = CHALLENGES.findIndex((other) => other.id === id) + 1
   const wrappedAround = [...CHALLENGES.slice(start), ...CHALLENGES]

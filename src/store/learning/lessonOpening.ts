@@ -67,12 +67,13 @@ function showLessonCard(app: App, lesson: Lesson, partIndex: number, { isSeeking
     sheet: { ...sheet, size: 'closed' }, // A phone's bottom sheet would cover the card.
     dialog: dialog?.name === 'learn' ? null : dialog,
   }))
-  endLessonOnLeaving(app, workspace)
+  endLessonOnLeaving(app)
 }
 
-function endLessonOnLeaving(app: App, workspace: string): void {
+function endLessonOnLeaving(app: App): void {
+  const { lifetime } = app.store.getState()
   const unsubscribe = app.store.subscribe((session) => {
-    if (session.workspace !== workspace) endLesson(app)
+    if (session.lifetime !== lifetime) endLesson(app)
   })
   UNSUBSCRIBE_BY_APP.get(app)?.()
   UNSUBSCRIBE_BY_APP.set(app, unsubscribe)
@@ -121,7 +122,9 @@ export async function restoreLessonAfterReload(app: App): Promise<void> {
 export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
   const { lessons: progressByLessonId } = learnerProgressStore(app).getState()
   const { run: workspace, reached: partsReached = 1 } = progressByLessonId[lesson.id ?? ''] ?? {}
-  const wasReopened = workspace !== undefined && (await openStoredWorkspace(app.opener, workspace))
+  const result = workspace === undefined ? 'missing' : await openStoredWorkspace(app.opener, workspace)
+  if (result === 'superseded') return
+  const wasReopened = result === 'opened'
   beginLesson(app, lesson, { part: partsReached - 1, keepWorkspace: wasReopened && isLessonScenarioOpen(app, lesson) })
 }
 

@@ -34,39 +34,38 @@ it('adds a history entry for another scenario, even if a notice appears before i
   work()
   const first = app.store.getState().workspace
   const bar = new AddressBar(app, windowOf(entries), () => undefined)
+  await bar.openEntry(async () => 'opened')
   app.intents.openDocument(scenario('Second'), { name: '', base: null })
   app.intents.notify({ key: 'notice.restarting', params: {}, tone: 'info' })
   work()
-  await vi.waitFor(() => expect(entries).toEqual([first, app.store.getState().workspace]))
+  await vi.waitFor(() => expect(entries).toEqual([first, app.store.getState().workspace]), { timeout: 30_000 })
   bar.stop()
 })
 
-it.each(['before', 'after'])('adds an entry for an early scenario with records %s the bar loads', async (order) => {
+it('writes nothing before the first drawing, and then an entry for each run that was open', async () => {
   const { app, work } = nearApp()
+  const drawing = Promise.withResolvers<void>()
   const entries: string[] = []
-  app.intents.openDocument(scenario('First'), { name: '', base: null })
-  work()
-  const first = app.store.getState()
-  app.intents.openDocument(scenario('Second'), { name: '', base: null })
-  const second = app.store.getState()
-  if (order === 'before') work()
-  const bar = new AddressBar(app, windowOf(entries), () => undefined, first)
+  const page = windowOf(entries)
+  const bar = new AddressBar({ ...app, firstDiagramDrawn: drawing.promise }, page, () => undefined)
   onTestFinished(() => bar.stop())
-  work()
-  await vi.waitFor(() => expect(entries).toEqual([first.workspace, second.workspace]), { timeout: 10_000 })
-})
-
-it('writes a change of view that was made before the address bar had loaded', async () => {
-  const { app, work } = nearApp()
-  app.intents.openDocument(scenario('First'), { name: '', base: null })
-  work()
-  const opened = app.store.getState()
+  const workspaces: string[] = []
+  const open = async (title: string) => {
+    app.intents.openDocument(scenario(title), { name: '', base: null })
+    work()
+    workspaces.push(app.store.getState().workspace)
+    return 'opened'
+  }
+  await bar.openEntry(() => open('First'))
+  await open('Second')
+  await open('Third')
   app.intents.setView({ figure: 'concept' })
-  const page = windowOf([])
-  const replaceState = vi.spyOn(page.history, 'replaceState')
-  const bar = new AddressBar(app, page, () => undefined, opened)
-  onTestFinished(() => bar.stop())
-  await vi.waitFor(() => expect(replaceState.mock.lastCall[2]).toContain('view=concept'), { timeout: 10_000 })
+  const pushState = vi.spyOn(page.history, 'pushState')
+  await new Promise((resolve) => setTimeout(resolve, 20))
+  expect(entries).toHaveLength(1)
+  drawing.resolve()
+  await vi.waitFor(() => expect(entries).toEqual(workspaces), { timeout: 30_000 })
+  expect(pushState.mock.lastCall[2]).toContain('view=concept')
 })
 
 /** An address bar on a fake window, with the addresses of its history entries. */

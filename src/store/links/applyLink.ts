@@ -12,7 +12,6 @@
 import { LANGS } from '#content/locales/languages.ts'
 import type { LinkCompared, LinkPosition, DecodedLink } from '#model/link/types.ts'
 import { initialCursorOf, titleOf } from './builtIn.ts'
-import { compareWith } from '../compare/comparing.ts'
 import { addBranch, openDocument } from '../session/branches.ts'
 import { mergeMarkers, parseMarkers } from '../session/markers.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
@@ -21,7 +20,8 @@ import { parseSelection, viewFromLink } from './linkView.ts'
 import { preferredFigure } from './preferredView.ts'
 import { seekToLinkPosition } from './linkPosition.ts'
 import { findBranchByDocument, findWorkspace, playFromStart, sameDocument, switchToDocument } from './opening.ts'
-import type { Opener } from './opening.ts'
+import type { Opener, OpeningResult } from './opening.ts'
+import type { Workspace } from '../persistence/workspace.ts'
 
 export interface OpenLinkOptions {
   /** Whether to search the stored workspaces for the document (step 3). */
@@ -44,18 +44,23 @@ interface Destination extends LinkedScenario {
   readonly cursor: Cursor | null
 }
 
-export async function applyLink(opener: Opener, link: DecodedLink, options: OpenLinkOptions): Promise<void> {
+export async function applyLink(opener: Opener, link: DecodedLink, options: OpenLinkOptions): Promise<OpeningResult> {
   const { writer, intents } = opener
   const { scenario, view } = link
-  if (!scenario) return
+  if (!scenario) return 'missing'
   const position = options.savedPosition ?? link.position
   const destination = { ...scenario, cursor: position ? provisionalCursor(position) : null }
-  // The view is set before the scenario opens, so that the page does not download the code of another diagram.
-  const defaultDiagram = preferredFigure(opener.storage, writer.session.embed)
-  intents.setView(viewFromLink(link, defaultDiagram))
   const isShown = mayUseOpenWorkspace(writer.session, scenario, options) && tryShowInOpenWorkspace(opener, destination)
-  if (!isShown) await showInOtherWorkspace(opener, destination, options)
+  if (!isShown) {
+    const stored = await writer.lifetimes.loadForOpening(readWorkspace(opener, destination, options))
+    if (stored === 'superseded') return stored
+    if (!options.workspace) restoreOrCreate(opener, stored, destination)
+    else if (!stored || !tryShowInWorkspaceOfEntry(opener, stored, destination, options))
+      return applyLink(opener, link, { ...options, workspace: null })
+  }
 
+  // Nothing is awaited from here on, so the page never renders the run in another view.
+  intents.setView(viewFromLink(link, preferredFigure(opener.storage, writer.session.embed)))
   applyViewDetails(opener, link)
   // The seek may need a long simulation, so we do not await it. Only the link's guided lesson waits for it.
   const positionReached = position ? seekToLinkPosition(opener, position) : null
@@ -63,11 +68,12 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
   // Playing would distract from what the link's author wants to show, such as a note (`briefing`).
   const pointsAtSomething = [position, link.lesson, link.briefing, link.compared, view.selection].some(Boolean)
   if (options.autoplay && !pointsAtSomething) playFromStart(opener)
+  return 'opened'
 }
 
 /** The playback position (index of a trace record, and time) until `seekToLinkPosition` has found the exact one. */
-function provisionalCursor({ ordinal, at }: LinkPosition): Cursor {
-  return { ordinal, at: Math.max(0, at) } // `at` is -1 if the link gives only the index of the record.
+function provisionalCursor({ ordinal, at, afterMs = 0 }: LinkPosition): Cursor {
+  return { ordinal, at: Math.max(0, at + afterMs) } // `at` is -1 if the link gives only the index of the record.
 }
 
 /** Applies the link's timeline markers, language, selection and comparison to the scenario that is now open. */
@@ -78,7 +84,7 @@ function applyViewDetails(opener: Opener, { view, compared }: DecodedLink): void
   const lang = LANGS.find((known) => known === view.lang)
   if (lang) intents.setLang(lang)
   intents.select(parseSelection(view.selection))
-  compareWith(compared ? prepareComparison(opener, compared) : null)
+  intents.compareWith(compared ? prepareComparison(opener, compared) : null)
 }
 
 /** Whether a workspace is open that stems from the same built-in scenario, and the history entry names no other. */
@@ -91,24 +97,34 @@ function mayUseOpenWorkspace(session: Session, { base }: LinkedScenario, { works
 function tryShowInOpenWorkspace(opener: Opener, { document, base, cursor }: Destination): boolean {
   if (!switchToDocument(opener, document)) return false
   opener.intents.setPlaying(false)
-  opener.intents.seek(cursor ?? initialCursorOf(base))
+  opener.writer.lifetimes.beginJump() // An earlier link into this run may still wait for its record.
+  const { at } = initialCursorOf(base)
+  opener.intents.seek(
+    cursor ?? { ordinal: at === 0 ? -1 : currentBranch(opener.writer.session).trace.ordinalAt(at), at },
+  )
   return true
 }
 
-/** Tries the history entry's workspace, then the newest stored one, and otherwise creates one (steps 2 to 4). */
-async function showInOtherWorkspace(opener: Opener, destination: Destination, options: OpenLinkOptions): Promise<void> {
-  const { writer, persistence } = opener
-  const { document, base, cursor } = destination
-  if (options.workspace) {
-    const workspaces = await persistence.workspaceStore()
-    const fromHistory = await workspaces.open(options.workspace)
-    const isRestored = fromHistory && restoreWorkspace(writer, fromHistory)
-    // The URL lags behind edits. So if the documents differ after a reload, the stored one is newer and stays.
-    if (isRestored && options.isPageLoad && !sameDocument(currentBranch(writer.session).document, document)) return
-    if (isRestored && tryShowInOpenWorkspace(opener, destination)) return
-  }
-  const newestStored = options.restore ? await findWorkspace(opener, document, base) : null
-  if (newestStored && restoreWorkspace(writer, newestStored, cursor)) return
+/** The history entry's workspace if it names one (step 2), or else the newest stored one with the document (step 3). */
+async function readWorkspace(opener: Opener, { document, base }: Destination, options: OpenLinkOptions) {
+  if (options.workspace) return (await opener.persistence.workspaceStore()).open(options.workspace)
+  return options.restore ? findWorkspace(opener, document, base) : null
+}
+
+function tryShowInWorkspaceOfEntry(
+  opener: Opener,
+  stored: Workspace,
+  destination: Destination,
+  { isPageLoad }: OpenLinkOptions,
+): boolean {
+  if (!restoreWorkspace(opener.writer, stored)) return false
+  // The URL lags behind edits. So if the documents differ after a reload, the stored one is newer and stays.
+  const isNewer = isPageLoad && !sameDocument(currentBranch(opener.writer.session).document, destination.document)
+  return isNewer || tryShowInOpenWorkspace(opener, destination)
+}
+
+function restoreOrCreate({ writer }: Opener, stored: Workspace | null, { document, base, cursor }: Destination): void {
+  if (stored && restoreWorkspace(writer, stored, cursor)) return
   const name = titleOf(document, writer.session.lang)
   openDocument(writer, document, { name, base, at: cursor ?? initialCursorOf(base) })
 }

@@ -1,125 +1,136 @@
 /**
- * Writes the page's state into the browser's history, whenever `addressBar.ts` calls `schedule`. An entry consists of a
- * URL fragment and the id of the open `workspace` (a scenario with the user's variants of it). A write either adds an
- * entry, which happens at once, or rewrites the current entry, which is delayed to at most once a second.
+ * Writes the page's state into the browser's history, when `addressBar.ts` asks for it. An entry consists of a URL
+ * fragment and the id of the open workspace. A new entry is added at once; the current one is rewritten at most once a
+ * second.
  *
- * Two races need care:
- * - The user moves the playback position, and opens another workspace before the delayed write. We keep the old state
- *   in `previousWorkspace`. The next write puts it into the old entry, so that Back leads there, then adds a new one.
- * - Encoding a fragment is asynchronous, so a newer write, or Back, may overtake a write. Each of them increments
- *   `generation`, and a write that finds it changed gives up.
+ * A write is first *planned*: all changes until it is due go into it. Then its state is fixed and *queued*, because
+ * encoding is asynchronous, and its code, which also keeps secrets out, loads after the first drawing.
  */
-import type { Session, SessionStore } from '../session/session.ts'
-import { workspaceIdInHistory } from './workspaceAddress.ts'
-import { addressBarFragment, type PlayingLesson } from './writeLink.ts'
+import type { App } from '../app.ts'
+import { currentBranch, isAwaitingLink, type Session } from '../session/session.ts'
+import { lessonForAddressBar } from './playingLesson.ts'
+import { workspaceIdInFragment, workspaceIdInHistory } from './workspaceAddress.ts'
 
 /** Safari refuses more than 100 changes of the history in 30 s. */
 const MIN_INTERVAL_MS = 1000
 const DEBOUNCE_MS = 250
+const RETRY_MS = 50
 
-/** The last state of a workspace that the user left before that state was written. */
-interface PreviousWorkspace {
-  readonly session: Session
-  readonly lesson: PlayingLesson
-  /** Whether the pending write was going to add an entry. */
-  readonly asNewEntry: boolean
-}
+type Encoder = typeof import('./writeLink.ts')
+type WriteKind = 'add' | 'rewrite'
 
 export class HistoryWriter {
-  /** Whether the next write adds an entry. `addressBar.ts` sets this before `schedule`, and the write clears it. */
-  addsEntry = false
-  /** The entry that the browser shows. A member is empty while it is not known. */
-  private currentEntry = { fragment: '', workspace: '' }
+  /** The entry that the browser shows. A typed address has no workspace. */
+  private entry: { readonly fragment: string; readonly workspace: string | null } = { fragment: '', workspace: null }
+  private planned: { readonly kind: WriteKind; readonly timer: ReturnType<typeof setTimeout> } | null = null
+  private queue: Promise<unknown> = Promise.resolve()
+  private queued = new AbortController()
   private lastWriteMs = -Infinity
-  private writeTimer: ReturnType<typeof setTimeout> | undefined
-  private previousWorkspace: PreviousWorkspace | null = null
-  private generation = 0
-  private readonly store: SessionStore
+  private readonly app: App
   private readonly page: Window
-  /** The guided lesson that is playing in a workspace, or null. It is part of the fragment. */
-  private readonly lessonOf: (workspace: string) => PlayingLesson
 
-  constructor(store: SessionStore, page: Window, lessonOf: (workspace: string) => PlayingLesson) {
-    this.store = store
+  constructor(app: App, page: Window) {
+    this.app = app
     this.page = page
-    this.lessonOf = lessonOf
   }
 
-  schedule(): void {
-    if (this.addsEntry) return this.writeAfter(0)
-    if (this.writeTimer !== undefined) return // That write will see the newest state.
+  rewriteEntry(): void {
     const untilAllowedMs = this.lastWriteMs + MIN_INTERVAL_MS - this.page.performance.now()
-    this.writeAfter(Math.max(DEBOUNCE_MS, untilAllowedMs))
+    if (!this.planned) this.plan('rewrite', Math.max(DEBOUNCE_MS, untilAllowedMs))
   }
 
-  private writeAfter(delayMs: number): void {
-    clearTimeout(this.writeTimer)
-    this.writeTimer = setTimeout(() => void this.write(), delayMs)
+  /** `left` is the state before the change. A planned write gets it, so that Back returns to exactly that. */
+  addEntry(left?: Session): void {
+    const kind = this.planned?.kind
+    const isSameChange = kind === 'add' && !left?.lifetime.aborted
+    if (left && kind && !isSameChange && isWritable(left, kind)) this.write(left, kind)
+    this.plan('add', 0)
   }
 
-  stop(): void {
-    clearTimeout(this.writeTimer)
+  isAtOtherEntry(): boolean {
+    const { fragment, workspace } = this.entry
+    return (
+      this.page.location.hash !== fragment || (workspaceIdInHistory(this.page.history.state) ?? workspace) !== workspace
+    )
   }
 
-  /** Keeps the page state (`session`) of a pending write, because the store now holds another workspace. */
-  onWorkspaceLeft(session: Session): void {
-    const hadScenario = session.branchIds.length > 0
-    if (this.writeTimer === undefined || !hadScenario) return
-    // If several workspaces are left before the write, the current entry belongs to the first of them.
-    this.previousWorkspace ??= { session, lesson: this.lessonOf(session.workspace), asNewEntry: this.addsEntry }
+  /** Writes that are under way were meant for the entry that the browser has left. */
+  adoptBrowserEntry(): void {
+    this.dropWrites()
+    this.entry = { fragment: this.page.location.hash, workspace: workspaceIdInHistory(this.page.history.state) }
   }
 
-  /** Called after Back, Forward or a typed address (which has no workspace). Returns whether the entry has changed. */
-  adoptBrowserEntry(): boolean {
-    const fragment = this.page.location.hash
-    const workspace = workspaceIdInHistory(this.page.history.state)
-    if (this.isCurrentEntry(fragment, workspace ?? this.currentEntry.workspace)) return false
-    // Writes that are under way were meant for the entry that the browser has just left.
-    this.generation += 1
-    this.previousWorkspace = null
-    this.currentEntry = { fragment, workspace: workspace ?? '' }
-    return true
-  }
-
-  /** Called once the page has opened the current entry's link: notes the resulting workspace in that same entry. */
-  setEntryWorkspace(workspace: string): void {
-    this.addsEntry = false
-    this.currentEntry.workspace = workspace
+  /** Notes the workspace in the entry, for a reload. A fragment that may hold secrets gives way to the workspace's id. */
+  onEntryOpened(): void {
+    const session = this.app.store.getState()
+    const { workspace } = session
+    if (session.branchIds.length === 0 || this.isAtOtherEntry()) return
+    this.entry = { ...this.entry, workspace }
     this.page.history.replaceState({ workspace }, '')
+    if (workspaceIdInFragment(this.entry.fragment) !== null) return
+    this.enqueue(
+      async (encoder) => (encoder.hasPrivateData(session, null) ? encoder.addressBarFragment(session) : null),
+      workspace,
+      'rewrite',
+    )
   }
 
-  private isCurrentEntry(fragment: string, workspace: string): boolean {
-    return fragment === this.currentEntry.fragment && workspace === this.currentEntry.workspace
+  dropWrites(): void {
+    clearTimeout(this.planned?.timer)
+    this.planned = null
+    this.queued.abort()
+    this.queued = new AbortController()
   }
 
-  private async write(): Promise<void> {
-    this.writeTimer = undefined
-    this.generation += 1
-    const { generation, previousWorkspace } = this
-    const isSuperseded = (): boolean => generation !== this.generation
-    const session = this.store.getState()
-    if (session.opening) return this.schedule() // The scenario is still loading: try again later.
-
-    if (previousWorkspace) {
-      this.previousWorkspace = null
-      const oldFragment = await addressBarFragment(previousWorkspace.session, previousWorkspace.lesson)
-      if (isSuperseded()) return
-      if (oldFragment !== null)
-        this.writeEntry(oldFragment, previousWorkspace.session.workspace, previousWorkspace.asNewEntry)
-      this.addsEntry = true // The open workspace must not overwrite the entry of the one that was left.
+  private plan(kind: WriteKind, delayMs: number): void {
+    const onDue = (): void => {
+      const session = this.app.store.getState()
+      if (!isWritable(session, kind)) return this.plan(kind, RETRY_MS)
+      this.planned = null
+      this.write(session, kind)
     }
-
-    const fragment = await addressBarFragment(session, this.lessonOf(session.workspace)) // Null: keep the address.
-    if (isSuperseded() || fragment === null || this.isCurrentEntry(fragment, session.workspace)) return
-    this.writeEntry(fragment, session.workspace, this.addsEntry)
+    clearTimeout(this.planned?.timer)
+    this.planned = { kind, timer: setTimeout(onDue, delayMs) }
   }
 
-  private writeEntry(fragment: string, workspace: string, asNewEntry: boolean): void {
-    const { history, performance } = this.page
-    if (asNewEntry && fragment !== this.currentEntry.fragment) history.pushState({ workspace }, '', fragment)
+  private write(session: Session, kind: WriteKind): void {
+    const lesson = lessonForAddressBar(this.app.panels.getState())
+    const { trace } = currentBranch(session)
+    const { ordinal } = session.cursor
+    const recordMs = trace.at[ordinal]
+    this.lastWriteMs = this.page.performance.now()
+    const encode = async ({ addressBarFragment }: Encoder): Promise<string | null> => {
+      // The trace changes in place. If an edit has since replaced the cursor's record, the older address is better.
+      const isOutdated = kind === 'rewrite' && trace.at[ordinal] !== recordMs
+      return isOutdated ? null : addressBarFragment(session, lesson)
+    }
+    this.enqueue(encode, session.workspace, kind)
+  }
+
+  /** `encode` gives null to keep the address. */
+  private enqueue(encode: (encoder: Encoder) => Promise<string | null>, workspace: string, kind: WriteKind): void {
+    const { signal } = this.queued
+    const run = async (): Promise<void> => {
+      await this.app.firstDiagramDrawn
+      const fragment = await encode(await import('./writeLink.ts'))
+      if (!signal.aborted && fragment !== null) this.commit(fragment, workspace, kind)
+    }
+    this.queue = this.queue.then(run, run)
+  }
+
+  private commit(fragment: string, workspace: string, kind: WriteKind): void {
+    const { history, location } = this.page
+    const isSameFragment = fragment === this.entry.fragment
+    if (isSameFragment && workspace === this.entry.workspace) return
+    // `?lesson=ID` without a fragment stands for the lesson's run, not for the one that is open while the lesson loads.
+    const standsForLesson = this.entry.fragment === '' && new URLSearchParams(location.search).has('lesson')
+    if (kind === 'add' && !isSameFragment && !standsForLesson) history.pushState({ workspace }, '', fragment)
     else history.replaceState({ workspace }, '', fragment)
-    this.lastWriteMs = performance.now()
-    this.addsEntry = false
-    this.currentEntry = { fragment, workspace }
+    this.entry = { fragment, workspace }
   }
+}
+
+/** A run gets its entry with its first records. The position of a link stays in the address until it is reached. */
+function isWritable(session: Session, kind: WriteKind): boolean {
+  return !session.opening && (kind === 'add' || !isAwaitingLink(session))
 }

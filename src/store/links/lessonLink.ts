@@ -31,10 +31,9 @@ export async function playLinkedLesson(
   positionReached: Promise<void> | null,
 ): Promise<void> {
   if (!link.lesson && !link.briefing) return endLessonOfPreviousUrl(app)
-  const { workspace: workspaceId } = app.store.getState()
+  const { lifetime } = app.store.getState()
   const [lesson] = await Promise.all([lessonFromLink(app, link), positionReached])
-  const hasUserLeftScenario = app.store.getState().workspace !== workspaceId
-  if (!lesson || hasUserLeftScenario) return
+  if (!lesson || lifetime.aborted) return
   // Reuse an equal open lesson, so that the browser's Back and Forward keep the answers that the learner revealed.
   const openLesson = app.panels.getState().lesson
   const lessonToPlay = openLesson && sameJson(openLesson, lesson) ? openLesson : lesson

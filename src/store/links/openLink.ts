@@ -9,59 +9,71 @@
  */
 import { workspaceIdInFragment } from './workspaceAddress.ts'
 import { FIRST_APP_ID, loadAllBuiltIns, PLAYGROUND } from './builtIn.ts'
-import { loadCodec } from './codec.ts'
+import { decodeFragment } from './link.ts'
 import { START_CURSOR } from '../session/sessionWriter.ts'
-import { compareWith } from '../compare/comparing.ts'
 import { switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import { currentBranch } from '../session/session.ts'
 import { hasVisitedPlayground } from './preferredView.ts'
 import { seekToLinkPosition } from './linkPosition.ts'
-import { resumeOrOpenBuiltIn, type Opener, openStoredWorkspace, playFromStart } from './opening.ts'
+import { resumeOrOpenBuiltIn, type Opener, type OpeningResult, openStoredWorkspace, playFromStart } from './opening.ts'
 import { applyLink, type OpenLinkOptions } from './applyLink.ts'
-import type { WorkspaceQuery } from './workspaceQuery.ts'
+import { parseWorkspaceQuery, type WorkspaceQuery } from './workspaceQuery.ts'
 
 /** If the fragment cannot be opened and the page is still empty, opens the default scenario. */
-export async function openLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<void> {
+export async function openLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<OpeningResult> {
   if (['', '#', '/', '#/'].includes(fragment)) {
-    await openDefaultScenario(opener)
-    if (options.autoplay) playFromStart(opener)
-    return
+    const result = await openDefaultScenario(opener)
+    if (result === 'opened' && options.autoplay) playFromStart(opener)
+    return result
   }
   const workspaceId = workspaceIdInFragment(fragment)
-  if (workspaceId === null) await openScenarioLink(opener, fragment, options)
-  else await openWorkspace(opener, workspaceId, fragment, options)
-  const isPageEmpty = opener.writer.session.branchIds.length === 0
-  if (isPageEmpty) await openDefaultScenario(opener)
+  const result = await (workspaceId === null
+    ? openScenarioLink(opener, fragment, options)
+    : openWorkspace(opener, workspaceId, fragment, options))
+  if (result === 'missing') await openDefaultIfEmpty(opener)
+  return result
+}
+
+export async function openDefaultIfEmpty(opener: Opener): Promise<void> {
+  if (opener.writer.session.branchIds.length === 0) await openDefaultScenario(opener)
 }
 
 /** A user who has been to the playground returns there, unless the page is embedded. Others get the first example. */
-function openDefaultScenario(opener: Opener): Promise<void> {
+function openDefaultScenario(opener: Opener): Promise<OpeningResult> {
   const prefersPlayground = !opener.writer.session.embed && hasVisitedPlayground(opener.storage)
   return resumeOrOpenBuiltIn(opener, prefersPlayground ? PLAYGROUND : FIRST_APP_ID)
 }
 
-async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<void> {
+async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<OpeningResult> {
   // Built-in scenarios are downloaded only if the link may name one, or a stored workspace may be based on one.
   const containsScenario = fragment.startsWith('#/d/')
   const needsBuiltIn = !containsScenario || opener.persistence.mayHaveWorkspaces()
-  const [{ decodeFragment }] = await Promise.all([loadCodec(), needsBuiltIn && loadAllBuiltIns()])
-  const link = await decodeFragment(fragment)
+  const decoding = needsBuiltIn ? loadAllBuiltIns().then(() => decodeFragment(fragment)) : decodeFragment(fragment)
+  const loading = Promise.all([decoding, options.workspace ? currentIdOf(opener, options.workspace) : null])
+  const loaded = await opener.writer.lifetimes.loadForOpening(loading)
+  if (loaded === 'superseded') return loaded
+  const [link, workspace] = loaded
   for (const { code, about, issues, cause } of link.problems) {
     const details = issues ? { details: issues } : {}
     opener.writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', cause, ...details })
   }
-  await applyLink(opener, link, options)
+  return applyLink(opener, link, { ...options, workspace })
+}
+
+/** If two tabs edit one workspace, this tab may have saved its version under a new id. The history has the old id. */
+async function currentIdOf({ persistence }: Opener, id: string): Promise<string> {
+  return (await persistence.workspaceStore()).currentIdOf(id)
 }
 
 async function openWorkspace(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
-  const [{ parseWorkspaceQuery }] = await Promise.all([loadCodec(), loadAllBuiltIns()])
-  const workspaces = await opener.persistence.workspaceStore()
-  // If two tabs edit one workspace, this tab may have saved its version under a new id. The URL may have the old id.
-  const isInThisBrowser = await openStoredWorkspace(opener, workspaces.currentIdOf(id))
-  if (!isInThisBrowser) return opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
+  const loaded = await opener.writer.lifetimes.loadForOpening(Promise.all([currentIdOf(opener, id), loadAllBuiltIns()]))
+  const result = loaded === 'superseded' ? loaded : await openStoredWorkspace(opener, loaded[0])
+  if (result === 'missing') opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
+  if (result !== 'opened') return result
   const query = parseWorkspaceQuery(fragment)
   if (options.isPageLoad) resumeAfterPageLoad(opener, query, options)
   else returnToHistoryEntry(opener, query)
+  return result
 }
 
 /**
@@ -91,5 +103,5 @@ function applyViewAndSelection({ intents }: Opener, { view, selection, comparedW
   if (!view) return // Earlier releases wrote URLs without a query.
   intents.setView(view)
   intents.select(selection)
-  compareWith(comparedWith)
+  intents.compareWith(comparedWith)
 }

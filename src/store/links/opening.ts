@@ -31,22 +31,28 @@ export interface Opener {
   readonly openLesson: (link: DecodedLink, positionReached: Promise<void> | null) => void
 }
 
-/** Opens a built-in scenario at its start, without the user's stored work. Returns false if the id is unknown. */
-export async function openBuiltIn({ writer }: Opener, id: string): Promise<boolean> {
-  if (!builtIn(id)) await loadAllBuiltIns()
+/** `superseded`: the user has asked for another run while this one was loading. */
+export type OpeningResult = 'opened' | 'missing' | 'superseded'
+
+/** Opens a built-in scenario at its start, without the user's stored work. */
+export async function openBuiltIn({ writer }: Opener, id: string): Promise<OpeningResult> {
+  if (!builtIn(id) && (await writer.lifetimes.loadForOpening(loadAllBuiltIns())) === 'superseded') return 'superseded'
   const document = builtIn(id)
-  if (!document) return false
+  if (!document) return 'missing'
   openDocument(writer, document, { name: titleOf(document, writer.session.lang), base: id, at: initialCursorOf(id) })
-  return true
+  return 'opened'
 }
 
 /** Continues the user's stored work on a built-in scenario, or else opens the scenario at its start. */
-export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<void> {
-  if (!builtIn(id)) await loadAllBuiltIns()
-  const document = builtIn(id)
-  const stored = document ? await findWorkspace(opener, document, id) : null
-  const isRestored = stored !== null && restoreWorkspace(opener.writer, stored)
-  if (!isRestored) await openBuiltIn(opener, id)
+export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<OpeningResult> {
+  const findStored = async (): Promise<Workspace | null> => {
+    if (!builtIn(id)) await loadAllBuiltIns()
+    const document = builtIn(id)
+    return document ? findWorkspace(opener, document, id) : null
+  }
+  const stored = await opener.writer.lifetimes.loadForOpening(findStored())
+  if (stored === 'superseded') return stored
+  return stored && restoreWorkspace(opener.writer, stored) ? 'opened' : openBuiltIn(opener, id)
 }
 
 const hasOpenScenario = ({ branchIds }: Session): boolean => branchIds.length > 0
@@ -95,25 +101,11 @@ export async function findWorkspace(
   return persistence.mayHaveWorkspaces() ? (await persistence.workspaceStore()).find(document, base) : null
 }
 
-/** Opens a stored workspace as it was left; returns false if this browser does not have it. */
-export async function openStoredWorkspace({ writer, persistence }: Opener, id: string): Promise<boolean> {
-  const workspaceStore = await persistence.workspaceStore()
-  if (hasOpenScenario(writer.session) && writer.session.workspace === id) return true
-  const stored = await workspaceStore.open(id)
-  return stored !== null && restoreWorkspace(writer, stored)
-}
-
-/** Resolves when `condition` returns true or `signal` aborts. Checks now and after each change of the session. */
-export function waitForSession(writer: SessionWriter, condition: () => boolean, signal?: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const check = (): void => {
-      if (!signal?.aborted && !condition()) return
-      unsubscribe()
-      signal?.removeEventListener('abort', check)
-      resolve()
-    }
-    const unsubscribe = writer.subscribe(check)
-    signal?.addEventListener('abort', check)
-    check()
-  })
+/** Opens a stored workspace as it was left. */
+export async function openStoredWorkspace({ writer, persistence }: Opener, id: string): Promise<OpeningResult> {
+  const isOpen = hasOpenScenario(writer.session) && writer.session.workspace === id
+  const reading = persistence.workspaceStore().then((workspaces) => (isOpen ? null : workspaces.open(id)))
+  const stored = await writer.lifetimes.loadForOpening(reading)
+  if (stored === 'superseded') return stored
+  return isOpen || (stored && restoreWorkspace(writer, stored)) ? 'opened' : 'missing'
 }

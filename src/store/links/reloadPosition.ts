@@ -4,7 +4,8 @@
  */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { LinkPosition } from '#model/link/types.ts'
-import { currentBranch, type Session } from '../session/session.ts'
+import { cursorPosition } from './linkPosition.ts'
+import type { Session } from '../session/session.ts'
 import { tryStorage } from '../persistence/failure.ts'
 
 const KEY = 'mesoscope.lastPlace'
@@ -12,11 +13,11 @@ const KEY = 'mesoscope.lastPlace'
 /** Does nothing while the scenario is still loading, so that two quick reloads keep the position. */
 export function savePosition(page: Window, session: Session): void {
   if (session.branchIds.length === 0 || session.opening) return
-  const { ordinal } = session.cursor
-  const at = currentBranch(session).trace.at[ordinal]
-  if (at === undefined) return
+  const position = cursorPosition(session)
+  if (!position) return
+  const { ordinal, at, afterMs } = position
   // Without storage, the reload uses the position in the address.
-  tryStorage(() => page.sessionStorage.setItem(KEY, JSON.stringify({ hash: page.location.hash, ordinal, at })))
+  tryStorage(() => page.sessionStorage.setItem(KEY, JSON.stringify({ hash: page.location.hash, ordinal, at, afterMs })))
 }
 
 /** Removes the stored position, once the page has opened. */
@@ -39,8 +40,14 @@ function isReloadOf(page: Window, hash: string): boolean {
 export function readSavedPosition(page: Window): LinkPosition | null {
   const stored = parseOrUndefined(tryStorage(() => page.sessionStorage.getItem(KEY)) ?? '')
   if (!isPlainObject(stored)) return null
-  const { hash, ordinal, at } = stored
+  const { hash, ordinal, at, afterMs } = stored
   if (typeof hash !== 'string' || (hash !== page.location.hash && !isReloadOf(page, hash))) return null
   if (!Number.isInteger(ordinal) || !Number.isInteger(at)) return null
-  return { ordinal: ordinal as number, at: at as number, name: '', checksum: null }
+  return {
+    ordinal: ordinal as number,
+    at: at as number,
+    name: '',
+    checksum: null,
+    ...(typeof afterMs === 'number' && { afterMs }),
+  }
 }

@@ -19,6 +19,7 @@ import { documentHash } from '../persistence/workspace.ts'
 import { currentBranch, type Selection, type Session } from '../session/session.ts'
 import { followFromLink, linkViewOf, parseSelection } from './linkView.ts'
 import { workspaceFragment } from './workspaceAddress.ts'
+import { cursorPosition } from './linkPosition.ts'
 
 export interface WorkspaceQuery {
   readonly position: LinkPosition | null
@@ -48,14 +49,6 @@ export function workspaceAddressOf(session: Session): string {
     ...(compared && { with: compared.id }),
   })
   return `${workspaceFragment(session.workspace)}?${query}`
-}
-
-/** The playback position, or null. Only a shared link adds a name and a checksum, to recognize the record. */
-function cursorPosition(session: Session): LinkPosition | null {
-  const { trace } = currentBranch(session)
-  const { ordinal } = session.cursor
-  const timeMs = trace.at[ordinal]
-  return timeMs === undefined || ordinal >= trace.count ? null : { ordinal, at: timeMs, name: '', checksum: null }
 }
 
 export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {

@@ -27,6 +27,7 @@ import { lessonDocuments, redactLesson } from './lessonSecrets.ts'
 import { linkViewOf } from './linkView.ts'
 import { workspaceAddressOf } from './workspaceQuery.ts'
 import { isPrivate, documentsOnScreen } from './privacy.ts'
+import { cursorPosition } from './linkPosition.ts'
 
 /** Cached checksums of a trace; rebuilt when an edit truncates the trace. */
 const checksumsOf = memoizePerTrace<TraceChecksums>((trace) => new TraceChecksums(trace))
@@ -37,13 +38,16 @@ export type PlayingLesson = LinkLesson<Lesson> | null
 function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
   const branch = currentBranch(session)
   const { trace, document } = branch
-  const { ordinal } = session.cursor
+  const position = cursorPosition(session)
   const other = branchInComparison(session)
   const baseDocument = builtIn(session.base)
   return {
     document,
     base: baseDocument && session.base !== null ? { id: session.base, document: baseDocument } : null,
-    position: ordinal >= 0 && ordinal < trace.count ? positionOf(trace, ordinal, checksumsOf(trace)) : null,
+    position:
+      position && position.ordinal >= 0
+        ? { ...position, ...positionOf(trace, position.ordinal, checksumsOf(trace)) }
+        : position,
     view: linkViewOf(session),
     compared: other ? { document: other.document, names: [customNameOf(branch), customNameOf(other)] } : null,
     lesson,
@@ -139,7 +143,7 @@ export async function addressBarFragment(session: Session, lesson: PlayingLesson
 }
 
 /** Whether the scenario is private (from a real cluster, or with likely secrets), or the lesson holds secrets. */
-function hasPrivateData(session: Session, lesson: PlayingLesson): boolean {
+export function hasPrivateData(session: Session, lesson: PlayingLesson): boolean {
   if (isPrivate(session)) return true
   return lesson !== null && sharedDocuments(session, lesson).some((document) => likelySecretsIn(document).length > 0)
 }

@@ -48,7 +48,6 @@ export class LiveLink {
   private wasShownOrOffered = false
   private hasUserInteracted = false
   private clockReceivedWallMs = 0
-  private cancelPendingPlay: (() => void) | null = null
 
   constructor(app: App) {
     this.app = app
@@ -131,13 +130,14 @@ export class LiveLink {
 
   /** Opens the live cluster in the page, or returns to its present if it is open. */
   private async showCluster(): Promise<void> {
-    const document = await this.mirror.load()
+    const document = await this.app.opener.writer.lifetimes.loadForOpening(this.mirror.load())
+    if (document === 'superseded') return
     const { intents, store } = this.app
     for (const { key, n: id } of store.getState().notices) if (key === 'notice.live') intents.dismiss(id)
     const nowMs = document.untilMs ?? this.presentMs // The downloaded document ends at the server's present.
     if (this.isClusterShown) {
       this.extender.extendNow()
-      return this.startPlaying(nowMs)
+      return void playFrom(this.app, nowMs)
     }
     const issues = intents.openDocument(document, { name: '', base: null })
     if (issues.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
@@ -146,12 +146,7 @@ export class LiveLink {
     liveStore.setState({ shownIn: { workspace, branch: current } })
     const newestEditMs = document.actions?.at(-1)?.atMs
     const hasRecentEdit = newestEditMs !== undefined && nowMs - newestEditMs < RECENT_EDIT_MS
-    this.startPlaying(hasRecentEdit ? Math.max(0, newestEditMs - BEFORE_EDIT_MS) : nowMs)
-  }
-
-  private startPlaying(atMs: number): void {
-    this.cancelPendingPlay?.()
-    this.cancelPendingPlay = playFrom(this.app, atMs) ?? null
+    void playFrom(this.app, hasRecentEdit ? Math.max(0, newestEditMs - BEFORE_EDIT_MS) : nowMs)
   }
 
   private async send(action: Omit<Action, 'atMs'>): Promise<void> {

@@ -116,7 +116,7 @@ export class RandomUser {
     const { app } = nearApp({ storage: this.storage, entryStorage: this.entryStorage() })
     app.client.stop()
     const workspaceStore = await app.opener.persistence.workspaceStore()
-    const isThere = workspace !== null && (await openStoredWorkspace(app.opener, workspace))
+    const isThere = workspace !== null && (await openStoredWorkspace(app.opener, workspace)) === 'opened'
     if (!isThere) this.fresh(app)
     return { app, workspaceStore, persistence: startAutosave(app.store, workspaceStore, WINDOW) }
   }

@@ -12,6 +12,7 @@ import type { DiagramStops } from '#derive/diagram/types.ts'
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import { isLive, liveStore } from '../live/live.ts'
 import { type Branch, currentBranch, type Cursor, cursorAtRecord, type Session } from '../session/session.ts'
+import { isRecordSimulated, isSimulatedPast } from '../session/simulated.ts'
 
 /** How many records the worker simulates ahead of the cursor in search of the next row. */
 const SEARCH_RECORDS = 20_000
@@ -41,7 +42,7 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   if (!isWorkerAhead(branch, cursor)) return WAIT
   const stops = stopsIn(session)
   const candidate = stops.nextStop(cursor.ordinal)
-  const stop = candidate && isSimulated(branch, candidate.ordinal) ? candidate : null
+  const stop = candidate && isRecordSimulated(branch, candidate.ordinal) ? candidate : null
 
   const target = playing ? playUntil : null // If not `playing`, the user has asked for a single step.
   const finalMove = target === null ? null : moveOntoTarget(session, stop, target)
@@ -55,14 +56,9 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   return hurryThrough(stop, backlogOf(stops, stop, target))
 }
 
-/** After an edit, the trace still holds records of the former run beyond `simulatedUntilMs`. They do not count. */
-function isSimulated({ trace, halted, simulatedUntilMs }: Branch, ordinal: number): boolean {
-  return ordinal < trace.count && (halted !== null || (trace.at[ordinal] ?? Infinity) <= simulatedUntilMs)
-}
-
 /** Comparing times is not enough, because the worker may have sent further records of the cursor's own millisecond. */
 function isWorkerAhead(branch: Branch, cursor: Cursor): boolean {
-  return branch.halted !== null || branch.simulatedUntilMs > cursor.at || isSimulated(branch, cursor.ordinal + 1)
+  return isSimulatedPast(branch, cursor.at) || isRecordSimulated(branch, cursor.ordinal + 1)
 }
 
 /** The move that ends playback at the target. Null if a whole row comes first, or the target is not simulated yet. */
@@ -71,7 +67,7 @@ function moveOntoTarget(session: Session, stop: PlaybackStop | null, target: num
   // If the next row covers records 10 to 14 and the target is 12, we animate that row, but land on 12.
   if (stop && isInsideNextRow(session, stop, target))
     return { kind: 'animateRow', stop: { ...stop, ordinal: target }, speedUp: 1 }
-  if (!isSimulated(currentBranch(session), target)) return null
+  if (!isRecordSimulated(currentBranch(session), target)) return null
   // If the cursor has passed the target already, it stays where it is.
   return { kind: 'pauseAtTarget', ordinal: Math.max(target, session.cursor.ordinal) }
 }

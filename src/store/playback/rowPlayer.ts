@@ -15,6 +15,7 @@ import { isLive } from '../live/live.ts'
 import type { DiagramModule } from '../session/diagramCode.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { type Move, nextMove } from './nextMove.ts'
+import { waitForRecords } from '../session/waitForRecords.ts'
 
 /** Real ms at speed 1 in the Overview (the least detailed diagram): an arrow is animated, then playback waits. */
 export const FLIGHT_MS = 700
@@ -215,7 +216,9 @@ export class RowPlayer {
 
   /** Asks the worker to simulate up to a record, but only once for each position of the cursor. */
   private requestRecords(ordinal: number, cursor: Cursor): void {
-    if (this.lastRequestCursor !== cursor) this.app.opener.writer.lookAhead.simulateUpTo(ordinal)
+    // The arrival of the records changes the session, which makes the next move.
+    if (this.lastRequestCursor !== cursor)
+      void waitForRecords(this.app.opener.writer, { ordinal }, { endsOnSeek: true })
     this.lastRequestCursor = cursor
   }
 

@@ -5,16 +5,15 @@
 import { type Condition, findFirstRecordWhere } from '#derive/search/until.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
-import { waitForSession } from '../links/opening.ts'
-import { currentBranch } from '../session/session.ts'
+import { waitForRecords } from '../session/waitForRecords.ts'
+import { isRecordSimulated } from '../session/simulated.ts'
+import { type Branch, currentBranch } from '../session/session.ts'
 
 /** Upper limit of the records that one search checks; the user can continue it. */
 export const MAX_SEARCHED_RECORDS = 200_000
 const RECORDS_PER_CLOCK_READ = 2000
 /** Length of a search slice, ms: the page can draw between two slices. */
 const TIME_SLICE_MS = 8
-/** Number of further records requested from the worker at a time. */
-const RECORDS_PER_REQUEST = 20_000
 
 export interface SearchProgress {
   /** Number of records before the search's position, and so the ordinal from which to continue. */
@@ -29,7 +28,7 @@ export type SearchOutcome =
   | { readonly how: 'halted'; readonly why: Halt }
   /** `MAX_SEARCHED_RECORDS` were searched without a match. */
   | { readonly how: 'bound' }
-  /** The user stopped the search or switched to another branch. */
+  /** The user stopped the search or switched to another run or branch. */
   | { readonly how: 'stopped' }
 
 export interface Search {
@@ -46,15 +45,16 @@ export async function searchAhead(
   { condition, from, signal, onProgress }: Search,
 ): Promise<SearchOutcome & SearchProgress> {
   const { store } = app
-  const branchId = store.getState().current
+  const { current: branchId, lifetime } = store.getState()
   let nextOrdinal = Math.max(0, from)
   const progress = (): SearchProgress => {
     const { trace } = currentBranch(store.getState())
     return { records: nextOrdinal, at: trace.at[Math.min(nextOrdinal, trace.count) - 1] ?? 0 }
   }
+  const nextRecord = { until: (branch: Branch) => isRecordSimulated(branch, nextOrdinal) }
   for (;;) {
     const session = store.getState()
-    if (signal.aborted || session.current !== branchId) return { how: 'stopped', ...progress() }
+    if (signal.aborted || lifetime.aborted || session.current !== branchId) return { how: 'stopped', ...progress() }
     const { trace, scenario, halted } = currentBranch(session)
     const deadline = performance.now() + TIME_SLICE_MS
     while (nextOrdinal < trace.count && performance.now() < deadline) {
@@ -67,18 +67,7 @@ export async function searchAhead(
     if (nextOrdinal - from >= MAX_SEARCHED_RECORDS) return { how: 'bound', ...progress() }
     if (nextOrdinal < trace.count) await new Promise((resolve) => setTimeout(resolve, 0))
     else if (halted !== null) return { how: 'halted', why: halted, ...progress() }
-    else await waitForRecords(app, nextOrdinal, signal)
+    else if (!(await waitForRecords(app.opener.writer, nextRecord, { signal })))
+      return { how: 'stopped', ...progress() }
   }
-}
-
-/** Resolves when the run has more than `count` records or has ended, or when the search was stopped. */
-function waitForRecords(app: App, count: number, signal: AbortSignal): Promise<void> {
-  const { writer } = app.opener // Writes the worker's records into the session.
-  const branchId = writer.session.current
-  writer.lookAhead.simulateUpTo(count + RECORDS_PER_REQUEST)
-  const isWaitOver = (): boolean => {
-    const { id, trace, halted } = currentBranch(writer.session)
-    return id !== branchId || trace.count > count || halted !== null
-  }
-  return waitForSession(writer, isWaitOver, signal)
 }

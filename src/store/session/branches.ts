@@ -65,7 +65,6 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
     replaceBranches(writer, branch, {
       workspace: randomStorageId(),
       branchIds: [branch.id],
-      view: viewForNewScenario(writer.session),
       cursor,
       base,
       isImported: false,
@@ -75,19 +74,28 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
   })
 }
 
-/** Keeps the diagram's settings, but not its expanded rows (`open`) or a filter for an app or instance (`follow`). */
+/** Keeps the diagram's settings, but not its hidden lanes, expanded rows (`open`) or a filter for an app or instance (`follow`). */
 function viewForNewScenario({ view }: Session): Session['view'] {
   const showsAllApps = view.follow?.kind === 'all'
-  return { ...view, follow: showsAllApps ? view.follow : null, open: [] }
+  return { ...view, follow: showsAllApps ? view.follow : null, open: [], hidden: [] }
 }
 
-/** Closes all branches, loads the state of a new or saved workspace, and starts to simulate its branch `shown`. */
+/** Notices about an event, an action or a branch of the open run. */
+const RUN_NOTICE = /^notice\.(moved|lost|until|branched|closed|action|stuck|crashed)/
+
+/** Ends the open run, loads the state of a new or saved workspace, and starts to simulate its branch `shown`. */
 export function replaceBranches(writer: SessionWriter, shown: Branch, workspaceState: Partial<Session>): void {
+  const lifetime = writer.lifetimes.beginRun()
   for (const id of writer.session.branchIds) writer.closeInWorker(id)
   const branch = { ...shown, epoch: writer.nextEpoch() }
   writer.set({
     ...PAUSED_AND_DESELECTED,
     ...workspaceState,
+    lifetime,
+    comparedWith: null,
+    awaitedLinkOrdinal: null,
+    view: viewForNewScenario(writer.session),
+    notices: writer.session.notices.filter(({ key }) => !RUN_NOTICE.test(key)),
     branches: { ...workspaceState.branches, [branch.id]: branch },
     current: branch.id,
     opening: true, // Until the worker's first records arrive.
@@ -227,6 +235,7 @@ export function switchBranch(writer: SessionWriter, id: string): void {
   writer.set({
     branches: { ...session.branches, [previous.id]: { ...previous, cursor: session.cursor } },
     current: id,
+    comparedWith: session.comparedWith === id ? null : session.comparedWith,
     cursor: target.cursor,
     ...PAUSED_AND_DESELECTED,
   })

@@ -13,6 +13,27 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
+/**
+ * Copies a text that is still being made; null leaves the clipboard as it is. Call this before any `await`: Safari
+ * allows a write only during the user's gesture.
+ */
+export async function copyPendingText(pending: Promise<string | null>): Promise<boolean> {
+  const toBlob = async (): Promise<Blob> => {
+    const text = await pending
+    if (text === null) throw new Error('there is nothing to copy')
+    return new Blob([text], { type: 'text/plain' })
+  }
+  const blob = toBlob()
+  blob.catch(() => null) // A browser without `ClipboardItem` never awaits it.
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })])
+    return true
+  } catch {
+    const text = await pending
+    return text !== null && copyText(text)
+  }
+}
+
 /** Puts the field into the open dialog, if any: elements outside a modal dialog are inert and cannot be selected. */
 function copyViaTextarea(text: string): boolean {
   const focused = document.activeElement

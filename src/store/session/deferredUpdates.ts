@@ -16,8 +16,8 @@ const SETTLING_MS = 100
 const MAX_AWAITING_RECORDS_MS = 600
 
 /** Whether the record at the cursor has survived the edit, so that the panels are still correct. */
-function keepsShownRecord({ branches, current, cursor, workspace }: Session, before: Session): boolean {
-  const isSameScenario = workspace === before.workspace
+function keepsShownRecord({ branches, current, cursor, lifetime }: Session, before: Session): boolean {
+  const isSameScenario = lifetime === before.lifetime
   const recordCount = branches[current]?.trace.count ?? 0
   return isSameScenario && cursor.ordinal < recordCount
 }

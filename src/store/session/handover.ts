@@ -2,10 +2,10 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
-import { openScenarioInput, waitForSession } from '../links/opening.ts'
+import { openScenarioInput } from '../links/opening.ts'
 import { playToOutcome } from '../playback/outcome.ts'
 import { openDialog, type DialogName } from './openPanels.ts'
-import { currentBranch } from './session.ts'
+import { waitForRecords } from './waitForRecords.ts'
 
 export interface LabHandover {
   /** Absent: the run that the lab opens by default. */
@@ -24,27 +24,22 @@ export interface LabHandover {
   readonly command?: string
 }
 
-/** Moves the cursor to the last record at or before a virtual time, once the run has reached it. */
-async function goToTime({ opener, playback }: App, atMs: number): Promise<void> {
-  const { writer } = opener
-  const id = writer.session.current
-  await waitForSession(writer, () => {
-    const branch = currentBranch(writer.session)
-    return branch.id !== id || branch.halted !== null || branch.simulatedUntilMs > atMs
-  })
-  if (writer.session.current === id) playback.jumpToRecord(currentBranch(writer.session).trace.ordinalAt(atMs))
-}
-
 export async function applyHandover(app: App, handover: LabHandover): Promise<void> {
   const { document, record, actionAtMs, opensForm, dialog, command } = handover
   if (document) openScenarioInput(app.opener, document)
+  const { writer } = app.opener
+  const { lifetime } = writer.session
   if (record !== undefined) await app.page.goto(record)
+  if (lifetime.aborted) return
   if (actionAtMs !== undefined) {
-    await goToTime(app, actionAtMs - 1)
+    const branch = await waitForRecords(writer, { atMs: actionAtMs - 1 })
+    if (!branch) return
+    app.playback.jumpToRecord(branch.trace.ordinalAt(actionAtMs - 1))
     playToOutcome(app, { atMs: actionAtMs })
   }
   if (handover.lesson) {
     const [lesson, { beginLesson }] = await Promise.all([handover.lesson(), import('../learning/lessonOpening.ts')])
+    if (lifetime.aborted) return
     beginLesson(app, lesson)
   }
   // A wide window already shows the form for a new app; a narrow one needs a dialog.

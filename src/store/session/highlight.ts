@@ -23,14 +23,11 @@ export function isHighlighted(selected: Owner | null, owner: Owner | null): bool
   return ownerKey(selected) === ownerKey(selected.app === null ? { ...owner, app: null } : owner)
 }
 
-/** Each toggle replaces the whole selection. Selecting the same thing again clears it, as does another scenario. */
+/** Each toggle replaces the whole selection. Selecting the same thing again clears it. */
 export function makeHighlight(session: SessionStore) {
   const store = createStore<Highlight>(() => NOTHING)
   const toggle = (isSame: boolean, next: Partial<Highlight>): void =>
     store.setState(isSame ? NOTHING : { ...NOTHING, ...next, ordinal: session.getState().cursor.ordinal })
-  session.subscribe((now, before) => {
-    if (now.workspace !== before.workspace) store.setState(NOTHING)
-  })
   return {
     ...store,
     toggleOwner: (owner: Owner) => {

@@ -15,6 +15,7 @@ import { closeBranch, undoOrRedoOneStep } from './undo.ts'
 import { withActionAfter, branchHere, edit, editFrom } from './userEdits.ts'
 import { isAtPresent, liveStore } from '../live/live.ts'
 import type { Settings } from '../persistence/settings.ts'
+import { compareWith } from '../compare/comparing.ts'
 
 export type Intents = ReturnType<typeof makeIntents>
 
@@ -37,6 +38,8 @@ export function makeIntents(writer: SessionWriter) {
     redo: () => undoOrRedoOneStep(writer, 'redo'),
     extendRun: () => extendEndedRun(writer),
     switchBranch: (id: string) => switchBranch(writer, id),
+    /** Shows another branch beside the current one, or with null no longer. */
+    compareWith: (id: string | null) => compareWith(writer, id),
     /** Sets a name that the user typed (`isNamed`), and forgets how the previous name was generated (`made`). */
     renameBranch: (id: string, name: string) => writer.setBranch(id, { name, isNamed: true, made: undefined }),
     translateBranches: translateBranches.bind(null, writer),
@@ -46,7 +49,7 @@ export function makeIntents(writer: SessionWriter) {
     setDraft: setDraft.bind(null, writer),
 
     seek: (cursor: Cursor) => seek(writer, cursor),
-    stopReplaying: () => stopAwaitingLink(writer),
+    stopReplaying: () => stopWaiting(writer),
     setPlaying: (playing: boolean) => writer.set({ playing, playUntil: null }),
     /** Plays up to a record and stops there. */
     playUntil: (ordinal: number) => writer.set({ playing: true, playUntil: ordinal }),
@@ -70,11 +73,11 @@ function seek(writer: SessionWriter, cursor: Cursor): void {
   writer.lookAhead.update() // Keeps the worker simulating ahead of the cursor.
 }
 
-/** Opening a shared link replays the run up to a record. This gives up waiting for it, and shows the newest record. */
-function stopAwaitingLink(writer: SessionWriter): void {
-  const { trace } = currentBranch(writer.session)
-  writer.set({ awaitedLinkOrdinal: null })
-  seek(writer, cursorAtRecord(trace, trace.count - 1))
+/** Gives up waiting for the moment of a link or a jump, and shows the newest record. */
+function stopWaiting(writer: SessionWriter): void {
+  const { trace, simulatedUntilMs } = currentBranch(writer.session)
+  writer.lifetimes.beginJump()
+  seek(writer, cursorAtRecord(trace, trace.ordinalAt(simulatedUntilMs)))
 }
 
 /** Choosing a depth (level of detail) switches the kind of diagram (`figure`) from the Overview to the detailed one. */

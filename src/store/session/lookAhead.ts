@@ -7,11 +7,14 @@
  *
  *     situation                                     time limit              record limit
  *     normal playback                               ahead of the cursor     ahead of the cursor
- *     the cursor jumped past the simulated time     just past the cursor    none
- *     a caller needs a certain record               none                    at least that record
+ *     the cursor or a request needs a later time    just past that time     none
+ *     a request needs a certain record              none                    that record
+ *     a request searches for something              none                    some more than there are
  */
+import { createStore } from 'zustand/vanilla'
 import type { SimClient } from '../simulator/simClient.ts'
-import type { Cursor, Session, SessionStore } from './session.ts'
+import type { Branch, Cursor, SessionStore } from './session.ts'
+import { isCatchingUpTo, isRecordSimulated, isSimulatedPast, meetsNeed, type Need } from './simulated.ts'
 
 /** The worker computes this far ahead of the cursor, so that playing and stepping never wait for it. */
 export const LOOK_AHEAD_MS = 60_000
@@ -20,35 +23,38 @@ const LOOK_AHEAD_RECORDS = 20_000
 const SLACK_MS = 2000
 const SLACK_RECORDS = 500
 const UNLIMITED = Number.MAX_SAFE_INTEGER
+const RECORDS_PER_SEARCH = 5000
 
-/** Everything that a goal is computed from. A new goal is sent only when this has changed enough. */
-interface GoalBasis extends Cursor {
+interface Goal {
+  readonly untilMs: number
+  readonly records: number
+}
+
+interface Request {
+  readonly need: Need
+  readonly lifetime: AbortSignal
   readonly branchId: string
-  /** Changes with each edit of the branch. */
-  readonly epoch: number | undefined
-  /** Whether the run has yet to reach the cursor's time. */
-  readonly isCatchingUp: boolean
 }
 
-function goalBasisOf({ cursor, current: branchId, branches, awaitedLinkOrdinal }: Session): GoalBasis {
-  const branch = branches[branchId]
-  // While a shared link is being opened, we look ahead from the record that the link points to.
-  const ordinal = Math.max(cursor.ordinal, awaitedLinkOrdinal ?? cursor.ordinal)
-  const canContinue = branch !== undefined && branch.halted === null
-  const isCatchingUp = canContinue && branch.simulatedUntilMs < cursor.at
-  return { branchId, epoch: branch?.epoch, at: cursor.at, ordinal, isCatchingUp }
-}
-
-function isNear(a: GoalBasis, b: GoalBasis): boolean {
-  const isSameState = a.branchId === b.branchId && a.epoch === b.epoch && a.isCatchingUp === b.isCatchingUp
-  return isSameState && Math.abs(a.at - b.at) < SLACK_MS && Math.abs(a.ordinal - b.ordinal) < SLACK_RECORDS
+/** One goal cannot express a time and a record, so times are served first. */
+function goalFor(branch: Branch, cursor: Cursor, needs: readonly Need[]): Goal {
+  if (isCatchingUpTo(branch, cursor.at)) return { untilMs: cursor.at + SLACK_MS, records: UNLIMITED }
+  const usual = { untilMs: cursor.at + LOOK_AHEAD_MS, records: Math.max(0, cursor.ordinal) + LOOK_AHEAD_RECORDS }
+  if (needs.length === 0) return usual
+  const isUsualReached = branch.simulatedUntilMs >= usual.untilMs || branch.trace.count >= usual.records
+  const atMs = Math.max(...needs.map((need) => need.atMs ?? -1))
+  if (!isSimulatedPast(branch, atMs))
+    return isUsualReached || atMs >= usual.untilMs ? { untilMs: atMs + SLACK_MS, records: UNLIMITED } : usual
+  const ordinal = Math.max(...needs.map((need) => need.ordinal ?? -1))
+  if (!isRecordSimulated(branch, ordinal)) return { untilMs: UNLIMITED, records: Math.min(ordinal + 1, UNLIMITED) }
+  return isUsualReached ? { untilMs: UNLIMITED, records: branch.trace.count + RECORDS_PER_SEARCH } : usual
 }
 
 export class LookAhead {
-  /** Null makes the next `update` send a goal even if the cursor has not moved. */
-  private lastBasis: GoalBasis | null = null
-  /** The open requests of `requireRecord`. */
-  private readonly openRequests = new Set<{ readonly branchId: string; readonly recordCount: number }>()
+  /** The open requests, for the display of progress. */
+  readonly requests = createStore<readonly Request[]>(() => [])
+  /** An epoch names one version of one branch. */
+  private sent: (Goal & { readonly epoch: number }) | null = null
   private readonly store: SessionStore
   private readonly client: () => SimClient
 
@@ -57,47 +63,37 @@ export class LookAhead {
     this.client = client
   }
 
-  /** Moves the goal along with the cursor. */
+  /** Moves the goal along with the cursor, the requests and the worker's progress. */
   update(): void {
-    const basis = goalBasisOf(this.store.getState())
-    if (this.lastBasis && isNear(this.lastBasis, basis)) return
-    this.lastBasis = basis
-    const { branchId, at, ordinal, isCatchingUp } = basis
-    // We cannot know how many records lie before the cursor's time, so catching up has no record limit.
-    if (isCatchingUp) this.client().setGoal(branchId, at + SLACK_MS, UNLIMITED)
-    else this.setGoalIncludingRequired(at + LOOK_AHEAD_MS, Math.max(0, ordinal) + LOOK_AHEAD_RECORDS)
+    const { branches, current, cursor, lifetime } = this.store.getState()
+    const branch = branches[current]
+    if (!branch) return
+    const own = this.requests
+      .getState()
+      .filter((request) => request.lifetime === lifetime && request.branchId === current)
+    const needs = own.map(({ need }) => need).filter((need) => !meetsNeed(branch, need))
+    const goal = goalFor(branch, cursor, needs)
+    const [slackMs, slackRecords] = needs.length === 0 ? [SLACK_MS, SLACK_RECORDS] : [1, 1]
+    const { sent } = this
+    const isNear =
+      sent?.epoch === branch.epoch &&
+      Math.abs(sent.untilMs - goal.untilMs) < slackMs &&
+      Math.abs(sent.records - goal.records) < slackRecords
+    if (isNear) return
+    this.sent = { ...goal, epoch: branch.epoch }
+    this.client().setGoal(current, goal.untilMs, goal.records)
   }
 
-  /** Once the run has caught up with the cursor, restores the usual goal, including the required records. */
-  onWorkerProgress(): void {
-    if (this.lastBasis?.isCatchingUp) this.update()
+  /** For `waitForRecords`. The request outlasts seeks and edits, until the returned function is called. */
+  request(need: Need): () => void {
+    const { lifetime, current: branchId } = this.store.getState()
+    const request = { need, lifetime, branchId }
+    this.setRequests([...this.requests.getState(), request])
+    return () => this.setRequests(this.requests.getState().filter((other) => other !== request))
   }
 
-  /** Simulates at least up to a record, regardless of its virtual time. The next `update` replaces this goal. */
-  simulateUpTo(ordinal: number): void {
-    this.lastBasis = null
-    const usualRecordCount = this.store.getState().cursor.ordinal + LOOK_AHEAD_RECORDS
-    this.setGoalIncludingRequired(UNLIMITED, Math.max(ordinal + 1, usualRecordCount))
-  }
-
-  /** Like `simulateUpTo`, but the request outlasts updates until the returned function is called. */
-  requireRecord(ordinal: number): () => void {
-    const request = { branchId: this.store.getState().current, recordCount: ordinal + 1 }
-    this.openRequests.add(request)
-    this.simulateUpTo(ordinal)
-    return () => void this.openRequests.delete(request)
-  }
-
-  /** A required record's time is unknown, so any open request of `requireRecord` lifts the time limit. */
-  private setGoalIncludingRequired(untilMs: number, recordCount: number): void {
-    const { current: currentBranchId } = this.store.getState()
-    const requiredCounts = [...this.openRequests]
-      .filter(({ branchId }) => branchId === currentBranchId)
-      .map((request) => request.recordCount)
-    this.client().setGoal(
-      currentBranchId,
-      requiredCounts.length > 0 ? UNLIMITED : untilMs,
-      Math.max(recordCount, ...requiredCounts),
-    )
+  private setRequests(requests: readonly Request[]): void {
+    this.requests.setState(requests, /* replace */ true)
+    this.update()
   }
 }

@@ -1,7 +1,6 @@
 import { TWO_FRAMEWORKS } from '#content/scenarios/two-frameworks.ts'
 import { positionOf } from '#model/link/moment.ts'
 import { expect, it } from 'vitest'
-import { loadCodec } from '../links/codec.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { openBranch } from './openBranch.ts'
 import { currentBranch } from './session.ts'
@@ -20,7 +19,7 @@ it('a branch opened at a moment stands on the record of its own run, not on one 
   near.work()
   expect(openBranch(near.app, other, 'other', { position })).toEqual([])
   // The link codec is loaded before the worker answers.
-  await loadCodec()
+  await Promise.resolve()
   await new Promise((resolve) => setTimeout(resolve, 0))
   near.work()
   await new Promise((resolve) => setTimeout(resolve, 0))

@@ -59,6 +59,8 @@ export interface Branch {
   readonly redo: readonly ScenarioDocument[]
   /** Number of the last document sent to the worker, which rises with each edit; 0: not sent yet. */
   readonly epoch: number
+  /** The epoch whose document the worker could not simulate to its end. */
+  readonly failedEpoch?: number
   /** The trace grows and is truncated in place. To detect a change, compare `revision`, which rises with each. */
   readonly trace: TraceStore
   readonly revision: number
@@ -103,11 +105,15 @@ export interface Notice {
 }
 
 export interface Session {
+  /** Aborts when another run is opened, which gets a signal of its own (`lifetime.ts`). */
+  readonly lifetime: AbortSignal
   readonly branches: Readonly<Record<string, Branch>>
   /** Branch ids in order of creation. */
   readonly branchIds: readonly string[]
   /** Id of the branch on the screen. */
   readonly current: string
+  /** Id of another open branch that is shown beside it, or null. */
+  readonly comparedWith: string | null
   readonly cursor: Cursor
   readonly playing: boolean
   /** Ordinal of the record at which playing stops; null: playing does not stop. */
@@ -134,7 +140,7 @@ export interface Session {
   readonly notices: readonly Notice[]
   /** Whether the page still waits for the scenario or its first records. */
   readonly opening: boolean
-  /** The record that an opened share link points to, until the simulation has reached it. */
+  /** The record that an opened share link points to, until the simulation has reached it. The views stay empty meanwhile. */
   readonly awaitedLinkOrdinal?: number | null
 }
 

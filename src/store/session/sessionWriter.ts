@@ -1,6 +1,7 @@
 /** Low-level writes to the page's session store, and the opening of branches (scenario variants) in the worker. */
 import { sameJson } from '#base/json.ts'
 import { printScenario } from '#model/scenario/print.ts'
+import { Lifetimes } from './lifetime.ts'
 import { LookAhead } from './lookAhead.ts'
 import type { Branch, Cursor, Notice, Session, SessionStore } from './session.ts'
 import type { SimClient } from '../simulator/simClient.ts'
@@ -20,6 +21,7 @@ interface ReusableWork {
 export class SessionWriter {
   /** Keeps the simulation ahead of the playback position. */
   readonly lookAhead: LookAhead
+  readonly lifetimes = new Lifetimes()
   private lastEpoch = 0
   private lastNoticeId = 0
   private readonly store: SessionStore

@@ -65,7 +65,8 @@ export function closeBranch(writer: SessionWriter, id: string, reopenedBy: Direc
   const parentOrFirst = otherIds.find((other) => other === branch.parent) ?? (otherIds[0] as string)
   if (id === currentId) switchBranch(writer, parentOrFirst)
   const { [id]: _closed, ...others } = writer.session.branches
-  writer.set({ branches: others, branchIds: otherIds })
+  const { comparedWith } = writer.session
+  writer.set({ branches: others, branchIds: otherIds, comparedWith: comparedWith === id ? null : comparedWith })
   // The simulation worker and the page both drop the branch's run. It is simulated again if the branch is reopened.
   writer.closeInWorker(id)
   const withoutRun = { epoch: NOT_SENT_TO_WORKER, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }

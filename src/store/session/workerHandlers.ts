@@ -11,8 +11,11 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 import { type Branch, type Cursor, isAwaitingLink } from './session.ts'
 import type { SimHandlers } from '../simulator/simClient.ts'
+import { isSimulatedPast } from './simulated.ts'
 
 export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
+  const markFailed = (id: string): void =>
+    writer.setBranch(id, { failedEpoch: writer.session.branches[id]?.epoch ?? 0 })
   return {
     onReset: (branchId, recordCount, stringCount) => {
       const branch = writer.session.branches[branchId]
@@ -26,10 +29,12 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
     onChunk: (branchId, chunk) => writer.session.branches[branchId]?.trace.append(chunk),
     onProgress: (branchId, simulatedUntilMs, halted) => onProgress(writer, branchId, simulatedUntilMs, halted),
     onIssues: (branchId, issues) => {
+      markFailed(branchId)
       writer.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
       if (branchId === writer.session.current) writer.set({ opening: false })
     },
     onCrash: (branchId, message) => {
+      markFailed(branchId)
       const hasFailedToLoad = message === undefined
       if (hasFailedToLoad) writer.notify({ key: 'notice.loadFailed', params: {}, tone: 'error' })
       else writer.notify({ key: 'notice.crashed', params: { message }, tone: 'error' })
@@ -38,6 +43,7 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
     onRestart: () => writer.notify({ key: 'notice.restarting', params: {}, tone: 'warning' }),
     // The worker hangs at the event after `recordCount` records. The notice has the time of the last one received.
     onStuck: (branchId, recordCount) => {
+      markFailed(branchId)
       const trace = writer.session.branches[branchId]?.trace
       const atMs = trace?.at[Math.min(recordCount, trace.count) - 1] ?? 0
       writer.set({ opening: false, playing: false })
@@ -58,16 +64,16 @@ function onProgress(writer: SessionWriter, branchId: string, simulatedUntilMs: n
   const aligned = isAwaitingLink(writer.session) ? cursor : alignCursor(branch, cursor)
   writer.set({ branches: { ...branches, [branchId]: branch }, opening, cursor: aligned })
   if (aligned !== cursor && aligned.ordinal > branch.seen) writer.setBranch(branchId, { seen: aligned.ordinal })
-  writer.lookAhead.onWorkerProgress() // May ask the worker to simulate further.
+  writer.lookAhead.update() // May ask the worker to simulate further.
 }
 
 /**
  * Repairs the cursor after an edit, which can shift the records: if the cursor stood on record 40 at 5 s, record 40 may
  * now happen at 3 s. The cursor then keeps its time, and moves to the last record up to that time.
  */
-function alignCursor({ trace, simulatedUntilMs, halted }: Branch, cursor: Cursor): Cursor {
-  const isCursorTimeSimulated = simulatedUntilMs > cursor.at || halted !== null
-  if (!isCursorTimeSimulated) return cursor
+function alignCursor(branch: Branch, cursor: Cursor): Cursor {
+  if (!isSimulatedPast(branch, cursor.at)) return cursor
+  const { trace } = branch
   const isOrdinalTooHigh = timeOfRecord(trace, cursor.ordinal) > cursor.at
   // Several records can happen in the same whole ms, and the cursor may stand on any of them.
   const isOrdinalTooLow = timeOfRecord(trace, cursor.ordinal + 1) < Math.floor(cursor.at)

@@ -10,10 +10,9 @@ import { TRAITS } from '#model/actions/traits.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
-import { waitForSession } from '#store/links/opening.ts'
+import { waitForRecords } from '#store/session/waitForRecords.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
-import { currentBranch } from '#store/session/session.ts'
 import { showColumnTab } from '#store/session/sidePanels.ts'
 import { focusResultAfterDialog } from '../widgets/focus.ts'
 import { isPhone } from '../widgets/media.ts'
@@ -76,18 +75,13 @@ function showOutcomeInShares(app: App, atMs: number): void {
 
 /** Waits until the run has reached an action that was just added at `atMs`, and tells the user if it is refused. */
 async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: number): Promise<void> {
-  const { writer } = app.opener
-  // `epoch` rises with each edit of the branch; `simulatedUntilMs` is how far the worker has simulated it.
-  const { id, epoch } = currentBranch(writer.session)
-  const isSuperseded = (): boolean => writer.session.current !== id || currentBranch(writer.session).epoch !== epoch
-  await waitForSession(writer, () => {
-    const { halted, simulatedUntilMs } = currentBranch(writer.session)
-    return isSuperseded() || halted !== null || simulatedUntilMs >= atMs + RESPONDS_WITHIN_MS
-  })
-  const refusal = isSuperseded() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
+  const { lifetime } = app.store.getState()
+  const branch = await waitForRecords(app.opener.writer, { atMs: atMs + RESPONDS_WITHIN_MS }, { endsOnEdit: true })
+  const refusal = branch && refusalOfAction(branch.trace, draft.do, atMs)
   if (!refusal) return
   const { status: httpStatus, reasons } = refusal
   const { translatedRefusal } = await import('#content/locales/refusalText.ts')
+  if (lifetime.aborted) return
   const texts = reasons.map((reason) =>
     typeof reason === 'string' ? explainErrorKeys(words, reason) : translatedRefusal(words, reason),
   )

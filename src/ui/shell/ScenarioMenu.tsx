@@ -3,8 +3,8 @@ import { translatedText } from '#content/locales/documentText.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
 import { loadAllBuiltIns, titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'
-import { type App, mayAutoplay } from '#store/app.ts'
-import { resumeOrOpenBuiltIn, openStoredWorkspace, playFromStart } from '#store/links/opening.ts'
+import type { App } from '#store/app.ts'
+import { resumeOrOpenBuiltIn, openStoredWorkspace } from '#store/links/opening.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
@@ -42,11 +42,6 @@ function recentGroup(app: App, words: Words, runs: readonly WorkspaceSummary[]):
   return { label: words.t('command.runs'), items: [...items, all] }
 }
 
-async function openAndPlayBuiltIn(app: App, id: string): Promise<void> {
-  await resumeOrOpenBuiltIn(app.opener, id)
-  if (mayAutoplay(app)) playFromStart(app.opener)
-}
-
 export function ScenarioMenu(): ReactNode {
   const app = useApp()
   const words = useWords()
@@ -73,7 +68,7 @@ export function ScenarioMenu(): ReactNode {
         .map(({ id, document: builtInDocument }) => ({
           label: titleOf(builtInDocument, lang) || id,
           chosen: id === openBuiltInId,
-          run: () => void openAndPlayBuiltIn(app, id),
+          run: () => void resumeOrOpenBuiltIn(app.opener, id),
         })),
     })),
   ]

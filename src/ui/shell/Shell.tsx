@@ -3,9 +3,7 @@
  * panel on the right, timeline and play bar. Smaller screens have a separate caption, and the panels in a bottom sheet.
  * Three modes show less: `embed` (inside another site), `presenting` (a lesson as slides), and comparing two runs.
  */
-import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { isLive, liveStore } from '#store/live/live.ts'
-import { isAwaitingLink } from '#store/session/session.ts'
 import { dockStore } from '#store/session/dock.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
@@ -17,6 +15,7 @@ import { Dialogs } from './Dialogs.tsx'
 import * as Lazy from './lazyComponents.tsx'
 import { LeftColumn, CaptionOrLesson } from './LeftColumn.tsx'
 import { Notices } from './Notices.tsx'
+import { Progress } from './Progress.tsx'
 import { RightColumn } from './RightColumn.tsx'
 import styles from './shell.module.css'
 import { TopBar } from './TopBar.tsx'
@@ -37,7 +36,6 @@ function BottomSheet({ isPhone }: { readonly isPhone: boolean }): ReactNode {
 /** The sequence diagram, or the concept figure (the DC/OS architecture as boxes). */
 function Figure(): ReactNode {
   const figure = useSession((session) => session.view.figure)
-  const isSimulatingToLink = useSession(isAwaitingLink)
   return (
     <div className={styles.stage}>
       {figure === 'concept' ? (
@@ -47,7 +45,6 @@ function Figure(): ReactNode {
       ) : (
         <Lazy.LiveDiagram fallback={<div aria-busy="true" />} />
       )}
-      {isSimulatingToLink ? <Lazy.Replaying /> : null}
     </div>
   )
 }
@@ -79,6 +76,7 @@ function Centre({ comparedId, hasClusterStrip, hasRightColumn }: CentreProps): R
       <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
         <ErrorBoundary>{comparedId === null ? <Figure /> : <Lazy.Compare other={comparedId} />}</ErrorBoundary>
         {coveringTab ? <Lazy.DockedPanel tab={coveringTab} /> : null}
+        <Progress />
         <Notices />
       </div>
       {isShownLive ? <Lazy.LiveBar /> : null}
@@ -115,8 +113,7 @@ export function Shell(): ReactNode {
   const embed = useSession((session) => session.embed)
   const presenting = useOpenPanels((s) => s.presenting)
   const hasNoRun = useSession((session) => session.branchIds.length === 0)
-  const requestedBranch = useStore(comparisonStore, (state) => state.with)
-  const comparedId = useSession((session) => comparedBranch(session, requestedBranch))
+  const comparedId = useSession((session) => session.comparedWith)
   const isComparing = comparedId !== null
   // A comparison has its own caption.
   const hasCaptionOrLesson = useOpenPanels(({ lesson }) => lesson !== null || !isComparing) && !presenting

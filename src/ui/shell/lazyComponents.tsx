@@ -35,7 +35,6 @@ export const BreakMenu = lazilyAfterDiagram(async () => (await import('../panels
 export const ContextMenu = lazily(async () => (await import('../acting/ContextMenu.tsx')).ContextMenu)
 export const Sheet = lazily(async () => (await import('./Sheet.tsx')).Sheet)
 export const DropOverlay = lazilyAfterDiagram(async () => (await import('./DropOverlay.tsx')).DropOverlay)
-export const Replaying = lazily(async () => (await import('./Replaying.tsx')).Replaying)
 export const SearchBar = lazily(async () => (await import('./SearchBar.tsx')).SearchBar)
 export const Concept = lazily(async () => (await import('../panels/inspect/concept/Concept.tsx')).Concept)
 export const Compare = lazily(async () => (await import('../panels/explain/compare/Compare.tsx')).Compare)

@@ -1,6 +1,5 @@
 // @vitest-environment happy-dom
 import { CUT_OFF } from '#derive/timeline/stories.fixture.ts'
-import { compareWith } from '#store/compare/comparing.ts'
 import { pointAtTimeline, timelineView } from '#store/session/timelineView.ts'
 import { act, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
@@ -13,7 +12,6 @@ beforeEach(() => void vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mock
 afterEach(() => {
   vi.restoreAllMocks()
   timelineView.setState(timelineView.getInitialState())
-  compareWith(null)
 })
 
 const tracks = (kind: string) =>
@@ -71,7 +69,7 @@ describe('the timeline', () => {
     act(() => {
       app.intents.branchHere('copy')
       work()
-      compareWith(first)
+      app.intents.compareWith(first)
       timelineView.setState({ heightPx: 140 })
     })
     await waitFor(() => expect(tracks('workload')).toEqual(['/shop', '/cache', '/shop', '/cache']))

@@ -4,10 +4,10 @@ import { type Extent, extentOf } from '#derive/timeline/extent.ts'
 import type { SceneContext } from '#derive/timeline/scene.ts'
 import { isLive } from '#store/live/live.ts'
 import { timelineView } from '#store/session/timelineView.ts'
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { textWidth } from '../widgets/textWidth.ts'
-import { useApp, useSession } from '../widgets/context.ts'
+import { useSession } from '../widgets/context.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { ResizeEdge, Tools } from './Controls.tsx'
@@ -24,20 +24,7 @@ export { InlineLegend } from './Key.tsx'
 /** Pixels to the left and right of the plot. The left margin holds the names of the rows. */
 const MARGINS = { desktop: [304, 28], tablet: [132, 28], phone: [92, 22] } as const
 
-/** Resets the zoom and the rows that the user has unfolded (`chosen`) when another scenario (`workspace`) opens. */
-function useResetOnNewScenario(): void {
-  const { store } = useApp()
-  useEffect(
-    () =>
-      store.subscribe(({ workspace }, before) => {
-        if (workspace !== before.workspace) timelineView.setState({ zoom: null, chosen: {} })
-      }),
-    [store],
-  )
-}
-
 export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
-  useResetOnNewScenario()
   const element = useRef<HTMLElement>(null)
   const { width } = useSize(element)
   const branches = useTimelineBranches()

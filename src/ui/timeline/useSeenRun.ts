@@ -13,11 +13,9 @@ import type { Names, SeenRun, TimelineWords } from '#derive/timeline/types.ts'
 import type { Cursor } from '#derive/view.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
-import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { currentBranch, isAwaitingLink, type Session } from '#store/session/session.ts'
 import { START_CURSOR } from '#store/session/sessionWriter.ts'
 import { useMemo } from 'react'
-import { useStore } from 'zustand'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { useBranchName } from '../shell/BranchMenu.tsx'
 import { useApp, useSession, useSessionShallow, useWords } from '../widgets/context.ts'
@@ -39,9 +37,8 @@ const FURTHEST_BY_TRACE = new WeakMap<TraceStore, Cursor & { readonly truncation
 
 /** The current branch, and the compared one if there is one. */
 export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBranch[]] {
-  const requestedId = useStore(comparisonStore, (state) => state.with)
   const id = useSession((session) => session.current)
-  const comparedId = useSession((session) => comparedBranch(session, requestedId))
+  const comparedId = useSession((session) => session.comparedWith)
   const furthest = useFurthestPosition()
   const run = useSeenRun(id, furthest)
   const comparedRun = useSeenRun(comparedId ?? id, furthest) // May be unused, but a hook cannot be skipped.

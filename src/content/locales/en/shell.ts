@@ -32,6 +32,8 @@ export default {
   'narration.next': 'Next',
   'narration.back': 'Back',
   'replay.progress': 'Replaying the run: event {n} of {count}',
+  'progress.time': 'Simulating: {s} of {end} s, event {n}',
+  'progress.ahead': 'Simulating ahead: {s} s, event {n}',
   'replay.stop': 'Stop here',
   'runs.all': 'All recent runs…',
   'scenario.menu': 'Scenario: {title}',

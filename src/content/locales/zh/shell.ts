@@ -31,6 +31,8 @@ export default {
   'narration.next': '下一步',
   'narration.back': '上一步',
   'replay.progress': '正在重放：第 {n} 个事件，共 {count} 个',
+  'progress.time': '正在模拟：{s} 秒（共 {end} 秒），第 {n} 个事件',
+  'progress.ahead': '正在提前模拟：{s} 秒，第 {n} 个事件',
   'replay.stop': '停在这里',
   'runs.all': '所有最近的运行…',
   'scenario.menu': '场景：{title}',

@@ -5,10 +5,11 @@ import type { RecognisedFile } from '#model/import/recognise.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import { titleOf } from '#store/links/builtIn.ts'
-import { openScenarioInput, waitForSession } from '#store/links/opening.ts'
+import { openScenarioInput } from '#store/links/opening.ts'
 import { markImported } from '#store/session/branches.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { notifyOfWarnings } from './warnings.ts'
+import { waitForRecords } from '#store/session/waitForRecords.ts'
 
 /** Opens the scenario of a file, and reports it or its errors. Returns whether it is valid. */
 export function openDocument(app: App, name: string, source: string | ScenarioDocument): boolean {
@@ -29,19 +30,9 @@ export function openDocument(app: App, name: string, source: string | ScenarioDo
 const SETTLED_MS = 5000
 
 /** Moves the cursor to a time at which a dumped cluster is running, instead of showing how it starts. */
-async function seekOnceSimulated({ opener, intents, store }: App, atMs: number): Promise<void> {
-  const { current } = store.getState()
-  const isSimulated = (): boolean => {
-    const branch = store.getState().branches[current]
-    return !branch || branch.halted !== null || branch.simulatedUntilMs >= atMs
-  }
-  opener.writer.lookAhead.simulateUpTo(0) // Lets the worker simulate ahead of the cursor without a limit in virtual time.
-  await waitForSession(opener.writer, isSimulated)
-  const { current: currentNow, cursor } = store.getState()
-  const hasUserMovedOn = currentNow !== current || cursor.ordinal >= 0
-  if (hasUserMovedOn) return
-  const ordinal = currentBranch(store.getState()).trace.ordinalAt(atMs)
-  intents.seek({ ordinal, at: atMs })
+async function seekOnceSimulated({ opener, intents }: App, atMs: number): Promise<void> {
+  const branch = await waitForRecords(opener.writer, { atMs }, { endsOnSeek: true })
+  if (branch) intents.seek({ ordinal: branch.trace.ordinalAt(atMs), at: atMs })
 }
 
 export function openCluster(app: App, files: readonly RecognisedFile[], notes: Notes): void {

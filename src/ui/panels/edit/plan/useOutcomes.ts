@@ -11,14 +11,15 @@ import { type AppState, appStateAt, classifyAppStatus } from '#derive/history/ap
 import type { TraceStore } from '#model/trace/store.ts'
 import type { ImportPlan } from '#store/links/importPlan.ts'
 import { useEffect } from 'react'
-import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
 import { causeText } from '../../inspect/apps/causeText.ts'
+import { waitForRecords } from '#store/session/waitForRecords.ts'
+import { isSimulatedPast } from '#store/session/simulated.ts'
 
 /** Virtual ms after the last submit by which images are pulled and health checks have passed. */
 const STARTUP_MS = 60_000
 /** Limit for rolling upgrades, which replace one instance after the other. */
 const MAX_UPGRADE_MS = 900_000
-const RECORDS_PER_REQUEST = 20_000
 
 export interface AppOutcome {
   readonly id: string
@@ -67,15 +68,15 @@ export function useOutcomes({ apps: appIds, changed: updatedIds, changedAtMs: up
 
 const lastRecordMs = (trace: TraceStore): number => trace.at[trace.count - 1] ?? 0
 
-/** Keeps asking the worker for more trace records. Returns true once they reach `untilMs` or the run ends. */
+/** Asks the worker for more trace records. Returns true once they reach `untilMs` or the run ends. */
 function useSimulatedUntil(untilMs: number): boolean {
   const { opener } = useApp()
-  const { trace, halted, revision } = useGrowingBranch()
-  const isDone = halted !== null || lastRecordMs(trace) >= untilMs
-  const cursor = useSession((session) => (isDone ? null : session.cursor))
-  // We ask again when records arrive (`revision`), and when the cursor moves, because that replaces our request.
+  const branch = useGrowingBranch()
+  const isDone = isSimulatedPast(branch, untilMs)
   useEffect(() => {
-    if (!isDone) opener.writer.lookAhead.simulateUpTo(trace.count + RECORDS_PER_REQUEST)
-  }, [opener, trace, isDone, revision, cursor])
+    const waiting = new AbortController()
+    void waitForRecords(opener.writer, { atMs: untilMs }, { signal: waiting.signal })
+    return () => waiting.abort()
+  }, [opener, branch.epoch, untilMs])
   return isDone
 }

@@ -9,7 +9,7 @@ import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
 import type { App } from '#store/app.ts'
 import { simulateComparedBranch } from '#store/compare/comparedRun.ts'
-import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
+import { closeComparison, comparisonStore } from '#store/compare/comparing.ts'
 import { dockStore, openDockTab } from '#store/session/dock.ts'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
@@ -29,16 +29,11 @@ import { type Navigation, useNavigation } from './useNavigation.ts'
 
 const StateChart = lazily(async () => (await import('../../inspect/machine/Machine.tsx')).Machine)
 
-const closeComparison = (): void => compareWith(null)
-
-/** `other`: id of the right branch. The comparison closes if that branch is deleted or becomes the current one. */
+/** `other`: id of the right branch. */
 export function Compare({ other }: { readonly other: string }): ReactNode {
   const current = useSession((session) => session.current)
-  const isValid = useSession((session) => session.branches[other] !== undefined) && current !== other
-  useEffect(() => {
-    if (!isValid && comparisonStore.getState().with === other) closeComparison()
-  }, [isValid, other])
-  return isValid ? <ComparisonLoader key={`${current} ${other}`} left={current} right={other} /> : null
+  const workspace = useSession((session) => session.workspace)
+  return <ComparisonLoader key={`${workspace} ${current} ${other}`} left={current} right={other} />
 }
 
 /** Shows a placeholder until both branches are simulated. */
@@ -106,6 +101,7 @@ function Columns({ contexts, comparison }: Readonly<{ contexts: Both<App>; compa
 
 function SideButtons({ side, isPhone, onSwap }: { side: SideName; isPhone: boolean; onSwap: () => void }): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
+  const app = useApp()
   const closeShortcut = useShortcut('compare')
   const activate = (chosen: SideName): void => comparisonStore.setState({ side: chosen })
   return (
@@ -119,7 +115,7 @@ function SideButtons({ side, isPhone, onSwap }: { side: SideName; isPhone: boole
         </Button>
       ) : null}
       {side === 'right' || isPhone ? (
-        <IconButton icon="cross" label={t('stop')} chord={closeShortcut} onClick={closeComparison} />
+        <IconButton icon="cross" label={t('stop')} chord={closeShortcut} onClick={() => closeComparison(app)} />
       ) : null}
     </>
   )
@@ -171,7 +167,7 @@ function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>;
     <div className={styles.words}>
       <Outcomes comparison={navigation.comparison} />
       <DifferenceSteps {...navigation} />
-      <Button onClick={closeComparison}>{t('close')}</Button>
+      <Button onClick={() => closeComparison(contexts.left)}>{t('close')}</Button>
       <Totals comparison={navigation.comparison} />
       <div>
         {SIDES.map((side) => (

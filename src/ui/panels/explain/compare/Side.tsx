@@ -6,7 +6,7 @@
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { eitherChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
-import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
+import { comparisonStore } from '#store/compare/comparing.ts'
 import { machineChoice, openStateChart } from '#store/session/machineChoice.ts'
 import { type ReactNode, useMemo } from 'react'
 import { useStore } from 'zustand'
@@ -27,6 +27,7 @@ interface SideProps {
 
 function BranchPicker({ ids }: { readonly ids: Both<string> }): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
+  const { compareWith } = useApp().intents
   const nameOf = useBranchName()
   const options = useSessionShallow(({ branchIds }) => branchIds.filter((id) => id !== ids.left))
   return <SelectField label={t('with')} hidesLabel value={ids.right} {...{ options, nameOf }} onChange={compareWith} />

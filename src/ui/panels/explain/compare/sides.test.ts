@@ -1,6 +1,6 @@
 import { LOSE_UPDATE, marathonRun } from '#derive/compare/compare.fixture.ts'
 import type { App } from '#store/app.ts'
-import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
+import { comparisonStore } from '#store/compare/comparing.ts'
 import { currentBranch, type Selection, type Session } from '#store/session/session.ts'
 import { describe, expect, it } from 'vitest'
 import { createStore } from 'zustand/vanilla'
@@ -17,10 +17,11 @@ function page() {
     select: (selection: Selection | null) => store.setState({ selection }),
     seek: (cursor: Session['cursor']) => store.setState({ cursor }),
     switchBranch: (current: string) => store.setState({ current, selection: null, cursor: { ordinal: -1, at: 0 } }),
+    compareWith: (comparedWith: string) => store.setState({ comparedWith }),
     undo: () => log.push(`undo in ${store.getState().current}`),
   }
   const app = { store, intents, panels: createStore(() => ({ dialog: null, menu: null })) } as unknown as App
-  compareWith('b1')
+  comparisonStore.setState(comparisonStore.getInitialState())
   return { app, store, log, other: appForComparedBranch(app, 'b1') }
 }
 
@@ -58,7 +59,7 @@ describe('the compared run, presented as the current one', () => {
     other.intents.select(record(20))
     swapComparedBranches(app, 'b1')
     const { current, cursor, selection } = store.getState()
-    expect([current, cursor.at, selection, comparisonStore.getState().with]).toEqual(['b1', 20_000, record(20), 'b0'])
+    expect([current, cursor.at, selection, store.getState().comparedWith]).toEqual(['b1', 20_000, record(20), 'b0'])
   })
 
   it('becomes the current run before an edit, and before a dialog about it opens', () => {

@@ -5,7 +5,7 @@
 import { combineCallbacks } from '#base/collections.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { App } from '#store/app.ts'
-import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
+import { comparisonStore } from '#store/compare/comparing.ts'
 import type { OpenPanels, OpenPanelsStore } from '#store/session/openPanels.ts'
 import type { Branch, Cursor, Session, SessionStore } from '#store/session/session.ts'
 import { shallow } from 'zustand/shallow'
@@ -23,7 +23,7 @@ export function swapComparedBranches({ store, intents }: App, otherId: string): 
   const { selection } = comparisonStore.getState()
   intents.switchBranch(otherId)
   intents.seek(equivalentCursor(session, otherId))
-  compareWith(session.current)
+  intents.compareWith(session.current)
   intents.select(selection)
 }
 

@@ -114,7 +114,7 @@ function highlightedMachineId(trace: TraceStore, { task, agent, owner }: Highlig
 
 /**
  * Returns the chosen machine's `id`, and the ordinal of the clicked transition (`pinned`).
- * Forgets the user's choice when another app, task or component is selected, or another scenario (`workspace`) opens.
+ * Forgets the user's choice when another app, task or component is selected.
  * Releases a clicked transition when the cursor, the `current` branch or the selection changes.
  */
 function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
@@ -123,7 +123,7 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
     const forget = (): void => machineChoice.setState({ id: null, pinned: null })
     const onSessionChange = (now: Session, before: Session): void => {
       const changed = (key: keyof Session): boolean => now[key] !== before[key]
-      if (changed('workspace') || (changed('selection') && now.selection?.kind === 'component')) forget()
+      if (changed('selection') && now.selection?.kind === 'component') forget()
       else if (changed('cursor') || changed('current') || changed('selection')) machineChoice.setState({ pinned: null })
     }
     return combineCallbacks(highlight.subscribe(forget), store.subscribe(onSessionChange))

@@ -3,8 +3,9 @@ import type { Decision } from '#model/offerExplanations.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '#store/app.ts'
-import { waitForSession } from '#store/links/opening.ts'
-import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
+import { isSimulatedPast } from '#store/session/simulated.ts'
+import { waitForRecords, waitUntilOpen } from '#store/session/waitForRecords.ts'
+import { type Branch, currentBranch } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 
@@ -18,23 +19,16 @@ async function decisionsOf({ store, client }: App): Promise<readonly Decision[]>
   return reply.ok ? reply.answer : []
 }
 
-function isSimulatedPast({ halted, simulatedUntilMs }: Branch, atMs: number): boolean {
-  return halted !== null || simulatedUntilMs > atMs
-}
-
 /** Waits for the scenario to open, finds a decision, and waits until the page's trace contains it. */
 async function findDecision(app: App, matches: (decision: Decision) => boolean): Promise<Decision | null> {
-  const waitUntil = (isMet: (session: Session) => boolean) =>
-    waitForSession(app.opener.writer, () => isMet(app.store.getState()))
-  await waitUntil(({ branchIds, opening }) => branchIds.length > 0 && !opening)
+  const { writer } = app.opener
+  await waitUntilOpen(writer)
+  const { lifetime } = writer.session
   const decision = (await decisionsOf(app)).find(matches)
   if (!decision) return null
-  await waitUntil((session) => {
-    const branch = currentBranch(session)
-    if (decision.ordinal >= branch.trace.count) return branch.halted !== null // A halted run gets no more records.
-    return isSimulatedPast(branch, branch.trace.at[decision.ordinal] as number)
-  })
-  return decision
+  const { ordinal } = decision
+  const until = (branch: Branch): boolean => isSimulatedPast(branch, branch.trace.at[ordinal] as number)
+  return (await waitForRecords(writer, { ordinal, until }, { signal: lifetime })) && decision
 }
 
 /** Moves the cursor to just before the first matching decision. Undefined during the search, null if there is none. */

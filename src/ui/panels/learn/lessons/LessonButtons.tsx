@@ -39,7 +39,10 @@ function useExit(lesson: Lesson): { label: string; run: () => void } {
   if (builtInIndex < 0) return { label: t('finish'), run: () => endLesson(app) }
   const nextLesson = LESSONS[builtInIndex + 1]
   if (!nextLesson) return { label: t('real'), run: () => openDialog(app.panels, 'gallery') }
-  const run = () => void loadBuiltInLesson(nextLesson.id).then((loaded) => loaded && beginLesson(app, loaded))
+  const run = (): void =>
+    void app.opener.writer.lifetimes.loadForOpening(loadBuiltInLesson(nextLesson.id)).then((loaded) => {
+      if (loaded && loaded !== 'superseded') beginLesson(app, loaded)
+    })
   return { label: t('lesson.following'), run }
 }
 

@@ -14,6 +14,7 @@ async function openAtStart(app: App): Promise<void> {
   // A URL fragment (more than a bare `#`) links to a run, and takes precedence over `?lesson=`.
   const lessonId = location.hash.length < 2 ? /[?&]lesson=([\w-]+)/.exec(location.search)?.[1] : undefined
   if (lessonId === undefined && learnerProgressStore(app).getState().current === null) return
+  const { lifetime } = app.store.getState()
   const {
     beginLesson,
     loadBuiltInLesson: loadLesson,
@@ -21,7 +22,7 @@ async function openAtStart(app: App): Promise<void> {
   } = await import('#store/learning/lessonOpening.ts')
   const [lesson] = await Promise.all([lessonId === undefined ? null : loadLesson(lessonId), app.page.ready])
   if (!lesson) return restoreLessonAfterReload(app)
-  beginLesson(app, lesson)
+  if (!lifetime.aborted) beginLesson(app, lesson)
 }
 
 const STARTED = new WeakSet<App>()

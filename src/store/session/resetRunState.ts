@@ -1,0 +1,18 @@
+/** Forgets what belongs to one run when another is opened. `replaceBranches` resets the session's own fields. */
+import type { App } from '../app.ts'
+import { comparisonStore } from '../compare/comparing.ts'
+import { machineChoice } from './machineChoice.ts'
+import type { DialogName } from './openPanels.ts'
+import { timelineView } from './timelineView.ts'
+
+/** Dialogs about a message, an app, a branch or a moment. */
+const RUN_DIALOGS: ReadonlySet<DialogName> = new Set(['deliver', 'scale', 'why', 'branchName', 'until', 'operate'])
+
+export function resetRunState({ highlight, panels, playback }: App): void {
+  highlight.clear()
+  comparisonStore.setState({ side: 'left', seeksOutcome: false, selection: null, origin: null })
+  machineChoice.setState(machineChoice.getInitialState())
+  timelineView.setState({ zoom: null, chosen: {} })
+  playback.status.setState(playback.status.getInitialState())
+  panels.setState(({ dialog }) => ({ menu: null, dialog: dialog && RUN_DIALOGS.has(dialog.name) ? null : dialog }))
+}

@@ -1,0 +1,72 @@
+/** The one way to have the worker simulate further than it does by itself, and to wait for that. */
+import { isLive } from '../live/live.ts'
+import { type Branch, currentBranch, type Session } from './session.ts'
+import type { SessionWriter } from './sessionWriter.ts'
+import { hasFailed, meetsNeed, type Need } from './simulated.ts'
+
+interface WaitOptions {
+  readonly signal?: AbortSignal
+  /** Whether an edit cancels the wait. The growth of a live cluster's document is no edit. */
+  readonly endsOnEdit?: boolean
+  /** Whether a move of the cursor cancels the wait. */
+  readonly endsOnSeek?: boolean
+}
+
+/**
+ * Resolves to the current branch once it has what is needed, or has ended. Resolves to null if the wait is cancelled:
+ * by one of the options, because another run or branch is shown, or because the worker has failed.
+ */
+export async function waitForRecords(
+  writer: SessionWriter,
+  need: Need,
+  options: WaitOptions = {},
+): Promise<Branch | null> {
+  const start = writer.session
+  if (start.branchIds.length === 0) return null
+  let isCancelled = false
+  const isOver = (): boolean => {
+    isCancelled ||= cancelsWait(writer.session, start, options)
+    const branch = currentBranch(writer.session)
+    return isCancelled || hasFailed(branch) || meetsNeed(branch, need)
+  }
+  // An edit may take records away again between their arrival and this function's turn.
+  do {
+    const withdraw = isOver() ? null : writer.lookAhead.request(need)
+    await waitForSession(writer, isOver, options.signal)
+    withdraw?.()
+  } while (!isOver())
+  const branch = currentBranch(writer.session)
+  return isCancelled || (hasFailed(branch) && !meetsNeed(branch, need)) ? null : branch
+}
+
+/** Resolves when a run is open and has its first records. */
+export function waitUntilOpen(writer: SessionWriter): Promise<void> {
+  return waitForSession(writer, () => writer.session.branchIds.length > 0 && !writer.session.opening)
+}
+
+function cancelsWait(now: Session, start: Session, { signal, endsOnEdit, endsOnSeek }: WaitOptions): boolean {
+  if (signal?.aborted || now.lifetime !== start.lifetime || now.current !== start.current) return true
+  if (endsOnEdit && !isLive(now) && currentBranch(now).epoch !== currentBranch(start).epoch) return true
+  return endsOnSeek === true && hasMoved(now, start)
+}
+
+/** The ordinal of a cursor that is ahead of the simulation changes by itself as the records arrive. That is no move. */
+function hasMoved(now: Session, { cursor: from }: Session): boolean {
+  const { ordinal, at } = now.cursor
+  return at !== from.at || (ordinal !== from.ordinal && ordinal !== currentBranch(now).trace.ordinalAt(at))
+}
+
+/** Checks `condition` now, after each change of the session, and when `signal` aborts. */
+function waitForSession(writer: SessionWriter, condition: () => boolean, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      if (!condition()) return
+      unsubscribe()
+      signal?.removeEventListener('abort', check)
+      resolve()
+    }
+    const unsubscribe = writer.subscribe(check)
+    signal?.addEventListener('abort', check)
+    check()
+  })
+}
