@@ -9,7 +9,7 @@ import type { Role } from './roles.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from './trace/series.ts'
 
 /** Receipts by timer name. A prefix (`master heartbeat`) restricts an entry to one `Role`, a kind of component. */
-const TIMERS: Readonly<Record<string, Receipt>> = {
+const TIMERS = {
   allocationInterval: receiptOf('hierarchical.cpp: initialize'),
   allocate: receiptOf('hierarchical.cpp: generateOffers'),
   filter: receiptOf('hierarchical.cpp: expire, _expire'),
@@ -105,12 +105,19 @@ const TIMERS: Readonly<Record<string, Receipt>> = {
   transactionLook: receiptOf('scheduler/transaction.go: startTransactionLoop', 'hostResources'),
   offerLife: receiptOf('offer/offerpool.go: checkOffers'),
   silenceCheck: receiptOf('scheduler/scheduler.go: DATA_CHECK_INTERVAL'),
+} satisfies Record<string, Receipt>
+
+export type TimerKey = keyof typeof TIMERS
+
+/** Finds a timer's entry by its owner's role and the first word of its name: `filter/F/R/A/0`, `gcDelay t0`. */
+export function timerKey(role: Role, name: string): TimerKey | undefined {
+  const word = name.split(/[ /]/)[0] ?? name
+  return [`${role} ${word}`, word].find((key): key is TimerKey => key in TIMERS)
 }
 
-/** Receipt of a timer, found by its owner's role and the first word of its name: `filter/F/R/A/0`, `gcDelay t0`. */
 export function timerReceipt(role: Role, name: string): Receipt | undefined {
-  const word = name.split(/[ /]/)[0] ?? name
-  return TIMERS[`${role} ${word}`] ?? TIMERS[word]
+  const key = timerKey(role, name)
+  return key && TIMERS[key]
 }
 
 /** Receipts of the allocator's reasons to refuse a framework (docs/reference/mesos.md#allocation-checks). */

@@ -4,6 +4,7 @@
  * its arrival or loss. An arrow is drawn in the row of its `end`. `context.list` is the list of the diagram's rows.
  */
 import { RECORD } from '#model/trace/records.ts'
+import { shownStepOf } from '../trace/launchStep.ts'
 import type { DiagramHop } from './types.ts'
 import type { RunIndex } from './runIndex.ts'
 import type { RowContext } from './rows.ts'
@@ -34,7 +35,7 @@ export function finishedArrows(context: RowContext, ends: readonly number[]): re
 }
 
 function stepNumberOf(run: RunIndex, sent: number): number | null {
-  const step = run.trace.stepOf(sent)
+  const step = shownStepOf(run.trace, sent)
   if (step === STEP.none) return null
   // A DECLINE is step 3. If it answers the offers of a launch (5), that number would look out of order.
   const declinesLeftovers =

@@ -2,6 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { type TraceParticipant, GROUP_BY_ROLE } from '#derive/diagram/participants.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
+import { shownStepOf } from '#derive/trace/launchStep.ts'
 import type { Branch } from '#store/session/session.ts'
 import { componentName, messageText } from '../widgets/names.ts'
 
@@ -15,7 +16,7 @@ export function eventText(words: Words, branch: Branch, ordinal: number): string
   const message = messageText(words, run.messageTypeOf(sent), /* naming as in the DC/OS launch figure */ 'figure')
   const describe = (nameOf: (participant: TraceParticipant) => string): string =>
     words.t('message.name', { message, from: nameOf(run.from(sent)), to: nameOf(run.to(sent)) })
-  const step = trace.stepOf(sent) // The message's number in that figure, or 0.
+  const step = shownStepOf(trace, sent) // The message's number in that figure, or 0.
   if (step === 0) return describe(({ component }) => componentName(words, component))
   // The figure names whole programs: a driver counts as its scheduler, and an executor has no id.
   const programName = ({ role, program }: TraceParticipant): string =>

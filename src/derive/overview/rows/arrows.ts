@@ -10,6 +10,7 @@
  *     4 to 8    an app is submitted, a second offer (5) is accepted (6), and the task travels to its executor
  *     9 to 12   a status update travels back to the client
  */
+import { shownStepOf } from '../../trace/launchStep.ts'
 import { getOrAdd } from '#base/collections.ts'
 import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, type OverviewContext } from '../context.ts'
@@ -59,7 +60,7 @@ function stepNumber({ scan, chapter, plan }: RowContext, sentOrdinal: number): n
   if (isNetworkFault) return null
   // Steps 1 to 3 belong to the chapter about the cluster's start. In any other chapter, an offer is step 5.
   if (plan.kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
-  return scan.trace.stepOf(sentOrdinal) || null // 0 for a message that is no step of a launch.
+  return shownStepOf(scan.trace, sentOrdinal) || null // 0 for a message that is no step of a launch.
 }
 
 /**

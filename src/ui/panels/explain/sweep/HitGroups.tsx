@@ -60,9 +60,8 @@ function HitDetails({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly r
   const condition = useStore(searchStore, (search) => search.sweep?.find ?? '')
   const { seed } = hitGroup.hit
   // The trace record at which the run met the condition.
-  const { record, body, records: recordCount, position } = run.hit
+  const { record, records: recordCount, position } = run.hit
   const canShrink = !shrinkState || shrinkState.state === 'failed'
-  const lossReason = record.type === 'lost' ? record.why : null
   const open = (): void => {
     closeDialog(app.panels)
     const name = branchNameFromFeatureText(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find: condition })
@@ -71,7 +70,7 @@ function HitDetails({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly r
   return (
     <div className="stack">
       <h3>{words.t('seed', { seed: String(seed) })}</h3>
-      <p>{recordSentence({ words, record, messageType: null, body, lost: lossReason })}</p>
+      <p>{recordSentence(words, record)}</p>
       <p className="muted">
         {words.t('moment', { n: position.ordinal + 1, count: recordCount, s: words.seconds(position.at) })}
         {hitGroup.runs > 1 ? ` · ${words.t('others', { count: hitGroup.runs - 1 })}` : ''}

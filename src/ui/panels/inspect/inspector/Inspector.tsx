@@ -58,7 +58,7 @@ function Related({ inspected, relation }: { inspected: InspectedRecord; relation
   const records = relation === 'row' ? inspected.siblings : [inspected.cause].filter((cause) => cause !== null)
   if (records.length === 0) return null
   const nameOf = ({ record, messageType }: RecordWithType): string => {
-    const message = recordTitle({ words, record, messageType, body: null })
+    const message = recordTitle({ words, record, messageType })
     if (record.type !== 'sent') return message
     const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
     return words.t('message.name', { message, from, to })
@@ -117,13 +117,15 @@ function StateChanges({ states, title }: Readonly<{ states: readonly StateChange
 /** All sections about one record. Its `receipts` are links to the real source code behind the simulated event. */
 function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
+  const { explanation, record } = inspected
   // A record that is not a message has no body, and shows its own fields.
   const { i: _i, at: _at, type: _type, cause: _cause, ...ownFields } = inspected.record
   return (
     <>
       <section className={styles.section}>
         <TimeAndRoute inspected={inspected} />
-        <p className={styles.sentence}>{recordSentence({ words, ...inspected })}</p>
+        <p className={styles.sentence}>{explanation?.headline ?? recordSentence(words, record)}</p>
+        {explanation ? <p className="muted">{explanation.why}</p> : null}
       </section>
       <ReasonOf inspected={inspected} />
       <StateChanges states={inspected.states} />

@@ -9,6 +9,7 @@ import { type MessageType, runIndex } from '#derive/diagram/runIndex.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
+import { explainRecord } from '#derive/steps/explainRecord.ts'
 import { readStateRecord } from '#derive/trace/stateIndex.ts'
 import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
 import type { Role as ComponentKind } from '#model/roles.ts'
@@ -51,6 +52,7 @@ export function inspectRecord(session: Session, words: Words, cursorOrdinal: num
   return {
     record,
     messageType,
+    explanation: explainRecord(run, words, ordinal, /* cursor */ trace.count - 1),
     body: record.type === 'sent' ? record.body : null,
     ...arrivalOrLoss(branch, record),
     /** The messages of its row, in order; empty unless the row has several. */

@@ -33,7 +33,7 @@ function Row({ table, index, topPx, isSelected, isAtCursor, isTabStop, onKeyDown
   const { intents, playback } = useApp()
   const words = useWords()
   const ordinal = table.ordinals.at(index)
-  const { isLost, ...cells } = cellsOf(words, table, index)
+  const { isLost, why, ...cells } = cellsOf(words, table, index)
   const description = cells.from === '' ? cells.message : words.t('message.name', cells)
   return (
     <tr
@@ -52,6 +52,7 @@ function Row({ table, index, topPx, isSelected, isAtCursor, isTabStop, onKeyDown
               className={styles.press}
               tabIndex={isTabStop ? 0 : -1}
               aria-pressed={isSelected}
+              title={why || undefined}
               aria-label={`${cells.event}: ${cells.time}, ${description}`}
               onClick={() => intents.select({ kind: 'record', ordinal })}
               onDoubleClick={() => playback.jumpToRecord(ordinal)}

@@ -2,6 +2,8 @@
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Transcript } from '#derive/panels/transcript.ts'
+import { explainRecord } from '#derive/steps/explainRecord.ts'
+import { shownStepOf } from '#derive/trace/launchStep.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { componentName, messageText } from '../../../widgets/names.ts'
 import { recordSentence, recordTitle } from '../../../wording/sentence.ts'
@@ -19,8 +21,10 @@ export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript
   const messageType = sent && run.messageTypeOf(sent.i)
   // At a coarse level of detail, a hidden component such as a driver is shown as the one that it belongs to.
   const standsFor = (id: string): string => run.shownAs(id, view.depth)
-  const context = { words, record, messageType, body: sent?.body, standsFor }
-  const title = messageType ? messageText(words, messageType, view.dialect) : recordTitle(context)
+  const explanation = explainRecord(run, words, record.i)
+  const title = messageType
+    ? messageText(words, messageType, view.dialect)
+    : recordTitle({ words, record, messageType })
 
   const brokenLinkEnds = record.type === 'exited' ? [record.of, record.peer] : []
   const ends = sent ? [sent.from, sent.to] : brokenLinkEnds
@@ -34,9 +38,10 @@ export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript
     time: timeText(words, record.at),
     from,
     to,
-    message: sent?.step ? `${sent.step} ${title}` : title, // `step`: its number in the DC/OS launch figure.
+    message: sent && shownStepOf(trace, sent.i) > 0 ? `${sent.step} ${title}` : title,
     arrives: isLost ? words.with(INSPECTOR_TEXTS).t('transcript.lost', { when: endTime }) : endTime,
-    sentence: recordSentence(context),
+    sentence: explanation?.headline ?? recordSentence(words, record),
+    why: explanation?.why ?? '',
     isLost,
   }
 }

@@ -1,0 +1,82 @@
+/** The caption of a step: its frame, and the rows that are neither one message nor one timer. */
+export default {
+  'some.scheduler': 'the scheduler',
+  'some.agent': 'the agent',
+  'some.task': 'the task',
+  'some.app': 'the app',
+  'some.executor': 'the executor',
+  'some.master': 'the master',
+  'some.daemon': 'the daemon',
+  'some.registry': 'the package store',
+  'some.client': 'your client',
+  'several.agents': '{count} agents',
+  'several.tasks': '{count} tasks',
+  'field.none': 'none',
+  'field.title': 'It carries',
+  'field.all': 'All fields and the source',
+  'field.source': 'Details and the source',
+  'place.step': 'step {n} of 12',
+  'place.steps': 'steps {n} to {last} of 12',
+  'place.between': 'between steps {n} and {next}',
+  'relay.headline': '{state} travels from {from} to {to}',
+  'loss.headline': '{name} never reaches {to}',
+  'loss.why': 'It is lost: {reason}. What it was for: {purpose}',
+  'copy.headline': '{name} reaches {to} a second time',
+  'copy.why':
+    'The network has duplicated it. Retries have the same effect, so a receiver must cope with a message that it has seen before.',
+  'wait.armed': 'A timer of {span} begins: {timer}',
+  'wait.cancelled': 'A timer is no longer needed: {timer}',
+  'wait.headline': 'Time passes: {span}',
+  'wait.late': 'A message is still on its way. Until it arrives, its receiver acts on what it knew before.',
+  'wait.idle': 'Each program acts only on a message or a timer, and none that is shown here is due.',
+  'broken.headline': '{from} loses its connection to {to}',
+  'broken.why':
+    'A connection closes when the process at its other end dies, which is noticed long before any timeout. It does not tell whether that process will return.',
+  'broken.agent':
+    'The agent may only be restarting. So the master stops offering it, but keeps the tasks of frameworks that use checkpointing.',
+  'broken.scheduler':
+    'The master takes its offers back, but lets its tasks run for the failover timeout, so that a new scheduler can take over.',
+  'broken.master':
+    'A closed connection does not say who leads next, so that has to be found out first. Running tasks do not need the master.',
+  'broken.executor':
+    'With checkpointing, it keeps its tasks running and waits for the agent to return. Without, it shuts down.',
+  'start.headline': '{from} starts',
+  'start.why':
+    'A new process has nothing in memory. It knows only what was stored, and has to make contact with the others.',
+  'happens.foldHeartbeats': 'Signs of life go back and forth',
+  'purpose.foldHeartbeats':
+    'A dead host or a cut link closes no connection. Pings and heartbeats change nothing while they arrive; they matter when they stop.',
+  'happens.foldEvents': 'The scheduler keeps you informed',
+  'purpose.foldEvents':
+    'Its answer to a request does not wait for the work. Events tell listeners how instances and deployments get on; Mesos needs none of them.',
+  'happens.foldAllocator': 'The allocator keeps its books',
+  'purpose.foldAllocator':
+    'The allocator sees no messages itself. The master tells it what is used, what is free and who wants offers, so that its next round is fair.',
+  'happens.foldDeclines': 'Unused offers go back',
+  'purpose.foldDeclines':
+    'The master offers what is free without knowing what is needed. A scheduler returns what it cannot use, so that others can have it.',
+  'fold.more': '{headline}, and more',
+  'effect.request':
+    'The scheduler holds what should run. Mesos learns of a change only through the launches and kills that follow from it.',
+  'effect.process':
+    'This happens inside the task. The scheduler knows nothing until it is noticed on the host, and a status update gets through.',
+  'effect.health': 'The process keeps running either way. Only a health check can tell the difference.',
+  'effect.launches':
+    'This affects only containers that have yet to start. Offers do not show whether a launch will work.',
+  'effect.reservation': 'Reserved resources are offered only to their role, even while it does not use them.',
+  'effect.agentStart':
+    'An agent first looks on its disk for executors from before. The master offers its resources only once it has registered.',
+  'effect.agentEnd':
+    'Unlike silence, this is certain. Schedulers can replace the agent’s tasks without waiting for it to return.',
+  'effect.agentService': 'Mesos never moves running tasks back. The machine gets work only through new offers.',
+  'effect.maintenance':
+    'A plan stops nothing by itself. It appears in offers, so that schedulers can avoid the machine.',
+  'effect.executor':
+    'A dead executor cannot report. Its agent has to notice, and report the end of its tasks in its place.',
+  'effect.daemon':
+    'The processes run on without the daemon, but executors can neither poll nor stop them. A new daemon finds them in its files.',
+  'effect.scheduler':
+    'The master only offers and reports. Which offers to use, and what to ask, is the scheduler’s choice.',
+  'effect.network':
+    'Mesos does not rely on the network, and no program is told of this. Only retries, timeouts and reconciliation make up for lost or late messages.',
+} as const

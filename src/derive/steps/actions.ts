@@ -1,0 +1,68 @@
+/** What a user's action means for the protocol. */
+import type { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.ts'
+import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
+import type { Words } from '#content/locales/words.ts'
+import type { ActionName } from '#model/actions/actions.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { whyImpossibleAt } from '#model/errors/refusal.ts'
+import { Phrases } from '../overview/phrases.ts'
+
+type Described<Key = keyof typeof CHAPTER_ACTIONS_TEXTS.en> = Key extends `about.${infer Name}` ? Name : never
+type Undescribed = Exclude<ActionName, Described>
+type EffectKey = Extract<keyof typeof STEP_CAPTION_TEXTS.en, `effect.${string}` | 'start.why'>
+
+/** For the actions that have no sentence of their own in the Overview. */
+const EFFECTS: Readonly<Record<Undescribed, EffectKey>> = {
+  submitGroup: 'effect.request',
+  destroyApp: 'effect.request',
+  resetDelay: 'effect.request',
+  request: 'effect.request',
+  submitTasks: 'effect.request',
+  submitProcess: 'effect.request',
+  stopProcess: 'effect.request',
+  reloadProcess: 'effect.request',
+  restartProcess: 'effect.request',
+  killTask: 'effect.request',
+  finishTask: 'effect.process',
+  failTask: 'effect.process',
+  exceedMemory: 'effect.process',
+  setHealth: 'effect.health',
+  failLaunches: 'effect.launches',
+  repairLaunches: 'effect.launches',
+  reserve: 'effect.reservation',
+  unreserve: 'effect.reservation',
+  addAgent: 'effect.agentStart',
+  restartAgent: 'effect.agentStart',
+  unregisterAgent: 'effect.agentEnd',
+  markAgentGone: 'effect.agentEnd',
+  startMaintenance: 'effect.agentEnd',
+  reactivateAgent: 'effect.agentService',
+  stopMaintenance: 'effect.agentService',
+  scheduleMaintenance: 'effect.maintenance',
+  cancelMaintenance: 'effect.maintenance',
+  crashExecutor: 'effect.executor',
+  crashDaemon: 'effect.daemon',
+  restartDaemon: 'effect.daemon',
+  call: 'effect.scheduler',
+  answerOffer: 'effect.scheduler',
+  reconcile: 'effect.scheduler',
+  cutOneWay: 'effect.network',
+  healLink: 'effect.network',
+  closeConnection: 'effect.network',
+  setLatency: 'effect.network',
+  loseNext: 'effect.network',
+  loseMessage: 'effect.network',
+  duplicateNext: 'effect.network',
+  delayNext: 'effect.network',
+  deliverAt: 'effect.network',
+  restartScheduler: 'start.why',
+}
+
+export function actionEffect(trace: TraceStore, words: Words, record: number): string {
+  const phrases = new Phrases(words)
+  const refusal = whyImpossibleAt(trace, record)
+  if (refusal) return phrases.sentence(phrases.refusal(refusal))
+  const action = trace.body(record) as { readonly do: ActionName; readonly framework?: string }
+  const own = phrases.tOrEmpty(`about.${action.do}`, { scheduler: phrases.framework(action.framework ?? '') })
+  return own || words.with(STEP_CAPTION_TEXTS).t(EFFECTS[action.do as Undescribed])
+}

@@ -1,0 +1,44 @@
+/** The few fields of a message that its caption shows, with short values. The inspector has the exact ones. */
+import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
+import type { Words } from '#content/locales/words.ts'
+import { maskCredentials } from '#model/secrets/mask.ts'
+import { toInstanceId } from '../diagram/participants.ts'
+import { resourcesText } from '../text/amounts.ts'
+import { shortOffer, shortTaskId } from '../text/names.ts'
+import type { Facts } from './facts.ts'
+import { nameOfId } from './names.ts'
+
+export interface Field {
+  readonly key: string
+  readonly value: string
+}
+
+const MAX_VALUES = 3
+const NS_PER_MS = 1e6
+const HTTP_API_KEYS: Readonly<Record<string, string>> = { slaveId: 'agentId', offerId: 'offerIds' }
+
+function valueText(words: Words, { run }: Facts, key: string, value: string): string {
+  if (/^(?:framework|slave|agent)Id$/.test(key)) return nameOfId(run.trace, value) ?? value
+  if (/offerIds?$/i.test(key)) return shortOffer(value)
+  if (/^[0-9a-f-]{32,36}$/.test(value)) return `${value.slice(0, 8)}…`
+  if (key === 'executorId') return shortTaskId(toInstanceId(value))
+  if (/^(?:taskIds?|instanceId|id)$/.test(key)) return shortTaskId(value)
+  if (/^(?:resources|total|guarantees|limits)$/.test(key)) return resourcesText(words, value)
+  if (key === 'gracePeriod') return words.duration(Number(value) / NS_PER_MS)
+  if (/^(?:failoverTimeout|startGracePeriod|timeout)$/.test(key)) return words.duration(Number(value) * 1000)
+  return maskCredentials(value)
+}
+
+/** Keys that the message lacks are left out. */
+export function fieldsOf(words: Words, facts: Facts, keys: readonly string[]): readonly Field[] {
+  return keys.flatMap((tableKey) => {
+    const key = facts.all(tableKey) ? tableKey : (HTTP_API_KEYS[tableKey] ?? tableKey)
+    const values = facts.all(key)
+    if (!values || values[0] === '') return []
+    const distinct = [...new Set(values)]
+    const texts = distinct.slice(0, MAX_VALUES).map((value) => valueText(words, facts, key, String(value)))
+    if (distinct.length > MAX_VALUES) texts.push('…')
+    const value = key === 'resources' ? texts.join(' | ') : words.series(texts)
+    return { key, value: value || words.with(STEP_CAPTION_TEXTS).t('field.none') }
+  })
+}

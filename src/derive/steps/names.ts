@@ -1,0 +1,106 @@
+/** This run's names for the placeholders of an explanation, and for the ids that Mesos assigns. */
+import { asText, memberAt } from '#base/json.ts'
+import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
+import type { Params, Words } from '#content/locales/words.ts'
+import { agentOf, baseComponentOf } from '#model/roles.ts'
+import { maskCredentials } from '#model/secrets/mask.ts'
+import { appNamesIn } from '#model/trace/messageParts.ts'
+import { RECORD } from '#model/trace/records.ts'
+import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { isPartOfAgent, type TraceParticipant } from '../diagram/participants.ts'
+import { frameworkName, shortTaskId, stateText } from '../text/names.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
+import type { Facts } from './facts.ts'
+
+const knownIds = memoizePerTrace(() => ({ names: new Map<string, string>(), nextRecord: 0 }))
+
+/** The name of a framework or agent, read from the call that added it to the allocator. Reads only as far as needed. */
+export function nameOfId(trace: TraceStore, id: string): string | undefined {
+  if (id === '') return undefined
+  const known = knownIds(trace)
+  for (; !known.names.has(id) && known.nextRecord < trace.count; known.nextRecord += 1) {
+    const call = trace.type[known.nextRecord] === RECORD.sent && trace.nameAt(known.nextRecord)
+    if (call !== 'addSlave' && call !== 'addFramework') continue
+    const body = trace.body(known.nextRecord)
+    const textAt = (...path: string[]): string => asText(memberAt(body, path)) ?? ''
+    if (call === 'addSlave') known.names.set(textAt('slaveInfo', 'id'), textAt('agent'))
+    else known.names.set(textAt('frameworkId'), frameworkName(textAt('frameworkInfo', 'name')))
+  }
+  return known.names.get(id)
+}
+
+/** The program that a component is part of, as it is called within a sentence. */
+export function programName(words: Words, { program, role, framework }: TraceParticipant): string {
+  const { t } = words.with(STEP_CAPTION_TEXTS)
+  if (framework !== null) return frameworkName(framework)
+  if (role === 'agent' || role === 'updates') return program
+  if (role === 'task' || role === 'process') return t('some.task')
+  return t(`some.${program as 'client' | 'master' | 'executor' | 'daemon' | 'registry'}`)
+}
+
+function schedulerName({ run, ends, text }: Facts): string | undefined {
+  const [framework] = ends.flatMap((end) => end.framework ?? (end.kind === 'framework' ? end.key : []))
+  return framework ? frameworkName(baseComponentOf(framework)) : nameOfId(run.trace, text('frameworkId'))
+}
+
+function hostOf(end: TraceParticipant): string | null {
+  if (isPartOfAgent(end)) return end.program
+  return end.role === 'observer' ? end.component.slice('observer:'.length) : agentOf(end.component)
+}
+
+function agentNames({ run: { trace }, ends, all, text }: Facts): readonly unknown[] {
+  const hosts = ends.flatMap((end) => hostOf(end) ?? [])
+  const named = hosts.length > 0 ? hosts : (all('agent') ?? all('hostname'))
+  if (named) return named
+  const offerId = text('offerId') || text('offerIds')
+  const offer = trace.series.get(offerSeries(offerId.slice(offerId.lastIndexOf('-') + 1)))
+  if (offer) return [(trace.pointBody(offer, 0) as OfferPoint).agent]
+  return (all('slaveId') ?? all('agentId') ?? []).flatMap((id) => nameOfId(trace, String(id)) ?? [])
+}
+
+function taskIds({ ends, all }: Facts): readonly unknown[] {
+  const process = ends.find(({ role }) => role === 'task' || role === 'process')
+  if (process) return [process.component.slice(process.role.length + 1)]
+  return all(ends.some(({ role }) => role === 'daemon') ? 'id' : 'taskId') ?? []
+}
+
+function appName({ run, record, ends }: Facts): string | undefined {
+  if (!run.isSent(record) || !ends.some(({ role }) => role === 'client')) return undefined
+  const [name] = appNamesIn(run.trace, record)
+  if (name === undefined) return undefined
+  const lacksSlash = run.trace.nameAt(record).includes('/v2/') && !name.startsWith('/')
+  return maskCredentials(lacksSlash ? `/${name}` : name)
+}
+
+/** The time for which a timer was set. */
+export function timerSpanMs({ run, record }: Facts): number {
+  if (run.trace.timerEventOf(record) === 'armed') return (run.trace.due[record] as number) - run.timeOf(record)
+  const { trace } = run
+  if (trace.timerEventOf(record) === 'fired') return run.timeOf(record) - (trace.at[run.causeOf(record)] ?? 0)
+  // A cancellation does not point to the record that set the timer.
+  let armed = record - 1
+  const isSameTimer = (i: number): boolean =>
+    trace.type[i] === RECORD.timer && trace.name[i] === trace.name[record] && trace.from[i] === trace.from[record]
+  while (armed > 0 && !isSameTimer(armed)) armed -= 1
+  return (trace.due[armed] as number) - run.timeOf(armed)
+}
+
+/** A message may name something that does not exist, such as an unknown offer. It is then called by its kind. */
+export function placeholdersOf(words: Words, facts: Facts): Params {
+  const { t } = words.with(STEP_CAPTION_TEXTS)
+  const { run, record, text } = facts
+  const agents = [...new Set(agentNames(facts))].map(String)
+  const tasks = taskIds(facts).map(String)
+  return {
+    scheduler: schedulerName(facts) ?? t('some.scheduler'),
+    agent: agents.length > 1 ? t('several.agents', { count: agents.length }) : (agents[0] ?? t('some.agent')),
+    task: tasks.length > 1 ? t('several.tasks', { count: tasks.length }) : shortTaskId(tasks[0] ?? t('some.task')),
+    app: appName(facts) ?? t('some.app'),
+    state: text('state') || text('taskStatus'),
+    latestState: text('latestState'),
+    status: stateText(words, text('status')),
+    call: text('type'),
+    span: run.isSent(record) ? '' : words.duration(timerSpanMs(facts)),
+  }
+}

@@ -1,0 +1,56 @@
+/** The caption of the marked row, at any depth. */
+import type { Words } from '#content/locales/words.ts'
+import { runIndex } from '../diagram/runIndex.ts'
+import type { DiagramRow } from '../diagram/types.ts'
+import type { Moment } from '../moment/moment.ts'
+import type { OverviewRow } from '../overview/chapter.ts'
+import type { ViewOptions } from '../view.ts'
+import { explainRecord, type RecordExplanation } from './explainRecord.ts'
+import { explainEvent, explainRow, type StepContext } from './explainRow.ts'
+import type { Field } from './fields.ts'
+import { placeInLaunch } from './place.ts'
+import type { Explanation } from './texts.ts'
+
+export interface Step extends Explanation {
+  /** The chapter's cause, such as "Submit /web". */
+  readonly chapter: string
+  /** "between steps 7 and 8"; may be empty. */
+  readonly place: string
+  readonly fields: readonly Field[]
+  /** The message or timer that the inspector can say more about. */
+  readonly record: number | null
+}
+
+/** A row of the Overview can sum up many messages, and has its own texts. The table fills in what they lack. */
+function explainOverviewRow(context: StepContext, row: DiagramRow, { caption, label }: OverviewRow): RecordExplanation {
+  const { run, words, cursor } = context
+  const first = row.records.find((record) => run.isSent(record)) ?? row.records[0]
+  const isOneMessage = row.hops.length > 0 && row.records.length <= row.hops.length
+  const own = caption.sentences.join(words.gap)
+  const fromTable = first !== undefined && (isOneMessage || own === '') ? explainEvent(context, first, label) : null
+  // The diagram adds to the label of an update that carries a newer state.
+  const update =
+    row.shape === 'status' && row.label !== label ? row.records.find((i) => run.from(i).role === 'agent') : undefined
+  const outdated = update === undefined ? null : explainRecord(run, words, update, cursor)
+  return {
+    headline: caption.headline,
+    why: outdated?.id === 'updateWithLatest' ? outdated.why : own || (fromTable?.why ?? ''),
+    fields: isOneMessage ? (fromTable?.fields ?? []) : [],
+  }
+}
+
+/** Null if the moment's caption is the summary of its chapter. */
+export function stepAt(moment: Moment, figure: ViewOptions['figure'], words: Words): Step | null {
+  const { now, row, chapter } = moment
+  if (moment.isSummary || !row || !chapter) return null
+  const run = runIndex(now.trace, now.scenario)
+  const context = { run, words, cursor: now.ordinal }
+  const overviewRow = figure === 'overview' ? moment.overviewRow : null
+  // An action is told more fully by the chapter that it opens than by its row.
+  const told = row.records[0] === chapter.firstOrdinal ? { ...row, label: chapter.label } : row
+  const explanation = overviewRow ? explainOverviewRow(context, row, overviewRow) : explainRow(context, told)
+  if (!explanation) return null
+  const { headline, why, fields = [] } = explanation
+  const record = row.records.find((i) => run.isMessage(i) || now.trace.typeOf(i) === 'timer') ?? null
+  return { chapter: chapter.label, place: placeInLaunch(context, chapter, row), headline, why, fields, record }
+}

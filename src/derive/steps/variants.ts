@@ -1,0 +1,134 @@
+/** Chooses the texts of a message or timer. One name can serve several purposes, which its body or effect tells apart. */
+import { memberAt } from '#base/json.ts'
+import { timerKey } from '#model/receipts.ts'
+import { isTerminal } from '#model/taskState.ts'
+import { DEPTH } from '../diagram/depths.ts'
+import { effectsOf } from '../diagram/effects.ts'
+import { isBcsExecutor } from '../diagram/sourceNames.ts'
+import { isQueued, isRetried } from '../diagram/statusUpdates.ts'
+import type { Facts } from './facts.ts'
+import { MESSAGE_EXPLANATIONS, type MessageExplanation } from './messageTable.ts'
+import type { TextId } from './texts.ts'
+import { TIMER_EXPLANATIONS } from './timerTable.ts'
+
+type ByName = Readonly<Record<string, MessageExplanation | undefined>>
+
+const { 'scheduler driver': METHODS, 'driver scheduler': CALLBACKS } = MESSAGE_EXPLANATIONS
+
+/** The HTTP API's library has only `send` and `received`. These types mean the same as a function of the v0 driver. */
+const LIBRARY_CALLS: Readonly<Record<string, ByName | undefined>> = {
+  send: {
+    ACCEPT: METHODS.acceptOffers,
+    DECLINE: METHODS.declineOffer,
+    REVIVE: METHODS.reviveOffers,
+    SUPPRESS: METHODS.suppressOffers,
+    KILL: METHODS.killTask,
+    RECONCILE: METHODS.reconcileTasks,
+    REQUEST: METHODS.requestResources,
+    ACKNOWLEDGE: METHODS.acknowledgeStatusUpdate,
+    MESSAGE: METHODS.sendFrameworkMessage,
+  },
+  received: {
+    SUBSCRIBED: CALLBACKS.registered,
+    OFFERS: CALLBACKS.resourceOffers,
+    RESCIND: CALLBACKS.offerRescinded,
+    UPDATE: CALLBACKS.statusUpdate,
+    FAILURE: CALLBACKS.slaveLost,
+    MESSAGE: CALLBACKS.frameworkMessage,
+    ERROR: CALLBACKS.error,
+    HEARTBEAT: MESSAGE_EXPLANATIONS['master driver'].HEARTBEAT,
+  },
+}
+
+const OUT_OF_CONTACT: ReadonlySet<string> = new Set(['TASK_LOST', 'TASK_UNREACHABLE', 'TASK_UNKNOWN'])
+
+const isOfBcs = ({ ends }: Facts): boolean => ends.some(({ component }) => isBcsExecutor(component))
+
+function provisionsInstance({ run, arrival }: Facts): boolean {
+  const changes = arrival === null ? [] : effectsOf(run, arrival, DEPTH.inside).states
+  return changes.some((change) => run.trace.newStateAt(change).endsWith('Provisioned'))
+}
+
+/** Why an executor reports this state. */
+export function reportText(facts: Facts): TextId {
+  const state = facts.text('state')
+  if (isTerminal(state)) return 'sendEnd'
+  if (isOfBcs(facts)) return 'sendPolled'
+  if (state === 'TASK_RUNNING') return facts.all('healthy') ? 'sendHealth' : 'sendRunning'
+  return state === 'TASK_STARTING' ? 'sendStarting' : 'sendUpdate'
+}
+
+/** False keeps the table's texts. */
+const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } = {
+  callAccept: ({ all }) => !all('taskId') && 'callOperate',
+  accept: ({ all }) => !all('taskId') && 'acceptOperations',
+  callReconcile: ({ all }) => !all('taskId') && 'callReconcileAll',
+  reconcile: ({ all }) => !all('taskId') && 'reconcileAll',
+  callUpdate: ({ all, text }) =>
+    text('suppressedRoles') === ''
+      ? 'callRevive'
+      : all('suppressedRoles')?.length === all('roles')?.length && 'callSuppress',
+  update: ({ all, text }) =>
+    text('suppressedRoles') === ''
+      ? 'updateWants'
+      : all('suppressedRoles')?.length === all('roles')?.length && 'suppress',
+  subscribe: ({ run, record }) => Boolean(memberAt(run.trace.body(record), ['frameworkInfo', 'id'])) && 'resubscribe',
+  onOffers: (facts) => provisionsInstance(facts) && 'onOffersMatched',
+  onUpdate: ({ text }) =>
+    OUT_OF_CONTACT.has(text('state')) ? 'onOutOfContact' : isTerminal(text('state')) && 'onEnded',
+  agentLost: ({ text }) => text('executorId') !== '' && 'executorLost',
+  onAgentLost: ({ text }) => text('executorId') !== '' && 'onExecutorLost',
+  recoverOffered: ({ text }) => text('isAllocated') === 'true' && 'recoverUsed',
+  updateToScheduler: ({ text }) =>
+    text('source') === 'SOURCE_MASTER' &&
+    (text('reason') === 'REASON_RECONCILIATION' ? 'updateReconciled' : 'updateOfMaster'),
+  updateToMaster: ({ run, record, text }) => {
+    if (isRetried(run, record)) return 'updateRetried'
+    if (![text('state'), ''].includes(text('latestState'))) return 'updateWithLatest'
+    return isTerminal(text('state')) && 'endToMaster'
+  },
+  updateToAgent: ({ run, arrival }) => arrival !== null && isQueued(run, arrival) && 'updateQueued',
+  // An executor on the HTTP API subscribes in the same way after it has lost its agent, but from a timer of its own.
+  registerExecutor: ({ run, record }) => isReconnection(run, record) && 'reregisterExecutor',
+  sendUpdate: reportText,
+  onLaunchGroup: (facts) => isOfBcs(facts) && 'onLaunchProcesses',
+  accepted: ({ text }) =>
+    text('request') === 'GET /v2/info' ? 'infoAnswer' : text('request') === 'GET /v2/events' && 'eventsAnswer',
+  daemonAnswer: ({ text }) => (text('result') === 'false' ? 'daemonRefusal' : text('status') !== '' && 'daemonStatus'),
+  checksum: ({ text }) => text('of') === 'package' && 'package',
+  commandExit: ({ text }) => {
+    if (text('of') === 'StartCmd') return text('exitCode') === '0' ? 'startExit' : 'startFailed'
+    return ['process', 'SIGKILL'].includes(text('of')) && text('gone') === 'true' && 'processGone'
+  },
+  pingDue: ({ run, record }) =>
+    effectsOf(run, record, DEPTH.wire).sent.some((sent) => run.trace.nameAt(sent) === 'markUnreachable') && 'lastPing',
+  reap: ({ ends }) => ends[0]?.role === 'agent' && 'reapExecutor',
+  processEnds: ({ run, record }) => {
+    const name = run.trace.nameAt(record)
+    return name === 'run shutdown' ? 'processStops' : name !== 'run' && 'processWarm'
+  },
+}
+
+function isReconnection(run: Facts['run'], sent: number): boolean {
+  const cause = run.causeOf(sent)
+  return run.trace.typeOf(cause) === 'timer' && run.from(cause).role === 'execdriver'
+}
+
+function tableEntry({ run, record, text }: Facts): MessageExplanation | undefined {
+  const name = run.trace.nameAt(record)
+  const { role } = run.from(record)
+  if (!run.isSent(record)) {
+    const key = timerKey(role, name)
+    return key && [TIMER_EXPLANATIONS[key]]
+  }
+  const channels: Readonly<Record<string, ByName | undefined>> = MESSAGE_EXPLANATIONS
+  return LIBRARY_CALLS[name]?.[text('type')] ?? channels[`${role} ${run.to(record).role}`]?.[name]
+}
+
+/** Null only for a message or timer that is in no catalogue. */
+export function chooseTexts(facts: Facts): { readonly id: TextId; readonly keys: readonly string[] } | null {
+  const entry = tableEntry(facts)
+  if (!entry) return null
+  const [id, ...keys] = entry
+  return { id: VARIANTS[id]?.(facts) || id, keys: keys.filter((key) => key !== undefined) }
+}
