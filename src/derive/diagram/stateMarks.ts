@@ -45,7 +45,7 @@ const PREFERRED_RANK = Infinity
 /** Minimum rank for a mark in the Overview, the least detailed zoom level. */
 export const MAJOR_RANK = 5
 
-const TROUBLE_STATES =
+export const TROUBLE_STATES =
   /(?:^|\.)(?:fail(?:ed)?|error|lost|gone|goneByOperator|dropped|\w*unreachable\w*|disconnected|aborted|crashed|abnormal|hung|timeout)$/i
 
 /** Drops the substates that only say whether a timer runs or a reply is awaited, so that retries get no mark. */

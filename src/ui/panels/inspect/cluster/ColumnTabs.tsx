@@ -4,12 +4,17 @@ import type { ReactNode } from 'react'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { Tabs } from '../../../widgets/Tabs.tsx'
+import { Strips } from '../machine/Strips.tsx'
 import styles from './column.module.css'
 import { Timing } from './Selected.tsx'
 
 const DrfOrder = lazily(async () => (await import('../drf/DrfOrder.tsx')).DrfOrder)
 
-const CONTENTS: Readonly<Record<ColumnTab, ReactNode>> = { machines: null, shares: <DrfOrder />, timing: <Timing /> }
+const CONTENTS: Readonly<Record<ColumnTab, ReactNode>> = {
+  machines: <Strips />,
+  shares: <DrfOrder />,
+  timing: <Timing />,
+}
 
 export function TabContents({ tab }: { readonly tab: ColumnTab }): ReactNode {
   return (

@@ -11,6 +11,7 @@ import type { Rect, Size } from '#derive/charts/geometry.ts'
 import { type ChartTexts, type Layout, layOutChart } from '#derive/charts/layout.ts'
 import { type MarkedLine, markedLines } from '#derive/charts/path.ts'
 import { initialLeafState, type MachineStep } from '#derive/charts/transitions.ts'
+import { stateMeaning } from '#derive/charts/meanings.ts'
 import type { Chart } from '#model/chart.ts'
 import { type CSSProperties, Fragment, type ReactNode, useId, useMemo, useRef } from 'react'
 import { useWords } from '../../../widgets/context.ts'
@@ -104,7 +105,10 @@ function StateBox(props: BoxProps): ReactNode {
     'aria-current': isCurrent || undefined,
   }
   const definition = chart.picture.states.find(({ path }) => path === states[0])
-  if (kind === 'state') return <div {...attributes} data-kind={definition?.kind} />
+  if (kind === 'state')
+    return (
+      <div {...attributes} data-kind={definition?.kind} data-tip={stateMeaning(words, chart.kind, states[0] ?? '')} />
+    )
   return (
     <button type="button" {...attributes} data-kind="group" onClick={() => onOpen(kind === 'fold' ? box.id : null)} />
   )

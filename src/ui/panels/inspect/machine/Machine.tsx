@@ -128,8 +128,8 @@ export function Machine(): ReactNode {
       )}
       {chart ? (
         <div className={styles.bar}>
-          <Button variant="bare" aria-pressed={isTable} onClick={() => setTable(!isTable)}>
-            {t('machine.all', { count: allLeafStates(chart).length })}
+          <Button variant="bare" onClick={() => setTable(!isTable)}>
+            {isTable ? `◂ ${t('machine.toChart')}` : t('machine.all', { count: allLeafStates(chart).length })}
           </Button>
           <CopyButton
             variant="bare"

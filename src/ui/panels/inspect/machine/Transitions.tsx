@@ -9,6 +9,7 @@ import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import { boxWithState, type Drawing, allLeafStates } from '#derive/charts/drawing.ts'
 import { type Move, movesFrom, type MachineStep } from '#derive/charts/transitions.ts'
+import { stateMeaning } from '#derive/charts/meanings.ts'
 import type { Chart } from '#model/chart.ts'
 import { groups } from 'd3'
 import type { ReactNode } from 'react'
@@ -44,14 +45,25 @@ function exitLabel(words: Words, { chart, drawing }: MachineProps, moves: readon
   return hasFittingName ? arrowText(words, chart, arrow) : movesText(words, moves)
 }
 
+/** A machine has one such move for each state that it can be saved in. They are listed as one. */
+const restoresState = ({ transition }: Move): boolean =>
+  transition.guard === 'wasStoredAs' || transition.event.startsWith('was ')
+
 function exitsOf(words: Words, machine: MachineProps, state: string, groupBy: GroupBy): Exit[] {
   const sourceBox = boxWithState(machine.drawing, state)
   const targetName = ({ to }: Move): string => {
     const box = boxWithState(machine.drawing, to)
     return groupBy === 'box' && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
   }
-  const movesByTarget = groups(movesFrom(machine.chart, state), targetName)
-  return movesByTarget.map(([target, moves]) => ({ events: exitLabel(words, machine, moves, groupBy), target }))
+  const allMoves = movesFrom(machine.chart, state)
+  const ordinary = allMoves.filter((move) => !restoresState(move))
+  const exits = groups(ordinary, targetName).map(([target, moves]) => ({
+    events: exitLabel(words, machine, moves, groupBy),
+    target,
+  }))
+  if (ordinary.length === allMoves.length) return exits
+  const { t } = words.with(MACHINE_TEXTS)
+  return [...exits, { events: t('machine.saved'), target: t('machine.savedState') }]
 }
 
 /** Lists exits as "events → target", or only as the target if both read the same. */
@@ -88,6 +100,8 @@ export function LastAndNext(machine: MachineProps): ReactNode {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <dl className={styles.below} tabIndex={0}>
+      <dt>{words.t('machine.means')}</dt>
+      <dd>{stateMeaning(words, machine.chart.kind, machine.last.state) || words.t('machine.gone')}</dd>
       <dt>{words.t('machine.lastTitle')}</dt>
       <dd>
         <b>{stepText(words, machine.last)}</b>
@@ -103,18 +117,22 @@ export function LastAndNext(machine: MachineProps): ReactNode {
 export function AllStates(machine: MachineProps): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   return (
-    <Table className={styles.table} columns={[words.t('machine.state'), words.t('machine.leadsTo')]}>
-      {allLeafStates(machine.chart).map((state) => (
-        <tr key={state} aria-current={state === machine.last?.state || undefined}>
-          <th scope="row">
-            {stateText(words, state)}
-            <code>{state}</code>
-          </th>
-          <td>
-            <Exits exits={exitsOf(words, machine, state, 'state')} />
-          </td>
-        </tr>
-      ))}
-    </Table>
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
+    <div className="scrolling" tabIndex={0}>
+      <Table className={styles.table} columns={[words.t('machine.state'), words.t('machine.leadsTo')]}>
+        {allLeafStates(machine.chart).map((state) => (
+          <tr key={state} aria-current={state === machine.last?.state || undefined}>
+            <th scope="row">
+              {stateText(words, state)}
+              <code>{state}</code>
+            </th>
+            <td>
+              <p>{stateMeaning(words, machine.chart.kind, state)}</p>
+              <Exits exits={exitsOf(words, machine, state, 'state')} />
+            </td>
+          </tr>
+        ))}
+      </Table>
+    </div>
   )
 }

@@ -15,9 +15,9 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { groups } from 'd3'
 import { componentName } from '../../../widgets/names.ts'
 
-const MAX_COMPONENTS = 80
+export const MAX_COMPONENTS = 80
 /** Of the machines within one component, only those that changed last are considered. */
-const MAX_MACHINES_PER_COMPONENT = 24
+export const MAX_MACHINES_PER_COMPONENT = 24
 /** Number of listed machines of the shown machine's kind, such as the other agents. */
 const MAX_OF_SHOWN_KIND = 4
 /** Low-level machines, listed only while one of their kind is shown. The sequence diagram can still open them. */
@@ -89,7 +89,7 @@ export function machineShortlist(trace: TraceStore, agents: ReadonlySet<string>,
   })
 }
 
-/** All live machines, for the author of a lesson. */
+/** All live machines. */
 export function allMachineChoices(words: Words, trace: TraceStore, ordinal: number, shown = 'master') {
   return groupMachineChoices(words, liveMachinesAt(trace, ordinal, shown))
 }

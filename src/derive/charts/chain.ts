@@ -1,0 +1,177 @@
+/** Chooses the machines that get a strip: those that one instance passes through, from its scheduler to its process. */
+import { baseComponentOf, ownerOf } from '#model/roles.ts'
+import { appOfId } from '#model/taskOwner.ts'
+import { least } from 'd3'
+import { instancesOfRecord, knownInstances, ownerIncludes } from '../diagram/instances.ts'
+import { toInstanceId } from '../diagram/participants.ts'
+import { runIndex } from '../diagram/runIndex.ts'
+import { Sections } from '../diagram/sections.ts'
+import { historyOf } from '../history/history.ts'
+import type { Task } from '../history/types.ts'
+import type { Moment } from '../moment/moment.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { Owner } from '../trace/owners.ts'
+import { stateIndex } from '../trace/stateIndex.ts'
+import type { ViewOptions } from '../view.ts'
+import { instanceIndex, type InstanceMachines } from './instanceIndex.ts'
+
+export interface ChainMachine {
+  /** Null if the run has no such machine, because the instance is never launched. */
+  readonly id: string | null
+  /** The kind of its chart. */
+  readonly kind: string
+  /** The part of the cluster that keeps it, with the component's id if that is its name and is decided by now. */
+  readonly keeper:
+    | { readonly role: 'scheduler' | 'master' | 'agent'; readonly component: string }
+    | { readonly role: 'agent' | 'executor' | 'daemon' | 'process'; readonly component?: undefined }
+  readonly subject: 'instance' | 'taskgroup' | 'task' | 'executor' | 'process' | 'itself'
+}
+
+export interface Chain {
+  /** Null before the first instance. The machines are then those of the components. */
+  readonly instance: string | null
+  readonly owner: Owner | null
+  readonly machines: readonly ChainMachine[]
+}
+
+/** How many of a row's records, and of the latest changes, are searched for an instance. */
+const MAX_SEARCHED = 48
+
+export function chainAt(moment: Pick<Moment, 'now' | 'row' | 'chapter'>, view: ViewOptions): Chain {
+  const { now } = moment
+  const instance = instanceAt(moment, view)
+  return instance ? instanceChain(now, instance, currentTask(now, instance)) : componentChain(moment)
+}
+
+/** The followed instance, else the first that the row is about, else the chapter's that changed last. */
+function instanceAt({ now, row, chapter }: Pick<Moment, 'now' | 'row' | 'chapter'>, view: ViewOptions) {
+  const { trace, scenario, ordinal } = now
+  const index = instanceIndex(trace)
+  const oldestOf = (ids: readonly string[]) => {
+    const begun = ids.flatMap((id) => index.byId.get(id) ?? []).filter(({ firstOrdinal }) => firstOrdinal <= ordinal)
+    return least(begun, ({ firstOrdinal }) => firstOrdinal)
+  }
+  const hasSection = chapter && view.figure === 'sequence'
+  const follow = hasSection ? new Sections(trace, scenario, view).forChapter(chapter.id)?.follow : null
+  const followed = follow?.kind === 'instance' && oldestOf([toInstanceId(follow.id)])
+  if (followed) return followed
+
+  const run = runIndex(trace, scenario)
+  const records = [...(row?.marks ?? []).map((mark) => mark.ordinal), ...(row?.records.slice(0, MAX_SEARCHED) ?? [])]
+  const inRow = oldestOf(records.flatMap((record) => instancesOfRecord(run, record)))
+  if (inRow) return inRow
+
+  const recent = index.changedLast(ordinal, MAX_SEARCHED)
+  const owner = chapter?.owner
+  const latest = (owner && recent.find((one) => ownerIncludes(owner, ownerOfInstance(now, one)))) ?? recent[0]
+  if (!latest?.inScheduler) return latest
+  // Instances that move in step are represented by the oldest, as in a row, so that the strips stay with it.
+  const progressOf = ({ id, inScheduler }: InstanceMachines): string => {
+    const change = stateIndex(trace).at(inScheduler ?? '', ordinal)
+    return `${appOfId(id)} ${change?.state} ${change && trace.at[change.ordinal]}`
+  }
+  const progress = progressOf(latest)
+  return oldestOf(recent.filter((one) => progressOf(one) === progress).map(({ id }) => id))
+}
+
+function ownerOfInstance({ trace }: TraceMoment, { id, inScheduler }: InstanceMachines): Owner {
+  const known = knownInstances(trace).byId.get(id)?.owner
+  return known ?? { framework: baseComponentOf(ownerOf(inScheduler ?? '') ?? ''), app: appOfId(id) }
+}
+
+/** The task of the latest launch, or of the first to come. Of a pod's containers, the first that ended, if any did. */
+function currentTask(now: TraceMoment, instance: InstanceMachines): Task | undefined {
+  const history = historyOf(now)
+  const tasks = instance.tasks.flatMap((id) => history.tasksWithId(id, now.ordinal).at(-1) ?? history.task(id) ?? [])
+  const latest = tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= now.ordinal)
+  if (!latest) return tasks[0]
+  // Marathon provisions an instance again before it sends the ACCEPT, which may also get lost.
+  const inScheduler = stateIndex(now.trace).at(instance.inScheduler ?? '', now.ordinal)
+  const isLaunchedAgain =
+    inScheduler?.state === 'Provisioned' && inScheduler.before !== '' && inScheduler.ordinal > latest.acceptOrdinal
+  if (isLaunchedAgain) return tasks[tasks.indexOf(latest) + 1]
+  const endOf = ({ steps }: Task): number =>
+    Math.min(now.ordinal + 1, steps.find(({ state }) => state === 'ended')?.ordinal ?? Infinity)
+  return least(
+    tasks.filter(({ acceptOrdinal }) => acceptOrdinal === latest.acceptOrdinal),
+    endOf,
+  )
+}
+
+/** The chain of a task that the user has selected. */
+export function chainOfTask(now: TraceMoment, task: Task): Chain | null {
+  const instance = instanceIndex(now.trace).byId.get(toInstanceId(task.id))
+  return instance ? instanceChain(now, instance, task) : null
+}
+
+function instanceChain(now: TraceMoment, instance: InstanceMachines, task: Task | undefined): Chain {
+  const owner = ownerOfInstance(now, instance)
+  const { inScheduler } = instance
+  const { id, agent, executor } = task ?? {}
+  const ifLaunched = (machine: string): string | null => (task ? machine : null)
+  const scheduler = { role: 'scheduler', component: owner.framework } as const
+  const inMaster: ChainMachine = {
+    id: ifLaunched(`master/task:${id}`),
+    kind: 'master/task',
+    keeper: { role: 'master', component: 'master' },
+    subject: 'task',
+  }
+  const chain = (...machines: ChainMachine[]): Chain => ({ instance: instance.id, owner, machines })
+  if (inScheduler?.includes('/taskgroup:'))
+    return chain(
+      { id: inScheduler, kind: 'bcs/taskgroup', keeper: scheduler, subject: 'taskgroup' },
+      inMaster,
+      {
+        id: ifLaunched(`executor:${executor}@${agent}/task:${id}`),
+        kind: 'process-executor/task',
+        keeper: { role: 'executor' },
+        subject: 'task',
+      },
+      {
+        id: ifLaunched(`daemon:${agent}/process:${id}`),
+        kind: 'daemon/process',
+        keeper: { role: 'daemon' },
+        subject: 'process',
+      },
+      { id: ifLaunched(`process:${id}`), kind: 'process', keeper: { role: 'process' }, subject: 'itself' },
+    )
+  const isPlaced = task !== undefined && task.acceptOrdinal <= now.ordinal
+  const inMesos: ChainMachine[] = [
+    inMaster,
+    {
+      id: ifLaunched(`${agent}/executor:${executor}`),
+      kind: 'agent/executor',
+      keeper: isPlaced ? { role: 'agent', component: task.agent } : { role: 'agent' },
+      subject: 'executor',
+    },
+    { id: ifLaunched(`task:${id}`), kind: 'task', keeper: { role: 'process' }, subject: 'itself' },
+  ]
+  if (inScheduler === null) return chain(...inMesos)
+  return chain({ id: inScheduler, kind: 'marathon/instance', keeper: scheduler, subject: 'instance' }, ...inMesos)
+}
+
+/** A scheduler, the master, the allocator and an agent. The row chooses among several schedulers and agents. */
+function componentChain({ now: { trace, scenario }, row }: Pick<Moment, 'now' | 'row'>): Chain {
+  const run = runIndex(trace, scenario)
+  const message = row?.records.find((record) => trace.typeOf(record) === 'sent')
+  const ends = message === undefined ? [] : [run.from(message), run.to(message)]
+  const inRow = [...ends, ...(row?.marks ?? []).map(({ ordinal }) => run.from(ordinal))]
+  const agent = inRow.find(({ role }) => role === 'agent')?.component ?? scenario.agents[0]?.id
+  const framework =
+    scenario.frameworks.find(({ id }) => inRow.some((end) => end.framework === id)) ?? scenario.frameworks[0]
+  const itself = (
+    role: 'scheduler' | 'master' | 'agent',
+    kind: string,
+    component: string,
+    id = component,
+  ): ChainMachine => ({ id, kind, keeper: { role, component }, subject: 'itself' })
+  // Of a scheduler outside the simulator, only the connection has a machine.
+  const prefix = framework?.kind === 'external' ? 'driver:' : ''
+  const machines = [
+    ...(framework ? [itself('scheduler', framework.kind, framework.id, prefix + framework.id)] : []),
+    itself('master', 'master', 'master'),
+    itself('master', 'allocator', 'allocator'),
+    ...(agent === undefined ? [] : [itself('agent', 'agent', agent)]),
+  ]
+  return { instance: null, owner: null, machines }
+}

@@ -1,0 +1,50 @@
+/** The states through which a machine usually goes on. A test checks each step against its XState definition. */
+
+const SCHEDULER = ['running.unregistered running.subscribing running.registered']
+
+/** By kind of machine. The first way is that of a new machine. Where a way ends, another may continue. */
+export const USUAL_WAYS: Readonly<Record<string, readonly string[]>> = {
+  marathon: ['leading.starting leading.registered'],
+  batch: SCHEDULER,
+  bcs: SCHEDULER,
+  external: ['connected subscribed'],
+  master: ['recovering leading', 'contending recovering'],
+  allocator: ['idle queued idle'],
+  agent: [
+    'recovering.containers disconnected.noMaster disconnected.registering running',
+    'recovering.executors disconnected.noMaster',
+  ],
+  'marathon/instance': ['Scheduled Provisioned Starting Running', 'Staging Starting', 'Killing Killed'],
+  'master/task': ['live.staging live.starting live.running', 'absent live.staging', 'live.killing terminal.killed'],
+  'agent/executor': [
+    'registering.starting registering.waiting running',
+    'registering.pulling registering.starting',
+    'registering.fetching registering.starting',
+    'registering.returning running',
+    'terminating.asked terminated removed',
+    'terminating.destroyed terminated',
+  ],
+  task: ['created running', 'ended reaped'],
+  'bcs/taskgroup': ['staging starting running'],
+  'process-executor/task': ['staging starting running'],
+  'daemon/process': [
+    'staging.metadata staging.downloading staging.unpacking staging.executing starting running',
+    'known staging.locking staging.metadata',
+    'stopping.command stopping.polling stopped deleted',
+    'stopping.killing stopped',
+  ],
+  process: ['created launching running'],
+}
+
+/** The states after `state`, or with null those of a machine that has not begun. */
+export function usualWayOn(kind: string, state: string | null): readonly string[] {
+  const ways = (USUAL_WAYS[kind] ?? []).map((way) => way.split(' '))
+  const after = (from: string) => ways.flatMap((way) => way.filter((_, n) => way[n - 1] === from))[0]
+  const ahead: string[] = []
+  let next = state === null ? ways[0]?.[0] : after(state)
+  while (next !== undefined && next !== state && !ahead.includes(next)) {
+    ahead.push(next)
+    next = after(next)
+  }
+  return ahead
+}

@@ -1,0 +1,61 @@
+/** The tab "State machines": a strip for each machine that one instance passes through. */
+import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
+import { type Chain, chainAt, chainOfTask } from '#derive/charts/chain.ts'
+import { isChangedBy, stripAt } from '#derive/charts/strips.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { taskAt } from '#derive/history/steps.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import { shownMoment } from '#store/session/session.ts'
+import { type CSSProperties, type ReactNode, useState } from 'react'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { lazily } from '../../../widgets/lazily.tsx'
+import { useMoment } from '../../../widgets/useMoment.ts'
+import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
+import { StripButton } from './StripButton.tsx'
+import styles from './strips.module.css'
+
+const MachineList = lazily(async () => (await import('./MachineList.tsx')).MachineList)
+
+function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment: Moment }): ReactNode {
+  const { store } = useApp()
+  const view = useSession((session) => session.view)
+  const color = useOwnerColor()(chain.owner)
+  const { row, isArriving } = moment
+  // A state changes when the row's arrow has arrived, not when it sets off.
+  const now = isArriving ? shownMoment(store.getState()) : moment.now
+  return (
+    <div style={{ '--color': color } as CSSProperties}>
+      {chain.machines.map((machine, n) => (
+        <StripButton
+          key={machine.kind}
+          strip={stripAt(now, machine)}
+          instance={n === 0 ? chain.instance : null}
+          isChanged={row !== null && isChangedBy(moment.now, machine, row, view)}
+        />
+      ))}
+    </div>
+  )
+}
+
+export function TaskStrips({ framework, id }: { readonly framework: string; readonly id: string }): ReactNode {
+  const moment = useMoment()
+  const task = taskAt(historyOf(moment.now), framework, id, moment.now.ordinal)
+  const chain = task && chainOfTask(moment.now, task)
+  return chain ? <ChainStrips chain={chain} moment={moment} /> : null
+}
+
+export function Strips(): ReactNode {
+  const { t } = useWords(MACHINE_TEXTS)
+  const moment = useMoment()
+  const view = useSession((session) => session.view)
+  const [isListOpen, setListOpen] = useState(false)
+  return (
+    <>
+      <ChainStrips chain={chainAt(moment, view)} moment={moment} />
+      <details className={styles.list} onToggle={({ currentTarget }) => setListOpen(currentTarget.open)}>
+        <summary className="muted">{t('machine.list')}</summary>
+        {isListOpen ? <MachineList now={moment.now} /> : null}
+      </details>
+    </>
+  )
+}
