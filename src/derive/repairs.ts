@@ -95,14 +95,13 @@ function updateToPreviousDefinition(moment: TraceMoment, workload: Workload): Un
   const snapshot = appAt(trace, framework, id, ordinal)
   if (isAlreadyRollback || !snapshot || !isCrashLooping(moment, snapshot)) return null
   const previousApp = appAt(trace, framework, id, version.ordinal - 1)?.point.app
-  if (!previousApp) return null
-  const { version: _version, versionInfo: _info, ...definition } = previousApp as Fields
-  return {
-    do: 'updateApp',
-    framework,
-    app: { ...EMPTY_APP_FIELDS, ...definition, instances: current.wanted },
-    force: true,
-  }
+  return previousApp ? updateToDefinition(framework, previousApp as Fields, current.wanted) : null
+}
+
+/** The update that gives an app an earlier definition again, as Marathon has printed it. */
+export function updateToDefinition(framework: string, app: Fields, instances: number): UntimedAction {
+  const { version: _version, versionInfo: _info, ...definition } = app
+  return { do: 'updateApp', framework, app: { ...EMPTY_APP_FIELDS, ...definition, instances }, force: true }
 }
 
 /** Rollbacks of updates that are being deployed or have led to a crash loop, the newest first. */

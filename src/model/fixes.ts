@@ -2,7 +2,7 @@
  * The result of the search for fixes: changes to a scenario with which a waiting app or framework (the subject) gets
  * more instances. Each change is tried by simulating it. The keys are public: `mesoscope explain` prints them.
  */
-import type { Next } from './next.ts'
+import type { Loop, Next } from './next.ts'
 import type { PatchOperation } from './patch.ts'
 
 /** Names and amounts that are inserted into the label of a change. */
@@ -34,7 +34,7 @@ export const FIX_KINDS = [
   'addAgentWithPort',
   'addAgentFor', // With resources for a role.
   'addAgentNamed',
-  'oldFirst', // Let upgrades stop all old instances first.
+  'oldFirst', // Let upgrades stop old instances first.
   'noBackoff',
   'resetDelay',
   'moreTokens', // Raise Marathon's `launch_tokens`.
@@ -67,7 +67,8 @@ export const FIX_KINDS = [
   'restartAndSubmit',
   'restartAnew', // Restart the scheduler with an empty store.
   'restartAnewAndSubmit',
-  'cancelUpgrade',
+  'cancelUpgrade', // Roll back by cancelling the deployment.
+  'rollBack', // Deploy an earlier definition again.
   'longerGrace', // Of the health check.
   'dropHealthChecks',
   'dropReadiness',
@@ -112,6 +113,26 @@ export interface FixLabel extends FixPart {
   readonly also?: readonly FixPart[] | undefined
 }
 
+/** A protection that a fix gives up. `spread`: a constraint that keeps instances apart. `shutdown`: its grace period. */
+export type Safeguard =
+  | 'healthCheck'
+  | 'readinessCheck'
+  | 'spread'
+  | 'backoff'
+  | 'maintenance'
+  | 'shutdown'
+  | 'unreachableStrategy'
+  | 'guarantee'
+
+/** What a fix costs, in a run without the scenario's later actions. */
+export interface Price {
+  /** For how long no instance of the app serves because of the fix; 0 if it stays in service. */
+  readonly outageMs: number
+  readonly safeguards: readonly Safeguard[]
+  /** Number of wanted instances that do not come in spite of the fix. */
+  readonly missing: number
+}
+
 export interface Fix extends FixLabel {
   readonly change: readonly PatchOperation[]
   /** Virtual time at which additional instances start. */
@@ -122,6 +143,9 @@ export interface Fix extends FixLabel {
   readonly displaces: readonly string[]
   /** Ids of the batch frameworks that run fewer tasks because of it. */
   readonly displacesTasksOf: readonly string[]
+  readonly price: Price
+  /** Set if the app waits only for an instance to stop. `launchesAtMs` is then the end of that wait. */
+  readonly endsStop?: true
 }
 
 /** The result of the search. A fix is a change that was tried and has helped. */
@@ -131,9 +155,13 @@ export interface Remedies {
    * if the search ran out of its budget of simulated events first.
    */
   readonly next?: Next | null
+  /** Set if `next` is null because the app stays in this loop for the whole hour. */
+  readonly endlessLoop?: Loop
   readonly fixes: readonly Fix[]
   /** Virtual time at which additional instances start without any change; null if none do in the simulated time. */
   readonly launchesAnywayAtMs: number | null
+  /** Set instead of `launchesAnywayAtMs` if the wait ends only because the scenario scales the app down. */
+  readonly scaledDown?: { readonly wanted: number; readonly waitEndsAtMs: number }
   /** Number of changes that were tried. */
   readonly changesTried: number
   /** Set if changes get the app launched, but its tasks then fail: Mesos' message about that failure. */

@@ -1,5 +1,6 @@
 /** The forecast for an app that waits for instances: what happens next if nobody intervenes (docs/explain.md). */
 import type { Why } from './explanation.ts'
+import type { FailureKind } from './failureKind.ts'
 import type { WhyFacts } from './whyFacts.ts'
 
 /** What ends a wait or changes its cause, if nobody acts. */
@@ -25,9 +26,19 @@ export type NextEvent =
   | 'taskEnds'
   | 'other'
 
+/** The app's tasks fail or are killed, and are launched again, over and over. */
+export interface Loop {
+  readonly kind: FailureKind
+  /** Number of failures from the question until `Next.atMs`, or else within the hour. */
+  readonly failures: number
+}
+
+/** Instances that come up within this time after the first are one event. */
+export const SAME_EVENT_MS = 1000
+
 /** The next change in the app's wait, found by simulating on without the scenario's later actions. */
 export interface Next {
-  /** When one more instance runs, the wait ends, or another cause begins that holds for more than 4 s. */
+  /** When more instances run, the wait ends, or another cause begins that holds for more than 4 s. */
   readonly atMs: number
   /** The cause from then on. */
   readonly why: Why | null
@@ -39,6 +50,8 @@ export interface Next {
    * runs again. `cause`: only the cause of the wait changes.
    */
   readonly outcome: 'ends' | 'more' | 'retries' | 'cause'
+  /** Set if the change is only a phase of this loop. */
+  readonly loop?: Loop
   /** This and the following fields have the values that `explain` reports at `atMs`. */
   readonly scheduler: string | null // Id of the framework that runs the app.
   readonly running: number

@@ -116,6 +116,8 @@ type GeneralFacts = {
   state?: string
   /** The instance that waits for an offer was queued before the app was changed, and has the older definition. */
   outdated?: true
+  /** For `KillUnanswered`: the deployment that hangs is the app's deletion. */
+  deleting?: true
   /** BCS has stopped looking for offers. */
   gaveUp?: true
 }
@@ -162,6 +164,9 @@ type RoleFacts = {
   /** The quota limit of `role`, and how much of it is used. */
   limit?: string
   used?: string
+  /** The part of `used` that is reserved but idle, and the apps whose stopped instances keep reservations. */
+  reserved?: string
+  reservedFor?: string
   /** Amount that the allocator holds back for the quota guarantees of the roles in `others`. */
   kept?: string
   /** An agent on which the instance would fit if leftovers were removed. */

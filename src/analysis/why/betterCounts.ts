@@ -5,7 +5,7 @@
  */
 import { lastAtMost } from '#base/search.ts'
 import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
-import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import { isBeingDeleted, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import { registrationAt } from '#derive/why/registrations.ts'
 import type { Subject } from '#model/explanation.ts'
 import { appSeries, taskSeries, type TaskPoint } from '#model/trace/series.ts'
@@ -44,7 +44,8 @@ export function* appPeriods(
   const timeOf = (index: number): number => series.timesMs[index] ?? lastRecordMs(run)
   const countsAreBetter = (index: number): boolean => {
     const counts = servingCountsAt(run.trace, series, index)
-    return counts !== null && (counts.serving > workload.serving || counts.serving >= counts.wanted)
+    if (counts === null) return isBeingDeleted(workload)
+    return counts.serving > workload.serving || counts.serving >= counts.wanted
   }
   const questionIndex = Math.max(0, lastAtMost(series.timesMs, questionMs))
   // The counts may have been better since before the question.

@@ -16,12 +16,14 @@
  */
 import { runToCompletion } from '#base/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Explanation, Why } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Budget, budgetOf, MAX_EVENTS } from './budget.ts'
 import { forkedTestRuns, runTo } from './forks.ts'
 import { MAX_TEST_RUN_MS } from './trialDurations.ts'
+import { hasActionsAfter, withoutActionsAfter } from './laterActions.ts'
 import { searchNext } from './next.ts'
 import { type Plan, planSearch } from './plan.ts'
 import type { RunAtQuestion, Replay } from './replay.ts'
@@ -63,7 +65,18 @@ export function* searchFixes(
   if (!runs) return baseResult // The scenario is invalid.
   const eventLimit = runs.meter.events + MAX_EVENTS
   const isBudgetSpent = (): boolean => runs.meter.events > eventLimit
-  const search = { plan, runs, unchanged: new Trial(runs.unchanged(), plan.goal), isBudgetSpent, baseResult }
+  const unattendedRun = hasActionsAfter(document, moment.at)
+    ? runs.changed(withoutActionsAfter(document, moment.at))
+    : null
+  const unattended = unattendedRun && new Trial(unattendedRun, plan.goal)
+  const search = {
+    plan,
+    runs,
+    unchanged: new Trial(runs.unchanged(), plan.goal),
+    unattended,
+    isBudgetSpent,
+    baseResult,
+  }
   return (yield* resultIfEndsSoon(search)) ?? (yield* resultOfTrials(search))
 }
 
@@ -92,7 +105,17 @@ function* resultIfEndsSoon({ plan, unchanged, isBudgetSpent, baseResult }: Searc
   if (launchMs === null) return null
   if (!waiting) return baseResult // The app has only failed earlier, so there is no launch to announce.
   // The run advances in steps of seconds, so it may have found a launch beyond the limit.
-  return launchMs <= at + SOON_MS ? { ...baseResult, launchesAnywayAtMs: launchMs } : null
+  return launchMs <= at + SOON_MS ? { ...baseResult, ...outlookWithoutFix(plan, unchanged) } : null
+}
+
+/** How the wait ends in the unchanged run. An app that is scaled down stops waiting without any more instances. */
+function outlookWithoutFix({ goal }: Plan, { replay, launchesAtMs }: Trial): Partial<Remedies> {
+  if (launchesAtMs === null) return {}
+  const then = 'app' in goal.subject ? pendingWorkloadOf(replay.momentAt(launchesAtMs), goal.subject) : null
+  const isScaledDown = then && then.wanted < goal.workload.wanted && then.serving <= goal.workload.serving
+  return isScaledDown
+    ? { scaledDown: { wanted: then.wanted, waitEndsAtMs: launchesAtMs } }
+    : { launchesAnywayAtMs: launchesAtMs }
 }
 
 /** Tries the candidates, and then finds out when the wait would end without them. */
@@ -108,7 +131,7 @@ function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
   const neverLaunches = fixes.length === 0 && unchangedLaunchMs === null
   return {
     ...result,
-    launchesAnywayAtMs: isInThePast ? null : unchangedLaunchMs,
+    ...(!isInThePast && outlookWithoutFix(search.plan, search.unchanged)),
     ...(changesSkipped > 0 && { changesSkipped }),
     ...(neverLaunches && lastFailure !== undefined && { failsAnyway: lastFailure }),
   }

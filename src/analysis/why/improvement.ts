@@ -18,7 +18,7 @@ import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isSchedulerGone } from '#derive/why/connections.ts'
 import { isWaiting } from '#derive/why/instances.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import { isBeingDeleted, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { Replay } from './replay.ts'
 import { appPeriods, batchPeriods, type Baseline, type Period, lastRecordMs } from './betterCounts.ts'
 
@@ -47,20 +47,22 @@ function firstConfirmedStart(run: Replay, baseline: Baseline, periods: Iterable<
   return null
 }
 
-/** `workload` holds the subject's instance counts at this moment of the test run. */
-function isImproved(moment: TraceMoment, workload: PendingWorkload, baseline: Baseline): boolean {
+/** `workload` holds the subject's instance counts at this moment of the test run; null if it does not exist. */
+function isImproved(moment: TraceMoment, workload: PendingWorkload | null, baseline: Baseline): boolean {
+  if (!workload) return isBeingDeleted(baseline.workload)
   if (workload.serving > baseline.workload.serving) return true
-  // An app that is scaled to zero does not wait any more either, but that is no improvement.
-  const isScaledToZero = workload.wanted === 0 && !workload.isDone
+  // An app that is scaled to zero does not wait any more either, but that is no improvement, unless its stop hung.
+  const hasStopEnded = baseline.workload.isStuck === true && workload.appState?.deployments.length === 0
+  const isScaledToZero = workload.wanted === 0 && !workload.isDone && !hasStopEnded
   return !isScaledToZero && !isWaiting(moment, workload.framework, workload)
 }
 
 export function isFixedAt(run: Replay, baseline: Baseline, atMs: number): boolean {
   const moment = run.momentAt(atMs)
   const workload = pendingWorkloadOf(moment, baseline.subject)
-  if (!workload || !isImproved(moment, workload, baseline)) return false
+  if (!isImproved(moment, workload, baseline)) return false
   // A batch framework that has done all its work no longer needs its scheduler.
-  return workload.isDone === true || !isSchedulerGone(moment, workload.framework)
+  return !workload || workload.isDone === true || !isSchedulerGone(moment, workload.framework)
 }
 
 /**
@@ -73,7 +75,7 @@ function improvementStart(run: Replay, baseline: Baseline, fromMs: number, impro
   const isNotImproved = (ms: number): boolean => {
     const moment = run.momentAt(ms)
     const workload = pendingWorkloadOf(moment, baseline.subject)
-    return !workload || !isImproved(moment, workload, baseline)
+    return !isImproved(moment, workload, baseline)
   }
   // The components are the master, the agents and the schedulers. Each step is a change, such as going down.
   const beforeChangesMs = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))

@@ -7,6 +7,7 @@ import type { Explanation } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Budget } from './budget.ts'
+import { loopAt } from './loop.ts'
 import { Replay } from './replay.ts'
 import { LASTING_MS, WaitObserver } from './waitObserver.ts'
 
@@ -23,7 +24,7 @@ export function* searchNext(
   original: Explanation,
   budget: Budget,
   runAtQuestion?: Replay,
-): Generator<void, Pick<Remedies, 'next'>> {
+): Generator<void, Pick<Remedies, 'next' | 'endlessLoop'>> {
   if (!original.waiting) return { next: null }
   if (budget.nextEvents === 0) return {}
   const actions = scenario.actions.filter(({ atMs }) => atMs <= original.at)
@@ -46,5 +47,6 @@ export function* searchNext(
     if (!canContinue) return {}
     examinedMs = untilMs
   }
-  return { next: null }
+  const loop = loopAt(replay.momentAt(horizonMs), original)
+  return { next: null, ...(loop && loop.failures > original.instances.wanted && { endlessLoop: loop }) }
 }

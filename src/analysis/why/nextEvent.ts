@@ -7,7 +7,7 @@
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Diagnosis } from '#derive/why/explain.ts'
+import { type Diagnosis, diagnose } from '#derive/why/explain.ts'
 import { canStillPassCheck } from '#derive/why/placedCauses.ts'
 import type { Next, NextEvent } from '#model/next.ts'
 import type { Explanation } from '#model/explanation.ts'
@@ -52,7 +52,7 @@ export function eventThatEndedCause(
   lastDiagnosis: Diagnosis,
   hasProgress: boolean,
 ): TimedEvent {
-  const event = expiredDeadline(moment.at, original, lastDiagnosis) ?? decisiveTimer(moment, original.at, lastDiagnosis)
+  const event = expiredDeadline(moment.at, original, lastDiagnosis) ?? decisiveTimer(moment, original, lastDiagnosis)
   if (event) return event
   const { why, facts } = lastDiagnosis
   // No deadline or timer explains the change. If the app waited for a check and more instances serve, that passed.
@@ -73,12 +73,14 @@ function expiredDeadline(nowMs: number, original: Explanation, { why, facts }: D
 }
 
 /** The timer that has led to the change, unless naming it would mislead. `facts.how` is the variant of a diagnosis. */
-function decisiveTimer(moment: TraceMoment, askedAtMs: number, { why, facts }: Diagnosis): TimedEvent | null {
+function decisiveTimer(moment: TraceMoment, original: Explanation, { why, facts }: Diagnosis): TimedEvent | null {
   // After a master failover, the allocator pauses. The pause can end at the same time as the master's timeout for
   // missing agents, but that timeout is not what ends it.
   const isAllocatorRecovering = facts.how === 'recovers'
   if (isAllocatorRecovering) return null
-  const timer = timerThatLedTo(moment, askedAtMs)
+  const timer = timerThatLedTo(moment, original.at)
+  // The timer of Marathon's rate limiter releases a suppression as well as a revive.
+  if (timer?.event === 'revive' && diagnose(moment, original).why === 'OffersSuppressed') return null
   // Marathon's timer for overdue tasks also times out reservations, such as that for a persistent volume.
   const awaitsReservation = facts.how === 'volume' || why === 'NoCorrespondingReservationFound'
   if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }

@@ -13,6 +13,7 @@ import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { Budget } from './budget.ts'
 import { proposeChanges } from './changes/candidates.ts'
 import type { WaitProblem, Change } from './changes/change.ts'
@@ -29,6 +30,8 @@ import type { TrialGoal } from './trial.ts'
 export interface Candidate {
   readonly change: Change
   readonly document: ScenarioDocument
+  /** Virtual time from which its run differs from the original one. */
+  readonly divergedAtMs: number
 }
 
 export interface Plan {
@@ -64,7 +67,9 @@ export function planSearch(
   const chosen = testable.slice(0, budget.maxRuns)
   const candidates = chosen.flatMap((change) => {
     const patched = applyPatch(document, change.operations)
-    return patched.ok ? { change, document: patched.value as ScenarioDocument } : []
+    if (!patched.ok) return []
+    const edited = patched.value as ScenarioDocument
+    return { change, document: edited, divergedAtMs: identicalUntilMs(document, edited) }
   })
   const helped = [problem, root].map((wait) =>
     ownerKey(wait.workload.framework, waitingAppId(wait.explanation, wait.workload)),

@@ -9,11 +9,14 @@
  * The methods are generators only so that the caller can pause a long simulation.
  */
 import { appAt } from '#derive/trace/seriesIndex.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import { isFixedAt, improvedSinceMs } from './improvement.ts'
 import type { Replay } from './replay.ts'
+import { requiredUptimeMs } from './trialDurations.ts'
 import type { Baseline } from './betterCounts.ts'
 
 /** The baseline that the fix must beat, and the limits of the search. */
@@ -43,6 +46,11 @@ export class Trial {
   constructor(replay: Replay, goal: TrialGoal) {
     this.replay = replay
     this.goal = goal
+  }
+
+  /** The end of what has been simulated. */
+  get moment(): TraceMoment {
+    return this.replay.momentAt(this.simulatedUntilMs)
   }
 
   private get isDecided(): boolean {
@@ -76,17 +84,21 @@ export class Trial {
     yield* this.advance(untilMs)
     const launchMs = improvedSinceMs(this.replay, this.goal)
     if (launchMs === null) return
-    const { subject, minUptimeMs } = this.goal
-    if (minUptimeMs > 0 && 'app' in subject) yield* this.recordLaunchIfLasting(subject.app, launchMs)
+    const { subject } = this.goal
+    // A rollback or a forced update launches another definition, which may fail in its own way.
+    const moment = this.replay.momentAt(Math.max(launchMs, this.goal.questionMs))
+    const workload = pendingWorkloadOf(moment, subject)
+    const minUptimeMs = Math.max(this.goal.minUptimeMs, workload ? requiredUptimeMs({ moment, workload }) : 0)
+    if (minUptimeMs > 0 && 'app' in subject) yield* this.recordLaunchIfLasting(subject.app, launchMs, minUptimeMs)
     else this.launchesAtMs = launchMs
   }
 
-  private *recordLaunchIfLasting(app: string, launchMs: number): Generator<void, void> {
+  private *recordLaunchIfLasting(app: string, launchMs: number, minUptimeMs: number): Generator<void, void> {
     const { goal, replay } = this
     const fromMs = Math.max(launchMs, goal.questionMs)
     // No fix prevents a failure that the scenario itself causes, so a launch has to last only until the next one.
     const nextScriptedFailure = replay.scenario.actions.find((action) => action.atMs > fromMs && endsTasks(action))
-    const untilMs = Math.min(fromMs + goal.minUptimeMs, (nextScriptedFailure?.atMs ?? Infinity) - 1)
+    const untilMs = Math.min(fromMs + minUptimeMs, (nextScriptedFailure?.atMs ?? Infinity) - 1)
     yield* this.advance(untilMs)
     const failure = this.lastFailureBetween(app, launchMs, untilMs)
     if (failure) return this.restartSearchAfter(failure)

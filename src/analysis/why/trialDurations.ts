@@ -40,7 +40,7 @@ export function slowLaunchExtraMs({ moment, workload: { appState } }: WaitProble
 }
 
 /** Longer than any time after which the app's process can fail by itself; 0 if it cannot. */
-export function requiredUptimeMs({ moment, workload: { appState } }: WaitProblem): number {
+export function requiredUptimeMs({ moment, workload: { appState } }: Pick<WaitProblem, 'moment' | 'workload'>): number {
   if (!appState) return 0
   const { failsWithinMs } = instanceBehavior(moment, appState)
   // If the scenario injects any launch fault, assume the slowest kind: a process that outgrows its memory.

@@ -2,16 +2,19 @@
  * The user has asked why an app waits at some time of a run (the question). This file decides whether a proposed change
  * of the scenario is a fix, by comparing two test runs (trials): one with the change and one without. A fix passes
  * Marathon's validation, and launches an instance clearly earlier, not just by winning a race for an offer.
+ * It must do so twice: in the scenario as it is, and without the scenario's actions after the question.
  * The `Plan` of the search for fixes holds the original run (`problem`), the wait (`goal`) and time limits (`budget`).
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
-import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { MAX_EVENTS } from './budget.ts'
+import { MAX_EVENTS, MAX_EVENTS_PER_RUN } from './budget.ts'
 import { findSideEffects } from './displaced.ts'
 import type { Candidate, Plan } from './plan.ts'
-import type { Trial } from './trial.ts'
+import { withoutActionsAfter } from './laterActions.ts'
+import { priceOf } from './price.ts'
+import type { TestRuns } from './testRuns.ts'
+import { Trial } from './trial.ts'
 import { recordsNamed } from '../recordsNamed.ts'
 
 /** A fix must shorten the wait by one allocation interval, and by a tenth. */
@@ -20,34 +23,74 @@ const MIN_GAIN_SHARE = 0.1
 /** Maximum time between a request and Marathon's answer. */
 const MAX_RESPONSE_MS = 1000
 
-/** Returns null if the candidate is no fix. Simulates both trials further, and yields so that the caller can pause. */
+/** What the trials of all candidates are compared with. Each `findLaunch` continues where the last one stopped. */
+export interface Controls {
+  readonly runs: TestRuns
+  /** The run without any change. */
+  readonly unchanged: Trial
+  /** The same without the scenario's later actions; null if it has none. */
+  readonly unattended: Trial | null
+}
+
+/** Returns null if the candidate is no fix. Simulates the trials further, and yields so that the caller can pause. */
 export function* fixOf(
   plan: Plan,
   candidate: Candidate,
   changed: Trial,
-  unchanged: Trial,
+  controls: Controls,
 ): Generator<void, Fix | null> {
-  const { problem, goal, budget, helped } = plan
-  const { operations, label, preventsFailures } = candidate.change
+  const { problem, budget, helped } = plan
+  const { unchanged, unattended } = controls
+  const { operations, label } = candidate.change
   const { launchesAtMs } = changed
   if (launchesAtMs === null || isRejected(problem.moment, changed)) return null
-  const divergedAtMs = identicalUntilMs(problem.document, candidate.document)
-  // A launch before the change took effect was not caused by the change.
-  if (launchesAtMs < divergedAtMs) return null
-
-  // The change gains too little if the unchanged run launches before this deadline. A change that prevents failures
-  // need not gain any time, so its deadline is 0, which no launch can beat.
-  const deadlineMs = preventsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
-  const hasSimulatedTooMuch = (): boolean => unchanged.replay.events > MAX_EVENTS
-  const unchangedLaunchMs = yield* unchanged.findLaunch(hasSimulatedTooMuch, deadlineMs)
-  if (unchangedLaunchMs !== null && unchangedLaunchMs < deadlineMs) return null
+  if (!(yield* launchesEarlier(plan, candidate, changed, unchanged))) return null
+  const alone = unattended ? yield* trialIfHelpsAlone(plan, candidate, controls.runs, unattended) : changed
+  if (!alone) return null
 
   // A side effect is a lost instance of an app other than those that the change is meant to help (`helped`).
+  const { divergedAtMs } = candidate
   const compareAtMs = comparisonTime(plan, launchesAtMs)
   const confirmMs = budget.horizonMs // The runs may go on for this long, to confirm that a loss lasts.
   const comparison = { changed, unchanged, helped, divergedAtMs, atMs: compareAtMs, confirmMs }
   const { onlyWinsRace, ...sideEffects } = yield* findSideEffects(comparison)
-  return onlyWinsRace ? null : { change: operations, launchesAtMs, fromMs: divergedAtMs, ...sideEffects, ...label }
+  if (onlyWinsRace) return null
+  const price = yield* priceOf(plan, label, alone, unattended ?? unchanged)
+  const endsStop = problem.explanation.facts.how === 'stuck'
+  return {
+    change: operations,
+    launchesAtMs,
+    fromMs: divergedAtMs,
+    ...sideEffects,
+    price,
+    ...(endsStop && { endsStop }),
+    ...label,
+  }
+}
+
+function* launchesEarlier(
+  { goal }: Plan,
+  { change, divergedAtMs }: Candidate,
+  { launchesAtMs }: Trial,
+  unchanged: Trial,
+) {
+  // A launch before the change took effect was not caused by the change.
+  if (launchesAtMs === null || launchesAtMs < divergedAtMs) return false
+  // The change gains too little if the unchanged run launches before this deadline. A change that prevents failures
+  // need not gain any time, so its deadline is 0, which no launch can beat.
+  const deadlineMs = change.preventsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
+  const hasSimulatedTooMuch = (): boolean => unchanged.replay.events > MAX_EVENTS
+  const unchangedLaunchMs = yield* unchanged.findLaunch(hasSimulatedTooMuch, deadlineMs)
+  return unchangedLaunchMs === null || unchangedLaunchMs >= deadlineMs
+}
+
+/** Tries the change without the later actions, one of which may have caused the launch, or hidden its failure. */
+function* trialIfHelpsAlone(plan: Plan, candidate: Candidate, runs: TestRuns, unattended: Trial) {
+  const run = runs.changed(withoutActionsAfter(plan.problem.document, plan.goal.questionMs, candidate.document))
+  if (!run) return null
+  const trial = new Trial(run, plan.goal)
+  yield* trial.findLaunch(() => run.events > MAX_EVENTS_PER_RUN)
+  return (yield* launchesEarlier(plan, candidate, trial, unattended)) ? trial : null
 }
 
 /** A launch after 90 s of waiting, for example, gains enough only if the unchanged run waits for at least 100 s. */

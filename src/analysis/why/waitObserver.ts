@@ -14,10 +14,11 @@
 import { lastAtMost, partitionPoint } from '#base/search.ts'
 import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isWaiting } from '#derive/why/instances.ts'
-import type { Next } from '#model/next.ts'
+import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import { timesOfAnyChange, timesOfPossibleProgress } from './changeTimes.ts'
 import { startIfLasting } from './lastingStart.ts'
+import { loopAt } from './loop.ts'
 import { eventThatEndedCause } from './nextEvent.ts'
 import type { Replay } from './replay.ts'
 
@@ -56,7 +57,17 @@ export class WaitObserver {
     // A new cause matters only if it comes before the progress.
     const newCauseMs = this.findNewCauseMs(afterMs, progressMs ?? untilMs)
     if (newCauseMs !== null) return this.describeChange(newCauseMs)
-    return progressMs === undefined ? null : this.describeChange(progressMs)
+    return progressMs === undefined ? null : this.describeChange(progressMs, this.endOfProgress(progressMs))
+  }
+
+  /** When the last of the instances has come up that belong to the same event as the one at `firstMs`. */
+  private endOfProgress(firstMs: number): number {
+    const { replay, subject } = this
+    const servingAt = (ms: number): number => pendingWorkloadOf(replay.momentAt(ms), subject)?.serving ?? 0
+    const lastMs = firstMs + SAME_EVENT_MS
+    const finalCount = servingAt(lastMs)
+    if (finalCount <= servingAt(firstMs)) return firstMs
+    return partitionPoint(firstMs, lastMs, (ms) => servingAt(ms) < finalCount)
   }
 
   private diagnoseAt(atMs: number): Diagnosis {
@@ -66,7 +77,7 @@ export class WaitObserver {
   private hasProgressAt(atMs: number): boolean {
     const moment = this.replay.momentAt(atMs)
     const workload = pendingWorkloadOf(moment, this.subject)
-    if (!workload) return false
+    if (!workload) return this.original.why !== 'NotDeployed' // Its deletion is complete.
     const originallyServing = this.original.instances.running
     return workload.serving > originallyServing || !isWaiting(moment, workload.framework, workload)
   }
@@ -99,13 +110,25 @@ export class WaitObserver {
     return eventThatEndedCause(replay.momentAt(endMs), original, lastDiagnosis, this.hasProgressAt(endMs))
   }
 
-  private describeChange(atMs: number): Next {
+  /** The change begins at `fromMs`, and is complete at `atMs`. */
+  private describeChange(fromMs: number, atMs = fromMs): Next {
     const { replay, original, subject } = this
-    const event = this.findEndingEvent(atMs)
+    const event = this.findEndingEvent(fromMs)
     const { why, facts } = this.diagnoseAt(atMs)
     const { framework = null, serving = 0, wanted = 0 } = pendingWorkloadOf(replay.momentAt(atMs), subject) ?? {}
-    const outcome = outcomeOf(original, why === null, serving)
-    return { atMs, why, ...event, outcome, scheduler: framework, running: serving, wanted, facts }
+    const outcome = outcomeOf(original, why === null || facts.how === 'deleted', serving)
+    const loop = outcome === 'cause' || outcome === 'retries' ? loopAt(replay.momentAt(atMs), original) : null
+    return {
+      atMs,
+      why,
+      ...event,
+      outcome,
+      ...(loop && { loop }),
+      scheduler: framework,
+      running: serving,
+      wanted,
+      facts,
+    }
   }
 }
 

@@ -19,9 +19,9 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
-import { displacedAppsText, fixText, joinClauses, timingText } from '../text/fixText.ts'
+import { priceText, fixText, joinClauses, timingText } from '../text/fixText.ts'
 import { frameworkName } from '../text/names.ts'
-import { unmentionedLaunchMs, nextText } from '../text/nextText.ts'
+import { unmentionedLaunchMs, nextText, scaledDownText } from '../text/nextText.ts'
 import { type Formats, obstaclesText, whyText, factsWithoutFailureMessage } from '../text/whyText.ts'
 import { type OptionalTexts, Phrases, nonEmptyTexts } from './phrases.ts'
 
@@ -40,7 +40,7 @@ export function explanationLines(
     findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
     obstaclesText(words, findings), // All unmet needs on the agent that comes closest.
     findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap),
-    hasWaitBegun && findings.next !== undefined && nextText(words, findings.next),
+    hasWaitBegun && findings.next !== undefined && nextText(words, findings),
     outlookWithoutFixText(words, findings),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
@@ -55,6 +55,7 @@ function statusText(words: Formats, name: string, findings: Findings): string {
   if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
   const params = { name, running, wanted, at: timeText(words, at) }
   if (!waiting) return translate(words, 'running', params)
+  if (facts.deleting) return translate(words, 'deleting', params)
   // Instances are missing, but we do not know since when.
   if (since === null) return translate(words, 'missing', params)
   const sentences = [translate(words, 'waiting', { ...params, since: timeText(words, since) })]
@@ -75,20 +76,22 @@ function translate(words: Formats, key: keyof typeof EXPLAIN_TEXTS.en, params: P
 /** Says when the app launches without a fix. Null if it never does, or if `nextText` has already named that time. */
 function outlookWithoutFixText(words: Formats, findings: Findings & Remedies): string | null {
   const launchMs = unmentionedLaunchMs(findings)
-  if (launchMs === null) return null
+  if (launchMs === null) return scaledDownText(words, findings)
   const at = timeText(words, launchMs)
   const { running, wanted } = findings.instances
   if (running < wanted) return translate(words, 'anyway', { at }) // "… more instances are running at 70 s."
   return translate(words, 'endsAnyway', { at }) // "… the wait ends at 70 s."
 }
 
-/** Lists the changes that helped in a trial run: what each does, from when on, and which apps lose tasks by it. */
+/** Lists the changes that helped in a trial run: what each does, from when on, and at what price. */
 function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & Remedies): OptionalTexts {
   const items = fixes.map((fix) => {
-    const clauses = [fixText(words, fix), timingText(words, fix, at), displacedAppsText(words, fix)]
+    const clauses = [fixText(words, fix), timingText(words, fix, at)]
     const avoidsWholeWait = fix.launchesAtMs === since
     const params = { fix: joinClauses(words, clauses), at: timeText(words, fix.launchesAtMs) }
-    return `- ${translate(words, avoidsWholeWait ? 'fix.avoids' : 'fix', params)}`
+    const launchKey = avoidsWholeWait ? 'fix.avoids' : 'fix'
+    const item = translate(words, fix.endsStop ? 'fix.endsStop' : launchKey, params)
+    return `- ${joinClauses(words, [item, priceText(words, fix)])}`
   })
   // If the deployment waits for another app, the fixes are for that app.
   const blockingApp = why === 'DeploymentWaits' && facts.app

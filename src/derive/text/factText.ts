@@ -51,6 +51,7 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
     case 'offered':
     case 'limit':
     case 'used':
+    case 'reserved':
     case 'kept': // held back for the quotas of other roles
       if (resource !== undefined) return [name, factAmountText(formats, name, String(resource), Number(value))]
   }

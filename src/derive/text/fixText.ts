@@ -1,5 +1,5 @@
 /**
- * Describes a fix that `analysis/why` found for a waiting app: what it changes, when it acts, and who loses tasks.
+ * Describes a fix that `analysis/why` found for a waiting app: what it changes, when it acts, and what it costs.
  * `words` translates and formats. A fix has a kind (`does`), the values for its text (`facts`), and perhaps further
  * parts (`also`). "Raise the limit of dev to 4 CPUs and add an agent …" comes from:
  *
@@ -34,7 +34,9 @@ function say(words: NamingFormats, key: Key, params: Params = {}): string {
 /** The text of a fix that adds agents: their number, name, role and resources. */
 function addedAgentText(words: NamingFormats, facts: FixFacts): string {
   const { count = 1, name, role, what: requiredByConstraint, disk, mb: diskMb, port, resources } = facts
+  const { field, values = count } = facts // The agents differ in `field`, which takes this many values.
   const features = [
+    field && say(words, values === count ? 'agent.own' : 'agent.oneOf', { field, count: values }),
     requiredByConstraint,
     disk && say(words, 'agent.disk', { disk, amount: exactSizeText(words, diskMb) }),
     port && say(words, 'agent.port', { port }),
@@ -64,15 +66,23 @@ export function timingText(words: NamingFormats, { fromMs }: Fix, atMs: number):
 }
 
 /** Says when the app runs with the fix, or "would have run" if that is before `atMs`. */
-export function launchText(words: NamingFormats, { launchesAtMs }: Fix, atMs: number): string {
-  return say(words, launchesAtMs < atMs ? 'wouldHaveRun' : 'runs', { at: words.number(launchesAtMs / 1000, 1) })
+export function launchText(words: NamingFormats, { launchesAtMs, endsStop }: Fix, atMs: number): string {
+  const launchKey = launchesAtMs < atMs ? 'wouldHaveRun' : 'runs'
+  return say(words, endsStop ? 'stoppedBy' : launchKey, { at: words.number(launchesAtMs / 1000, 1) })
 }
 
-/** Names the apps (`displaces`) and batch frameworks (`displacesTasksOf`) that lose tasks to the fix, if any. */
-export function displacedAppsText(words: NamingFormats, fix: Fix): string | null {
-  const texts = (['displaces', 'displacesTasksOf'] as const)
+/** Names the fix's price, and the apps and batch frameworks that lose tasks to it. Null if it costs nothing. */
+export function priceText(words: NamingFormats, fix: Fix): string | null {
+  const { outageMs, safeguards, missing } = fix.price
+  const displaced = (['displaces', 'displacesTasksOf'] as const)
     .filter((key) => fix[key].length > 0)
     .map((key) => say(words, key, { count: fix[key].length, names: words.series(fix[key]) }))
+  const texts = [
+    ...(outageMs > 0 ? [say(words, 'price.outage', { s: words.number(Math.max(0.1, outageMs / 1000), 1) })] : []),
+    ...safeguards.map((safeguard) => say(words, `price.${safeguard}`)),
+    ...(missing > 0 ? [say(words, 'price.missing', { count: missing })] : []),
+    ...displaced,
+  ]
   return texts.length === 0 ? null : joinClauses(words, texts)
 }
 

@@ -1,22 +1,39 @@
 /** Describes what will happen to a waiting app if nobody acts. `Next` is found by running the simulation further. */
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
-import type { Next } from '#model/next.ts'
+import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Remedies } from '#model/fixes.ts'
 import { type NamingFormats, whyText } from './whyText.ts'
 import { frameworkName } from './names.ts'
 
-/** Two times this close together are reported as the same launch. */
-const SAME_MS = 100
-
 /** When the app launches without any fix. Null if it does not, or if the text for `next` already names that time. */
 export function unmentionedLaunchMs({ launchesAnywayAtMs: atMs, next }: Remedies): number | null {
-  const isAlreadyNamed = atMs !== null && next && Math.abs(atMs - next.atMs) < SAME_MS
+  const isAlreadyNamed = atMs !== null && next && Math.abs(atMs - next.atMs) <= SAME_EVENT_MS
   return isAlreadyNamed ? null : atMs
 }
 
-export function nextText(words: NamingFormats, next: Next | null): string {
+/** Whether the change is only a phase of a loop that has gone round before it. Its time is then not worth telling. */
+export function isPassingPhase({ loop, outcome, wanted }: Next): boolean {
+  return loop !== undefined && outcome === 'cause' && loop.failures > wanted
+}
+
+export function nextText(words: NamingFormats, { next, endlessLoop }: Pick<Remedies, 'next' | 'endlessLoop'>): string {
   const texts = FIXES_TEXTS[words.lang]
-  if (next === null) return words.say(texts['next.nothing'], {})
+  const loop = next?.loop ?? endlessLoop
+  if (!loop) return next ? changeText(words, next) : words.say(texts['next.nothing'], {})
+  const key = ['health', 'memory', 'overdue'].includes(loop.kind) ? 'loop.killed' : 'loop.fails'
+  if (!next || isPassingPhase(next)) return words.say(texts[key], {})
+  return [changeText(words, next), words.say(texts[`${key}.then`], {})].join(words.gap)
+}
+
+/** Says that the wait ends only because the scenario scales the app down; null if it does not. */
+export function scaledDownText(words: NamingFormats, { scaledDown }: Remedies): string | null {
+  if (!scaledDown) return null
+  const { wanted, waitEndsAtMs } = scaledDown
+  return words.say(FIXES_TEXTS[words.lang].scaledDown, { wanted, at: words.number(waitEndsAtMs / 1000, 1) })
+}
+
+function changeText(words: NamingFormats, next: Next): string {
+  const texts = FIXES_TEXTS[words.lang]
   const { why, facts, event, outcome, scheduler, running, wanted } = next
   const framework = scheduler ?? ''
   const params = {

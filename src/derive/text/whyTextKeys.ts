@@ -38,7 +38,9 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
     case 'Unhealthy':
     case 'NotReady':
     case 'KillUnanswered': // `check` says why the instance does not respond, such as that its agent is 'cutOff'.
-      return [facts.check, subcase]
+      return facts.deleting ? [`deleting.${facts.check}`, 'deleting'] : [facts.check, subcase]
+    case 'QuotaLimit':
+      return [subcase, facts.reserved && 'reserved']
     case 'AgentsUnavailable': // `standing` is the agent's state, such as 'draining'.
       return [subcase, facts.standing]
     case 'DeploymentWaits': // `app` is the dependency that must be deployed first.
@@ -63,6 +65,7 @@ const OTHER_SIDE_FACTS = [
   'unaccepted', // An agent has room in a role that the app does not accept.
   'excluded', // An agent has room, but violates a constraint.
   'unreachable', // An agent has room, but is out of reach.
+  'reservedFor', // Stopped instances of these apps keep reservations.
   'outdated', // The waiting instance has an older definition.
   'factor', // Each failure lengthens the backoff by this factor.
   'gaveUp', // Tencent's scheduler BCS has stopped looking for offers.

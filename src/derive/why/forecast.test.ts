@@ -34,7 +34,7 @@ describe('the forecast', () => {
     const app = { instances: 4, constraints: [['hostname', 'UNIQUE']] }
     const found = compare([{ id: 'a', count: 2, resources: 'cpus:4;mem:4096' }], app)
     expect(found).toMatchObject({ fit: 2, running: 2, causeOfRest: { why: 'UnfulfilledConstraint' } })
-    expect(found.newAgent.agent.count).toBe(2)
+    expect(found.newAgent.agents[0].count).toBe(2)
   })
 
   it('counts a quota', () => {

@@ -6,6 +6,7 @@ import { type PreparedConstraint, fieldAttribute, type Site } from '#model/marat
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { FixKind, FixFacts } from '#model/fixes.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
+import { expandedIds } from '#model/scenario/agent.ts'
 import type { AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { AgentSpec, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
@@ -20,7 +21,8 @@ const NEW_VALUE = 'new'
 const DEFAULT_PORTS = [31_000, 32_000] as const
 
 export interface NewAgent {
-  readonly agent: AgentDocument
+  /** One entry with a `count`, unless the agents must differ, as for `rack UNIQUE`. */
+  readonly agents: readonly AgentDocument[]
   /** `does` selects the label that the user sees, and `facts` fill it in. */
   readonly does: FixKind
   readonly facts: FixFacts
@@ -38,18 +40,69 @@ export interface Shortage {
 
 /** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
 export function designAgent(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
-  const perAgent = instancesPerAgent(shortage)
+  const valueCounts = newValueCounts(shortage)
+  const perAgent = Math.min(
+    instancesPerAgent(shortage),
+    Math.ceil(shortage.missing / Math.max(1, ...valueCounts.values())),
+  )
   const demandPerAgent = demandOfMany(shortage.demand, perAgent)
-  const count = Math.ceil(shortage.missing / perAgent)
+  const count = Math.max(Math.ceil(shortage.missing / perAgent), ...valueCounts.values())
+  if (valueCounts.size > 0)
+    return differingAgents({ ...shortage, demand: demandPerAgent }, valueCounts, count, scenario)
   const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
   for (const agentDocument of document.agents) {
     // An entry with a `count` expands to the agents `<id>-1`, `<id>-2` and so on.
     const existing = specs.get(agentDocument.id) ?? specs.get(`${agentDocument.id}-1`)
     if (!existing || !copyFits(shortage, demandPerAgent, existing, scenario)) continue
     const agent = { id: nextAgentId(scenario, count), ...(count !== 1 && { count }), ...copyableFields(agentDocument) }
-    return { agent, does: 'addAgentLike', facts: { agent: existing.id, count } }
+    return { agents: [agent], does: 'addAgentLike', facts: { agent: existing.id, count } }
   }
   return customAgent(demandPerAgent, traitsFor(shortage, scenario), count, scenario)
+}
+
+const isHostField = (field: string): boolean => field === 'hostname' || field === '@hostname'
+
+const valuesOf = (field: string, sites: readonly Site[]) =>
+  new Set(sites.flatMap((site) => fieldAttribute(field, site)?.value ?? []))
+
+/** For each field of which the waiting instances need several new values, such as racks: how many. */
+function newValueCounts({ demand, missing, placed }: Shortage): ReadonlyMap<string, number> {
+  const countFor = ({ field, operator, value }: PreparedConstraint): number => {
+    if (operator === 'UNIQUE') return missing
+    if (operator === 'MAX_PER') return Math.ceil(missing / Math.max(1, Number(value)))
+    return operator === 'GROUP_BY' ? Math.min(missing, Number(value) - valuesOf(field, placed).size) : 1
+  }
+  const counts = demand.constraints.map((constraint) => [constraint.field, countFor(constraint)] as const)
+  return new Map(counts.filter(([field, count]) => count > 1 && !isHostField(field)))
+}
+
+/** The first values of `new`, `new-2`, `new-3`, … that the agent of no instance has. */
+function unusedValues(field: string, placed: readonly Site[], count: number): readonly string[] {
+  const used = valuesOf(field, placed)
+  const values = Array.from({ length: count + used.size }, (_, k) => (k === 0 ? NEW_VALUE : `${NEW_VALUE}-${k + 1}`))
+  return values.filter((value) => !used.has(value)).slice(0, count)
+}
+
+/** Agents that take turns in the new values of some fields. The shortage's `demand` is that of one agent. */
+function differingAgents(
+  shortage: Shortage,
+  valueCounts: ReadonlyMap<string, number>,
+  count: number,
+  scenario: Scenario,
+): NewAgent {
+  const { demand, placed } = shortage
+  const fields = [...valueCounts].map(([field, n]) => ({ field, values: unusedValues(field, placed, n) }))
+  const common = { ...demand, constraints: demand.constraints.filter(({ field }) => !valueCounts.has(field)) }
+  const alike = customAgent(common, traitsFor({ ...shortage, demand: common }, scenario), count, scenario)
+  const agents = alike.agents.flatMap(({ count: _count, ...agent }) =>
+    expandedIds(agent.id, count).map((id, k) => {
+      const own = fields.map(({ field, values }) => [field, values[k % values.length] ?? NEW_VALUE] as const)
+      const { attributes, domain } = traitsFor(shortage, scenario, new Map(own))
+      return { ...agent, id, attributes, ...(domain && { domain }) }
+    }),
+  )
+  const field = [...valueCounts.keys()].map((name) => name.replace('@', '')).join(', ')
+  return { agents, does: 'addAgentWith', facts: { ...alike.facts, field, values: Math.max(...valueCounts.values()) } }
 }
 
 function customAgent(demand: Demand, traits: Traits, count: number, scenario: Scenario): NewAgent {
@@ -66,13 +119,13 @@ function customAgent(demand: Demand, traits: Traits, count: number, scenario: Sc
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
   }
-  return { agent, ...describeAgent(demand, traits, { resources: scalars.join(';'), count }) }
+  return { agents: [agent], ...describeAgent(demand, traits, { resources: scalars.join(';'), count }) }
 }
 
 /** A constraint or a static port may limit the number of instances on one agent. */
 function instancesPerAgent({ demand, missing }: Shortage): number {
   if (demand.fixedPorts.length > 0) return 1
-  const perHost = demand.constraints.filter(({ field }) => field === 'hostname' || field === '@hostname')
+  const perHost = demand.constraints.filter(({ field }) => isHostField(field))
   if (perHost.some(({ operator }) => operator === 'UNIQUE')) return 1
   const limits = perHost.filter(({ operator }) => operator === 'MAX_PER').map(({ value }) => Number(value))
   return Math.max(1, Math.min(missing, ...limits))
@@ -85,7 +138,7 @@ function valueFor({ field, operator, value }: PreparedConstraint, placed: readon
   if (requiresValue && value) return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
   // CLUSTER without a value asks for the value that the placed instances have.
   const shared = operator === 'CLUSTER' && placed[0] ? fieldAttribute(field, placed[0]) : null
-  return shared ? shared.value : NEW_VALUE
+  return shared?.value ?? unusedValues(field, placed, 1)[0] ?? NEW_VALUE
 }
 
 /** What a custom agent must have besides enough resources. */
@@ -98,10 +151,11 @@ interface Traits {
   readonly domain: { readonly region: string; readonly zone: string } | null
 }
 
-function traitsFor({ demand, placed }: Shortage, { master }: Scenario): Traits {
+function traitsFor({ demand, placed }: Shortage, { master }: Scenario, given?: ReadonlyMap<string, string>): Traits {
   const required = new Map<string, string>()
   for (const constraint of demand.constraints)
-    if (constraint.operator !== 'UNLIKE') required.set(constraint.field, valueFor(constraint, placed))
+    if (constraint.operator !== 'UNLIKE')
+      required.set(constraint.field, given?.get(constraint.field) ?? valueFor(constraint, placed))
   const hostnames = [required.get('hostname'), required.get('@hostname')]
   const [region, zone] = [required.get('@region'), required.get('@zone')]
   const fallback = master.domain ?? { region: NEW_VALUE, zone: NEW_VALUE }

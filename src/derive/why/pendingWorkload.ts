@@ -28,6 +28,9 @@ export interface PendingWorkload extends InstanceSummary {
   readonly appState: AppPoint | null // Null for a batch framework.
 }
 
+/** Whether the app's deletion waits for an instance to stop. */
+export const isBeingDeleted = ({ appState }: PendingWorkload): boolean => appState?.deleting === true
+
 export function emptyWorkloadOf(spec: FrameworkSpec): PendingWorkload {
   const instances = { wanted: 0, serving: 0, running: 0, runningNewest: 0, runningOld: 0, placed: [] }
   const needs = { awaitingOfferCount: 0, demand: null, firstJobId: null }

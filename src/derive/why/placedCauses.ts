@@ -112,7 +112,15 @@ export function stuckStopCause(moment: TraceMoment, { placed, appState, isStuck 
   if (!isStuck || fromMs === undefined) return null
   const { agent = '', task = '' } = placed.find(({ isOutgoing, stage }) => isOutgoing && stage !== 'lost') ?? {}
   const isCutOff = unreachableSince(moment, agent) !== null
-  return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs, ...(isCutOff && { check: 'cutOff' }) } }
+  const facts: WhyFacts = {
+    agent,
+    task,
+    how: 'stuck',
+    fromMs,
+    ...(isCutOff && { check: 'cutOff' }),
+    ...(appState?.deleting && { deleting: true }),
+  }
+  return { why: 'KillUnanswered', facts }
 }
 
 /** Cause for a KILL without an update that the task has ended. */

@@ -2,11 +2,15 @@
  * Tells whether quotas leave a role enough for one more instance. We have to compute that, because the allocator does
  * not know what an instance needs: it just makes its offers smaller, and records no reason.
  */
+import { getOrAdd } from '#base/collections.ts'
+import { fieldOf } from '#base/json.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { formatMilli, quantities, type Resources } from '#model/resources.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { SCALARS, type ScalarName } from '#model/shortages.ts'
 import type { Demand } from '#model/demand.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
+import { appsAt } from '../trace/seriesIndex.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
 import type { Cause } from './cause.ts'
 
@@ -28,15 +32,41 @@ export type QuotaCheck = (role: string, demand: Demand, free: Resources) => Caus
 export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapshot[]): QuotaCheck {
   if (quotasAt(moment).size === 0) return () => null
   const byResource = SCALARS.map((resource) => ({ resource, quotas: quotasOfResource(moment, agents, resource) }))
+  const idleFacts = new Map<string, WhyFacts>()
   return (role, { scalars }, free) => {
     // Reservations are charged to the quota already, so only the rest of the demand is checked.
     const reserved = quantities(free.filter((entry) => entry.role !== '*'))
     for (const { resource, quotas } of byResource) {
       const cause = quotaCause(quotas, role, scalars[resource] - (reserved.get(resource) ?? 0))
-      if (cause) return { ...cause, facts: { role, resource, needed: formatMilli(scalars[resource]), ...cause.facts } }
+      if (!cause) continue
+      const isUsedUp = cause.why === 'QuotaLimit' && cause.facts.how !== 'large'
+      const idle =
+        isUsedUp &&
+        getOrAdd(idleFacts, `${role} ${resource}`, () => idleReservationFacts(moment, agents, role, resource))
+      return { ...cause, facts: { role, resource, needed: formatMilli(scalars[resource]), ...cause.facts, ...idle } }
     }
     return null
   }
+}
+
+/** A reservation counts against its role's limit even while no task uses it. Source: docs/quota.md. */
+function idleReservationFacts(
+  moment: TraceMoment,
+  agents: readonly AgentSnapshot[],
+  role: string,
+  resource: ScalarName,
+): WhyFacts {
+  const idle = agents.flatMap(({ freeInAnyRole }) => freeInAnyRole.filter((entry) => entry.role.split('/')[0] === role))
+  const milli = quantities(idle).get(resource) ?? 0
+  if (milli === 0) return {}
+  const stoppedApps = appsAt(moment.trace, moment.ordinal).flatMap(({ point: { id, app, tasks } }) => {
+    const keepsReservation = tasks.some(
+      ({ keptMb, leaves, condition }) =>
+        keptMb !== undefined && leaves && /^(?:Killed|Finished|Failed)$/.test(condition),
+    )
+    return keepsReservation && fieldOf(app, 'role') === role ? id : []
+  })
+  return { reserved: formatMilli(milli), ...(stoppedApps.length > 0 && { reservedFor: stoppedApps.join(', ') }) }
 }
 
 function unreservedMilli(resources: Resources, name: string): number {

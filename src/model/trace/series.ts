@@ -185,6 +185,8 @@ export interface AppPoint {
   readonly deployments: readonly string[]
   /** Marathon: when the deployment had all its new instances `serving`, and began to wait only for old ones to stop. */
   readonly stopSinceMs?: number
+  /** With `stopSinceMs`: the deployment deletes the app. */
+  readonly deleting?: true
   /** The agents whose offers failed a constraint at the last attempt, with that constraint. */
   readonly excluded?: Readonly<Record<string, string>>
   /** Normalised document of the app; present only if it changed. */

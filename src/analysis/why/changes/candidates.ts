@@ -14,7 +14,8 @@ import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
 import { repairs } from './repairs.ts'
 import { SCHEDULER_CHANGES } from './scheduler.ts'
 import { lowerDemands } from './amounts.ts'
-import { cancelUpgrade, relaxHealthChecks, withoutReadiness, LIFECYCLE_CHANGES } from './lifecycle.ts'
+import { rollBack } from './upgrades.ts'
+import { relaxHealthChecks, withoutReadiness, LIFECYCLE_CHANGES } from './lifecycle.ts'
 import { raiseLimit, QUOTA_CHANGES } from './quotas.ts'
 
 const PROPOSERS_BY_CAUSE = { ...SCHEDULER_CHANGES, ...LIFECYCLE_CHANGES, ...CLUSTER_CHANGES, ...QUOTA_CHANGES }
@@ -38,7 +39,7 @@ function preventFailures(problem: WaitProblem): readonly Change[] {
     ...moreMemory(problem),
     ...longerTimeouts(problem),
     ...repairLaunches(problem),
-    ...(failures ? cancelUpgrade(problem) : []),
+    ...(failures ? rollBack(problem) : []),
     ...(failures?.kind === 'health' ? relaxHealthChecks(problem) : []),
   ]
 }

@@ -25,8 +25,8 @@ export interface Change {
   readonly isLastResort?: true
   /** Set if the change prevents failed launches, and so is worth making even if the app starts no sooner. */
   readonly preventsFailures?: boolean
-  /** If a change of this other kind helps, the present one is not suggested. */
-  readonly supersededBy?: FixKind
+  /** If a change of one of these kinds helps as well, the present one is not suggested. */
+  readonly supersededBy?: readonly FixKind[]
 }
 
 /** The wait to be fixed: the scenario, the moment that the user asks about, the diagnosis, and what waits. */

@@ -37,16 +37,17 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   // The demand of a task group covers all of its tasks.
   const tasksPerGroup = demand.taskCount
   const missingLaunches = Math.ceil(missingTasks / tasksPerGroup)
-  const { agent, does, facts } = designAgent(
+  const { agents, does, facts } = designAgent(
     { demand, missing: missingLaunches, placed: sitesOfAgents(moment, workload.placedOn), roles: workload.roles },
     moment.scenario,
     document,
   )
-  const operation =
+  const operations = agents.map((agent) =>
     kind === 'batch' || moment.trace.count > LONG_RUN_RECORDS
       ? addActionOp(problem, { do: 'addAgent', agent })
-      : ({ op: 'add', path: '/agents/-', value: agent } as const)
-  return [makeChange([operation], does, facts, { cost: COSTS.anotherAgent })]
+      : ({ op: 'add', path: '/agents/-', value: agent } as const),
+  )
+  return [makeChange(operations, does, facts, { cost: COSTS.anotherAgent })]
 }
 
 /** Combines a change with the addition of an agent. `does`, the key of its label, then names both. */

@@ -10,6 +10,10 @@ import { appIdOf, addActionOp, type WaitProblem, type Change, makeChange, type C
 import type { AppSettings } from './settings.ts'
 import { containersOf } from './pod.ts'
 import { removeValueOp, setValueOp } from './patchOps.ts'
+import { rollBack, ROLLBACKS } from './upgrades.ts'
+
+/** A check that holds up a bad upgrade is doing its job, so a rollback takes the place of its removal. */
+const DROPS_CHECK = { cost: 2, isLastResort: true, supersededBy: ROLLBACKS } as const
 
 const SHORT_KILL_GRACE_S = 3
 
@@ -27,14 +31,6 @@ function resetOrDisableBackoff(problem: WaitProblem): readonly Change[] {
   const reset = addActionOp(problem, { do: 'resetDelay', framework: workload.framework, app })
   const disable = setValueOp(document, settings.pathOf('backoffSeconds'), 0)
   return [makeChange([reset], 'resetDelay', { app }), makeChange([disable], 'noBackoff', { app })]
-}
-
-/** Cancels an upgrade, so that the old version continues while the new one does not work. */
-export function cancelUpgrade(problem: WaitProblem): readonly Change[] {
-  const { framework, appState, runningOld } = problem.workload
-  if (!appState || runningOld === 0 || appState.deployments.length === 0) return []
-  const cancel = addActionOp(problem, { do: 'cancelDeployment', framework, app: appState.id })
-  return [makeChange([cancel], 'cancelUpgrade', { app: appState.id })]
 }
 
 /** Health checks of an app, or of a pod's containers. */
@@ -62,7 +58,7 @@ export function relaxHealthChecks({ document, moment, settings, workload }: Wait
     ...(graceOperations.length > 0
       ? [makeChange(graceOperations, 'longerGrace', { app, ms: graceSeconds * 1000 })]
       : []),
-    makeChange(checkPaths.map(removeValueOp), 'dropHealthChecks', { app }, { cost: 2, isLastResort: true }),
+    makeChange(checkPaths.map(removeValueOp), 'dropHealthChecks', { app }, DROPS_CHECK),
   ]
 }
 
@@ -70,7 +66,7 @@ export function withoutReadiness({ settings, workload }: WaitProblem): readonly 
   if (!settings || !('readinessChecks' in settings.values)) return []
   const remove = removeValueOp(settings.pathOf('readinessChecks'))
   const facts = { app: appIdOf(workload) }
-  return [makeChange([remove], 'dropReadiness', facts, { cost: 2, isLastResort: true })]
+  return [makeChange([remove], 'dropReadiness', facts, DROPS_CHECK)]
 }
 
 function shorterShutdown({ document, settings }: WaitProblem): readonly Change[] {
@@ -96,8 +92,8 @@ function replaceAtOnce({ document, settings, explanation, workload }: WaitProble
 /** By the cause of the wait, or `cause.variant`. */
 export const LIFECYCLE_CHANGES: ChangesByCause = {
   Backoff: [resetOrDisableBackoff],
-  Unhealthy: [cancelUpgrade, relaxHealthChecks],
-  NotReady: [cancelUpgrade, withoutReadiness],
+  Unhealthy: [rollBack, relaxHealthChecks],
+  NotReady: [rollBack, withoutReadiness],
   'KillUnanswered.slow': [shorterShutdown],
   'KillUnanswered.stuck': [shorterShutdown],
   Unreachable: [replaceAtOnce],

@@ -42,8 +42,8 @@ export function moreMemory(problem: WaitProblem): readonly Change[] {
   // `supersededBy` drops a fallback if another change of the kind 'moreMemory' helps.
   return [
     generous,
-    { ...exact, cost: 2, supersededBy: 'moreMemory' },
-    ...onNewAgent.map((change): Change => ({ ...change, cost: 3, supersededBy: 'moreMemory' })),
+    { ...exact, cost: 2, supersededBy: ['moreMemory'] },
+    ...onNewAgent.map((change): Change => ({ ...change, cost: 3, supersededBy: ['moreMemory'] })),
   ]
 }
 

@@ -11,6 +11,7 @@ import { type WaitProblem, type Change, appIdOf, makeChange, namesIn, combineCha
 import { type AppSettings, type Definition, definitionsAt } from './settings.ts'
 import { containersOf } from './pod.ts'
 import { removeValueOp, setValueOp } from './patchOps.ts'
+import { stopOldInstancesFirst } from './upgrades.ts'
 import { lowerDemandToFit, volumesOf } from './amounts.ts'
 import { dropConstraints, dropUnmetConstraints, correctConstraints, allowOtherRegion } from './constraints.ts'
 
@@ -126,14 +127,4 @@ function allowGpuAgents({ document, workload }: WaitProblem, settings: AppSettin
   const path = [...settings.pathOf('labels'), 'GPU_SCHEDULING_BEHAVIOR']
   const facts = { app: appIdOf(workload) }
   return [makeChange([setValueOp(document, path, 'unrestricted')], 'gpuAgentsForApp', facts)]
-}
-
-/**
- * Stops old instances before new ones start, so that no additional room is needed. Source:
- * docs/reference/marathon.md#rolling-upgrade.
- */
-function stopOldInstancesFirst({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
-  if (workload.running === 0) return []
-  const value = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
-  return [makeChange([setValueOp(document, settings.pathOf('upgradeStrategy'), value)], 'oldFirst', {})]
 }

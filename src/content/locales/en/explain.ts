@@ -8,6 +8,7 @@ export default {
     other: '{count} instances are up, but have not passed their checks.',
   },
   missing: '{name} is not running at {at}.',
+  deleting: '{name} is still being deleted at {at}.',
   anyway: 'In the scenario as it is, more instances are running at {at}.',
   ofBlocker: 'The changes below are for {name}.',
   endsAnyway: 'In the scenario as it is, the wait ends at {at}.',
@@ -17,6 +18,7 @@ export default {
   },
   fix: '{fix} (runs at {at})',
   'fix.avoids': '{fix} (already running at {at})',
+  'fix.endsStop': '{fix} (stopped by {at})',
   noFix: {
     one: 'The one change that was tried does not get more instances running.',
     other: 'None of the {count} changes that were tried gets more instances running.',

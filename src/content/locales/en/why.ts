@@ -70,6 +70,9 @@ export default {
     one: 'Role {role} is limited to {limit}, and {used} is in use.',
     other: 'Role {role} is limited to {limit}, and {used} are in use.',
   },
+  'why.QuotaLimit.reserved':
+    'Role {role} is limited to {limit} and holds {used}. That includes {reserved} in reservations that no task uses.',
+  'why.reservedFor': 'Stopped instances of {reservedFor} keep their resources reserved until they are wiped.',
   'why.QuotaLimit.large': 'Role {role} is limited to {limit} in total, and one instance needs {needed}.',
   'why.Headroom':
     'The allocator holds back free resources for the guarantee of role {others}, which still lacks {kept}.',
@@ -216,6 +219,10 @@ export default {
     'The old instance on {agent} must stop and has not, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
   'why.KillUnanswered.cutOff':
     'The old instance on {agent} must stop, but the master cannot reach that agent, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
+  'why.KillUnanswered.deleting':
+    'Its instance on {agent} has not stopped, so the deletion has been hanging since {from} s. Until it ends, the app is locked against changes.',
+  'why.KillUnanswered.deleting.cutOff':
+    'Its instance on {agent} must stop, but the master cannot reach that agent, so the deletion has been hanging since {from} s. Until it ends, the app is locked against changes.',
   'why.OldVersion':
     'Its update was interrupted. Old instances keep running, and nothing replaces them until it is restarted.',
   'why.NoOffers.recovers': 'The master has restarted, and makes no offers until enough agents are back.',
@@ -261,6 +268,7 @@ export default {
   openOf: '{fix}: open it as a branch',
   'picture.missing': '{amount} missing',
   'picture.limit': 'Limit of {role}: {amount}',
+  'picture.reserved': 'only reserved: {amount}',
   'picture.used': 'in use: {amount}',
   checks: { one: 'All checks: {count} offer evaluated', other: 'All checks: {count} offers evaluated' },
   refusals: 'The allocator’s latest decision for each agent',

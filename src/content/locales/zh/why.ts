@@ -56,6 +56,8 @@ export default {
   'why.ClusterFull': '集群已满：一个任务需要 {needed}，而单个代理节点最多空闲 {offered}。',
   'why.ClusterFull.nothing': '集群已满：一个任务需要 {needed}，而所有代理节点都没有空闲。',
   'why.QuotaLimit': '角色 {role} 最多可用 {limit}，已用 {used}。',
+  'why.QuotaLimit.reserved': '角色 {role} 最多可用 {limit}，已占 {used}，其中 {reserved} 只是预留，没有任务在用。',
+  'why.reservedFor': '{reservedFor} 已停止的实例在被清除（wipe）之前会一直保留其预留资源。',
   'why.QuotaLimit.large': '角色 {role} 总共最多可用 {limit}，而一个实例就需要 {needed}。',
   'why.Headroom': '角色 {others} 的配额保证还差 {kept}，分配器为此保留空闲资源。',
   'why.Gpus': '{agent} 带有 GPU，而 {framework} 缺少 GPU_RESOURCES，收不到这类代理节点的邀约。',
@@ -175,6 +177,10 @@ export default {
     '{agent} 上的旧实例必须停止但仍未结束，部署从 {from} 秒起一直卡住。部署结束之前，应用被锁定，无法修改。',
   'why.KillUnanswered.cutOff':
     '{agent} 上的旧实例必须停止，但管理节点连不上该节点，部署从 {from} 秒起一直卡住。部署结束之前，应用被锁定，无法修改。',
+  'why.KillUnanswered.deleting':
+    '它在 {agent} 上的实例仍未停止，删除从 {from} 秒起一直卡住。删除结束之前，应用被锁定，无法修改。',
+  'why.KillUnanswered.deleting.cutOff':
+    '它在 {agent} 上的实例必须停止，但管理节点连不上该节点，删除从 {from} 秒起一直卡住。删除结束之前，应用被锁定，无法修改。',
   'why.OldVersion': '它的更新被中断。旧实例继续运行，重启应用之前不会被替换。',
   'why.NoOffers.recovers': '管理节点已重启，在足够多的代理节点恢复之前不发出邀约。',
   'why.NoOffers.returning': '管理节点已重启，{agent} 尚未向它注册。',
@@ -211,6 +217,7 @@ export default {
   openOf: '{fix}：作为分支打开',
   'picture.missing': '差 {amount}',
   'picture.limit': '{role} 的上限：{amount}',
+  'picture.reserved': '仅预留：{amount}',
   'picture.used': '已用：{amount}',
   checks: '全部检查：查看了 {count} 份邀约',
   refusals: '分配器对每个代理节点的最新决定',

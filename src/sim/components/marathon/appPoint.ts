@@ -25,6 +25,7 @@ export function appPoint(api: MarathonApi, id: string): AppPoint {
   return {
     ...summary,
     ...(onlyWaitsForOldInstances && { stopSinceMs: waitingForStopSince(api, id) }),
+    ...(onlyWaitsForOldInstances && !data.store.apps.has(id) && { deleting: true }),
     status: statusOf(summary),
     ...(isGone(data, id) && { gone: true }),
     ...(hasDetails && offerStatistics(data.launchers.get(id))),

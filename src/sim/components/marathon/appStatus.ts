@@ -62,6 +62,11 @@ export function isGone(data: MarathonData, id: string): boolean {
 /** Whether the deployment of an app waits for an instance that was told to stop. */
 export function awaitsStop(data: MarathonData, app: string): boolean {
   if (!isInDeployment(data, app)) return false
+  if (!data.store.apps.has(app)) {
+    // A deletion waits for all instances.
+    for (const instance of eachInstanceOf(data, app)) if (instance.goal !== 'Running' && isLive(instance)) return true
+    return false
+  }
   const stopping = instancesOf(data, app).filter((instance) => instance.goal !== 'Running' && isLive(instance))
   if (stopping.length === 0) return false
   return [...data.deploymentActions.values()].some(({ awaitingEnd }) => stopping.some(({ id }) => awaitingEnd.has(id)))

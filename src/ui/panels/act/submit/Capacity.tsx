@@ -49,7 +49,11 @@ export function NoCapacity({ prediction, framework }: { prediction: Forecast; fr
         {whyNothingFits ? words.t('forecast.waits', { why }) : partialFitSentences.join(words.gap)}
       </p>
       {newAgent && (
-        <Button onClick={() => void performUserAction(page, words, { do: 'addAgent', agent: newAgent.agent })}>
+        <Button
+          onClick={() =>
+            void newAgent.agents.every((agent) => performUserAction(page, words, { do: 'addAgent', agent }))
+          }
+        >
           {fixText(words, newAgent)}
         </Button>
       )}

@@ -8,15 +8,14 @@
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Words } from '#content/locales/words.ts'
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
-import { joinClauses, displacedAppsText, launchText, timingText } from '#derive/text/fixText.ts'
-import { unmentionedLaunchMs, nextText } from '#derive/text/nextText.ts'
+import { joinClauses, priceText, launchText, timingText } from '#derive/text/fixText.ts'
+import { isPassingPhase, nextText, scaledDownText, unmentionedLaunchMs } from '#derive/text/nextText.ts'
 import { diagnose } from '#derive/why/explain.ts'
 import type { Fix, Remedies } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
-import type { Next } from '#model/next.ts'
 import { openBranch } from '#store/session/openBranch.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -75,10 +74,9 @@ function FixSearch(props: FixesProps): ReactNode {
   // The explanation of a launch backoff, above this list, already quotes the message with which the tasks fail.
   const isFailureQuotedAbove = waitCause === 'Backoff'
   const note = request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove) : ''
-  const next = remedies?.next // Undefined if it is not known, and null if nothing will happen.
   return (
     <>
-      {waitCause !== null && next !== undefined ? <NextEvent next={next} atMs={cursor.at} /> : null}
+      {waitCause !== null && remedies?.next !== undefined ? <NextEvent remedies={remedies} atMs={cursor.at} /> : null}
       <FixList {...props} found={fixes} />
       {request.state === 'asking' && !isStopped ? <Progress {...remedies} onStop={stop} /> : null}
       {isStopped || note ? <output className="muted">{note || words.t('stopped')}</output> : null}
@@ -97,7 +95,7 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
   const words = useWords(WHY_TEXTS)
   const text = fixText(words, fix)
   const timingSentence = joinClauses(words, [timingText(words, fix, cursor.at), launchText(words, fix, cursor.at)])
-  const displacedText = displacedAppsText(words, fix)
+  const price = priceText(words, fix)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
     if (!patched.ok) return
@@ -120,7 +118,7 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
       >
         <b>{text}</b>
         <span id={descriptionId}>
-          {timingSentence} {displacedText === null ? null : <strong>{displacedText}</strong>}
+          {timingSentence} {price === null ? null : <strong>{price}</strong>}
         </span>
       </button>
     </li>
@@ -146,7 +144,8 @@ function FixList({ found, ...props }: FixesProps & { readonly found: readonly Fi
 }
 
 /** What happens next after `atMs` if nobody acts, with a button that jumps to its time. */
-function NextEvent({ next, atMs }: { readonly next: Next | null; readonly atMs: number }): ReactNode {
+function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly atMs: number }): ReactNode {
+  const { next } = remedies
   const app = useApp()
   const words = useWords(FIXES_TEXTS)
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
@@ -159,9 +158,11 @@ function NextEvent({ next, atMs }: { readonly next: Next | null; readonly atMs: 
   return (
     <div className="stack" data-next={next?.event ?? 'nothing'}>
       <p>
-        <Unbroken text={nextText(words, next)} />
+        <Unbroken text={nextText(words, remedies)} />
       </p>
-      {next ? <Button onClick={() => goTo(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button> : null}
+      {next && !isPassingPhase(next) ? (
+        <Button onClick={() => goTo(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button>
+      ) : null}
     </div>
   )
 }
@@ -174,7 +175,7 @@ function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: bool
     const isShownAsNextEvent = unmentionedLaunchMs(remedies) === null
     return isShownAsNextEvent ? '' : t('byItself', { s: number(launchesAnywayAtMs / 1000, 1) })
   }
-  const notes: string[] = []
+  const notes = [scaledDownText(words, remedies)].filter((note) => note !== null)
   if (fixes.length === 0 && changesTried > 0) {
     const quotesFailure = failureMessage !== undefined && !isFailureQuotedAbove
     notes.push(quotesFailure ? t('noneLasts', { message: failureMessage }) : t('none', { count: changesTried }))

@@ -14,6 +14,8 @@ export function QuotaLimitBar({ facts }: { readonly facts: WhyFacts }): ReactNod
   const words = useWords(WHY_TEXTS)
   const { role = '', resource = 'cpus' } = facts
   const [limit, used, needed] = [Number(facts['limit']), Number(facts['used']), Number(facts['needed'])]
+  const reserved = Number(facts.reserved ?? 0)
+  const inUse = used - reserved
   const missing = Math.max(0, used + needed - limit)
   const amount = (value: number): string => capacityText(words, `${resource}:${Math.round(value * 1000) / 1000}`)
   const title = words.t('picture.limit', { role, amount: amount(limit) })
@@ -21,7 +23,13 @@ export function QuotaLimitBar({ facts }: { readonly facts: WhyFacts }): ReactNod
     const bar = { scale: barScale(limit + missing, [0, width]), y: 0, height: BAR_HEIGHT }
     const boxes: Box[] = [
       { key: 'limit', ...barSegment(bar, 0, limit), variant: 'track' },
-      { key: 'used', ...barSegment(bar, 0, Math.min(used, limit)), variant: 'solid', color: 'var(--owner-none)' },
+      { key: 'used', ...barSegment(bar, 0, Math.min(inUse, limit)), variant: 'solid', color: 'var(--owner-none)' },
+      {
+        key: 'reserved',
+        ...barSegment(bar, inUse, Math.max(0, Math.min(used, limit) - inUse)),
+        variant: 'hatched',
+        color: 'var(--owner-none)',
+      },
       { key: 'missing', ...barSegment(bar, limit, missing), variant: 'hatched', color: 'var(--trouble)' },
     ]
     return { height: BAR_HEIGHT, boxes, labels: [] }
@@ -31,7 +39,8 @@ export function QuotaLimitBar({ facts }: { readonly facts: WhyFacts }): ReactNod
       <b>{title}</b>
       <SceneView label={title} layout={layout} />
       <p>
-        {words.t('picture.used', { amount: amount(used) })} ·{' '}
+        {words.t('picture.used', { amount: amount(inUse) })} ·{' '}
+        {reserved > 0 ? `${words.t('picture.reserved', { amount: amount(reserved) })} · ` : null}
         <b>{words.t('picture.missing', { amount: amount(missing) })}</b>
       </p>
     </section>

@@ -1,0 +1,87 @@
+/** Proposes changes for an upgrade that fails or has no room. Source: docs/reference/marathon.md#rolling-upgrade. */
+import { asObject, type Fields } from '#base/json.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { stepsUntil } from '#derive/history/steps.ts'
+import { canRollBack, updateToDefinition } from '#derive/repairs.ts'
+import { appAt } from '#derive/trace/seriesIndex.ts'
+import { instanceBehavior } from '#derive/why/behavior.ts'
+import type { FixKind } from '#model/fixes.ts'
+import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
+import { addActionOp, appIdOf, type Change, makeChange, type WaitProblem } from './change.ts'
+import { setValueOp } from './patchOps.ts'
+import type { AppSettings } from './settings.ts'
+
+export const ROLLBACKS: readonly FixKind[] = ['cancelUpgrade', 'rollBack']
+
+const historyOfApp = ({ moment, workload }: WaitProblem) =>
+  historyOf(moment).workload(appIdOf(workload), workload.framework)
+
+/** Cancels the upgrade's deployment or, if that is over or does not help, deploys the last good definition again. */
+export function rollBack(problem: WaitProblem): readonly Change[] {
+  if (problem.workload.kind !== 'marathon') return []
+  return [...cancelUpgrade(problem), ...redeployGoodVersion(problem)]
+}
+
+function cancelUpgrade(problem: WaitProblem): readonly Change[] {
+  const { framework, appState, runningOld } = problem.workload
+  if (!appState || appState.deployments.length === 0) return []
+  const app = historyOfApp(problem)
+  if (runningOld === 0 && !(app && canRollBack(app, problem.moment.ordinal))) return []
+  const cancel = addActionOp(problem, { do: 'cancelDeployment', framework, app: appState.id })
+  return [makeChange([cancel], 'cancelUpgrade', { app: appState.id })]
+}
+
+/** The newest earlier version that served when it was replaced, and whose program does not fail by itself. */
+function lastGoodVersion(problem: WaitProblem): { readonly version: number; readonly definition: Fields } | null {
+  const { moment, workload } = problem
+  const versions = stepsUntil(historyOfApp(problem)?.versions ?? [], moment.ordinal)
+  for (const successor of versions.toReversed()) {
+    if (successor.cause === 'created') break
+    const app = appAt(moment.trace, workload.framework, appIdOf(workload), successor.ordinal - 1)?.point
+    const definition = asObject(app?.app)
+    if (!app?.serving || !definition || successor.changes.length === 0) continue
+    if (instanceBehavior(moment, app).exit === null) return { version: successor.number - 1, definition }
+  }
+  return null
+}
+
+function redeployGoodVersion(problem: WaitProblem): readonly Change[] {
+  const { moment, workload, explanation } = problem
+  const { framework, wanted, appState } = workload
+  const neverComesUp = appState !== null && instanceBehavior(moment, appState).startupMs === null
+  const isFailing = neverComesUp || explanation.failures?.broken || explanation.failures?.looping
+  const good = isFailing ? lastGoodVersion(problem) : null
+  if (!good) return []
+  const app = appIdOf(workload)
+  const pod = embeddedPod(good.definition)
+  const action = pod
+    ? { framework, ...podRequest({ ...pod, scaling: { kind: 'fixed', instances: wanted } }, app, /* force */ true) }
+    : updateToDefinition(framework, good.definition, wanted)
+  const options = { cost: 1.1, supersededBy: ROLLBACKS }
+  return [makeChange([addActionOp(problem, action)], 'rollBack', { app, version: good.version }, options)]
+}
+
+/** The highest `minimumHealthCapacity`, in few digits, with which Marathon keeps only `kept` of `wanted` instances. */
+function capacityKeeping(kept: number, wanted: number): number {
+  const scale = 10 ** (String(wanted).length + 1)
+  const steps = Math.floor((kept * scale) / wanted)
+  // Marathon rounds up, also an error of floating point: 25 × 0.56 gives 15.
+  return (Math.ceil(wanted * (steps / scale)) > kept ? steps - 1 : steps) / scale
+}
+
+/** Makes room by stopping old instances before new ones start: one, or if that is not enough two, half, or all. */
+export function stopOldInstancesFirst({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
+  const { wanted, running, runningOld } = workload
+  if (runningOld === 0) return []
+  const present = Math.min(wanted, running)
+  const counts = [...new Set([1, 2, Math.ceil(present / 2), present])].filter((count) => count > 0 && count <= present)
+  return counts.map((count) => {
+    const capacity = capacityKeeping(present - count, wanted)
+    const strategy = { minimumHealthCapacity: capacity, maximumOverCapacity: 0 }
+    const operation = setValueOp(document, settings.pathOf('upgradeStrategy'), strategy)
+    const facts = capacity === 0 ? {} : { how: 'some', count, capacity: String(capacity) }
+    // The fallbacks are tried after an added agent.
+    const cost = (count === 1 ? 0 : 2) + count / present
+    return makeChange([operation], 'oldFirst', facts, { cost, supersededBy: ['oldFirst'] })
+  })
+}

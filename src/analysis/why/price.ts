@@ -1,0 +1,90 @@
+/** What a fix costs the app that it helps: an outage, a safeguard, or instances that are still missing. */
+import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
+import type { Why } from '#model/explanation.ts'
+import type { Fix, FixKind, FixLabel, Price, Safeguard } from '#model/fixes.ts'
+import { NO_MATCH_REASONS } from '#model/trace/series.ts'
+import { MAX_EVENTS_PER_RUN } from './budget.ts'
+import { addedOutageMs } from './outage.ts'
+import type { Plan } from './plan.ts'
+import type { Trial } from './trial.ts'
+
+const SAFEGUARD_BY_KIND: Readonly<Partial<Record<FixKind, Safeguard>>> = {
+  dropHealthChecks: 'healthCheck',
+  dropHealthChecksAndAdd: 'healthCheck',
+  dropReadiness: 'readinessCheck',
+  dropReadinessAndAdd: 'readinessCheck',
+  noBackoff: 'backoff',
+  ignoreMaintenance: 'maintenance',
+  shorterShutdown: 'shutdown',
+  replaceAtOnce: 'unreachableStrategy',
+  lowerGuarantee: 'guarantee',
+}
+
+function safeguardOf({ does, facts }: FixLabel): Safeguard | undefined {
+  if (does === 'dropConstraint' && /^\S+ (?:UNIQUE|GROUP_BY|MAX_PER)\b/i.test(String(facts['constraint'])))
+    return 'spread'
+  if (does === 'leaveOut' && facts['key'] === 'healthChecks') return 'healthCheck'
+  if (does === 'leaveOut' && facts['key'] === 'readinessChecks') return 'readinessCheck'
+  return SAFEGUARD_BY_KIND[does]
+}
+
+const NO_ROOM: ReadonlySet<Why | null> = new Set([...NO_MATCH_REASONS, 'QuotaLimit', 'Headroom', 'OtherRole'])
+
+/** A large cluster is too slow to run on, so only the instances count that have no room right after the launch. */
+function instancesWithoutRoom({ goal }: Plan, { moment }: Trial): number {
+  const workload = pendingWorkloadOf(moment, goal.subject)
+  if (!workload || workload.awaitingOfferCount === 0 || workload.runningOld > 0) return 0
+  return NO_ROOM.has(diagnose(moment, goal.subject).why) ? workload.awaitingOfferCount : 0
+}
+
+/** Runs on until all instances serve, or none has come for as long as the first one was given. 0 if that is unknown. */
+function* instancesStillMissing({ goal }: Plan, changed: Trial): Generator<void, number> {
+  const patienceMs = goal.deadlineMs - goal.questionMs
+  let fewest = Infinity
+  let giveUpAtMs = Infinity
+  while (changed.replay.events <= MAX_EVENTS_PER_RUN) {
+    const { moment } = changed
+    const { wanted = 0, serving = 0 } = pendingWorkloadOf(moment, goal.subject) ?? {}
+    if (serving >= wanted) return 0
+    if (wanted - serving < fewest) {
+      fewest = wanted - serving
+      giveUpAtMs = moment.at + patienceMs
+    }
+    if (moment.at >= giveUpAtMs) return fewest
+    yield* changed.runUntil(moment.at + goal.stepMs)
+  }
+  return 0
+}
+
+/** Both trials must be without the scenario's later actions, whose effects are not the fix's. */
+export function* priceOf(plan: Plan, label: FixLabel, changed: Trial, unchanged: Trial): Generator<void, Price> {
+  const { subject, workload } = plan.goal
+  const safeguards = [...new Set([label, ...(label.also ?? [])].flatMap((part) => safeguardOf(part) ?? []))]
+  // A batch framework has no service, and its queue is meant to be worked off bit by bit.
+  if (!('app' in subject)) return { outageMs: 0, safeguards, missing: 0 }
+  const missing = plan.budget.fromMoment
+    ? instancesWithoutRoom(plan, changed)
+    : yield* instancesStillMissing(plan, changed)
+  const isInService = workload.serving + workload.runningOld > 0
+  const outageMs = isInService
+    ? addedOutageMs(changed.replay.trace, unchanged.replay.trace, workload.framework, subject.app)
+    : 0
+  return { outageMs, safeguards, missing }
+}
+
+/** The harms of a fix, the gravest kind first. Nobody misses the tasks of an abandoned framework. */
+function harmsOf({ does, displaces, displacesTasksOf, price }: Fix): readonly number[] {
+  const displacesBatchTasks = displacesTasksOf.length > 0 && does !== 'removeAbandoned'
+  return [displaces.length > 0, price.outageMs > 0, displacesBatchTasks, price.safeguards.length, price.missing].map(
+    Number,
+  )
+}
+
+export const isHarmless = (fix: Fix): boolean => harmsOf(fix).every((harm) => harm === 0)
+
+/** Sorts the milder fix first. */
+export function compareHarm(a: Fix, b: Fix): number {
+  const harmsOfB = harmsOf(b)
+  const differences = harmsOf(a).map((harm, index) => harm - (harmsOfB[index] ?? 0))
+  return differences.find((difference) => difference !== 0) ?? 0
+}
