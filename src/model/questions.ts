@@ -6,6 +6,7 @@
 import type { Chart, ChartQuestion } from './chart.ts'
 import type { Goal, Verdict } from './lesson/goal.ts'
 import type { ShrinkAnswer, TrialsAnswer } from './sweep/answers.ts'
+import type { Launch, Loss, LossAnswers } from './loss.ts'
 import type { Remedies } from './fixes.ts'
 import type { Subject } from './explanation.ts'
 import type { WhyFramework, WhyAgent, Decision } from './offerExplanations.ts'
@@ -27,6 +28,11 @@ interface SweepQuestion {
 
 export interface QuestionMap {
   fixes: { readonly question: FixesQuestion; readonly answer: Remedies }
+  /** What each of these losses would do to the launch. Without a launch: what would repair it. */
+  losses: {
+    readonly question: { readonly text: string; readonly launch: Launch | null; readonly losses: readonly Loss[] }
+    readonly answer: LossAnswers
+  }
   /** Why the offer went to this framework, and why it is of this agent. */
   offer: {
     readonly question: { readonly text: string; readonly offer: string; readonly at: number }

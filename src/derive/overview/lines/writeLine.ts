@@ -8,6 +8,7 @@ import type { ChapterLog } from '../scan/types.ts'
 import { actionLine } from './actionLine.ts'
 import { groupLine } from './groupLine.ts'
 import type { ChapterLine } from './line.ts'
+import { withLossEffects, withLossInLaunch } from './losses.ts'
 import { offerLine } from './offerLine.ts'
 import { refusedLine } from './refusedLine.ts'
 import { startLine } from './startLine.ts'
@@ -20,8 +21,8 @@ export function writeLine(context: LineContext, lineOfChild: (child: ChapterLog)
   if (chapter.kind === 'offer') return offerLine(context)
   const refused = refusedLine(context)
   if (refused) return refused
-  if (chapter.workload) return workloadLine(context)
-  const line = groupLine(context, lineOfChild) ?? actionLine(context)
+  if (chapter.workload) return withLossInLaunch(context, workloadLine(context))
+  const line = groupLine(context, lineOfChild) ?? withLossEffects(context, actionLine(context))
   // A challenge asks the user to find a cause, so the line hides a network fault and says "open it to find out".
   const isFaultHidden = phrases.words.hidesCauses && chapter.action && isNetworkFault(chapter.action)
   return isFaultHidden ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line

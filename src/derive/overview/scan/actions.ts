@@ -87,6 +87,7 @@ function routeClusterEvents(scan: Scan, chapter: ChapterLog, action: ActionBody)
   if (actsOn(action, 'agent', 'machine', 'daemon')) latest.setChapterAbout('agent', agentIdOf(action), chapter)
   if (actsOn(action, 'message'))
     latest.messageFaults.push({ chapter, action, messagesLeft: Number(action['count'] ?? 1) })
+  if (action.do === 'loseNext' || action.do === 'loseMessage') latest.lossChapters.push(chapter)
   if (actsOn(action, 'link')) routeLinkEvents(scan, chapter, action)
 }
 

@@ -63,6 +63,8 @@ export class LatestChapters {
   readonly routineCallChapters = new Map<string, ChapterLog>()
   /** The actions that drop, duplicate or delay the next `messagesLeft` matching messages. */
   readonly messageFaults: { readonly chapter: ChapterLog; readonly action: ActionBody; messagesLeft: number }[] = []
+  /** The chapters of all actions that lose messages. */
+  readonly lossChapters: ChapterLog[] = []
   private readonly chaptersByPart = new Map<string, ChapterLog>()
 
   setChapterAbout(kind: PartKind, id: string, chapter: ChapterLog): void {

@@ -1,0 +1,68 @@
+/** Reads what has come of a lost message up to a moment: what repaired it, and what stays broken. */
+import type { Launch, LossEffects, Stall } from '#model/loss.ts'
+import { isTerminal, type TaskState } from '#model/taskState.ts'
+import { instancesInMessage } from '../diagram/instances.ts'
+import { toInstanceId } from '../diagram/participants.ts'
+import { runIndex } from '../diagram/runIndex.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { diagnose } from '../why/explain.ts'
+import { completionOf, taskRecordsOf } from './completion.ts'
+import { isLost } from './messages.ts'
+import { offersOfMessage } from './offers.ts'
+import { repairOf } from './repair.ts'
+
+/** A message counts as unanswered after this time. */
+export const ANSWER_WITHIN_MS = 5000
+
+export function lossEffectsAt(moment: TraceMoment, sent: number, launch: Launch | null): LossEffects {
+  const { trace, scenario, ordinal } = moment
+  const completion = launch && completionOf(trace, launch, ordinal)
+  const last = completion === null ? ordinal : Math.max(completion, sent)
+  return {
+    name: trace.nameAt(sent),
+    to: trace.toAt(sent),
+    lostAtMs: trace.at[sent] as number,
+    completeAtMs: completion === null ? null : (trace.at[completion] as number),
+    repair: repairOf(runIndex(trace, scenario), sent, last),
+    stall: launch && completion === null ? stallAt(moment, sent, launch) : null,
+    onOffer: offersOfMessage(trace, sent).flatMap(({ agent, endOrdinal }) => (endOrdinal > last ? agent : [])),
+    offerTimeoutMs: scenario.master.offerTimeoutMs,
+  }
+}
+
+function stallAt(moment: TraceMoment, sent: number, launch: Launch): Stall | null {
+  const { trace, scenario, ordinal, at } = moment
+  if (trace.messageId(sent) === launch.request) return { kind: 'request' }
+  const instances = instancesInMessage(runIndex(trace, scenario), sent)
+  const end = [...taskRecordsOf(trace, launch, ordinal)].find(
+    (record) =>
+      record > sent &&
+      hasEnded(trace.nameAt(record)) &&
+      trace.seenBy(record) === 'scheduler' &&
+      instances.includes(toInstanceId(trace.taskIdAt(record))),
+  )
+  if (launch.app === null && end !== undefined && trace.nameAt(end) !== 'TASK_FINISHED')
+    return { kind: 'taskEnded', atMs: trace.at[end] as number, state: trace.nameAt(end) }
+  if (at - (trace.at[sent] as number) < ANSWER_WITHIN_MS) return null
+  const { why, facts } = diagnose(moment, launch.app === null ? { framework: launch.framework } : { app: launch.app })
+  const unanswered = end === undefined ? unansweredKill(moment, sent, instances) : null
+  return { kind: 'waits', cause: { why, facts }, unanswered }
+}
+
+const hasEnded = (state: string): boolean => isTerminal(state as TaskState) || state === 'TASK_UNKNOWN'
+
+/** A scheduler gives a launch up by killing its task. Returns the last hop that such a kill has taken. */
+function unansweredKill({ trace, scenario, at }: TraceMoment, sent: number, instances: readonly string[]) {
+  const run = runIndex(trace, scenario)
+  const receivers = new Set<string>()
+  const last = instances.length > 0 ? trace.ordinalAt(at - ANSWER_WITHIN_MS) : sent
+  let kill = null
+  for (let i = sent + 1; i <= last; i += 1) {
+    if (!run.isSent(i) || !/^(?:KILL|KillTaskMessage)$/.test(trace.nameAt(i)) || isLost(trace, i)) continue
+    const to = trace.toAt(i)
+    if (receivers.has(to) || !instancesInMessage(run, i).some((id) => instances.includes(id))) continue
+    receivers.add(to)
+    kill = { name: trace.nameAt(i), to, atMs: run.timeOf(i) }
+  }
+  return kill
+}

@@ -1,0 +1,69 @@
+/** Puts the effects of a lost message into sentences, for chapters, the summary, the caption and the map. */
+import { LOSS_EFFECTS_TEXTS } from '#content/locales/features/lossEffects.ts'
+import type { Params } from '#content/locales/words.ts'
+import type { Launch, LossEffects, Stall } from '#model/loss.ts'
+import { agentOf } from '#model/roles.ts'
+import { shortCauseText } from '../overview/lines/why.ts'
+import { nonEmptyTexts, type OptionalTexts, type Phrases } from '../overview/phrases.ts'
+
+export function lossText({ words }: Phrases, key: keyof typeof LOSS_EFFECTS_TEXTS.en, params: Params = {}): string {
+  return words.say(LOSS_EFFECTS_TEXTS[words.lang][key], params)
+}
+
+/** The most important sentence comes first. Empty if nothing is known. */
+export function lossSentences(phrases: Phrases, effects: LossEffects, launch: Launch | null): readonly string[] {
+  const { name, to, stall } = effects
+  return nonEmptyTexts([
+    // Source: exec/exec.cpp, runTask.
+    name === 'ExecutorRegisteredMessage' && lossText(phrases, 'driverIgnores'),
+    repairText(phrases, effects),
+    openOfferText(phrases, effects),
+    ...(stall && launch ? stallTexts(phrases, effects, stall, launch) : []),
+    to === 'client' && lossText(phrases, /^\d{3}$/.test(name) ? 'client.answer' : 'client.event'),
+  ])
+}
+
+function repairText(phrases: Phrases, { repair, lostAtMs }: LossEffects): string | null {
+  if (!repair) return null
+  const { kind, by, atMs, state = '' } = repair
+  const params = { by: phrases.framework(by), time: roundedDuration(phrases, atMs - lostAtMs), state }
+  return lossText(phrases, `repair.${kind}`, { ...params, at: phrases.timestamp(atMs) })
+}
+
+/** Whole seconds from 10 s on: the latencies of single messages do not matter there. */
+export function roundedDuration(phrases: Phrases, ms: number): string {
+  return ms < 10_000 ? phrases.duration(ms) : phrases.timestamp(Math.round(ms / 1000) * 1000)
+}
+
+function openOfferText(phrases: Phrases, { onOffer, offerTimeoutMs }: LossEffects): string | null {
+  if (onOffer.length === 0) return null
+  const params = { agents: phrases.agents(onOffer), count: onOffer.length }
+  return offerTimeoutMs === null
+    ? lossText(phrases, 'onOffer', params)
+    : lossText(phrases, 'onOffer.untilTimeout', { ...params, time: phrases.duration(offerTimeoutMs) })
+}
+
+function stallTexts(phrases: Phrases, effects: LossEffects, stall: Stall, launch: Launch): OptionalTexts {
+  const scheduler = phrases.framework(launch.framework)
+  if (stall.kind === 'request') return [lossText(phrases, 'stall.request', { scheduler })]
+  if (stall.kind === 'taskEnded') return [lossText(phrases, 'stall.taskEnded', { scheduler, state: stall.state })]
+  const { cause, unanswered } = stall
+  const isUnrepaired = effects.repair === null || effects.repair.kind === 'offerTimeout'
+  // The diagnosis of a job goes by the master's tasks, so it would have this one wait for an offer.
+  if (launch.app === null && effects.name === 'ACCEPT' && isUnrepaired)
+    return [lossText(phrases, 'stall.accept', { scheduler })]
+  const causeText =
+    cause.why && lossText(phrases, 'stall.cause', { name: launch.name, cause: shortCauseText(phrases, cause, launch) })
+  if (!unanswered) {
+    const expectsAnswer = effects.to !== 'client' && !/^(?:DECLINE|ACKNOWLEDGE|20)|Acknowledgement/.test(effects.name)
+    return [
+      !effects.repair && expectsAnswer && lossText(phrases, 'stall.unrepeated', { name: effects.name }),
+      causeText,
+    ]
+  }
+  const agent = agentOf(unanswered.to)
+  // Source: slave/slave.cpp, killTask, without a framework.
+  const isUnknownToAgent = agent === null && unanswered.to === effects.to && effects.name.startsWith('RunTask')
+  const key = isUnknownToAgent ? 'stall.killIgnored' : agent === null ? 'stall.kill' : 'stall.killAtExecutor'
+  return [lossText(phrases, key, { scheduler, name: unanswered.name, to: agent ?? unanswered.to }), causeText]
+}

@@ -1,0 +1,64 @@
+/** Finds the launch that a chapter tells, or that a message is part of. */
+import type { Launch } from '#model/loss.ts'
+import { instancesInMessage, ownerIncludes, ownerOfMessage } from '../diagram/instances.ts'
+import { runIndex } from '../diagram/runIndex.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import type { ChapterLog } from '../overview/scan/types.ts'
+import { taskIdsOf } from '../why/batchTasks.ts'
+import { completionOf } from './completion.ts'
+
+/** After a launch is complete, its last acknowledgements and events take at most this many hops. */
+const TRAILING_HOPS = 6
+const MIN_TRAILING_MS = 200
+
+export function launchOfChapter(scan: Scan, { root }: ChapterLog): Launch | null {
+  const { workload, kind, events, firstOrdinal } = root
+  if (!workload || workload.kind === 'outside' || (kind !== 'launch' && kind !== 'change')) return null
+  if (root.action?.impossible !== undefined || events[2]?.kind === 'refusal') return null
+  const specs = workload.jobParts.map(({ spec }) => spec)
+  const request = events[1]?.kind === 'action' ? events[1].messages[0] : undefined
+  return {
+    framework: workload.framework,
+    app: workload.isAppOrBcsProcess ? workload.id : null,
+    tasks: specs.flatMap(taskIdsOf),
+    name: specs.length === 1 && specs[0] ? specs[0].id : workload.subjectId,
+    isChange: kind === 'change',
+    fromMs: scan.timeOf(firstOrdinal),
+    request: request === undefined ? null : scan.trace.messageId(request),
+  }
+}
+
+/** A message that several launches share, such as an offer, goes to the `preferred` chapter, or else to the newest. */
+export function launchChapterOf(scan: Scan, sent: number, preferred?: ChapterLog): ChapterLog | null {
+  if (preferred && isPartOfLaunch(scan, preferred.root, sent)) return preferred.root
+  return scan.chapters.findLast((chapter) => !chapter.isSequel && isPartOfLaunch(scan, chapter, sent)) ?? null
+}
+
+/** The record before the next request for the same workload; Infinity without one. */
+export function lastOrdinalOfLaunch(chapter: ChapterLog): number {
+  let { next } = chapter
+  while (next && next.origin !== 'action') next = next.next
+  return next ? next.takeoverOrdinal - 1 : Infinity
+}
+
+export function isPartOfLaunch(scan: Scan, chapter: ChapterLog, sent: number): boolean {
+  const { trace, scenario } = scan
+  const launch = chapter.firstOrdinal <= sent && sent <= lastOrdinalOfLaunch(chapter) && launchOfChapter(scan, chapter)
+  if (!launch) return false
+  if (trace.messageId(sent) === launch.request) return true
+  const hasSchedulerBegun = scan.timeOf(chapter.currentSinceOrdinal) <= scan.timeOf(sent)
+  if (!hasSchedulerBegun || !concerns(scan, launch, sent)) return false
+  const completion = completionOf(trace, launch, sent)
+  const trailingMs = Math.max(MIN_TRAILING_MS, TRAILING_HOPS * scenario.network.latencyMs[1])
+  return completion === null || scan.timeOf(sent) <= scan.timeOf(completion) + trailingMs
+}
+
+function concerns({ trace, scenario }: Scan, launch: Launch, sent: number): boolean {
+  const run = runIndex(trace, scenario)
+  const instances = instancesInMessage(run, sent)
+  if (launch.app === null && instances.length > 0 && !instances.some((id) => launch.tasks.includes(id))) return false
+  const owner = ownerOfMessage(run, sent)
+  if (owner) return ownerIncludes(owner, launch)
+  const ends = [run.from(sent), run.to(sent)]
+  return !run.messageTypeOf(sent).isPeriodic && ends.some(({ framework }) => framework === launch.framework)
+}

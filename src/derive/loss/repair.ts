@@ -1,0 +1,131 @@
+/**
+ * Finds what made up for a lost message, by following causes back to a timer.
+ *
+ * One chain from the launch's completion is not enough, because it ends at the allocator's periodic timer:
+ *
+ *     ACCEPT is lost      overdueTasks → KILL → TASK_UNKNOWN      allocationInterval → offer → … → TASK_RUNNING
+ *
+ * So we follow the chain of each piece of news about the message's instance or offer, and take the latest timer.
+ */
+import type { Repair, RepairKind } from '#model/loss.ts'
+import { agentOf, baseComponentOf, ownerOf } from '#model/roles.ts'
+import { RECORD } from '#model/trace/records.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { instancesInMessage } from '../diagram/instances.ts'
+import { toInstanceId } from '../diagram/participants.ts'
+import type { RunIndex } from '../diagram/runIndex.ts'
+import { isLost } from './messages.ts'
+import { offersOfMessage } from './offers.ts'
+
+const UPDATE = /^(?:StatusUpdateMessage|UPDATE)$/
+const UPDATE_OR_ACKNOWLEDGEMENT = /^(?:StatusUpdate|UPDATE$|ACKNOWLEDGE$)/
+const REVIVE = /^(?:REVIVE|UPDATE_FRAMEWORK)$/
+const REGISTRATION = /register|^SUBSCRIBE/i
+const HTTP = /^(?:[A-Z]+ |\d{3}$)/
+
+interface TimerRule {
+  readonly kind: RepairKind
+  /** The names of the messages whose loss it can make up for. */
+  readonly repairs: RegExp
+  /** The timer waits for one answer, so it counts only if it already ran at the loss. */
+  readonly awaitsAnswer?: true
+}
+
+const REGISTRATION_RETRY: TimerRule = { kind: 'registrationRetry', repairs: REGISTRATION, awaitsAnswer: true }
+
+/** By the first word of the timer's name. */
+const TIMER_RULES: Readonly<Record<string, TimerRule>> = {
+  overdueTasks: {
+    kind: 'launchTimeout',
+    repairs: /^(?:ACCEPT|RunTask|LAUNCH|SUBSCRIBE|StatusUpdateM|UPDATE$)|Register/,
+  },
+  executorRegistrationTimeout: { kind: 'registrationTimeout', repairs: REGISTRATION, awaitsAnswer: true },
+  statusUpdateRetry: { kind: 'updateRetry', repairs: UPDATE_OR_ACKNOWLEDGEMENT, awaitsAnswer: true },
+  reconciliation: { kind: 'reconciliation', repairs: /^(?:ACCEPT|StatusUpdate|UPDATE$|ACKNOWLEDGE$)/ },
+  killRetry: { kind: 'killRetry', repairs: /^kill/i },
+  httpTimeout: { kind: 'requestTimeout', repairs: HTTP, awaitsAnswer: true },
+  reviveRepeat: { kind: 'revive', repairs: REVIVE },
+  offerTimeout: { kind: 'offerTimeout', repairs: /^(?:ResourceOffersMessage|OFFERS|ACCEPT|DECLINE)$/ },
+  registrationBackoff: REGISTRATION_RETRY,
+  subscribeBackoff: REGISTRATION_RETRY,
+  subscribeAgain: REGISTRATION_RETRY,
+  subscribeRetry: REGISTRATION_RETRY,
+}
+
+/** Looks at the records up to `last`. Null if nothing has made up for the loss, or if we cannot tell what did. */
+export function repairOf(run: RunIndex, sent: number, last: number): Repair | null {
+  const { trace } = run
+  const visited = new Set<number>()
+  const news = [...taskNews(run, sent, last), ...offerNews(trace, sent, last), ...repeatedCalls(trace, sent, last)]
+  const timers = news.flatMap((record) => timerBehind(trace, record, sent, visited) ?? [])
+  return timers.sort((a, b) => a.atMs - b.atMs).at(-1) ?? laterMessage(run, sent, last)
+}
+
+/** The records at which the scheduler first hears of each state of the message's tasks. */
+function taskNews(run: RunIndex, sent: number, last: number): readonly number[] {
+  const { trace } = run
+  const instances = new Set(instancesInMessage(run, sent))
+  const firstRecords = new Map<string, number>()
+  for (let i = 0; i <= last && instances.size > 0; i += 1) {
+    if (trace.type[i] !== RECORD.task || !instances.has(toInstanceId(trace.taskIdAt(i)))) continue
+    const key = `${trace.taskIdAt(i)} ${trace.nameAt(i)}`
+    if (trace.seenBy(i) === 'scheduler' && !firstRecords.has(key)) firstRecords.set(key, i)
+  }
+  // A reconciliation may report that a task is still on its way, which repairs nothing.
+  return [...firstRecords.values()].filter((i) => i > sent && !/^TASK_STA(?:G|RT)ING$/.test(trace.nameAt(i)))
+}
+
+function offerNews(trace: TraceStore, sent: number, last: number): readonly number[] {
+  return offersOfMessage(trace, sent).flatMap(({ endOrdinal }) => (endOrdinal <= last ? endOrdinal : []))
+}
+
+/** The next revive or registration between the same two components. */
+function repeatedCalls(trace: TraceStore, sent: number, last: number): readonly number[] {
+  const names = [REVIVE, REGISTRATION].find((pattern) => pattern.test(trace.nameAt(sent)))
+  const ends = [trace.from[sent], trace.to[sent]]
+  const isRepeat = (i: number): boolean =>
+    ends.includes(trace.from[i]) && ends.includes(trace.to[i]) && names?.test(trace.nameAt(i)) === true
+  const repeat = names ? nextArriving(trace, sent, last, isRepeat) : null
+  return repeat === null ? [] : [repeat]
+}
+
+function nextArriving(trace: TraceStore, sent: number, last: number, matches: (i: number) => boolean): number | null {
+  for (let i = sent + 1; i <= last; i += 1)
+    if (trace.type[i] === RECORD.sent && matches(i) && !isLost(trace, i)) return i
+  return null
+}
+
+function timerBehind(trace: TraceStore, record: number, sent: number, visited: Set<number>): Repair | null {
+  for (let i = record; i > sent && !visited.has(i); i = trace.cause[i] as number) {
+    visited.add(i)
+    if (trace.type[i] !== RECORD.timer || trace.timerEventOf(i) !== 'fired') continue
+    const rule = TIMER_RULES[/^\w+/.exec(trace.nameAt(i))?.[0] ?? '']
+    if (!rule?.repairs.test(trace.nameAt(sent))) continue
+    const armedAtMs = trace.at[trace.cause[i] as number] as number
+    if (!rule.awaitsAnswer || armedAtMs <= (trace.at[sent] as number)) return repairAt(trace, rule.kind, i)
+  }
+  return null
+}
+
+/** Nobody repeats a check, or an executor's update, because it was lost. But the next one can take its place. */
+function laterMessage(run: RunIndex, sent: number, last: number): Repair | null {
+  const { trace } = run
+  const isCheck = run.from(sent).role === 'task' || run.to(sent).role === 'task'
+  if (!isCheck && !(run.from(sent).role === 'execdriver' && UPDATE.test(trace.nameAt(sent)))) return null
+  const isSuccessor = (i: number): boolean =>
+    trace.from[i] === trace.from[sent] &&
+    trace.to[i] === trace.to[sent] &&
+    (isCheck ||
+      (trace.name[i] === trace.name[sent] && trace.bodyString(i, 'taskId') === trace.bodyString(sent, 'taskId')))
+  const next = nextArriving(trace, sent, last, isSuccessor)
+  if (next === null) return null
+  if (isCheck) return repairAt(trace, 'nextCheck', next)
+  const state = trace.bodyString(next, 'state') ?? ''
+  if (state === trace.bodyString(sent, 'state')) return repairAt(trace, 'nextReport', next)
+  return /^TASK_(?:RUNNING|FINISHED)$/.test(state) ? { ...repairAt(trace, 'nextUpdate', next), state } : null
+}
+
+function repairAt(trace: TraceStore, kind: RepairKind, record: number): Repair {
+  const component = ownerOf(trace.fromAt(record)) ?? trace.fromAt(record)
+  return { kind, atMs: trace.at[record] as number, by: agentOf(component) ?? baseComponentOf(component) }
+}

@@ -1,0 +1,91 @@
+/** Adds what came of a lost message to the line of the action that lost it, and to that of the launch that it hit. */
+import { isExpectedMessage } from '#model/actions/losses.ts'
+import { lossEffectsAt } from '../../loss/effects.ts'
+import { lossSentences, lossText } from '../../loss/effectsText.ts'
+import { isPartOfLaunch, lastOrdinalOfLaunch, launchChapterOf, launchOfChapter } from '../../loss/launches.ts'
+import { findMessage } from '../../loss/messages.ts'
+import type { LineContext } from '../context.ts'
+import type { ChapterLog } from '../scan/types.ts'
+import { NOTABLE_DELAY_MS } from './launchTime.ts'
+import type { ChapterLine } from './line.ts'
+
+/** If an action loses several messages, the recovery follows the last. */
+function lostMessageOf(chapter: ChapterLog, cursor: number): number | undefined {
+  return chapter.events.findLast(({ kind, ordinal }) => kind === 'lost' && ordinal <= cursor)?.messages[0]
+}
+
+function describeLoss({ scan, phrases, cursor }: LineContext, sent: number, launchChapter: ChapterLog | null) {
+  const launch = launchChapter && launchOfChapter(scan, launchChapter)
+  const last = Math.min(cursor, launchChapter ? lastOrdinalOfLaunch(launchChapter) : Infinity)
+  const effects = lossEffectsAt(scan.traceMomentAt(last), sent, launch)
+  return { effects, launch, sentences: lossSentences(phrases, effects, launch) }
+}
+
+/** For the line of any action on the cluster. */
+export function withLossEffects(context: LineContext, line: ChapterLine): ChapterLine {
+  const { scan, phrases, chapter, cursor } = context
+  if (!scan.latest.lossChapters.includes(chapter) || phrases.words.hidesCauses) return line
+  const sent = lostMessageOf(chapter, cursor)
+  if (sent === undefined) return withOtherMessage(context, line)
+  const sentences = () => describeLoss(context, sent, launchChapterOf(scan, sent)).sentences
+  return {
+    ...line,
+    dependsOnTime: true,
+    details: () => [...sentences(), ...(line.details?.() ?? [])],
+    caption: () => phrases.caption(line.caption().headline, ...sentences(), ...line.caption().sentences),
+  }
+}
+
+/** Says so if the id of a `loseMessage` has gone to a message that it does not lose. */
+function withOtherMessage({ scan, phrases, chapter, cursor }: LineContext, line: ChapterLine): ChapterLine {
+  const { action } = chapter
+  if (action?.do !== 'loseMessage') return line
+  const id = String(action['message'])
+  const sent = findMessage(scan.trace, id, scan.timeOf(chapter.firstOrdinal))
+  if (sent === null || scan.deliveryAt(sent, cursor) !== 'arrived') return { ...line, dependsOnTime: true }
+  const [name, to] = [scan.trace.nameAt(sent), scan.trace.toAt(sent)]
+  const isCall = isExpectedMessage(action as object, name, to)
+  const reason = lossText(phrases, isCall ? 'spared.call' : 'spared.other', { id, name, to })
+  const headline = lossText(phrases, 'spared.headline')
+  return {
+    ...line,
+    result: lossText(phrases, 'spared'),
+    title: phrases.paragraph([line.title, headline]),
+    details: () => [reason],
+    caption: () => phrases.caption(headline, reason),
+  }
+}
+
+/** For the line of a workload. The summary has the sentences already, below the action. */
+export function withLossInLaunch(context: LineContext, line: ChapterLine): ChapterLine {
+  const { scan, phrases, chapter, cursor } = context
+  const sent = scan.latest.lossChapters
+    .flatMap((loss) => lostMessageOf(loss, cursor) ?? [])
+    .findLast((message) => isPartOfLaunch(scan, chapter.root, message))
+  if (sent === undefined || phrases.words.hidesCauses) return line
+  const caption = () => {
+    const { headline, sentences: own } = line.caption()
+    const { effects, launch } = describeLoss(context, sent, chapter.root)
+    const { stall, repair, name } = effects
+    // The line has the cause of a wait itself, and tells of a repeated update.
+    const news =
+      stall?.kind === 'waits' ? { ...effects, stall: { ...stall, cause: { why: null, facts: {} } } } : effects
+    const [first, ...others] = lossSentences(phrases, news, launch)
+    if (!first || repair?.kind === 'updateRetry') return { headline, sentences: own }
+    const opening = lossText(phrases, 'wasLost', { name }) + phrases.words.gap + first
+    return phrases.caption(headline, own[0], opening, ...others)
+  }
+  return { ...line, caption, ...(line.outcome === 'running' && remarkOnRepair(context, sent)) }
+}
+
+/** Replaces "mostly waiting for an offer" where that wait was due to the loss. */
+function remarkOnRepair(context: LineContext, sent: number): Pick<ChapterLine, 'remark'> {
+  const { phrases, chapter } = context
+  const { effects, launch } = describeLoss(context, sent, chapter.root)
+  const { repair, lostAtMs, completeAtMs, name } = effects
+  if (!launch || !repair || completeAtMs === null || chapter.isSequel) return {}
+  const totalMs = completeAtMs - launch.fromMs
+  const endsWithRepair = repair.kind !== 'nextUpdate' && completeAtMs - repair.atMs < NOTABLE_DELAY_MS
+  if (!endsWithRepair || repair.atMs - lostAtMs < Math.max(NOTABLE_DELAY_MS, totalMs / 2)) return {}
+  return { remark: lossText(phrases, 'remark', { time: phrases.duration(totalMs), name }) }
+}
