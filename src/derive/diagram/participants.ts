@@ -58,7 +58,7 @@ export interface TraceParticipant {
 }
 
 /** A Marathon pod's executor is `instance-POD.UUID`; its instance is `POD.instance-UUID`. */
-const POD_EXECUTOR = /^instance-(.+)\.([0-9a-f-]{36})$/
+const POD_EXECUTOR = /^instance-(.+)\.(?:marathon-)?([0-9a-f-]{36})$/
 const KIND_AND_KEY = /^\/([^:]+):?(.*)$/
 
 export function parseParticipant(id: string, agents: ReadonlySet<string>): TraceParticipant {
