@@ -1,5 +1,6 @@
 /** The question "what if this message were lost?" and its answer (docs/lost-messages.md). Times are virtual ms. */
 import type { Findings } from './explanation.ts'
+import type { ActionOf } from './scenario/types.ts'
 
 /** How long after a loss we wait for the launch. */
 export const LOSS_HORIZON_MS = 3_600_000
@@ -7,13 +8,7 @@ export const LOSS_HORIZON_MS = 3_600_000
 export const JITTER_MS = 100
 
 /** The action that loses a message, at the time at which it is sent. */
-export interface Loss {
-  readonly atMs: number
-  readonly do: 'loseMessage'
-  readonly message: string
-  readonly name: string
-  readonly to: string
-}
+export type Loss = ActionOf<'loseMessage'> & { readonly name: string; readonly to: string }
 
 /** The actions of the run in which the message is lost: those up to its sending, and the loss. */
 export function actionsWithLoss<A extends { readonly atMs?: number }>(actions: readonly A[], loss: Loss): (A | Loss)[] {

@@ -111,9 +111,7 @@ function* runLaunch(replay: Replay, sent: number, launch: Launch, baseline: Base
   const { completeAtMs } = effects
   const starts = processStarts(trace, launch, trace.ordinalAt(completeAtMs ?? reachedMs))
   const runsOnTime =
-    starts.length > 0 &&
-    starts.length === baseline.starts.length &&
-    starts.every((atMs, n) => atMs < (baseline.starts[n] as number) + JITTER_MS)
+    baseline.starts.length > 0 && baseline.starts.every((atMs, n) => (starts[n] ?? Infinity) < atMs + JITTER_MS)
   if (completeAtMs !== null) {
     const delayMs = Math.max(0, completeAtMs - baseline.completeAtMs)
     return { delayMs, runsOnTime, effects, resultAtMs: Math.max(completeAtMs, lostAtMs) }

@@ -2,6 +2,7 @@
  * To find out what would start a waiting app, we simulate changed copies of the scenario. This file limits those test
  * runs. "The moment" is the virtual time at which the user asks why the app waits.
  */
+import { isLargeCluster } from '#model/scenario/size.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 
 export interface Budget {
@@ -41,21 +42,7 @@ const LARGE_CLUSTER_BUDGET: Budget = {
 export const MAX_EVENTS = 1_500_000
 export const MAX_EVENTS_PER_RUN = 500_000
 
-const LARGE_AGENTS = 500
-const LARGE_TASKS = 1000
-/** With fewer agents, a cluster is not large however many instances are submitted. */
-const MEDIUM_AGENTS = 100
-
 /** A rough estimate of the size is enough, because `MAX_EVENTS` also limits a cluster that is taken for small. */
-export function budgetOf({ agents, actions }: Scenario): Budget {
-  const running = agents.reduce((sum, { tasks }) => sum + tasks.length, 0)
-  const submitted = actions.reduce(
-    (sum, action) => sum + (action.do === 'submitApp' ? Number(action.app['instances']) || 1 : 0),
-    0,
-  )
-  const isLarge =
-    agents.length >= LARGE_AGENTS ||
-    running >= LARGE_TASKS ||
-    (agents.length >= MEDIUM_AGENTS && submitted >= LARGE_TASKS)
-  return isLarge ? LARGE_CLUSTER_BUDGET : FULL_BUDGET
+export function budgetOf(scenario: Scenario): Budget {
+  return isLargeCluster(scenario) ? LARGE_CLUSTER_BUDGET : FULL_BUDGET
 }

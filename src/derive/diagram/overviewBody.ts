@@ -68,7 +68,7 @@ function showsRecord({ run }: OverviewDiagramContext, row: DiagramRow, record: n
 }
 
 /** Builds the detailed diagram's row for a message, timer or restart, and moves it to the Overview's lanes. */
-function extraRow(context: OverviewDiagramContext, { dialect }: ViewOptions, record: number): DiagramRow {
+export function extraRow(context: OverviewDiagramContext, { dialect }: ViewOptions, record: number): DiagramRow {
   const { run } = context
   const row = standaloneRow({ ...context, dialect, followsOneInstance: false }, record)
   const marksOn = (lane: string) => (row.marks ?? []).map((mark) => ({ ...mark, lane }))

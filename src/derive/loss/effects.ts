@@ -1,6 +1,6 @@
 /** Reads what has come of a lost message up to a moment: what repaired it, and what stays broken. */
 import type { Launch, LossEffects, Stall } from '#model/loss.ts'
-import { isTerminal, type TaskState } from '#model/taskState.ts'
+import { isTerminal } from '#model/taskState.ts'
 import { instancesInMessage } from '../diagram/instances.ts'
 import { toInstanceId } from '../diagram/participants.ts'
 import { runIndex } from '../diagram/runIndex.ts'
@@ -49,7 +49,7 @@ function stallAt(moment: TraceMoment, sent: number, launch: Launch): Stall | nul
   return { kind: 'waits', cause: { why, facts }, unanswered }
 }
 
-const hasEnded = (state: string): boolean => isTerminal(state as TaskState) || state === 'TASK_UNKNOWN'
+const hasEnded = (state: string): boolean => isTerminal(state) || state === 'TASK_UNKNOWN'
 
 /** A scheduler gives a launch up by killing its task. Returns the last hop that such a kill has taken. */
 function unansweredKill({ trace, scenario, at }: TraceMoment, sent: number, instances: readonly string[]) {

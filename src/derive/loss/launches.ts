@@ -1,5 +1,7 @@
 /** Finds the launch that a chapter tells, or that a message is part of. */
+import { fieldOf } from '#base/json.ts'
 import type { Launch } from '#model/loss.ts'
+import { appOfId } from '#model/taskOwner.ts'
 import { instancesInMessage, ownerIncludes, ownerOfMessage } from '../diagram/instances.ts'
 import { runIndex } from '../diagram/runIndex.ts'
 import type { Scan } from '../overview/scan/scan.ts'
@@ -60,5 +62,7 @@ function concerns({ trace, scenario }: Scan, launch: Launch, sent: number): bool
   const owner = ownerOfMessage(run, sent)
   if (owner) return ownerIncludes(owner, launch)
   const ends = [run.from(sent), run.to(sent)]
+  if (ends.some(({ role }) => role === 'registry'))
+    return appOfId(String(fieldOf(trace.body(sent), 'process'))) === launch.app
   return !run.messageTypeOf(sent).isPeriodic && ends.some(({ framework }) => framework === launch.framework)
 }

@@ -2,6 +2,7 @@
 import type { Launch } from '#model/loss.ts'
 import { instancesInMessage } from '../diagram/instances.ts'
 import { type RunIndex, runIndex } from '../diagram/runIndex.ts'
+import { unique } from '../overview/context.ts'
 import { planRows } from '../overview/rows/plan.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { ChapterLog } from '../overview/scan/types.ts'
@@ -13,14 +14,14 @@ const MAX_SHARED_PER_ROW = 4
 
 export interface LossMap {
   readonly launch: Launch
-  /** The instance whose hops these are, if the launch has several. */
-  readonly instance: string | null
+  /** The instances that the launch starts, or else those that it stops. */
+  readonly instances: readonly string[]
   /** `sent` records, from top to bottom. */
   readonly messages: readonly number[]
 }
 
-/** Null if the chapter is no launch. Shows the `followed` instance if the launch has it, or else its first. */
-export function lossMapOf(scan: Scan, chapterId: string, followed: string | null = null): LossMap | null {
+/** Null if the chapter is no launch. `instance` is an index into `instances`. */
+export function lossMapOf(scan: Scan, chapterId: string, instance = 0): LossMap | null {
   const root = scan.chaptersById.get(chapterId)?.root
   const launch = root && launchOfChapter(scan, root)
   if (!root || !launch) return null
@@ -29,12 +30,12 @@ export function lossMapOf(scan: Scan, chapterId: string, followed: string | null
   const instancesOf = (names: RegExp) =>
     rows.flat().flatMap((sent) => (names.test(scan.trace.nameAt(sent)) ? instancesInMessage(run, sent) : []))
   // An upgrade replaces an instance, so its map has a new one and an old one.
-  const groups = [instancesOf(/^ACCEPT$/), instancesOf(/^KILL$/)]
-  const chosen = groups.flatMap((ids) => ids.find((id) => id === followed) ?? ids[0] ?? [])
+  const groups = [instancesOf(/^ACCEPT$/), instancesOf(/^KILL$/)].map(unique)
+  const chosen = groups.flatMap((ids) => ids[instance] ?? ids[0] ?? [])
   const hops = withRevive(scan, root, [...new Set(rows.flatMap((row) => hopsOf(run, row, chosen)))])
   return {
     launch,
-    instance: groups.some((ids) => new Set(ids).size > 1) ? (chosen[0] ?? null) : null,
+    instances: groups.find((ids) => ids.length > 0) ?? [],
     messages: hops.filter((sent) => canBeLost(run, sent) && isPartOfLaunch(scan, root, sent)),
   }
 }

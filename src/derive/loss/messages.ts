@@ -2,7 +2,11 @@
 import type { Loss } from '#model/loss.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { instancesInMessage } from '../diagram/instances.ts'
+import { toInstanceId } from '../diagram/participants.ts'
 import type { RunIndex } from '../diagram/runIndex.ts'
+import type { DiagramRow } from '../diagram/types.ts'
+import type { Follow } from '../view.ts'
 
 /** The `sent` record of the message with this id, if it is sent at `fromMs` or later. */
 export function findMessage(trace: TraceStore, id: string, fromMs: number): number | null {
@@ -22,6 +26,14 @@ export function canBeLost(run: RunIndex, record: number): boolean {
   const roles = [run.from(record).role, run.to(record).role]
   if (roles.includes('process')) return false
   return roles.includes('daemon') || !run.isInternalCall(record)
+}
+
+/** The messages of a row that can be lost, those of the followed instance first. */
+export function messagesOfRow(run: RunIndex, row: DiagramRow | null, follow?: Follow | null): readonly number[] {
+  const messages = row && row.hops.length > 0 ? row.records.filter((record) => canBeLost(run, record)) : []
+  if (follow?.kind !== 'instance') return messages
+  const followed = messages.filter((sent) => instancesInMessage(run, sent).includes(toInstanceId(follow.id)))
+  return [...new Set([...followed, ...messages])]
 }
 
 export function lossOf(trace: TraceStore, sent: number): Loss {

@@ -55,9 +55,8 @@ const TIMER_RULES: Readonly<Record<string, TimerRule>> = {
 /** Looks at the records up to `last`. Null if nothing has made up for the loss, or if we cannot tell what did. */
 export function repairOf(run: RunIndex, sent: number, last: number): Repair | null {
   const { trace } = run
-  const visited = new Set<number>()
   const news = [...taskNews(run, sent, last), ...offerNews(trace, sent, last), ...repeatedCalls(trace, sent, last)]
-  const timers = news.flatMap((record) => timerBehind(trace, record, sent, visited) ?? [])
+  const timers = news.flatMap((record) => timerBehind(trace, record, sent) ?? [])
   return timers.sort((a, b) => a.atMs - b.atMs).at(-1) ?? laterMessage(run, sent, last)
 }
 
@@ -71,8 +70,7 @@ function taskNews(run: RunIndex, sent: number, last: number): readonly number[] 
     const key = `${trace.taskIdAt(i)} ${trace.nameAt(i)}`
     if (trace.seenBy(i) === 'scheduler' && !firstRecords.has(key)) firstRecords.set(key, i)
   }
-  // A reconciliation may report that a task is still on its way, which repairs nothing.
-  return [...firstRecords.values()].filter((i) => i > sent && !/^TASK_STA(?:G|RT)ING$/.test(trace.nameAt(i)))
+  return [...firstRecords.values()].filter((i) => i > sent)
 }
 
 function offerNews(trace: TraceStore, sent: number, last: number): readonly number[] {
@@ -95,12 +93,13 @@ function nextArriving(trace: TraceStore, sent: number, last: number, matches: (i
   return null
 }
 
-function timerBehind(trace: TraceStore, record: number, sent: number, visited: Set<number>): Repair | null {
-  for (let i = record; i > sent && !visited.has(i); i = trace.cause[i] as number) {
-    visited.add(i)
+function timerBehind(trace: TraceStore, record: number, sent: number): Repair | null {
+  for (let i = record; i > sent; i = trace.cause[i] as number) {
     if (trace.type[i] !== RECORD.timer || trace.timerEventOf(i) !== 'fired') continue
     const rule = TIMER_RULES[/^\w+/.exec(trace.nameAt(i))?.[0] ?? '']
     if (!rule?.repairs.test(trace.nameAt(sent))) continue
+    // A reconciliation may report that a task is still on its way, which repairs nothing.
+    if (rule.kind === 'reconciliation' && /^TASK_STA(?:G|RT)ING$/.test(trace.nameAt(record))) return null
     const armedAtMs = trace.at[trace.cause[i] as number] as number
     if (!rule.awaitsAnswer || armedAtMs <= (trace.at[sent] as number)) return repairAt(trace, rule.kind, i)
   }

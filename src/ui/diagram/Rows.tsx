@@ -10,7 +10,7 @@ import { useWords } from '../widgets/context.ts'
 import { textMeasurer } from '../widgets/textWidth.ts'
 import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
-import { layoutRows, type RowLayoutContext } from './rowStack.ts'
+import { layoutRows, type PlacedRow, type RowLayoutContext } from './rowStack.ts'
 import styles from './rows.module.css'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
 import { type ScrollTarget, useRowWindow } from './useRowWindow.ts'
@@ -25,7 +25,7 @@ export interface NamedMarker {
 /** What the caller decides about the drawing: the columns, colours, highlights and the animated message. */
 type Appearance = Omit<Scene, 'layout' | 'first' | 'nameOf'>
 
-export interface RowsProps extends Appearance, RowHandlers {
+export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContext, 'heightOf'> {
   readonly title: string
   /** The chapter's rows. `slice` builds them on demand. */
   readonly body: Pick<DiagramBody, 'count' | 'slice'>
@@ -36,6 +36,8 @@ export interface RowsProps extends Appearance, RowHandlers {
   /** The rows to scroll into view. */
   readonly target: ScrollTarget
   readonly markers?: readonly NamedMarker[] | undefined
+  /** HTML to lay over a row, positioned from the top of the drawing. */
+  readonly overlayOf?: (placed: PlacedRow) => ReactNode
   /** The element that scrolls, and its height. */
   readonly area: RefObject<HTMLElement | null>
   readonly height: number
@@ -53,6 +55,7 @@ export function Rows(props: RowsProps): ReactNode {
     columns,
     times,
     fromMs,
+    heightOf: props.heightOf,
     widthOf: textMeasurer('600 13px'),
     plainWidthOf: textMeasurer('500 13px'),
     smallWidthOf: textMeasurer('600 12px'),
@@ -68,15 +71,22 @@ export function Rows(props: RowsProps): ReactNode {
   const events = useRowEvents(props)
   useScrolling({ area, svg, layout, rows: rowWindow, target })
   return (
-    <svg
-      ref={svg}
-      {...events}
-      className={styles.rows}
-      style={{ marginTop, marginBottom }}
-      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing cannot be a fieldset
-      role="group"
-      aria-label={words.t('messages', { title })}
-    />
+    <>
+      {props.overlayOf ? (
+        <div style={{ position: 'relative', top: marginTop, display: 'flow-root' }}>
+          {layout.rows.map(props.overlayOf)}
+        </div>
+      ) : null}
+      <svg
+        ref={svg}
+        {...events}
+        className={styles.rows}
+        style={{ marginTop, marginBottom }}
+        // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing cannot be a fieldset
+        role="group"
+        aria-label={words.t('messages', { title })}
+      />
+    </>
   )
 }
 

@@ -35,6 +35,8 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly isDetailed?: boolean
   /** For an exported image: its width. It is then as high as its rows, and nothing scrolls. */
   readonly fixedWidth?: number | undefined
+  /** Width at the right that the lanes leave free. */
+  readonly asidePx?: number
   readonly isBusy?: boolean | undefined
   /** Rendered below the chapters. */
   readonly children?: ReactNode
@@ -45,7 +47,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
   const { t } = useWords(OVERVIEW_TEXTS)
   const area = useRef<HTMLDivElement>(null)
   const size = useSize(area)
-  const width = fixedWidth ?? size.width
+  const width = fixedWidth ?? Math.max(0, size.width - (props.asidePx ?? 0))
   // `subjects` are the lanes that a lesson points at. They keep a column of their own.
   const highlighted = headers.subjects ?? NO_LANES
   const layout = useMemo(

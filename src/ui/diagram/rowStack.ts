@@ -38,6 +38,8 @@ export interface RowLayoutContext extends LayoutContext {
   /** The first row has no row above it, so its gap is measured from this time: the start of the episode shown. */
   readonly fromMs?: number | undefined
   readonly timeText: (ms: number) => string
+  /** Gives a row more height than its drawing needs. */
+  readonly heightOf?: ((row: DiagramRow, ownPx: number) => number) | undefined
   /** Names of the markers that follow a row. */
   readonly markersAfter?: (row: DiagramRow) => readonly string[]
 }
@@ -58,7 +60,7 @@ export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): 
       const time = timeLabel(row, previousMs, ctx)
       const parts = layoutRow(row, time, ctx)
       placed.push({ ...parts, row, top, time })
-      top += parts.height
+      top += ctx.heightOf?.(row, parts.height) ?? parts.height
     }
     if (repeat) addDecorationAndAdvance(frameAround(placed.slice(-group.length), repeat.label, ctx))
     for (const name of group.flatMap((row) => ctx.markersAfter?.(row) ?? []))

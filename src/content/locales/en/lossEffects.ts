@@ -1,7 +1,8 @@
 /** What repaired a lost message, and what stays broken. */
 export default {
   'repair.launchTimeout': '{by}’s launch timeout ends the wait after {time}: it kills the task and launches again.',
-  'repair.registrationTimeout': '{by} waits {time} for the executor, until its registration timeout, and destroys the container.',
+  'repair.registrationTimeout':
+    '{by} waits {time} for the executor, until its registration timeout, and destroys the container.',
   'repair.updateRetry': '{by} gets no acknowledgement, and repeats the update after {time}.',
   'repair.reconciliation': '{by}’s reconciliation at {at} gets the task’s state from the master.',
   'repair.killRetry': '{by} repeats the kill after {time}.',
@@ -12,9 +13,15 @@ export default {
   'repair.nextCheck': 'The next check follows after {time}.',
   'repair.nextReport': 'The executor reports the state again after {time}.',
   'repair.nextUpdate': '{state} follows, and takes its place.',
-  'driverIgnores': 'The unregistered driver ignores the task.',
-  'onOffer': { one: '{agents} stays on offer: this master has no offer timeout.', other: '{agents} stay on offer: this master has no offer timeout.' },
-  'onOffer.untilTimeout': { one: '{agents} stays on offer until the offer timeout of {time}.', other: '{agents} stay on offer until the offer timeout of {time}.' },
+  driverIgnores: 'The unregistered driver ignores the task.',
+  onOffer: {
+    one: '{agents} stays on offer: this master has no offer timeout.',
+    other: '{agents} stay on offer: this master has no offer timeout.',
+  },
+  'onOffer.untilTimeout': {
+    one: '{agents} stays on offer until the offer timeout of {time}.',
+    other: '{agents} stay on offer until the offer timeout of {time}.',
+  },
   'stall.request': '{scheduler} never gets your request, and nobody repeats it.',
   'stall.taskEnded': 'The task ends as {state}, and {scheduler} does not launch it again.',
   'stall.accept': '{scheduler} takes the task for launched, although its ACCEPT got no answer.',
@@ -25,9 +32,9 @@ export default {
   'stall.cause': '{name} waits: {cause}.',
   'client.answer': 'Your client gets no answer to its request.',
   'client.event': 'Your client misses this event.',
-  'wasLost': '{name} was lost.',
-  'remark': 'took {time}, mostly recovering from the lost {name}',
-  'spared': 'nothing is lost',
+  wasLost: '{name} was lost.',
+  remark: 'took {time}, mostly recovering from the lost {name}',
+  spared: 'nothing is lost',
   'spared.headline': 'Nothing is lost',
   'spared.other': 'In this run {id} is another message: {name} to {to}.',
   'spared.call': '{id} is {name}, a call within one process.',
