@@ -76,12 +76,13 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.press('Escape')
     release()
     await page.keyboard.press('?')
-    await expect(mesoscope.dialog).toContainText(mesoscope.word('help.shortcuts'))
+    await expect(mesoscope.dialog).toContainText(mesoscope.word('help.start.submit'))
   })
 
   test('single keys can be switched off and changed, and the setting is kept', async ({ mesoscope, page }) => {
     await mesoscope.open()
     await page.keyboard.press('?')
+    await page.getByRole('tab', { name: mesoscope.word('help.keys') }).click()
     await mesoscope.button('help.change', { name: mesoscope.word('command.deeper') }).click()
     await page.keyboard.press('9')
     await page.keyboard.press('Escape')
@@ -89,6 +90,7 @@ test.describe('by keyboard alone', () => {
     expect((await mesoscope.state()).depth).toBe(2)
     await expect(page).toHaveURL(/depth=2/)
     await page.keyboard.press('?')
+    await page.getByRole('tab', { name: mesoscope.word('help.keys') }).click()
     await page.getByRole('checkbox', { name: mesoscope.word('help.shortcuts') }).uncheck()
     await page.keyboard.press('Escape')
     await page.reload()

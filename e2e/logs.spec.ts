@@ -70,3 +70,11 @@ test('three pasted lines are placed on the twelve steps, and stay text and priva
   await expect(overview.caption).toContainText(/register/)
   expect(JSON.stringify([page.url(), await mesoscope.state()])).not.toContain(T)
 })
+
+test('the scenario menu leads to a sample, whose failure is diagnosed', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  await page.getByRole('banner').getByRole('button').first().click()
+  await mesoscope.menuItem(mesoscope.word('command.logs')).click()
+  await page.getByRole('button', { name: 'Try a sample' }).click()
+  await expect(mesoscope.dialog).toContainText(/pull.*example\/shop:2\.1/)
+})

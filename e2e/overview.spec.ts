@@ -150,7 +150,7 @@ test.describe('without motion', () => {
       await overview.rows.first().locator('[data-row-label]').textContent(),
       await overview.caption.getByRole('heading').textContent(),
     ]
-    await mesoscope.run('command.share')
+    await mesoscope.openExports()
     const download = page.waitForEvent('download')
     await mesoscope.dialog.getByRole('button', { name: /SVG/ }).click()
     const svg = await readFile(await (await download).path(), 'utf8')

@@ -64,7 +64,7 @@ test('Share replaces the secrets of a bundle in everything made for others', asy
   await expect.poll(() => scenarioText(mesoscope)).toContain('/more')
   await page.evaluate(() => window.mesoscope.pause())
   await mesoscope.goto(900)
-  await mesoscope.run('command.share')
+  await mesoscope.openExports()
 
   const privacy = page.getByRole('region', { name: PRIVACY_TEXTS.en.title })
   await expect(privacy).toContainText('DB_PASSWORD (/billing)')

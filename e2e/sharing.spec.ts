@@ -55,7 +55,7 @@ for (const lang of ['en', 'zh'] as const) {
     await mesoscope.open(`#/s/first-app?v=1&depth=1&lang=${lang}`)
     await mesoscope.goto(240)
     await mesoscope.drawn()
-    await run(mesoscope, 'command.share')
+    await mesoscope.openExports()
     const save = (key: Key) => saved(page, () => mesoscope.button(key).click())
 
     const svg = (await save('share.svg')).bytes.toString()
@@ -185,7 +185,7 @@ test.describe('with its service worker', () => {
     await page.reload()
     await mesoscope.ready()
     await mesoscope.drawn()
-    await run(mesoscope, 'command.share')
+    await mesoscope.openExports()
     await expect(mesoscope.dialog).toBeVisible()
   })
 })

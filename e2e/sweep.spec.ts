@@ -85,8 +85,7 @@ test.describe('on a phone', () => {
   test('the search is in the menu and fits the screen', async ({ mesoscope, page }) => {
     const find = new SweepDialog(mesoscope)
     await mesoscope.open('#/s/docker-app?v=1')
-    await mesoscope.button('scenario.menu', { title: 'An app from a Docker image' }).click()
-    await mesoscope.menuItem(mesoscope.word('command.find')).click()
+    await mesoscope.run('command.find')
     await find.dialog.waitFor()
     const wide = await page.evaluate(() => document.documentElement.scrollWidth)
     expect(wide).toBeLessThanOrEqual(390)

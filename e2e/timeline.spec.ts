@@ -85,7 +85,7 @@ test('the timeline is resized and folded by keys, read as a table, and exported'
   expect(await violationsOf(axeOn(page).include('[role=dialog]'))).toEqual([])
   await page.keyboard.press('Escape')
 
-  await mesoscope.run('command.share')
+  await mesoscope.openExports()
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     mesoscope.dialog.getByRole('button', { name: 'SVG' }).click(),

@@ -62,7 +62,7 @@ test.describe('markers', () => {
     await page.keyboard.press('m')
     await mesoscope.goto(240)
     await page.keyboard.press('m')
-    await mesoscope.view(mesoscope.word('command.markers'))
+    await mesoscope.run('command.markers')
     await mesoscope.dialog
       .getByRole('textbox', { name: mesoscope.word('marker.name', { s: '9.008' }) })
       .fill('the launch')
@@ -76,7 +76,7 @@ test.describe('markers', () => {
     await expect(page).toHaveURL(/m=160@6000:~240@9008:the%20launch/)
     await page.reload()
     await mesoscope.ready()
-    await mesoscope.view(mesoscope.word('command.markers'))
+    await mesoscope.run('command.markers')
     await expect(
       mesoscope.dialog.getByRole('textbox', { name: mesoscope.word('marker.name', { s: '9.008' }) }),
     ).toHaveValue('the launch')

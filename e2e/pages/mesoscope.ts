@@ -245,6 +245,13 @@ export class Mesoscope {
     return found['i'] as number
   }
 
+  /** Opens Share and unfolds all its parts. */
+  async openExports(): Promise<void> {
+    await this.run('command.share')
+    for (const key of ['share.qrAndEmbed', 'share.exports'] as const)
+      await this.dialog.getByText(this.word(key)).click()
+  }
+
   /** Runs a command through the palette. */
   async command(key: Key): Promise<void> {
     await this.page.keyboard.press('ControlOrMeta+k')

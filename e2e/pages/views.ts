@@ -160,6 +160,7 @@ const DATA: readonly View[] = [
     mesoscope.page.getByRole('tab', { name: mesoscope.word('learn.glossary') }).click(),
   ),
   dialog('command.help'),
+  dialog('command.help', (mesoscope) => mesoscope.page.getByRole('tab', { name: mesoscope.word('help.keys') }).click()),
   dialog('command.gallery'),
   dialog('command.find'),
   dialog('command.until'),

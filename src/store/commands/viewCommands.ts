@@ -13,7 +13,7 @@ import { LANE_COMMANDS, showsSequenceDiagram } from './laneCommands.ts'
 import { preferredFigure } from '../links/preferredView.ts'
 import { copyPendingText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
-import { closeDialog } from '../session/openPanels.ts'
+import { closeDialog, openDialog } from '../session/openPanels.ts'
 import { showColumnTab, togglePanel } from '../session/sidePanels.ts'
 
 export const THEMES = ['system', 'light', 'dark'] as const
@@ -64,7 +64,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
     share: { keys: ['y'], run: dialogOpener('share') },
     copyLink: { keys: ['Y'], run: (app) => void copyLink(app) },
     editor: { run: dialogOpener('editor') },
-    gallery: { run: dialogOpener('gallery') },
+    gallery: { run: ({ panels }) => openDialog(panels, 'learn', 'challenges') },
     logs: { run: dialogOpener('logs') },
     runs: { run: dialogOpener('runs') },
     find: { keys: ['R'], run: dialogOpener('find') }, // Searches many seeds for a run that meets a condition.

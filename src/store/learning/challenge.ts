@@ -105,5 +105,5 @@ export async function openNextChallenge(app: App, id: string): Promise<void> {
   const wrappedAround = [...CHALLENGES.slice(start), ...CHALLENGES]
   const next = wrappedAround.find((other) => other.id !== id && !lessons[other.id]?.done)
   if (next) beginLesson(app, next)
-  else openDialog(app.panels, 'gallery')
+  else openDialog(app.panels, 'learn', 'challenges')
 }

@@ -18,7 +18,6 @@ export type DialogName =
   | 'why'
   | 'branchName'
   | 'editor'
-  | 'gallery'
   | 'deliver' // Changes when a message arrives.
   | 'handout'
   | 'until' // Runs until a condition holds.

@@ -81,6 +81,6 @@ export function breakItMenu(app: App, words: Words): readonly MenuGroup[] {
     icon,
     submenu: () => groupsOf(app, words),
   }))
-  const more = { label: words.t('act.more'), run: () => openDialog(app.panels, 'operate') }
+  const more = { label: words.t('act.more'), run: () => openDialog(app.panels, 'operate', 'crashAgent') }
   return [...repairsMenu(app, words), { items: faults }, { items: [more] }]
 }

@@ -31,7 +31,6 @@ const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   editor: lazily(async () => (await import('../panels/edit/editor/Editor.tsx')).Editor),
   until: lazily(async () => (await import('../panels/navigate/until/UntilDialog.tsx')).UntilDialog),
   markers: lazily(async () => (await import('../panels/navigate/markers/Markers.tsx')).Markers),
-  gallery: lazily(async () => (await import('../panels/learn/gallery/Gallery.tsx')).Gallery),
   deliver: lazily(async () => (await import('../panels/act/delivery/DeliverDialog.tsx')).DeliverDialog),
   operate: lazily(async () => (await import('../panels/act/operate/OperateDialog.tsx')).OperateDialog),
   find: lazily(async () => (await import('../panels/explain/sweep/SweepDialog.tsx')).SweepDialog),

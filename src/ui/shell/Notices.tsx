@@ -1,9 +1,9 @@
 /** Short messages at the edge of the page, such as a new branch or a refused edit. Screen readers announce them. */
 import { translatedError } from '#content/locales/errorText.ts'
 import type { Notice } from '#store/session/session.ts'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { Button, IconButton } from '../widgets/Button.tsx'
-import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import styles from './shell.module.css'
 
@@ -56,7 +56,11 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
 
 export function Notices(): ReactNode {
   const { t } = useWords()
-  const notices = useSession((session) => session.notices)
+  const { store } = useApp()
+  const isSharing = useOpenPanels(({ dialog }) => dialog?.name === 'share' || dialog?.name === 'shareLesson')
+  // Earlier notices would cover the link, so they wait until its dialog closes.
+  const postponed = useMemo(() => (isSharing ? store.getState().notices : []), [store, isSharing])
+  const notices = useSession((session) => session.notices).filter((notice) => !postponed.includes(notice))
   return (
     <section className={styles.notices} aria-label={t('notice.title')} aria-live="polite" aria-relevant="additions">
       <ul>

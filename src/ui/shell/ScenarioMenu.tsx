@@ -57,8 +57,9 @@ export function ScenarioMenu(): ReactNode {
     ...(runs.length === 0 ? [] : [recentGroup(app, words, runs)]),
     {
       items: [
-        ...['gallery', 'find', 'editor'].flatMap((id) => commandEntry(app, words, id)),
+        ...commandEntry(app, words, 'editor'),
         { label: t('scenario.file'), run: () => chooseFiles(app, words) },
+        ...commandEntry(app, words, 'logs'),
       ],
     },
     ...[...new Set(builtIns.map((scenario) => scenario.asks))].map((question) => ({

@@ -9,7 +9,7 @@ import type { ReactNode } from 'react'
 import { CommandButton, IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
-import type { ScreenSize } from '../widgets/media.ts'
+import { type ScreenSize, useMedia } from '../widgets/media.ts'
 import { Dropdown, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
 import { Segmented } from '../widgets/Segmented.tsx'
 import { ShareMenu } from '../panels/share/dialog/ShareMenu.tsx'
@@ -34,13 +34,12 @@ function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
         ...DOCK_TABS.flatMap((name) => entry(name, tab === name)),
       ],
     },
-    { label: t('moments'), items: ['markers', 'until', 'branch'].flatMap((id) => entry(id)) },
-    { items: ['palette', 'settings'].flatMap((id) => entry(id)) },
+    { items: ['branch', 'palette', 'settings'].flatMap((id) => entry(id)) },
   ]
 }
 
 /** The menu of the controls that a narrow window has no room for. */
-function overflowMenuGroups(app: App, words: Words): readonly MenuGroup[] {
+function overflowMenuGroups(app: App, words: Words, { showsDepths }: { showsDepths: boolean }): readonly MenuGroup[] {
   const { t } = words
   const entries = (ids: readonly string[]) => ids.flatMap((id) => commandEntry(app, words, id))
   const levelEntries = LEVELS.map((level) => ({
@@ -49,37 +48,42 @@ function overflowMenuGroups(app: App, words: Words): readonly MenuGroup[] {
     run: () => chooseLevel(app, level),
   }))
   return [
-    { label: t('depth.label'), items: levelEntries },
-    { items: entries(['search', 'learn', 'logs', 'redo']) },
+    ...(showsDepths ? [] : [{ label: t('depth.label'), items: levelEntries }]),
+    { items: entries(['search', 'learn', 'redo']) },
     // Skip the first group, which toggles side panels: a narrow screen has those as tabs of its bottom sheet.
     ...viewMenuGroups(app, words).slice(1),
     { items: entries(['language', 'theme', 'help']) },
   ]
 }
 
+function DepthSwitch(): ReactNode {
+  const app = useApp()
+  const { t } = useWords()
+  const level = useSession(levelOf)
+  return (
+    <Segmented
+      label={t('depth.label')}
+      value={level}
+      options={LEVELS}
+      nameOf={(value) => t(`depth.${value}`)}
+      onChange={(value) => chooseLevel(app, value)}
+    />
+  )
+}
+
 function WideControls(): ReactNode {
   const app = useApp()
   const words = useWords()
   const { t } = words.with(LAB_TEXTS)
-  const level = useSession(levelOf)
   return (
     <>
-      <Segmented
-        label={t('depth.label')}
-        value={level}
-        options={LEVELS}
-        nameOf={(value) => t(`depth.${value}`)}
-        onChange={(value) => chooseLevel(app, value)}
-      />
+      <DepthSwitch />
       <CommandButton id="search" icon="search" />
       <Dropdown groups={() => viewMenuGroups(app, words)} variant="bare">
         {t('view')}
       </Dropdown>
       <CommandButton id="learn" variant="bare">
         {t('top.learn')}
-      </CommandButton>
-      <CommandButton id="logs" variant="bare">
-        {t('top.logs')}
       </CommandButton>
       <ShareMenu />
       <CommandButton id="language" icon="globe" />
@@ -92,13 +96,14 @@ function WideControls(): ReactNode {
 function NarrowControls({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   const app = useApp()
   const words = useWords()
+  const showsDepths = useMedia('(min-width: 900px)')
   return (
     <>
-      <span className={styles.space} />
+      {showsDepths ? <DepthSwitch /> : <span className={styles.space} />}
       <ShareMenu compact={screenSize === 'phone'} />
       {screenSize === 'tablet' ? <CommandButton id="theme" icon="theme" /> : null}
       <MenuButton
-        groups={() => overflowMenuGroups(app, words)}
+        groups={() => overflowMenuGroups(app, words, { showsDepths })}
         trigger={<IconButton icon="more" label={words.t('top.more')} />}
       />
     </>

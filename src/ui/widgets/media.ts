@@ -1,7 +1,7 @@
 /** Hook for media queries of the window and the system. */
 import { useCallback, useSyncExternalStore } from 'react'
 
-function useMedia(query: string): boolean {
+export function useMedia(query: string): boolean {
   const subscribe = useCallback(
     (onChange: () => void) => {
       const list = matchMedia(query)

@@ -72,7 +72,7 @@ export default {
   'group.act': 'Act',
   'group.page': 'Page',
   'command.runs': 'Recent runs',
-  'command.logs': 'Logs: read those of a real launch',
+  'command.logs': 'Diagnose real logs…',
   'command.renameBranch': 'Rename this branch…',
   'command.closeBranch': 'Close this branch',
   'command.lane': 'Show or hide a lane',

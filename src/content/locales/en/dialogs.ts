@@ -1,5 +1,14 @@
 /** The small dialogs: help, markers, command palette, settings and “Run until”. */
 export default {
+  'help.start': 'Getting started',
+  'help.keys': 'Keyboard shortcuts',
+  'help.start.submit': 'Submit an app, and watch the cluster launch it.',
+  'help.start.step':
+    'Press Back and Next to go through the launch. The caption explains the marked row; Messages, Inside and Wire show more rows.',
+  'help.start.change':
+    'Change something: pick an experiment under Try next, click an agent’s name to resize it, or use Break it. Undo takes it back.',
+  'help.start.learn':
+    'Learn has guided lessons, challenges and a glossary. Share gives a link to the moment that you see.',
   'help.shortcuts': 'Single-key shortcuts',
   'help.shortcutsNote': 'When off, only Space, arrows, Home, End, Esc and keys with Ctrl or ⌘ work.',
   'help.remap': 'Click a command’s button, then press the new key. Esc keeps the old one.',
@@ -9,7 +18,7 @@ export default {
   'help.none': 'no key',
   'help.mouse': 'Mouse and touch',
   'help.mouse.click': 'Click a message to inspect it; double-click to go to its moment.',
-  'help.mouse.menu': 'Right-click a message, or touch and hold it, to delay it or to find its cause.',
+  'help.mouse.menu': 'Right-click a message, or touch and hold it, to lose it, to delay it or to find its cause.',
   'help.mouse.state': 'Click a state on a lifeline to open that machine’s chart.',
   'help.lanes': '{name}: {n}, and so on up to 9',
   'help.mouse.lane': 'Click the line under a lane’s name to collapse or hide the lane, or to inject a fault.',

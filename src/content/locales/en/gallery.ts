@@ -1,6 +1,5 @@
 /** The gallery of incidents. */
 export default {
-  'gallery.title': 'Challenges',
   'gallery.note':
     'Real Mesos and Marathon incidents. Change anything the rules allow; the simulator judges the result.',
   'gallery.progress': '{solved} of {total} solved',

@@ -3,7 +3,6 @@ export default {
   view: 'View',
   panels: 'Panels',
   views: 'Other views',
-  moments: 'Moments',
   close: 'Close: {name}',
   break: 'Break it',
 } as const

@@ -19,9 +19,6 @@ export default {
   keep: 'Save as image',
   share: 'Share your run',
   real: 'Solve a real incident',
-  realText:
-    'Challenges from incidents that Mesos and Marathon users reported. Find the cause and fix it; the simulator judges the result.',
-  realOpen: 'Open the challenges',
   'learn.title': 'Learn',
   'learn.steps': 'The 12 steps',
   'learn.lessons': 'Lessons',
@@ -44,6 +41,7 @@ export default {
   'lesson.again': 'Start again',
   'lesson.done': 'completed',
   'lesson.reached': '{n} of {of} parts',
+  'learn.challenges': 'Challenges',
   'learn.glossary': 'Glossary',
   'learn.find': 'Find a term of Mesos or Kubernetes',
   'learn.show': 'Show step {n} in the run',

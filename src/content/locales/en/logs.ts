@@ -53,6 +53,7 @@ export default {
   },
   empty:
     'Paste or drop logs of Marathon, a master, an agent or a sandbox here. A few lines are enough, and a whole post works too.',
+  sample: 'Try a sample',
   read: 'Read the lines',
   clear: 'Clear',
   ended: 'A later line shows that this is over: {trouble} ({place}).',

@@ -17,6 +17,8 @@ export default {
   'address.public': 'Links point to {host}.',
   'address.invalid': 'This is not a web address. It should look like https://example.org/mesoscope/.',
   'share.copy': 'Copy link',
+  'share.qrAndEmbed': 'QR code and embed',
+  'share.exports': 'Images, files and commands',
   'share.embed': 'Embed',
   'share.copyEmbed': 'Copy embed code',
   'share.qr': 'QR code for the link',

@@ -74,7 +74,6 @@ export default {
   'sheet.apps': 'Apps',
   'branch.name': 'Branch name',
   'branch.save': 'Save',
-  'top.logs': 'Logs',
   'scenario.file': 'Open a file: scenario, app or cluster…',
   'sheet.machines': 'State machines',
   'sheet.shares': 'Fair shares',

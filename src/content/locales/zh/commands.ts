@@ -71,7 +71,7 @@ export default {
   'group.act': '操作',
   'group.page': '页面',
   'command.runs': '最近的运行',
-  'command.logs': '日志：解读一次真实的启动',
+  'command.logs': '诊断真实日志…',
   'command.renameBranch': '重命名此分支…',
   'command.closeBranch': '关闭此分支',
   'command.lane': '显示或隐藏一条泳道',

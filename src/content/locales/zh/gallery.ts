@@ -1,5 +1,4 @@
 export default {
-  'gallery.title': '挑战',
   'gallery.note': '这些都是 Mesos 和 Marathon 的真实事故。规则允许的都可以改，结果由模拟器判定。',
   'gallery.progress': '已解决 {solved}/{total}',
   'gallery.easy': '简单',

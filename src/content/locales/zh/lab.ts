@@ -2,7 +2,6 @@ export default {
   view: '视图',
   panels: '面板',
   views: '其他视图',
-  moments: '时刻',
   close: '关闭：{name}',
   break: '制造故障',
 }

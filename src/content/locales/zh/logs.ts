@@ -42,6 +42,7 @@ export default {
   'unexplained.more': '另有 {count} 行其他类型的错误。',
   warnings: '有 {count} 条警告没有识别。最后一条在{quote}',
   empty: '请在这里粘贴或拖入 Marathon、管理节点、代理节点或沙箱的日志。几行就够，整篇帖子也可以。',
+  sample: '试试示例',
   read: '读取这些行',
   clear: '清空',
   ended: '之后的日志表明已恢复：{trouble}（{place}）。',

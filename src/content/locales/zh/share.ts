@@ -13,6 +13,8 @@ export default {
   'address.public': '链接将指向 {host}。',
   'address.invalid': '这不是有效的网址，应类似 https://example.org/mesoscope/。',
   'share.copy': '复制链接',
+  'share.qrAndEmbed': '二维码与嵌入',
+  'share.exports': '图片、文件与命令',
   'share.embed': '嵌入',
   'share.copyEmbed': '复制嵌入代码',
   'share.qr': '链接的二维码',

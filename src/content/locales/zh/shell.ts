@@ -73,7 +73,6 @@ export default {
   'sheet.apps': '应用',
   'branch.name': '分支名称',
   'branch.save': '保存',
-  'top.logs': '日志',
   'scenario.file': '打开文件：场景、应用或集群…',
   'sheet.machines': '状态机',
   'sheet.shares': '公平份额',

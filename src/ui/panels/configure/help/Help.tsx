@@ -1,4 +1,4 @@
-/** Dialog with the keyboard shortcuts, which can be switched off, changed and reset here. */
+/** Dialog with the first steps, and the keyboard shortcuts, which can be switched off, changed and reset here. */
 import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import type { Command } from '#store/commands/command.ts'
 import { COMMAND_GROUPS } from '#store/commands/command.ts'
@@ -9,6 +9,7 @@ import { Button, Kbd } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { CheckField } from '../../../widgets/Field.tsx'
+import { Tabs } from '../../../widgets/Tabs.tsx'
 import styles from './help.module.css'
 
 const IGNORED_KEYS = new Set(['Shift', 'Control', 'Alt', 'Meta', 'Tab'])
@@ -66,15 +67,14 @@ function ShortcutGroups(): ReactNode {
   ))
 }
 
-export function Help(): ReactNode {
+function Shortcuts(): ReactNode {
   const { intents } = useApp()
   const { t } = useWords(DIALOGS_TEXTS)
   const { shortcuts: areShortcutsOn, keys: reboundKeys } = useSession((session) => session.settings)
   return (
-    <DialogFrame title={t('command.help')} size="wide">
+    <>
       <CheckField
         label={t('help.shortcuts')}
-        data-first
         checked={areShortcutsOn}
         onChange={(isOn) => intents.setSettings({ shortcuts: isOn })}
       />
@@ -88,20 +88,51 @@ export function Help(): ReactNode {
       </p>
       <div className={styles.groups}>
         <ShortcutGroups />
-        <section className={styles.group} aria-label={t('help.mouse')}>
-          <h3 className="subheading">{t('help.mouse')}</h3>
-          <ul>
-            {(['click', 'menu', 'state', 'lane', 'scrub'] as const).map((gesture) => (
-              <li key={gesture}>{t(`help.mouse.${gesture}`)}</li>
-            ))}
-          </ul>
-          <h3 className="subheading">{t('help.about')}</h3>
-          <p className="secondary">{t('help.aboutText')}</p>
-          <a href="./third-party-licenses.txt" target="_blank" rel="license noreferrer">
-            {t('help.licenses')}
-          </a>
-        </section>
       </div>
+    </>
+  )
+}
+
+function GettingStarted(): ReactNode {
+  const { t } = useWords(DIALOGS_TEXTS)
+  return (
+    <>
+      <ol className={styles.steps}>
+        {(['submit', 'step', 'change', 'learn'] as const).map((step) => (
+          <li key={step}>{t(`help.start.${step}`)}</li>
+        ))}
+      </ol>
+      <section className={styles.group} aria-label={t('help.mouse')}>
+        <h3 className="subheading">{t('help.mouse')}</h3>
+        <ul>
+          {(['click', 'menu', 'state', 'lane', 'scrub'] as const).map((gesture) => (
+            <li key={gesture}>{t(`help.mouse.${gesture}`)}</li>
+          ))}
+        </ul>
+        <h3 className="subheading">{t('help.about')}</h3>
+        <p className="secondary">{t('help.aboutText')}</p>
+        <a href="./third-party-licenses.txt" target="_blank" rel="license noreferrer">
+          {t('help.licenses')}
+        </a>
+      </section>
+    </>
+  )
+}
+
+export function Help(): ReactNode {
+  const { t } = useWords(DIALOGS_TEXTS)
+  const [tab, setTab] = useState<'start' | 'keys'>('start')
+  return (
+    <DialogFrame title={t('command.help')} size="wide">
+      <Tabs
+        label={t('command.help')}
+        value={tab}
+        options={['start', 'keys']}
+        nameOf={(name) => t(`help.${name}`)}
+        onChange={setTab}
+      >
+        <div className={styles.tab}>{tab === 'start' ? <GettingStarted /> : <Shortcuts />}</div>
+      </Tabs>
     </DialogFrame>
   )
 }

@@ -1,6 +1,7 @@
 /** Dialog that parses the user's real Mesos and Marathon logs in a worker, and draws the task launches found there. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
+import { SAMPLE_LOGS } from '#content/sampleLogs.ts'
 import { logChapters } from '#derive/logs/cases.ts'
 import { readingSummary, logSideNotes } from '#derive/logs/summary.ts'
 import { documentsInPost } from '#model/import/post.ts'
@@ -34,6 +35,8 @@ function useParsedLogs(files: readonly LogFileRef[]): LogAnswer {
 /** A file that the user gave directly, not one found inside a folder or an archive. */
 const chosenFile = (name: string, blob: Blob): LogFileRef => ({ name, isInside: false, blob })
 
+const sampleFiles = () => Object.entries(SAMPLE_LOGS).map(([name, text]) => chosenFile(name, new Blob([text])))
+
 function AddLog(): ReactNode {
   const app = useApp()
   const { t } = useWords(LOGS_TEXTS)
@@ -64,9 +67,12 @@ function PasteLog(): ReactNode {
   return (
     <div className="stack">
       <TextField label={t('empty')} rows={10} value={text} onChange={setText} />
-      <Button variant="primary" disabled={text.trim() === ''} onClick={openPasted}>
-        {t('read')}
-      </Button>
+      <p className="flex-wrap">
+        <Button variant="primary" disabled={text.trim() === ''} onClick={openPasted}>
+          {t('read')}
+        </Button>
+        <Button onClick={() => openLogs(app, sampleFiles())}>{t('sample')}</Button>
+      </p>
     </div>
   )
 }

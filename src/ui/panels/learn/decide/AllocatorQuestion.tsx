@@ -94,8 +94,8 @@ export function AllocatorQuestion(navigation: NavigationProps): ReactNode {
   const { t } = words
   const allocation = useAllocation()
   const [guess, setGuess] = useState<string | null>(null)
-  if (allocation === undefined) return <output className={styles.page}>{t('loading')}</output>
-  if (allocation === null) return <p className={styles.page}>{t('failed')}</p>
+  if (allocation === undefined) return <output className={styles.message}>{t('loading')}</output>
+  if (allocation === null) return <p className={styles.message}>{t('failed')}</p>
   const { decision, contenders, atMs } = allocation
   const { trace } = currentBranch(app.store.getState())
   const free = freeOnAgent(trace, NEW_AGENT, trace.ordinalAt(atMs)) ?? { cpus: 0, memMb: 0 }

@@ -22,12 +22,13 @@ import { type ReactNode, useState } from 'react'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
 import { AllocatorQuestion } from './AllocatorQuestion.tsx'
 import styles from './decide.module.css'
 import { type DecideWords, useDecideWords } from './decideWords.ts'
-import { OfferCard } from './OfferFigure.tsx'
+import { OfferCard, offerScaleStyle } from './OfferFigure.tsx'
 import { OfferQuestion } from './OfferQuestion.tsx'
-import { type AnsweredOffer, launchesSameApps, OfferResult } from './OfferResult.tsx'
+import { type AnsweredOffer, launchesSameApps, OfferResult, SchedulerCard } from './OfferResult.tsx'
 import { Intro, LayerLabel, type NavigationProps, NextButtons } from './pageParts.tsx'
 import { useFirstDecision, useTraceAfter } from './useDecisionRun.ts'
 
@@ -58,12 +59,12 @@ function SchedulerQuestion({ onAnswered }: { readonly onAnswered: (answered: Ans
   const words = useDecideWords()
   const { t } = words
   const decision = useFirstDecision(isOfferToMarathon) // Null if the run has none.
-  if (decision === undefined) return <output className={styles.page}>{t('loading')}</output>
+  if (decision === undefined) return <output className={styles.message}>{t('loading')}</output>
   const { trace, document } = currentBranch(app.store.getState())
   // Index of the trace record just before the scheduler decides.
   const ordinal = (decision?.ordinal ?? 0) - 1
   const choice = decision && offerChoice(trace, ordinal, decision)
-  if (!choice || choice.waiting.length === 0) return <p className={styles.page}>{t('failed')}</p>
+  if (!choice || choice.waiting.length === 0) return <p className={styles.message}>{t('failed')}</p>
   const answer = (launch: LaunchedApps, refuseMs?: number): void => {
     const atMs = trace.at[ordinal] as number
     const schedulerLaunch = findSchedulerAnswer(trace, ordinal, choice)
@@ -109,13 +110,20 @@ function Outcome({ answered, ...navigation }: NavigationProps & { readonly answe
   const trace = useTraceAfter(atMs + SETTLE_MS)
   const later = trace && appStatesAt(trace, trace.ordinalAt(atMs + SETTLE_MS), choice.framework)
   return (
-    <div className={styles.told} aria-live="polite">
+    <div className={styles.told} style={offerScaleStyle(choice)} data-compares aria-live="polite">
       <Intro title={t(launchesSameApps(userLaunch, answered.schedulerLaunch) ? 'agrees.title' : 'differs.title')}>
         <OfferResult {...answered} />
       </Intro>
+      <SchedulerCard {...answered} />
       <section className={styles.result}>
-        <h3>{t('yours')}</h3>
-        {later ? laterText(words, later, userLaunch).map((text) => <p key={text}>{text}</p>) : <p>{t('computing')}</p>}
+        <div className={styles.result}>
+          <h3>{t('yours')}</h3>
+          {later ? (
+            laterText(words, later, userLaunch).map((text) => <p key={text}>{text}</p>)
+          ) : (
+            <p>{t('computing')}</p>
+          )}
+        </div>
         {later ? <AgentAfterLaunches {...answered} running={later.running} /> : null}
         <NextButtons label={t('toAllocator')} {...navigation} />
       </section>
@@ -144,6 +152,10 @@ export function DecidePage(): ReactNode {
       <Dialog.Portal>
         <Dialog.Popup className={styles.room}>
           <header className={styles.top}>
+            <a className={styles.home} href="#/story" onClick={close}>
+              <Icon name="logo" />
+              Mesoscope
+            </a>
             <Dialog.Title className={styles.name}>{t('title')}</Dialog.Title>
             <Button variant="bare" onClick={close}>
               {t('closeToLab')}

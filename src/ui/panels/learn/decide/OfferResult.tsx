@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
-import { OfferCard, offerScaleStyle } from './OfferFigure.tsx'
+import { OfferCard } from './OfferFigure.tsx'
 
 /** Whether two answers launch the same apps. */
 export function launchesSameApps(a: LaunchedApps, b: LaunchedApps | null): boolean {
@@ -35,14 +35,20 @@ export function OfferResult({ choice, userLaunch, schedulerLaunch }: AnsweredOff
   const sameText = t(userAccepted ? 'same.accepted' : 'same.declined')
   const why = t(schedulerAccepted ? 'why.marathon' : 'why.none')
   return (
-    <div className={styles.result} style={offerScaleStyle(choice)}>
+    <div className={styles.result}>
       <p>
         <strong>{[userText, isSameAnswer ? sameText : schedulerText].join(gap)}</strong>
         {gap + why}
       </p>
-      {schedulerAccepted && !isSameAnswer ? (
-        <OfferCard title={t('theirs', { framework })} choice={choice} launch={schedulerLaunch} label={schedulerText} />
-      ) : null}
     </div>
   )
+}
+
+/** The offer as the scheduler would have used it, if that differs from the user's answer. */
+export function SchedulerCard({ choice, userLaunch, schedulerLaunch }: AnsweredOffer): ReactNode {
+  const { t, list } = useDecideWords()
+  if (!schedulerLaunch?.length || launchesSameApps(userLaunch, schedulerLaunch)) return null
+  const framework = frameworkName(choice.framework)
+  const label = t('they.accepted', { framework, apps: list(schedulerLaunch) })
+  return <OfferCard title={t('theirs', { framework })} choice={choice} launch={schedulerLaunch} label={label} />
 }

@@ -1,4 +1,4 @@
-/** Dialog that lists lessons about real incidents: challenges by difficulty, then those that are only `explained`. */
+/** Lists lessons about real incidents: challenges by difficulty, then those that are only `explained`. */
 import { type IncidentLesson, incidentOf } from '#content/gallery/challenges/challenge.ts'
 import { CHALLENGES, INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
 import { documentText } from '#content/locales/documentText.ts'
@@ -9,7 +9,6 @@ import { closeDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './gallery.module.css'
 
@@ -25,7 +24,7 @@ function Card({ lesson, isSolved }: { readonly lesson: IncidentLesson; readonly 
   const number = CHALLENGES.indexOf(lesson) + 1
   return (
     <li className={styles.card}>
-      <button type="button" className={styles.open} onClick={open}>
+      <button type="button" className={styles.open} data-first={number === 1 || undefined} onClick={open}>
         <b>{`${number > 0 ? `${number}. ` : ''}${documentText(lesson.title, lang)}`}</b>
         {isSolved ? (
           <em>
@@ -49,7 +48,7 @@ export function Gallery(): ReactNode {
   const progress = useStore(learnerProgressStore(useApp()), ({ lessons }) => lessons)
   const solved = CHALLENGES.filter(({ id }) => progress[id]?.done)
   return (
-    <DialogFrame title={t('gallery.title')} size="wide">
+    <div className={styles.gallery}>
       <p className="secondary">
         {t('gallery.note')}
         {gap}
@@ -65,6 +64,6 @@ export function Gallery(): ReactNode {
           </ul>
         </section>
       ))}
-    </DialogFrame>
+    </div>
   )
 }

@@ -1,4 +1,4 @@
-/** Dialog with the lessons, the twelve steps of a task launch with links into the run, and the glossary. */
+/** Dialog with lessons, challenges, the twelve steps of a task launch with links into the run, and the glossary. */
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -11,6 +11,7 @@ import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Tabs } from '../../../widgets/Tabs.tsx'
 import { TermList } from '../../../widgets/TermList.tsx'
 import { TextField } from '../../../widgets/Field.tsx'
+import { Gallery } from '../gallery/Gallery.tsx'
 import styles from './learn.module.css'
 import { Lessons } from './Lessons.tsx'
 
@@ -67,19 +68,23 @@ function Glossary(): ReactNode {
   )
 }
 
-export function Learn(): ReactNode {
+const TABS = { lessons: Lessons, challenges: Gallery, steps: Steps, glossary: Glossary }
+
+/** `about`: `challenges` opens that tab. */
+export function Learn({ about }: { readonly about: string | null }): ReactNode {
   const { t } = useWords(LESSON_TEXTS)
-  const [tab, setTab] = useState<'lessons' | 'steps' | 'glossary'>('lessons')
+  const [tab, setTab] = useState<keyof typeof TABS>(about === 'challenges' ? about : 'lessons')
+  const Shown = TABS[tab]
   return (
-    <DialogFrame title={t('learn.title')}>
+    <DialogFrame title={t('learn.title')} size="wide">
       <Tabs
         label={t('learn.title')}
         value={tab}
-        options={['lessons', 'steps', 'glossary']}
+        options={['lessons', 'challenges', 'steps', 'glossary']}
         nameOf={(value) => t(`learn.${value}`)}
         onChange={setTab}
       >
-        {tab === 'lessons' ? <Lessons /> : tab === 'steps' ? <Steps /> : <Glossary />}
+        <Shown />
       </Tabs>
     </DialogFrame>
   )

@@ -38,7 +38,7 @@ function useExit(lesson: Lesson): { label: string; run: () => void } {
   const builtInIndex = LESSONS.findIndex(({ id }) => id === lesson.id)
   if (builtInIndex < 0) return { label: t('finish'), run: () => endLesson(app) }
   const nextLesson = LESSONS[builtInIndex + 1]
-  if (!nextLesson) return { label: t('real'), run: () => openDialog(app.panels, 'gallery') }
+  if (!nextLesson) return { label: t('real'), run: () => openDialog(app.panels, 'learn', 'challenges') }
   const run = (): void =>
     void app.opener.writer.lifetimes.loadForOpening(loadBuiltInLesson(nextLesson.id)).then((loaded) => {
       if (loaded && loaded !== 'superseded') beginLesson(app, loaded)

@@ -100,7 +100,6 @@ function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode
 
 export function Lessons(): ReactNode {
   const app = useApp()
-  const { t } = useWords(LESSON_TEXTS)
   const saved = useStore(learnerProgressStore(app), (state) => state.lessons)
   const lessons = use(loadAllOnce())
   const isUnfinished = ({ id }: BuiltInLesson): boolean => saved[id]?.done !== true
@@ -112,14 +111,6 @@ export function Lessons(): ReactNode {
           <LessonItem key={lesson.id} lesson={lesson} n={i + 1} progress={saved[lesson.id]} isNext={lesson === next} />
         ))}
       </ol>
-      {/* Link to the gallery of real incidents. */}
-      <section className={styles.real} aria-label={t('real')}>
-        <div>
-          <h3>{t('real')}</h3>
-          <p>{t('realText')}</p>
-        </div>
-        <Button onClick={() => openDialog(app.panels, 'gallery')}>{t('realOpen')}</Button>
-      </section>
       <OwnLessons />
       <ProgressButtons />
     </>

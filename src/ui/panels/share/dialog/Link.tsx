@@ -14,9 +14,11 @@ interface LinkProps {
   readonly fragment: string | undefined
   /** What the link contains. */
   readonly note: string
+  /** What to know before sending the link. */
+  readonly children?: ReactNode
 }
 
-export function Link({ label, fragment, note }: LinkProps): ReactNode {
+export function Link({ label, fragment, note, children }: LinkProps): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
   const address = useAddress()
   const [isBare, setBare] = useState(false)
@@ -39,16 +41,22 @@ export function Link({ label, fragment, note }: LinkProps): ReactNode {
         <CopyButton text={link} label={t('share.copy')} variant="primary" />
         <CheckField label={t('share.bare')} checked={isBare} onChange={setBare} />
       </p>
-      <PublicAddress {...address} />
       <p className="muted">{note}</p>
-      {link && link.length <= MAX_QR_LENGTH ? (
-        <figure className="muted stack">
-          <Qr text={link} sizePx={184} />
-          <figcaption>{t('share.qr')}</figcaption>
-        </figure>
-      ) : null}
-      <TextField {...COPY_FIELD} label={t('share.embed')} value={embed} />
-      <CopyButton text={embed} label={t('share.copyEmbed')} />
+      {children}
+      <PublicAddress {...address} />
+      <details>
+        <summary>{t('share.qrAndEmbed')}</summary>
+        <div className="stack">
+          {link && link.length <= MAX_QR_LENGTH ? (
+            <figure className="muted stack">
+              <Qr text={link} sizePx={184} />
+              <figcaption>{t('share.qr')}</figcaption>
+            </figure>
+          ) : null}
+          <TextField {...COPY_FIELD} label={t('share.embed')} value={embed} />
+          <CopyButton text={embed} label={t('share.copyEmbed')} />
+        </div>
+      </details>
     </>
   )
 }

@@ -23,21 +23,31 @@ export function Share(): ReactNode {
   const fragment = useResolved(
     useCallback(() => linkOf(session, lesson, includesSecrets), [session, lesson, includesSecrets]),
   )
+  const privacy = sharing.isSensitive ? <Privacy {...sharing} /> : null
   return (
     <DialogFrame isStack title={t('share.title')}>
-      {sharing.isSensitive ? <Privacy {...sharing} /> : null}
       {fragment === null ? (
-        <p>{t('notice.noRoom')}</p>
+        <>
+          <p>{t('notice.noRoom')}</p>
+          {privacy}
+        </>
       ) : (
-        <Link label={t('share.link')} fragment={fragment} note={t(lesson ? 'share.holdsLesson' : 'share.holds')} />
+        <Link label={t('share.link')} fragment={fragment} note={t(lesson ? 'share.holdsLesson' : 'share.holds')}>
+          {privacy}
+        </Link>
       )}
+      <details open={fragment === null}>
+        <summary>{t('share.exports')}</summary>
+        <div className="stack">
+          <Downloads includesSecrets={includesSecrets} />
+          <Curl includesSecrets={includesSecrets} />
+        </div>
+      </details>
       {lesson || panels.getState().editor ? null : (
         <CommandButton id="addMoment" variant="outline">
           {t('share.explain')}
         </CommandButton>
       )}
-      <Downloads includesSecrets={includesSecrets} />
-      <Curl includesSecrets={includesSecrets} />
     </DialogFrame>
   )
 }
