@@ -2,6 +2,7 @@
  * What "now" is on the screen: the open chapter, the marked row, and the decision of DRF behind that row. It depends
  * only on the run, the cursor, the view and the selection, so a link shows what its sender saw.
  */
+import { once } from '#base/once.ts'
 import type { Words } from '#content/locales/words.ts'
 import { diagramModelOf } from '../diagram/diagram.ts'
 import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
@@ -16,6 +17,8 @@ import { isPauseAfterChange } from './result.ts'
 
 /** Beyond so many records, a detailed view does without the Overview's rows, which would slow each step. */
 const MAX_CHAPTER_RECORDS = 20_000
+/** In a detailed view, a row is explained for so long after it, unless the chapter has its outcome. */
+const ROW_LINGERS_MS = 1000
 
 export type MomentWords = Words & Pick<Formats, 'hidesCauses'>
 
@@ -27,7 +30,7 @@ export interface Focus {
   readonly rowId?: string | null
   /** An app or framework, whose newest chapter opens. */
   readonly owner?: Owner | null
-  /** The chapter that a lesson points at. */
+  /** The chapter that a lesson points at, or that the user has just gone to. */
   readonly chapterId?: string | null
   /** Whether the row at the cursor is still being animated, so that its result is not due yet. */
   readonly isArriving?: boolean
@@ -36,6 +39,8 @@ export interface Focus {
 export interface Moment {
   /** The run at the cursor. */
   readonly now: TraceMoment
+  /** The view, in which the selected record is revealed if it would have no row. */
+  readonly view: ViewOptions
   /** Null before the first chapter. */
   readonly chapter: Chapter | null
   /** The marked row at the view's depth: the selected one, or else the last that has arrived. */
@@ -54,7 +59,7 @@ export interface Moment {
   readonly decision: Decision | null
 }
 
-/** The last three fields are computed when they are first read, as few views need them. */
+/** What only the caption needs is computed when it is first read. */
 export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords, focus: Focus = {}): Moment {
   const { trace, scenario, ordinal } = now
   const isOverview = view.figure === 'overview'
@@ -69,17 +74,16 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
     (isOverview ? idleImport(overview, chapters, ordinal) : undefined) ??
     model.defaultChapterAt(ordinal)
   const chapter = chapters.find(({ id }) => id === chapterId)
-  if (!chapter) return { now, ...BEFORE_FIRST_CHAPTER }
+  if (!chapter) return { now, view, ...BEFORE_FIRST_CHAPTER }
 
   const isSelected = selected?.chapterId === chapter.id
   const row = isSelected ? selected.row : newestRow(model, chapter, ordinal)
   const isHeldAtRow = row !== null && (isSelected || focus.isArriving === true)
-  const isPause = !isHeldAtRow && isPauseAfterChange(overview, now)
-  const isPastRow = row === null || (isOverview ? row.completeOrdinal < ordinal : (row.atMs ?? now.at) < now.at)
-  const hasOutcome = chapter.outcome !== null
-  const isSummary = !isHeldAtRow && (isPause || isPastRow || (isOverview && hasOutcome))
-
-  const overviewRow = once(() => (row && !isSummary ? overviewRowOf(overview, chapter, row, ordinal, view) : null))
+  const isPause = once(
+    () => (chapter.outcome !== null && overview.settledAt(chapter.id) === ordinal) || isPauseAfterChange(overview, now),
+  )
+  const isSummary = once(() => !isHeldAtRow && (row === null || isPastRow(now, view, chapter, row) || isPause()))
+  const overviewRow = once(() => (row && !isSummary() ? overviewRowOf(overview, chapter, row, ordinal, view) : null))
   const caption = once(() => overviewRow()?.caption ?? overview.captionAt(chapter.id, ordinal))
   return {
     now,
@@ -87,8 +91,13 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
     row,
     isSelected,
     isArriving: focus.isArriving ?? false,
-    isSummary,
-    isResult: isSummary && (isPause || hasOutcome),
+    view: isSelected ? selected.view : view,
+    get isSummary() {
+      return isSummary()
+    },
+    get isResult() {
+      return isSummary() && (chapter.outcome !== null || isPause())
+    },
     get overviewRow() {
       return overviewRow()
     },
@@ -96,12 +105,15 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
       return caption()
     },
     get decision() {
-      return (overviewRow() ?? caption()).decision ?? null
+      const part = overviewRow()
+      if (!part) return caption().decision ?? null
+      // A row that counts repetitions knows only the first of them, while a detailed view steps through each.
+      return part.repeat && !isOverview ? null : decisionOf(part, overview.bodyAt(chapter.id, ordinal).rows)
     },
   }
 }
 
-const BEFORE_FIRST_CHAPTER: Omit<Moment, 'now'> = {
+const BEFORE_FIRST_CHAPTER: Omit<Moment, 'now' | 'view'> = {
   chapter: null,
   row: null,
   isSelected: false,
@@ -113,9 +125,18 @@ const BEFORE_FIRST_CHAPTER: Omit<Moment, 'now'> = {
   decision: null,
 }
 
-function once<T>(compute: () => T): () => T {
-  let result: { readonly value: T } | undefined
-  return () => (result ??= { value: compute() }).value
+/** Whether the cursor has left the last row behind, as after scrubbing. */
+function isPastRow({ trace, ordinal, at }: TraceMoment, view: ViewOptions, chapter: Chapter, row: DiagramRow): boolean {
+  if (row.completeOrdinal === ordinal) return false
+  if (view.figure === 'overview' || row.shape === 'fold') return true
+  const sinceMs = at - (trace.at[row.completeOrdinal] ?? at)
+  return sinceMs >= ROW_LINGERS_MS || (sinceMs > 0 && chapter.outcome !== null)
+}
+
+/** The launch of a task belongs to the decision whose offer it has used. */
+function decisionOf(row: OverviewRow, rows: readonly OverviewRow[]): Decision | null {
+  const [task = ''] = row.tasks
+  return row.decision ?? rows.find(({ decision, tasks }) => decision && tasks.includes(task))?.decision ?? null
 }
 
 function newestChapterOf(chapters: readonly Chapter[], wanted: Owner | null | undefined): string | undefined {
@@ -145,7 +166,8 @@ function selectedRow(now: TraceMoment, view: ViewOptions, words: MomentWords, { 
     if (index < 0) return null
     const candidates = view.figure === 'overview' ? body.slice(0, body.count) : []
     const clicked = candidates.find(({ id, records }) => id === rowId && records.includes(record))
-    return { chapterId, row: clicked ?? (body.slice(index, index + 1)[0] as DiagramRow) }
+    const row = clicked ?? (body.slice(index, index + 1)[0] as DiagramRow)
+    return row.shape === 'fold' && row.id !== rowId ? null : { chapterId, row, view: options }
   }
   return findIn(view) ?? findIn({ ...view, revealed: [...(view.revealed ?? []), record] })
 }

@@ -1,11 +1,25 @@
+import { getOrAdd } from '#base/collections.ts'
 import { findOutcomeRecord } from '../outcome.ts'
 import type { Overview } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 
-/** Whether playback pauses at this very record after the latest action or new framework. */
+/** One click may make several actions, and a scenario's own may come before the result of the user's. */
+const MAX_RECENT_CHANGES = 4
+
+/** The pauses by the time of their change. They hold until the trace grows. */
+const cacheOf = memoizePerTrace(() => ({ recordCount: 0, pauses: new Map<number, number>() }))
+
+/** Whether playback pauses at this very record after a recent action or new framework. */
 export function isPauseAfterChange(overview: Overview, { trace, scenario, ordinal, at }: TraceMoment): boolean {
+  const cache = cacheOf(trace)
+  if (cache.recordCount !== trace.count) cache.pauses.clear()
+  cache.recordCount = trace.count
+  const pauseAfter = (atMs: number): number =>
+    getOrAdd(cache.pauses, atMs, () => findOutcomeRecord(overview, { trace, scenario, at: Infinity }, { atMs }) ?? -1)
   const times = [...scenario.actions.map(({ atMs }) => atMs), ...scenario.frameworks.map(({ startAtMs }) => startAtMs)]
-  const atMs = times.reduce((latest, ms) => (ms <= at ? Math.max(latest, ms) : latest), 0)
-  if (atMs === 0) return false
-  return findOutcomeRecord(overview, { trace, scenario, at: Infinity }, { atMs }) === ordinal
+  return [...new Set(times.filter((atMs) => atMs > 0 && atMs <= at))]
+    .sort((a, b) => b - a)
+    .slice(0, MAX_RECENT_CHANGES)
+    .some((atMs) => pauseAfter(atMs) === ordinal)
 }

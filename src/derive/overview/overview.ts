@@ -113,10 +113,7 @@ function lastValueCache<T>() {
   }
 }
 
-/**
- * The scan of a trace, brought up to date with the trace's new records.
- * @internal Exported for tests.
- */
+/** The scan of a trace, brought up to date with the trace's new records. */
 export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
   const history = historyOf({ trace, scenario }) // The lives of all tasks and components, on which the scan builds.
   let scanner = SCANNERS.get(trace)

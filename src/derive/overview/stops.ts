@@ -6,6 +6,7 @@
 import type { PlaybackStop } from './chapter.ts'
 import { completionsOf, isComplete, type RowCompletion } from './rows/completion.ts'
 import { planRows } from './rows/plan.ts'
+import { isKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 
@@ -67,7 +68,7 @@ export function rowsAndStopsOf(scan: Scan, chapter: ChapterLog): ChapterStops {
   if (cached?.isStable && cached.changeCount === changeCount) return cached
   const rows = allRowsOf(scan, chapter)
   const isStable = isDormant(scan, chapter, recordCount - 1) && rows.every(isComplete)
-  const fresh = { rows, stops: stopsOfRows(chapter, rows), recordCount, changeCount, isStable }
+  const fresh = { rows, stops: stopsOfRows(scan, chapter, rows), recordCount, changeCount, isStable }
   CACHE.set(chapter, fresh)
   return fresh
 }
@@ -87,9 +88,17 @@ function allRowsOf(scan: Scan, chapter: ChapterLog): readonly RowCompletion[] {
   return [...rows, ...takenOver]
 }
 
-function stopsOfRows(chapter: ChapterLog, rows: readonly RowCompletion[]): readonly PlaybackStop[] {
+/** A batch job waits between its turns as a matter of course. Next stays with the offers, which show why. */
+function isWaitAmongOffers(scan: Scan, chapter: ChapterLog, { kind, completeOrdinal }: RowCompletion): boolean {
+  if (chapter.root.origin !== 'demand' || !isKind(kind, 'offerWait', 'longWait')) return false
+  const newest = scan.chapters.findLast(({ visibleFromOrdinal }) => visibleFromOrdinal <= completeOrdinal)
+  return newest?.kind === 'offer'
+}
+
+function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly RowCompletion[]): readonly PlaybackStop[] {
   return rows
     .filter((row) => isComplete(row) && row.completeOrdinal >= chapter.visibleFromOrdinal && !row.isSkippedByNext)
+    .filter((row) => !isWaitAmongOffers(scan, chapter, row))
     .map((row) => ({ ordinal: row.completeOrdinal, chapterId: chapter.id, rowId: `${chapter.id}/${row.id}` }))
     .sort((a, b) => a.ordinal - b.ordinal)
 }

@@ -53,6 +53,7 @@ export function playToOutcome(
 /** Watches the store until playback pauses or the user edits the scenario again. */
 function pauseAtOutcome(app: App, modules: SearchModules, change: Change, editedBranch: Branch): void {
   let outcomeOrdinal: number | null = null
+  const startOrdinal = app.store.getState().cursor.ordinal
   let searchedRevision: number | null = null
   const unsubscribe = app.store.subscribe(onStoreChange)
   onStoreChange()
@@ -74,26 +75,19 @@ function pauseAtOutcome(app: App, modules: SearchModules, change: Change, edited
     const overview = modules.overviewOf(trace, scenario, modules.words)
     const found = modules.findOutcomeRecord(overview, { trace, scenario, at: knownUntilMs }, change)
     if (found === null) return
-    outcomeOrdinal = Math.max(found, cursorOrdinal) // Playback may have passed the outcome already.
-    app.intents.playUntil(outcomeOrdinal)
+    outcomeOrdinal = Math.max(found, startOrdinal)
+    // With a slow worker, playback may have passed the outcome already.
+    const shownOrdinal = app.playback.status.getState().flight?.stop.ordinal ?? cursorOrdinal
+    if (shownOrdinal > outcomeOrdinal) app.playback.jumpToRecord(outcomeOrdinal)
+    else app.intents.playUntil(outcomeOrdinal)
   }
 
   function onPause(): void {
     unsubscribe()
     // Playback may clear `playing` first and move the cursor afterwards. The microtask sees the cursor's final place.
     queueMicrotask(() => {
-      if (outcomeOrdinal !== null) explainPause(app, modules, outcomeOrdinal)
+      const { cursor } = app.store.getState()
+      if (cursor.ordinal === outcomeOrdinal) app.playback.status.setState({ pause: { reason: 'outcome', cursor } })
     })
   }
-}
-
-/** Shows that playback has paused because of the outcome. Does nothing if the user has paused it somewhere else. */
-function explainPause({ store, playback }: App, { overviewOf, words }: SearchModules, outcomeOrdinal: number): void {
-  const session = store.getState()
-  const { cursor } = session
-  const { trace, scenario } = currentBranch(session)
-  // Playback always finishes the diagram row that it is animating, so it may have paused one row after the outcome.
-  const nextRowOrdinal = overviewOf(trace, scenario, words).nextStop(outcomeOrdinal)?.ordinal
-  if (cursor.ordinal === outcomeOrdinal || cursor.ordinal === nextRowOrdinal)
-    playback.status.setState({ pause: { reason: 'outcome', cursor } })
 }

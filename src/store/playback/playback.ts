@@ -16,7 +16,13 @@ import { createStore } from 'zustand/vanilla'
 
 export class Playback {
   /** For the UI: which arrow is being animated, why playback has paused itself, and which app the diagram is about. */
-  readonly status = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, clickedRow: null, owner: null }))
+  readonly status = createStore<PlaybackStatus>(() => ({
+    flight: null,
+    pause: null,
+    clickedRow: null,
+    visited: null,
+    owner: null,
+  }))
   private player: RowPlayer | null = null
   /** The page's state (`store`) and the functions that change it (`intents`). */
   private readonly host: Host
@@ -44,6 +50,7 @@ export class Playback {
 
   /** Moves to the next (1) or previous (-1) row of the diagram, and stops playing. */
   step(direction: 1 | -1): void {
+    this.deselectRow()
     this.withPlayer((player) => player.step(direction))
   }
 
@@ -115,6 +122,18 @@ export class Playback {
     this.pauseAt(cursorAtRecord(trace, Math.max(-1, Math.min(ordinal, trace.count - 1))))
     // The diagram may show only one instance of an app. If the record is about another one, it switches to that.
     diagramModuleIfLoaded()?.followInstanceAtCursor(this.host.store.getState(), this.host.intents)
+  }
+
+  /** Takes all views to a record of a chapter. */
+  visitChapter(chapterId: string, ordinal: number): void {
+    this.deselectRow()
+    this.jumpToRecord(ordinal)
+    this.status.setState({ visited: { chapterId, cursor: this.host.store.getState().cursor } })
+  }
+
+  /** A selected row takes the place of the current one, so it must go when the user moves on. */
+  deselectRow(): void {
+    if (this.host.store.getState().selection?.kind === 'record') this.host.intents.select(null)
   }
 
   /** Returns to the start if the cursor is at the end of a finished run, so that Play replays it. */

@@ -18,6 +18,10 @@ export interface ChaptersProps<C> {
   readonly colorOf: (owner: Owner | null) => string
   readonly isDimmed?: ((owner: Owner | null) => boolean) | undefined
   readonly onOpenChapter?: ((chapter: C) => void) | undefined
+  /** If given, a click on the triangle, or Shift+Enter, calls this instead. */
+  readonly onToggleChapter?: ((chapter: C) => void) | undefined
+  /** Whether the open chapter is listed below later ones. */
+  readonly isContinued?: boolean | undefined
   /** By default the chapter's start in virtual time. */
   readonly timeOf?: (chapter: C) => string
   /** The text at the right of a line; by default what came of the chapter. */
@@ -26,6 +30,7 @@ export interface ChaptersProps<C> {
 
 export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly children: ReactNode }): ReactNode {
   const { chapters, open, colorOf, isDimmed, onOpenChapter, timeOf, remarkOf, children } = props
+  const { onToggleChapter = onOpenChapter, isContinued } = props
   const { t, number } = useWords(OVERVIEW_TEXTS)
   const [countPerSide, setCountPerSide] = useState(INITIAL_PER_SIDE)
   const openIndex = chapters.findIndex(({ id }) => id === open)
@@ -51,12 +56,17 @@ export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly
             aria-expanded={chapter.id === open}
             data-trouble={chapter.isResultTrouble || undefined}
             data-dimmed={isDimmed?.(chapter.owner) || undefined}
-            onClick={() => onOpenChapter?.(chapter)}
+            onClick={({ target }) => ((target as Element).closest('svg') ? onToggleChapter : onOpenChapter)?.(chapter)}
+            onKeyDown={(event) => {
+              if (event.key !== 'Enter' || !event.shiftKey) return
+              event.preventDefault()
+              onToggleChapter?.(chapter)
+            }}
           >
             <Icon name={chapter.id === open ? 'down' : 'right'} />
             <time>{timeOf?.(chapter) ?? t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
             <i style={{ background: dotColor(chapter) }} />
-            <span>{chapter.label}</span>
+            <span>{isContinued && chapter.id === open ? t('continued', { label: chapter.label }) : chapter.label}</span>
             <small>{remarkOf?.(chapter) ?? chapter.result}</small>
           </button>
           {chapter.id === open ? children : null}

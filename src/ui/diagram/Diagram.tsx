@@ -10,6 +10,7 @@
  */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { DiagramRow, Fold, Lane, StateMark } from '#derive/diagram/types.ts'
+import { withChapterBelow } from '#derive/moment/chapterPlaces.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { type Owner, ownerColorIndex } from '#derive/trace/owners.ts'
 import type { ViewOptions } from '#derive/view.ts'
@@ -17,6 +18,7 @@ import type { Flight } from '#store/playback/status.ts'
 import type { ContextMenuState } from '#store/session/openPanels.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../widgets/context.ts'
+import styles from './diagram.module.css'
 import { type ContentRequest, diagramContent } from './diagramContent.ts'
 import { emphasize, type Highlights } from './emphasis.ts'
 import { Footer } from './Footer.tsx'
@@ -37,8 +39,14 @@ export interface DiagramProps extends ContentRequest, Highlights {
   readonly transition?: number | null | undefined
   /** The user's bookmarks. */
   readonly markers?: readonly NamedMarker[] | undefined
+  /** Id of a later chapter, below which the open one is listed. */
+  readonly continuedBelow?: string | null | undefined
+  /** Whether playback has paused because nothing more happens. */
+  readonly isQuiet?: boolean | undefined
   readonly isBusy?: boolean | undefined
   readonly onOpenChapter?: ((chapter: Chapter) => void) | undefined
+  /** A click on a chapter's triangle. */
+  readonly onToggleChapter?: ((chapter: Chapter) => void) | undefined
   readonly onSelect?: ((ordinal: number | null, row: DiagramRow) => void) | undefined
   /** Moves the cursor to the arrival of a row. */
   readonly onSeek?: ((ordinal: number) => void) | undefined
@@ -61,10 +69,12 @@ export function Diagram(props: DiagramProps): ReactNode {
     (marker) => marker.ordinal <= ordinal && model.defaultChapterAt(marker.ordinal) === openChapterId,
   )
   const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
+  const listed = withChapterBelow(chapters, openChapterId, props.continuedBelow ?? null)
   return (
     <Sequence
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
-      chapters={image ? chapters.filter(({ id }) => id === openChapterId) : withPlaceholders(chapters, props)}
+      chapters={image ? chapters.filter(({ id }) => id === openChapterId) : withPlaceholders(listed, props)}
+      isContinued={listed !== chapters}
       open={openChapterId}
       lanes={lanes}
       folded={view.folded}
@@ -95,7 +105,9 @@ export function Diagram(props: DiagramProps): ReactNode {
       remarkOf={props.remarkOf}
       isBusy={props.isBusy}
       onOpenChapter={props.onOpenChapter}
+      onToggleChapter={props.onToggleChapter}
     >
+      {props.isQuiet ? <output className={styles.quiet}>{words.t('paused.quiet')}</output> : null}
       {image ? null : <Footer {...{ body, view, onView }} />}
     </Sequence>
   )

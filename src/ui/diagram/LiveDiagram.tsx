@@ -1,8 +1,10 @@
 /** Connects `Diagram` to the page's state. */
+import { continuedBelow, recordOfChapter } from '#derive/moment/chapterPlaces.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
 import { isAwaitingLink } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { useApp, useBranch, useSession } from '../widgets/context.ts'
+import { useStore } from 'zustand'
+import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useFlight, useUnthrottledMoment } from '../widgets/useMoment.ts'
 import { useSize } from '../widgets/useSize.ts'
@@ -23,13 +25,18 @@ export function LiveDiagram(): ReactNode {
   const isOverview = view.figure === 'overview'
 
   const flight = useFlight()
-  const { now, chapter, row, isSelected } = useUnthrottledMoment()
+  const words = useWords()
+  const moment = useUnthrottledMoment()
+  const { now, chapter, row, isSelected } = moment
   const { ordinal } = now
   const highlights = useHighlights(ordinal, isOverview)
   // A chapter that the user has unfolded stays open until the moment changes.
-  const [unfolded, setUnfolded] = useState<{ id: string; momentKey: string } | null>(null)
+  const [unfolded, setUnfolded] = useState<{ id: string | null; momentKey: string } | null>(null)
   const momentKey = `${ordinal} ${chapter?.id}`
   if (unfolded && unfolded.momentKey !== momentKey) setUnfolded(null)
+  const openId = unfolded ? unfolded.id : chapter?.id
+  const pause = useStore(playback.status, (status) => status.pause)
+  const isQuiet = useSession(({ cursor }) => pause?.reason === 'quiet' && pause.cursor === cursor)
 
   const { framework, app = null } = chapter?.owner ?? {}
   useEffect(() => {
@@ -41,14 +48,21 @@ export function LiveDiagram(): ReactNode {
   return (
     <div ref={element} className={styles.live} data-drawing>
       <Diagram
-        {...{ trace, scenario, ordinal, view, flight }}
+        {...{ trace, scenario, ordinal, flight, isQuiet }}
+        view={moment.view}
         {...highlights}
-        chapter={unfolded?.id ?? chapter?.id}
+        chapter={openId}
+        isAside={openId !== chapter?.id}
+        continuedBelow={unfolded ? null : continuedBelow(moment, view)}
         selectedRow={isSelected ? row?.id : null}
         rowsInView={(height - HEIGHT_PX.frame) / (width < NARROW_PX ? HEIGHT_PX.narrowRow : HEIGHT_PX.row)}
         hidesCauses={useHidesCauses()}
         isBusy={isLoadingRun}
-        onOpenChapter={({ id }) => setUnfolded({ id, momentKey })}
+        onToggleChapter={({ id }) => setUnfolded({ id: id === openId ? null : id, momentKey })}
+        onOpenChapter={({ id }) => {
+          setUnfolded(null)
+          if (id !== chapter?.id) playback.visitChapter(id, recordOfChapter(now, view, words, id))
+        }}
         onSelect={(selectedOrdinal, { id }) => {
           playback.status.setState({ clickedRow: id })
           intents.select(selectedOrdinal === null ? null : { kind: 'record', ordinal: selectedOrdinal })

@@ -59,9 +59,14 @@ function modelOf(request: ContentRequest, words: DiagramWords): DiagramModel {
   const { trace, scenario, ordinal, view, selection, subjects, hidesCauses } = request
   const textOptions = hidesCauses ? { ...words, hidesCauses } : words
   const model = diagramModelOf(trace, scenario, view, textOptions)
-  const hasRow = (record: number): boolean => (bodyContaining(model, record, ordinal)?.indexOf(record) ?? -1) >= 0
-  const wanted = [...(subjects?.records ?? []), ...(typeof selection === 'number' ? [selection] : [])]
-  const missing = wanted.filter((record) => record <= ordinal && !hasRow(record))
+  const rowOf = (record: number): DiagramRow | undefined => {
+    const body = bodyContaining(model, record, ordinal)
+    const index = body?.indexOf(record) ?? -1
+    return index < 0 ? undefined : body?.slice(index, index + 1)[0]
+  }
+  const lacksOwnRow = (record: number): boolean => (rowOf(record)?.shape ?? 'fold') === 'fold'
+  const missing = (subjects?.records ?? []).filter((record) => record <= ordinal && lacksOwnRow(record))
+  if (typeof selection === 'number' && selection <= ordinal && !rowOf(selection)) missing.push(selection)
   if (missing.length === 0) return model
   return diagramModelOf(trace, scenario, { ...view, revealed: [...(view.revealed ?? []), ...missing] }, textOptions)
 }

@@ -20,6 +20,8 @@ export interface Highlights {
   readonly subjects?:
     | { readonly records: readonly number[]; readonly lanes: readonly string[]; readonly states?: readonly number[] }
     | undefined
+  /** Whether the user has unfolded another chapter than the moment's. None of its rows is the current one. */
+  readonly isAside?: boolean | undefined
   /** Matches of the search. */
   readonly matches?: ReadonlySet<number> | undefined
   /** Causes and effects of the selection. */
@@ -40,7 +42,7 @@ export function emphasize(rows: DiagramBody, highlights: Highlights, isSelection
   const lessonIndexes = rowIndexesOf(rows, highlights.subjects?.records)
   const isComparison = highlights.marked !== undefined
   // Normally the newest row stands out as the current one, but it must not distract from a lesson or a comparison.
-  const highlightsNewest = lessonIndexes.length === 0 && !isComparison
+  const highlightsNewest = lessonIndexes.length === 0 && !isComparison && !highlights.isAside
 
   const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
     const isSelected = selectedRowId ? row.id === selectedRowId : index === selectedIndex

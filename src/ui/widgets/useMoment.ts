@@ -3,6 +3,7 @@ import type { Moment } from '#derive/moment/moment.ts'
 import { diagramSubjectsStore } from '#store/learning/lessonStores.ts'
 import { momentOf } from '#store/playback/moment.ts'
 import type { Flight } from '#store/playback/status.ts'
+import { LOOK_AHEAD_MS } from '#store/session/lookAhead.ts'
 import { currentBranch, type Cursor, cursorAtRecord, isAwaitingLink } from '#store/session/session.ts'
 import { useStore } from 'zustand'
 import { useApp, useSession, useSessionShallow, useWords } from './context.ts'
@@ -41,10 +42,16 @@ function useMomentAt(cursor: Cursor, flight: Flight | null): Moment {
   const shown = flight ? cursorAtRecord(currentBranch(session).trace, flight.stop.ordinal) : cursor
   useSessionShallow((state) => [state.view, state.selection, isAwaitingLink(state)])
   useRerenderOnRecordsUpTo(shown.ordinal)
+  // Whether a row is complete, or a chapter's last, shows only in the records that follow it.
+  useSession((state) => {
+    const { simulatedUntilMs, halted } = currentBranch(state)
+    return state.playing || (halted ?? Math.min(simulatedUntilMs, shown.at + LOOK_AHEAD_MS))
+  })
+  const visitedId = useStore(playback.status, ({ visited }) => (visited?.cursor === shown ? visited.chapterId : null))
   const focus = {
     rowId: useStore(playback.status, ({ clickedRow }) => clickedRow),
     owner: useStore(highlight, ({ owner, ordinal }) => (ordinal === shown.ordinal ? owner : null)),
-    chapterId: useStore(diagramSubjectsStore, ({ chapter }) => chapter),
+    chapterId: useStore(diagramSubjectsStore, ({ chapter }) => visitedId ?? chapter),
     isArriving: flight !== null,
   }
   return momentOf(session, hidesCauses ? { ...words, hidesCauses } : words, shown, focus)

@@ -11,6 +11,7 @@ export default {
   before: 'The cluster has not started yet.',
   'before.how': 'Press Play to watch it start, or Next to go one message at a time.',
   'paused.outcome': 'Paused at this result. Play continues the run.',
+  continued: '{label} (continued)',
   'paused.quiet': 'Nothing changes from here on, so the run is paused.',
   evidence: 'All evidence',
   'lane.client': 'You',

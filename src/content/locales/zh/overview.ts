@@ -10,6 +10,7 @@ export default {
   before: '集群还没有启动。',
   'before.how': '点“播放”观看启动过程，或点“下一步”逐条查看消息。',
   'paused.outcome': '已在这个结果处暂停。点“播放”继续运行。',
+  continued: '{label}（续）',
   'paused.quiet': '之后不会再有变化，所以已暂停。',
   evidence: '全部依据',
   'lane.client': '你',

@@ -4,15 +4,18 @@
  *
  * The page shows `label: result`, the command line shows `title (remark)`, and the `caption` explains them.
  */
+import { firstGrantIndex } from '../../drf/order.ts'
 import type { Task } from '../../history/types.ts'
 import { type OverviewContext, unique } from '../context.ts'
 import { type Phrases, nonEmptyTexts } from '../phrases.ts'
+import { equalSharesCaption, orderForGrant } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLine } from './line.ts'
 
 /** `Unused offers: a and b decline 6 offers` */
-export function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
+export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
+  const { phrases, cursor, scan } = context
   const isUnanswered = (round: OfferRound) => round.count('declines', cursor) + round.count('accepts', cursor) === 0
   const heldRounds = rounds.filter((round) => mayHoldOffers(scan, round) && isUnanswered(round))
   const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
@@ -27,13 +30,19 @@ export function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: rea
   const rescindCount = rounds.reduce((sum, round) => sum + round.count('rescinds', cursor), 0)
   const remark = rescindCount > 0 ? phrases.t('remark.takenBack', { count: rescindCount }) : ''
   const textKey = heldRounds.length > 0 ? 'held' : 'idle'
+  const fairResult = () => {
+    const allocation = declined.at(-1)?.allocation.ordinal
+    if (allocation === undefined || heldRounds.length > 0) return null
+    const order = orderForGrant(context, allocation, firstGrantIndex(scan.trace, allocation))
+    return order && equalSharesCaption(context, order)
+  }
   return {
     label: phrases.t('label.idle'),
     // In a challenge the user must find the cause of a wait, so the result only says "open it to find out".
     result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),
     title,
     remark,
-    caption: () => phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
+    caption: () => fairResult() ?? phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
   }
 }
 

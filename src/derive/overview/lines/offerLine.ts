@@ -29,7 +29,9 @@ import type { ChapterLine } from './line.ts'
 
 export function offerLine(context: LineContext): ChapterLine {
   const { scan, chapter, events, cursor } = context
-  const rounds = events.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
+  // The chapter appears with the allocator's decision, a few records before the offer that results from it.
+  const known = events.length > 0 ? events : chapter.events.slice(0, 1)
+  const rounds = known.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
   // The chapter begins with a run of the allocator. The line lists the frameworks as they stood at its first grant.
   const initialOrder = orderForGrant(context, chapter.firstOrdinal, firstGrantIndex(scan.trace, chapter.firstOrdinal))
   const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, initialOrder)

@@ -29,6 +29,8 @@ export function completionsOf(scan: Scan, plans: readonly RowPlan[]): readonly R
   let lastStatusUpdateOrdinal: number | null = null
   for (const { id, kind, events } of plans) {
     let completeOrdinal = lastHandledOrdinal(scan, events)
+    if (kind === 'status') completeOrdinal = afterDriverCall(scan, completeOrdinal)
+    if (kind === 'register') completeOrdinal = afterAdmission(scan, events, completeOrdinal)
     const isReactionToUpdate = isKind(kind, 'backoff', 'offerWait')
     if (kind === 'status') lastStatusUpdateOrdinal = completeOrdinal
     else if (isReactionToUpdate && lastStatusUpdateOrdinal !== null)
@@ -36,6 +38,29 @@ export function completionsOf(scan: Scan, plans: readonly RowPlan[]): readonly R
     rows.push({ id, kind, completeOrdinal, isSkippedByNext: events.every((event) => event.isSkippedByNext) })
   }
   return rows
+}
+
+/** A scheduler knows of an update only when its driver has passed it on, in the same millisecond. */
+function afterDriverCall(scan: Scan, ordinal: number): number {
+  const { trace } = scan
+  for (let i = ordinal; i < trace.count && i > (trace.cause[ordinal] as number); i -= 1) {
+    const isCall = trace.typeOf(i) === 'sent' && trace.fromAt(i) === `driver:${trace.toAt(i)}`
+    if (isCall && scan.arrivalOrLoss(i) !== NOT_YET) return lastImmediateEffect(scan, scan.arrivalOrLoss(i))
+    if (trace.cause[i] !== trace.cause[ordinal]) break
+  }
+  return ordinal
+}
+
+/** An agent has joined only when the master has written it to the registry, just after its request. */
+function afterAdmission(scan: Scan, events: RowPlan['events'], ordinal: number): number {
+  const { trace } = scan
+  const machines = new Set(events.map(({ subject }) => `master/agent:${subject}`))
+  const untilMs = scan.timeOf(ordinal) + NEGLIGIBLE_WAIT_MS
+  let last = ordinal
+  for (let i = ordinal + 1; i < trace.count && scan.timeOf(i) <= untilMs; i += 1)
+    if (trace.typeOf(i) === 'state' && trace.oldStateAt(i) === 'registering' && machines.has(trace.machineAt(i)))
+      last = i
+  return last === ordinal ? ordinal : lastImmediateEffect(scan, last)
 }
 
 /**

@@ -112,7 +112,11 @@ function describeReasons(context: RowContext, reasons: readonly (DeclineReason |
   // Nothing waits for an offer: "not needed" in the chapter of an app or job, otherwise "nothing to run".
   if (first.kind === 'idle') return briefOnly(phrases.t(workload ? 'lack.placed' : 'lack.idle'))
   if (phrases.words.hidesCauses) return briefOnly(phrases.t('why.hidden'))
-  const workloadName = workload ? phrases.nameOf(workload) : first.subject // The app or job that waits.
+  // A batch framework's tasks have bare ids such as `a`, which would read like the name of another framework.
+  const { framework } = context.firstEvent.round as OfferRound
+  const isBatch = context.scan.frameworks.get(framework)?.kind === 'batch'
+  const subjectName = isBatch ? phrases.framework(framework) : first.subject
+  const workloadName = workload ? phrases.nameOf(workload) : subjectName // The app or job that waits.
   if (first.kind === 'backoff')
     return { brief: phrases.t('lack.backoff'), full: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName

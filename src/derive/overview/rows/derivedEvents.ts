@@ -10,8 +10,9 @@
  * button stops at each event, unless that `isSkippedByNext`.
  */
 import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
+import { lastAtMost } from '#base/search.ts'
 import type { Task } from '../../history/types.ts'
-import { ordinalsUntil } from '../context.ts'
+import { eventsUntil, ordinalsUntil } from '../context.ts'
 import { hasEnded, hasTooFewRunning } from '../facts.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
 import type { OfferRound } from '../scan/offers.ts'
@@ -27,11 +28,19 @@ type OptionalNote = ChapterEvent | null
 export function withDerivedEvents(scan: Scan, chapter: ChapterLog, playbackOrdinal: number): readonly ChapterEvent[] {
   const events: (ChapterEvent | null)[] = []
   let previous: ChapterEvent | null = null
-  for (const event of withoutRepeatedHealth(chapter.ownEventsUntil(playbackOrdinal))) {
+  const ownEvents = chapter.ownEventsUntil(playbackOrdinal)
+  // The notes before an offer stand at its allocation, which is a few records earlier.
+  const upcoming = chapter.events[ownEvents.length]
+  const isOfferUpcoming =
+    upcoming?.kind === 'offer' &&
+    upcoming.ordinal > playbackOrdinal &&
+    allocationStart(scan, upcoming) <= playbackOrdinal
+  const known = isOfferUpcoming ? [...ownEvents, upcoming] : ownEvents
+  for (const event of withRevive(scan, chapter, withoutRepeatedHealth(known), playbackOrdinal)) {
     const { kind, round } = event
     if (previous) events.push(pauseNote(scan, chapter, previous, event))
     // A chapter about a workload tells where its offers come from, and any other chapter how frameworks compete.
-    events.push(chapter.workload ? heldOfferNote(chapter, event) : shareComparisonNote(previous, event))
+    events.push(chapter.workload ? heldOfferNote(chapter, event) : shareComparisonNote(chapter, previous, event))
     events.push(event)
     if (kind === 'offer' && round) events.push(...answerEvents(scan, event, round, playbackOrdinal))
     previous = event
@@ -40,7 +49,29 @@ export function withDerivedEvents(scan: Scan, chapter: ChapterLog, playbackOrdin
   const nextChapter = chapter.nextChapterAt(playbackOrdinal)
   const pauseEndOrdinal = nextChapter ? nextChapter.currentSinceOrdinal - 1 : playbackOrdinal
   if (previous) events.push(longWaitNote(scan, chapter, previous, pauseEndOrdinal))
-  return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)
+  return events
+    .filter((event) => event !== null)
+    .filter(({ ordinal }) => !isOfferUpcoming || ordinal <= playbackOrdinal)
+    .sort((a, b) => a.ordinal - b.ordinal)
+}
+
+/** The record at which the allocator begins the round behind an offer. Nothing is granted yet. */
+function allocationStart({ trace }: Scan, { round, ordinal }: ChapterEvent): number {
+  return (round && trace.cause[round.allocation.ordinal]) ?? ordinal
+}
+
+/** Adds the call by which a scheduler asks for offers again, if it leads up to the chapter's first offer. */
+function withRevive(scan: Scan, chapter: ChapterLog, events: readonly ChapterEvent[], playbackOrdinal: number) {
+  const subject = chapter.workload?.framework
+  if (subject === undefined) return events
+  const revives = scan.reviveOrdinals.get(subject) ?? []
+  const ordinal = revives[lastAtMost(revives, chapter.firstOrdinal) + 1] ?? Infinity
+  const endOrdinal = Math.min(playbackOrdinal, chapter.nextChapterAt(playbackOrdinal)?.firstOrdinal ?? Infinity)
+  if (ordinal > endOrdinal || !lacksInstances(chapter, ordinal)) return events
+  const before = eventsUntil(events, ordinal)
+  if (before.some(({ kind }) => isKind(kind, 'offer', 'accept', 'revive'))) return events
+  const revive: ChapterEvent = { ordinal, kind: 'revive', subject, messages: [ordinal], isSkippedByNext: false }
+  return events.toSpliced(before.length, 0, revive)
 }
 
 /** If Mesos runs a task's health check, its status update has a row, so Marathon's own event is dropped. */
@@ -56,14 +87,16 @@ function withoutRepeatedHealth(events: readonly ChapterEvent[]): readonly Chapte
 function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): OptionalNote {
   const pauseMs = scan.timeOf(event.ordinal) - scan.timeOf(previous.ordinal)
   if (!chapter.workload || pauseMs < NEGLIGIBLE_WAIT_MS) return null
-  return longWaitNote(scan, chapter, previous, event.ordinal - 1) ?? offerWaitNote(previous, event)
+  return longWaitNote(scan, chapter, previous, event.ordinal - 1) ?? offerWaitNote(scan, chapter, previous, event)
 }
 
-/** Says that the workload had to wait for the offer that follows. */
-function offerWaitNote(previous: ChapterEvent, event: ChapterEvent): OptionalNote {
+/** Says that the workload had to wait for the offer that follows, or for its scheduler to ask for one. */
+function offerWaitNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): OptionalNote {
   const previousRowShowsWait = isKind(previous.kind, 'offer', 'backoff', 'longWait')
-  if (event.kind !== 'offer' || previousRowShowsWait) return null
-  return noteAt(event, 'offerWait', { sinceOrdinal: previous.ordinal })
+  if (!isKind(event.kind, 'offer', 'revive') || previousRowShowsWait) return null
+  const earliest = Math.min(event.ordinal, Math.max(previous.ordinal, chapter.visibleFromOrdinal))
+  const ordinal = Math.max(earliest, allocationStart(scan, event))
+  return noteAt(event, 'offerWait', { ordinal, sinceOrdinal: previous.ordinal })
 }
 
 /**
@@ -109,10 +142,12 @@ function heldOfferNote(chapter: ChapterLog, event: ChapterEvent): OptionalNote {
 }
 
 /** Shows the DRF shares of competing frameworks, before the first offer of an allocation (a pass of the allocator). */
-function shareComparisonNote(previous: ChapterEvent | null, event: ChapterEvent): OptionalNote {
+function shareComparisonNote(chapter: ChapterLog, previous: ChapterEvent | null, event: ChapterEvent): OptionalNote {
   const { kind, round } = event
   const isFirstOfAllocation = kind === 'offer' && round && previous?.round?.allocation !== round.allocation
-  return isFirstOfAllocation && round.allocation.isContested ? noteAt(event, 'shareComparison', { round }) : null
+  if (!isFirstOfAllocation || !round.allocation.isContested) return null
+  const ordinal = chapter.visibleFromOrdinal <= round.allocation.ordinal ? round.allocation.ordinal : event.ordinal
+  return noteAt(event, 'shareComparison', { ordinal, round })
 }
 
 /** One event for all declines of a round, and one for all rescinds; null if there are none so far. */

@@ -22,7 +22,7 @@ import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import { failedAgainNotes, failedRetryPredicate } from './crashLoop.ts'
 import { withDerivedEvents } from './derivedEvents.ts'
 import { RoundRows } from './roundRows.ts'
-import { canMerge, type FoldReason, maxSimilarRows, overflowReason } from './sharingRules.ts'
+import { canMerge, type FoldReason, isSeparated, maxSimilarRows, overflowReason } from './sharingRules.ts'
 import { isPartOfRound, similarityKey, unusedRoundKey } from './similarEvents.ts'
 
 /** The master's answer to a request to register shares the row of that request. */
@@ -97,7 +97,7 @@ class Planner {
     const key = similarityKey(this.scan, this.chapter, event, this.untilOrdinal)
     const similarRows = getOrAdd(this.rowsBySimilarity, key, () => [])
     const lastRow = similarRows.at(-1)
-    if (lastRow) {
+    if (lastRow && !isSeparated(this.scan, this.chapter, lastEventOf(lastRow), event)) {
       const msSinceRow = this.scan.timeOf(event.ordinal) - this.scan.timeOf(lastEventOf(lastRow).ordinal)
       const isNewSubject = !this.hasEventAbout(event.kind, event.subject)
       const candidate = { chapter: this.chapter, event, row: lastRow, msSinceRow, isNewSubject }

@@ -3,7 +3,7 @@
  * `pull` an image or `fetch` files. One row of the diagram covers such a download for several `tasks`. Its events come
  * from a chapter, which is one episode of the run, such as a deployment.
  *
- * No event marks the end of a download, so we take it to end with the next event of its task. An ordinal is the index
+ * A download ends with its timer, or with the next event of its task if that is earlier. An ordinal is the index
  * of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import type { Task } from '../../history/types.ts'
@@ -22,9 +22,11 @@ export function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
 
   const laterEvents = eventsAfterDownload(context)
   const startMs = scan.timeOf(firstEvent.ordinal)
+  const plannedMs = new Map(context.plan.events.map((event) => [event.task, plannedDurationMs(context, event)]))
   const durationsMs = new Map<Task, number>()
   for (const { task, ordinal } of laterEvents)
-    if (task && !durationsMs.has(task)) durationsMs.set(task, scan.timeOf(ordinal) - startMs)
+    if (task && !durationsMs.has(task))
+      durationsMs.set(task, Math.min(scan.timeOf(ordinal) - startMs, plannedMs.get(task) ?? Infinity))
   const isStillDownloading = durationsMs.size < tasks.length
   if (isStillDownloading) return texts
 
@@ -34,6 +36,15 @@ export function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
   // If nothing but TASK_FAILED has followed, no task got past its download.
   const haveAllFailed = laterEvents.every(({ update }) => update?.state === 'TASK_FAILED')
   return { ...texts, label, isTrouble: haveAllFailed }
+}
+
+/** The duration of the timer that a download starts; Infinity if it has none. */
+function plannedDurationMs({ scan: { trace } }: RowContext, { ordinal }: ChapterEvent): number {
+  for (let i = ordinal + 1; i < trace.count && trace.cause[i] === trace.cause[ordinal]; i += 1) {
+    const isArmed = trace.typeOf(i) === 'timer' && trace.timerEventOf(i) === 'armed'
+    if (isArmed && /fetch|pull/i.test(trace.nameAt(i))) return (trace.due[i] as number) - (trace.at[i] as number)
+  }
+  return Infinity
 }
 
 /**

@@ -18,7 +18,7 @@ import {
   type RankedFramework,
   type SorterNodeShare,
 } from '../../drf/order.ts'
-import type { OrderEntry } from '../chapter.ts'
+import type { Caption, OrderEntry } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import type { Phrases } from '../phrases.ts'
 import type { OfferRound } from '../scan/offers.ts'
@@ -31,6 +31,7 @@ const leafOf = ({ sorterPath }: RankedFramework) => sorterPath.at(-1) as SorterN
 /** The allocator's first stage serves quota guarantees, before any fair shares. */
 export const QUOTA_STAGE = 1
 const MAX_EXPLAINED_SKIPS = 2
+const MAX_LISTED_SHARES = 4
 
 const GRANT_INDEXES_BY_ROUND = new WeakMap<OfferRound, readonly number[]>()
 
@@ -110,6 +111,22 @@ function holdingsSentence(phrases: Phrases, node: SorterNodeShare, ranked: Ranke
       phrases.t('share.part', { share: phrases.percent(held / total), resource: resourceName(resource) }),
     )
   return phrases.t('share.holds', { who, parts: phrases.words.list(percentages), resource: resourceName(dominant) })
+}
+
+/** Says that the frameworks have reached equal shares; null unless a few of them have, with equal weights. */
+export function equalSharesCaption({ phrases }: OverviewContext, { entries }: GrantOrder): Caption | null {
+  const rivals = entries.filter((entry) => !isIdle(entry) || entry.share > 0)
+  const [first] = rivals
+  if (!first || first.share === 0 || rivals.length < 2 || rivals.length > MAX_LISTED_SHARES) return null
+  const share = phrases.percent(first.share)
+  if (rivals.some((rival) => phrases.percent(rival.share) !== share || rival.weight !== first.weight)) return null
+  const parts = rivals.map((rival) => {
+    const dominant = leafOf(rival).dominant ?? ''
+    const resource = phrases.tOrEmpty(`resource.${dominant}`) || dominant
+    return phrases.t('share.standing', { who: phrases.framework(rival.framework), share, resource })
+  })
+  const standing = phrases.t('tell.standing', { list: phrases.words.list(parts) })
+  return phrases.caption(phrases.t('head.sharesEqual', { share }), standing, phrases.t('tell.restUnused'))
 }
 
 export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry[] {

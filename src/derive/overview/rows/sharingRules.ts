@@ -8,6 +8,7 @@
  */
 import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
+import type { Scan } from '../scan/scan.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import { isAfterFirstFailure } from './crashLoop.ts'
 import type { RowPlan } from './plan.ts'
@@ -20,6 +21,8 @@ const PARALLEL_MS = 600
 const PARALLEL_AT_START_MS = 1200
 /** Once similar events have this many rows, further ones fold into the last row. */
 const MAX_SIMILAR_ROWS = 4
+/** In a larger cluster, events share a row whatever happens between them. */
+const MAX_AGENTS_WITH_OWN_ROWS = 8
 
 export type FoldReason = 'unusedOffers' | 'failedRetries' | 'tooManyRows'
 
@@ -31,6 +34,26 @@ interface EventAndRow {
   readonly msSinceRow: number
   /** False if the chapter already has an event of this kind about the same agent or framework. */
   readonly isNewSubject: boolean
+}
+
+/**
+ * A shared row is complete only with its last event. So two events stay apart if something between them would else be
+ * told out of order: an offer before its agent has registered, or a new agent before a launch that did not need it.
+ */
+export function isSeparated(scan: Scan, chapter: ChapterLog, earlier: ChapterEvent, event: ChapterEvent): boolean {
+  const { agents, actions } = scan.scenario
+  if (agents.length > MAX_AGENTS_WITH_OWN_ROWS) return false
+  if (isKind(event.kind, 'register', 'subscribe')) {
+    const isOfferBetween = ({ kind, ordinal }: ChapterEvent) =>
+      kind === 'offer' && ordinal > earlier.ordinal && ordinal < event.ordinal
+    const firstAttempt = chapter.events.find(({ kind, subject }) => kind === event.kind && subject === event.subject)
+    return (
+      event === firstAttempt && scan.chapters.some((other) => other !== chapter && other.events.some(isOfferBetween))
+    )
+  }
+  const [fromMs, toMs] = [scan.timeOf(earlier.ordinal), scan.timeOf(event.ordinal)]
+  if (!chapter.workload || toMs - fromMs > PARALLEL_MS) return false
+  return actions.some((action) => action.do === 'addAgent' && action.atMs > fromMs && action.atMs <= toMs)
 }
 
 export function canMerge(pair: EventAndRow, roundRows: RoundRows): boolean {

@@ -27,6 +27,13 @@ export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContex
     cause !== null && isObstacle(cause) && eventsUntil(chapter.failures, firstEvent.ordinal).length === 0
   const causeText = shortCauseText(phrases, diagnosis, workload)
   const headline = phrases.t('head.waiting', { name: phrases.nameOf(workload) })
+  const lastEvent = eventsUntil(chapter.events, firstEvent.ordinal).at(-1)
+  if (workload.kind === 'process' && lastEvent?.update?.state === 'TASK_STARTING' && !isNamedInSummary)
+    return {
+      label: phrases.t('row.startGrace'),
+      caption: phrases.caption(headline, phrases.t('tell.startGrace')),
+      lane: 'executors',
+    }
   return {
     label: isNamedInSummary ? phrases.t('row.stalled') : phrases.t('row.wait', { why: causeText }),
     caption: phrases.caption(headline, cause && whyText(phrases.words, cause, facts, workload.framework)),
@@ -43,13 +50,14 @@ export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext)
   const { allocationIntervalMs } = scan.scenario.master
   const isWithinOneInterval = (ms: number): boolean => ms <= allocationIntervalMs * INTERVAL_SLACK
 
-  if (isWithinOneInterval(waitedMs)) {
+  const reviveOrdinal = ordinalsUntil(scan.reviveOrdinals.get(workload.framework) ?? [], offerOrdinal).at(-1)
+  const endsWithRevive = reviveOrdinal === offerOrdinal
+  if (isWithinOneInterval(waitedMs) && !endsWithRevive) {
     const rule = phrases.t('tell.round', { time: phrases.duration(allocationIntervalMs) })
     return { ...rowTexts(phrases, 'round', { name, time }, [rule]), lane: 'master' }
   }
 
   const framework = scan.frameworks.get(workload.framework)
-  const reviveOrdinal = ordinalsUntil(scan.reviveOrdinals.get(workload.framework) ?? [], offerOrdinal).at(-1)
   const offerFollowsRevive = reviveOrdinal !== undefined && isWithinOneInterval(offerMs - scan.timeOf(reviveOrdinal))
   if (framework?.kind === 'marathon' && offerFollowsRevive) {
     const rule = phrases.t('tell.reviveInterval', { time: phrases.duration(framework.flags.minReviveOffersIntervalMs) })

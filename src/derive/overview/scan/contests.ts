@@ -71,7 +71,16 @@ export class Contests {
 
   private openOfferChapter(origin: 'contest' | 'idle', round: OfferRound, ordinal: number): ChapterLog {
     const { framework: subject, allocation } = round
-    return createChapter(this.scan, ordinal, { kind: 'offer', origin, subject, firstOrdinal: allocation.ordinal })
+    const visibleFromOrdinal =
+      allocation.rounds.every((other) => other === round) && ordinal === round.sentOrdinal
+        ? allocation.ordinal
+        : ordinal
+    return createChapter(this.scan, visibleFromOrdinal, {
+      kind: 'offer',
+      origin,
+      subject,
+      firstOrdinal: allocation.ordinal,
+    })
   }
 
   /**

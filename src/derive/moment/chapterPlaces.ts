@@ -1,0 +1,45 @@
+/** Where a chapter stands in the list while Next is in it, and where a click on it leads. */
+import { diagramModelOf } from '../diagram/diagram.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import { overviewOf, scanOf } from '../overview/overview.ts'
+import type { ChapterLog } from '../overview/scan/types.ts'
+import { rowsAndStopsOf } from '../overview/stops.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { ViewOptions } from '../view.ts'
+import type { Moment, MomentWords } from './moment.ts'
+
+/**
+ * Chapters overlap: a launch goes on after a later chapter has begun. So that Next never goes up, such a chapter is
+ * continued below the lowest one that Next has been in. Returns the id of that one, or null if it keeps its place.
+ */
+export function continuedBelow({ now, chapter, row, isSelected }: Moment, view: ViewOptions): string | null {
+  if (!chapter || isSelected || row?.completeOrdinal !== now.ordinal) return null
+  const scan = scanOf(now.trace, now.scenario)
+  const firstStopOf = (log: ChapterLog): number =>
+    view.figure === 'overview' ? (rowsAndStopsOf(scan, log).stops[0]?.ordinal ?? Infinity) : log.visibleFromOrdinal
+  const lowest = scan.chapters.findLast(
+    (log) => log.id === chapter.id || (log.visibleFromOrdinal <= now.ordinal && firstStopOf(log) <= now.ordinal),
+  )
+  return lowest && lowest.id !== chapter.id ? lowest.id : null
+}
+
+/** The list with the open chapter moved below another. */
+export function withChapterBelow(chapters: readonly Chapter[], openId: string | null, belowId: string | null) {
+  const open = chapters.find(({ id }) => id === openId)
+  if (!open || !chapters.some(({ id }) => id === belowId)) return chapters
+  return chapters.filter((one) => one !== open).flatMap((one) => (one.id === belowId ? [one, open] : [one]))
+}
+
+/** The record to go to for a chapter: its result, or else its last row so far. At best, the chapter opens there anyway. */
+export function recordOfChapter(now: TraceMoment, view: ViewOptions, words: MomentWords, id: string): number {
+  const { trace, scenario, ordinal } = now
+  const overview = overviewOf(trace, scenario, words)
+  const model = diagramModelOf(trace, scenario, view, words)
+  const body = model.bodyAt(id, ordinal)
+  const lastRow = body.slice(body.newest, body.newest + 1)[0]?.completeOrdinal
+  const visibleFrom = scanOf(trace, scenario).chaptersById.get(id)?.visibleFromOrdinal ?? 0
+  const candidates = [overview.settledAt(id) ?? Infinity, lastRow ?? Infinity].filter(
+    (record) => record >= visibleFrom && record <= ordinal,
+  )
+  return candidates.find((record) => model.defaultChapterAt(record) === id) ?? candidates[0] ?? ordinal
+}
