@@ -1,6 +1,6 @@
 /**
  * The explanation of why an app or a framework waits for instances. The keys and the causes are public:
- * `mesoscope explain` prints them (docs/explain.md). Times are virtual ms.
+ * `mesoscope explain` prints them (docs/explain-format.md). Times are virtual ms.
  */
 import type { AppFailures, FunnelStep, NoMatchReason } from './trace/series.ts'
 import type { AgentAvailability, WhyFacts } from './whyFacts.ts'

@@ -1,4 +1,4 @@
-/** The forecast for an app that waits for instances: what happens next if nobody intervenes (docs/explain.md). */
+/** The forecast for an app that waits for instances: what happens next if nobody intervenes (docs/explain-format.md). */
 import type { Why } from './explanation.ts'
 import type { FailureKind } from './failureKind.ts'
 import type { WhyFacts } from './whyFacts.ts'

@@ -3,7 +3,7 @@ export default {
   'help.keys': '快捷键',
   'help.start.submit': '提交一个应用，看集群如何启动它。',
   'help.start.step': '用“上一步”和“下一步”逐步查看启动过程。说明文字解释高亮的那一行；选择更深的层级可以看到更多行。',
-  'help.start.change': '动手改一改：选一个推荐的实验，单击 agent 的名称调整它的大小，或者制造故障。随时可以撤销。',
+  'help.start.change': '动手改一改：选一个推荐的实验，单击代理节点的名称调整它的大小，或者制造故障。随时可以撤销。',
   'help.start.learn': '“学习”里有课程、挑战和术语表。“分享”会给出指向当前时刻的链接。',
   'help.shortcuts': '单键快捷键',
   'help.shortcutsNote': '关闭后，只有空格、方向键、Home、End、Esc 以及带 Ctrl 或 ⌘ 的按键有效。',
