@@ -58,6 +58,11 @@ function speedFactor({ speed, view }: Session): number {
   return view.figure === 'overview' ? speed : speed * SPEED_BY_DEPTH[view.depth]
 }
 
+/** Real ms for which playback shows a row. */
+export function msPerRow(session: Session): number {
+  return (FLIGHT_MS + REST_MS) / speedFactor(session)
+}
+
 export class RowPlayer {
   private phase: Phase = { name: 'idle' }
   /** Set while the player itself moves the cursor, which is no interruption. */

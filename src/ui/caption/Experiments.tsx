@@ -72,9 +72,8 @@ function suggestionsAt(moment: TraceMoment, { chapter, isAtRow }: ExperimentsPro
   const all = experimentsAt(moment)
   const repairs = all.filter(({ kind }) => kind === 'repair')
   const others = all.filter(({ kind }) => kind !== 'repair')
-  const isSteppingThroughUnfinishedChapter = isAtRow && chapter.outcome === null
-  if (isSteppingThroughUnfinishedChapter) return { experiments: repairs }
-  const waiting = isAtRow ? null : subjectToFix(moment, chapter)
+  if (isAtRow) return { experiments: repairs }
+  const waiting = subjectToFix(moment, chapter)
   if (waiting === null) return { experiments: [...repairs, ...others], mayCompare: true }
   // A waiting app with nothing to repair gets only fixes. For a batch framework waiting is normal, so it gets both.
   if ('app' in waiting && repairs.length === 0) return { experiments: [], fixesFor: waiting }

@@ -4,14 +4,14 @@ import type { ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { useMoment } from '../widgets/useMoment.ts'
 import styles from './caption.module.css'
+import { MomentText } from './MomentText.tsx'
 
 export function PresentedCaption(): ReactNode {
-  const { t, gap } = useWords(OVERVIEW_TEXTS)
-  const { caption } = useMoment()
+  const { t } = useWords(OVERVIEW_TEXTS)
+  const moment = useMoment()
   return (
     <section className={styles.presented} aria-label={t('caption')} aria-live="polite">
-      <h2>{caption?.headline ?? t('before')}</h2>
-      <p>{caption?.sentences.join(gap)}</p>
+      <MomentText moment={moment} />
     </section>
   )
 }

@@ -1,0 +1,24 @@
+import type { ReactNode } from 'react'
+import { Unbroken } from '../widgets/Unbroken.tsx'
+import { WithTerms } from './WithTerms.tsx'
+
+interface CaptionTextProps {
+  readonly headline: string
+  readonly text: string
+  /** Whether the text says why the protocol needs a step. */
+  readonly isWhy?: boolean
+}
+
+export function CaptionText({ headline, text, isWhy = false }: CaptionTextProps): ReactNode {
+  return (
+    <>
+      <h2>
+        <Unbroken text={headline} />
+      </h2>
+      {/* The key replaces the paragraph. If React reused its nodes, the browser would report a layout shift. */}
+      <p key={headline + text} data-why={isWhy || undefined}>
+        <WithTerms text={text} />
+      </p>
+    </>
+  )
+}

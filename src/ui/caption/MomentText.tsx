@@ -1,0 +1,32 @@
+/** The words of the caption: the marked row's explanation, or else the summary of its chapter. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import { msPerRow } from '#store/playback/rowPlayer.ts'
+import type { Session } from '#store/session/session.ts'
+import { type ReactNode, useEffect } from 'react'
+import { useSession, useWords } from '../widgets/context.ts'
+import { lazily } from '../widgets/lazily.tsx'
+import { CaptionText } from './CaptionText.tsx'
+
+const StepText = lazily(async () => (await import('./Step.tsx')).StepText)
+
+const MIN_READING_MS = 2000
+
+/** The caption then tells the Overview's step, which lasts for several detailed rows. */
+function isTooFastToRead(session: Session): boolean {
+  return session.playing && session.view.figure !== 'overview' && msPerRow(session) < MIN_READING_MS
+}
+
+function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
+  const { t, gap } = useWords(OVERVIEW_TEXTS)
+  const { headline, sentences } = moment.caption ?? { headline: t('before'), sentences: [t('before.how')] }
+  return <CaptionText headline={headline} text={sentences.join(gap)} />
+}
+
+export function MomentText({ moment }: { readonly moment: Moment }): ReactNode {
+  // The first step should not wait for the download. If that fails, `StepText` reports it when it is needed.
+  useEffect(() => void import('./Step.tsx').catch(() => undefined), [])
+  const isTooFast = useSession(isTooFastToRead)
+  if (moment.isSummary || isTooFast) return <OverviewText moment={moment} />
+  return <StepText moment={moment} fallback={<CaptionText headline={moment.row?.label ?? ''} text="" />} />
+}

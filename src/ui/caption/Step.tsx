@@ -1,0 +1,73 @@
+/** The caption of one row. It is loaded on demand, with the explanations of all messages and timers. */
+import { getOrAdd } from '#base/collections.ts'
+import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import { type Step, stepAt } from '#derive/steps/step.ts'
+import { isPanelOpen, togglePanel } from '#store/session/sidePanels.ts'
+import { Fragment, type ReactNode } from 'react'
+import { Button } from '../widgets/Button.tsx'
+import { useApp, useSession, useWords } from '../widgets/context.ts'
+import styles from './caption.module.css'
+import { CaptionText } from './CaptionText.tsx'
+
+const STEPS = new WeakMap<Moment, Step | null>()
+
+function useStep(moment: Moment): Step | null {
+  const words = useWords()
+  const figure = useSession(({ view }) => view.figure)
+  return getOrAdd(STEPS, moment, () => stepAt(moment, figure, words))
+}
+
+interface StepProps {
+  readonly moment: Moment
+  readonly fallback?: ReactNode
+}
+
+/** Where we are, what happens, and why. */
+export function StepText({ moment, fallback }: StepProps): ReactNode {
+  const step = useStep(moment)
+  if (!step) return fallback
+  return (
+    <>
+      <div key={step.chapter} className={styles.place}>
+        <span>{step.chapter}</span>
+        {step.place === '' ? null : <span> · {step.place}</span>}
+      </div>
+      <CaptionText headline={step.headline} text={step.why} isWhy />
+    </>
+  )
+}
+
+/** The fields that matter, and the way to all the others. */
+export function StepFields({ moment }: StepProps): ReactNode {
+  const app = useApp()
+  const { t } = useWords(STEP_CAPTION_TEXTS)
+  const step = useStep(moment)
+  if (!step || step.record === null) return null
+  const { fields, record } = step
+  const inspect = (): void => {
+    app.intents.select({ kind: 'record', ordinal: record })
+    if (!isPanelOpen('inspector', app.store.getState())) togglePanel(app, 'inspector')
+    app.panels.setState({ sheet: { tab: 'details', size: 'half' } })
+  }
+  return (
+    <div key={record} className={styles.fields}>
+      {fields.length === 0 ? null : (
+        <>
+          <h3>{t('field.title')}</h3>
+          <dl>
+            {fields.map(({ key, value }) => (
+              <Fragment key={key}>
+                <dt>{key}</dt>
+                <dd title={value}>{value}</dd>
+              </Fragment>
+            ))}
+          </dl>
+        </>
+      )}
+      <Button variant="link" onClick={inspect}>
+        {t(fields.length === 0 ? 'field.source' : 'field.all')}
+      </Button>
+    </div>
+  )
+}
