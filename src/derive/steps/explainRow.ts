@@ -89,5 +89,9 @@ function explainFold({ run, words, cursor }: StepContext, records: readonly numb
   const explanation = explainRecord(run, words, example ?? first, cursor)
   if (!explanation) return null
   const { headline, why } = explanation
-  return { headline: words.with(STEP_CAPTION_TEXTS).t('fold.more', { headline }), why }
+  const { name, from, to } = run.trace
+  const isRepeat = messages.every((sent) =>
+    [name, from, to].every((column) => column[sent] === column[example ?? first]),
+  )
+  return { headline: words.with(STEP_CAPTION_TEXTS).t(isRepeat ? 'fold.again' : 'fold.more', { headline }), why }
 }

@@ -8,6 +8,7 @@ export interface Facts {
   readonly run: RunIndex
   /** A `sent` or `timer` record. */
   readonly record: number
+  readonly cursor: number
   /** The message's delivery, if that has happened by the cursor. */
   readonly arrival: number | null
   /** Sender and receiver, or the timer's owner. */
@@ -28,6 +29,11 @@ function valuesByKey(body: unknown): ReadonlyMap<string, readonly unknown[]> {
     const above = new Set(found.keys())
     const below: typeof level = []
     for (const [key, member] of level.flatMap((object) => Object.entries(object))) {
+      // An executor's own resources would hide those of its tasks, which lie deeper.
+      if (key === 'executor' && isPlainObject(member)) {
+        below.push({ executorId: member['executorId'] })
+        continue
+      }
       const values: unknown[] = Array.isArray(member) ? member : [member]
       if (USER_DATA.has(key) || member === null) continue
       if (values.some(isPlainObject)) below.push(...values.filter(isPlainObject))
@@ -45,6 +51,7 @@ export function factsOf(run: RunIndex, record: number, cursor: number): Facts {
   return {
     run,
     record,
+    cursor,
     arrival: end !== null && run.trace.typeOf(end) === 'delivered' ? end : null,
     ends: isMessage ? [run.from(record), run.to(record)] : [run.from(record)],
     all: (key) => values.get(key),

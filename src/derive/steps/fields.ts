@@ -18,7 +18,8 @@ const NS_PER_MS = 1e6
 const HTTP_API_KEYS: Readonly<Record<string, string>> = { slaveId: 'agentId', offerId: 'offerIds' }
 
 function valueText(words: Words, { run }: Facts, key: string, value: string): string {
-  if (/^(?:framework|slave|agent)Id$/.test(key)) return nameOfId(run.trace, value) ?? value
+  const name = /^(?:framework|slave|agent)Id$/.test(key) && nameOfId(run.trace, value)
+  if (name) return `${name} (…${value.slice(value.lastIndexOf('-') + 1)})`
   if (/offerIds?$/i.test(key)) return shortOffer(value)
   if (/^[0-9a-f-]{32,36}$/.test(value)) return `${value.slice(0, 8)}…`
   if (key === 'executorId') return shortTaskId(toInstanceId(value))

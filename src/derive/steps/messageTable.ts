@@ -159,7 +159,7 @@ export const MESSAGE_EXPLANATIONS: Table = {
   },
   'agent master': {
     RegisterSlaveMessage: ['registerAgent', 'hostname', 'resources'],
-    ReregisterSlaveMessage: ['reregisterAgent', 'hostname', 'taskId', 'state'],
+    ReregisterSlaveMessage: ['reregisterAgent', 'taskId', 'state'],
     UpdateSlaveMessage: ['agentTotals', 'total', 'operations'],
     UnregisterSlaveMessage: ['unregisterAgent', 'slaveId'],
     StatusUpdateMessage: ['updateToMaster', 'taskId', 'reason', 'uuid'],
@@ -213,7 +213,7 @@ export const MESSAGE_EXPLANATIONS: Table = {
     HEARTBEAT: ['executorHeartbeat'],
   },
   'execdriver executor': {
-    registered: ['onExecutorRegistered', 'executorId', 'hostname'],
+    registered: ['onExecutorRegistered', 'executorId'],
     reregistered: ['onExecutorReregistered', 'hostname'],
     launchTask: ['onLaunch', 'taskId', 'resources'],
     launchTaskGroup: ['onLaunchGroup', 'taskId', 'resources'],

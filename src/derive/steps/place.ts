@@ -7,27 +7,30 @@ import { FIRST_UPDATE_STEP, shownStepOf } from '../trace/launchStep.ts'
 import type { StepContext } from './explainRow.ts'
 
 const REQUEST_STEP = 4
-const LAST_STEP = 12
 /** The search for a numbered message gives up after so many records. */
 const MAX_SEARCHED = 500
 
-/** The number of the first numbered message on a way back through the chapter, or 0. */
-function stepBefore(run: RunIndex, chapter: Chapter, start: number, previous: (record: number) => number): number {
+/** The first numbered message to have arrived on a way back through the chapter, or null. */
+function numberedBefore(run: RunIndex, chapter: Chapter, start: number, previous: (record: number) => number) {
   for (let record = start, n = 0; record >= chapter.firstOrdinal && n < MAX_SEARCHED; record = previous(record), n += 1)
-    if (run.isSent(record) && run.trace.stepOf(record) > 0) return shownStepOf(run.trace, record)
-  return 0
+    if (run.trace.typeOf(record) === 'delivered' && run.trace.stepOf(record) > 0) return run.sentRecordOf(record)
+  return null
 }
 
-/** The step that an unnumbered record follows from, if it is on the way to the next one. Otherwise 0. */
+/** The step that an unnumbered record follows, if it is on the way to the next one. Otherwise 0. */
 function precedingStep(run: RunIndex, chapter: Chapter, record: number): number {
-  const step = stepBefore(run, chapter, record, (effect) => run.causeOf(effect))
-  // No message causes an allocation round, so the wait for the first offer goes by the order of the records.
-  if (step <= REQUEST_STEP)
-    return stepBefore(run, chapter, record, (later) => later - 1) === REQUEST_STEP ? REQUEST_STEP : 0
-  if (step < FIRST_UPDATE_STEP) return step
-  const passesUpdateOn =
-    run.isSent(record) && /^(?:update|forward|statusUpdate|received)$/.test(run.trace.nameAt(record))
-  return passesUpdateOn && step < LAST_STEP ? step : 0
+  const { trace } = run
+  const event = run.isSent(record) ? run.arrivalOrLossOf(record) : record
+  const cause = numberedBefore(run, chapter, event, (effect) => run.causeOf(effect))
+  const latest = numberedBefore(run, chapter, event, (later) => later - 1)
+  if (latest === null) return 0
+  const step = cause === null ? 0 : shownStepOf(trace, cause)
+  // No message causes an allocation round, so Marathon's wait for an offer goes by the order of the records.
+  if (step <= REQUEST_STEP) return trace.nameAt(latest) === 'POST /v2/apps' ? REQUEST_STEP : 0
+  // The diagram may show a later step above this row already.
+  if (trace.stepOf(latest) > step) return 0
+  const passesUpdateOn = ['update', 'statusUpdate'].includes(trace.nameAt(record))
+  return step < FIRST_UPDATE_STEP || passesUpdateOn ? step : 0
 }
 
 /** Empty for a row that is no part of a launch. */
@@ -36,7 +39,9 @@ export function placeInLaunch({ run, words }: StepContext, chapter: Chapter, row
   const [n, ...later] = row.hops.flatMap(({ step }) => step ?? [])
   if (n !== undefined)
     return later.length > 0 ? t('place.steps', { n, last: Math.max(...later) }) : t('place.step', { n })
-  const [record] = row.records
+  // A row for several messages or a wait has no single cause.
+  const record =
+    row.records.length === 1 && row.shape !== 'pause' && row.shape !== 'decline' ? row.records[0] : undefined
   if (record === undefined || row.fold || row.isTrouble || chapter.kind !== 'launch' || chapter.outcome !== null)
     return ''
   const step = precedingStep(run, chapter, record)

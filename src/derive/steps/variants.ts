@@ -44,9 +44,9 @@ const OUT_OF_CONTACT: ReadonlySet<string> = new Set(['TASK_LOST', 'TASK_UNREACHA
 
 const isOfBcs = ({ ends }: Facts): boolean => ends.some(({ component }) => isBcsExecutor(component))
 
-function provisionsInstance({ run, arrival }: Facts): boolean {
-  const changes = arrival === null ? [] : effectsOf(run, arrival, DEPTH.inside).states
-  return changes.some((change) => run.trace.newStateAt(change).endsWith('Provisioned'))
+function provisionsInstance({ run, arrival, cursor }: Facts): boolean {
+  const changes = arrival === null ? [] : effectsOf(run, arrival, DEPTH.messages).states
+  return changes.some((change) => change <= cursor && run.trace.newStateAt(change).endsWith('Provisioned'))
 }
 
 /** Why an executor reports this state. */
@@ -73,6 +73,7 @@ const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } =
       ? 'updateWants'
       : all('suppressedRoles')?.length === all('roles')?.length && 'suppress',
   subscribe: ({ run, record }) => Boolean(memberAt(run.trace.body(record), ['frameworkInfo', 'id'])) && 'resubscribe',
+  offers: (facts) => provisionsInstance(facts) && 'offersMatched',
   onOffers: (facts) => provisionsInstance(facts) && 'onOffersMatched',
   onUpdate: ({ text }) =>
     OUT_OF_CONTACT.has(text('state')) ? 'onOutOfContact' : isTerminal(text('state')) && 'onEnded',
@@ -102,6 +103,8 @@ const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } =
   },
   pingDue: ({ run, record }) =>
     effectsOf(run, record, DEPTH.wire).sent.some((sent) => run.trace.nameAt(sent) === 'markUnreachable') && 'lastPing',
+  zkSession: ({ ends: [owner] }) =>
+    owner?.role === 'agent' ? 'agentLosesLeader' : owner?.role === 'driver' && 'driverLosesLeader',
   reap: ({ ends }) => ends[0]?.role === 'agent' && 'reapExecutor',
   processEnds: ({ run, record }) => {
     const name = run.trace.nameAt(record)

@@ -10,5 +10,5 @@ export function shownStepOf(trace: TraceStore, sent: number): number {
   if (step < FIRST_UPDATE_STEP) return step
   const state = reportedState(trace, sent)
   const isComingUp = state === 'TASK_STARTING' || state === 'TASK_RUNNING'
-  return isComingUp && trace.bodyString(sent, 'reason') !== 'REASON_RECONCILIATION' ? step : 0
+  return isComingUp && trace.bodyString(sent, 'reason') === undefined ? step : 0
 }

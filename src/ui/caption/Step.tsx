@@ -48,7 +48,7 @@ export function StepFields({ moment }: StepProps): ReactNode {
   const inspect = (): void => {
     app.intents.select({ kind: 'record', ordinal: record })
     if (!isPanelOpen('inspector', app.store.getState())) togglePanel(app, 'inspector')
-    app.panels.setState({ sheet: { tab: 'details', size: 'half' } })
+    app.panels.setState({ sheet: { tab: 'details', size: 'high' } })
   }
   return (
     <div key={record} className={styles.fields}>

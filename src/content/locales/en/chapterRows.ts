@@ -107,7 +107,8 @@ export default {
   'row.start': 'start {what} on {agents}',
   'short.start': 'start {what}',
   'head.start': { one: 'An executor on {agents} gets {who}', other: 'Executors on {agents} get {who}' },
-  'tell.start': 'The agent has started an executor in a container. The executor starts the process and watches it.',
+  'tell.start':
+    'The agent has started an executor in a container. The executor is in charge of the process, and reports its state.',
   'row.daemonStarts': 'the process daemon starts {what}',
   'head.daemonStarts': 'The process starts',
   'row.download': 'the process daemon downloads the package of {what}',

@@ -164,6 +164,9 @@ export default {
   'happens.offers': 'The master offers {agent} to {scheduler}',
   'purpose.offers':
     'The master does not know what waits to run. It shows what is free, and holds that for this framework while the offer is open.',
+  'happens.offersMatched': 'The master offers {agent} to {scheduler}',
+  'purpose.offersMatched':
+    'The master shows what is free without knowing what waits to run. An instance that fits is then “provisioned”: assigned to an agent.',
   'happens.rescind': 'The master takes back the offer of {agent}',
   'purpose.rescind':
     'An offer is not a grant. The master withdraws it if it times out, the agent is unavailable, or resources must be shared anew.',

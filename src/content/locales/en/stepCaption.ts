@@ -55,6 +55,7 @@ export default {
   'happens.foldDeclines': 'Unused offers go back',
   'purpose.foldDeclines':
     'The master offers what is free without knowing what is needed. A scheduler returns what it cannot use, so that others can have it.',
+  'fold.again': '{headline}, repeatedly',
   'fold.more': '{headline}, and more',
   'effect.request':
     'The scheduler holds what should run. Mesos learns of a change only through the launches and kills that follow from it.',

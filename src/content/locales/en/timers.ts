@@ -47,6 +47,12 @@ export default {
   'happens.registryStore': 'The registry has stored a change',
   'purpose.registryStore':
     'The master writes first and acts afterwards, so that a successor never contradicts what it has told others.',
+  'happens.agentLosesLeader': '{agent} learns that the old master is gone',
+  'purpose.agentLosesLeader':
+    'Agents take their leader from ZooKeeper, which waits for the old master’s session to expire. Only then can they turn to a new one.',
+  'happens.driverLosesLeader': 'The driver learns that the old master is gone',
+  'purpose.driverLosesLeader':
+    'It takes its leader from ZooKeeper, which waits for the old master’s session to expire. Calls to that master were lost meanwhile.',
   'happens.zkSession': 'ZooKeeper ends the old master’s session',
   'purpose.zkSession':
     'ZooKeeper elects the leader, and notices its death only by silence. Until then, nobody is told and no other master can lead.',
@@ -96,7 +102,7 @@ export default {
   'happens.imagePull': 'The image pull on {agent} ends after {span}',
   'purpose.imagePull':
     'A container cannot start without its image. The time counts against the executor’s deadline to register.',
-  'happens.containerLaunch': 'Starting the container takes {agent} {span}',
+  'happens.containerLaunch': 'The container’s start on {agent} takes {span}',
   'purpose.containerLaunch':
     'The container limits what a task can use. The first program in it is the executor, not the task’s command.',
   'happens.memoryGrowth': 'A task reaches its memory limit',

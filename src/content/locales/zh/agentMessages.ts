@@ -51,7 +51,7 @@ export default {
   'happens.reregisterExecutor': '执行器向 {agent} 重新注册',
   'purpose.reregisterExecutor': '代理节点离开期间可能有所遗漏，所以这个调用可以带上所有未经确认的任务和更新。',
   'happens.updateToAgent': '执行器向 {agent} 报告 {state}',
-  'purpose.updateToAgent': '代理节点只监视容器，不监视其中的任务。它保存这个更新，在调度器确认之前一直负责送达。',
+  'purpose.updateToAgent': '代理节点只监视容器，不监视其中的任务。它保存这个更新，在调度器确认之前它一直“待处理”。',
   'happens.updateQueued': '{state} 在 {agent} 上排队等待',
   'purpose.updateQueued': '代理节点按顺序发送任务的更新：既要连得上管理节点，也要等调度器确认了前一个。',
   'happens.messageFromExecutor': '执行器请 {agent} 给调度器转发消息',
@@ -95,5 +95,5 @@ export default {
   'happens.sigkill': '执行器强制结束进程',
   'purpose.sigkill': '这个信号无法捕获或忽略，卡住的进程因此不能一直占着资源。',
   'happens.exit': '执行器发现进程已结束',
-  'purpose.exit': '这决定任务的最终状态：应要求终止的是 killed；否则退出码为 0 是 finished，其余是 failed。',
+  'purpose.exit': '这决定任务的最终状态：应要求终止的是“已终止”；否则退出码为 0 是“已完成”，其余是“已失败”。',
 }

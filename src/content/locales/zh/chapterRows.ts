@@ -93,7 +93,7 @@ export default {
   'row.start': '在 {agents} 上运行 {what}',
   'short.start': '运行 {what}',
   'head.start': '{agents} 上的执行器收到 {who}',
-  'tell.start': '代理节点已在容器中启动执行器，由执行器启动并看护进程。',
+  'tell.start': '代理节点已在容器中启动执行器。执行器负责这个进程，并报告它的状态。',
   'row.daemonStarts': '常驻进程启动 {what}',
   'head.daemonStarts': '进程启动',
   'row.download': '常驻进程下载 {what} 的程序包',

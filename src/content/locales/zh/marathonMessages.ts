@@ -4,7 +4,7 @@ export default {
   'happens.events': '你订阅 {scheduler} 的事件',
   'purpose.events': '请求得到答复时，工作还远未完成。这条连接保持打开，用来告诉你后续的进展。',
   'happens.createApp': '你请 {scheduler} 运行 {app}',
-  'purpose.createApp': '你只说明运行什么，不指定在哪里。应用有效时，各实例进入 Scheduled：等待邀约，尚未放置。',
+  'purpose.createApp': '你只说明运行什么，不指定在哪里。应用有效时，各实例为“已计划”：等待邀约，尚未放置。',
   'happens.updateApp': '你修改 {app}',
   'purpose.updateApp': '运行中的任务无法修改。改变实例数会增加或终止任务，其他修改则要替换全部任务。',
   'happens.updateApps': '你同时修改多个应用',

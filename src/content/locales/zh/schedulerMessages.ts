@@ -40,8 +40,7 @@ export default {
   'happens.onOffers': '{scheduler} 查看收到的邀约',
   'purpose.onOffers': '只有调度器知道有什么在等待运行。它可以使用邀约、拒绝邀约，也可以留待以后。',
   'happens.onOffersMatched': '{scheduler} 找到了合适的邀约',
-  'purpose.onOffersMatched':
-    '答复之前，它先记下实例已分到某个代理节点（Provisioned），这样即使崩溃也不会忘记这次启动。',
+  'purpose.onOffersMatched': '答复之前，它先记下实例已分到某个代理节点，即“已分配”，这样即使崩溃也不会忘记这次启动。',
   'happens.onRescinded': '{scheduler} 得知一份邀约已失效',
   'purpose.onRescinded': '保留邀约的调度器必须丢弃这一份：再用它启动任务会失败。',
   'happens.onUpdate': '{scheduler} 得知 {task} 为 {state}',
@@ -71,7 +70,7 @@ export default {
   'happens.deactivate': '{scheduler} 告知管理节点自己已中止',
   'purpose.deactivate': '已中止的驱动不会答复邀约，管理节点就不该再发。任务继续运行。',
   'happens.accept': '{scheduler} 接受 {agent} 的邀约以运行 {task}',
-  'purpose.accept': '管理节点检查邀约是否仍然有效、资源是否足够。通过后任务进入 staging：已登记，尚未启动。',
+  'purpose.accept': '管理节点检查邀约是否仍然有效、资源是否足够。通过后任务为“待启动”：已登记，尚未启动。',
   'happens.acceptOperations': '{scheduler} 接受 {agent} 的邀约，但不带任务',
   'purpose.acceptOperations': '管理节点执行其中对预留和卷的变更，这些资源会出现在之后的邀约里。',
   'happens.decline': '{scheduler} 退回 {agent} 的邀约',
@@ -112,6 +111,9 @@ export default {
   'purpose.resubscribed': '框架保留原有的 ID 和任务。驱动不必再重发注册请求，又可以发送调用了。',
   'happens.offers': '管理节点向 {scheduler} 发出 {agent} 的邀约',
   'purpose.offers': '管理节点不知道有什么在等待运行。它列出空闲资源，并在邀约有效期间为这个框架保留。',
+  'happens.offersMatched': '管理节点向 {scheduler} 发出 {agent} 的邀约',
+  'purpose.offersMatched':
+    '管理节点只列出空闲资源，不知道有什么在等待运行。放得下的实例随即分到某个代理节点，即“已分配”。',
   'happens.rescind': '管理节点撤回 {agent} 的邀约',
   'purpose.rescind': '邀约不等于授予。邀约超时、代理节点不可用或资源需要重新分配时，管理节点会撤回它。',
   'happens.inverseOffers': '管理节点请 {scheduler} 腾出 {agent}',

@@ -44,6 +44,7 @@ export default {
     '分配器自己收不到外部消息。管理节点告诉它哪些资源已用、哪些空闲、谁需要邀约，下一轮分配才能公平。',
   'happens.foldDeclines': '未使用的邀约被退回',
   'purpose.foldDeclines': '管理节点只管发出空闲资源，不知道谁需要什么。调度器退回用不上的邀约，其他框架才能使用。',
+  'fold.again': '{headline}（多次）',
   'fold.more': '{headline}等',
   'effect.request': '应当运行什么由调度器掌握。Mesos 只能通过随后的启动和终止请求得知变化。',
   'effect.process': '这发生在任务内部。在主机上有组件发现、并且状态更新送达之前，调度器一无所知。',

@@ -32,6 +32,12 @@ export default {
   'purpose.registryTimeout': '无法使用注册表的管理节点不能安全地做决定。它会退出，让其他节点接任。',
   'happens.registryStore': '注册表已保存一项变更',
   'purpose.registryStore': '管理节点先写入再行动，这样继任者就不会推翻它已对外宣布的事。',
+  'happens.agentLosesLeader': '{agent} 得知原管理节点已不在',
+  'purpose.agentLosesLeader':
+    '代理节点从 ZooKeeper 得知主节点是谁，而 ZooKeeper 要等原管理节点的会话过期。之后它们才能转向新的主节点。',
+  'happens.driverLosesLeader': '驱动得知原管理节点已不在',
+  'purpose.driverLosesLeader':
+    '驱动从 ZooKeeper 得知主节点是谁，而 ZooKeeper 要等原管理节点的会话过期。其间发给它的调用都已丢失。',
   'happens.zkSession': 'ZooKeeper 结束原管理节点的会话',
   'purpose.zkSession': '主节点由 ZooKeeper 选出，它只能从沉默中发现主节点已死。在此之前无人得到通知，也无人能接任。',
   'happens.registrationBackoff': '{agent} 该注册了',
