@@ -11,7 +11,7 @@
 import type { FromWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { transferables } from '#model/trace/chunk.ts'
-import type { Limits, Run } from '#sim/kernel/run.ts'
+import type { Run } from '#sim/kernel/run.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
 export interface RunHost {
@@ -105,14 +105,11 @@ function advance(managed: ManagedRun, host: RunHost): void {
   const limits = { events: EVENTS_PER_CLOCK_READ, untilMs: Math.max(goal.untilMs, run.now + MIN_ADVANCE_MS) }
 
   const isFirstAfterEdit = chunksSent === 0 && run.records > 0 // Only a resumed run starts out with records.
-  if (isFirstAfterEdit) return advanceAndPost(managed, host, { ...limits, events: EVENTS_AFTER_EDIT })
-  run.advance(limits)
-}
-
-function advanceAndPost(managed: ManagedRun, host: RunHost, limits: Limits): void {
-  const recordsBefore = managed.run.records
-  managed.run.advance(limits)
-  if (managed.run.records > recordsBefore) postChunk(managed, host)
+  const before = { now: run.now, records: run.records }
+  run.advance(isFirstAfterEdit ? { ...limits, events: EVENTS_AFTER_EDIT } : limits)
+  // Time advances only with events. If the goal lies in a long silence, the run gets past it with the next one.
+  if (run.now === before.now && run.records === before.records) run.advance({ events: 1 })
+  if (isFirstAfterEdit && run.records > before.records) postChunk(managed, host)
 }
 
 function isChunkDue({ chunksSent, reportedAt }: ManagedRun, now: number): boolean {
