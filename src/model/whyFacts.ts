@@ -120,6 +120,8 @@ type GeneralFacts = {
   deleting?: true
   /** BCS has stopped looking for offers. */
   gaveUp?: true
+  /** For `Unreachable`: the host of `agent` has registered as a new agent since the instance was launched. */
+  returned?: true
 }
 
 /** For causes such as `InsufficientCpus`, `UnfulfilledConstraint` and `ClusterFull`: why no agent fits. */

@@ -69,6 +69,7 @@ const OTHER_SIDE_FACTS = [
   'outdated', // The waiting instance has an older definition.
   'factor', // Each failure lengthens the backoff by this factor.
   'gaveUp', // Tencent's scheduler BCS has stopped looking for offers.
+  'returned', // The agent is back with a new id.
   'reported', // In an imported cluster, the real Marathon gave these reasons.
 ] as const
 

@@ -9,6 +9,7 @@
  * - `hold`: the scheduler's reason for not replacing the instance
  */
 import type { WhyFacts } from '#model/whyFacts.ts'
+import { hasNewAgentId } from './registrations.ts'
 import { historyOf } from '../history/history.ts'
 import { IN_FLIGHT_MS, hasDied } from '../history/steps.ts'
 import { stateInMaster, recordedStateAt, unreachableSince } from './connections.ts'
@@ -89,11 +90,13 @@ function unreachableCause(moment: TraceMoment, { placed, appState }: PendingWork
   if (!instance) return null
   const { agent, task, hold } = instance
   const { unreachableStrategy } = (appState?.app ?? {}) as { unreachableStrategy?: { inactiveAfterSeconds?: number } }
+  const launchOrdinal = historyOf(moment).tasksWithId(task, moment.ordinal).at(-1)?.steps[0]?.ordinal ?? Infinity
   const facts: WhyFacts = {
     agent,
     task,
     count: unreachable.filter((peer) => peer.agent === agent).length,
     ...unreachableFacts(moment, instance),
+    ...(hasNewAgentId(moment.trace, agent, launchOrdinal, moment.ordinal) && { returned: true }),
     ...(hold === 'strategy' && { ms: (unreachableStrategy?.inactiveAfterSeconds ?? 0) * 1000 }),
   }
   return { why: 'Unreachable', facts, since: unreachableSince(moment, agent) ?? moment.at }

@@ -48,6 +48,14 @@ export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordi
 
 const MAX_STATES_SEARCHED = 10_000
 
+/** Whether an agent is connected at `ordinal` under an id that it got after the record `sinceOrdinal`. */
+export function hasNewAgentId(trace: TraceStore, agent: string, sinceOrdinal: number, ordinal: number): boolean {
+  const registration = registrationAt(trace, 'agent', agent, ordinal)
+  if (!registration || !CONNECTED.test(registration.lastChange.state)) return false
+  const changes = stateIndex(trace).history(registration.machine, ordinal, MAX_STATES_SEARCHED)
+  return changes.some((change) => change.before === 'registering' && change.ordinal > sinceOrdinal)
+}
+
 /**
  * A framework that registers after its removal ('completed') may get the same state machine again. Returns the index of
  * the trace record at which that last happened, or 0 if it never did. Older records are about the removed one's tasks.

@@ -25,6 +25,7 @@ export default {
   'why.NotRescheduled.maxtimes':
     'The restart policy is used up (maxtimes: {maxtimes}), so {framework} does not replace the taskgroup on {agent}.',
   'why.NotRescheduled': 'The missing instance would fit now, but no offer for it came in time.',
+  'why.returned': '{agent} is back as a new agent, with a new id: the instance belongs to the old one.',
   'why.gaveUp': '{framework} has given up the launch and does not try again.',
   'why.Backoff': 'It lost an instance, and the next launch is delayed until {until} s.',
   'why.Backoff.message': 'It failed: “{message}”. The next launch is delayed until {until} s.',

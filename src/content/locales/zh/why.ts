@@ -18,6 +18,7 @@ export default {
   'why.NotRescheduled.policy': '{agent} 上的任务组状态为“{state}”，按重启策略 {policy}，{framework} 不会替换它。',
   'why.NotRescheduled.maxtimes': '重启次数已用完（maxtimes：{maxtimes}），{framework} 不再替换 {agent} 上的任务组。',
   'why.NotRescheduled': '缺少的实例现在放得下，但当时没有及时等到合适的邀约。',
+  'why.returned': '{agent} 已作为新的代理节点回归，ID 也变了：该实例属于原来的节点。',
   'why.gaveUp': '{framework} 已放弃这次启动，不会再试。',
   'why.Backoff': '它失去了一个实例，下一次启动推迟到 {until} 秒。',
   'why.Backoff.message': '它失败了：“{message}”。下一次启动推迟到 {until} 秒。',
