@@ -6,10 +6,11 @@
 import type { Explanation } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import { LASTING_MS } from '#derive/history/thresholds.ts'
 import type { Budget } from './budget.ts'
 import { loopAt } from './loop.ts'
 import { Replay } from './replay.ts'
-import { LASTING_MS, WaitObserver } from './waitObserver.ts'
+import { WaitObserver } from './waitObserver.ts'
 
 export const NEXT_HORIZON_MS = 3_600_000
 /** The run advances in slices, each twice as long as the one before, up to this. */

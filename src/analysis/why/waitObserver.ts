@@ -12,20 +12,21 @@
  * B and x are brief. So the forecast (`Next`) has the time at which C starts, and the event that finally ended A.
  */
 import { lastAtMost, partitionPoint } from '#base/search.ts'
+import { type CauseSample, causeStartMs, type Stretch, withSample } from '#derive/history/stretches.ts'
+import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isWaiting } from '#derive/why/instances.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import { timesOfAnyChange, timesOfPossibleProgress } from './changeTimes.ts'
-import { startIfLasting } from './lastingStart.ts'
 import { loopAt } from './loop.ts'
 import { eventThatEndedCause } from './nextEvent.ts'
 import type { Replay } from './replay.ts'
 
-/** Another cause counts if it holds for longer than this. */
-export const LASTING_MS = 4000
 /** At this interval, no lasting cause can fall between two samples. */
 const SAMPLE_MS = LASTING_MS
+/** A new cause is confirmed by samples at this interval. */
+const CONFIRM_MS = 250
 /**
  * Sampling pauses once the run has recorded no activity for this long. It cannot pause at once, because time alone can
  * change a cause: an offer counts as unanswered only after some seconds, and nothing is recorded at that moment.
@@ -70,8 +71,9 @@ export class WaitObserver {
     return partitionPoint(firstMs, lastMs, (ms) => servingAt(ms) < finalCount)
   }
 
-  private diagnoseAt(atMs: number): Diagnosis {
-    return diagnose(this.replay.momentAt(atMs), this.subject)
+  private diagnoseAt(atMs: number): CauseSample {
+    const moment = this.replay.momentAt(atMs)
+    return { ordinal: moment.ordinal, atMs, ...diagnose(moment, this.subject) }
   }
 
   private hasProgressAt(atMs: number): boolean {
@@ -94,8 +96,30 @@ export class WaitObserver {
         this.originalCauseSeenMs = sampleMs
         continue
       }
-      const startMs = startIfLasting((ms) => this.diagnoseAt(ms).why === why, previousMs, sampleMs, LASTING_MS)
+      const startMs = this.startIfLasting(why, previousMs, sampleMs)
       if (startMs !== null) return startMs
+    }
+    return null
+  }
+
+  /** When the cause that holds at `seenMs` began, after `afterMs`. Null unless it then holds without any break. */
+  private startIfLasting(why: Diagnosis['why'], afterMs: number, seenMs: number): number | null {
+    // A cause that lasts also holds at one of these times. Most brief ones do not, and need no search.
+    const nearMs = [Math.max(afterMs + 1, seenMs - LASTING_MS / 2), seenMs + LASTING_MS / 2]
+    if (nearMs.every((ms) => this.diagnoseAt(ms).why !== why)) return null
+    const { trace } = this.replay.momentAt(seenMs)
+    const sampleAt = (ms: number): CauseSample => this.diagnoseAt(ms)
+    const source = { trace, sampleAt, precisionMs: 1, minGapMs: CONFIRM_MS, toleranceMs: 0, actions: [] }
+    const first = sampleAt(afterMs + 1)
+    let stretch: Stretch = { start: first, sample: first, previous: null }
+    for (let startMs = first.atMs; startMs <= seenMs; startMs = causeStartMs(stretch)) {
+      const { atMs } = stretch.sample
+      if (atMs >= startMs + LASTING_MS) return startMs
+      stretch = withSample(
+        source,
+        stretch,
+        sampleAt(Math.min(atMs + CONFIRM_MS, atMs < seenMs ? seenMs : startMs + LASTING_MS)),
+      )
     }
     return null
   }

@@ -5,12 +5,12 @@
  * The times depend only on earlier records, and the sample at a cursor is kept apart. So a cursor gets the same answer
  * however far the run has been read, and whatever was asked before.
  */
-import { clamp } from '#base/clamp.ts'
 import { partitionPoint } from '#base/search.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { diagnoseWorkload } from '../why/explain.ts'
 import { historyOf } from './history.ts'
-import { type CauseSample, type CauseSource, causeStartMs, type Stretch, withSample } from './stretches.ts'
+import { IN_FLIGHT_MS } from './steps.ts'
+import { type CauseSample, type CauseSource, causeStartMs, recheckMs, type Stretch, withSample } from './stretches.ts'
 import { isLargeCluster, LASTING_MS, samplingFactor } from './thresholds.ts'
 import type { RecordStamp, Workload } from './types.ts'
 
@@ -21,6 +21,8 @@ const SLOW_GAP_MS = 2000
 const MAX_GAP_MS = 16_000
 /** Time after a change by which its messages have arrived and an allocation has run. */
 const SETTLE_MS = 1100
+/** Time in which a scheduler usually hears what the master knows. */
+const NOTICE_MS = 20
 /** Multiplied by the sampling factor. A small cluster is exact to the millisecond. */
 const LARGE_CLUSTER_PRECISION_MS = 500
 
@@ -68,40 +70,46 @@ export class CauseSampler {
     return stretch ? withSample(source, stretch, sample) : { start: this.start, sample, previous: null }
   }
 
-  private nextSampleMs(moment: TraceMoment, { counts, tasks }: Workload): number {
+  private nextSampleMs(moment: TraceMoment, workload: Workload): number {
     const [isLarge, factor] = [isLargeCluster(moment.scenario), samplingFactor(moment.scenario)]
     const stretch = this.sampled.at(-1)
     if (!stretch) return this.start.atMs + (isLarge ? SLOW_GAP_MS : 0)
-    const { events, actions } = historyOf(moment)
+    const { events } = historyOf(moment)
     const lastMs = stretch.sample.atMs
     const minGapMs = isLarge ? SLOW_GAP_MS : MIN_GAP_MS
     const lastingMs = causeStartMs(stretch) + LASTING_MS
     // A change just before the last sample had not taken effect in that sample, so we look back a little.
     const settledMs = <T>(list: readonly T[], stampOf: (item: T) => RecordStamp): number =>
       firstMsAfter(list, stampOf, lastMs - SETTLE_MS) + SETTLE_MS
-    const launchMs = isLarge ? Infinity : firstMsAfter(tasks, ({ steps }) => steps[0] as RecordStamp, lastMs)
-    const actionMs = isLarge ? Infinity : firstMsAfter(actions, (action) => action, lastMs)
-    return Math.min(
-      lastMs + clamp(lastMs - stretch.start.atMs, minGapMs, MAX_GAP_MS * factor),
+    const dueMs = Math.min(
+      recheckMs(stretch, minGapMs),
+      lastMs + MAX_GAP_MS * factor,
       lastingMs > lastMs ? lastingMs : Infinity,
       Math.max(
         lastMs + minGapMs,
-        Math.min(
-          launchMs,
-          actionMs,
-          settledMs(counts, (step) => step),
-        ),
+        settledMs(workload.counts, (step) => step),
       ),
       Math.max(
         lastMs + SLOW_GAP_MS * factor,
         settledMs(events, ({ step }) => step),
       ),
     )
+    if (isLarge) return dueMs
+    // An action, or a change of an own task, may bring a cause that is over before things have settled.
+    const [first, end] = [lastMs - NOTICE_MS, dueMs].map((ms) => countUntil(events, ({ step }) => step, ms))
+    const own = events
+      .slice(first, end)
+      .find((event) => event.kind === 'action' || (event.kind === 'task' && event.task.workload === workload))
+    return own ? Math.min(dueMs, Math.max(lastMs + minGapMs, own.step.atMs + NOTICE_MS)) : dueMs
   }
 }
 
+function countUntil<T>(list: readonly T[], stampOf: (item: T) => RecordStamp, untilMs: number): number {
+  return partitionPoint(0, list.length, (k) => stampOf(list[k] as T).atMs <= untilMs)
+}
+
 function firstMsAfter<T>(list: readonly T[], stampOf: (item: T) => RecordStamp, afterMs: number): number {
-  const item = list[partitionPoint(0, list.length, (k) => stampOf(list[k] as T).atMs <= afterMs)]
+  const item = list[countUntil(list, stampOf, afterMs)]
   return item ? stampOf(item).atMs : Infinity
 }
 
@@ -112,5 +120,7 @@ function sourceOf(moment: TraceMoment, workload: Workload): CauseSource {
     sampleAt: (at) => sampleCause({ trace, scenario, ordinal: trace.ordinalAt(at), at }, workload),
     precisionMs: isLargeCluster(scenario) ? LARGE_CLUSTER_PRECISION_MS * samplingFactor(scenario) : 1,
     actions: historyOf(moment).actions,
+    toleranceMs: IN_FLIGHT_MS,
+    minGapMs: isLargeCluster(scenario) ? Infinity : MIN_GAP_MS,
   }
 }

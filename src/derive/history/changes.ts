@@ -1,6 +1,7 @@
 /** Lists the fields that an update of an app changed, under the names that a user knows from the app's JSON. */
-import { isPlainObject } from '#base/json.ts'
+import { fieldOf, isPlainObject } from '#base/json.ts'
 import type { FieldChange } from '#model/trace/causes.ts'
+import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Version } from './types.ts'
 
 export interface ChangedField {
@@ -25,4 +26,15 @@ function fieldsOf({ path, from, to }: FieldChange): readonly ChangedField[] {
 
 export function changedFields({ changes }: Version): readonly ChangedField[] {
   return [...new Map(changes.flatMap(fieldsOf).map((field) => [field.name, field])).values()]
+}
+
+/** The check that a version never passes, if that and the checks are all that has changed. */
+export function simulatedFailureOf(version: Version): 'healthyAfter' | 'readyAfter' | undefined {
+  if (changedFields(version).filter(({ name }) => !name.endsWith('Checks')).length > 1) return undefined
+  return (['healthyAfter', 'readyAfter'] as const).find((key) => {
+    const variable = BEHAVIOUR_VARIABLES[key]
+    return version.changes.some(
+      ({ path, to }) => (path.endsWith(`.${variable}`) ? to : fieldOf(to, variable)) === 'never',
+    )
+  })
 }

@@ -30,23 +30,25 @@ export function joinIntoWaits(
 ): JoinedWait[] {
   const waits: JoinedWait[] = []
   let brief: Span<Wait>[] = []
-  const endBriefCauses = (): void => {
-    if (brief.length === 0) return
-    const [last, joined] = [waits.at(-1), underLongestCause(brief)]
+  const endBriefCauses = (count = brief.length): void => {
+    if (count === 0) return
+    const [last, joined] = [waits.at(-1), underLongestCause(brief.splice(0, count))]
     if (last && lengthOf(joined) < MAX_BRIEF_CAUSES_MS)
       waits[waits.length - 1] = { ...last, toMs: joined.toMs, open: joined.open }
     else waits.push({ ...joined, isLasting: false })
-    brief = []
   }
   for (const cause of joinEqualCauses(stretches)) {
     const { why, diagnosedAt } = cause.step
-    const briefMs = cause.fromMs - (brief[0] ?? cause).fromMs
     // A cause that seems to go on is known to have held only until its last sample.
     const heldMs = cause.open ? diagnosedAt.atMs - cause.fromMs : lengthOf(cause)
     if (heldMs < LASTING_MS && !(isLastKept && cause.open)) {
       brief.push(cause)
       continue
     }
+    // The last cause may have come back briefly. Its wait then lasts until it was gone for good.
+    const returnCount = brief.findLastIndex(({ step }) => step.why === waits.at(-1)?.step.why) + 1
+    if (cause.fromMs - (brief[0] ?? cause).fromMs < MAX_BRIEF_CAUSES_MS) endBriefCauses(returnCount)
+    const briefMs = cause.fromMs - (brief[0] ?? cause).fromMs
     const isLateObstacle = waits.length === 0 && why !== null && isObstacle(why) && briefMs >= LATE_OBSTACLE_MS
     const isDueToAction = actions.some(({ atMs }) => atMs === cause.fromMs)
     const beginsExactly = briefMs >= MAX_BRIEF_CAUSES_MS || isLateObstacle || isDueToAction || why === null

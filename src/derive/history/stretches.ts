@@ -8,7 +8,6 @@
  */
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Diagnosis } from '../why/explain.ts'
-import { IN_FLIGHT_MS } from './steps.ts'
 import type { RecordStamp } from './types.ts'
 
 /** A diagnosis with its time, and the last record up to that time. */
@@ -28,6 +27,10 @@ export interface CauseSource {
   /** A change of the cause is dated to within this time, and exactly if it comes with one of the `actions`. */
   readonly precisionMs: number
   readonly actions: readonly RecordStamp[]
+  /** Two equal samples that are this close are taken to have no other cause between them. */
+  readonly minGapMs: number
+  /** A cause that is back within this time has not been interrupted. */
+  readonly toleranceMs: number
 }
 
 /** Whether an agent (`facts.agent`) has room and is about to be offered: no obstacle (`facts.how`) is known. */
@@ -42,16 +45,27 @@ export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
 
 /** The variants of a cause have texts of their own, so each gets its own stretch. */
 function isSameVariant(a: Diagnosis, b: Diagnosis): boolean {
-  const variantOf = ({ facts }: Diagnosis) => facts.direction ?? facts.check ?? facts.how
+  const variantOf = ({ facts }: Diagnosis) => facts.returned ?? facts.direction ?? facts.check ?? facts.how
   return a.why === b.why && variantOf(a) === variantOf(b) && isOfferDue(a) === isOfferDue(b)
+}
+
+/** A young cause may come and go, so we trust it only for as long again as it has held. */
+export function recheckMs({ start, sample }: Stretch, minGapMs: number): number {
+  return sample.atMs + Math.max(minGapMs, sample.atMs - start.atMs)
 }
 
 /** Adds a later sample, and returns the stretch that it is in. */
 export function withSample(source: CauseSource, stretch: Stretch, sample: CauseSample): Stretch {
-  if (isSameVariant(stretch.sample, sample)) return { ...stretch, sample }
-  const probeMs = timeToProbe(source, stretch.sample, sample)
+  const isSame = isSameVariant(stretch.sample, sample)
+  const dueMs = recheckMs(stretch, source.minGapMs)
+  if (isSame && sample.atMs <= dueMs) return { ...stretch, sample }
+  const probeMs = isSame ? dueMs : timeToProbe(source, stretch.sample, sample)
   if (probeMs !== null) return withSample(source, withSample(source, stretch, source.sampleAt(probeMs)), sample)
-  for (let brief = stretch; brief.previous && sample.atMs - brief.start.atMs < IN_FLIGHT_MS; brief = brief.previous)
+  for (
+    let brief = stretch;
+    brief.previous && sample.atMs - brief.start.atMs < source.toleranceMs;
+    brief = brief.previous
+  )
     if (isSameVariant(brief.previous.sample, sample)) return { ...brief.previous, sample }
   return { start: sample, sample, previous: stretch }
 }

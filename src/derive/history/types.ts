@@ -49,6 +49,8 @@ export interface InstanceCounts extends RecordStamp {
   readonly serving: number
   /** The serving instances that are in fact cut off or dead (`TaskStep.discrepancy`). */
   readonly unconfirmed: number
+  /** Instances of any version that may in fact serve: with those that run out of contact, without the dead ones. */
+  readonly available: number
   /** The serving instances of the newest version that are not about to be killed: the 2 in "2 of 3 running". */
   readonly running: number
   /** The instances counted in the field `running` that are neither cut off nor dead. */

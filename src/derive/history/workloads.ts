@@ -25,6 +25,7 @@ interface Tally {
   /** Whether a kill or a drain has been decided. The instance may go on serving until the kill is delivered. */
   readonly leaving: boolean
   readonly draining: boolean
+  readonly available: boolean
 }
 
 const NO_TALLY: Tally = {
@@ -34,6 +35,7 @@ const NO_TALLY: Tally = {
   unconfirmed: false,
   leaving: false,
   draining: false,
+  available: false,
 }
 
 /** The tasks of one launch of an instance: one task, the containers of a pod, or a taskgroup of Tencent's BCS. */
@@ -47,13 +49,23 @@ export function newInstance(): Instance {
 }
 
 function tallyOf(tasks: readonly Task[]): Tally {
-  // `active` and `serving` must hold for every task, so they start as true. For the other flags, one task is enough.
-  const tally = { live: false, active: true, serving: true, unconfirmed: false, leaving: false, draining: false }
+  // The flags that start as true must hold for every task. For the others, one task is enough.
+  const tally = {
+    live: false,
+    active: true,
+    serving: true,
+    unconfirmed: false,
+    leaving: false,
+    draining: false,
+    available: true,
+  }
   for (const { steps } of tasks) {
     const step = steps.at(-1)
     // A pod goes on without a container that has finished, so we skip it.
     if (!step || (step.state === 'ended' && step.end.cause === 'finished')) continue
     if (step.state !== 'running') tally.serving = false
+    if (step.state === 'running' ? step.discrepancy === 'dead' : step.discrepancy !== 'stillRunning')
+      tally.available = false
     if (step.state === 'stopping' || step.state === 'unreachable' || step.state === 'ended') tally.active = false
     if (step.state === 'ended') continue
     tally.live = true
@@ -65,7 +77,16 @@ function tallyOf(tasks: readonly Task[]): Tally {
   return tally.live ? tally : NO_TALLY
 }
 
-const COUNT_FIELDS = ['wanted', 'running', 'serving', 'old', 'unconfirmed', 'confirmedRunning', 'draining'] as const
+const COUNT_FIELDS = [
+  'wanted',
+  'running',
+  'serving',
+  'old',
+  'unconfirmed',
+  'confirmedRunning',
+  'draining',
+  'available',
+] as const
 
 function sameCounts(a: InstanceCounts, b: InstanceCounts): boolean {
   return a.deploying === b.deploying && a.presence === b.presence && COUNT_FIELDS.every((key) => a[key] === b[key])
@@ -87,7 +108,7 @@ export class WorkloadWriter {
   private desiredState: DesiredState = { wanted: 0, deploying: false, presence: 'present' }
   /** Maps the scheduler's key for a definition to the version number, which counts from 1. */
   private readonly versionByKey = new Map<number, number>()
-  private readonly totalSums = { live: 0, active: 0, serving: 0, servingUnconfirmed: 0 }
+  private readonly totalSums = { live: 0, active: 0, serving: 0, servingUnconfirmed: 0, available: 0 }
   /** Sums over the newest version only. An instance counts as running if it serves and is not leaving. */
   private newestSums = { active: 0, running: 0, confirmedRunning: 0, draining: 0 }
 
@@ -171,7 +192,7 @@ export class WorkloadWriter {
   }
 
   private addTally(
-    { live, active, serving, unconfirmed, leaving, draining }: Tally,
+    { live, active, serving, unconfirmed, leaving, draining, available }: Tally,
     version: number,
     sign: 1 | -1,
   ): void {
@@ -179,6 +200,7 @@ export class WorkloadWriter {
     if (live) totalSums.live += sign
     if (active) totalSums.active += sign
     if (serving) totalSums.serving += sign
+    if (available) totalSums.available += sign
     if (serving && unconfirmed) totalSums.servingUnconfirmed += sign
     if (version !== this.newestVersion) return
     if (active) newestSums.active += sign
@@ -197,6 +219,7 @@ export class WorkloadWriter {
       running: newestSums.running,
       serving: totalSums.serving,
       unconfirmed: totalSums.servingUnconfirmed,
+      available: totalSums.available,
       confirmedRunning: newestSums.confirmedRunning,
       draining: newestSums.draining,
       old: totalSums.active - newestSums.active,

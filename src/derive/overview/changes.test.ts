@@ -36,7 +36,7 @@ describe('an update', () => {
     )
     const [, update, rollback] = chapters
     expect(lines[1]).toBe(
-      'Update /shop: MESOSCOPE_HEALTHY_AFTER changed. Version 2 keeps failing: health check failed. Version 1 keeps serving (6 failures)',
+      'Update /shop to a version that never gets healthy. Version 2 keeps failing: health check failed. Version 1 keeps serving (6 failures)',
     )
     expect(lines[2]).toMatch(/^Roll back \/shop\. Version 3 is running/)
     expect([update.outcome, update.toMs, rollback.outcome]).toEqual(['failing', 119_999, 'running'])

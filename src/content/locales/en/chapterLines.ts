@@ -68,6 +68,7 @@ export default {
   'brief.agentGone': 'gone for good',
   'brief.agentRemoved': 'removed from the cluster',
   'brief.agentDrained': 'drained',
+  'brief.agentNew': 'back as a new agent',
   'brief.agentBack': '{who} back in the cluster',
   'brief.frameworkDisconnected': 'no more offers for it',
   'brief.frameworkBack': '{who} reconnected',

@@ -301,6 +301,9 @@ export default {
   'head.agentRemoved': 'The cluster is smaller now',
   'row.agentBack': { one: '{who} is back', other: '{who} are back' },
   'head.agentBack': { one: '{who} has rejoined the cluster', other: '{who} have rejoined the cluster' },
+  'row.agentNew': '{who} is back as a new agent',
+  'head.agentNew': 'The master gives {who} a new agent id',
+  'tell.agentNew': 'Tasks of the old agent id do not return with it.',
   'row.agentActive': '{who} is offered again',
   'head.agentActive': 'New tasks can go to {who}',
   'row.agentDeactivated': '{who} is no longer offered',
@@ -320,7 +323,7 @@ export default {
   'row.abdicates': '{who} exits on purpose',
   'head.abdicates': '{who} exits when it loses the master',
   'tell.abdicates':
-    'Marathon does not reconnect when the leading master changes: its supervisor starts a new process. Running tasks are not affected.',
+    'Marathon does not reconnect when the leading master changes: its supervisor starts a new process. Tasks run on, but an unfinished upgrade starts over, which can kill the old instances.',
   'row.applied': 'the allocator has the new setting',
   'head.applied': 'The next allocation round uses it',
   'row.ping': '{who} does not answer a ping',

@@ -201,6 +201,7 @@ export default {
     other: '{count} tasks are still running on that agent',
   },
   'result.dead': { one: '{count} task dies with the agent', other: '{count} tasks die with the agent' },
+  'result.leftOver': '{scheduler} kills {count} instances that it no longer wants',
   'result.givenUp': {
     one: '{scheduler} kills {count} instance that it had written off',
     other: '{scheduler} kills {count} instances that it had written off',
@@ -248,6 +249,21 @@ export default {
     one: 'At least {count} instance of {name} kept serving throughout.',
     other: 'At least {count} instances of {name} kept serving throughout.',
   },
+  'line.outOfService': '{name} is out of service',
+  'tell.outOfService': '{name} went out of service at {at}.',
+  'tell.oldGone.restart':
+    'After its restart, Marathon began the deployment again, found more instances than wanted, and killed the old ones.',
+  'tell.oldGone.unchecked':
+    'Without a health check, a new instance counts as ready as soon as it runs, so Marathon killed the old ones.',
+  'tell.oldGone.strategy': 'The upgrade strategy let Marathon kill the old instances before a new one was ready.',
+  'tell.oldProtected': 'The check protects the old instances: Marathon kills them only as new ones pass it.',
+  'tell.oldFailed': 'An instance of version {number} ended meanwhile: {cause}.',
+  'tell.wiped': 'A wipe gives up the reservation and the volume, so the new instance starts without the data.',
+  'share.ofAgents': {
+    one: '{share} of the one agent that had registered',
+    other: '{share} of the {count} agents that had registered',
+  },
+  'share.ofAgents.brief': { one: '{share} of {count} agent', other: '{share} of {count} agents' },
   'tell.outage': '{name} was out of service for {time}.',
   'tell.restores': 'Version {number} is a copy of version {restores}.',
   'tell.replaces': { one: 'It replaces version {versions}.', other: 'It replaces versions {versions}.' },
@@ -339,6 +355,7 @@ export default {
   'why.Unreachable.unreported': '{framework} does not know that the master gave up on {agent}',
   'why.Unreachable.launching': 'it was assigned to {agent}, which is out of contact',
   'why.Unreachable.missed': 'its process on {agent} has ended unnoticed',
+  'why.Unreachable.returned': '{agent} is back as a new agent, and {framework} still waits for the old one',
   'why.Unreachable.known': {
     one: '{framework} has not replaced the unreachable instance on {agent}',
     other: '{framework} has not replaced the {count} unreachable instances on {agent}',

@@ -61,6 +61,7 @@ export default {
   'brief.agentGone': '永久离开',
   'brief.agentRemoved': '已移出集群',
   'brief.agentDrained': '已排空',
+  'brief.agentNew': '作为新节点回归',
   'brief.agentBack': '{who} 回到集群',
   'brief.frameworkDisconnected': '不再收到邀约',
   'brief.frameworkBack': '{who} 已重连',

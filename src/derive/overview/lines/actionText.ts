@@ -12,13 +12,13 @@ import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
-import { changedFields } from '../../history/changes.ts'
+import { changedFields, simulatedFailureOf } from '../../history/changes.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Version } from '../../history/types.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
 import type { OverviewContext } from '../context.ts'
 import { countsAt, versionCreatedBy } from '../facts.ts'
-import type { ActionBody } from '../scan/types.ts'
+import type { ActionBody, ChapterLog } from '../scan/types.ts'
 import { actionTextParams } from './actionParams.ts'
 import { changesText } from './versions.ts'
 
@@ -40,7 +40,15 @@ export function actionText(context: OverviewContext, { isBrief = false } = {}): 
     if (before !== undefined && before !== params['count'])
       return phrases.tUnchecked('do.scaleApp.from', { ...params, before })
   }
-  return phrases.tUnchecked(variantTextKey(context, action) ?? `do.${action.do}`, params)
+  const text = phrases.tUnchecked(variantTextKey(context, action) ?? `do.${action.do}`, params)
+  const option = killOptionOf(chapter)
+  return option ? phrases.t(`do.kill.${option}`, { kill: text }) : text
+}
+
+/** Marathon's option for the kill that began a chapter: a key of the action, or a parameter of its request. */
+export function killOptionOf({ action, workload }: ChapterLog): 'wipe' | 'scale' | undefined {
+  if (action?.do !== 'killTask' || workload?.kind !== 'app') return undefined
+  return (['wipe', 'scale'] as const).find((key) => action[key] === true || fieldOf(action['query'], key) === 'true')
 }
 
 /** "Update /web: mem 128 → 256", or in brief "Update /web: mem and 3 more changed". */
@@ -48,6 +56,8 @@ function updateText(context: OverviewContext, version: Version, params: Params, 
   const { phrases } = context
   const [first, ...others] = changedFields(version)
   if (!first) return phrases.tUnchecked('do.updateApp', params)
+  const failure = phrases.words.hidesCauses ? undefined : simulatedFailureOf(version)
+  if (failure) return phrases.tUnchecked(`do.updateApp.${failure}`, params)
   const changes = changesText(context, version)
   return isBrief && others.length > 0 && changes.length > MAX_CHANGES_LENGTH
     ? phrases.tUnchecked('do.updateApp.many', { ...params, first: first.name, count: others.length })

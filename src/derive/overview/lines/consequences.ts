@@ -16,7 +16,7 @@ const CONSEQUENCE_GROUPS: readonly (readonly ReportedKind[])[] = [
   ['masterLeads'],
   ['abdicates'],
   ['agentDisconnected', 'agentUnreachable', 'agentGone', 'agentRemoved'],
-  ['agentDrained', 'agentBack'],
+  ['agentDrained', 'agentBack', 'agentNew'],
   ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],
   // What became of single messages, checks and signals.
   ['lost', 'late', 'doubled', 'probe', 'readinessProbe', 'inverseDecline', 'sigkill'],

@@ -3,8 +3,9 @@
  * A chapter's `failures` are tasks of the newest version that ended by themselves. Its `losses` are running tasks that
  * the app lost, for example with their agent. Only those up to the trace record with the index `cursor` count.
  */
+import { versionAt } from '../facts.ts'
 import { eventsUntil } from '../context.ts'
-import { quoteTaskEnd } from '../rows/endings.ts'
+import { notServingReason, quoteTaskEnd } from '../rows/endings.ts'
 import { stepExplainingLoss } from './beginning.ts'
 import { failureText } from './failures.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -24,5 +25,8 @@ export function earlierEndText(context: WorkloadContext): string | false {
   if (historyEntry?.state !== 'ended') return false
   const { end } = historyEntry
   const isExpected = end.planned || end.status === 'TASK_KILLED'
-  return !isExpected && quoteTaskEnd(context, end)
+  if (isExpected) return false
+  const { task } = loss
+  if (task.version >= (versionAt(context.workload, cursor)?.number ?? 0)) return quoteTaskEnd(context, end)
+  return phrases.t('tell.oldFailed', { number: task.version, cause: notServingReason(context, task, historyEntry) })
 }

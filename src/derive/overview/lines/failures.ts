@@ -25,7 +25,6 @@ import { demandAt, isLargeEnough } from '../scan/offers.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { diagnoseAt, explainAt } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { noOldInstanceLeftText } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** From this number on, failures that are all on one agent are no coincidence. */
@@ -125,7 +124,6 @@ function lastFailureSentences(context: WorkloadContext, { task, ordinal }: TaskI
     isWorthQuoting &&
       quoteTaskEnd(context, { ...taskState.end, message: taskState.end.message || (analysis?.message ?? '') }),
     analysis?.broken && brokenText(phrases.words, analysis),
-    noOldInstanceLeftText(context),
     outlookText(context),
     hitSharedMemoryLimit && phrases.t('tell.memoryLimit'),
   ]

@@ -6,7 +6,7 @@
  */
 import { firstGrantIndex } from '../../drf/order.ts'
 import type { Task } from '../../history/types.ts'
-import { type OverviewContext, unique } from '../context.ts'
+import { ordinalsUntil, type OverviewContext, unique } from '../context.ts'
 import { type Phrases, nonEmptyTexts } from '../phrases.ts'
 import { equalSharesCaption, orderForGrant } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
@@ -19,7 +19,7 @@ export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]
   const isUnanswered = (round: OfferRound) => round.count('declines', cursor) + round.count('accepts', cursor) === 0
   const heldRounds = rounds.filter((round) => mayHoldOffers(scan, round) && isUnanswered(round))
   const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
-  const declineCount = declined.reduce((sum, round) => sum + round.count('declines', cursor), 0)
+  const declineCount = countDeclinesDuring(scan, declined, cursor)
   const offers = phrases.t('offers', { count: declineCount })
   const parts = nonEmptyTexts([
     heldRounds.length > 0 && phrases.t('line.holds', frameworkParams(phrases, heldRounds)),
@@ -44,6 +44,18 @@ export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]
     remark,
     caption: () => fairResult() ?? phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
   }
+}
+
+/** Counts all declines of these rounds' frameworks from the first round to the last, also while nobody competed. */
+function countDeclinesDuring(scan: Scan, rounds: readonly OfferRound[], cursor: number): number {
+  const firstOrdinal = rounds[0]?.sentOrdinal ?? 0
+  const lastOrdinal = rounds.reduce(
+    (last, { declines }) => Math.max(last, ordinalsUntil(declines, cursor).at(-1) ?? 0),
+    0,
+  )
+  return unique(rounds.map(({ framework }) => framework))
+    .flatMap((framework) => scan.roundsByFramework.get(framework) ?? [])
+    .reduce((sum, round) => sum + round.count('declines', lastOrdinal) - round.count('declines', firstOrdinal), 0)
 }
 
 /** The placeholder values that name the frameworks of some tasks or rounds. */

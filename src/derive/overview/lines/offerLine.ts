@@ -11,6 +11,9 @@
  * record, and `cursor` is the ordinal of the playback position.
  */
 import { shareSeries } from '#model/trace/series.ts'
+import { partitionPoint } from '#base/search.ts'
+import { seriesIndex } from '../../trace/seriesIndex.ts'
+import type { Scan } from '../scan/scan.ts'
 import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
@@ -72,7 +75,7 @@ function contestLine(
     result: phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params),
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
     title: phrases.paragraph([quotaText, statement, othersStartText(context, round)]),
-    remark: shares ? phrases.t('remark.share', shares) : '',
+    remark: shares ? phrases.t('remark.share', { ...shares, after: shares.afterInFull }) : '',
     // The line may still change while it waits for the share after a launch, or for the answers to the offers.
     dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),
     caption: () => ({
@@ -125,7 +128,17 @@ function shareChange({ scan, phrases, cursor }: OverviewContext, order: GrantOrd
   const newShare = series?.values[trace.pointIndexAt(series, lastOrdinalOfMs)]
   if (newShare === undefined) return null
   const { framework = '', share = 0 } = order.entries[order.winner] ?? {}
-  return { who: phrases.framework(framework), before: phrases.percent(share), after: phrases.percent(newShare) }
+  const params = { share: phrases.percent(newShare), count: agentsWhileJoining(scan, lastOrdinalOfMs) }
+  const after = params.count > 0 ? phrases.t('share.ofAgents.brief', params) : params.share
+  const afterInFull = params.count > 0 ? phrases.t('share.ofAgents', params) : params.share
+  return { who: phrases.framework(framework), before: phrases.percent(share), after, afterInFull }
+}
+
+/** The number of agents that have registered, if others have started and not registered yet; otherwise 0. */
+function agentsWhileJoining(scan: Scan, ordinal: number): number {
+  const agents = seriesIndex(scan.trace).withTopic('agent')
+  const count = partitionPoint(0, agents.length, (k) => (agents[k]?.ordinals[0] as number) <= ordinal)
+  return count < scan.scenario.agents.filter(({ startAtMs }) => startAtMs <= scan.timeOf(ordinal)).length ? count : 0
 }
 
 /** The latest message up to the cursor in any of these lists. */

@@ -11,6 +11,7 @@
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import { TRAITS } from '#model/actions/traits.ts'
+import { isKind } from '../scan/eventKinds.ts'
 import { isProcessRunning } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { eventsUntil, type LineContext, type OverviewContext, tasksOf, unique } from '../context.ts'
@@ -49,8 +50,14 @@ export function taskFateConsequences({ phrases, cursor, scan, chapter }: LineCon
   return consequences
 }
 
+/** Once a scheduler kills a task for having returned, its other kills count too: they were held up by the outage. */
 export function killsOfReturnedTasks(events: readonly ChapterEvent[]): readonly ChapterEvent[] {
-  return events.filter(({ kind, task, ordinal }) => kind === 'kill' && task && isKilledOnReturn(task, ordinal))
+  const first = events.find(
+    ({ kind, task, ordinal }) => kind === 'kill' && task && isKilledOnReturn(task, ordinal),
+  )?.task
+  return first
+    ? events.filter(({ kind, task }) => isKind(kind, 'kill', 'killAgain') && task?.framework === first.framework)
+    : []
 }
 
 /** `Marathon kills 2 instances that it had already replaced`, or nothing. */
@@ -60,8 +67,9 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
   if (!lastKill?.task) return []
   const params = { scheduler: phrases.framework(lastKill.task.framework), count: instanceCount(tasksOf(kills)) }
   // The scheduler has either written the task off ('givenUp'), or still knows it but has a replacement ('surplus').
-  const wasGivenUp = endCauseOf(lastKill.task, lastKill.ordinal) === 'givenUp'
-  const text = phrases.t(wasGivenUp ? 'result.givenUp' : 'result.surplus', params)
+  const causes = unique(kills.map(({ task, ordinal }) => task && endCauseOf(task, ordinal)))
+  const cause = (['givenUp', 'surplus'] as const).find((one) => causes.length === 1 && causes[0] === one)
+  const text = phrases.t(`result.${cause ?? 'leftOver'}`, params)
   const brief = phrases.t('brief.lateKills', params)
   return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: lastKill.ordinal }]
 }

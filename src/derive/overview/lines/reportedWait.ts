@@ -71,7 +71,9 @@ function reportForEndedChapter(query: ChapterQuery, wait: RecordedWait): WaitRep
   // If the user ended the wait by raising a quota, for example, the summary must quote the old limit, not the new one.
   if (action && action.atMs > wait.diagnosedAt.atMs) {
     const beforeAction = scan.momentAtTime(action.atMs - 1)
-    if (causeHoldsAt(query, wait, beforeAction)) return reportAt(query, beforeAction)
+    const [before, after] = [reportAt(query, beforeAction), reportAt(query, now)]
+    const hasChanged = JSON.stringify(before.diagnosis) !== JSON.stringify(after.diagnosis)
+    if (hasChanged && hasSameCause(wait, before.diagnosis)) return before
   }
   return causeHoldsAt(query, wait, now) ? reportAt(query, now) : reportForPastCause(query, wait)
 }

@@ -14,9 +14,13 @@
  * wait, its story goes on in a new chapter, a sequel, whose `root` is the story's first chapter. The texts describe the
  * trace record with the index `cursor`. BCS is Tencent's framework, whose apps are called processes.
  */
+import { fieldOf, listOf } from '#base/json.ts'
+import { definitionOf } from '../rows/rules.ts'
+import { killOptionOf } from './actionText.ts'
+import { outOfServiceText } from './service.ts'
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
-import { endCauseOfStep, instanceCount } from '../facts.ts'
+import { endCauseOfStep, instanceCount, versionCreatedBy } from '../facts.ts'
 import { nonEmptyTexts } from '../phrases.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { stepExplainingLoss } from './beginning.ts'
@@ -45,6 +49,7 @@ function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], p
   const undeliveredKillTexts = describeUndeliveredKills(context)
   const sentences = () => [
     reloadText(context),
+    wipeText(context),
     undeliveredKillTexts?.sentence,
     returnedInstancesText(context),
     earlierEndText(context),
@@ -59,7 +64,10 @@ function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], p
     remark: undeliveredKillTexts?.remark || endCountsText(context) || timing?.remark || '',
     headline: (name) => phrases.t(`head.now.${wording}`, { name }),
     // A caption shows three sentences, so the timing is left out if two others follow.
-    captionIntro: () => [placesSentence(context, tasks), nonEmptyTexts(sentences()).length < 2 && timing?.sentence()],
+    captionIntro: () => [
+      placesSentence(context, tasks),
+      nonEmptyTexts([outOfServiceText(context), ...sentences()]).length < 2 && timing?.sentence(),
+    ],
     sentences,
   }
 }
@@ -85,12 +93,26 @@ function chooseWording(context: WorkloadContext): Wording {
     return hasDaemonStartedProcess(context) ? 'restarted' : 'keepsRunning'
   // If the user acted on a task and nothing was launched, the task has survived: a kill was lost, for example.
   if (!hasLaunched && root.action && beginsWithTaskEvent(root)) return 'keepsRunning'
-  const hasLostTask = root.origin === 'loss' || root.losses.some(({ ordinal }) => ordinal <= cursor)
+  // A new version does not run "again" because an instance of the old one was lost.
+  const version = versionCreatedBy(chapter, cursor)?.number ?? 0
+  const hasLostTask =
+    root.origin === 'loss' || eventsUntil(root.losses, cursor).some(({ task }) => task.version >= version)
   return hasLostTask && workload.isAppOrBcsProcess ? 'runningAgain' : 'running'
 }
 
-function hasDaemonStartedProcess({ events, cursor }: WorkloadContext): boolean {
-  return events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
+function hasDaemonStartedProcess({ scan, workload, chapter, cursor }: WorkloadContext): boolean {
+  return eventsUntil(scan.history.processChanges, cursor).some(
+    ({ ordinal, task, isAlive }) =>
+      isAlive && ordinal > chapter.root.firstOrdinal && task.workload === workload.history,
+  )
+}
+
+/** Says that the replacement of a wiped instance has lost the data of its persistent volume. */
+function wipeText(context: WorkloadContext): string | false {
+  const { phrases, chapter, workload, cursor } = context
+  if (killOptionOf(chapter.root) !== 'wipe' || newRunningTasks(context).length === 0) return false
+  const volumes = listOf(fieldOf(definitionOf(context, workload, cursor), 'container'), 'volumes')
+  return volumes.some((volume) => fieldOf(volume, 'persistent')) && phrases.t('tell.wiped')
 }
 
 /** Whether the event that began a chapter names a task: true if the user kills one, false if the user scales an app. */

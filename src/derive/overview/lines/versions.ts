@@ -106,15 +106,6 @@ function versionParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
   return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
 }
 
-/** Says when the last old instance was stopped, if the deployment has stopped all of them. */
-export function noOldInstanceLeftText(context: WorkloadContext): string {
-  const latestSteps = tasksToReplace(context).flatMap((task) => taskStepAt(task, context.cursor) ?? [])
-  const wereAllStoppedOnPurpose = latestSteps.every((step) => step.state === 'ended' && step.end.planned)
-  if (latestSteps.length === 0 || !wereAllStoppedOnPurpose) return ''
-  const lastMs = latestSteps.reduce((latest, { atMs }) => Math.max(latest, atMs), 0)
-  return context.phrases.t('tell.oldGone', { at: context.phrases.timestamp(lastMs) })
-}
-
 /** For an upgrade that lacks resources: how many new instances have found room beside the old ones. */
 export function blockedByOldText({ phrases, workload, cursor, counts, diagnosis }: WorkloadContext): string {
   const lacksResources = insufficientResource(diagnosis?.why ?? '') !== undefined
@@ -141,13 +132,11 @@ export function upgradeSentences(context: WorkloadContext): OptionalTexts {
   ]
 }
 
-/** How many instances served during an upgrade, or for how long none did. */
+/** How many instances served throughout an upgrade; empty if none did. */
 function availabilityText(context: WorkloadContext): string {
   const { phrases, workload } = context
   const [name, count] = [phrases.nameOf(workload), minServingCount(context)]
-  if (count === null) return ''
-  if (count > 0) return phrases.t('tell.keptServing', { name, count })
-  return phrases.t('tell.outage', { name, time: phrases.duration(outageMs(context)) })
+  return count ? phrases.t('tell.keptServing', { name, count }) : ''
 }
 
 /** @internal Exported for tests. The fewest confirmed instances that served during the upgrade. */
@@ -162,13 +151,4 @@ function countsDuringUpgrade({ workload, chapter, cursor }: WorkloadContext): re
   if (!history || !versionCreatedBy(chapter, cursor)) return []
   const during = countsDuring(history, chapter.root.firstOrdinal, cursor)
   return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
-}
-
-/** The total time for which no instance served. Each entry of the counts holds until the next one. */
-function outageMs(context: WorkloadContext): number {
-  const timeline = countsDuringUpgrade(context)
-  return timeline.reduce((totalMs, counts, index) => {
-    const untilMs = timeline[index + 1]?.atMs ?? context.moment.atMs
-    return confirmedServingCount(counts) === 0 ? totalMs + untilMs - counts.atMs : totalMs
-  }, 0)
 }

@@ -88,6 +88,7 @@ function generalText(phrases: Phrases, why: Exclude<Why, Shortage>, facts: WhyFa
   const params = { agent, role, others, needed, policy, count, framework }
   // In these variants the scheduler knows that the instance is unreachable, but has not replaced it.
   const isKnownToScheduler = why === 'Unreachable' && /^(?:strategy|overdue|expunge|forever|volume)$/.test(how)
+  if (isKnownToScheduler && facts.returned) return phrases.t('why.Unreachable.returned', params)
   const variant = isKnownToScheduler ? 'known' : (facts.direction ?? facts.check ?? how)
   return phrases.tOrEmpty(`why.${why}.${variant}`, params) || phrases.tUnchecked(`why.${why}`, params)
 }

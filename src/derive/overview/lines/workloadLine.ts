@@ -15,6 +15,7 @@
  * The label and the opening tell how the chapter began. The other parts tell the workload's state, and come from the
  * `describe…` function for that state. This file joins the parts so that nothing is said twice.
  */
+import { oldInstancesFateText, outOfServiceText, upgradeOutageText } from './service.ts'
 import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import { nonEmptyTexts } from '../phrases.ts'
@@ -52,7 +53,8 @@ export function workloadLine(overview: OverviewContext): ChapterLine {
     title: titleOf(context, opening, parts),
     toMs: context.moment.atMs,
     caption: () => captionOf(context, parts),
-    details: () => parts.sentences?.() ?? [], // The command line prints these below the title.
+    // The command line prints these below the title.
+    details: () => [...(parts.sentences?.() ?? []), outOfServiceText(context), oldInstancesFateText(context)],
     dependsOnTime: !context.isChapterOver,
   }
 }
@@ -79,11 +81,12 @@ function isUnhealthyButNotKilled(context: WorkloadContext): boolean {
 
 function titleOf(context: WorkloadContext, opening: string | null, { statement }: WorkloadLineParts): string {
   const { phrases, chapter, state } = context
-  if (opening === null) return phrases.paragraph([statement(nameWithVersion(context)), oldVersionServesText(context)])
+  const service = oldVersionServesText(context) || upgradeOutageText(context)
+  if (opening === null) return phrases.paragraph([statement(nameWithVersion(context)), service])
   // We leave out the statement if it would repeat the failure in the opening, or if nothing has happened since.
   const wouldRepeatFailure = chapter.origin === 'loss' && state === 'failing'
   if (wouldRepeatFailure || state === 'requested' || isUnhealthyButNotKilled(context)) return opening
-  return phrases.paragraph([opening, statement(nameAfterOpening(context)), oldVersionServesText(context)])
+  return phrases.paragraph([opening, statement(nameAfterOpening(context)), service])
 }
 
 function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption {
@@ -100,6 +103,8 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
     mainSentence,
     needsCauseOfLoss && describeLoss(context)?.sentence,
     oldVersionText && phrases.sentence(oldVersionText),
+    outOfServiceText(context),
+    oldInstancesFateText(context),
     ...otherSentences,
   )
 }

@@ -7,6 +7,7 @@
  * nothing for a null chapter. `ordinal` is the index of the trace record with the change.
  */
 import { baseComponentOf } from '#model/roles.ts'
+import { registrationAt } from '../../why/registrations.ts'
 import { type StateChange, stateChangeAt } from '../../history/records.ts'
 import { openDepartureChapter, addEventToChapter } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
@@ -46,6 +47,7 @@ export function scanMasterView(scan: Scan, ordinal: number): void {
 function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, newState }: StateChange): void {
   const kind = EVENT_BY_AGENT_STATE[newState]
   const isFirstRegistration = oldState === 'registering' || oldState === 'unknown'
+  if (oldState === 'registering' && isConnected(newState)) scanNewAgentId(scan, ordinal, agent)
   if (kind === undefined || isFirstRegistration) return
   const causeChapter = scan.latest.chapterAboutMasterOrMember('agent', agent)
   const event = { ordinal, kind, subject: agent }
@@ -60,6 +62,13 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
     // The agent may return as deactivated or draining, but we only show that it is back.
     addEventToChapter(scan, causeChapter, { ordinal, kind: 'agentBack', subject: agent })
   }
+}
+
+/** A first registration after a repair means that the agent has lost its id. */
+function scanNewAgentId(scan: Scan, ordinal: number, agent: string): void {
+  const chapter = scan.latest.chapterAbout('agent', agent)
+  if (chapter?.kind === 'recovery' && registrationAt(scan.trace, 'agent', agent, chapter.firstOrdinal))
+    addEventToChapter(scan, chapter, { ordinal, kind: 'agentNew', subject: agent })
 }
 
 function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { oldState, newState }: StateChange): void {

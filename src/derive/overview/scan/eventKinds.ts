@@ -114,6 +114,8 @@ const CLUSTER_EVENTS = {
   agentGone: { isTrouble: true },
   agentRemoved: {},
   agentBack: { onRepeat: 'merge' },
+  /** An agent comes back without its id. */
+  agentNew: {},
   agentActive: {},
   agentDeactivated: {},
   agentDraining: {},

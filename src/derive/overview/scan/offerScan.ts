@@ -28,7 +28,6 @@ export class OfferScan {
   private readonly scan: Scan
   private readonly contests: Contests
   private readonly roundsByOrdinal = new Map<number, OfferRound>()
-  private readonly roundsByFramework = new Map<string, OfferRound[]>()
   private latestAllocation: Allocation = { ordinal: 0, isContested: false, rounds: [], contestChapter: null }
   /** The offers created since the last round. Counting them gives the next round's size without decoding it. */
   private unsentOfferCount = 0
@@ -53,7 +52,7 @@ export class OfferScan {
     const round = new OfferRound(scan, ordinal, this.latestAllocation, this.unsentOfferCount)
     this.unsentOfferCount = 0
     this.roundsByOrdinal.set(ordinal, round)
-    pushTo(this.roundsByFramework, round.framework, round)
+    pushTo(this.scan.roundsByFramework, round.framework, round)
     this.showInChapters(round)
   }
 
@@ -83,7 +82,7 @@ export class OfferScan {
 
   /** Whether the round is the first that the chapter's action has brought its framework. */
   private isFirstResultOf(chapter: ChapterLog, round: OfferRound): boolean {
-    const rounds = this.roundsByFramework.get(round.framework) ?? []
+    const rounds = this.scan.roundsByFramework.get(round.framework) ?? []
     return isResultOf(chapter, round) && round === rounds.find((other) => isResultOf(chapter, other))
   }
 
@@ -124,7 +123,7 @@ export class OfferScan {
   }
 
   private findRoundWithOffer(framework: string, offerId: string | undefined): OfferRound | undefined {
-    const rounds = this.roundsByFramework.get(framework)
+    const rounds = this.scan.roundsByFramework.get(framework)
     return rounds?.findLast((round) => round.offers.some(({ id }) => id === offerId))
   }
 

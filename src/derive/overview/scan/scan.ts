@@ -12,6 +12,7 @@ import type { TraceMoment } from '../../trace/moment.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import { CauseIndex } from './causes.ts'
 import { LatestChapters } from './latestChapters.ts'
+import type { OfferRound } from './offers.ts'
 import type { ChapterLog, Moment, TrackedUpdate } from './types.ts'
 import { type TaskLog, WorkloadLogs } from './workloads.ts'
 
@@ -34,6 +35,8 @@ export class Scan {
   readonly causes: CauseIndex
   /** The status updates that may still be forwarded, by the ordinal of their newest message. */
   readonly updatesInFlight = new Map<number, TrackedUpdate>()
+  /** All offers so far, also those that no chapter shows. */
+  readonly roundsByFramework = new Map<string, OfferRound[]>()
 
   // The remaining fields hold the ordinals of records that the texts of chapters refer to.
   /** The messages that rescind an offer because of an action or an event in the cluster, not after a timeout. */

@@ -15,6 +15,7 @@
  * record, and `check.scanOrdinal` is the record being read, which is at or just after `check.moment`.
  */
 import type { Why } from '#model/explanation.ts'
+import { IN_FLIGHT_MS } from '../../history/steps.ts'
 import { isObstacle } from '../../history/causeClasses.ts'
 import { LASTING_MS, NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { joinEqualCauses } from '../../history/lastingCauses.ts'
@@ -61,5 +62,12 @@ export function sequelStartMs({ scan, moment }: ProgressCheck, chapter: Workload
   if (isNewWait && !isObstacle(why)) return Math.max(earliestMs, wait.fromMs)
   const lasting = causes.filter(({ step, fromMs, toMs }) => step.why === why && toMs - fromMs >= LASTING_MS)
   const cause = lasting.find(({ toMs }) => isNewWait && toMs > wait.fromMs) ?? causes.at(-1)
-  return Math.max(earliestMs, cause?.step.why === why ? cause.fromMs : moment.atMs)
+  if (cause?.step.why !== why) return Math.max(earliestMs, moment.atMs)
+  // The current chapter should not end on a cause that held only while a message was on its way.
+  const before = causes.findLast(({ fromMs }) => fromMs <= cause.fromMs - IN_FLIGHT_MS)
+  const fromMs =
+    before?.step.why && before.fromMs > earliestMs && cause.fromMs - before.toMs < IN_FLIGHT_MS
+      ? before.toMs
+      : cause.fromMs
+  return Math.max(earliestMs, fromMs)
 }
