@@ -33,7 +33,8 @@ export const dockerMachine = setupMachine<typeof EFFECTS>().createMachine({
   id: 'dockerExecutor',
   initial: 'starting',
   states: {
-    starting: { on: { registered: 'idle', shutdown: 'gone' } },
+    // The driver passes a kill on even before it is registered. Source: exec/exec.cpp, killTask.
+    starting: { on: { registered: 'idle', killTask: 'gone', shutdown: 'gone' } },
     // A kill that arrives before its task ends the executor. Source: docker/executor.cpp, killTask.
     idle: { on: { launchTask: { target: 'inspecting', actions: 'dockerRun' }, killTask: 'gone', shutdown: 'gone' } },
     // Kills and the container's end are handled after the inspection.

@@ -19,7 +19,8 @@ export const singleMachine = setupMachine<typeof EFFECTS>().createMachine({
   initial: 'starting',
   on: { acknowledged: { actions: 'countAcknowledged' } },
   states: {
-    starting: { on: { registered: 'idle', shutdown: 'gone' } },
+    // The driver passes a kill on even before it is registered. Source: exec/exec.cpp, killTask.
+    starting: { on: { registered: 'idle', killTask: 'gone', shutdown: 'gone' } },
     // A kill that arrives before its task ends the executor. Source: launcher/executor.cpp, kill.
     idle: { on: { launchTask: { target: 'running', actions: 'launch' }, killTask: 'gone', shutdown: 'gone' } },
     running: {
