@@ -44,11 +44,8 @@ test.describe('actions', () => {
   test('lose a message, which is shown as lost with the reason', async ({ mesoscope }) => {
     await mesoscope.open()
     await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'POST /v2/apps' }))
-    await mesoscope.breakIt('act.lose')
-    await mesoscope
-      .menuItem(/Master → driver of Marathon/)
-      .first()
-      .click()
+    await mesoscope.breakIt('actionLabel.loseMessage')
+    await expect.poll(() => mesoscope.find({ type: 'lost' }).catch(() => -1)).toBeGreaterThan(0)
     const lost = await mesoscope.find({ type: 'lost' })
     await mesoscope.goto(lost)
     await mesoscope.show('inspector')

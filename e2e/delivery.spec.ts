@@ -56,12 +56,8 @@ test.describe('a delivery', () => {
 
   test('of a lost message cannot be changed, and the menu gives the reason', async ({ mesoscope, page }) => {
     await behindLaunch(mesoscope)
-    await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
-    await mesoscope.breakIt('act.lose')
-    await mesoscope
-      .menuItem(/driver of Marathon → Master/)
-      .first()
-      .click()
+    await mesoscope.breakIt('actionLabel.loseMessage')
+    await expect.poll(() => mesoscope.find({ type: 'lost' }).catch(() => -1)).toBeGreaterThan(0)
     await mesoscope.goto(await mesoscope.find({ type: 'lost' }))
     await mesoscope.drawn()
     await mesoscope.diagram.focus()

@@ -155,7 +155,7 @@ export class Mesoscope {
   }
 
   /** Selects an entry of “Break it”. */
-  async breakIt(key: Key & `act.${string}`): Promise<void> {
+  async breakIt(key: Key): Promise<void> {
     const menu = this.page.getByRole('button', { name: this.labWord('break'), exact: true })
     await this.openSheet()
     await menu.click()

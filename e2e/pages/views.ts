@@ -40,7 +40,7 @@ const SCALE: View = {
 }
 
 /** A submenu of “Break it”. */
-function faults(key: 'act.crash' | 'act.cut' | 'act.lose' | 'act.drain'): View {
+function faults(key: 'act.crash' | 'act.cut' | 'act.drain'): View {
   return {
     name: key,
     within: '[role=menu]',
@@ -178,7 +178,6 @@ const DATA: readonly View[] = [
 const MENUS: readonly View[] = [
   faults('act.crash'),
   faults('act.cut'),
-  faults('act.lose'),
   faults('act.drain'),
   {
     name: 'scenarios',

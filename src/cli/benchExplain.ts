@@ -7,11 +7,17 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { whatIfLost } from '#analysis/loss/whatIfLost.ts'
 import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
+import { must } from '#base/assert.ts'
+import { lossMapOf } from '#derive/loss/map.ts'
+import { lossOf } from '#derive/loss/messages.ts'
+import { scanOf } from '#derive/overview/overview.ts'
 import { explain as explainMoment } from '#derive/why/explain.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import { recognise } from '#model/import/recognise.ts'
+import { LOSS_HORIZON_MS } from '#model/loss.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { BenchRow } from './bench.ts'
@@ -115,11 +121,39 @@ function smallClusterRows(file: string): readonly BenchRow[] {
   return figures.map(([name, unit, value]) => ({ bench: 'explain', case: `3 agents: ${name}`, unit, value }))
 }
 
+/** The map of what each lost message would do to the launch of one instance, against an hour of that run. */
+function lossMapRows(): readonly BenchRow[] {
+  const app = { id: '/web', cmd: 'serve', cpus: 1, mem: 512 }
+  const scenario = parseScenarioOrFail({
+    version: 1,
+    seed: 1,
+    agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app }],
+    untilMs: 60_000,
+  })
+  const scan = scanOf(simulate(scenario).trace, scenario)
+  const { launch, messages } = must(lossMapOf(scan, scan.chapters.at(-1)?.id ?? ''), 'the run ends with its launch')
+  const losses = messages.map((sent) => lossOf(scan.trace, sent))
+  const map = cpuMs(() => [...whatIfLost(scenario, launch, losses)])
+  const hour = cpuMs(() => simulate({ ...scenario, untilMs: LOSS_HORIZON_MS }))
+  const figures = [
+    ['map of lost messages', 'ms', map],
+    ['an idle hour', 'ms', hour],
+    ['time of the map to an idle hour', '×', map / hour],
+  ] as const
+  return figures.map(([name, unit, value]) => ({ bench: 'explain', case: `3 agents: ${name}`, unit, value }))
+}
+
 export function benchExplain(): readonly BenchRow[] {
   const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-'))
   try {
     const file = path.join(folder, 'scenario.json')
-    return [...smallClusterRows(file), ...[200, 2000].flatMap((agents) => importedClusterRows(agents, file))]
+    return [
+      ...smallClusterRows(file),
+      ...lossMapRows(),
+      ...[200, 2000].flatMap((agents) => importedClusterRows(agents, file)),
+    ]
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -11,13 +11,16 @@ import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
 
-/** `ev:37` selects the event (trace record) with index 37, and `of:master` a component. */
+/** `ev:37` selects the event (trace record) with index 37, `of:master` a component, and `lost:action-302.0` a map. */
 export function selectionText(selection: Selection | null): string | undefined {
   if (selection === null) return undefined
+  if (selection.kind === 'losses') return `lost:${selection.chapter}.${selection.instance}`
   return selection.kind === 'record' ? `ev:${selection.ordinal}` : `of:${selection.id}`
 }
 
 export function parseSelection(text: string | undefined): Selection | null {
+  const [, chapter, instance] = /^lost:(.+)\.(\d{1,9})$/.exec(text ?? '') ?? []
+  if (chapter !== undefined) return { kind: 'losses', chapter, instance: Number(instance) }
   const match = /^(ev|of):(.+)$/.exec(text ?? '')
   if (!match) return null
   const [, kind, rest = ''] = match

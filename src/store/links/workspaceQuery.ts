@@ -38,7 +38,7 @@ export function workspaceAddressOf(session: Session): string {
   const position = cursorPosition(session)
   // Hidden lanes, markers and a selected component can name hosts and apps. A selected record (`ev:37`) cannot.
   const { hidden: _hidden, markers: _markers, selection, ...publicOptions } = linkViewOf(session)
-  const publicSelection = selection?.startsWith('ev:') ? { selection } : {}
+  const publicSelection = selection && !selection.startsWith('of:') ? { selection } : {}
   const compared = branchInComparison(session)
   const query = new URLSearchParams({
     b: session.current,

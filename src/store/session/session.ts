@@ -147,6 +147,14 @@ export interface Session {
 export type Selection =
   | { readonly kind: 'record'; readonly ordinal: number }
   | { readonly kind: 'component'; readonly id: string }
+  | LossesSelection
+
+/** The map of what each lost message would do to the launch of a chapter. `instance` counts from 0. */
+export interface LossesSelection {
+  readonly kind: 'losses'
+  readonly chapter: string
+  readonly instance: number
+}
 
 export type SessionStore = StoreApi<Session>
 

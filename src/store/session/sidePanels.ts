@@ -21,7 +21,7 @@ export const STORED_PANEL_KEYS = [...Object.values(STORAGE_KEY_BY_PANEL), ...LEG
 export type PanelChoices = Readonly<Partial<Record<(typeof STORED_PANEL_KEYS)[number], boolean>>>
 
 function hasContent(name: SidePanel, { selection }: Session): boolean {
-  return name === 'capacity' || selection !== null
+  return name === 'capacity' || (selection !== null && selection.kind !== 'losses')
 }
 
 export function isPanelOpen(name: SidePanel, session: Session): boolean {

@@ -58,7 +58,7 @@ export function editFrom(writer: SessionWriter, document: ScenarioDocument, atMs
   return hasSeenAffectedRecords ? editInNewBranch(writer, document, name) : editInPlace(writer, document)
 }
 
-function editInNewBranch(writer: SessionWriter, document: ScenarioDocument, name: BranchName) {
+export function editInNewBranch(writer: SessionWriter, document: ScenarioDocument, name: BranchName) {
   return ifValid(document, (parsed) => forkAtCursor(writer, parsed, name))
 }
 

@@ -12,6 +12,7 @@ import { deliveryOf } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { App } from '#store/app.ts'
+import { loseMessageEntry } from '../panels/explain/loss/loseMessage.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { type ActionContext, actionContextAt } from './actionContext.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
@@ -20,10 +21,6 @@ import { DEFAULT_DELAY_MS, validActionTargets } from './actionTargets.ts'
 
 /** Upper limit of agents in a menu; the others are reachable through the menus of their lanes. */
 const MAX_AGENTS = 12
-
-/** The menu of lost messages has two entries for each link, so it lists fewer agents. */
-const MAX_LOSSY_AGENTS = 4
-const MAX_DUPLICATING_DIRECTIONS = 4
 
 const AGENT_CRASHES = ['powerOff', 'crashAgent'] as const
 
@@ -69,22 +66,6 @@ export function cutLinkMenu(app: App, words: Words): readonly MenuGroup[] {
     ...agents.slice(0, MAX_AGENTS).map((agent) => ['master', agent] as const),
   ]
   return [{ label: words.t('act.cutHint'), items: pairs.map((between) => entryFor({ do: 'cutLink', between })) }]
-}
-
-/** Loses or duplicates the next message, with one entry for each direction of a link. */
-export function loseMessageMenu(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, entryFor } = menuContext(app, words)
-  const directions = [
-    ...scenario.frameworks.map(({ id }) => ({ from: `driver:${id}`, to: 'master' })),
-    ...agents.slice(0, MAX_LOSSY_AGENTS).map((agent) => ({ from: 'master', to: agent })),
-  ].flatMap((ends) => [ends, { from: ends.to, to: ends.from }])
-  return [
-    { label: words.t('act.loseHint'), items: directions.map((ends) => entryFor({ do: 'loseNext', ...ends })) },
-    {
-      label: words.t('act.duplicateHint'),
-      items: directions.slice(0, MAX_DUPLICATING_DIRECTIONS).map((ends) => entryFor({ do: 'duplicateNext', ...ends })),
-    },
-  ]
 }
 
 function agentMaintenanceGroup(agent: string, entryFor: EntryFactory): MenuGroup {
@@ -174,7 +155,7 @@ export function messageActionMenu(app: App, words: Words, ordinal: number): read
     run: () => openDialog(app.panels, 'deliver', String(sent)),
   }
   return [
-    { label: words.t('act.thisMessage'), items: [deliveryItem] },
+    { label: words.t('act.thisMessage'), items: [loseMessageEntry(app, words), deliveryItem] },
     { label: words.t('act.nextOfKind'), items: sectionEntries('nextMessage', args, entryFor) },
   ]
 }

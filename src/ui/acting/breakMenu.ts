@@ -8,8 +8,9 @@ import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { clusterStatusAt } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { loseMessageEntry } from '../panels/explain/loss/loseMessage.ts'
 import type { MenuGroup, MenuAction } from '../widgets/Menu.tsx'
-import { crashMenu, cutLinkMenu, drainAgentMenu, loseMessageMenu } from './actionMenus.ts'
+import { crashMenu, cutLinkMenu, drainAgentMenu } from './actionMenus.ts'
 import { repairsMenu } from './repairMenu.ts'
 import { actionMenuEntry } from './perform.ts'
 import { frameworkKindById } from './supportedActions.ts'
@@ -70,7 +71,6 @@ function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
 const FAULT_SUBMENUS = [
   ['crash', 'cross', crashMenu],
   ['cut', 'cut', cutLinkMenu],
-  ['lose', 'lose', loseMessageMenu],
   ['drain', 'drain', drainAgentMenu],
   ['launches', 'warning', failLaunchesMenu],
 ] as const
@@ -82,5 +82,9 @@ export function breakItMenu(app: App, words: Words): readonly MenuGroup[] {
     submenu: () => groupsOf(app, words),
   }))
   const more = { label: words.t('act.more'), run: () => openDialog(app.panels, 'operate', 'crashAgent') }
-  return [...repairsMenu(app, words), { items: faults }, { items: [more] }]
+  return [
+    ...repairsMenu(app, words),
+    { items: [...faults, { ...loseMessageEntry(app, words), icon: 'lose' }] },
+    { items: [more] },
+  ]
 }

@@ -10,6 +10,7 @@ import type { App } from '#store/app.ts'
 import { comparedBranch, startComparison } from '#store/compare/comparing.ts'
 import { compareWithout } from '#store/compare/without.ts'
 import { isLive } from '#store/live/live.ts'
+import { lossBranchOf } from '#store/loss/lossBranch.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { frameworkName } from '../widgets/names.ts'
@@ -46,6 +47,7 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
 function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonly MenuAction[] {
   const { t } = words.with(CAPTION_TEXTS)
   const session = app.store.getState()
+  if (lossBranchOf(session)) return [] // The caption offers the comparison beside the way back.
   const { parent, document } = currentBranch(session)
   const existingParent = comparedBranch(session, parent)
   if (existingParent !== null) return [{ label: t('compare'), run: () => startComparison(app, existingParent) }]

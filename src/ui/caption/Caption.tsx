@@ -13,6 +13,8 @@ import styles from './caption.module.css'
 import { WithTerms } from './WithTerms.tsx'
 
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
+const IfLost = lazily(async () => (await import('../panels/explain/loss/IfLost.tsx')).IfLost)
+const MapCaption = lazily(async () => (await import('../panels/explain/loss/MapCaption.tsx')).MapCaption)
 
 /** Whether playback is paused on the normal page: not embedded, not presenting, and not dragging the timeline. */
 function useIsAtRest(): boolean {
@@ -23,11 +25,13 @@ function useIsAtRest(): boolean {
 
 function Text(): ReactNode {
   const { t, gap } = useWords(OVERVIEW_TEXTS)
-  const { chapter, overviewRow, caption, isSummary, isResult, isArriving } = useMoment()
+  const moment = useMoment()
+  const { chapter, overviewRow, caption, isSummary, isResult, isArriving } = moment
   const { headline, sentences } = caption ?? { headline: t('before'), sentences: [t('before.how')] }
   const isTrouble = (overviewRow ?? chapter)?.isTrouble
   const isPlaying = useSession(({ playing }) => playing)
-  const hasExperiments = useIsAtRest() && !isArriving && chapter && chapter.kind !== 'start'
+  const isAtRest = useIsAtRest() && !isArriving
+  const hasExperiments = isAtRest && chapter && chapter.kind !== 'start'
   return (
     <>
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
@@ -40,6 +44,7 @@ function Text(): ReactNode {
         </p>
         {isResult && !isPlaying ? <small>{t('paused.outcome')}</small> : null}
       </div>
+      {isAtRest ? <IfLost moment={moment} /> : null}
       {hasExperiments ? <Experiments chapter={chapter} isAtRow={!isSummary} /> : null}
     </>
   )
@@ -47,11 +52,12 @@ function Text(): ReactNode {
 
 export function Caption(): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
+  const lossMap = useSession(({ selection }) => (selection?.kind === 'losses' ? selection : null))
   const isRunLoading = useSession((session) => session.opening || isAwaitingLink(session))
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action
     <section className={styles.caption} aria-label={t('caption')} tabIndex={0} data-caption>
-      {isRunLoading ? null : <Text />}
+      {isRunLoading ? null : lossMap ? <MapCaption selection={lossMap} /> : <Text />}
     </section>
   )
 }

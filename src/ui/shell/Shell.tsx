@@ -36,9 +36,12 @@ function BottomSheet({ isPhone }: { readonly isPhone: boolean }): ReactNode {
 /** The sequence diagram, or the concept figure (the DC/OS architecture as boxes). */
 function Figure(): ReactNode {
   const figure = useSession((session) => session.view.figure)
+  const lossMap = useSession(({ selection }) => (selection?.kind === 'losses' ? selection : null))
   return (
     <div className={styles.stage}>
-      {figure === 'concept' ? (
+      {lossMap ? (
+        <Lazy.LossMap selection={lossMap} />
+      ) : figure === 'concept' ? (
         <div className={styles.drawing} data-drawing>
           <Lazy.Concept />
         </div>
@@ -102,7 +105,9 @@ function useRegions(mode: { embed: boolean; presenting: boolean; isComparing: bo
   const isDesktop = useScreenSize() === 'desktop'
   const presentationRegions = usePresentationRegions(isDesktop)
   const lessonHidesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === false)
-  if (mode.isComparing) return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
+  const hasLossMap = useSession(({ selection }) => selection?.kind === 'losses')
+  if (mode.isComparing || hasLossMap)
+    return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
   if (mode.presenting) return presentationRegions
   if (isDesktop) return mode.embed ? NO_REGIONS : { ...NO_REGIONS, hasLeftColumn: true, hasRightColumn: true }
   return { ...NO_REGIONS, hasSheet: !mode.embed, hasClusterStrip: !lessonHidesCluster }

@@ -16,6 +16,7 @@ function lazilyAfterDiagram<P extends object>(load: () => Promise<ComponentType<
 }
 
 export const Inspector = lazily(async () => (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector)
+export const LossMap = lazily(async () => (await import('../panels/explain/loss/LossMap.tsx')).LossMap)
 export const DockedPanel = lazily(async () => (await import('../panels/inspect/dock/Beside.tsx')).DockedPanel)
 export const Apps = lazilyAfterDiagram(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
 export const ClusterPicture = lazily(async () => (await import('../panels/inspect/cluster/Cluster.tsx')).ClusterPicture)

@@ -98,12 +98,16 @@ function rowOf(session: Session, words: Words, cursorOrdinal: number, selected: 
   return index < 0 ? undefined : buildRows(index, index + 1)[0]
 }
 
-/** When the user had this message dropped: the last `loseNext` action whose `from`, `to` and `name` match it. */
+/** When the user had this message dropped: the last action that names it, or whose `from`, `to` and `name` match. */
 function droppedAtMs(branch: Branch, sent: Extract<TraceRecord, { type: 'sent' }>): number | null {
   const matchesMessage = (filter: Readonly<Record<string, unknown>>): boolean =>
     (['from', 'to', 'name'] as const).every((key) => !(key in filter) || filter[key] === sent[key])
-  const actions = stepsUntil(historyOf(branch).actions, sent.i)
-  return actions.findLast(({ action }) => action.do === 'loseNext' && matchesMessage(action))?.atMs ?? null
+  const actions = stepsUntil(historyOf(branch).actions, branch.trace.outcomeOrdinal[sent.i] ?? sent.i)
+  return (
+    actions.findLast(({ action }) =>
+      action.do === 'loseMessage' ? action.message === sent.id : action.do === 'loseNext' && matchesMessage(action),
+    )?.atMs ?? null
+  )
 }
 
 /** The virtual ms at which a message arrives or is lost (`endedAt`, null if not known yet), and why it was `lost`. */

@@ -17,6 +17,7 @@ import { memo, type ReactNode, useCallback, useEffect, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { TermList } from '../../../widgets/TermList.tsx'
+import { LossMapOffer } from './LossMapOffer.tsx'
 import { OffScriptNotice } from './OffScriptNotice.tsx'
 import styles from './lesson.module.css'
 import { LessonButtons } from './LessonButtons.tsx'
@@ -114,6 +115,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
         </div>
       </div>
       <SubjectPanels subjects={subjects} part={part} />
+      <LossMapOffer lesson={lesson} part={partIndex} />
       <div className={styles.foot}>
         {goal ? null : <Terms key={partIndex} lesson={lesson} part={partIndex} />}
         <LessonButtons lesson={lesson} progress={progress} />

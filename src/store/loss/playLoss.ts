@@ -1,0 +1,63 @@
+/** "Lose this message": makes the branch without the message and the later actions, and plays it to its result. */
+import { actionsWithLoss, type Launch, type Loss, type LossAnswer } from '#model/loss.ts'
+import { createStore } from 'zustand/vanilla'
+import type { App } from '../app.ts'
+import type { BranchName } from '../session/branchName.ts'
+import { currentBranch, type Selection, type Session } from '../session/session.ts'
+import { editInNewBranch } from '../session/userEdits.ts'
+import { waitForRecords } from '../session/waitForRecords.ts'
+import { askAboutLosses, knownAnswers } from './askAboutLosses.ts'
+
+/** Time for the result to reach the client. */
+const TRANSIT_MS = 200
+/** The branch lasts at least this long after its result. */
+const AFTER_RESULT_MS = 30_000
+
+interface LossState {
+  /** Set while a worker searches for the result, which decides how long the branch must be. */
+  readonly search: { readonly simulatedMs: number; readonly cancel: () => void } | null
+  /** What was selected when a branch was made, such as the map. The way back restores it. */
+  readonly origin: { readonly loss: Loss; readonly selection: Selection | null } | null
+}
+
+export const lossStore = createStore<LossState>(() => ({ search: null, origin: null }))
+
+/** Whether the user has left the moment at which they asked. */
+export function hasMovedOn(now: Session, before: Session): boolean {
+  const hasOtherRun = now.lifetime !== before.lifetime || now.current !== before.current
+  return hasOtherRun || now.playing || now.cursor.ordinal !== before.cursor.ordinal
+}
+
+export async function playLoss(app: App, loss: Loss, launch: Launch | null, name: BranchName): Promise<void> {
+  const { store, intents, playback, opener } = app
+  intents.setPlaying(false)
+  const answer = await searchResult(app, loss, launch)
+  if (!answer) return
+  const { document } = currentBranch(store.getState())
+  const actions = actionsWithLoss(document.actions ?? [], loss)
+  const untilMs = Math.max(document.untilMs ?? 0, answer.resultAtMs + AFTER_RESULT_MS)
+  lossStore.setState({ origin: { loss, selection: store.getState().selection } })
+  const details = editInNewBranch(opener.writer, { ...document, actions, untilMs }, name)
+  if (details.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+  playback.seekTime(loss.atMs - 1)
+  const atMs = answer.resultAtMs + TRANSIT_MS
+  const branch = await waitForRecords(opener.writer, { atMs }, { endsOnEdit: true, endsOnSeek: true })
+  if (branch) intents.playUntil(branch.trace.ordinalAt(atMs))
+}
+
+/** Undefined if the search fails, or if the user cancels it or moves on. */
+async function searchResult(app: App, loss: Loss, launch: Launch | null): Promise<LossAnswer | undefined> {
+  const question = { document: currentBranch(app.store.getState()).document, launch, losses: [loss] }
+  const controller = new AbortController()
+  const cancel = (): void => controller.abort()
+  const showProgress = (simulatedMs: number): void => lossStore.setState({ search: { simulatedMs, cancel } })
+  lossStore.getState().search?.cancel()
+  showProgress(0)
+  const unsubscribe = app.store.subscribe((now, before) => hasMovedOn(now, before) && cancel())
+  const why = await askAboutLosses(app, question, controller.signal, showProgress)
+  unsubscribe()
+  if (lossStore.getState().search?.cancel === cancel) lossStore.setState({ search: null })
+  if (why !== null)
+    app.intents.notify({ key: 'notice.actionImpossible', params: { action: loss.do, why }, tone: 'error' })
+  return controller.signal.aborted ? undefined : knownAnswers(question)[0]
+}

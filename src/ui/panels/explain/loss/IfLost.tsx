@@ -1,0 +1,87 @@
+/** The caption's part about lost messages. It is rendered only at rest, so nothing is computed while playing. */
+import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
+import { instancesInMessage } from '#derive/diagram/instances.ts'
+import { runIndex } from '#derive/diagram/runIndex.ts'
+import { answerText } from '#derive/loss/answerText.ts'
+import { offersOfMessage } from '#derive/loss/offers.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import { componentName, shortTaskId } from '#derive/text/names.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Launch, Loss } from '#model/loss.ts'
+import { lossStore } from '#store/loss/playLoss.ts'
+import { type ReactNode, useRef } from 'react'
+import { useStore } from 'zustand'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
+import { loseMessage, markedMessage } from './loseMessage.ts'
+import styles from './loss.module.css'
+import { MapButton } from './MapButton.tsx'
+import { AskingStatus, Progress } from './Progress.tsx'
+import { useLossAnswers } from './useLossAnswers.ts'
+import { WayBack } from './WayBack.tsx'
+
+export function IfLost({ moment }: { readonly moment: Moment }): ReactNode {
+  const app = useApp()
+  const words = useWords()
+  const controls = useRef<HTMLDivElement>(null)
+  useRefocusOnRemoval(controls)
+  const search = useStore(lossStore, (state) => state.search)
+  const { now, chapter, isSummary } = moment
+  const message = isSummary ? null : markedMessage(moment, app.store.getState())
+  return (
+    <div ref={controls} className={styles.controls}>
+      {isSummary ? <WayBack atMs={now.at} /> : null}
+      {message ? (
+        <div className={styles.box}>
+          {message.launch ? <Answer launch={message.launch} loss={message.loss} /> : null}
+          {message.isOneOfSeveral ? <MessageName now={now} sent={message.sent} /> : null}
+          <Button onClick={() => loseMessage(app, words, message.loss, message.launch)}>
+            {words.t('actionLabel.loseMessage')}
+          </Button>
+        </div>
+      ) : null}
+      {search ? <Progress {...search} /> : null}
+      {isSummary ? <MapButton now={now} chapterId={chapter?.id} /> : <WayBack atMs={now.at} />}
+    </div>
+  )
+}
+
+function Answer({ launch, loss }: { readonly launch: Launch; readonly loss: Loss }): ReactNode {
+  const words = useWords(LOSS_TEXTS)
+  const asking = useLossAnswers(launch, [loss])
+  const [answer] = asking.answers
+  if (answer?.delayMs === null) return null
+  const text = answer && answerText(words, launch, answer)
+  return (
+    <div
+      className={styles.answer}
+      data-if-lost={loss.message}
+      data-delay-ms={answer?.delayMs}
+      data-verdict={text?.verdict}
+    >
+      <h3>{words.t('ifLost')}</h3>
+      {text ? <b>{text.headline}</b> : <AskingStatus asking={asking} />}
+      <p>{asking.state === 'asking' && !asking.isLarge ? words.t('asking') : text?.reason}</p>
+    </div>
+  )
+}
+
+function MessageName({
+  now: { trace, scenario },
+  sent,
+}: {
+  readonly now: TraceMoment
+  readonly sent: number
+}): ReactNode {
+  const words = useWords(LOSS_TEXTS)
+  const run = runIndex(trace, scenario)
+  const nameOf = (id: string): string => componentName(words, run.shownAs(id, 1))
+  const params = { name: trace.nameAt(sent), from: nameOf(trace.fromAt(sent)), to: nameOf(trace.toAt(sent)) }
+  const [about] = [
+    ...instancesInMessage(run, sent).map(shortTaskId),
+    ...offersOfMessage(trace, sent).map(({ agent }) => agent),
+  ]
+  const isNamed = about === undefined || (params.from + params.to).includes(about)
+  return <small>{isNamed ? words.t('which', params) : words.t('which.instance', { ...params, instance: about })}</small>
+}

@@ -1,0 +1,156 @@
+/** The map of losses: the hops of one launch as a sequence diagram, each with its answer beside or below it. */
+import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
+import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { Words } from '#content/locales/words.ts'
+import { extraRow } from '#derive/diagram/overviewBody.ts'
+import { runIndex } from '#derive/diagram/runIndex.ts'
+import type { DiagramRow } from '#derive/diagram/types.ts'
+import { answerText } from '#derive/loss/answerText.ts'
+import type { LossMap as MapContent } from '#derive/loss/map.ts'
+import { lossOf } from '#derive/loss/messages.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import { frameworkName } from '#derive/text/names.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { ownerColorIndex } from '#derive/trace/owners.ts'
+import { DEFAULT_VIEW } from '#derive/view.ts'
+import { hasMovedOn } from '#store/loss/playLoss.ts'
+import { isAwaitingLink, type LossesSelection, type Session } from '#store/session/session.ts'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { overviewLanes } from '../../../diagram/lanes.ts'
+import { laneStatuses } from '../../../diagram/laneStatus.ts'
+import { Sequence } from '../../../diagram/Sequence.tsx'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
+import { useSize } from '../../../widgets/useSize.ts'
+import { loseMessage } from './loseMessage.ts'
+import styles from './loss.module.css'
+import { answerHeightPx, MapAnswer } from './MapAnswer.tsx'
+import { AskingStatus } from './Progress.tsx'
+import { useLossAnswers } from './useLossAnswers.ts'
+import { useLossMap } from './useLossMap.ts'
+
+/** In a narrower map each answer stands below its row. */
+const MIN_SIDE_BY_SIDE_PX = 720
+const ANSWERS_SHARE = 0.42
+const PLAIN = {
+  current: false,
+  selected: false,
+  marked: false,
+  subject: false,
+  match: false,
+  related: false,
+  dimmed: false,
+}
+const TOP = { key: 'top', from: 0, to: 0, align: 'nearest' } as const
+
+const isLoading = (session: Session): boolean => session.opening || isAwaitingLink(session)
+
+export function LossMap({ selection }: { readonly selection: LossesSelection }): ReactNode {
+  const { t } = useWords(LOSS_TEXTS)
+  const element = useRef<HTMLDivElement>(null)
+  const { width } = useSize(element)
+  const map = useLossMap(selection)
+  const isBusy = useSession(isLoading)
+  useRefocusOnRemoval(element)
+  useCloseOnLeaving()
+  return (
+    <div ref={element} className={styles.map} data-drawing data-loss-map>
+      {isBusy ? null : map ? <Drawing map={map} chapterId={selection.chapter} width={width} /> : <p>{t('map.none')}</p>}
+    </div>
+  )
+}
+
+/** Playing, stepping and choosing a depth all ask for the diagram that the map covers. */
+function useCloseOnLeaving(): void {
+  const { store, intents } = useApp()
+  useEffect(
+    () =>
+      store.subscribe((now, before) => {
+        if (
+          now.selection?.kind !== 'losses' ||
+          now.selection !== before.selection ||
+          isLoading(now) ||
+          isLoading(before)
+        )
+          return
+        const hasOtherView = now.view.figure !== before.view.figure || now.view.depth !== before.view.depth
+        if (hasOtherView || hasMovedOn(now, before)) intents.select(null)
+      }),
+    [store, intents],
+  )
+}
+
+function rowsOf({ trace, scenario }: TraceMoment, words: Words, messages: readonly number[]): readonly DiagramRow[] {
+  const rowWords = { ...words.with(ARROW_TEXTS), hidesCauses: false }
+  const context = { run: runIndex(trace, scenario), words: rowWords, cursor: trace.count - 1, revealed: [] }
+  return messages.map((sent) => ({ ...extraRow(context, DEFAULT_VIEW, sent), marks: [] }))
+}
+
+interface DrawingProps {
+  readonly map: MapContent
+  readonly chapterId: string
+  readonly width: number
+}
+
+function Drawing({ map: { launch, messages }, chapterId, width }: DrawingProps): ReactNode {
+  const app = useApp()
+  const words = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords(LOSS_TEXTS)
+  const now = useShownMoment()
+  const { trace, scenario, ordinal } = now
+  const losses = messages.map((sent) => lossOf(trace, sent))
+  const asking = useLossAnswers(launch, losses)
+  const texts = asking.answers.map((answer) => answer && answerText(words, launch, answer))
+  const rows = rowsOf(now, words, messages)
+  const asidePx = width < MIN_SIDE_BY_SIDE_PX ? 0 : Math.round(width * ANSWERS_SHARE)
+  const answerPx = (row: DiagramRow): number => answerHeightPx(texts[rows.indexOf(row)], asidePx || width)
+  const play = (row: DiagramRow): void => {
+    const loss = losses[rows.indexOf(row)]
+    if (loss) loseMessage(app, words, loss, launch)
+  }
+  const chapters = overviewOf(trace, scenario, words).chaptersAt(Math.max(ordinal, ...messages))
+  const names = { scheduler: frameworkName(launch.framework), name: launch.name }
+  return (
+    <Sequence
+      name={t('map.title')}
+      chapters={chapters.filter(({ id }) => id === chapterId)}
+      open={chapterId}
+      lanes={overviewLanes(words, scenario.frameworks, rows)}
+      asidePx={asidePx}
+      headers={{ statusOf: laneStatuses(words, now, ordinal), states: [] }}
+      colorOf={(owner) => `var(--owner-${owner ? ownerColorIndex(scenario, owner) : 'none'})`}
+      rows={{
+        body: { count: rows.length, slice: (from, to) => rows.slice(from, to) },
+        times: 'none',
+        target: TOP,
+        emphasisOf: () => PLAIN,
+        onRow: play,
+        heightOf: (row, ownPx) => (asidePx > 0 ? Math.max(ownPx, answerPx(row)) : ownPx + answerPx(row)),
+        overlayOf: ({ row, top, height }) => {
+          const index = rows.indexOf(row)
+          const place =
+            asidePx > 0
+              ? { top, left: width - asidePx, height: Math.max(height, answerPx(row)) }
+              : { top: top + height, left: 0, height: answerPx(row) }
+          const answer = { id: losses[index]?.message, delayMs: asking.answers[index]?.delayMs, text: texts[index] }
+          return <MapAnswer key={row.id} {...answer} label={row.label} place={place} onClick={() => play(row)} />
+        },
+      }}
+    >
+      <header
+        className={styles.heading}
+        data-beside={asidePx > 0 || undefined}
+        style={asidePx > 0 ? { width: asidePx } : {}}
+      >
+        <b>{t('ifLost')}</b>
+        {asking.state === 'asking' ? (
+          <small>{t('map.count', { done: texts.filter(Boolean).length, count: rows.length })}</small>
+        ) : null}
+        <AskingStatus asking={asking} />
+        <span>{t(launch.isChange ? 'map.change' : 'map.running', names)}</span>
+      </header>
+    </Sequence>
+  )
+}

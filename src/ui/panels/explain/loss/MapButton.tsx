@@ -1,0 +1,53 @@
+/** The buttons that open the map of a complete launch. */
+import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
+import { toInstanceId } from '#derive/diagram/participants.ts'
+import { completionOf } from '#derive/loss/completion.ts'
+import { launchOfChapter } from '#derive/loss/launches.ts'
+import { lossMapOf } from '#derive/loss/map.ts'
+import { scanOf } from '#derive/overview/overview.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { lossBranchOf } from '#store/loss/lossBranch.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
+
+interface MapButtonProps {
+  readonly now: TraceMoment
+  readonly chapterId: string | undefined
+  readonly beforeOpen?: () => void
+}
+
+export function MapButton({
+  now: { trace, scenario, ordinal },
+  chapterId = '',
+  beforeOpen,
+}: MapButtonProps): ReactNode {
+  const { store, intents } = useApp()
+  const { t } = useWords(LOSS_TEXTS)
+  const scan = scanOf(trace, scenario)
+  const chapter = scan.chaptersById.get(chapterId)
+  const launch = chapter && launchOfChapter(scan, chapter)
+  if (!chapter || !launch || lossBranchOf(store.getState())) return null
+  // The Overview may call a launch running just before its scheduler hears of that.
+  if (chapter.endAt(ordinal)?.state !== 'running' && completionOf(trace, launch, ordinal) === null) return null
+  const open = (): void => {
+    const { follow } = store.getState().view
+    const instances = lossMapOf(scan, chapterId)?.instances ?? []
+    const instance = follow?.kind === 'instance' ? Math.max(0, instances.indexOf(toInstanceId(follow.id))) : 0
+    beforeOpen?.()
+    intents.setPlaying(false)
+    intents.select({ kind: 'losses', chapter: chapter.root.id, instance })
+  }
+  return (
+    <Button variant="link" onClick={open}>
+      {t('map.open')}
+    </Button>
+  )
+}
+
+export function MapOfFirstLaunch(props: Pick<MapButtonProps, 'beforeOpen'>): ReactNode {
+  const now = useShownMoment()
+  const first = scanOf(now.trace, now.scenario).chapters.find(({ kind }) => kind === 'launch')
+  return <MapButton {...props} now={now} chapterId={first?.id} />
+}

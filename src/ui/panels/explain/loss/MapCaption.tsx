@@ -1,0 +1,38 @@
+/** The caption while the map of losses is open. */
+import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
+import { shortTaskId } from '#derive/text/names.ts'
+import { lossStore } from '#store/loss/playLoss.ts'
+import type { LossesSelection } from '#store/session/session.ts'
+import { type ReactNode, useRef } from 'react'
+import { useStore } from 'zustand'
+import captionStyles from '../../../caption/caption.module.css'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
+import styles from './loss.module.css'
+import { Progress } from './Progress.tsx'
+import { useLossMap } from './useLossMap.ts'
+
+export function MapCaption({ selection }: { readonly selection: LossesSelection }): ReactNode {
+  const { intents } = useApp()
+  const { t, gap } = useWords(LOSS_TEXTS)
+  const controls = useRef<HTMLDivElement>(null)
+  useRefocusOnRemoval(controls)
+  const search = useStore(lossStore, (state) => state.search)
+  const instances = useLossMap(selection)?.instances ?? []
+  const instance = instances.length > 1 && (instances[selection.instance] ?? instances[0])
+  return (
+    <>
+      <div className={captionStyles.text} aria-live="polite">
+        <h2>{t('map.title')}</h2>
+        <p>{t('map.how') + (instance ? gap + t('map.instance', { instance: shortTaskId(instance) }) : '')}</p>
+        <p>{t('map.rule')}</p>
+        <p data-not-exported>{t('map.choose')}</p>
+      </div>
+      <div ref={controls} className={styles.done}>
+        <Button onClick={() => intents.select(null)}>{t('map.done')}</Button>
+        {search ? <Progress {...search} /> : null}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,40 @@
+/** How far a question about losses has come. */
+import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useWords } from '../../../widgets/context.ts'
+import styles from './loss.module.css'
+import type { Asking } from './useLossAnswers.ts'
+
+export function Progress({
+  simulatedMs,
+  cancel,
+}: {
+  readonly simulatedMs: number
+  readonly cancel: () => void
+}): ReactNode {
+  const { t, number } = useWords(LOSS_TEXTS)
+  return (
+    <p className={styles.progress} data-not-exported>
+      <progress aria-label={t('asking')} />
+      {simulatedMs > 0 ? t('progress', { s: number(simulatedMs / 1000, 0) }) : t('asking')}
+      <Button variant="link" onClick={cancel}>
+        {t('cancel')}
+      </Button>
+    </p>
+  )
+}
+
+/** A failure or, in a large cluster, the request and its progress. */
+export function AskingStatus({ asking }: { readonly asking: Asking }): ReactNode {
+  const { t } = useWords(LOSS_TEXTS)
+  const { state, isLarge, failure, simulatedMs, setRequested } = asking
+  if (failure !== null) return <p role="alert">{t('failed', { why: failure })}</p>
+  if (state === 'done' || !isLarge) return null
+  if (state === 'asking') return <Progress simulatedMs={simulatedMs} cancel={() => setRequested(false)} />
+  return (
+    <Button variant="link" data-not-exported onClick={() => setRequested(true)}>
+      {t('ask')}
+    </Button>
+  )
+}

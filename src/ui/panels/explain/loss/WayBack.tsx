@@ -1,0 +1,30 @@
+/** In the branch of a lost message: says what the branch is, and offers the way back and the comparison. */
+import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
+import { startComparison } from '#store/compare/comparing.ts'
+import { lossBranchOf } from '#store/loss/lossBranch.ts'
+import { lossStore } from '#store/loss/playLoss.ts'
+import type { ReactNode } from 'react'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import styles from './loss.module.css'
+
+export function WayBack({ atMs }: { readonly atMs: number }): ReactNode {
+  const app = useApp()
+  const { t } = useWords(LOSS_TEXTS)
+  const { loss, parent } = lossBranchOf(app.store.getState()) ?? {}
+  if (!loss || !parent || atMs < loss.atMs) return null
+  const count = parent.scenario.actions.filter((action) => action.atMs > loss.atMs).length
+  const params = { name: loss.name ?? loss.message, count }
+  const goBack = (): void => {
+    const { origin } = lossStore.getState()
+    app.intents.switchBranch(parent.id)
+    if (origin?.loss.message === loss.message) app.intents.select(origin.selection)
+  }
+  return (
+    <div className={styles.wayBack}>
+      <small>{t(count === 0 ? 'branch.about' : 'branch.without', params)}</small>
+      <Button onClick={goBack}>{t('back')}</Button>
+      <Button onClick={() => startComparison(app, parent.id)}>{t('compare')}</Button>
+    </div>
+  )
+}

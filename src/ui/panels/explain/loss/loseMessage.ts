@@ -1,0 +1,44 @@
+/** Which message the user means, and the action behind every "Lose this message". */
+import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
+import type { Words } from '#content/locales/words.ts'
+import { runIndex } from '#derive/diagram/runIndex.ts'
+import { launchChapterOf, launchOfChapter } from '#derive/loss/launches.ts'
+import { lossOf, messagesOfRow } from '#derive/loss/messages.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import { scanOf } from '#derive/overview/overview.ts'
+import type { Launch, Loss } from '#model/loss.ts'
+import type { App } from '#store/app.ts'
+import { playLoss } from '#store/loss/playLoss.ts'
+import { momentOf } from '#store/playback/moment.ts'
+import type { Session } from '#store/session/session.ts'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
+import type { MenuAction } from '../../../widgets/Menu.tsx'
+
+/** The message of the marked row, and the launch that it is part of. Null if the row has none that can be lost. */
+export function markedMessage({ now: { trace, scenario }, row, chapter }: Moment, { view, selection }: Session) {
+  const run = runIndex(trace, scenario)
+  const messages = messagesOfRow(run, row, view.follow)
+  // A click selects a row by its first message. Any other was selected on purpose.
+  const selected = selection?.kind === 'record' ? trace.sentRecordOf(selection.ordinal) : -1
+  const isChosen = selected !== row?.records.find((record) => run.isSent(record)) && messages.includes(selected)
+  const sent = isChosen ? selected : messages[0]
+  if (sent === undefined) return null
+  const scan = scanOf(trace, scenario)
+  const launchChapter = launchChapterOf(scan, sent, scan.chaptersById.get(chapter?.id ?? ''))
+  const launch = launchChapter && launchOfChapter(scan, launchChapter)
+  return { sent, loss: lossOf(trace, sent), launch, isOneOfSeveral: messages.length > 1 }
+}
+
+export function loseMessage(app: App, words: Words, loss: Loss, launch: Launch | null): void {
+  void playLoss(app, loss, launch, branchNameFromFeatureText(words, LOSS_TEXTS, 'branch', { name: loss.name }))
+}
+
+export function loseMessageEntry(app: App, words: Words): MenuAction {
+  const session = app.store.getState()
+  const message = markedMessage(momentOf(session, words), session)
+  return {
+    label: words.t('actionLabel.loseMessage'),
+    disabledReason: message ? null : words.with(LOSS_TEXTS).t('noMessage'),
+    run: () => void (message && loseMessage(app, words, message.loss, message.launch)),
+  }
+}
