@@ -24,7 +24,7 @@ const KUBERNETES: Readonly<Record<string, string>> = {
   executor: 'kubelet, container runtime',
   failover: 'leader election',
   framework: 'controller, operator',
-  grace: 'terminationGracePeriodSeconds',
+  grace: 'terminationGracePeriodSeconds, startup probe',
   health: 'liveness probe',
   heartbeat: 'node Lease',
   instance: 'replica',

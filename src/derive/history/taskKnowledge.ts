@@ -55,6 +55,7 @@ export function applyNote(known: TaskKnowledge, note: Note): void {
   if (note.note === 'launch') for (const checker of note.checkers) known.checks[checker] = 'pending'
   if (note.note === 'check') known.checks[note.by] = note.result
   if (note.note === 'kill') known.killCause ??= note.reason
+  if (note.note === 'killAbandoned' && known.process.state !== 'dead') known.killCause = null
   if (note.note === 'end') known.endNote ??= note
   if (note.note === 'killReceived') {
     known.isKillReceived = true

@@ -125,6 +125,19 @@ function parseDisk(name: string, text: string | undefined): Pick<Resource, 'sour
 const escaped = (text: string, special: RegExp): string =>
   text.replaceAll(special, (character) => `%${character.charCodeAt(0).toString(16)}`)
 
+const unescaped = (text: string): string =>
+  text.replaceAll(/%([\da-f]{2})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
+
+/** Prints a volume as `ID:PATH`. Mesos allows a colon in the id too. Source: common/validation.cpp, validateID. */
+export function formatVolume(id: string, path: string): string {
+  return `${escaped(id, /[%;[\]:]/g)}:${escaped(path, /[%;[\]]/g)}`
+}
+
+export function parseVolume(text: string): { readonly id: string; readonly path: string } {
+  const [id = '', path = ''] = text.split(/:(.*)/s) // At the first colon.
+  return { id: unescaped(id), path: unescaped(path) }
+}
+
 /** Prints labels as `key:value` joined by commas, sorted by key; Mesos prints the same between braces. */
 export function labelsText(labels: Readonly<Record<string, string>>): string {
   const entries = Object.entries(labels).map(
@@ -135,8 +148,6 @@ export function labelsText(labels: Readonly<Record<string, string>>): string {
 
 /** The inverse of `labelsText`. */
 export function parseLabels(text: string): Readonly<Record<string, string>> {
-  const unescaped = (part: string) =>
-    part.replaceAll(/%([\da-f]{2})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
   const pairs = text === '' ? [] : text.split(',').map((pair) => pair.split(/:(.*)/s)) // at the first colon
   return Object.fromEntries(pairs.map(([key = '', value = '']) => [unescaped(key), unescaped(value)]))
 }

@@ -2,15 +2,17 @@
  * Converts resources between the JSON of Mesos' HTTP API and the simulator's text form, such as
  * `cpus:1;disk(prod){key:value}[ID:PATH]:10`. Source: include/mesos/v1/mesos.proto, Resource.
  */
-import { asObject, asObjects, asText, type Fields, memberAt } from '#base/json.ts'
+import { asList, asObject, asObjects, asText, type Fields, memberAt } from '#base/json.ts'
 import { parseDiskSource, diskSourceJson } from '../diskJson.ts'
 import type { JsonObject } from '../marathon/jsonText.ts'
 import { reservationJson } from '../reservations.ts'
 import {
   formatResources,
+  formatVolume,
   labelsText,
   normalise,
   overlappingEntry,
+  parseVolume,
   type Range,
   type Resource,
   type Resources,
@@ -38,11 +40,11 @@ function readResource(errors: ParseErrors, entry: Fields): Resource | [] {
   const role = roleIn(entry)
   const isRanges = entry['type'] === 'RANGES' || entry['ranges'] !== undefined
   const ranges = isRanges ? asObjects(memberAt(entry, ['ranges', 'range'])).map(rangeOf) : null
-  const value = Number(memberAt(entry, ['scalar', 'value']) ?? 0)
+  // No simulated agent has a set. It counts as the number of its items, so that the master finds it missing.
+  const value = Number(memberAt(entry, ['scalar', 'value']) ?? asList(memberAt(entry, ['set', 'item'])).length)
   const isValidAmount = value >= 0 && Number.isFinite(value) && (ranges ?? []).every(([begin, end]) => begin <= end)
   const [labels, volume, source] = [labelsIn(errors, entry), volumeIn(entry), parseDiskSource(entry['disk'])]
-  // The text form puts a volume between square brackets, so the volume must not contain any.
-  const fitsTextForm = NAME.test(name) && ROLE.test(role) && !/[[\]]/.test(volume ?? '')
+  const fitsTextForm = NAME.test(name) && ROLE.test(role)
   if (!isValidAmount || !fitsTextForm) {
     errors.push(`Invalid resource: ${JSON.stringify(entry).slice(0, 200)}`)
     return []
@@ -77,13 +79,13 @@ function labelsIn(errors: ParseErrors, entry: Fields): string | undefined {
 function volumeIn(entry: Fields): string | undefined {
   const id = asText(memberAt(entry, ['disk', 'persistence', 'id']))
   const path = asText(memberAt(entry, ['disk', 'volume', 'container_path'])) ?? ''
-  return id === undefined ? undefined : `${id}:${path}`
+  return id === undefined ? undefined : formatVolume(id, path)
 }
 
 /** Disk information of a volume `ID:PATH`. */
 function diskJson({ volume, source }: Resource): object {
   if (volume === undefined) return source === undefined ? {} : { disk: diskSourceJson(source) }
-  const [id = '', path = ''] = volume.split(/:(.*)/s) // At the first colon.
+  const { id, path } = parseVolume(volume)
   return { disk: { persistence: { id }, volume: { mode: 'RW', container_path: path }, ...diskSourceJson(source) } }
 }
 

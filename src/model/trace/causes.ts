@@ -74,6 +74,8 @@ export type Note =
   | { readonly note: 'check'; readonly task: string; readonly by: Checker; readonly result: CheckResult }
   /** The scheduler decides to kill a task or, with `sibling`, the executor of its group does. */
   | { readonly note: 'kill'; readonly task: string; readonly reason: KillReason | 'sibling' }
+  /** The scheduler no longer tries to kill a task, because it has become unreachable. */
+  | { readonly note: 'killAbandoned'; readonly task: string }
   /** The master receives the kill of a task. */
   | { readonly note: 'killReceived'; readonly task: string }
   /** The master drops an unreachable task without a status: its agent returned without it, or was pruned. */

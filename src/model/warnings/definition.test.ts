@@ -32,7 +32,7 @@ const mapping = (protocol, hostPort = 5353) => ({ containerPort: 53, hostPort, p
 const BRIDGE = { networks: [{ mode: 'container/bridge' }] }
 const TWICE = { portMappings: [mapping('tcp'), mapping('udp')] }
 const ONCE = { portMappings: [mapping('udp,tcp')] }
-const zero = (protocol) => ({ healthChecks: [{ protocol, maxConsecutiveFailures: 0 }] })
+const zero = (protocol) => ({ healthChecks: [{ protocol, portIndex: 0, maxConsecutiveFailures: 0 }] })
 
 it.each([
   [[submit(docker({ network: 'BRIDGE', ...TWICE }))], /^\/container\/docker\/portMappings: host port 5353 .*"udp,tcp"/],
@@ -74,4 +74,9 @@ it('finds the constraint that names an agent’s id for as long as the app has i
   const pinned = submit({ constraints: [['hostname', 'CLUSTER', 'a']] })
   const { value } = parseScenario(scenarioOf(pinned, update({ instances: 2 }), update({ constraints: [] })))
   expect([0, 1000, 2000, 3000].map((atMs) => hostWarningsAt(value, '/web', atMs).length)).toEqual([0, 1, 1, 0])
+})
+
+it('warns of a health check that the real Marathon finds no port for', () => {
+  expect(warningsOf(submit({ healthChecks: [{}] }))).toEqual([expect.stringMatching(/^\/healthChecks\/0: .*portIndex/)])
+  expect(warningsOf(submit({ healthChecks: [{}], portDefinitions: [{}] }))).toEqual([])
 })

@@ -6,7 +6,7 @@ import { asList, asObjects, asTexts, fieldOf, listOf } from '#base/json.ts'
 import { withoutStatusFields } from '../import/apps.ts'
 import type { LocatedDefinition } from '../import/members.ts'
 import { canonicalPath, groupsAbove } from '../marathon/ids.ts'
-import { isHostMode } from '../marathon/migrate.ts'
+import { isHostMode, lacksPort } from '../marathon/migrate.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
 import type { App } from '../marathon/shape.ts'
 import { repeatedHostPort } from '../marathon/task.ts'
@@ -34,6 +34,9 @@ function* portWarnings(document: JsonDocument, app: App): Generator<Warning> {
   // The app seems to listen on its fixed service port, while its health check probes the random host port.
   const servicePort = servicePortOnly(app)
   if (servicePort !== null) yield warning('servicePort', '', { port: String(servicePort) })
+  // Marathon fills in the index only if the app declares ports. Source: AppNormalization.scala, forDeprecated.
+  if (app.healthChecks.some(lacksPort) && 'healthChecks' in document)
+    yield warning('checkWithoutPort', pointer('healthChecks', app.healthChecks.findIndex(lacksPort)))
   const keys = PORT_MAPPING_PATHS.find((path) => asObjects(valueAt(document, path)).length > 0)
   if (!keys) return
   const port = repeatedHostPort(app)

@@ -131,3 +131,10 @@ it('warns of a failing pull or fetch in an app that has none', () => {
   const found = warningsOf(submitting({ env: { MESOSCOPE_PULL: 'fail', MESOSCOPE_FETCH: 'fail' } }))
   expect(found.map(({ params }) => params.key)).toEqual(['container.docker.image', 'fetch'])
 })
+
+it('warns that a limit does not bind a nested role', () => {
+  const frameworks = [{ id: 'web', kind: 'batch', role: 'eng/web' }]
+  expect(warningsOf({ frameworks, roles: { eng: { quota: { limits: 'cpus:1' } } } })).toMatchObject([
+    { code: 'limitNotInherited' },
+  ])
+})

@@ -48,6 +48,7 @@ export function scenarioWarnings(document: ScenarioDocument, scenario: Scenario,
   return [
     ...notSimulatedWarnings(document.master, NOT_SIMULATED.master, '/master'),
     ...whitelistWarnings(context),
+    ...nestedRoleWarnings(context),
     ...document.agents.flatMap((agent, i) => [
       ...agentWarnings(agent, `/agents/${i}`, context),
       ...afterEndWarnings(agent.startAtMs, `/agents/${i}/startAtMs`, context),
@@ -165,4 +166,16 @@ function* whitelistWarnings({ document, scenario }: Context): Generator<Warning>
   const ids = new Set([...scenario.agents.map(({ id }) => id), ...addedIds])
   for (const [n, id] of (scenario.master.whitelist ?? []).entries())
     if (!ids.has(id)) yield warning('unknownAgent', `/master/whitelist/${n}`, { id })
+}
+
+/** The allocator applies only a role's own limits, not those of its ancestors. Source: hierarchical.cpp, getQuota. */
+function* nestedRoleWarnings({ document, scenario }: Context): Generator<Warning> {
+  const isLimited = (role: string): boolean =>
+    isSet(document.roles?.[role]?.quota?.limits) ||
+    (document.actions ?? []).some((action) => action.do === 'setQuota' && action.role === role && isSet(action.limits))
+  for (const [i, { roles }] of scenario.frameworks.entries())
+    for (const role of roles) {
+      const [parent = role] = role.split('/')
+      if (parent !== role && isLimited(parent)) yield warning('limitNotInherited', `/frameworks/${i}`, { role, parent })
+    }
 }

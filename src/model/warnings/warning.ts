@@ -25,6 +25,8 @@ export type WarningCode =
   | 'unknownDependency'
   | 'dependencyOnApp' // A group depends on an app, which Marathon ignores.
   | 'killsAtOnce' // In a health check that Mesos runs, a limit of 0 failures does not mean "never kill".
+  | 'checkWithoutPort'
+  | 'limitNotInherited' // A role's limit does not bind the roles below it.
   | 'appRefused'
   | 'appRepeated'
   | 'didNothing' // An action was impossible when it was due.

@@ -25,6 +25,10 @@ export default {
   'warning.unknownDependency': 'no app or group here has the id "{id}", and Marathon ignores a dependency on nothing',
   'warning.dependencyOnApp':
     'Marathon ignores this dependency: "{id}" is an app, and a group can depend only on groups',
+  'warning.checkWithoutPort':
+    'the check names no port. Here it uses the first one, but on a real Marathon it never passes; add "portIndex": 0',
+  'warning.limitNotInherited':
+    'the limit of {parent} does not bind {role}: Mesos charges its resources to {parent}, but does not cut its offers',
   'warning.killsAtOnce':
     'in a check that Mesos runs, 0 kills the task at its first failure; it means "never kill" only for HTTP, HTTPS and TCP',
   'warning.appRefused': 'Marathon refuses the app {id}: {errors}',

@@ -23,6 +23,9 @@ export default {
     '使用主机网络时 Marathon 会删除端口映射；要保留它们，请把主机网络改为 "networks": [{"mode": "container/bridge"}]',
   'warning.unknownDependency': '这里没有 ID 为 "{id}" 的应用或组，而 Marathon 会忽略不存在的依赖',
   'warning.dependencyOnApp': 'Marathon 会忽略此依赖："{id}" 是应用，而组只能依赖组',
+  'warning.checkWithoutPort':
+    '这个检查没有指定端口。这里会使用第一个端口，但在真实的 Marathon 上它永远不会通过；请加上 "portIndex": 0',
+  'warning.limitNotInherited': '{parent} 的上限约束不了 {role}：Mesos 把它的资源计入 {parent}，但不会削减给它的邀约',
   'warning.killsAtOnce':
     '在由 Mesos 执行的检查中，0 表示第一次失败就终止任务；只有对 HTTP、HTTPS 和 TCP 才表示“永不终止”',
   'warning.appRefused': 'Marathon 拒绝应用 {id}：{errors}',

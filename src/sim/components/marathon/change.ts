@@ -133,9 +133,8 @@ export function appRemovalChange(id: string): ChangeScope {
  * Source: GroupVersioningUtil.scala.
  */
 export function updatedSpec(before: RunSpec | undefined, app: App, version: number): RunSpec {
-  if (!before) return { app, version, lastScalingAt: version, configVersion: version }
-  if (isConfigChange(before.app, app))
-    return { app, version, lastScalingAt: before.lastScalingAt, configVersion: version }
+  if (!before || isConfigChange(before.app, app))
+    return { app, version, lastScalingAt: version, configVersion: version }
   // Some edits of a pod do not count as a config change. They keep the version, and affect only later instances.
   if (before.app.instances === app.instances) return app.pod ? { ...before, app } : before
   return { app, version, lastScalingAt: version, configVersion: before.configVersion }

@@ -113,10 +113,8 @@ function endDeployment(api: MarathonApi, event: 'deployment_success' | 'deployme
     data.deploymentActions.delete(id)
     endMachine(api, id, 'cancel')
   }
-  for (const app of plan.affectedApps) {
-    markAppChanged(data, app)
-    data.appsToScale.add(app)
-  }
+  // No scale check follows: what a cancelled deployment leaves stays until an instance ends, or the periodic check.
+  for (const app of plan.affectedApps) markAppChanged(data, app)
   publish(api, event, { id: plan.id, plan: deploymentBody(plan), ...details })
   api.removeMachine(api.id)
 }

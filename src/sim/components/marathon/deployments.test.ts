@@ -49,7 +49,7 @@ describe('the start of an upgrade', () => {
     expect(ran(true)).toHaveLength(1)
   })
 
-  it('kills in the order of the list, regardless of killSelection', () => {
+  it('kills the newest first, regardless of killSelection', () => {
     const killed = (killSelection: string) => {
       const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
       const run = runMarathon({
@@ -64,7 +64,7 @@ describe('the start of an upgrade', () => {
       const killed = run.sent('KILL').map(({ body }) => (body as { taskId: string }).taskId)
       return killed.slice(0, 2).map((task) => run.tasks('web').indexOf(task))
     }
-    expect(killed('OLDEST_FIRST')).toEqual([0, 1])
+    expect(killed('OLDEST_FIRST')).toEqual([3, 2])
     expect(killed('YOUNGEST_FIRST')).toEqual([0, 1])
   })
 })

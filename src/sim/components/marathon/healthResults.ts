@@ -102,6 +102,20 @@ export function refreshInstanceHealth(api: MarathonApi, instance: InstanceRecord
   return true
 }
 
+/**
+ * Gives a new leader the result of the Mesos-level check from the task's stored status, without an event. Mesos reports
+ * a success only once. Source: MarathonHealthCheckManager.scala, add.
+ */
+export function restoreReportedHealth({ data, now }: MarathonApi, { spec, task, condition }: InstanceRecord): void {
+  const index = spec.app.healthChecks.findIndex(isMesosLevel)
+  const check = spec.app.healthChecks[index]
+  if (!check || !task || task.mesosHealthy === null || condition !== 'Running') return
+  const health = new CheckHealth()
+  if (task.mesosHealthy) health.firstSuccess = health.lastSuccess = now
+  else countFailure(health, check, '', now)
+  data.healthByTask.set(task.id, new Map([[index, health]]))
+}
+
 /** Updates the health after a status update, whose `healthy` field is the result of the app's Mesos-level check. */
 export function applyReportedHealth(
   api: MarathonApi,

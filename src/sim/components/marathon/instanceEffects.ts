@@ -14,7 +14,7 @@ import { publishStatusUpdate } from './events.ts'
 import { applyReportedHealth } from './healthResults.ts'
 import { noteIfFailed } from './failures.ts'
 import { updateIndexes } from './instanceIndexes.ts'
-import { killTask } from './kills.ts'
+import { abandonKills, killTask } from './kills.ts'
 import { requestOffersAgain, syncLaunchQueue } from './launcher.ts'
 import { notifyDeployment } from './progress.ts'
 import {
@@ -98,5 +98,8 @@ function pursueGoal(api: MarathonApi, instance: InstanceRecord): void {
   markAppChanged(api.data, spec.app.id)
   if (instance.goal !== 'Running' && isLive(instance)) killTask(api, instance)
   if (isReadyToExpunge(instance) || isUnreachableTooLong(instance, api.now)) expunge(api, instance)
-  else notifyDeployment(api, instance)
+  else {
+    if (instance.unreachableSinceMs !== null) abandonKills(api, instance)
+    notifyDeployment(api, instance)
+  }
 }

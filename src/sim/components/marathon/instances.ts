@@ -12,6 +12,7 @@ import { type MarathonApi, endMachine, instanceMachineId, instancesOf, isInDeplo
 import { type Goal, type InstanceRecord, newInstance, type RunSpec, type TaskRecord } from './store.ts'
 import { isLive, isLost, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publishInstanceChanged } from './events.ts'
+import { restoreReportedHealth } from './healthResults.ts'
 import { removeFromIndexes, updateIndexes, updateReservationIndexes } from './instanceIndexes.ts'
 import { killTask, finishKill, noteKillReason } from './kills.ts'
 import { dropLauncher, syncLaunchQueue } from './launcher.ts'
@@ -28,6 +29,7 @@ function registerInstance(api: MarathonApi, instance: InstanceRecord): void {
 /** Restores an instance from the store with its condition. */
 export function restoreInstance(api: MarathonApi, instance: InstanceRecord): void {
   registerInstance(api, instance)
+  restoreReportedHealth(api, instance)
   updateUnreachableSince(instance, api.now)
   updateIndexes(api.data, instance)
   syncLaunchQueue(api, instance)

@@ -1,6 +1,6 @@
 /**
- * Kills in flight: a limited number at a time, each repeated until the task has ended. Mesos does the rest (SIGTERM,
- * then SIGKILL). Source: KillServiceActor.scala; docs/reference/marathon.md#killing.
+ * Kills in flight: a limited number at a time, each repeated until the task has ended or is unreachable. Mesos does the
+ * rest (SIGTERM, then SIGKILL). Source: KillServiceActor.scala; docs/reference/marathon.md#killing.
  */
 import { setupMachine } from '../define.ts'
 import { isLive } from './conditions.ts'
@@ -74,6 +74,16 @@ export function finishKill(api: MarathonApi, taskId: string): void {
   if (!wasBeingKilled) return
   endMachine(api, killMachineId(data, taskId), 'taskEnded')
   issueKills(api)
+}
+
+/** Ends the kills of an instance that has become unreachable. If it returns and is still wanted, it lives on. */
+export function abandonKills(api: MarathonApi, { task, goal }: InstanceRecord): void {
+  const { framework, killsInFlight, queuedKills } = api.data
+  for (const id of task ? unfinishedTaskIds(task) : []) {
+    if (!killsInFlight.has(id) && !queuedKills.has(id)) continue
+    finishKill(api, id)
+    if (goal === 'Running') recordCause(api, { note: 'killAbandoned', framework, task: id })
+  }
 }
 
 export const KILL_EFFECTS = {

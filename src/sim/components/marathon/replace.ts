@@ -80,9 +80,10 @@ function beginReplacing(api: MarathonApi): void {
   action.maxCapacity = maxCapacity
   action.started = newInstances(api, action).length
   for (const { id } of old) action.awaitingEnd.add(id)
-  // Unhealthy instances are killed first, then in order of creation. `killSelection` applies only to scaling down.
+  // Unhealthy instances are killed first, then the newest: Marathon's sort reverses the healthy ones. Above four
+  // instances its order is that of a hash map. `killSelection` applies only to scaling down.
   const unhealthy = old.filter((instance) => !isConsideredHealthy(instance))
-  for (const { id } of [...unhealthy, ...old.filter(isConsideredHealthy)]) action.killQueue.push(id)
+  for (const { id } of [...unhealthy, ...old.filter(isConsideredHealthy).toReversed()]) action.killQueue.push(id)
   adoptStartedInstances(api, action)
   startMore(api, action)
   for (let n = 0; n < killNow; n += 1) killNext(api, action)

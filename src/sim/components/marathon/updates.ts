@@ -47,7 +47,7 @@ function updateOfUnknownTask(api: MarathonApi, status: TaskStatus): void {
   if (podIdParts && !api.data.store.podIds.has(podIdParts.app)) return
   if (isLaunchingOrRunning(state)) return killUnknown(api, taskId)
   if (state === 'TASK_KILLING') return
-  if (isTerminal(state)) finishKill(api, taskId)
+  finishKill(api, taskId)
   const idParts = podIdParts ?? parseTaskId(taskId)
   publish(api, 'unknown_instance_terminated_event', {
     instanceId: idParts?.instance ?? taskId,
