@@ -7,11 +7,11 @@ import { isAwaitingLink } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
-import { Unbroken } from '../widgets/Unbroken.tsx'
 import { useMoment } from '../widgets/useMoment.ts'
 import styles from './caption.module.css'
-import { WithTerms } from './WithTerms.tsx'
+import { MomentText } from './MomentText.tsx'
 
+const StepFields = lazily(async () => (await import('./Step.tsx')).StepFields)
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
 const IfLost = lazily(async () => (await import('../panels/explain/loss/IfLost.tsx')).IfLost)
 const MapCaption = lazily(async () => (await import('../panels/explain/loss/MapCaption.tsx')).MapCaption)
@@ -24,26 +24,20 @@ function useIsAtRest(): boolean {
 }
 
 function Text(): ReactNode {
-  const { t, gap } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords(OVERVIEW_TEXTS)
   const moment = useMoment()
-  const { chapter, overviewRow, caption, isSummary, isResult, isArriving } = moment
-  const { headline, sentences } = caption ?? { headline: t('before'), sentences: [t('before.how')] }
-  const isTrouble = (overviewRow ?? chapter)?.isTrouble
+  const { chapter, row, isSummary, isResult, isArriving } = moment
+  const isTrouble = (isSummary ? chapter : row)?.isTrouble
   const isPlaying = useSession(({ playing }) => playing)
   const isAtRest = useIsAtRest() && !isArriving
   const hasExperiments = isAtRest && chapter && chapter.kind !== 'start'
   return (
     <>
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
-        <h2>
-          <Unbroken text={headline} />
-        </h2>
-        {/* The key replaces the paragraph. If React reused its nodes, the browser would report a layout shift. */}
-        <p key={headline}>
-          <WithTerms text={sentences.join(gap)} />
-        </p>
+        <MomentText moment={moment} />
         {isResult && !isPlaying ? <small>{t('paused.outcome')}</small> : null}
       </div>
+      {isAtRest && !isSummary ? <StepFields moment={moment} /> : null}
       {isAtRest ? <IfLost moment={moment} /> : null}
       {hasExperiments ? <Experiments chapter={chapter} isAtRow={!isSummary} /> : null}
     </>

@@ -83,7 +83,7 @@ export default {
   'do.delayNext': 'The next {what} from {one} to {other} will be {time} late',
   'do.loseMessage': 'Lose one {what} from {one}',
   'do.deliverAt': 'A message of {one} is held back until {at}',
-  'about.submitApp': 'Nothing runs yet, because {scheduler} needs an offer first.',
+  'about.submitApp': 'Nothing runs yet: “scheduled” only means that {scheduler} waits for an offer.',
   'about.updateApp': '{scheduler} replaces the instances as the app’s upgrade strategy allows.',
   'about.restartApp': '{scheduler} replaces the instances as the app’s upgrade strategy allows.',
   'about.scaleApp': '{scheduler} launches or kills instances until it has the right number.',

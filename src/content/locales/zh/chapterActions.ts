@@ -83,7 +83,7 @@ export default {
   'do.delayNext': '从 {one} 到 {other} 的下一条 {what} 将迟到 {time}',
   'do.loseMessage': '{one} 发出的 {what} 将丢失',
   'do.deliverAt': '{one} 的一条消息被推迟到 {at}送达',
-  'about.submitApp': '现在还没有任何东西运行：{scheduler} 要先得到邀约。',
+  'about.submitApp': '现在还没有任何东西运行：“已计划”只表示 {scheduler} 在等待邀约。',
   'about.updateApp': '{scheduler} 按应用的升级策略替换实例。',
   'about.restartApp': '{scheduler} 按应用的升级策略替换实例。',
   'about.scaleApp': '{scheduler} 启动或终止实例，直到数量符合要求。',
