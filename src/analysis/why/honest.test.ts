@@ -78,7 +78,7 @@ describe('a change that harms another app', () => {
       ['ask'],
       ['anyPort', '/db'],
     ])
-    expect(text).toContain('replays the run from 2 s; /db loses instances')
+    expect(text).toContain('replays the run from 2 s (runs at 7.1 s); /db loses instances')
   })
 
   it('is not one that lets the upgrade of another app finish', () => {
@@ -105,7 +105,7 @@ describe('a change that harms a batch framework', () => {
       ['ask', [], []],
       ['anyPort', [], ['queue']],
     ])
-    expect(text).toContain('replays the run from 2 s; queue runs fewer tasks')
+    expect(text).toContain('replays the run from 2 s (runs at 7.1 s); queue runs fewer tasks')
   })
 
   it('is not one after which its tasks have finished sooner', () => {

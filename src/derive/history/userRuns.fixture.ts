@@ -13,7 +13,7 @@ export const chance = (rng: RngState, percent: number): boolean => nextInt(rng, 
 const framework = 'marathon'
 const CHECK = { path: '/', gracePeriodSeconds: 20, intervalSeconds: 5, maxConsecutiveFailures: 2 }
 
-function randomApp(rng: RngState, id: string): Record<string, unknown> {
+export function randomApp(rng: RngState, id: string): Record<string, unknown> {
   const protocol = pick(rng, [null, null, 'MESOS_HTTP', 'HTTP'])
   return {
     id,
@@ -72,7 +72,7 @@ function cut({ atMs, laterMs }: Draw, component: string): readonly Action[] {
 }
 
 /** A change or a fault, and what undoes it. */
-const CHANGES: readonly ((draw: Draw) => readonly Action[])[] = [
+export const CHANGES: readonly ((draw: Draw) => readonly Action[])[] = [
   ({ rng, atMs, app }) => [
     { atMs, do: 'scaleApp', framework, app, instances: nextInt(rng, 0, 6), force: chance(rng, 70) },
   ],

@@ -98,7 +98,7 @@ export const ROOM = [
     web,
     60,
     'InsufficientPorts',
-    { does: 'oldFirst' },
+    { does: 'addAgentLike' },
   ),
   row(
     'the ports of an agent run out',
@@ -114,7 +114,7 @@ export const ROOM = [
     web,
     60,
     'UnfulfilledConstraint',
-    { does: 'dropConstraint' },
+    { does: 'addAgentLike' },
   ),
   row(
     'marathon#4440: a host name that no agent has',
@@ -138,7 +138,7 @@ export const ROOM = [
     web,
     40,
     'UnfulfilledConstraint',
-    { does: 'dropConstraint' },
+    { does: 'addAgentWith' },
   ),
   row(
     'MAX_PER is reached in the only zone',
@@ -146,7 +146,7 @@ export const ROOM = [
     web,
     40,
     'UnfulfilledConstraint',
-    { does: 'dropConstraint' },
+    { does: 'addAgentWith' },
   ),
   row(
     'agents with GPUs are free, the others are full',

@@ -60,7 +60,7 @@ export const SHAPES = [
     web,
     50,
     'UnfulfilledConstraint',
-    { does: 'dropConstraint' },
+    { does: 'addAgentLike' },
   ),
   row(
     'marathon#652: GROUP_BY over three racks, and one of them is full',
@@ -74,7 +74,7 @@ export const SHAPES = [
     web,
     50,
     'UnfulfilledConstraint',
-    { does: 'dropConstraint' },
+    { does: 'addAgentLike' },
   ),
   row(
     'a pattern for an attribute that no agent matches',
@@ -170,7 +170,7 @@ export const SHAPES = [
     web,
     40,
     'Headroom',
-    { others: 'a, b', does: 'lowerGuarantee' },
+    { others: 'a, b', does: 'addAgentLike' },
   ),
   row(
     'a framework in two roles, and all agents are of a third',

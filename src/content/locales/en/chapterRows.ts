@@ -160,6 +160,8 @@ export default {
   'short.kill': 'kill {what}',
   'head.kill': '{scheduler} stops {who}',
   'tell.kill': 'The kill goes through the master and the agent to the executor.',
+  'tell.kill.beforeQueued':
+    'With too many instances, Marathon stops running ones before those that still wait for an offer.',
   'row.killAgain': 'kill {what} again',
   'head.killAgain': 'The kill has had no answer',
   'tell.killAgain': 'No update has confirmed the kill, so {scheduler} repeats it.',

@@ -138,6 +138,7 @@ export default {
   'short.kill': '终止 {what}',
   'head.kill': '{scheduler} 停止 {who}',
   'tell.kill': '命令经管理节点和代理节点传到执行器。',
+  'tell.kill.beforeQueued': '实例过多时，Marathon 先停止正在运行的实例，最后才放弃仍在等待邀约的实例。',
   'row.killAgain': '再次终止 {what}',
   'head.killAgain': '终止命令没有回音',
   'tell.killAgain': '没有更新确认任务已终止，所以 {scheduler} 重发命令。',

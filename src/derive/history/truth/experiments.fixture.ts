@@ -1,7 +1,8 @@
 /** Proves an answer of `explain` by further runs from the start, which share nothing with the search that gave it. */
 import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
-import type { Next } from '#model/next.ts'
+import { withoutActionsAfter } from '#analysis/why/laterActions.ts'
+import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { Explanation, Subject, Why } from '#model/explanation.ts'
 import type { Fix } from '#model/fixes.ts'
@@ -12,8 +13,8 @@ import type { TraceMoment } from '../../trace/moment.ts'
 import { explain } from '../../why/explain.ts'
 import { REMOVALS } from './removals.fixture.ts'
 
-/** One change is tried, and `next` is looked for in the first minutes. */
-const BUDGET = { ...FULL_BUDGET, maxRuns: 1, horizonMs: 30_000, nextEvents: 600 }
+/** `next` is looked for in the first minutes. */
+const BUDGET = { ...FULL_BUDGET, horizonMs: 30_000, nextEvents: 600 }
 /** Time in which the removal of a cause must have an effect: Marathon asks for offers every 5 s at most. */
 const EFFECT_MS = 20_000
 const LASTING_MS = 4000
@@ -28,14 +29,15 @@ function answersOf(document: ScenarioDocument, subject: Subject, untilMs: number
 }
 
 const isBetter = (now: Explanation, asked: Explanation): boolean =>
-  !now.waiting || now.instances.running > asked.instances.running
+  !now.waiting || now.facts.how === 'deleted' || now.instances.running > asked.instances.running
 
 function times(fromMs: number, toMs: number, count: number): readonly number[] {
   return Array.from({ length: count }, (_, k) => Math.round(fromMs + ((k + 1) * (toMs - fromMs)) / count))
 }
 
-/** At its time the change has happened, and at no time before. */
-function isTrueNext({ atMs, why }: Next, asked: Explanation, alone: Answers): boolean {
+/** At its time the change has happened, and at no time before. Progress may have begun up to a second earlier. */
+function isTrueNext({ atMs, why, outcome }: Next, asked: Explanation, alone: Answers): boolean {
+  const beginMs = outcome === 'cause' ? atMs : atMs - SAME_EVENT_MS
   const holdsFrom = (fromMs: number, cause: Why | null, samples: number): boolean =>
     [fromMs, ...times(fromMs, fromMs + LASTING_MS, samples)].every((ms) => alone(ms).why === cause)
   const hasChanged = (ms: number, samples = 8): boolean => {
@@ -46,7 +48,7 @@ function isTrueNext({ atMs, why }: Next, asked: Explanation, alone: Answers): bo
     alone(atMs).why === why &&
     hasChanged(atMs) &&
     // An earlier cause has not lasted if a launch interrupted it, which only fine samples show.
-    !times(asked.at, atMs - 1, 8).some((ms) => ms > asked.at && hasChanged(ms, 100))
+    !times(asked.at, beginMs - 1, 8).some((ms) => ms > asked.at && hasChanged(ms, 100))
   )
 }
 
@@ -73,13 +75,26 @@ function isTrueFix(
   const changed = answersOf(patched.value as ScenarioDocument, subject, launchesAtMs)
   const helps = (now: Explanation): boolean =>
     isBetter(now, asked) &&
-    now.why !== 'NotDeployed' &&
+    (now.why !== 'NotDeployed' || asked.instances.wanted === 0) &&
     !(now.why === 'SchedulerGone' && now.facts.how !== 'restarting')
   return helps(changed(launchesAtMs)) && (launchesAtMs <= (asked.since ?? 0) || !helps(changed(launchesAtMs - 1)))
 }
 
-function withoutActionsAfter(document: ScenarioDocument, at: number): ScenarioDocument {
-  return { ...document, actions: document.actions?.filter(({ atMs = 0 }) => atMs <= at) ?? [] }
+/** Without the later actions, too, the wait gets better and stays so, and no more instances are missing than stated. */
+function helpsAlone(document: ScenarioDocument, subject: Subject, asked: Explanation, { change, price }: Fix): boolean {
+  const patched = applyPatch(document, change)
+  if (!patched.ok) return false
+  const untilMs = asked.at + FULL_BUDGET.horizonMs
+  const alone = answersOf(
+    withoutActionsAfter(document, asked.at, patched.value as ScenarioDocument),
+    subject,
+    untilMs + LASTING_MS,
+  )
+  const isHelped = (now: Explanation): boolean =>
+    isBetter(now, asked) && (!('app' in subject) || now.instances.wanted - now.instances.running <= price.missing)
+  return times(asked.at, untilMs, 75).some((fromMs) =>
+    times(fromMs, fromMs + LASTING_MS, 4).every((ms) => isHelped(alone(ms))),
+  )
 }
 
 /** Runs the scenario without the cause that an answer names. Null if the table has no removal for this case. */
@@ -108,11 +123,12 @@ export function failedExperiments(
   document: ScenarioDocument,
   moment: TraceMoment,
   subject: Subject,
+  maxRuns = 1,
 ): readonly string[] {
   const asked = explain(moment, subject)
   const { at, why, facts } = asked
   if (why === null) return []
-  const { next, fixes } = findFixes(document, moment, asked, BUDGET)
+  const { next, fixes } = findFixes(document, moment, asked, { ...BUDGET, maxRuns })
   const promisedMs = (facts.untilMs ?? 0) > at && (facts.untilMs ?? 0) < at + 130_000 ? facts.untilMs : undefined
   const untilMs = Math.max(at + EFFECT_MS, (next?.atMs ?? 0) + LASTING_MS, (promisedMs ?? 0) + 1)
   const alone = answersOf(withoutActionsAfter(document, at), subject, untilMs)
@@ -121,9 +137,10 @@ export function failedExperiments(
     next === null && isBetter(alone(untilMs), asked) && 'next is not null',
     promisedMs !== undefined && !keepsPromise(asked, alone) && `it does not end at ${promisedMs} ms`,
     effectOfRemoval(document, subject, asked, alone) === 'none' && 'its removal changes nothing',
-    fixes[0] &&
-      !isTrueFix(document, subject, asked, fixes[0]) &&
-      `${fixes[0].does} does not help at ${fixes[0].launchesAtMs} ms`,
+    ...fixes.flatMap((fix) => [
+      !isTrueFix(document, subject, asked, fix) && `${fix.does} does not help at ${fix.launchesAtMs} ms`,
+      !helpsAlone(document, subject, asked, fix) && `${fix.does} does not help by itself`,
+    ]),
   ].flatMap((problem) =>
     problem ? `${at} ms: ${JSON.stringify(subject)} waits for ${why} ${JSON.stringify(facts)}, but ${problem}` : [],
   )

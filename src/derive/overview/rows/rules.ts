@@ -22,13 +22,24 @@ export function backoffRuleText(context: OverviewContext, workload: WorkloadLog,
   return context.phrases.t(factor > 1 ? 'tell.backoff.grows' : 'tell.backoff.stays', { factor: String(factor) })
 }
 
+/** Why scaling down kills running instances although others still wait for an offer; empty if none waits. */
+export function scaleDownRuleText(
+  { scan, phrases }: OverviewContext,
+  { framework, id }: WorkloadLog,
+  ordinal: number,
+): string {
+  return appAt(scan.trace, framework, id, ordinal)?.point.unmatched ? phrases.t('tell.kill.beforeQueued') : ''
+}
+
 /** What follows from a failed health check. With `maxConsecutiveFailures: 0`, Marathon's own checks never kill. */
 export function healthCheckRuleText(context: OverviewContext, workload: WorkloadLog, ordinal: number): string {
   const { phrases } = context
   const checks = asObjects(fieldOf(definitionOf(context, workload, ordinal), 'healthChecks'))
-  const failuresUntilKill = checks.map(({ protocol = 'HTTP', maxConsecutiveFailures: limit }) =>
-    limit === 0 && MARATHON_PROTOCOL.test(String(protocol)) ? Infinity : Math.max(1, Number(limit)),
-  )
+  const failuresUntilKill = checks.map(({ protocol = 'HTTP', maxConsecutiveFailures: limit }) => {
+    if (!MARATHON_PROTOCOL.test(String(protocol))) return Math.max(1, Number(limit))
+    // Marathon compares the limit with the failures before the present one. Source: HealthCheckActor.scala.
+    return limit === 0 ? Infinity : Number(limit) + 1
+  })
   const [count] = failuresUntilKill
   const doChecksAgree = count !== undefined && failuresUntilKill.every((limit) => limit === count)
   if (!doChecksAgree) return phrases.t('tell.unhealthy')

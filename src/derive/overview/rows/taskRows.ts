@@ -15,7 +15,7 @@ import type { WorkloadLog } from '../scan/types.ts'
 import { mesosStateText, notServingReason, quoteTaskEnd } from './endings.ts'
 import { lastEventOf } from './plan.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
-import { backoffRuleText, healthCheckRuleText } from './rules.ts'
+import { backoffRuleText, healthCheckRuleText, scaleDownRuleText } from './rules.ts'
 
 const MIN_MENTIONED_OFFER_WAIT_MS = 100
 
@@ -78,6 +78,15 @@ function killRow(context: RowContext<'kill'>): RowTexts {
   if (isReasonUnknown) return texts
   const { running = 0, wanted = 0 } = countsAt(context.scan.taskLog(task).workload, lastEventOf(plan).ordinal) ?? {}
   const reason = phrases.t(`end.${cause}`)
+  const rule =
+    (cause === 'scale' || cause === 'surplus') &&
+    scaleDownRuleText(context, context.scan.taskLog(task).workload, firstEvent.ordinal)
+  if (rule)
+    return {
+      ...texts,
+      label: phrases.withDetail(texts.label, reason),
+      caption: phrases.caption(texts.caption.headline, rule),
+    }
   const showsProgress = cause === 'upgrade' && running > 0
   if (!showsProgress) return { ...texts, label: phrases.withDetail(texts.label, reason) }
   // The label shows the upgrade's progress, so the reason moves to the caption.

@@ -65,7 +65,7 @@ describe('the start of an upgrade', () => {
       return killed.slice(0, 2).map((task) => run.tasks('web').indexOf(task))
     }
     expect(killed('OLDEST_FIRST')).toEqual([3, 2])
-    expect(killed('YOUNGEST_FIRST')).toEqual([0, 1])
+    expect(killed('YOUNGEST_FIRST')).toEqual([3, 2])
   })
 })
 

@@ -1,0 +1,161 @@
+// @module-tag long
+import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
+import { wordsFor } from '#content/locales/words.ts'
+import { explanationLines } from '#derive/overview/explanation.ts'
+import { podRequest } from '#model/marathon/podDocument.ts'
+import { describe, expect, it } from 'vitest'
+import { FULL_BUDGET } from './budget.ts'
+import { explainWithFixes } from './explainWithFixes.ts'
+import { cluster, momentOf, submit } from './incidents.fixture.ts'
+import { act, agents, ask, frameworks, marathon, quota } from './retold/table.fixture.ts'
+
+const web = (app: object = {}) => submit(2000, { id: '/web', cmd: 'serve', cpus: 1, mem: 256, ...app })
+const update = (app: object, atMs = 30_000) => ask(atMs, 'updateApp', { app: { id: '/web', ...app }, force: true })
+const checked = (protocol: string) => ({
+  healthChecks: [{ protocol, portIndex: 0, gracePeriodSeconds: 15, intervalSeconds: 5, timeoutSeconds: 2 }],
+})
+const NEVER_HEALTHY = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' } }
+const FREE = { outageMs: 0, safeguards: [], missing: 0 }
+const ONLY_FIXES = { ...FULL_BUDGET, nextEvents: 0 }
+const ONLY_NEXT = { ...FULL_BUDGET, maxRuns: 0 }
+
+function answerAt(seconds: number, actions: readonly object[], more = {}, budget = ONLY_FIXES) {
+  const document = cluster([agents(3, 'cpus:4;mem:4096;disk:9000')], actions, { untilMs: seconds * 1000, ...more })
+  const [moment, subject] = [momentOf(document, seconds * 1000), { app: '/web' }]
+  const answer = explainWithFixes(document, moment, subject, budget)
+  const text = explanationLines(wordsFor('en', CHAPTERS_TEXTS), moment.scenario, subject, answer).join('\n')
+  return { ...answer, text, kinds: answer.fixes.map(({ does }) => does) }
+}
+
+describe('a later action', () => {
+  it('does not lend its revive to a fix', () => {
+    const cut = act(20_000, 'cutLink', { between: ['marathon', 'master'] })
+    const scale = ask(26_000, 'scaleApp', { app: '/web', instances: 4 })
+    expect(answerAt(40, [web(), cut, scale, submit(50_000, { id: '/db' })]).kinds).toEqual(['healAndRestart'])
+  })
+
+  it('does not hide that the launched task fails', () => {
+    expect(
+      answerAt(30, [web({ cmd: 'sleep 2; exit 1', instances: 3 }), update({ cmd: 'serve' }, 45_000)]).kinds,
+    ).toEqual([])
+  })
+
+  it('that scales down is no launch', () => {
+    const scale = ask(50_000, 'scaleApp', { app: '/web', instances: 3, force: true })
+    const { launchesAnywayAtMs, text } = answerAt(30, [web({ cpus: 3, instances: 4 }), scale])
+    expect(launchesAnywayAtMs).toBeNull()
+    expect(text).toContain('scaled down to 3')
+  })
+})
+
+describe('an upgrade without room', () => {
+  it('stops as few old instances as it must', () => {
+    const { fixes } = answerAt(60, [web({ cpus: 4, instances: 3 }), update({ cmd: 'next' })])
+    expect(fixes[0]).toMatchObject({ change: [{ value: { minimumHealthCapacity: 0.66 } }], price: FREE })
+    expect(fixes.filter(({ does }) => does === 'oldFirst')).toHaveLength(1)
+  })
+
+  it('stops the only instance last, and names the outage', () => {
+    const { kinds, text } = answerAt(60, [web({ cpus: 4 }), update({ cmd: 'next' })], { agents: [agents(1)] })
+    expect(kinds).toEqual(['addAgentLike', 'oldFirst'])
+    expect(text).toContain('out of service for')
+  })
+})
+
+describe('a failing new version is rolled back', () => {
+  it('and keeps its health check', () => {
+    expect(answerAt(60, [web(), update({ ...NEVER_HEALTHY, ...checked('HTTP') })]).kinds).toEqual(['cancelUpgrade'])
+  })
+
+  it('to the last good one, after its deployment has ended', () => {
+    const actions = [web(), update({ cmd: 'sleep 8; exit 1' }), update({ cmd: 'sleep 2; exit 1' }, 35_000)]
+    expect(answerAt(60, actions).fixes).toMatchObject([{ does: 'rollBack', facts: { version: 1 } }])
+  })
+
+  it('in a pod', () => {
+    const pod = (shell: string) => ({
+      id: '/web',
+      containers: [{ name: 'c', resources: { cpus: 1, mem: 64 }, exec: { command: { shell } } }],
+    })
+    const actions = [
+      ask(2000, 'request', podRequest(pod('serve'))),
+      ask(30_000, 'request', podRequest(pod('sleep 3; exit 1'), '/web')),
+    ]
+    expect(answerAt(60, actions).kinds).toEqual(['rollBack'])
+  })
+})
+
+it.each([
+  [['rack', 'UNIQUE'], 4, 3],
+  [['rack', 'MAX_PER', '2'], 6, 2],
+  [['rack', 'GROUP_BY', '3'], 6, 2],
+])('adds as many racks as %j needs, before it drops the constraint', (constraint, instances, count) => {
+  const oneRack = { agents: [agents(1, 'cpus:8;mem:4096', { attributes: { rack: 'new' } })] }
+  expect(answerAt(30, [web({ instances, constraints: [constraint] })], oneRack).fixes).toMatchObject([
+    { does: 'addAgentWith', facts: { count }, price: FREE },
+    { does: 'dropConstraint', price: { safeguards: ['spread'] } },
+  ])
+})
+
+it('lists a fix last that leaves instances missing, and says so', () => {
+  const { kinds, text } = answerAt(30, [web({ cpus: 5, instances: 5 })])
+  expect(kinds).toEqual(['addAgent', 'ask'])
+  expect(text).toContain('2 instances are still missing')
+})
+
+describe('the forecast', () => {
+  it('has all instances that pass their checks together', () => {
+    const { next } = answerAt(15, [web({ instances: 3, ...checked('MESOS_HTTP') })], {}, ONLY_NEXT)
+    expect(next).toMatchObject({ outcome: 'ends', running: 3, event: 'checkPasses' })
+  })
+
+  it.each(['MESOS_HTTP', 'HTTP'])('tells the loop of a failing %s check', (protocol) => {
+    const { text } = answerAt(15, [web({ ...NEVER_HEALTHY, ...checked(protocol) })], {}, ONLY_NEXT)
+    expect(text).toContain('killed and launched again and again')
+  })
+
+  it('does not call a suppression a revive', () => {
+    const tcp = (intervalSeconds: number) => ({
+      cmd: 'serve',
+      healthChecks: [{ protocol: 'TCP', intervalSeconds, timeoutSeconds: 1 }],
+    })
+    const apps = [
+      { id: '/db', ...tcp(30), env: { MESOSCOPE_HEALTHY_AFTER: '5' } },
+      { id: '/queue', ...tcp(2), env: { MESOSCOPE_HEALTHY_AFTER: '3' }, dependencies: ['/db'] },
+      { id: '/cache', ...tcp(2), env: { MESOSCOPE_HEALTHY_AFTER: '3' }, dependencies: ['/db'] },
+      { id: '/web', cmd: 'serve', dependencies: ['/queue'] },
+    ]
+    const { next } = answerAt(20, [ask(3000, 'submitGroup', { group: { id: '/', apps } })], {}, ONLY_NEXT)
+    expect(next).toMatchObject({ why: 'OffersSuppressed', event: 'other' })
+  })
+})
+
+describe('a deletion hangs', () => {
+  const destroy = ask(30_000, 'destroyApp', { app: '/web' })
+  const cut = act(20_000, 'cutLink', { between: ['master', 'n'] })
+  const stubborn = web({ cmd: "trap '' TERM; sleep 9000", taskKillGracePeriodSeconds: 100 })
+  it.each([
+    ['behind a cut link', [web(), cut, destroy], 'markedUnreachable', 'healLink'],
+    ['on a process that does not stop', [stubborn, destroy], 'killGraceEnds', 'shorterShutdown'],
+  ])('%s', (_, actions, event, fix) => {
+    const answer = answerAt(50, actions, { agents: [agents(1)] }, FULL_BUDGET)
+    expect(answer).toMatchObject({
+      why: 'KillUnanswered',
+      since: 40_005,
+      next: { outcome: 'ends', event },
+      kinds: [fix],
+    })
+    expect(answer.text).toContain('the deletion has been hanging since 30 s')
+  })
+})
+
+it('tells what of a quota is only reserved, and for which app', () => {
+  const volumes = [{ containerPath: 'data', mode: 'RW', persistent: { size: 1000 } }]
+  const actions = [
+    submit(2000, { id: '/kafka', cpus: 2, instances: 2, container: { type: 'MESOS', volumes } }),
+    ask(30_000, 'scaleApp', { app: '/kafka', instances: 0 }),
+    submit(45_000, { id: '/web', instances: 3 }),
+  ]
+  const { facts } = answerAt(60, actions, { ...quota('data', 'cpus:5'), ...frameworks(marathon({ role: 'data' })) })
+  expect(facts).toMatchObject({ used: '5', reserved: '4', reservedFor: '/kafka' })
+})
