@@ -1,6 +1,4 @@
 /** Entry point of the CLI: runs the command, prints errors in a common form, and exits quietly on a closed pipe. */
-import { readFileSync } from 'node:fs'
-import path from 'node:path'
 import { readArgs } from './args.ts'
 import type { Command } from './command.ts'
 import { COMMANDS } from './commands/index.ts'
@@ -9,10 +7,7 @@ import { commandHelp, helpText } from './help.ts'
 import { printNote, CliError } from './cliError.ts'
 import { isScenario } from './scenario.ts'
 import { print, type CliContext } from './io.ts'
-
-function versionIn({ root }: CliContext): string {
-  return (JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string }).version
-}
+import { versionIn } from './version.ts'
 
 /** Whether a person uses the program at a terminal, not a pipe or a build. */
 function isAtTerminal(): boolean {

@@ -72,6 +72,8 @@ export class Cluster {
   private isResumed = false
   /** False until `start` is called, as by the first request outside `/live`; virtual time is paused until then. */
   isStarted = false
+  /** For the page: Mesoscope's version, and whether to show the cluster at once, as no link can carry it. */
+  server: { readonly version?: string; readonly shown: boolean } = { shown: false }
 
   private constructor(session: Session, originalScenario: ScenarioDocument, time: { speed: number; paused?: boolean }) {
     this.session = session

@@ -129,5 +129,6 @@ function sessionState(cluster: Cluster): object {
     full: session.isFull,
     edits: session.actions.length,
     talks: journal.recent,
+    ...cluster.server,
   }
 }

@@ -4,6 +4,7 @@
  * `stepAt` returns the step in force at an ordinal, which is the index of a trace record.
  */
 import { sameJson } from '#base/json.ts'
+import { sum } from 'd3'
 import { historyOf } from '../history/history.ts'
 import { troubledComponentsUntil, stepAt, stepsUntil, tasksUntil, workloadsUntil } from '../history/steps.ts'
 import type { ComponentState, InstanceCounts, Workload } from '../history/types.ts'
@@ -16,18 +17,37 @@ export interface WorkloadOutcome {
   /** Start and end of the last period in which fewer instances ran than were wanted; the end is null if it lasts. */
   readonly shortfallFromMs: number
   readonly shortfallUntilMs: number | null
+  /** Whether that period is the wait for its first start. */
+  readonly isFirstShortfall: boolean
+  /** Whether that period was over before the runs diverged. The next three fields count only from then on. */
+  readonly isShortfallShared: boolean
+  /** Total time in which instances were missing, and in which some were cut off or dead without the master knowing. */
+  readonly missingMs: number
+  readonly outOfContactMs: number
   /** Number of tasks with an unplanned end. */
   readonly failures: number
   readonly version: number
-  /** The agents of its live tasks, sorted. */
+  /** The agents of its reachable live tasks, sorted. */
   readonly agents: readonly string[]
 }
 
 /**
  * The ways in which a workload can differ, the most important first. `presence`: it exists in one run only.
- * `unconfirmed`: instances that count as running, but are cut off or dead. `time`: the end of its shortfall.
+ * `unconfirmed`: instances that count as running, but are cut off or dead. `contact` and `missing`: the total times
+ * above. `time`: the end of a shortfall that both runs have.
  */
-const KINDS = ['presence', 'running', 'wanted', 'unconfirmed', 'version', 'failures', 'time', 'agents'] as const
+const KINDS = [
+  'presence',
+  'running',
+  'wanted',
+  'unconfirmed',
+  'version',
+  'contact',
+  'failures',
+  'time',
+  'missing',
+  'agents',
+] as const
 export type DifferenceKind = (typeof KINDS)[number]
 
 /** A side is null if the workload does not exist in that run. */
@@ -51,14 +71,16 @@ export interface Outcomes {
 /** Runs that reach the wanted count less than this apart count as equally fast. */
 const SAME_TIME_MS = 500
 
-export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
+/** `divergesAtMs`: the runs are identical before this time. */
+export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number): Outcomes {
+  const sharedEndMs = Math.min(moments.left.at, moments.right.at)
   const histories = forBothSides((side) => historyOf(moments[side]))
   const workloadsOfBoth = SIDES.flatMap((side) => workloadsUntil(histories[side], moments[side].ordinal))
   const distinct = new Map(workloadsOfBoth.map((workload) => [`${workload.framework} ${workload.id}`, workload]))
   const workloads = [...distinct.values()].flatMap((workload): WorkloadComparison[] => {
     const sides = forBothSides((side) => {
       const inThisRun = histories[side].workload(workload.id, workload.framework)
-      return inThisRun ? outcomeOf(moments[side], inThisRun) : null
+      return inThisRun ? outcomeOf(moments[side], inThisRun, [divergesAtMs, sharedEndMs]) : null
     })
     return sides.left || sides.right ? [{ ...sides, workload, mainDifference: findMainDifference(sides) }] : []
   })
@@ -75,7 +97,11 @@ export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
   }
 }
 
-function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcome | null {
+function outcomeOf(
+  { ordinal }: TraceMoment,
+  workload: Workload,
+  [fromMs, untilMs]: readonly [number, number],
+): WorkloadOutcome | null {
   const steps = stepsUntil(workload.counts, ordinal)
   const counts = steps.at(-1)
   // A deleted app has no outcome, whereas a job keeps its outcome after it has finished.
@@ -86,26 +112,42 @@ function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcom
   const lastShortfallIndex = steps.findLastIndex(hasShortfall)
   const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortfallIndex && !hasShortfall(step)) + 1
   const tasks = tasksUntil(workload, ordinal).map((task) => ({ agent: task.agent, step: stepAt(task.steps, ordinal) }))
+  const totalMs = (holds: (step: InstanceCounts) => boolean): number =>
+    sum(steps, (step, i) => {
+      const lengthMs = Math.min(steps[i + 1]?.atMs ?? untilMs, untilMs) - Math.max(step.atMs, fromMs)
+      return holds(step) ? Math.max(0, lengthMs) : 0
+    })
+  const shortfallUntilMs = steps[lastShortfallIndex + 1]?.atMs ?? null
+  const live = tasks.filter(({ step }) => step?.state !== 'ended' && step?.state !== 'unreachable')
   return {
     workload,
     counts,
     shortfallFromMs: (steps[shortfallStartIndex] as InstanceCounts).atMs,
-    shortfallUntilMs: steps[lastShortfallIndex + 1]?.atMs ?? null,
-    failures: tasks.filter(({ step }) => step?.state === 'ended' && !step.end.planned).length,
+    shortfallUntilMs,
+    isFirstShortfall: shortfallStartIndex === steps.findIndex(hasShortfall),
+    isShortfallShared: (shortfallUntilMs ?? Infinity) < fromMs,
+    missingMs: totalMs(({ serving, wanted }) => serving < wanted),
+    outOfContactMs: totalMs(({ unconfirmed }) => unconfirmed > 0),
+    failures: tasks.filter(({ step }) => step?.state === 'ended' && !step.end.planned && step.atMs >= fromMs).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
-    agents: [...new Set(tasks.flatMap(({ agent, step }) => (step?.state === 'ended' ? [] : agent)))].sort(),
+    agents: [...new Set(live.map(({ agent }) => agent))].sort(),
   }
 }
 
 function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): DifferenceKind | null {
   if (!left || !right) return 'presence'
+  const areApart = (a: number, b: number): boolean => Math.abs(a - b) >= SAME_TIME_MS
+  const isSameWait =
+    (left.isFirstShortfall && right.isFirstShortfall) || !areApart(left.shortfallFromMs, right.shortfallFromMs)
   const differs: Partial<Record<DifferenceKind, boolean>> = {
     running: left.counts.running !== right.counts.running,
     wanted: left.counts.wanted !== right.counts.wanted,
     unconfirmed: left.counts.unconfirmed !== right.counts.unconfirmed,
     version: left.version !== right.version,
     failures: left.failures !== right.failures,
-    time: Math.abs((left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)) >= SAME_TIME_MS,
+    contact: areApart(left.outOfContactMs, right.outOfContactMs),
+    time: isSameWait && areApart(left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0),
+    missing: areApart(left.missingMs, right.missingMs),
     agents: !sameJson(left.agents, right.agents),
   }
   return KINDS.find((kind) => differs[kind]) ?? null

@@ -85,10 +85,10 @@ function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
 }
 
 /** Each owner gets the least used colour, so colours repeat only once the palette is used up. */
-function assignColors(scenario: Scenario): ReadonlyMap<string, number> {
+function assignColors(...scenarios: readonly Scenario[]): ReadonlyMap<string, number> {
   const colors = new Map<string, number>()
   const ownersPerColor = Array.from({ length: OWNER_COLORS }, () => 0)
-  for (const owner of ownersByAppearance(scenario)) {
+  for (const owner of scenarios.flatMap(ownersByAppearance)) {
     const key = ownerKey(owner)
     if (colors.has(key)) continue
     const fewest = Math.min(...ownersPerColor)
@@ -106,11 +106,15 @@ function hashedColor(key: string): number {
   return (hash % OWNER_COLORS) + 1
 }
 
-const colorsByScenario = new WeakMap<Scenario, ReadonlyMap<string, number>>()
+const colorsByScenarios = new WeakMap<Scenario, WeakMap<Scenario, ReadonlyMap<string, number>>>()
 
-/** From 1 to `OWNER_COLORS`. An app that the scenario does not name gets the colour of its framework. */
-export function ownerColorIndex(scenario: Scenario, owner: Owner): number {
-  const colors = getOrAdd(colorsByScenario, scenario, () => assignColors(scenario))
+/**
+ * From 1 to `OWNER_COLORS`. An app that the scenario does not name gets the colour of its framework. The owners that
+ * only a `compared` scenario has get the next free colours.
+ */
+export function ownerColorIndex(scenario: Scenario, owner: Owner, compared = scenario): number {
+  const byCompared = getOrAdd(colorsByScenarios, scenario, () => new WeakMap())
+  const colors = getOrAdd(byCompared, compared, () => assignColors(...new Set([scenario, compared])))
   const key = ownerKey(owner)
   return colors.get(key) ?? colors.get(ownerKey({ ...owner, app: null })) ?? hashedColor(key)
 }

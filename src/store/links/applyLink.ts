@@ -19,7 +19,7 @@ import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { parseSelection, viewFromLink } from './linkView.ts'
 import { preferredFigure } from './preferredView.ts'
 import { seekToLinkPosition } from './linkPosition.ts'
-import { findBranchByDocument, findWorkspace, playFromStart, sameDocument, switchToDocument } from './opening.ts'
+import { findWorkspace, playFromStart, sameDocument, switchToDocument } from './opening.ts'
 import type { Opener, OpeningResult } from './opening.ts'
 import type { Workspace } from '../persistence/workspace.ts'
 
@@ -131,13 +131,13 @@ function restoreOrCreate({ writer }: Opener, stored: Workspace | null, { documen
 
 /**
  * A link may compare its scenario with a second document, and name both sides. Returns the id of the second document's
- * branch, which is added if needed; null if that is the current branch. A name that the user has chosen stays.
+ * branch, which is added if needed. A name that the user has chosen stays.
  */
 function prepareComparison({ writer, intents }: Opener, { document, names }: LinkCompared): string | null {
   const [currentName, comparedName] = names
   const current = currentBranch(writer.session)
   const isUnnamedRoot = current.parent === null && current.isNamed !== true
   if (currentName !== null && isUnnamedRoot) intents.renameBranch(current.id, currentName)
-  const existingId = findBranchByDocument(writer.session, document)
-  return existingId === current.id ? null : (existingId ?? addBranch(writer, document, comparedName))
+  const others = Object.values(writer.session.branches).filter(({ id }) => id !== current.id)
+  return others.find((other) => sameDocument(other.document, document))?.id ?? addBranch(writer, document, comparedName)
 }

@@ -55,8 +55,8 @@ function linkPartsOf(session: Session, lesson: PlayingLesson): LinkParts {
 }
 
 /** Null for the main branch unless the user has renamed it, because each reader sees its default name translated. */
-function customNameOf({ parent, isNamed, name }: Branch): string | null {
-  const isMainBranch = parent === null
+function customNameOf({ parent, isNamed, made, name }: Branch): string | null {
+  const isMainBranch = parent === null && !made
   return isMainBranch && !isNamed ? null : name
 }
 

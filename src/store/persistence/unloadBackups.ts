@@ -7,8 +7,12 @@ import { tryStorage } from './failure.ts'
 import type { KeyValueStorage } from './storage.ts'
 import type { LocalStorage } from './versioned.ts'
 import { editionOf, entriesOf, parseWorkspace, type Workspace, WORKSPACE_VERSION } from './workspace.ts'
+import { hashText } from '#base/rng.ts'
 
 const KEY = 'mesoscope.leaving'
+
+const hasSameWork = (stored: Workspace | null, backup: Workspace): boolean =>
+  stored !== null && sameJson({ ...stored, edition: 0 }, { ...backup, edition: 0 })
 
 export class UnloadBackups {
   private readonly storage: LocalStorage
@@ -34,16 +38,20 @@ export class UnloadBackups {
   }
 
   /** Moves each backup into its workspace, or into a new one if another tab has changed that workspace. */
-  async recoverInto(database: KeyValueStorage, freshId: () => string): Promise<void> {
+  async recoverInto(database: KeyValueStorage): Promise<void> {
     for (const backup of this.read()) {
       const workspace = parseWorkspace(backup, String(backup['id']))
       if (workspace) {
-        await database.change([`workspace/${workspace.id}`], ([stored]) => {
+        // Tabs that the browser restores together all find the backup. So they must agree on the id of a fork.
+        const forkId = `${hashText(JSON.stringify(backup)).toString(36)}-${workspace.savedAtMs.toString(36)}`
+        await database.change([`workspace/${workspace.id}`, `workspace/${forkId}`], ([stored, fork]) => {
+          const isRecovered = fork !== undefined || hasSameWork(parseWorkspace(stored, workspace.id), workspace)
+          if (isRecovered || !this.read().some((other) => sameJson(other, backup))) return {}
           // `edition` counts a workspace's saves, so an equal one means that no save has come between.
           const isUnchanged = stored === undefined || editionOf(stored) === workspace.edition
           const isChangedBySameTab = asObject(stored)?.['tab'] === backup['tab']
           const idAndEdition =
-            isUnchanged || isChangedBySameTab ? { edition: editionOf(stored) + 1 } : { id: freshId(), edition: 1 }
+            isUnchanged || isChangedBySameTab ? { edition: editionOf(stored) + 1 } : { id: forkId, edition: 1 }
           return entriesOf({ ...workspace, ...idAndEdition, tab: this.tab })
         })
       }

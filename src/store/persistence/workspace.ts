@@ -14,7 +14,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME_LENGTH, MAX_MARKERS } from '../session/markers.ts'
-import type { Branch, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
+import type { Branch, Cursor, Marker, Restart, SavedFrame, Session } from '../session/session.ts'
 import type { Puts } from './storage.ts'
 
 /** The version of this format, as opposed to the `edition` of one workspace. */
@@ -31,7 +31,7 @@ const MAX_UNDO_EDITS = 50
 /** The fields of a branch that simulation cannot recompute. Entries of the first release lack the optional ones. */
 export interface SavedBranch extends Pick<
   Branch,
-  'id' | 'name' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames'
+  'id' | 'name' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames' | 'restarts'
 > {
   /** Whether the user typed the name. */
   readonly isNamed?: boolean
@@ -111,7 +111,15 @@ function toSavedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
   const { id, name, isNamed = false, made, parent, forkedAtMs, document, markers, frames, seen, undo, redo } = branch
   const cursor = { ordinal, at: Math.floor(at) }
   const stacks = { undo: undo.slice(-MAX_UNDO_EDITS), redo: redo.slice(-MAX_UNDO_EDITS) }
-  const optionalFields = { ...(frames ? { frames } : {}), ...(made ? { made } : {}) }
+  const droppedEdits = undo.length - stacks.undo.length
+  const restarts = (branch.restarts ?? [])
+    .map((one) => ({ ...one, editCount: one.editCount - droppedEdits }))
+    .filter(({ editCount }) => editCount > 0)
+  const optionalFields = {
+    ...(restarts.length > 0 && { restarts }),
+    ...(frames ? { frames } : {}),
+    ...(made ? { made } : {}),
+  }
   return { id, name, isNamed, parent, forkedAtMs, document, cursor, seen, markers, ...optionalFields, ...stacks }
 }
 
@@ -151,6 +159,18 @@ function parseUndoStack(value: unknown): readonly ScenarioDocument[] {
   return asObjects(value) as unknown as ScenarioDocument[] // -- Each is validated when Undo or Redo reaches it.
 }
 
+function parseRestart({ editCount, name, made, parent, forkedAtMs, cursor }: Fields): Restart {
+  const { ordinal, at } = asObject(cursor) ?? {}
+  return {
+    editCount: integerOr(editCount, 0),
+    name: (asText(name) ?? '').slice(0, MAX_BRANCH_NAME_LENGTH),
+    made: parseGeneratedName(made),
+    parent: asText(parent) ?? null,
+    forkedAtMs: typeof forkedAtMs === 'number' ? forkedAtMs : null,
+    cursor: { ordinal: integerOr(ordinal, -1), at: typeof at === 'number' ? at : 0 },
+  }
+}
+
 function parseBranch(value: unknown): SavedBranch | null {
   if (!isPlainObject(value)) return null
   const { id, name, isNamed, parent, forkedAtMs, document, cursor, seen, markers, frames, undo, redo } = value
@@ -171,6 +191,7 @@ function parseBranch(value: unknown): SavedBranch | null {
     seen: integerOr(seen, ordinal),
     markers: asObjects(markers).slice(0, MAX_MARKERS).flatMap(parseMarker),
     ...(Array.isArray(frames) ? { frames: asObjects(frames).slice(0, MAX_FRAMES).flatMap(parseSavedFrame) } : {}),
+    ...('restarts' in value && { restarts: asObjects(value['restarts']).map(parseRestart) }),
     undo: parseUndoStack(undo),
     redo: parseUndoStack(redo),
   }

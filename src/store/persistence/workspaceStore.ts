@@ -192,9 +192,9 @@ export class WorkspaceStore {
   private async readWhenUpToDate<T>(read: () => Promise<T>): Promise<T> {
     await this.migration
     await this.flushBeforeRead()
-    const { entryStorage, freshId } = this.options
+    const { entryStorage } = this.options
     return this.enqueue(() => {
-      const recovery = this.unloadBackups.recoverInto(entryStorage, freshId)
+      const recovery = this.unloadBackups.recoverInto(entryStorage)
       return recovery.then(read, read) // A failed recovery must not prevent the read.
     })
   }

@@ -14,7 +14,7 @@ import { TraceStore } from '#model/trace/store.ts'
 import { type BranchName, branchNameFields } from './branchName.ts'
 import { LOOK_AHEAD_MS } from './lookAhead.ts'
 import { START_CURSOR, type SessionWriter } from './sessionWriter.ts'
-import { currentBranch, type Branch, type Cursor, type Session } from './session.ts'
+import { currentBranch, type Branch, type Cursor, type Restart, type Session } from './session.ts'
 
 type ParsedDocument = Pick<Branch, 'document' | 'scenario'>
 
@@ -184,7 +184,25 @@ export function undoOrRedoEdit(writer: SessionWriter, direction: 'undo' | 'redo'
   if (!document) return
   const opposite = direction === 'undo' ? 'redo' : 'undo'
   const stacks = { [direction]: branch[direction].slice(0, -1), [opposite]: [...branch[opposite], branch.document] }
-  replaceDocument(writer, { ...branch, ...stacks }, document)
+  const editCount = branch.undo.length + (direction === 'redo' ? 1 : 0)
+  const restart = branch.restarts?.find((one) => one.editCount === editCount)
+  const issues = replaceDocument(writer, { ...branch, ...stacks }, document)
+  if (restart && issues.length === 0) crossRestart(writer, restart)
+}
+
+/** Gives the current branch the moment, name and parent of `restart`, and keeps its own for the way back. */
+export function crossRestart(writer: SessionWriter, { editCount, ...target }: Restart): void {
+  const { id, name, made, isNamed, parent, forkedAtMs, restarts = [] } = currentBranch(writer.session)
+  const back = { editCount, name, made, parent, forkedAtMs, cursor: writer.session.cursor }
+  writer.setBranch(id, {
+    ...target,
+    ...(isNamed && { name, made }),
+    // Later records count as unseen, so that the next action edits this run instead of forking a branch.
+    seen: target.cursor.ordinal,
+    restarts: [...restarts.filter((one) => one.editCount !== editCount), back],
+  })
+  writer.set({ ...PAUSED_AND_DESELECTED, cursor: target.cursor })
+  writer.lookAhead.update()
 }
 
 /**

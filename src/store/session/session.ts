@@ -40,6 +40,15 @@ export interface SavedFrame {
   readonly z: string
 }
 
+/**
+ * What "Start again" changes besides the document. It holds the values from the other side of that edit: Undo and Redo
+ * exchange them with the branch's own.
+ */
+export interface Restart extends Pick<Branch, 'name' | 'made' | 'parent' | 'forkedAtMs' | 'cursor'> {
+  /** The length of the branch's undo stack right after the edit. */
+  readonly editCount: number
+}
+
 export interface Branch {
   readonly id: string
   /** Name of the action that created the branch; the first branch is named after the scenario. */
@@ -57,6 +66,7 @@ export interface Branch {
   /** The documents that Undo and Redo return to. */
   readonly undo: readonly ScenarioDocument[]
   readonly redo: readonly ScenarioDocument[]
+  readonly restarts?: readonly Restart[]
   /** Number of the last document sent to the worker, which rises with each edit; 0: not sent yet. */
   readonly epoch: number
   /** The epoch whose document the worker could not simulate to its end. */

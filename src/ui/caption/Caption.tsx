@@ -12,6 +12,7 @@ import styles from './caption.module.css'
 import { MomentText } from './MomentText.tsx'
 
 const StepFields = lazily(async () => (await import('./Step.tsx')).StepFields)
+const Premise = lazily(async () => (await import('./Premise.tsx')).Premise)
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
 const IfLost = lazily(async () => (await import('../panels/explain/loss/IfLost.tsx')).IfLost)
 const MapCaption = lazily(async () => (await import('../panels/explain/loss/MapCaption.tsx')).MapCaption)
@@ -47,11 +48,12 @@ function Text(): ReactNode {
 export function Caption(): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
   const lossMap = useSession(({ selection }) => (selection?.kind === 'losses' ? selection : null))
+  const hasPremise = useSession(({ base, cursor }) => base !== null && cursor.ordinal < 0 && cursor.at === 0)
   const isRunLoading = useSession((session) => session.opening || isAwaitingLink(session))
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action
     <section className={styles.caption} aria-label={t('caption')} tabIndex={0} data-caption>
-      {isRunLoading ? null : lossMap ? <MapCaption selection={lossMap} /> : <Text />}
+      {hasPremise ? <Premise /> : isRunLoading ? null : lossMap ? <MapCaption selection={lossMap} /> : <Text />}
     </section>
   )
 }

@@ -54,7 +54,7 @@ export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly
             type="button"
             className={styles.chapter}
             aria-expanded={chapter.id === open}
-            data-trouble={chapter.isResultTrouble || undefined}
+            data-trouble={(chapter.isResultTrouble && remarkOf?.(chapter) === undefined) || undefined}
             data-dimmed={isDimmed?.(chapter.owner) || undefined}
             onClick={({ target }) => ((target as Element).closest('svg') ? onToggleChapter : onOpenChapter)?.(chapter)}
             onKeyDown={(event) => {

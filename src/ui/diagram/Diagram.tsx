@@ -31,6 +31,8 @@ export interface DiagramProps extends ContentRequest, Highlights {
   readonly name?: string | undefined
   /** In a comparison: the chapters that only the other run has. They are listed without rows. */
   readonly placeholders?: readonly Chapter[] | undefined
+  /** In a comparison: the colours that both runs share. */
+  readonly colorOf?: ((owner: Owner | null) => string) | undefined
   /** Replaces the text at the right of a chapter's line. */
   readonly remarkOf?: ((chapter: Chapter) => string | undefined) | undefined
   /** The message that is being animated. */
@@ -100,7 +102,7 @@ export function Diagram(props: DiagramProps): ReactNode {
           times: isOverview ? 'gaps' : 'all', // With `gaps`, only a row after a pause shows its time.
         }
       }
-      colorOf={colorOf}
+      colorOf={props.colorOf ?? colorOf}
       isDimmed={props.isDimmed}
       remarkOf={props.remarkOf}
       isBusy={props.isBusy}

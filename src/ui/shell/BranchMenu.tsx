@@ -13,7 +13,7 @@ export function useBranchName(): (id: string) => string {
   return (id) => {
     const { branches } = store.getState()
     const branch = branches[id]
-    return branch && (branch.parent || branch.isNamed) ? branch.name : t('branch.main')
+    return branch && (branch.parent || branch.isNamed || branch.made) ? branch.name : t('branch.main')
   }
 }
 

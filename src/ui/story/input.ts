@@ -52,7 +52,9 @@ function dispatch(story: StoryPage, event: StoryEvent): void {
   if (state.phase !== before.phase || state.n !== before.n) writeStoryAddress(addressPart, addsHistoryEntry)
   if (state.phase === before.phase) return
   if (state.phase === 'told') find(host, '[data-do="next"]').focus({ preventScroll: true })
-  if (state.phase === 'end' && !state.isMoving) find(host, CONCLUSION_SELECTOR).focus({ preventScroll: true })
+  // The conclusion is written only once the launch is simulated.
+  if (state.phase === 'end' && !state.isMoving)
+    host.querySelector<HTMLElement>(CONCLUSION_SELECTOR)?.focus({ preventScroll: true })
 }
 
 /** Copies a link to the story's scenario. If the clipboard is not available, the lab's share dialog opens instead. */

@@ -88,6 +88,7 @@ export class StoryPage {
     if (this.isMotionReduced)
       this.loopView = { index: Math.min(STILL_MESSAGE_INDEX, narrated.length - 1), hasLastArrived: false }
     this.render()
+    if (!this.state.isMoving) this.scheduleNext() // Playing may have been waiting for the messages.
   }
 
   setLang(lang: Lang): void {

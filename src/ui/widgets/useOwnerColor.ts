@@ -1,14 +1,17 @@
 import { ownerColorIndex, type Owner } from '#derive/trace/owners.ts'
 import { useCallback } from 'react'
-import { useBranch } from './context.ts'
+import { useSessionShallow } from './context.ts'
 
 export type OwnerColor = (owner: Owner | null) => string
 
 /** CSS colour of an app or framework, for lines, fills and text; neutral for null. Labels on a fill use `--on-owner`. */
 export function useOwnerColor(): OwnerColor {
-  const scenario = useBranch((branch) => branch.scenario)
+  // Both sides of a comparison take their colours from the older branch first.
+  const [scenario, compared] = useSessionShallow(({ branchIds, branches, current, comparedWith }) =>
+    branchIds.filter((id) => id === current || id === comparedWith).map((id) => branches[id]?.scenario),
+  )
   return useCallback(
-    (owner) => (owner ? `var(--owner-${ownerColorIndex(scenario, owner)})` : 'var(--owner-none)'),
-    [scenario],
+    (owner) => (owner && scenario ? `var(--owner-${ownerColorIndex(scenario, owner, compared)})` : 'var(--owner-none)'),
+    [scenario, compared],
   )
 }

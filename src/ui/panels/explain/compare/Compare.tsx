@@ -20,6 +20,7 @@ import { useScreenSize } from '../../../widgets/media.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { Cluster } from '../../inspect/cluster/Cluster.tsx'
 import { Inspector } from '../../inspect/inspector/Inspector.tsx'
+import { alignDiagrams } from './alignDiagrams.ts'
 import styles from './compare.module.css'
 import { Side } from './Side.tsx'
 import { appForComparedBranch, swapComparedBranches } from './sides.ts'
@@ -44,7 +45,7 @@ function ComparisonLoader({ left, right }: Both<string>): ReactNode {
   const comparison = useComparison(ids)
   const placeholder = <output className={styles.working}>{t('working')}</output>
   return (
-    <section className={styles.compare} aria-label={t('title')} aria-busy={comparison === null}>
+    <section ref={alignDiagrams} className={styles.compare} aria-label={t('title')} aria-busy={comparison === null}>
       {comparison ? <Columns contexts={contexts} comparison={comparison} /> : placeholder}
     </section>
   )

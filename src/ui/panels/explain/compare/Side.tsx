@@ -17,6 +17,7 @@ import { SelectField } from '../../../widgets/Field.tsx'
 import { useRerenderOnRecordsUpTo } from '../../../widgets/moment.ts'
 import styles from './compare.module.css'
 import type { Navigation } from './useNavigation.ts'
+import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 
 interface SideProps {
   readonly side: SideName
@@ -86,6 +87,7 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
   const isActive = useStore(comparisonStore, (state) => state.side === side)
   // A click on a lane or a state opens the chart of its state machine. The diagram highlights the chart's transition.
   const chartTransition = useStore(machineChoice, (choice) => (isActive ? choice.transition : null))
+  const colorOf = useOwnerColor()
   const otherSide = side === 'left' ? 'right' : 'left'
   // The diagram needs the other run to give both the same lanes.
   const otherRun = { ...runs[otherSide], chapter: navigation.openChapterIds[otherSide] }
@@ -99,7 +101,7 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
       </header>
       <div>
         <Diagram
-          {...{ trace, scenario, view, selection }}
+          {...{ trace, scenario, view, selection, colorOf }}
           {...differenceProps(navigation.marked, side)}
           transition={chartTransition}
           name={t('name', { side: t(side), name })}

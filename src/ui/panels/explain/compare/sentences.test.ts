@@ -5,13 +5,18 @@ import { zh } from '#content/locales/zh/index.ts'
 import { agents, LOSE_UPDATE, marathonRun, submit } from '#derive/compare/compare.fixture.ts'
 import { editsBetween } from '#derive/compare/edits.ts'
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { expect, it } from 'vitest'
 import { editText, summaryOf } from './sentences.ts'
 
 type Run = ReturnType<typeof marathonRun>
 
 function told(left: Run, right: Run, words = makeWords('en', en).with(COMPARE_TEXTS)): readonly string[] {
-  const { headline, paragraphs } = summaryOf(words, { left, right }, compareOutcomes({ left, right }))
+  const { headline, paragraphs } = summaryOf(
+    words,
+    { left, right },
+    compareOutcomes({ left, right }, identicalUntilMs(left.document, right.document)),
+  )
   return [headline, ...paragraphs, editText(words, editsBetween(left.document, right.document))]
 }
 
@@ -42,6 +47,15 @@ it('says that the master still counts the task of a crashed agent', () => {
   const sentences = told(marathonRun([{ atMs: 20_000, do: 'crashAgent', agent: 'agent-1' }]), plain)
   expect(sentences[0]).toBe('/web has instances in doubt in A')
   expect(sentences).toContain('agent-1 is down only in A.')
+})
+
+it('tells only what differs after the branch: a time out of contact, and the move', () => {
+  const start = [LOSE_UPDATE, { atMs: 20_000, do: 'addAgent', agent: agents(4, 4)[1] }]
+  const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
+  const [headline, inA, inB] = told(run({ atMs: 31_000, do: 'crashAgent', agent: 'agent-1' }), run())
+  expect(headline).toMatch(/^\/web was out of contact for [78]\d(\.\d)? s in A$/)
+  expect(inA).toMatch(/It runs on agent-2\.$/)
+  expect(inB).toMatch(/running since [\d.]+ s\. It runs on agent-1\.$/)
 })
 
 it('says that an app exists in one branch only', () => {

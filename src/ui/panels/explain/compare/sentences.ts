@@ -3,6 +3,7 @@
  * is an app or a job. Its shortfall, or wait, is the last period in which it had too few instances. An instance is
  * `unconfirmed` if the master counts it as running although it is dead or cut off. In texts, left is A, right is B.
  */
+import { sameJson } from '#base/json.ts'
 import type { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
@@ -45,6 +46,13 @@ function headlineOf({ t, duration }: CompareWords, comparison: WorkloadCompariso
       return t(`headline.${mainDifference}`, sideWithMore(left.counts[mainDifference], right.counts[mainDifference]))
     case 'failures':
       return t('headline.failures', sideWithMore(left.failures, right.failures))
+    case 'contact':
+    case 'missing': {
+      const field = mainDifference === 'contact' ? 'outOfContactMs' : 'missingMs'
+      const [leftMs, rightMs] = [left[field], right[field]]
+      const params = { ...sideWithMore(leftMs, rightMs), span: duration(Math.abs(leftMs - rightMs)) }
+      return t(leftMs > 0 && rightMs > 0 ? `headline.${mainDifference}Longer` : `headline.${mainDifference}`, params)
+    }
     case 'time': {
       const [leftMs, rightMs] = [left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0]
       return t('headline.time', { ...sideWithMore(leftMs, rightMs), span: duration(Math.abs(leftMs - rightMs)) })
@@ -64,7 +72,11 @@ function countSentences(words: CompareWords, moment: TraceMoment, outcome: Outco
   const wait = { s: number(untilMs / 1000, 1), span: duration(waitedMs) }
   const facts = { ...subject, ...wait, running: counts.running, count: counts.wanted }
   const isWaitOver = shortfallUntilMs !== null
-  if (isWaitOver) return [t('outcome.running', facts), ...(waitedMs >= MIN_WAIT_MS ? [t('outcome.took', wait)] : [])]
+  if (isWaitOver)
+    return [
+      t('outcome.running', facts),
+      ...(waitedMs >= MIN_WAIT_MS && !outcome.isShortfallShared ? [t('outcome.took', wait)] : []),
+    ]
   const why = causeText(words, moment, workload)
   return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
 }
@@ -75,13 +87,19 @@ function sideSentences(words: CompareWords, moment: TraceMoment, comparison: Wor
   const { mainDifference, [sideName]: outcome } = comparison
   const subject = { name: workloadName(comparison.workload), side: t(sideName) }
   if (!outcome) return [t('outcome.absent', subject)]
-  const { counts, failures, version, agents } = outcome
+  const { counts, failures, version, agents, outOfContactMs } = outcome
+  const hasMoved = mainDifference === 'contact' && !sameJson(comparison.left?.agents, comparison.right?.agents)
   return [
     ...countSentences(words, moment, outcome, subject),
     counts.unconfirmed > 0 && t('outcome.unconfirmed', { count: counts.unconfirmed }),
+    mainDifference === 'contact' &&
+      outOfContactMs > 0 &&
+      t('outcome.contact', { span: words.duration(outOfContactMs) }),
     failures > 0 && t('outcome.failures', { count: failures }),
     mainDifference === 'version' && t('outcome.version', { version }),
-    mainDifference === 'agents' && agents.length > 0 && t('outcome.agents', { agents: shortList(words, agents) }),
+    (mainDifference === 'agents' || hasMoved) &&
+      agents.length > 0 &&
+      t('outcome.agents', { agents: shortList(words, agents) }),
   ].filter((sentence) => sentence !== false)
 }
 

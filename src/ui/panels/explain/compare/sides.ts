@@ -37,7 +37,7 @@ function proxyStore({ store }: App, otherId: string): SessionStore {
     if (!real.branches[otherId]) return real
     let cursor = equivalentCursor(real, otherId)
     if (cached && shallow(cached.proxy.cursor, cursor)) cursor = cached.proxy.cursor // Avoids needless renders.
-    cached = { real, proxy: { ...real, current: otherId, cursor, selection } }
+    cached = { real, proxy: { ...real, current: otherId, comparedWith: real.current, cursor, selection } }
     return cached.proxy
   }
   const subscribe: SessionStore['subscribe'] = (listener) => {

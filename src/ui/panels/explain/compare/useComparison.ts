@@ -45,12 +45,13 @@ export function useComparison(ids: Both<string>) {
       const run = { left, right }[side]
       return { ...run, diagram: diagramModelOf(run.trace, run.scenario, view, words) }
     })
-    const outcomes = compareOutcomes(runs)
+    const sameUntilMs = identicalUntilMs(left.document, right.document)
+    const outcomes = compareOutcomes(runs, sameUntilMs)
     const pairs = pairChapters(forBothSides((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
     const edits = editsBetween(left.document, right.document)
     const differences = findRowDifferences(runs, pairs, {
       isOverview: view.figure === 'overview',
-      sameUntilMs: identicalUntilMs(left.document, right.document),
+      sameUntilMs,
     })
     const mostDifferentPair = findMostDifferentPair(pairs, outcomes)
     return { ids, runs, untilMs, view, edits, outcomes, pairs, mostDifferentPair, differences }
