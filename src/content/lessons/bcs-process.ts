@@ -61,8 +61,8 @@ export const BCS_PROCESS = lesson({
       moment: arrived('POST /process'),
       title: both('CreateProcess', 'CreateProcess：创建进程'),
       text: both(
-        'The executor starts nothing itself. It gives process-daemon the packages, the working directory, the pid file and the commands. The daemon will then fetch and start the program.',
-        '执行器自己不启动任何进程，而是把软件包、工作目录、pid 文件和各条命令交给 process-daemon。后者随后取得软件包并启动程序。',
+        'The executor starts nothing itself. It gives process-daemon the packages, the working directory, the pid file and the commands; Argv, the field for arguments, stays empty in BCS’ code. The daemon will then fetch and start the program.',
+        '执行器自己不启动任何进程，而是把软件包、工作目录、pid 文件和各条命令交给 process-daemon（用于参数的 Argv 字段在 BCS 的代码中始终为空）。后者随后取得软件包并启动程序。',
       ),
       notes: both('Select the arrow to show the fields of ProcessInfo.', '选中这条箭头，展示 ProcessInfo 的字段。'),
     },
@@ -145,8 +145,8 @@ export const BCS_PROCESS = lesson({
       subjects: [lastRowOf(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
       title: both('RestartTasks', 'RestartTasks：重启'),
       text: both(
-        'Another MESSAGE takes the same path. The daemon will stop the process and start it again. The task keeps its id, its agent and its resources, so no offer is needed.',
-        '又一条 MESSAGE 走同样的路径。process-daemon 将停止进程并再次启动它。任务的 id、代理节点和资源都不变，因此不需要新的邀约。',
+        'Another MESSAGE takes the same path. BCS’ design names a restartCmd for this; here the daemon will stop the process and start it again. The task keeps its id, its agent and its resources, so no offer is needed.',
+        '又一条 MESSAGE 走同样的路径。BCS 的设计为此提到了 restartCmd；这里由 process-daemon 停止进程并再次启动它。任务的 id、代理节点和资源都不变，因此不需要新的邀约。',
       ),
       notes: both(
         'Ask whether the process could move to another host this way. It cannot.',
@@ -158,8 +158,8 @@ export const BCS_PROCESS = lesson({
       subjects: [CURRENT_ROW, highlight('track', 'game')],
       title: both('Running again', '再次运行'),
       text: both(
-        'The executor has seen the new process. Its TASK_RUNNING reaches the scheduler. The red gap in the timeline was the restart.',
-        '执行器已发现新进程。它的 TASK_RUNNING 到达调度器。时间线上的红色缺口就是这次重启。',
+        'The executor has seen the new process. Its TASK_RUNNING reaches the scheduler. The red gap in the timeline is what Mesos heard, not how long the process was down: checks and polls report it late.',
+        '执行器已发现新进程。它的 TASK_RUNNING 到达调度器。时间线上的红色缺口是 Mesos 得知的情况，并非进程实际停止的时长：检查和轮询都有滞后。',
       ),
       task: {
         text: both('Stop the process game.', '停止进程 game。'),
@@ -189,8 +189,8 @@ export const BCS_PROCESS = lesson({
       subjects: [lastRowOf(sent('PUT /process/{id}/stop/{timeout}')), CURRENT_ROW],
       title: both('StopProcess', 'StopProcess：停止进程'),
       text: both(
-        'The daemon runs StopCmd. If the process is still there after the timeout, 10 seconds here, it is killed.',
-        'process-daemon 执行 StopCmd。如果超时（这里是 10 秒）后进程仍在，就强制终止它。',
+        'The daemon runs StopCmd. If the process is still there after the timeout, 10 seconds here, it is killed. The design has KillCmd for that; the code sends SIGKILL itself.',
+        'process-daemon 执行 StopCmd。如果超时（这里是 10 秒）后进程仍在，就强制终止它。设计中为此提供了 KillCmd，代码则直接发送 SIGKILL。',
       ),
       notes: both(
         "The timeout is the grace period in the process's kill policy.",

@@ -35,8 +35,8 @@ export const DRIVER_PATH = lesson({
       subjects: [lastRowOf(sent('SUBSCRIBE')), CURRENT_ROW],
       title: both('1. An event triggers an allocation', '1. 事件触发资源分配'),
       text: both(
-        'The scheduler registers through MesosSchedulerDriver, the Mesos library that talks to the master for it. The master tells its allocator: addFramework. That triggers an allocation, as a new agent would.',
-        '调度器通过 MesosSchedulerDriver（替它与管理节点通信的 Mesos 库）发起注册。管理节点通过 addFramework 通知分配器，从而触发一次分配；新的代理节点加入时也是如此。',
+        'The scheduler registers through MesosSchedulerDriver, the Mesos library that talks to the master for it. The master tells its allocator: addFramework. That triggers an allocation, as a new agent would. Older texts name two more triggers, a framework that leaves and resources that become free; today these wait for the next round.',
+        '调度器通过 MesosSchedulerDriver（替它与管理节点通信的 Mesos 库）发起注册。管理节点通过 addFramework 通知分配器，从而触发一次分配；新的代理节点加入时也是如此。旧资料还提到框架注销和出现空闲资源这两种触发条件，如今它们要等到下一个分配周期。',
       ),
       notes: both(
         'Point at the lanes: the scheduler and MesosSchedulerDriver are one OS process, as are the master and its allocator.',
@@ -84,8 +84,8 @@ export const DRIVER_PATH = lesson({
       moment: arrived('ACCEPT'),
       title: both('5. ACCEPT, formerly LaunchTasksMessage', '5. ACCEPT，旧称 LaunchTasksMessage'),
       text: both(
-        'Early drivers sent the master a LaunchTasksMessage. Today MesosSchedulerDriver sends the call ACCEPT instead, which can also reserve resources and create volumes. The master checks the task against the offer.',
-        '早期的驱动向管理节点发送 LaunchTasksMessage。如今的 MesosSchedulerDriver 改发 ACCEPT 调用，它还能预留资源和创建卷。管理节点会对照邀约校验任务。',
+        'Early drivers sent the master a LaunchTasksMessage. Today MesosSchedulerDriver sends the call ACCEPT instead, which can also reserve resources and create volumes. Both are encoded with Protocol Buffers. The master checks the task against the offer.',
+        '早期的驱动向管理节点发送 LaunchTasksMessage。如今的 MesosSchedulerDriver 改发 ACCEPT 调用，它还能预留资源和创建卷。两者都用 Protocol Buffers 编码。管理节点会对照邀约校验任务。',
       ),
       notes: both(
         'Select the arrow and show the LAUNCH operation in its body.',

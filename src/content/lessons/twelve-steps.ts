@@ -81,8 +81,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [lastRowOf(filterInstalled('marathon')), CURRENT_ROW],
       title: both('4 · You submit an app', '4 · 你提交应用'),
       text: both(
-        'Marathon stores {app} and answers right away, but nothing is running yet. It needs an offer that fits, and its own filter is in the way.',
-        'Marathon 保存 {app} 并立即应答，但此时还没有任何东西在运行。它需要一份合适的邀约，而它自己的过滤器挡住了邀约。',
+        'Marathon stores {app} and answers right away, but nothing is running yet: “scheduled” means waiting, not placed. It needs an offer that fits, and its own filter is in the way.',
+        'Marathon 保存 {app} 并立即应答，但此时还没有任何东西在运行：“已计划”表示在等待，而不是已放置。它需要一份合适的邀约，而它自己的过滤器挡住了邀约。',
       ),
       notes: both(
         '201 means stored, not running. Ask: what has to happen before anything can run?',
@@ -107,8 +107,8 @@ export const TWELVE_STEPS = lesson({
       moment: sent('resume'),
       title: both('6 · The offer fits, so the scheduler accepts', '6 · 邀约满足要求，调度器接受'),
       text: both(
-        'The scheduler compares the offer with the app’s requirements and placement constraints. An instance fits, so it accepts the offer and describes the task to launch. Unused resources go back to the master.',
-        '调度器把邀约与应用的资源需求和放置约束相比较。放得下一个实例，于是接受邀约并给出要启动的任务。没用到的资源退回管理节点。',
+        'The scheduler compares the offer with the app’s requirements and placement constraints. An instance fits, so it accepts the offer and describes the task to launch, which the DC/OS documentation calls a launchTask request. Unused resources go back to the master.',
+        '调度器把邀约与应用的资源需求和放置约束相比较。放得下一个实例，于是接受邀约并给出要启动的任务，DC/OS 文档称之为 launchTask 请求。没用到的资源退回管理节点。',
       ),
       notes: both(
         'One message accepts the offer and carries the task. It goes to the master and nowhere else.',
@@ -182,8 +182,8 @@ export const TWELVE_STEPS = lesson({
       moment: taskStateSeenBy('TASK_STARTING', 'client'),
       title: both('12 · The scheduler tells you', '12 · 调度器通知你'),
       text: both(
-        'You see the state through the scheduler: in its UI, by polling, or as an event. This first update only says that {app} is starting. Steps 9 to 12 repeat for every later state.',
-        '你通过调度器得知状态：看界面、轮询或订阅事件。这第一条更新只表示 {app} 正在启动。之后每个状态都会重复第 9 到 12 步。',
+        'You see the state through the scheduler: in its UI, by polling, or as an event. This first update tells you that {app} is starting. If the agent already knows more, it attaches that as “latest state”, but only for the master. Steps 9 to 12 repeat for every later state.',
+        '你通过调度器得知状态：看界面、轮询或订阅事件。这第一条更新告诉你 {app} 正在启动。如果代理节点已知道更新的状态，会作为“最新状态”附带发出，但只供管理节点使用。之后每个状态都会重复第 9 到 12 步。',
       ),
       notes: both(
         'The client is last to know. Compare the time with that of step 9.',

@@ -1,5 +1,6 @@
 /** Creates parts (stops) of a lesson: one at the cursor, or one for each of the twelve numbered steps of a launch. */
 import type { Words } from '#content/locales/words.ts'
+import { stepAt } from '#derive/steps/step.ts'
 import type { Part, Subject } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -26,7 +27,8 @@ export function launchStepParts(words: Words, trace: TraceStore): readonly Part[
 /** Default title of a new part: the caption's headline for the picked diagram row, or else at the cursor. */
 function defaultTitle(words: Words, session: Session, subject: Subject | null): string {
   const record = subject?.kind === 'row' ? (subject.ordinal ?? null) : null
-  return momentOf(session, words, session.cursor, { record }).caption?.headline ?? ''
+  const moment = momentOf(session, words, session.cursor, { record })
+  return (stepAt(moment, session.view.figure, words) ?? moment.caption)?.headline ?? ''
 }
 
 /** Adds parts after the open one, or at the end, as far as there is room. `opensLast`: show the last one's form. */
@@ -41,6 +43,14 @@ export function addParts(app: App, parts: readonly Part[], { opensLast = false }
   editor.setState({ pickedSubject: null, isMomentMissing: false })
 }
 
+/** Learners see a chart only if the part points at it, so the one that the author has open becomes a subject. */
+function subjectsOfNewPart(picked: Subject | null): Pick<Part, 'subject' | 'subjects'> {
+  const id = document.querySelector<HTMLElement>('[data-machine]')?.dataset['machine']
+  if (id === undefined || picked?.kind === 'chart') return picked ? { subject: picked } : {}
+  const chart = { kind: 'chart', id } as const
+  return picked ? { subjects: [picked, chart] } : { subject: chart }
+}
+
 export function addPartHere(app: App, words: Words): void {
   app.intents.setPlaying(false)
   const session = app.store.getState()
@@ -48,7 +58,7 @@ export function addPartHere(app: App, words: Words): void {
   const headline = defaultTitle(words, session, picked).slice(0, LESSON_LIMITS.title)
   // Leave the title blank if another part already has this headline.
   const title = draft?.lesson.parts.some((part) => part.title === headline) ? '' : headline
-  const newPart = { ...currentMomentAndView(session), ...(picked ? { subject: picked } : {}), title }
+  const newPart = { ...currentMomentAndView(session), ...subjectsOfNewPart(picked), title }
   addParts(app, [newPart], { opensLast: true })
   app.intents.select(null)
   app.highlight.clear()
