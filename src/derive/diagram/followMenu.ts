@@ -26,11 +26,15 @@ export function followMenuOf(words: RowWords, trace: TraceStore, section: Sectio
     if (value.kind === 'all') return { value, label: words.t('follow.all') }
     if (value.kind === 'app') return { value, label: value.owner.app ?? frameworkName(value.owner.framework) }
     const id = toInstanceId(value.id)
-    // BCS gives an instance a new id with each launch, but keeps its short name.
     const name = shortTaskId(id)
-    const launches = /^\d+\./.test(id) ? instances().filter((instance) => shortTaskId(instance.id) === name) : []
-    const launch = launches.findIndex((instance) => instance.id === id) + 1
-    if (launch > 0) return { value, label: launch > 1 ? words.t('follow.launch', { name, n: launch }) : name }
+    // BCS numbers its instances itself, and gives one a new id with each launch: `INDEX.NAME.….TIME`.
+    if (/^\d+\..*\.\d{19}$/.test(id)) {
+      const launch =
+        instances()
+          .filter((one) => shortTaskId(one.id) === name)
+          .findIndex((one) => one.id === id) + 1
+      return { value, label: launch > 1 ? `${name} #${launch}` : name }
+    }
     // Labelled by its position, counted from 1, or by its id if it was not launched in this section.
     const n = instances().findIndex((instance) => instance.id === id) + 1
     return { value, label: n > 0 ? words.t('follow.instance', { n, count: instances().length }) : name }
