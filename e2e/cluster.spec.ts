@@ -124,7 +124,7 @@ test.describe('on a phone, in Chinese', () => {
     await cluster.open('playground')
     const strip = page.getByRole('group', { name: cluster.word('strip.title') })
     await strip.getByRole('button').first().tap()
-    await cluster.button('do.crashAgent').tap()
+    await cluster.button('do.powerOff').tap()
     await expect(page.getByRole('tabpanel')).toBeHidden()
     await expect(page.locator('[data-diagram] .row.trouble').first()).toBeInViewport()
   })

@@ -21,14 +21,13 @@ async function form(mesoscope: Mesoscope): Promise<Locator> {
 
 type Scenario = {
   roles?: Record<string, unknown>
-  actions?: Record<string, unknown>[]
 }
 
 for (const lang of ['en', 'zh'] as const) {
   const word = (key: keyof typeof EDITOR_TEXTS.en, n: number | string = ''): string =>
     String(EDITOR_TEXTS[lang][key]).replace(/\{\w+\}/, String(n))
 
-  test(`roles, faults and actions are added in the form and run immediately, and the cursor keeps its moment (${lang})`, async ({
+  test(`roles are added in the form and run immediately, and the cursor keeps its moment (${lang})`, async ({
     page,
   }) => {
     const mesoscope = new Mesoscope(page, lang)
@@ -46,25 +45,14 @@ for (const lang of ['en', 'zh'] as const) {
     await role.getByRole('textbox', { name: word('guarantees') }).press('Enter')
     await expect.poll(async () => (await scenario()).roles).toMatchObject({ prod: { quota: { guarantees: 'cpus:1' } } })
 
-    await editor.getByRole('combobox', { name: word('newAction') }).selectOption('crashAgent')
-    await editor.getByRole('button', { name: word('addAction') }).click()
-    const crash = { do: 'crashAgent', agent: 'agent-1', atMs: at + 1 }
-    await expect.poll(async () => (await scenario()).actions?.at(-1)).toMatchObject(crash)
-    expect((await mesoscope.state()).at).toBe(at)
-    await expect.poll(() => page.evaluate(() => window.mesoscope.lines(0, 9e9))).toContain('"do":"crashAgent"')
-
-    const actions = editor.getByRole('list', { name: word('actions') }).getByRole('listitem')
-    const agent = actions.last().getByRole('textbox', { name: 'agent', exact: true })
-    await agent.fill('nobody')
-    await agent.press('Enter')
-    await expect(actions.last().getByRole('alert')).toContainText('nobody')
-    await expect(agent).toHaveValue('nobody')
-    expect((await scenario()).actions?.at(-1)).toMatchObject(crash)
+    const limits = role.getByRole('textbox', { name: word('limits') })
+    await limits.fill('plenty')
+    await limits.press('Enter')
+    await expect(role.getByRole('alert')).toContainText('plenty')
+    await expect(limits).toHaveValue('plenty')
     const { violations } = await axeOn(page).include('[role=dialog]').analyze()
     expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([])
 
-    await editor.getByRole('button', { name: word('removeAction', 2) }).click()
-    await expect.poll(async () => (await scenario()).actions?.length).toBe(1)
     expect((await mesoscope.state()).at).toBe(at)
   })
 }

@@ -63,12 +63,31 @@ export class RandomUser {
   async act(): Promise<void> {
     const { page } = this.mesoscope
     if (nextInt(this.rng, 1, 6) === 1) return this.branchAndGoBack(this.pick([0, 1, 4]))
-    await this.clickIn(page.locator('body'))
+    if (nextInt(this.rng, 1, 4) === 1) await this.editThePast()
+    else await this.clickIn(page.locator('body'))
     for (let clicks = 1; clicks < MAX_CLICKS; clicks += 1) {
       await settled(page)
       if ((await this.overlay.count()) === 0 || !(await this.clickIn(this.overlay.last()))) break
     }
     await this.closeOverlays()
+  }
+
+  /** Agents and actions are drawn, so they are not among the controls. Opens the card of one, and uses it. */
+  private async editThePast(): Promise<void> {
+    const { page } = this.mesoscope
+    await page.evaluate(() => window.mesoscope.pause())
+    await settled(page)
+    const drawn = await page
+      .locator('aside [data-agent][role=button], [data-track=actions] [data-variant=action]')
+      .all()
+    const box = drawn.length > 0 ? await this.pick(drawn).boundingBox() : null
+    if (!box) return
+    this.steps.push(`Open the card at ${box.x}, ${box.y}`)
+    await page.mouse.click(box.x + 6, box.y + 6)
+    const card = page.locator('[data-agent-editor], [data-action-editor]').last()
+    // A click on an open card closes it.
+    await card.waitFor({ timeout: 2000 }).catch(() => this.steps.push('(it is closed)'))
+    for (let clicks = 0; clicks < 2; clicks += 1) await this.clickIn(card)
   }
 
   /** Rare among random clicks, but common among users. After Back, a single Next must move on. */

@@ -4,6 +4,7 @@ import { benchEdit } from './edit.mjs'
 import { benchFirstDrawing } from './firstDrawing.mjs'
 import { arrowsDrawn, busyCluster, frames, idleFrames, jumps, load, open, row, spread, wheel } from './inPage.mjs'
 import { benchLarge } from './large.mjs'
+import { benchResize } from './resize.mjs'
 
 const SECONDS = 8
 
@@ -82,6 +83,7 @@ export async function benchDrawing(browser, url) {
     ...(await opening(browser, url)),
     ...(await typical(browser, url)),
     ...(await long(browser, url)),
+    ...(await benchResize(browser, url)),
     ...(await dense(browser, url)),
     ...(await benchLarge(browser, url)),
     ...(await benchFirstDrawing(browser)),

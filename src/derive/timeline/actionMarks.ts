@@ -1,6 +1,7 @@
-/** Builds the marks in the timeline's top row: one for each action, and one for each marker that the user has set. */
+/** Builds the marks in the timeline's top row: the actions, the frameworks that start late, and the user's markers. */
 import { TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
+import { startsLate } from '#model/scenario/timedEntries.ts'
 import { changedFields } from '../history/changes.ts'
 import { stepsUntil } from '../history/steps.ts'
 import type { UserAction } from '../history/types.ts'
@@ -14,6 +15,7 @@ export function actionMarks(run: SeenRun): readonly Mark[] {
     fromMs: atMs,
     ordinal,
     text: () => actionText(run, actionIndex),
+    source: { list: 'actions', index: actionIndex },
   }))
   const markers = run.markers.map(({ at, ordinal, name }): Mark => ({
     variant: 'marker',
@@ -21,7 +23,17 @@ export function actionMarks(run: SeenRun): readonly Mark[] {
     ordinal,
     text: () => ({ labels: [name], detail: name }),
   }))
-  return [...actions, ...markers].sort((a, b) => a.fromMs - b.fromMs)
+  return [...actions, ...frameworkMarks(run), ...markers].sort((a, b) => a.fromMs - b.fromMs)
+}
+
+function frameworkMarks({ scenario, trace, at, words, names }: SeenRun): readonly Mark[] {
+  return scenario.frameworks.flatMap((framework, index): Mark | [] => {
+    const { id, startAtMs: fromMs } = framework
+    if (!startsLate(framework) || fromMs > at) return []
+    const what = words.t('mark.framework', { name: names.component(id) })
+    const text = (): ItemText => ({ labels: [what], detail: what })
+    return { variant: 'action', fromMs, ordinal: trace.ordinalAt(fromMs), text, source: { list: 'frameworks', index } }
+  })
 }
 
 /** `labels` are alternatives, longest first: the timeline draws the first that fits. */

@@ -91,11 +91,10 @@ describe('the rows of the timeline', () => {
     ).toEqual([2, 8])
   })
 
-  it('put an outage that is over below the apps when they overflow', () => {
-    const tracks = (run: SeenRun) =>
-      buildTimelineRows(run, { ...FOLDED, isOverflowing: true }).map(({ track }) => track)
+  it('keep their order when an outage ends', () => {
+    const tracks = (run: SeenRun) => buildTimelineRows(run, { ...FOLDED, outagesAbove: 1 }).map(({ track }) => track)
     expect(tracks(seenUntil(cutOff, 100_000))).toEqual(['actions', 'agent-1', '/shop', '/cache'])
-    expect(tracks(cutOff)).toEqual(['actions', '/shop', '/cache', 'agent-1'])
+    expect(tracks(cutOff)).toEqual(['actions', 'agent-1', '/shop', '/cache'])
   })
 
   it('label the newest count at once, and keep past labels when the master crashes', () => {
@@ -106,16 +105,16 @@ describe('the rows of the timeline', () => {
     expect(read(run)).toContain('the master counts 2 of 2')
   })
 
-  it('put apps in trouble first, and the rest on one line that unfolds', () => {
+  it('give apps in trouble a row, and put the rest on one line that unfolds', () => {
     const apps = Array.from({ length: 30 }, (_, k) =>
       submit(1000, { id: `/app-${k}`, cpus: k === 20 ? 9 : 0.1, mem: 32 }),
     )
     const run = seenRun(threeAgents(40_000, apps))
     expect(buildTimelineRows(run, ROOMY).map(({ name }) => name)).toEqual([
       'Your actions',
-      '/app-20',
       '/app-0',
       '/app-1',
+      '/app-20',
       '27 more workloads',
     ])
     expect(read(run)).toContain('27 of 27 serving')

@@ -38,8 +38,8 @@ export interface Unfolding {
   readonly isSelected: (workload: Workload) => boolean
   /** Number of instance rows that may unfold by themselves, for an upgrade or a fault. */
   readonly instanceRowBudget: number
-  /** Whether the rows do not fit into the view even without instance rows. */
-  readonly isOverflowing?: boolean
+  /** Number of outages that stand above the workloads; by default all. Later ones stand below. */
+  readonly outagesAbove?: number
 }
 
 export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, instanceRowBudget: 0 }
@@ -71,18 +71,18 @@ function splitOffRest(run: SeenRun, { isSelected, chosen }: Unfolding) {
   const all = workloadsUntil(run.history, run.ordinal)
   if (all.length <= USUAL_WORKLOAD_ROWS) return { withOwnRow: all, rest: [] }
   const index = timelineIndexOf(run.history)
-  // The order of insertion is the order of the rows: trouble first, then planned replacements such as upgrades.
-  const withOwnRow = new Set([
-    ...all.filter((workload) => isInTrouble(run, workload)),
-    ...all.filter((workload) => index.hadTroubleOrReplacement(workload, run.ordinal)),
-  ])
+  const withOwnRow = new Set(
+    all.filter((workload) => isInTrouble(run, workload) || index.hadTroubleOrReplacement(workload, run.ordinal)),
+  )
   // The oldest workloads fill up the usual number of rows.
   for (const workload of all) if (withOwnRow.size < USUAL_WORKLOAD_ROWS) withOwnRow.add(workload)
   // A selected workload needs a row, and has one already if the rest is unfolded.
   if (!chosen[REST_KEY]) for (const workload of all.filter(isSelected)) withOwnRow.add(workload)
   const rest = all.filter((workload) => !withOwnRow.has(workload))
   // A sum of one workload would save no row.
-  return rest.length === 1 ? { withOwnRow: [...withOwnRow, ...rest], rest: [] } : { withOwnRow: [...withOwnRow], rest }
+  return rest.length === 1
+    ? { withOwnRow: all, rest: [] }
+    : { withOwnRow: all.filter((workload) => withOwnRow.has(workload)), rest }
 }
 
 /** Whether the workload has lacked instances for a while, or has had a failed, unhealthy or unreachable task. */
@@ -142,18 +142,14 @@ function workloadName({ history, ordinal, names, words }: SeenRun, workload: Wor
   return isAlone ? framework : framework + words.colon + workload.id
 }
 
-/** Outages stand above the workloads. If space is short, only the last ongoing one does, and the others move below. */
-function componentRows(run: SeenRun, { isOverflowing }: Unfolding) {
+/** In the order of their first outages, so that no row ever passes another. */
+function componentRows(run: SeenRun, { outagesAbove = Infinity }: Unfolding) {
   const all = troubledComponentsUntil(run.history, run.ordinal)
-  // A component's `states` list what is wrong with it, such as 'down'.
-  const isInOutage = ({ steps }: Component): boolean => (stepAt(steps, run.ordinal)?.states.length ?? 0) > 0
-  const above = isOverflowing ? all.filter(isInOutage).slice(-1) : all
-  const below = isOverflowing ? all.filter((component) => !above.includes(component)) : []
   const rowOf = (component: Component): TrackRow =>
     baseRow('component', component.id, run.names.component(component.id), () => ({
       bars: componentBars(run, component),
     }))
-  return { above: above.map(rowOf), below: below.map(rowOf) }
+  return { above: all.slice(0, outagesAbove).map(rowOf), below: all.slice(outagesAbove).map(rowOf) }
 }
 
 /** Returns a test of whether a workload is pointed at by a lesson's targets, itself or through one of its tasks. */

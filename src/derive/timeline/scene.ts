@@ -23,9 +23,12 @@ const MIN_BAR_PX = 3
 /** Marks that are closer than this are drawn as one. */
 const MIN_MARK_GAP_PX = 8
 const GLYPH_PX = 12
+/** A finger hits a mark from this far. */
+const REACH_PX = 20
 /** Space above the line of the highest DRF share. */
 const SHARE_HEADROOM_PX = 4
 export const INSTANCE_PX = 16
+const MIN_ROW_PX = 12
 
 /** `side` is the row of actions in a comparison of two runs; `rest` sums several workloads (apps or jobs). */
 const ROW_HEIGHTS_PX: Readonly<Record<TrackRow['kind'], number>> = {
@@ -179,10 +182,21 @@ export function rowsBetween(placed: readonly PlacedRow[], top: number, bottom: n
   return placed.slice(Math.max(0, firstBelow(top) - 1), firstBelow(bottom - 1))
 }
 
-/** What is drawn at a horizontal position of a row: a mark, else the topmost bar. */
-export function itemAt({ glyphs, boxes }: RowScene, x: number): Glyph | Box | undefined {
-  const containsX = (area: Area): boolean => x >= area.x && x <= area.x + area.width
-  return glyphs.findLast(containsX) ?? boxes.findLast(containsX)
+/** The rows to draw in a view. One that an edge would cut is made lower, or left out if its text would not fit. */
+export function rowsFitted(placed: readonly PlacedRow[], viewTop: number, viewBottom: number): readonly PlacedRow[] {
+  return rowsBetween(placed, viewTop, viewBottom).flatMap((one) => {
+    const top = Math.max(one.top, viewTop)
+    const height = Math.min(one.top + one.height, viewBottom) - top
+    return height < MIN_ROW_PX ? [] : { ...one, top, height }
+  })
+}
+
+/** What is drawn at a horizontal position of a row: a mark, else the topmost bar, else the mark of a label or a near one. */
+export function itemAt({ glyphs, boxes, labels }: RowScene, x: number): Glyph | Box | undefined {
+  const containsX = (area: Area | Label): boolean => x >= area.x && x <= area.x + area.width
+  const labelled = glyphs.find((glyph) => glyph.x === labels.find(containsX)?.glyphX)
+  const isNear = (glyph: Glyph): boolean => Math.abs(glyph.x + glyph.width / 2 - x) <= REACH_PX
+  return glyphs.findLast(containsX) ?? boxes.findLast(containsX) ?? labelled ?? glyphs.find(isNear)
 }
 
 /** The patterns and symbols that are drawn, for the legend. */

@@ -22,6 +22,8 @@ export interface Label {
   readonly text: string
   /** What is behind the text. 'pattern' is anything busy, so the text gets an opaque backing. 'plain' is nothing. */
   readonly background: 'solid' | 'dots' | 'pattern' | 'plain'
+  /** For the label of an action: the `x` of its glyph. */
+  readonly glyphX?: number
   readonly owner?: Owner
 }
 
@@ -60,12 +62,12 @@ const middleOf = ({ y, height }: Band): number => y + height / 2
 type Place = Omit<Label, 'text' | 'width'> & { readonly freePx: number }
 
 /** The room to the right of a glyph, up to the next one. The glyph stands for all `marks`; `mark` gives its icon. */
-type GlyphSlot = Pick<Glyph, 'mark' | 'marks'> & { readonly place: Place }
+type GlyphSlot = Glyph & { readonly place: Place }
 
 /** All labels of a row with bars or marks. Those of the marks have priority. */
 export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContext): readonly Label[] {
   const labelsOfMarks = markLabels(row, shapes, context)
-  const markTextExtents = labelsOfMarks.map(({ x, width }) => ({ x, width: width + PADDING_PX.normal }))
+  const markTextExtents = labelsOfMarks.map(({ x, width }) => ({ x, width: width + PADDING_PX.wide }))
   const obstacles = [...shapes.glyphs, ...markTextExtents, ...shapes.slivers]
   const labels = [...labelsOfMarks, ...barLabels(row, shapes.boxes, obstacles, context)]
   if (row.kind !== 'workload' && row.kind !== 'component') return labels
@@ -106,13 +108,24 @@ function taskEndLabel({ mark, place }: GlyphSlot, boxes: readonly Box[], context
 function actionLabels(slots: readonly GlyphSlot[], context: SceneContext): Label[] {
   const labels: Label[] = []
   let carriedOver: Mark[] = []
-  for (const { marks, place } of slots) {
+  let freeFromX = 0
+  for (const { x, marks, place } of slots) {
     carriedOver = carriedOver.concat(marks)
     const [label] = firstFittingLabel(actionTexts(carriedOver, context.words), place, context)
-    if (label) labels.push(label)
+    if (label) labels.push({ ...label, glyphX: x, x: xClearOfCursor(label, { left: freeFromX, right: x }, context) })
+    freeFromX = place.x + (label?.width ?? 0)
     if (label || place.freePx >= MAX_CARRY_OVER_PX) carriedOver = []
   }
   return labels
+}
+
+/** The cursor mostly rests at `seenMs`. A label that it would cross goes into the gap before its glyph, or behind it. */
+function xClearOfCursor({ x, width }: Label, gap: Gap, { axis, seenMs }: SceneContext): number {
+  const cursorX = axis.x(seenMs)
+  if (cursorX < x || cursorX > x + width) return x
+  const beforeGlyph = gap.right - PADDING_PX.normal - width
+  if (beforeGlyph >= gap.left + 2 * PADDING_PX.wide) return beforeGlyph
+  return cursorX + width <= axis.width ? cursorX + PADDING_PX.wide : x
 }
 
 /** The labels of actions that share one place, longest first. */

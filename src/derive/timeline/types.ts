@@ -57,6 +57,8 @@ export interface Bar extends Item {
 export interface Mark extends Item {
   readonly variant: MarkVariant
   readonly text: () => ItemText
+  /** The place of an action or a framework in the parsed scenario. */
+  readonly source?: { readonly list: 'actions' | 'frameworks'; readonly index: number }
 }
 
 /** A framework's dominant (DRF) share over time. */

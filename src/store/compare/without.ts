@@ -1,6 +1,6 @@
 /** Compares the current run with what would have happened without some of its actions. */
 import { sameJson } from '#base/json.ts'
-import type { Action } from '#model/scenario/document.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { findBranchByDocument } from '../links/opening.ts'
 import { addBranch } from '../session/branches.ts'
@@ -12,7 +12,11 @@ export function compareWithout(app: App, actions: readonly Action[], name: strin
   const session = app.store.getState()
   const { document } = currentBranch(session)
   const remaining = (document.actions ?? []).filter((action) => !actions.some((other) => sameJson(action, other)))
-  const without = { ...document, actions: remaining }
-  const id = findBranchByDocument(session, without) ?? addBranch(app.opener.writer, without, name)
+  compareWithDocument(app, { ...document, actions: remaining }, name)
+}
+
+export function compareWithDocument(app: App, document: ScenarioDocument, name: string): void {
+  const session = app.store.getState()
+  const id = findBranchByDocument(session, document) ?? addBranch(app.opener.writer, document, name)
   if (id !== null && id !== session.current) startComparison(app, id)
 }

@@ -24,6 +24,7 @@ export type DialogName =
   | 'markers'
   | 'find'
   | 'operate'
+  | 'editAction'
   | 'runs'
   | 'timelineKey'
   | 'timelineTable'

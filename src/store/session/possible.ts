@@ -38,6 +38,7 @@ function flagsAt({ kind, steps }: Component, ordinal: number) {
   return {
     down: isProcessDown || (kind === 'scheduler' && states.includes('removed')),
     poweredOff: downReason === 'powerOff',
+    removed: states.includes('removed'),
     gone: isMarkedGone,
     draining: lastConnectedStates.includes('draining'),
     deactivated: lastConnectedStates.includes('draining') || lastConnectedStates.includes('deactivated'),
@@ -59,6 +60,7 @@ export function clusterStatusAt(moment: TraceMoment) {
     poweredOff: idsThatAre('poweredOff'),
     draining: idsThatAre('draining'),
     deactivated: idsThatAre('deactivated'),
+    removed: idsThatAre('removed'),
     gone: idsThatAre('gone'),
     /** Directions of links that are cut, `FROM>TO`. */
     cut: new Set(links.waysCutAt(ordinal).map(directionKey)),
@@ -82,6 +84,9 @@ function agentNoEffectReason(draft: ActionDraft, status: ClusterStatus): NoEffec
   if (draft.do === 'restartAgent') return down.has(agent) ? null : 'isUp'
   if (gone.has(agent)) return 'isGone'
   if (draft.do === 'powerOff' || actsOn(draft, 'daemon')) return status.poweredOff.has(agent) ? 'isDown' : null
+  // The master refuses these calls for an agent that has unregistered.
+  if (status.removed.has(agent) && ['drainAgent', 'deactivateAgent', 'reactivateAgent'].includes(draft.do))
+    return 'isDown'
   if (draft.do === 'reactivateAgent') return deactivated.has(agent) ? null : 'isActive'
   if (draft.do === 'drainAgent' && draining.has(agent)) return 'isDraining'
   if (draft.do === 'deactivateAgent' && deactivated.has(agent)) return 'isInactive'

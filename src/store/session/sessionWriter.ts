@@ -61,6 +61,8 @@ export class SessionWriter {
   /** Asks the worker to simulate the branch's scenario. `lookAhead` then tells it how far. */
   sendToWorker(branch: Branch, { resumeFrom, validRecords = 0 }: ReusableWork = {}): void {
     this.client().open(branch.id, branch.epoch, printScenario(branch.document), resumeFrom ?? null, validRecords)
+    const { cursor } = this.session
+    if (resumeFrom === branch.id && validRecords <= cursor.ordinal) this.client().holdReplay(branch.id, cursor.at)
     this.lookAhead.update()
   }
 

@@ -38,6 +38,9 @@ type RunMessage = Exclude<FromWorker, { type: 'pong' | 'answer' | 'part' }>
 /** Number of restarts at the same record after which the run is not started again. */
 const MAX_RESTARTS_PER_RECORD = 2
 
+/** A replay that takes longer than this is shown as it proceeds, wall ms. */
+const MAX_HOLD_MS = 300
+
 interface OpenRun {
   readonly epoch: number
   readonly text: string
@@ -46,9 +49,16 @@ interface OpenRun {
   goalMessage: ToWorker | null
   /** The worker hangs at the run's next event, so the run gets no further goals. */
   isStuck?: boolean
+  /** Messages that wait until the run has passed a virtual time. */
+  held?: { readonly untilMs: number; readonly messages: RunMessage[] } | undefined
 }
 
 const recordCountAfter = ({ first, count }: TraceChunk): number => first + count
+
+function endsReplay(message: RunMessage, untilMs: number): boolean {
+  if (message.type === 'progress') return message.halted !== null || message.aheadMs > untilMs
+  return message.type === 'issues' || message.type === 'crashed'
+}
 
 export class SimClient {
   private worker: Worker | null = null
@@ -107,6 +117,20 @@ export class SimClient {
     this.prebuilt = null // Only the first run may use it.
   }
 
+  /** Delivers a replay up to a virtual time in one go, so that the page does not flash an empty run in between. */
+  holdReplay(run: string, untilMs: number): void {
+    const openRun = this.runs.get(run)
+    if (!openRun) return
+    openRun.held = { untilMs, messages: [] }
+    setTimeout(() => this.release(openRun), MAX_HOLD_MS)
+  }
+
+  private release(openRun: OpenRun): void {
+    const messages = openRun.held?.messages ?? []
+    openRun.held = undefined
+    for (const message of messages) this.onRunMessage(message)
+  }
+
   /** Opens a run that is only compared with the shown run. */
   openInBackground(run: string, epoch: number, text: string, resumeFrom: string | null): void {
     this.open(run, epoch, text, resumeFrom)
@@ -159,6 +183,10 @@ export class SimClient {
   private onRunMessage(message: RunMessage): void {
     const openRun = this.runs.get(message.run)
     if (openRun?.epoch !== message.epoch) return
+    if (openRun.held) {
+      openRun.held.messages.push(message)
+      return endsReplay(message, openRun.held.untilMs) ? this.release(openRun) : undefined
+    }
     switch (message.type) {
       case 'reset':
         openRun.receivedRecords = message.records

@@ -32,6 +32,7 @@ const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   until: lazily(async () => (await import('../panels/navigate/until/UntilDialog.tsx')).UntilDialog),
   markers: lazily(async () => (await import('../panels/navigate/markers/Markers.tsx')).Markers),
   deliver: lazily(async () => (await import('../panels/act/delivery/DeliverDialog.tsx')).DeliverDialog),
+  editAction: lazily(async () => (await import('../editing/EditActionDialog.tsx')).EditActionDialog),
   operate: lazily(async () => (await import('../panels/act/operate/OperateDialog.tsx')).OperateDialog),
   find: lazily(async () => (await import('../panels/explain/sweep/SweepDialog.tsx')).SweepDialog),
   handout: lazily(async () => (await import('../panels/share/handout/Handout.tsx')).Handout),

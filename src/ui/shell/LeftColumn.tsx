@@ -2,6 +2,7 @@
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ReactNode } from 'react'
+import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
 import { SubmitButton, useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
 import { useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
@@ -20,6 +21,7 @@ export function CaptionOrLesson(): ReactNode {
       {isPreview ? <PreviewBar /> : null}
       <LessonSlot />
       <ErrorBoundary>{hasCaption ? <Caption /> : null}</ErrorBoundary>
+      {hasCaption ? <EditRemarkSlot /> : null}
     </div>
   )
 }

@@ -13,8 +13,8 @@ const KEY_STEP_PX = 32
 const MIN_HEIGHT_PX = 20
 const MAX_WINDOW_FRACTION = 0.6
 
-/** A narrow timeline has no room beside its ruler, so it gets only the button that ends a zoom. */
-export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
+/** A narrow timeline has room only for `children` beside its ruler. The button that ends a zoom goes above it. */
+export function Tools({ isNarrow, children }: { readonly isNarrow: boolean; readonly children: ReactNode }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords(TIMELINE_TEXTS)
   const isFolded = useStore(timelineView, (view) => view.isFolded)
@@ -29,11 +29,18 @@ export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
     </Button>
   )
   if (isNarrow)
-    return isZoomed ? (
-      <div className={styles.above} data-not-exported>
-        {wholeRunButton}
-      </div>
-    ) : null
+    return (
+      <>
+        <div className={styles.tools} data-not-exported>
+          {children}
+        </div>
+        {isZoomed ? (
+          <div className={styles.above} data-not-exported>
+            {wholeRunButton}
+          </div>
+        ) : null}
+      </>
+    )
   return (
     <div className={styles.tools} data-not-exported>
       <IconButton
@@ -47,6 +54,7 @@ export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
       <Button variant="bare" onClick={() => openDialog(panels, 'timelineTable')}>
         {t('table')}
       </Button>
+      {children}
     </div>
   )
 }
@@ -54,6 +62,17 @@ export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
 function resize(px: number): void {
   const heightPx = Math.round(Math.min(px, MAX_WINDOW_FRACTION * innerHeight))
   timelineView.setState(px < MIN_HEIGHT_PX ? { isFolded: true, heightPx: null } : { isFolded: false, heightPx })
+}
+
+/** Says how many rows are below the view, and scrolls to them. */
+export function MoreRows({ count, onClick }: { readonly count: number; readonly onClick: () => void }): ReactNode {
+  const label = useWords(TIMELINE_TEXTS).t('moreRows', { count })
+  if (count === 0) return null
+  return (
+    <Button className={styles.moreRows} aria-label={label} data-tip={label} data-not-exported onClick={onClick}>
+      +{count}
+    </Button>
+  )
 }
 
 /** A double click or Enter returns to the usual height. */

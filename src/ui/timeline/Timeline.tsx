@@ -15,6 +15,7 @@ import { MovingCursor, Slider } from './Cursor.tsx'
 import { RULER_PX, useTracksHeight } from './height.ts'
 import styles from './timeline.module.css'
 import { Tracks } from './Tracks.tsx'
+import { useActionEditing } from './useActionEditing.tsx'
 import { useRows } from './useRows.ts'
 import { useTimelineBranches } from './useSeenRun.ts'
 import { useWheelZoom } from './useZoom.ts'
@@ -51,6 +52,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   }, [extent, plotWidth, zoom, startMs, seenMs, words])
   const { axis } = context
   useWheelZoom(element, axis, left)
+  const { onEdit, menu, card } = useActionEditing(branches[0].run, element, (ms) => left + axis.x(ms))
   return (
     <section
       ref={element}
@@ -60,9 +62,10 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
       data-timeline
     >
       {screenSize === 'desktop' ? <ResizeEdge height={height} /> : null}
-      <Tools isNarrow={screenSize !== 'desktop'} />
+      <Tools isNarrow={screenSize !== 'desktop'}>{menu}</Tools>
+      {card}
       <Slider axis={axis} left={left} onHold={(isHeld) => setFrozenExtent(isHeld ? extent : null)} />
-      <Tracks {...{ rows, branches, context, width, height }} namesWidth={left} />
+      <Tracks {...{ rows, branches, context, width, height, onEdit }} namesWidth={left} isEditing={card !== null} />
       <MovingCursor {...{ axis, left, width, seenMs }} />
     </section>
   )

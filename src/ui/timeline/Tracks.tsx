@@ -5,7 +5,7 @@
  * A transparent overlay on top has the scroll bar and takes the pointer: a drag zooms, hovering over a bar or mark
  * (an item) shows a tooltip card, and a click pins that card.
  */
-import { bottomOfRows, itemAt, legendVariants, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
+import { bottomOfRows, itemAt, legendVariants, rowScene, rowsBetween, rowsFitted } from '#derive/timeline/scene.ts'
 import type { PlacedRow, RowScene, SceneContext } from '#derive/timeline/scene.ts'
 import type { TrackRow, TimelineTarget } from '#derive/timeline/types.ts'
 import type { Highlight } from '#store/session/highlight.ts'
@@ -15,6 +15,7 @@ import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
+import { MoreRows } from './Controls.tsx'
 import { isExpandable } from './draw.ts'
 import { RULER_PX } from './height.ts'
 import { ItemCard, type PointedItem, taskOf } from './ItemCard.tsx'
@@ -27,8 +28,6 @@ import { useDragZoom } from './useZoom.ts'
 const OVERSCAN_PX = 60
 const CARD_GAP_PX = 4
 const TOGGLE_MARGIN_PX = 8
-/** If less of the bottom row is in view, it gets no labels, because the edge would cut them. */
-const MIN_VISIBLE_FRACTION = 0.7
 
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
@@ -39,9 +38,13 @@ interface TracksProps {
   readonly namesWidth: number
   readonly width: number
   readonly height: number
+  /** Opens the card that edits the item's actions. Returns false if it has none. */
+  readonly onEdit: (pointed: PointedItem) => boolean
+  readonly isEditing: boolean
 }
 
-export function Tracks({ rows, branches, context, namesWidth, width, height }: TracksProps): ReactNode {
+export function Tracks(props: TracksProps): ReactNode {
+  const { rows, branches, context, namesWidth, width, height, onEdit, isEditing } = props
   const { highlight: selectionCommands } = useApp()
   const selection = useHighlight()
   const selectedTask = selection.task
@@ -49,12 +52,8 @@ export function Tracks({ rows, branches, context, namesWidth, width, height }: T
   const lessonTargets = useStore(timelineView, (view) => view.targets)
   const overlay = useScrollToTargets(rows, lessonTargets.length > 0 ? lessonTargets : selectionTargets(selection))
 
-  const [lastScrollTop, setLastScrollTop] = useState(0)
-  // Rows may have been folded or removed since the last scroll event.
-  const scrollTop = Math.max(0, Math.min(lastScrollTop, bottomOfRows(rows) - height))
-  const bottom = scrollTop + height
-  const scenes = useMemo(() => visibleScenes(rows, scrollTop, bottom, context), [rows, scrollTop, bottom, context])
-  useUpdateLegend(scenes)
+  const { scenes, scrollTop, bottom, setLastScrollTop } = useVisibleScenes(props)
+  const rowsBelow = rows.filter(({ top }) => top >= bottomOfRows(scenes))
 
   const [hovered, setHovered] = useState<PointedItem | null>(null)
   const [pinned, setPinned] = useState<PointedItem | null>(null)
@@ -72,7 +71,7 @@ export function Tracks({ rows, branches, context, namesWidth, width, height }: T
   const pinCardAndSelectTask = (event: PointerEvent): void => {
     const pointed = itemUnderPointer(event)
     const task = pointed && taskOf(pointed.item)
-    setPinned(pointed)
+    setPinned(pointed && onEdit(pointed) ? null : pointed)
     if (task && pointed.row.owner && task.id !== selectedTask) selectionCommands.toggleTask(task.id, pointed.row.owner)
   }
   const { span, ...dragHandlers } = useDragZoom(context.axis, namesWidth, { onClick: pinCardAndSelectTask })
@@ -99,18 +98,25 @@ export function Tracks({ rows, branches, context, namesWidth, width, height }: T
         <div style={{ height: bottomOfRows(rows) }} />
         <Toggles rows={rowsBetween(rows, scrollTop - OVERSCAN_PX, bottom + OVERSCAN_PX)} {...{ context, namesWidth }} />
       </div>
+      <MoreRows count={rowsBelow.length} onClick={() => overlay.current?.scrollTo({ top: rowsBelow[0]?.top ?? 0 })} />
       {zoomBand ? <div className={styles.dragged} style={zoomBand} /> : null}
       {isUpToDate(pinned) ? <ItemCard pointed={pinned} onClose={() => setPinned(null)} /> : null}
-      {isUpToDate(hovered) && !isUpToDate(pinned) ? <ItemCard pointed={hovered} /> : null}
+      {isUpToDate(hovered) && !isUpToDate(pinned) && !isEditing ? <ItemCard pointed={hovered} /> : null}
     </>
   )
 }
 
-function visibleScenes(rows: readonly PlacedRow[], top: number, bottom: number, context: SceneContext): RowScene[] {
-  return rowsBetween(rows, top, bottom).map((row) => {
-    const scene = rowScene(row, context)
-    return row.top + MIN_VISIBLE_FRACTION * row.height > bottom ? { ...scene, labels: [] } : scene
-  })
+function useVisibleScenes({ rows, height, context }: TracksProps) {
+  const [lastScrollTop, setLastScrollTop] = useState(0)
+  // Rows may have been folded or removed since the last scroll event.
+  const scrollTop = Math.max(0, Math.min(lastScrollTop, bottomOfRows(rows) - height))
+  const bottom = scrollTop + height
+  const scenes = useMemo(
+    () => rowsFitted(rows, scrollTop, bottom).map((row) => rowScene(row, context)),
+    [rows, scrollTop, bottom, context],
+  )
+  useUpdateLegend(scenes)
+  return { scenes, scrollTop, bottom, setLastScrollTop }
 }
 
 /** Tells the legend which patterns and symbols are in view. They are joined, so that an equal list causes no update. */

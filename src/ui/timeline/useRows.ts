@@ -31,14 +31,16 @@ export function useRows(
   const hasLesson = useOpenPanels(({ lesson }) => lesson !== null)
   // Where room is scarce, nothing unfolds until the user asks for it.
   const canAutoUnfold = screenSize === 'desktop' && !embed && !hasLesson && sides.length === 1
+  // More outages would push the first app out of view.
+  const outagesAbove = screenSize === 'phone' || embed ? 1 : 3
   return useMemo(() => {
     // An embedded page has no room to unfold the selected workload.
     const selectedKey = owner && !embed ? ownerKey(owner) : null
-    const layOut = (room: Pick<Unfolding, 'instanceRowBudget' | 'isOverflowing'>): readonly PlacedRow[] => {
+    const layOut = (room: Pick<Unfolding, 'instanceRowBudget'>): readonly PlacedRow[] => {
       const rows = (isReversed ? sides.toReversed() : sides).flatMap(({ id, name, run }) => {
         const isSelected: Unfolding['isSelected'] = (workload) =>
           ownerKey(workloadOwner(workload)) === selectedKey || matchesTargets(targets, run)(workload)
-        const unfolding = { chosen, ...room, isSelected }
+        const unfolding = { chosen, ...room, isSelected, outagesAbove }
         return sides.length > 1 ? sideRows(run, unfolding, id, name) : buildTimelineRows(run, unfolding)
       })
       return placeRows(rows)
@@ -47,8 +49,7 @@ export function useRows(
     // Lay out once without automatic unfolding, to see how many instance rows fit beside all other rows.
     const baseLayout = layOut({ instanceRowBudget: 0 })
     const otherRowsPx = sum(baseLayout, (placed) => (placed.row.kind === 'instance' ? 0 : placed.height))
-    if (otherRowsPx > height) return layOut({ instanceRowBudget: 0, isOverflowing: true })
     const instanceRowBudget = Math.floor((height - otherRowsPx) / INSTANCE_PX)
     return canAutoUnfold && instanceRowBudget > 0 ? layOut({ instanceRowBudget }) : baseLayout
-  }, [sides, isReversed, chosen, targets, owner, embed, height, canAutoUnfold])
+  }, [sides, isReversed, chosen, targets, owner, embed, height, canAutoUnfold, outagesAbove])
 }

@@ -12,12 +12,15 @@ export interface Draft {
   readonly clear: () => void
 }
 
-/** `first`: returns the initial text if there is no draft. */
-export function useDraft(form: string, first: () => string): Draft {
+/** `first`: returns the initial text if there is no draft. With null as `form`, the text is gone when the form closes. */
+export function useDraft(form: string | null, first: () => string): Draft {
   const { store, intents } = useApp()
   const [initial] = useState(first)
-  const stored = useSession((session) => session.drafts[form])
+  const stored = useSession((session) => (form === null ? undefined : session.drafts[form]))
   const [wasRestored, setRestored] = useState(stored !== undefined)
+  const [unstored, setUnstored] = useState(initial)
+  if (form === null)
+    return { text: unstored, setText: setUnstored, wasRestored: false, clear: () => setUnstored(initial) }
   const setText = (next: SetStateAction<string>): void => {
     const before = store.getState().drafts[form] ?? initial
     const text = typeof next === 'function' ? next(before) : next
@@ -45,7 +48,7 @@ export function parseStoredFields<F extends object>(text: string, first: F): F {
 }
 
 /** A draft with several fields, stored as one JSON text. `first`: returns the initial fields if there is no draft. */
-export function useFieldsDraft<F extends object>(form: string, first: () => F) {
+export function useFieldsDraft<F extends object>(form: string | null, first: () => F) {
   const [initial] = useState(first)
   const { text, setText, clear } = useDraft(form, () => JSON.stringify(initial))
   const change = (part: Partial<F>): void =>

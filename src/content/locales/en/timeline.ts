@@ -21,6 +21,9 @@ export default {
   'mark.short.submit': 'Submit',
   'mark.short.update': 'Update',
   'mark.short.rollback': 'Roll back',
+  actionMenu: 'Actions',
+  moreRows: { one: '+{count} row: show it', other: '+{count} rows: show them' },
+  'mark.framework': 'Add {name}',
   'mark.noEffect': '{what} (no effect)',
   // Workloads
   'count.serving': '{serving} of {wanted} serving',

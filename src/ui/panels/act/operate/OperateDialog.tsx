@@ -12,6 +12,7 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { type ActionContext, actionContextAt } from '../../../acting/actionContext.ts'
 import { performOrReturnErrors } from '../../../acting/perform.ts'
 import { validActionTargets } from '../../../acting/actionTargets.ts'
+import { type EditedAction, useEditedAction } from '../../../editing/editedAction.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { CheckField, ErrorList, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { useDraft } from '../../../widgets/useDraft.ts'
@@ -22,6 +23,7 @@ import {
   supportedActionGroups,
   parseActionForm,
   buildActionForm,
+  buildEditForm,
   TARGET_KEYS,
 } from './actionForm.ts'
 import { WorkDialog } from './WorkDialog.tsx'
@@ -30,14 +32,19 @@ function fieldName(words: Words, key: string): string {
   return words.with(OPERATE_TEXTS).maybe(`key.${key}`, {}, key)
 }
 
-type InputProps = Readonly<{ field: ActionFormField; text: string; onText: (key: string, text: string) => void }>
+type InputProps = Readonly<{
+  field: ActionFormField
+  text: string
+  error: string
+  onText: (key: string, text: string) => void
+}>
 
-function ParameterInput({ field, text, onText }: InputProps): ReactNode {
+function ParameterInput({ field, text, error, onText }: InputProps): ReactNode {
   const { key, type, isRequired, choices } = field
   const words = useWords(OPERATE_TEXTS)
   const label = fieldName(words, key)
   const onChange = (next: string): void => onText(key, next)
-  const common = { label: isRequired ? label : words.t('optional', { key: label }), value: text, onChange }
+  const common = { label: isRequired ? label : words.t('optional', { key: label }), value: text, error, onChange }
   if (type === 'boolean')
     return <CheckField label={label} checked={text === 'true'} onChange={(on) => onChange(String(on))} />
   if (type === 'json' && text.includes('\n'))
@@ -49,16 +56,39 @@ function ParameterInput({ field, text, onText }: InputProps): ReactNode {
   return <SelectField {...common} options={options} nameOf={(choice) => choice || '–'} />
 }
 
-/** Each error as a sentence that names its field, and the place within the field's JSON. */
-function Errors({ errors }: { readonly errors: readonly ParseIssue[] }): ReactNode {
-  const words = useWords(OPERATE_TEXTS)
-  const sentences = errors.map(({ path, message, cause }) => {
-    // `/actions/3/app/cpus` is an error in the field `app`, at its property `cpus`.
-    const [key = '', ...inside] = path.replace(/^\/actions\/\d+\/?/, '').split('/')
-    const field = [key === '' ? words.t('what') : fieldName(words, key), ...inside].join(' › ')
-    return words.t('invalid', { field, why: translatedError(words, { message, cause }) })
-  })
-  return <ErrorList errors={sentences} role="alert" />
+/** An error as a sentence that names its field (`key`), and the place within the field's JSON. */
+function describeError(words: Words, { path, message, cause }: ParseIssue) {
+  const { t } = words.with(OPERATE_TEXTS)
+  // `/actions/3/app/cpus` is an error in the field `app`, at its property `cpus`.
+  const [key = '', ...inside] = path.replace(/^\/(?:actions|frameworks)\/\d+\/?/, '').split('/')
+  const field = [key === '' ? t('what') : fieldName(words, key), ...inside].join(' › ')
+  return { key, sentence: t('invalid', { field, why: translatedError(words, { message, cause }) }) }
+}
+
+/** The fields, each with its errors, and then the errors that belong to none. */
+function Parameters({ form }: { readonly form: ReturnType<typeof useActionForm> }): ReactNode {
+  const words = useWords()
+  const isOfFramework = useEditedAction()?.isOfFramework
+  const fields = form.fields.filter(({ key }) => !isOfFramework || key !== 'framework')
+  const errors = form.errors.map((error) => describeError(words, error))
+  const sentencesOf = (field: ActionFormField | undefined): readonly string[] =>
+    errors
+      .filter((error) => fields.find(({ key, type }) => key === error.key && type !== 'boolean') === field)
+      .map(({ sentence }) => sentence)
+  return (
+    <>
+      {fields.map((field) => (
+        <ParameterInput
+          key={`${form.name} ${field.key}`}
+          field={field}
+          text={form.texts[field.key] ?? ''}
+          error={sentencesOf(field).join(words.gap)}
+          onText={form.setField}
+        />
+      ))}
+      <ErrorList errors={sentencesOf(undefined)} role="alert" />
+    </>
+  )
 }
 
 /** For `submitProcess`, the errors for which the BCS scheduler would refuse the process definition. */
@@ -80,17 +110,27 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const app = useApp()
   const words = useWords(OPERATE_TEXTS)
   const { document } = currentBranch(app.store.getState())
+  const edited = useEditedAction()
   const [name, setName] = useState<ActionName>(initialAction)
-  const { text: draftJson, setText, clear } = useDraft(`operate ${name}`, () => '{}')
+  const { text: draftJson, setText, clear } = useDraft(edited ? null : `operate ${name}`, () => '{}')
   const entered = useMemo(() => parseDraft(draftJson), [draftJson])
   const [errors, setErrors] = useState<readonly ParseIssue[]>([])
-  const form = useMemo(() => buildActionForm(document, name, cluster, entered), [document, name, cluster, entered])
+  const form = useMemo(
+    () =>
+      edited
+        ? buildEditForm(document, edited.draft, cluster, entered)
+        : buildActionForm(document, name, cluster, entered),
+    [edited, document, name, cluster, entered],
+  )
   const { fields = [], texts = {} } = form ?? {} // `texts` also has proposals for the untouched fields.
   const submit = (): void => {
     const parsed = parseActionForm(name, fields, texts)
     if (!parsed.ok) return setErrors([{ path: parsed.key, message: words.t('notJson') }])
     const processErrors = bcsProcessErrors(parsed.act)
-    const refusals = processErrors.length > 0 ? processErrors : performOrReturnErrors(app, words, parsed.act)
+    const refusals =
+      processErrors.length > 0
+        ? processErrors
+        : (edited?.save(parsed.act) ?? performOrReturnErrors(app, words, parsed.act))
     if (refusals.length > 0) return setErrors(refusals)
     clear()
     closeDialog(app.panels)
@@ -108,7 +148,23 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
 
 /** `about`: the name of the action to preselect; or `job` or `process`, which open a short form for submitting one. */
 export function OperateDialog({ about }: { readonly about: string | null }): ReactNode {
-  return about === 'job' || about === 'process' ? <WorkDialog kind={about} /> : <AnyActionDialog preselected={about} />
+  const edited = useEditedAction()
+  if (about === 'job' || about === 'process') return <WorkDialog kind={about} />
+  return edited ? <EarlierActionDialog edited={edited} /> : <AnyActionDialog preselected={about} />
+}
+
+function EarlierActionDialog({
+  edited: { draft, session, title, saveLabel },
+}: {
+  readonly edited: EditedAction
+}): ReactNode {
+  const [cluster] = useState(() => actionContextAt({ ...currentBranch(session), ...session.cursor }))
+  const form = useActionForm(draft.do, cluster)
+  return (
+    <FormDialog title={title} submitLabel={saveLabel} onSubmit={form.submit}>
+      <Parameters form={form} />
+    </FormDialog>
+  )
 }
 
 function AnyActionDialog({ preselected }: { readonly preselected: string | null }): ReactNode {
@@ -121,7 +177,8 @@ function AnyActionDialog({ preselected }: { readonly preselected: string | null 
   const supported = groups.flatMap(({ names }) => names)
   const possibleNow = supported.filter((action) => validActionTargets(action, cluster).length > 0)
   const initialAction = possibleNow.find((action) => action === preselected) ?? possibleNow[0] ?? 'setWeight'
-  const { name, chooseAction, fields, texts, setField, errors, submit } = useActionForm(initialAction, cluster)
+  const form = useActionForm(initialAction, cluster)
+  const { name, chooseAction, submit } = form
   return (
     <FormDialog title={t('title')} submitLabel={t('do')} onSubmit={submit}>
       <SelectField label={t('what')} value={name} onChange={chooseAction}>
@@ -137,10 +194,7 @@ function AnyActionDialog({ preselected }: { readonly preselected: string | null 
           </optgroup>
         ))}
       </SelectField>
-      {fields.map((field) => (
-        <ParameterInput key={`${name} ${field.key}`} field={field} text={texts[field.key] ?? ''} onText={setField} />
-      ))}
-      <Errors errors={errors} />
+      <Parameters form={form} />
       <p className="muted">{t('note')}</p>
     </FormDialog>
   )

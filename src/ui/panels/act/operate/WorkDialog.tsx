@@ -10,12 +10,21 @@ import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { type ReactNode, useState } from 'react'
 import { branchNameFromAction } from '../../../acting/branchName.ts'
 import { showOutcome, performUserAction } from '../../../acting/perform.ts'
+import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
-import { ErrorList, SelectField, TextField } from '../../../widgets/Field.tsx'
+import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
-import { FRAMEWORK_KIND, initialWorkFields, workAction, type WorkError, workErrors, type WorkKind } from './workForm.ts'
+import {
+  FRAMEWORK_KIND,
+  initialWorkFields,
+  workAction,
+  type WorkError,
+  workErrors,
+  workFieldsOf,
+  type WorkKind,
+} from './workForm.ts'
 
 /** Adds a batch framework with the job; it starts right after the cursor. */
 function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { readonly do: 'submitTasks' }>): void {
@@ -32,41 +41,53 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
   const words = useWords(WORK_TEXTS)
   const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
-  const { fields, change, clear } = useFieldsDraft(`work ${kind}`, () => initialWorkFields(scenario, kind))
+  const edited = useEditedAction()
+  const earlier = edited && workFieldsOf(edited.draft)
+  const { fields, change, clear } = useFieldsDraft(
+    earlier ? null : `work ${kind}`,
+    () => earlier ?? initialWorkFields(scenario, kind),
+  )
   const [errors, setErrors] = useState<readonly WorkError[]>([])
   const frameworks = frameworksOf(scenario, FRAMEWORK_KIND[kind])
   const hasFramework = frameworks.length > 0
   const submit = (): void => {
-    const found = workErrors(scenario, fields)
+    const found = workErrors(scenario, fields).filter((error) => error !== 'taken' || fields.name !== earlier?.name)
     setErrors(found)
     if (found.length > 0) return
-    const draft = workAction(kind, fields)
+    const draft = workAction(kind, fields, edited?.draft)
+    if (edited) return edited.saveChecked(draft)
     if (!hasFramework && draft.do === 'submitTasks') addFramework(app, words, draft)
     else if (!performUserAction(app, words, draft)) return
     clear()
     closeDialog(app.panels)
   }
-  const openFullForm = (): void => openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
+  const openFullForm = (): void =>
+    edited
+      ? edited.showAllFields(workAction(kind, fields, edited.draft))
+      : openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
   const actions = hasFramework && <Button onClick={openFullForm}>{t('more')}</Button>
   const field = fieldPropsFactory(fields, change)
   const input = (key: Exclude<WorkError, 'taken'>, label: string): ReactNode => {
-    const isInvalid = errors.includes(key) || (key === 'name' && errors.includes('taken'))
-    return (
-      <TextField label={label} {...field(key)} isInvalid={isInvalid} inputMode={key === 'name' ? 'text' : 'decimal'} />
-    )
+    const error = errors.find((found) => found === key || (key === 'name' && found === 'taken'))
+    const inputMode = key === 'name' ? 'text' : 'decimal'
+    return <TextField label={label} {...field(key)} error={error && t(`error.${error}`)} inputMode={inputMode} />
   }
   return (
-    <FormDialog title={t(`title.${kind}`)} submitLabel={t(`act.submit.${kind}`)} onSubmit={submit} actions={actions}>
+    <FormDialog
+      title={edited?.title ?? t(`title.${kind}`)}
+      submitLabel={edited?.saveLabel ?? t(`act.submit.${kind}`)}
+      onSubmit={submit}
+      actions={actions}
+    >
       {input('name', t('name'))}
       {input('cpus', t('cpus'))}
       {input('mem', t('mem'))}
       {input('count', t(`count.${kind}`))}
       {kind === 'job' ? input('seconds', t('seconds')) : null}
-      {frameworks.length > 1 ? (
+      {frameworks.length > 1 && !edited?.isOfFramework ? (
         <SelectField label={t('framework')} {...field('framework')} options={frameworks} />
       ) : null}
       <p className="muted">{hasFramework ? t(`about.${kind}`) : t('newFramework', { name: fields.framework })}</p>
-      <ErrorList errors={errors.map((error) => t(`error.${error}`))} role="alert" />
     </FormDialog>
   )
 }

@@ -56,6 +56,31 @@ export function buildActionForm(
   return { fields, texts: Object.fromEntries(texts) as FormTexts }
 }
 
+/** The form of an earlier action. Its own values are among the choices, even if the action had no effect. */
+export function buildEditForm(
+  document: ScenarioDocument,
+  draft: ActionDraft,
+  cluster: ActionContext,
+  entered: FormTexts,
+) {
+  const values: ActionTarget = draft
+  const keys = actionKeys(draft.do).map((field): ActionKey =>
+    field.key in ENUM_VALUES ? { ...field, type: 'text' } : field,
+  )
+  const own: FormTexts = Object.fromEntries(keys.map(({ key, type }) => [key, fieldText(values[key], type)]))
+  const texts = { ...own, ...entered }
+  const offered = buildActionForm(document, draft.do, cluster, texts)?.fields ?? []
+  const fields = keys.map((field, n): ActionFormField => {
+    const choices = offered[n]?.choices ?? []
+    const value = own[field.key]
+    return {
+      ...field,
+      choices: value && choices.length > 0 && !choices.includes(value) ? [value, ...choices] : choices,
+    }
+  })
+  return { fields, texts }
+}
+
 /**
  * Narrows the targets down in the order of `TARGET_KEYS`. So if the user picks another framework, the app that is still
  * entered from the previous framework is ignored.

@@ -1,5 +1,5 @@
 /** The short form for a batch job or a process of the BCS scheduler: its fields, checks and resulting action. */
-import { memberAt } from '#base/json.ts'
+import { memberAt, sameJson } from '#base/json.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
@@ -56,10 +56,42 @@ export function workErrors(scenario: Scenario, { name, cpus, mem, count, seconds
   return checks.filter(([, holds]) => !holds).map(([error]) => error)
 }
 
-export function workAction(kind: WorkKind, fields: WorkFields): ActionDraft {
+/** The fields that make an action; null if it has more than the form can show. */
+export function workFieldsOf(draft: ActionDraft): WorkFields | null {
+  if (draft.do === 'submitTasks') {
+    const [task, second] = draft.tasks
+    if (!task || second || Array.isArray(task.runMs) || task.cpus === undefined || task.mem === undefined) return null
+    const { id: name, cpus, mem, runMs } = task
+    const count = task.count ?? 1
+    const seconds = typeof runMs === 'number' ? String(runMs / 1000) : ''
+    return count > MAX_COUNT
+      ? null
+      : { framework: draft.framework, name, cpus: String(cpus), mem: String(mem), count: String(count), seconds }
+  }
+  if (draft.do !== 'submitProcess') return null
+  const textAt = (path: string): string => String(memberAt(draft.process, path.split('.')))
+  const limit = (key: string): string => textAt(`spec.template.spec.processes.0.resources.limits.${key}`)
+  const fields = {
+    framework: draft.framework,
+    name: textAt('metadata.name'),
+    cpus: limit('cpu'),
+    mem: limit('memory'),
+    count: textAt('spec.instance'),
+    seconds: '',
+  }
+  return sameJson(workAction('process', fields), draft) ? fields : null
+}
+
+/** `earlier`: the action that is edited. Its job keeps the keys that the form does not show. */
+export function workAction(kind: WorkKind, fields: WorkFields, earlier?: ActionDraft): ActionDraft {
   const { framework, name, seconds } = fields
   const [cpus, mem, count] = [Number(fields.cpus), Number(fields.mem), Number(fields.count)]
   if (kind === 'process') return { do: 'submitProcess', framework, process: sampleProcess(name, { cpus, mem, count }) }
   const runMs = seconds.trim() === '' ? null : Math.ceil(Number(seconds) * 1000)
-  return { do: 'submitTasks', framework, tasks: [{ id: name, cpus, mem, runMs, ...(count > 1 ? { count } : {}) }] }
+  const { count: _count, ...kept } = (earlier?.do === 'submitTasks' && earlier.tasks[0]) || {}
+  return {
+    do: 'submitTasks',
+    framework,
+    tasks: [{ ...kept, id: name, cpus, mem, runMs, ...(count > 1 ? { count } : {}) }],
+  }
 }

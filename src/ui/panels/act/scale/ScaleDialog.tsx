@@ -4,6 +4,7 @@ import { existingApps } from '#derive/cluster/apps.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
+import { useEditedAction } from '../../../editing/editedAction.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame, FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { CheckField, SelectField, TextField } from '../../../widgets/Field.tsx'
@@ -19,14 +20,17 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const app = useApp()
   const words = useWords(SCALE_TEXTS)
   const { t } = words
-  const session = app.store.getState()
+  const edited = useEditedAction()
+  const earlier = edited?.draft.do === 'scaleApp' ? edited.draft : null
+  const session = edited?.session ?? app.store.getState()
   const { trace, scenario } = currentBranch(session)
   const apps = existingApps(trace, session.cursor.ordinal).filter(
     ({ framework }) => frameworkKindById(scenario, framework) === 'marathon',
   )
   const findApp = (id: string) => apps.find(({ point }) => point.id === id)
   const defaultApp = about === null ? apps[0] : findApp(about)
-  const { fields, change, clear } = useFieldsDraft(`scale ${about ?? ''}`, () => {
+  const { fields, change, clear } = useFieldsDraft(earlier ? null : `scale ${about ?? ''}`, () => {
+    if (earlier) return { id: earlier.app, count: String(earlier.instances), force: earlier.force === true }
     const { id = '', wanted = 0, deployments = [] } = defaultApp?.point ?? {}
     // Marathon refuses to change an app during a deployment, unless the request is forced.
     return { id, count: String(wanted + 1), force: deployments.length > 0 }
@@ -45,6 +49,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const send = (): void => {
     const flag = force ? { force: true } : {}
     const request = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...flag } as const
+    if (edited) return edited.saveChecked(request)
     if (!performUserAction(app, words, request)) return
     clear()
     closeDialog(app.panels)
@@ -54,7 +59,12 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const field = fieldPropsFactory(fields, change)
   const isValid = /^\d+$/.test(count) && Number(count) <= MAX_INSTANCES
   return (
-    <FormDialog title={t('scale.title')} submitLabel={t('scale.do')} canSubmit={isValid} onSubmit={send}>
+    <FormDialog
+      title={edited?.title ?? t('scale.title')}
+      submitLabel={edited?.saveLabel ?? t('scale.do')}
+      canSubmit={isValid}
+      onSubmit={send}
+    >
       <SelectField label={t('scale.app')} {...field('id')} value={id} options={apps.map(({ point }) => point.id)} />
       <TextField
         label={t('scale.instances')}
@@ -62,6 +72,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
         type="number"
         min={0}
         max={MAX_INSTANCES}
+        errors={isValid ? [] : [t('scale.invalid', { max: MAX_INSTANCES })]}
         data-first
       />
       <CheckField label={t('scale.force')} checked={force} onChange={(next) => change({ force: next })} />

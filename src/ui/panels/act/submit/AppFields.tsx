@@ -52,7 +52,14 @@ function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFor
     size: kind === 'lines' || WIDE_FIELDS.has(id) ? ('wide' as const) : undefined,
   }
   if (kind === 'lines') return <TextField {...control} rows={2} />
-  if (kind !== 'choice') return <TextField {...control} inputMode={kind === 'number' ? 'decimal' : 'text'} />
+  if (kind !== 'choice')
+    return (
+      <TextField
+        {...control}
+        placeholder={field.placeholder?.(form.doc)}
+        inputMode={kind === 'number' ? 'decimal' : 'text'}
+      />
+    )
   const nameOf = (choice: string) =>
     choice === '' ? t('submit.protocolNone') : maybe(`submit.${id}.${choice}`, {}, choice)
   return <SelectField {...control} options={choices} nameOf={nameOf} />

@@ -6,6 +6,7 @@ import { appJson } from '#model/marathon/write.ts'
 import { currentBranch, shownMoment } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import { performUserAction } from '../../../acting/perform.ts'
+import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
@@ -16,7 +17,8 @@ import styles from './submit.module.css'
 /** Forecast for an app at the cursor; null if Marathon refuses it anyway. */
 export function useForecast(app: App | null, framework: string): Forecast | null {
   const { store } = useApp()
-  const cursor = useThrottledCursor()
+  const shownCursor = useThrottledCursor()
+  const cursor = useEditedAction()?.session.cursor ?? shownCursor
   const revision = useBranch((branch) => branch.revision) // The trace grows in place; this changes when it does.
   const clusterAtCursor = useMemo(() => {
     const { document } = currentBranch(store.getState())
@@ -35,6 +37,7 @@ export function NoCapacity({ prediction, framework }: { prediction: Forecast; fr
   const page = useApp()
   const words = useWords(WHY_TEXTS)
   const { fit, fitAtBest, wanted, cause: whyNothingFits, causeOfRest: unplacedReason, newAgent } = prediction
+  const isEditing = useEditedAction() !== null // An agent that is added now would come too late.
   if (fit >= wanted) return null
   const why = unplacedReason ? whyText(words, unplacedReason.why, unplacedReason.facts, framework) : ''
   // With constraints, the number that fits can depend on the order of the offers; then a range is shown.
@@ -48,7 +51,7 @@ export function NoCapacity({ prediction, framework }: { prediction: Forecast; fr
         <Icon name="warning" />
         {whyNothingFits ? words.t('forecast.waits', { why }) : partialFitSentences.join(words.gap)}
       </p>
-      {newAgent && (
+      {newAgent && !isEditing && (
         <Button
           onClick={() =>
             void newAgent.agents.every((agent) => performUserAction(page, words, { do: 'addAgent', agent }))

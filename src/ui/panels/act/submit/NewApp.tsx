@@ -2,6 +2,7 @@
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
+import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
@@ -50,6 +51,7 @@ function ignoreSecondClick(event: MouseEvent): boolean {
 function Form(): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   const form = useNewApp()
+  const edited = useEditedAction()
   const messageId = useId()
   const hasTypedUnit = /[a-z]/i.test(form.fields.mem)
   const fieldProps = (field: Amount | 'name') => ({
@@ -79,23 +81,25 @@ function Form(): ReactNode {
       <ForecastOrError form={form} id={messageId} />
       <div className={styles.buttons}>
         <Button variant="primary" type="submit" data-first onClick={ignoreSecondClick}>
-          {t('submit')}
+          {edited?.saveLabel ?? t('submit')}
         </Button>
         <Button onClick={form.openFullDialog}>{t('more')}</Button>
       </div>
-      <p className={styles.examples}>
-        {t('try')}
-        {APP_EXAMPLES.map((example) => (
-          <Button
-            key={example}
-            variant="link"
-            title={t('example', { name: t(`example.${example}`) })}
-            onClick={(event) => ignoreSecondClick(event) || form.submitExample(example)}
-          >
-            {t(`example.${example}`)}
-          </Button>
-        ))}
-      </p>
+      {edited ? null : (
+        <p className={styles.examples}>
+          {t('try')}
+          {APP_EXAMPLES.map((example) => (
+            <Button
+              key={example}
+              variant="link"
+              title={t('example', { name: t(`example.${example}`) })}
+              onClick={(event) => ignoreSecondClick(event) || form.submitExample(example)}
+            >
+              {t(`example.${example}`)}
+            </Button>
+          ))}
+        </p>
+      )}
     </form>
   )
 }
@@ -122,8 +126,9 @@ export function NewApp(): ReactNode {
 
 export function NewAppDialog(): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
+  const title = useEditedAction()?.title ?? t('title')
   return (
-    <DialogFrame title={t('title')} size="small">
+    <DialogFrame title={title} size="small">
       <Form />
     </DialogFrame>
   )

@@ -7,6 +7,7 @@ import { importPlanStore } from '#store/links/importPlan.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type FormEvent, type ReactNode, useState } from 'react'
+import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
@@ -144,6 +145,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const { panels } = useApp()
   const { t } = useWords(SUBMIT_TEXTS)
   const draft = useAppDraft(about)
+  const edited = useEditedAction()
   const { text, parsed, response, force, setForce, framework, isNew } = draft
   const [tab, setTab] = useState<'form' | 'json'>(() => (needsJsonTab(text) ? 'json' : 'form'))
   const isRefused = !draft.isAccepted
@@ -170,12 +172,12 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
       {isRefused && parsed.doc !== null ? <Button onClick={draft.send}>{t('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
       <Button variant="primary" type="submit" form="submit-app" disabled={parsed.doc === null}>
-        {t(isNew ? createLabelKey : 'submit.update')}
+        {edited?.saveLabel ?? t(isNew ? createLabelKey : 'submit.update')}
       </Button>
     </>
   )
   return (
-    <DialogFrame title={title} actions={footer}>
+    <DialogFrame title={edited?.title ?? title} actions={footer}>
       <form id="submit-app" onSubmit={submit}>
         {isImported ? null : <DraftNote draft={draft} />}
         <Tabs
@@ -188,7 +190,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
         >
           <TabContent draft={draft} tab={tab} showJson={() => setTab('json')} />
         </Tabs>
-        {forecast?.cause ? <FitPicture moment={moment} owner={owner} fit={forecast} /> : null}
+        {forecast?.cause && !edited ? <FitPicture moment={moment} owner={owner} fit={forecast} /> : null}
         {isNew ? null : <CheckField label={t('submit.force')} checked={force} onChange={setForce} />}
       </form>
     </DialogFrame>

@@ -2,8 +2,9 @@
  * Form fields of an app document. The document's text is the single source of truth: each field reads and writes its
  * own part and leaves the rest unchanged. An invalid value is stored as text, for Marathon's parser to report.
  */
-import { asList, asObject, isPlainObject, memberAt, parseOrUndefined } from '#base/json.ts'
+import { asList, asObject, isPlainObject, memberAt, parseOrUndefined, sameJson } from '#base/json.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '#model/launchFailures.ts'
+import { defaultUpgrade } from '#model/marathon/normalise.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import { greatest } from 'd3'
 import { type Path, replaceAt } from '../../edit/editor/formEdits.ts'
@@ -16,6 +17,8 @@ export interface AppFormField {
   readonly paths: readonly string[]
   readonly kind: 'line' | 'lines' | 'number' | 'choice'
   readonly choices?: readonly string[]
+  /** The default that applies while the field is empty. */
+  readonly placeholder?: (doc: AppJson) => string
   readonly read: (doc: AppJson) => string
   readonly write: (doc: AppJson, text: string) => AppJson
 }
@@ -201,6 +204,29 @@ const FAILING_STEP: AppFormField = {
   },
 }
 
+function upgradeDefaults(doc: AppJson) {
+  const volumes = asList(memberAt(doc, ['container', 'volumes']))
+  return defaultUpgrade(volumes.some((volume) => memberAt(volume, ['persistent']) ?? memberAt(volume, ['external'])))
+}
+
+/** Marathon refuses an `upgradeStrategy` with only one of its capacities, so an empty one is sent with its default. */
+function capacityField(id: string, key: 'minimumHealthCapacity' | 'maximumOverCapacity'): AppFormField {
+  return {
+    ...numberField(id, ['upgradeStrategy', key]),
+    placeholder: (doc) => String(upgradeDefaults(doc)[key]),
+    write: (doc, text) => {
+      const defaults = upgradeDefaults(doc)
+      const value = parseNumber(text)
+      const strategy = { ...defaults, ...asObject(doc['upgradeStrategy']), [key]: value ?? defaults[key] }
+      return withValue(
+        doc,
+        ['upgradeStrategy'],
+        value === undefined && sameJson(strategy, defaults) ? undefined : strategy,
+      )
+    },
+  }
+}
+
 /** A collapsible group of fields. It expands when one of its fields is not empty. */
 export interface Section {
   readonly id: 'basics' | 'resources' | 'network' | 'env' | 'behavior' | 'health' | 'upgrade'
@@ -239,8 +265,8 @@ export const SECTIONS: readonly Section[] = [
   {
     id: 'upgrade',
     fields: [
-      numberField('minHealth', ['upgradeStrategy', 'minimumHealthCapacity']),
-      numberField('maxOver', ['upgradeStrategy', 'maximumOverCapacity']),
+      capacityField('minHealth', 'minimumHealthCapacity'),
+      capacityField('maxOver', 'maximumOverCapacity'),
       numberField('backoff', ['backoffSeconds']),
       numberField('backoffFactor'),
       numberField('maxDelay', ['maxLaunchDelaySeconds']),

@@ -49,6 +49,16 @@ export function stepAmountField(field: Amount, text: string, by: 1 | -1): string
   return String(CPU_FRACTIONS.findLast((one) => one < value))
 }
 
+/** The fields that show an app; null if it has more than the form can show, besides its command. */
+export function shortFieldsOf(app: Readonly<Record<string, unknown>>): ShortFields | null {
+  const { id, cmd, cpus, mem, instances, ...others } = app
+  const isShort =
+    typeof cmd === 'string' && Object.keys(others).length === 0 && AMOUNTS.every((key) => typeof app[key] === 'number')
+  return isShort
+    ? { name: String(id), isNamed: true, cpus: String(cpus), mem: String(mem), instances: String(instances) }
+    : null
+}
+
 /** Marathon's document for the fields. A value that is no number stays text, so that Marathon's rules refuse it. */
 export function appFromShortForm(fields: ShortFields, name: string): Readonly<Record<string, unknown>> {
   const amounts = AMOUNTS.map((field) => [field, parseAmountField(field, fields[field]) ?? fields[field]])

@@ -7,6 +7,7 @@ import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch, type Session, shownMoment } from '#store/session/session.ts'
 import { performUserAction } from '../../../acting/perform.ts'
+import { useEditedAction } from '../../../editing/editedAction.ts'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { type Example, exampleAppDocument } from './examples.ts'
@@ -19,6 +20,7 @@ import {
   DEFAULT_SHORT_FIELDS,
   proposedName,
   type ShortFields,
+  shortFieldsOf,
   unusedName,
 } from './shortForm.ts'
 
@@ -26,11 +28,13 @@ import {
 const MAX_IN_FLIGHT_MS = 1000
 
 /** Ids of the apps at the playback cursor, and of submitted apps that have yet to reach Marathon. */
-function takenNames(session: Session): ReadonlySet<string> {
+function takenNames(session: Session, { countsLater = true } = {}): ReadonlySet<string> {
   const { document } = currentBranch(session)
   const { trace, ordinal, at } = shownMoment(session)
   const inFlight = (document.actions ?? []).flatMap((action) =>
-    action.do === 'submitApp' && (action.atMs ?? 0) > at - MAX_IN_FLIGHT_MS ? [String(action.app['id'])] : [],
+    action.do === 'submitApp' && countsLater && (action.atMs ?? 0) > at - MAX_IN_FLIGHT_MS
+      ? [String(action.app['id'])]
+      : [],
   )
   return new Set([...existingApps(trace, ordinal).map(({ point: snapshot }) => snapshot.id), ...inFlight])
 }
@@ -58,14 +62,19 @@ export type NewAppForm = ReturnType<typeof useNewApp>
 export function useNewApp() {
   const page = useApp()
   const words = useWords(NEW_APP_TEXTS)
-  const { fields: typed, change } = useFieldsDraft('newApp', () => DEFAULT_SHORT_FIELDS)
+  const edited = useEditedAction()
+  const earlier = edited?.draft.do === 'submitApp' ? edited.draft : null
+  const { fields: typed, change } = useFieldsDraft(
+    earlier ? null : 'newApp',
+    () => (earlier && shortFieldsOf(earlier.app)) ?? DEFAULT_SHORT_FIELDS,
+  )
   const scenario = useBranch((branch) => branch.scenario)
-  const framework = frameworksOf(scenario, 'marathon')[0] ?? ''
+  const framework = earlier?.framework ?? frameworksOf(scenario, 'marathon')[0] ?? ''
   // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
-  const taken = takenNames(page.store.getState())
+  const taken = takenNames(edited?.session ?? page.store.getState(), { countsLater: !edited })
   // Until the user types a name (`isNamed`), the form proposes an unused one.
   const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
-  const definition = appFromShortForm(fields, fields.name)
+  const definition = { ...appFromShortForm(fields, fields.name), ...(earlier && { cmd: earlier.app['cmd'] }) }
   const json = JSON.stringify(definition, null, 2)
   // Validates against a Marathon without apps, because `firstError` checks for a taken name itself.
   const response = predictResponse(json, emptyMarathonView(page.store.getState(), framework), /* oldId */ null)
@@ -82,6 +91,7 @@ export function useNewApp() {
     framework,
     forecast: useForecast(error ? null : response.app, framework),
     submit: () => {
+      if (earlier) return edited?.saveChecked({ ...earlier, app: definition })
       const wasSent = !error && send(definition)
       if (wasSent) change({ name: '', isNamed: false })
     },
@@ -91,6 +101,7 @@ export function useNewApp() {
     },
     /** Opens the full dialog with the form's values, unless it has a draft that the user has edited there. */
     openFullDialog: () => {
+      if (earlier) return edited?.showAllFields({ ...earlier, app: definition })
       const draft = page.store.getState().drafts['submit']
       if (draft === undefined || draft === lastPrefill) {
         lastPrefill = json

@@ -13,16 +13,16 @@ it('keeps invalid input in the form with its reason, and does not run it', async
   const { user, branch } = await renderInApp(<Editor about={null} />)
   const before = branch().document
   await user.click(screen.getByRole('radio', { name: 'Form' }))
-  const resources = screen.getByRole<HTMLInputElement>('textbox', { name: 'Resources' })
-  const [valid, markup] = [resources.value, 'cpus:<img src=x onerror=alert(1)>']
+  const id = screen.getAllByRole<HTMLInputElement>('textbox', { name: 'ID' })[0]
+  const [valid, markup] = [id.value, '<img src=x onerror=alert(1)>']
   const enter = async (text: string) => {
-    await user.click(resources)
-    fill(resources, text)
+    await user.click(id)
+    fill(id, text)
     await user.tab()
   }
   await enter(markup)
-  expect(screen.getByRole('alert').textContent).toContain('/agents/0/resources')
-  expect(resources.value).toBe(markup)
+  expect(screen.getByRole('alert').textContent).toContain('/agents/0/id')
+  expect(id.value).toBe(markup)
   expect(screen.getByRole('dialog').querySelector('img')).toBe(null)
   expect(branch().document).toBe(before)
   await enter(valid)

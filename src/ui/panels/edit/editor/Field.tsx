@@ -26,8 +26,8 @@ interface FieldProps<T> {
   readonly label: string
   readonly value: T
   readonly wide?: boolean
-  /** `json`: several lines in a monospaced font. `whole`: only digits. */
-  readonly type?: 'text' | 'json' | 'whole'
+  /** `whole`: only digits. */
+  readonly type?: 'text' | 'whole'
   /** Applies the value; returns the reason if it is refused, else null. */
   readonly onChange: (value: T) => string | null
 }
@@ -50,15 +50,14 @@ export function Field({ label, value, wide = false, type = 'text', onChange }: F
     <TextField
       {...{ label, error, isInvalid }}
       value={shown}
-      size={wide || type === 'json' ? 'wide' : undefined}
-      rows={type === 'json' ? Math.min(8, shown.split('\n').length) : undefined}
+      size={wide ? 'wide' : undefined}
       inputMode={type === 'whole' ? 'numeric' : undefined}
       onChange={(text) => {
         setTyped(text)
         setError(null)
       }}
       onBlur={apply}
-      onKeyDown={({ key }) => key === 'Enter' && type !== 'json' && apply()}
+      onKeyDown={({ key }) => key === 'Enter' && apply()}
     />
   )
 }

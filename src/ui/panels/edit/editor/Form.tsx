@@ -1,15 +1,16 @@
 /** Form for a scenario's most used settings. `TextAt`, `NumberAt` and `RemoveAt` edit its JSON document at a path. */
 import { memberAt } from '#base/json.ts'
+import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
+import { attributesText, withAttributes } from '#model/scenario/agentEdits.ts'
 import type { AgentDocument, FrameworkDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
+import { useWords } from '../../../widgets/context.ts'
 import { FieldRow, SelectField } from '../../../widgets/Field.tsx'
-import { Actions } from './Actions.tsx'
 import styles from './editor.module.css'
 import { Field, NumberAt, NumberField, RemoveAt, TextAt, useForm } from './Field.tsx'
 import {
   type Path,
-  withAttributes,
   withEntry,
   withKind,
   withNewAgent,
@@ -24,19 +25,21 @@ const FRAMEWORK_KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
 const DEFAULT_LATENCY_MS = [1, 5]
 
 function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly index: number }): ReactNode {
-  const { t, document, change } = useForm()
+  const { t, set } = useForm()
   const path = ['agents', index]
-  const attributes = Object.entries(agent.attributes ?? {}).map((pair) => pair.join(':'))
-  const setAttributes = (text: string) => change(withAttributes(document, index, text))
+  const malformed = useWords(EDITING_TEXTS).t('error.attributes')
+  const setAttributes = (text: string): string | null => {
+    const changed = withAttributes(agent, text)
+    return changed ? set(path, changed) : malformed
+  }
   const timeoutPath = [...path, 'flags', 'executorRegistrationTimeoutMs']
   return (
     <li className={styles.divided} data-agent-row>
       <FieldRow>
         <TextAt path={[...path, 'id']} label={t('editor.id')} />
-        <TextAt path={[...path, 'resources']} label={t('editor.resources')} wide />
         <NumberAt path={[...path, 'count']} label={t('editor.count')} />
         <RemoveAt path={path} label={t('editor.remove', { name: agent.id })} />
-        <Field label={t('editor.attributes')} value={attributes.join(';')} wide onChange={setAttributes} />
+        <Field label={t('editor.attributes')} value={attributesText(agent)} wide onChange={setAttributes} />
         <NumberAt path={timeoutPath} label={t('editor.executorTimeoutMs')} fallback={60_000} wide />
       </FieldRow>
     </li>
@@ -137,6 +140,7 @@ export function Form(): ReactNode {
   const { agents, frameworks, roles = {}, seed = 0, untilMs } = document
   return (
     <div className={styles.form}>
+      <p className="muted">{t('editor.elsewhere')}</p>
       <h3>{t('editor.agents')}</h3>
       <ul>
         {agents.map((agent, index) => (
@@ -166,7 +170,6 @@ export function Form(): ReactNode {
         ))}
       </ul>
       <Button onClick={() => void change(withNewRole(document))}>{t('addRole')}</Button>
-      <Actions />
       <h3>{t('editor.run')}</h3>
       <FieldRow>
         <NumberField label={t('editor.seed')} value={seed} onChange={(next) => set(['seed'], next ?? 0)} />

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { ACTION_NAMES } from '#model/actions/actions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
-import { actionKeys, possibleActions, withActionKind, withNewAction } from './actionEdits.ts'
+import { actionKeys, newAction } from './actionEdits.ts'
 import { withEntry, withNewRole, withRoleName, withValuePruningParent, withValue } from './formEdits.ts'
 
 const DOCUMENT: ScenarioDocument = {
@@ -20,8 +20,7 @@ const DOCUMENT: ScenarioDocument = {
 
 describe('the form’s actions', () => {
   it.each(ACTION_NAMES)('can create a valid %s, and show all its keys', (name) => {
-    expect(possibleActions(DOCUMENT)).toContain(name)
-    const made = withNewAction(DOCUMENT, name, 1234)
+    const made = withEntry(DOCUMENT, ['actions'], newAction(DOCUMENT, name, 1234))
     expect(readScenario(made)).toMatchObject({ ok: true })
     const action = made.actions?.[1]
     expect(action).toMatchObject({ do: name, atMs: 1234 })
@@ -34,21 +33,7 @@ describe('the form’s actions', () => {
 
   it('are not offered if no component can perform them', () => {
     const alone = { ...DOCUMENT, frameworks: [{ id: 'h', kind: 'hoarder' as const }], actions: [] }
-    expect(possibleActions(alone)).not.toContain('submitApp')
-    expect(possibleActions(alone)).toContain('crashAgent')
-  })
-
-  it('can be changed, change their kind, lose a key and be removed', () => {
-    const two = withNewAction(DOCUMENT, 'drainAgent', 7)
-    const graceful = withValue(two, ['actions', 1, 'maxGraceMs'], 500)
-    expect(graceful.actions?.[1]).toMatchObject({ maxGraceMs: 500 })
-    expect(withValue(graceful, ['actions', 1, 'maxGraceMs'], undefined).actions?.[1]).not.toHaveProperty('maxGraceMs')
-    expect(withActionKind(graceful, 1, 'cutLink').actions?.[1]).toEqual({
-      atMs: 7,
-      do: 'cutLink',
-      between: ['node-1', 'master'],
-    })
-    expect(withValue(two, ['actions', 1], undefined)).toEqual(DOCUMENT)
+    expect(newAction(alone, 'submitApp', 0)).toBeNull()
   })
 })
 

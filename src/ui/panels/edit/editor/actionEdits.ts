@@ -1,9 +1,8 @@
 /** Edits a scenario's actions, such as `{ atMs: 0, do: 'scaleApp', … }`, in a form. `do` is the action's name. */
 import { type Fields, parseOrUndefined } from '#base/json.ts'
-import { ACTION_NAMES, type ActionName, ACTIONS } from '#model/actions/actions.ts'
+import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { SAMPLES } from '#model/actions/samples.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { withEntry, withValue } from './formEdits.ts'
 import { schemasAt } from './schemaAt.ts'
 
 /** A key of an action, with its type from the schema. */
@@ -95,21 +94,4 @@ export function newAction(document: ScenarioDocument, name: ActionName, atMs: nu
   const entries = required.map(({ key }) => [key, samples[key]] as const)
   // The round trip through JSON copies the samples, and drops the keys that have none.
   return JSON.parse(JSON.stringify({ atMs, do: name, ...Object.fromEntries(entries) })) as Action
-}
-
-/** Kinds of actions that a component of this scenario can perform. */
-export function possibleActions(document: ScenarioDocument): readonly ActionName[] {
-  return ACTION_NAMES.filter((name) => ACTIONS[name].frameworks === undefined || frameworkFor(document, name) !== null)
-}
-
-export function withNewAction(document: ScenarioDocument, name: ActionName, atMs: number): ScenarioDocument {
-  const action = newAction(document, name, atMs)
-  return action ? withEntry(document, ['actions'], action) : document
-}
-
-/** Replaces an action by one of another kind, at the same time and position in the list. */
-export function withActionKind(document: ScenarioDocument, index: number, name: ActionName): ScenarioDocument {
-  const oldAction = document.actions?.[index]
-  const replacement = oldAction ? newAction(document, name, oldAction.atMs ?? 0) : null
-  return replacement ? withValue(document, ['actions', index], replacement) : document
 }

@@ -1,15 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
-import {
-  withAttributes,
-  withKind,
-  withNewAgent,
-  withNewFramework,
-  withRoles,
-  withValuePruningParent,
-  withValue,
-} from './formEdits.ts'
+import { withKind, withNewAgent, withNewFramework, withRoles, withValuePruningParent, withValue } from './formEdits.ts'
 
 const DOCUMENT: ScenarioDocument = {
   version: 1,
@@ -32,11 +24,6 @@ describe('the form', () => {
     expect(withValuePruningParent(withValuePruningParent(timed, master, undefined), agent, undefined)).toStrictEqual(
       DOCUMENT,
     )
-  })
-
-  it('reads attributes as Mesos writes them', () => {
-    expect(withAttributes(DOCUMENT, 0, ' rack : b; url:a:80;').agents[0].attributes).toEqual({ rack: 'b', url: 'a:80' })
-    expect(withAttributes(DOCUMENT, 0, '').agents[0]).not.toHaveProperty('attributes')
   })
 
   it('keeps keys that it does not show', () => {

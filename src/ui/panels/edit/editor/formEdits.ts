@@ -74,17 +74,6 @@ export function withRoles(document: ScenarioDocument, index: number, text: strin
   return withValue(document, ['frameworks', index], { ...framework, ...roleKeys })
 }
 
-/** Sets attributes from the text of Mesos' `--attributes`: `rack:a;zone:west`. */
-export function withAttributes(document: ScenarioDocument, index: number, text: string): ScenarioDocument {
-  const pairs = text.split(';').filter((pair) => pair.trim() !== '')
-  const entries = pairs.map((pair) => {
-    const [name = '', ...value] = pair.split(':')
-    return [name.trim(), value.join(':').trim()] as const
-  })
-  const attributes = entries.length > 0 ? Object.fromEntries(entries) : undefined
-  return withValue(document, ['agents', index, 'attributes'], attributes)
-}
-
 /** Renames a role and keeps its position; returns the document unchanged if the name is taken. */
 export function withRoleName(document: ScenarioDocument, name: string, newName: string): ScenarioDocument {
   const roles = document.roles ?? {}

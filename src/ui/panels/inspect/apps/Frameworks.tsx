@@ -13,7 +13,10 @@ import type { Workload } from '#derive/history/types.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import type { ReactNode } from 'react'
 import { group, sum } from 'd3'
-import { useWords } from '../../../widgets/context.ts'
+import { componentActionMenu } from '../../../acting/actionMenus.ts'
+import { IconButton } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { MenuButton } from '../../../widgets/Menu.tsx'
 import { frameworkName } from '../../../widgets/names.ts'
 import styles from './apps.module.css'
 import { causeText } from './causeText.ts'
@@ -57,15 +60,21 @@ function frameworkStatus(
 
 function FrameworkRow(props: FrameworkRowProps): ReactNode {
   const { spec, moment } = props
+  const app = useApp()
+  const words = useWords(APP_TEXTS)
   const hasOtherFrameworks = moment.scenario.frameworks.length > 1
   const roleRepeatsName = spec.roles.join() === spec.id
   const drfWords = useWords(DRF_TEXTS)
   const owner = { framework: spec.id, app: null }
-  const { status, text } = frameworkStatus(useWords(), props, useShowsCause(owner))
+  const { status, text } = frameworkStatus(words, props, useShowsCause(owner))
   const framework = frameworkName(spec.id)
   const hasWhyButton = spec.kind === 'batch' && (status === 'waits' || status === 'unhealthy')
   return (
     <OwnerRow data-framework={spec.id} name={framework} {...{ owner, status }}>
+      <MenuButton
+        trigger={<IconButton icon="more" label={words.t('apps.menu', { name: framework })} />}
+        groups={() => componentActionMenu(app, words, spec.id)}
+      />
       <div className={styles.state}>
         <p>
           {text}{' '}

@@ -67,7 +67,8 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
   )
 }
 
-export function Cluster(): ReactNode {
+/** `agentEditor` opens in the card of the selected agent. */
+export function Cluster({ agentEditor }: { readonly agentEditor?: ReactNode }): ReactNode {
   const { highlight: highlightStore, playback } = useApp()
   // The app or framework whose part of the run the sequence diagram is playing.
   const playingOwner = useStore(playback.status, (status) => status.owner)
@@ -104,7 +105,12 @@ export function Cluster(): ReactNode {
       {isMasterDown ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
       {agents.length >= MIN_AGENTS_FOR_TILES ? <p>{t('tiles.key')}</p> : null}
-      <SceneView label={t('agents', { count: agents.length })} layout={layout} onSelect={onSelect} />
+      <SceneView
+        label={t('agents', { count: agents.length })}
+        layout={layout}
+        onSelect={onSelect}
+        inset={agentEditor ? { cardKey: `agent ${sceneContext.highlight.agent}`, content: agentEditor } : null}
+      />
       <Legend model={model} />
     </section>
   )

@@ -5,12 +5,15 @@ import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
+import { lazily } from '../../../widgets/lazily.tsx'
 import { MenuButton } from '../../../widgets/Menu.tsx'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import styles from './column.module.css'
 import { ColumnTabs } from './ColumnTabs.tsx'
 import { Cluster } from './Cluster.tsx'
 import { Selected } from './Selected.tsx'
+
+const AgentEditor = lazily(async () => (await import('./AgentEditor.tsx')).AgentEditor)
 
 function AddButtons(): ReactNode {
   const app = useApp()
@@ -47,10 +50,10 @@ export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): React
   return (
     <div className={styles.column} data-prefers={preferred}>
       <div className={styles.cluster} style={{ '--agents': agentCount } as CSSProperties}>
-        <Cluster />
+        <Cluster agentEditor={agent === null ? null : <AgentEditor key={agent} id={agent} />} />
         <AddButtons />
       </div>
-      {hasSelection ? (
+      {task !== null ? (
         <div className={styles.details}>
           <Selected />
         </div>

@@ -1,11 +1,11 @@
 /** Renders a scene (boxes and labels, see scene.ts) as SVG at its container's width, and handles clicks and keys. */
 import { select } from 'd3'
-import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
+import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
 import { useApp } from '../../../widgets/context.ts'
 import { drawScene, patternId } from './drawScene.ts'
 import styles from './scene.module.css'
-import type { Box, Scene, Target } from './scene.ts'
+import { type Box, type Scene, type Target, withCardExtended } from './scene.ts'
 
 const MOVE_MS = 450
 const HATCHING = { width: 6, height: 6, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' }
@@ -15,6 +15,8 @@ interface SceneViewProps {
   readonly label: string
   readonly layout: (width: number) => Scene
   readonly onSelect?: ((target: Target) => void) | undefined
+  /** HTML, such as a form, that opens inside the card with this key. Without that card it follows the scene. */
+  readonly inset?: { readonly cardKey: string; readonly content: ReactNode } | null
 }
 
 /** What a click on an element selects. `drawScene` marks each box with `data-kind`, and binds its `Box` to it. */
@@ -30,24 +32,55 @@ function moveFocus(event: KeyboardEvent<SVGSVGElement>, step: number): void {
   next?.focus()
 }
 
-export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNode {
+/** Makes room for an inset. It never moves up while it is open, so that its buttons stay under the pointer. */
+function useInset(closed: Scene | null, cardKey: string | undefined) {
+  const insetElement = useRef<HTMLDivElement>(null)
+  const { height } = useSize(insetElement)
+  const [place, setPlace] = useState({ cardKey, top: 0 })
+  const card =
+    cardKey === undefined ? undefined : closed?.boxes.find(({ key, variant }) => key === cardKey && variant === 'card')
+  const top = Math.max(card ? card.y + card.height : 0, place.cardKey === cardKey ? place.top : 0)
+  if (place.cardKey !== cardKey || place.top !== top) setPlace({ cardKey, top })
+  const insetStyle = card && ({ position: 'absolute', insetInline: 0, top } as const)
+  return {
+    scene: closed && card ? withCardExtended(closed, card, top + height) : closed,
+    insetElement,
+    insetStyle,
+    insetHeight: height,
+  }
+}
+
+function Hatchings({ scene, sceneId }: { readonly scene: Scene | null; readonly sceneId: string }): ReactNode {
+  const colors = new Set(scene?.boxes.filter(({ variant }) => variant === 'hatched').map(({ color }) => color))
+  return (
+    <defs>
+      {[...colors].map((color) => (
+        <pattern key={color} id={patternId(sceneId, color)} {...HATCHING}>
+          <path d="M3 0V6" style={{ stroke: color }} />
+        </pattern>
+      ))}
+    </defs>
+  )
+}
+
+export function SceneView({ label, layout, onSelect, inset }: SceneViewProps): ReactNode {
   const { reducedMotion, panels, store } = useApp()
   const frame = useRef<HTMLDivElement>(null)
   const svg = useRef<SVGSVGElement>(null)
-  const drawnWidth = useRef(0)
+  const drawnGeometry = useRef('')
   // Punctuation is removed, because the ids of the hatch patterns must be valid inside `url(#…)`.
   const sceneId = useId().replaceAll(/\W/g, '')
   const { width } = useSize(frame)
-  const scene = width > 0 ? layout(width) : null
-  const hatchColors = new Set(scene?.boxes.filter(({ variant }) => variant === 'hatched').map(({ color }) => color))
+  const { scene, insetElement, insetStyle, insetHeight } = useInset(width > 0 ? layout(width) : null, inset?.cardKey)
+  const geometry = [width, insetStyle?.top, insetHeight].join()
   useLayoutEffect(() => {
     if (!svg.current || !scene) return
     const session = store.getState()
     // While the user drags the time slider, or a detailed diagram plays, scenes come too fast to animate.
     const changesRapidly = panels.getState().scrubbing || (session.playing && session.view.figure !== 'overview')
-    const isInstant = reducedMotion() || changesRapidly || drawnWidth.current !== width
+    const isInstant = reducedMotion() || changesRapidly || drawnGeometry.current !== geometry
     svg.current.toggleAttribute('data-rushed', changesRapidly)
-    drawnWidth.current = width
+    drawnGeometry.current = geometry
     drawScene(svg.current, scene, sceneId, isInstant ? 0 : MOVE_MS)
   })
   const selectTargetOf = (element: EventTarget): void => {
@@ -77,17 +110,14 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
         onMouseDown={(event) => event.preventDefault()}
         onKeyDown={onKeyDown}
       >
-        <defs>
-          {[...hatchColors].map((color) => (
-            <pattern key={color} id={patternId(sceneId, color)} {...HATCHING}>
-              <path d="M3 0V6" style={{ stroke: color }} />
-            </pattern>
-          ))}
-        </defs>
+        <Hatchings scene={scene} sceneId={sceneId} />
         <g data-layer="ground" />
         <g data-layer="boxes" />
         <g data-layer="labels" aria-hidden="true" />
       </svg>
+      <div ref={insetElement} style={insetStyle}>
+        {inset?.content}
+      </div>
     </div>
   )
 }

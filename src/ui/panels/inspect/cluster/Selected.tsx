@@ -1,19 +1,17 @@
 /**
- * Details and actions of the agent or task that the user has selected in the cluster picture; `highlight` holds that
+ * Details and actions of the task that the user has selected in the cluster picture; `highlight` holds that
  * selection. `Timing` shows the latest launch of the app that is open in the sequence diagram. A `Launch` is one
  * task with its states and the phases of its start, up to the `moment` of playback. Its `owner` is an app or framework.
  */
-import { agentViews } from '#derive/cluster/agents.ts'
 import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.ts'
-import { taskMarksAt, tasksOn } from '#derive/cluster/tasks.ts'
+import { taskMarksAt } from '#derive/cluster/tasks.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { type ActionDraft, noEffectReason, clusterStatusAt } from '#store/session/possible.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
-import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { useStore } from 'zustand'
-import { componentActionMenu } from '../../../acting/actionMenus.ts'
 import { isActionSupportedBy, frameworkKindById } from '../../../acting/supportedActions.ts'
 import { performUserAction } from '../../../acting/perform.ts'
 import { taskMenuEntries } from '../../../acting/workMenus.ts'
@@ -24,20 +22,23 @@ import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { shortTaskId } from '../../../widgets/names.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import styles from './cluster.module.css'
-import { nonZeroAmountsText, ownerName, taskStateLabel } from './clusterText.ts'
+import { ownerName, taskStateLabel } from './clusterText.ts'
 import { phasesScene, phaseTime } from './phases.ts'
 import { SceneView } from './SceneView.tsx'
 import { useSceneContext } from './useCluster.ts'
 
 const LAUNCH_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
-const MAX_LISTED_TASKS = 60
-const AGENT_ACTIONS = ['drainAgent', 'reactivateAgent', 'crashAgent', 'restartAgent'] as const
-const NETWORK_ACTIONS = ['cutLink', 'healLink'] as const
 /** Kill and Fail have buttons; the task's menu is shown only if it has more entries than that. */
 const TASK_BUTTON_COUNT = 2
 
 /** A button for each of the main actions, and optionally a menu with all actions. */
-function Actions({ actions, menu }: { actions: ActionDraft[]; menu: (() => readonly MenuGroup[]) | null }): ReactNode {
+export function Actions({
+  actions,
+  menu,
+}: {
+  actions: ActionDraft[]
+  menu: (() => readonly MenuGroup[]) | null
+}): ReactNode {
   const app = useApp()
   const { words } = useSceneContext()
   return (
@@ -67,39 +68,6 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
       <h2>{title}</h2>
       {isSelected ? <IconButton icon="cross" label={t('selected.clear')} onClick={highlight.clear} /> : null}
     </header>
-  )
-}
-
-function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly id: string }): ReactNode {
-  const app = useApp()
-  const { words, color } = useSceneContext()
-  const agent = agentViews(moment).find((candidate) => candidate.id === id)
-  if (!agent) return null
-  const tasks = tasksOn(moment, agent)
-  const status = clusterStatusAt(moment)
-  const actions = [
-    ...AGENT_ACTIONS.map((name) => ({ do: name, agent: id })),
-    ...NETWORK_ACTIONS.map((name) => ({ do: name, between: ['master', id] as const })),
-  ].filter((action) => noEffectReason(action, status) === null)
-  return (
-    <section className={styles.section} aria-label={words.t('selected.title')}>
-      <Head title={id} isSelected />
-      <p>{`${words.t(`status.${agent.status}`)} · ${nonZeroAmountsText(words, agent.total)}`}</p>
-      <Actions actions={actions} menu={() => componentActionMenu(app, words, id)} />
-      <p className={styles.legend}>
-        {tasks.slice(0, MAX_LISTED_TASKS).map((task) => (
-          <button
-            key={`${task.owner.framework} ${task.id}`}
-            type="button"
-            style={{ '--color': color(task.owner) } as CSSProperties}
-            onClick={() => app.highlight.toggleTask(task.id, task.owner)}
-          >
-            {shortTaskId(task.id)}
-          </button>
-        ))}
-        {tasks.length > MAX_LISTED_TASKS ? words.t('legend.more', { count: tasks.length - MAX_LISTED_TASKS }) : null}
-      </p>
-    </section>
   )
 }
 
@@ -197,10 +165,9 @@ export function Timing(): ReactNode {
 export function Selected(): ReactNode {
   const moment = useShownMoment()
   const {
-    highlight: { agent, task, owner },
+    highlight: { task, owner },
     words,
   } = useSceneContext()
-  if (agent !== null) return <SelectedAgent moment={moment} id={agent} />
   if (task === null || owner === null) return null
   const launch = launchOfTask(moment, owner.framework, task)
   if (launch) return <LaunchSection moment={moment} launch={launch} />

@@ -1,4 +1,6 @@
 /** The notes on an agent's card: status, offers, downloads, overdue updates, why a waiting instance does not fit. */
+import { historyOf } from '#derive/history/history.ts'
+import { stepAt } from '#derive/history/steps.ts'
 import type { AgentStatus, AgentView } from '#derive/cluster/agents.ts'
 import { imageOf } from '#derive/cluster/apps.ts'
 import { declinedBy } from '#derive/cluster/declines.ts'
@@ -51,7 +53,14 @@ function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, age
     const count = discrepancies.filter((found) => found === discrepancy).length
     return count > 0 ? [{ text: t(`tasks.${discrepancy}`, { count }) }] : []
   })
-  return [{ text: t(`status.${status}.note`), tone: statusTone(status) }, ...counted]
+  const isPoweredOff = stepAt(historyOf(moment).component(agent.id)?.steps ?? [], moment.ordinal)?.down === 'powerOff'
+  return [
+    {
+      text: t(isPoweredOff && status === 'down' ? 'note.poweredOff' : `status.${status}.note`),
+      tone: statusTone(status),
+    },
+    ...counted,
+  ]
 }
 
 /** What happens on an agent right now: a download, or else its open offers. */

@@ -83,6 +83,19 @@ export function stackVertically(parts: readonly Scene[], gap = 0): Scene {
   return combined(placed)
 }
 
+/** Extends a card down to `bottom`, and moves what is below it out of the way. */
+export function withCardExtended(scene: Scene, card: Box, bottom: number): Scene {
+  const oldBottom = card.y + card.height
+  const dy = bottom - oldBottom
+  const moved = <T extends Box | Label>(item: T): T => (item.y >= oldBottom ? { ...item, y: item.y + dy } : item)
+  const extended = { ...card, height: card.height + dy, color: 'var(--text-1)' }
+  return {
+    height: scene.height + dy,
+    boxes: scene.boxes.map((box) => (box === card ? extended : moved(box))),
+    labels: scene.labels.map(moved),
+  }
+}
+
 /** Wraps a text, which SVG does not do by itself. The label's `x` is the margin on both sides. */
 export function paragraph(label: Omit<Label, 'y'>, width: number): Scene {
   const lines = wrap(label.text, width - 2 * label.x, textWidth)

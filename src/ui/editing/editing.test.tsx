@@ -1,0 +1,130 @@
+// @vitest-environment happy-dom
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { sampleProcess } from '#model/actions/samples.ts'
+import { liveStore } from '#store/live/live.ts'
+import { act, screen, waitFor } from '@testing-library/react'
+import { expect, it, onTestFinished } from 'vitest'
+import { AgentEditor } from '../panels/inspect/cluster/AgentEditor.tsx'
+import { descriptionOf, fill, renderInApp } from '../render.fixture.tsx'
+import { useBranch } from '../widgets/context.ts'
+import { ActionCard } from './ActionCard.tsx'
+import { EditActionDialog } from './EditActionDialog.tsx'
+
+const framework = 'marathon'
+const WEB = { id: '/web', cmd: 'sleep 999', cpus: 1, mem: 64, instances: 1 }
+const ACTIONS = [
+  { do: 'submitApp', framework, app: WEB },
+  { do: 'scaleApp', framework, app: '/web', instances: 2 },
+  { do: 'updateApp', framework, app: { id: '/web', mem: 128 }, force: true },
+  { do: 'submitTasks', framework: 'batch', tasks: [{ id: 'job', cpus: 1, mem: 64, perOffer: 1, runMs: 5000 }] },
+  { do: 'submitProcess', framework: 'bcs', process: sampleProcess('game') },
+  { do: 'setWeight', role: '*', weight: 2 },
+  { do: 'powerOff', agent: 'agent-2' },
+  { do: 'restartAgent', agent: 'agent-2' },
+].map((action, n) => ({ atMs: 10_000 + 3000 * n, ...action }))
+const DOCUMENT = {
+  ...PLAYGROUND,
+  frameworks: [framework, 'batch', 'bcs'].map((id) => ({ id, kind: id })),
+  actions: ACTIONS,
+  untilMs: 40_000,
+}
+
+function OnceOpen({ children }) {
+  return (
+    useBranch(({ document, halted, undo }) => document.frameworks.length > 1 && (halted !== null || undo.length > 0)) &&
+    children
+  )
+}
+
+async function show(ui) {
+  const page = await renderInApp(<OnceOpen>{ui}</OnceOpen>)
+  await act(async () => {
+    page.app.intents.openDocument(DOCUMENT, { name: 'main', base: null })
+    page.app.intents.seek({ ordinal: -1, at: 20_000 })
+    page.work()
+    page.work() // Having reached the cursor, the run looks ahead.
+  })
+  return { ...page, notices: () => page.app.store.getState().notices.map(({ key, params }) => `${key} ${params.list}`) }
+}
+
+const field = (name) => screen.getByRole('textbox', { name })
+const button = (name) => screen.getByRole('button', { name })
+const card = (index) => <ActionCard entries={[{ list: 'actions', index }]} x={0} y={0} names={{}} onClose={() => {}} />
+
+it('makes a series of presses one step of Undo, in place and at the same time', async () => {
+  const { app, user, branch, work } = await show(<AgentEditor id="agent-2" />)
+  await user.type(field('CPUs'), '{ArrowUp}{ArrowUp}{ArrowUp}')
+  act(work)
+  expect(branch().document.agents.map(({ resources }) => resources.split(';')[0])).toEqual([
+    'cpus:4',
+    'cpus:7',
+    'cpus:4',
+  ])
+  expect(branch().undo).toEqual([DOCUMENT])
+  expect(app.store.getState()).toMatchObject({ branchIds: ['b0'], cursor: { at: 20_000 } })
+})
+
+it.each([
+  ['CPUs', '-1'],
+  ['CPUs', '0'],
+  ['CPUs', '9'.repeat(18)],
+  ['Memory', 'lots'],
+  ['Attributes', 'rack'],
+])('refuses %s of %s at the field', async (name, text) => {
+  const { user, branch } = await show(<AgentEditor id="agent-2" />)
+  fill(field(name), text)
+  await user.type(field(name), '{Enter}')
+  expect(descriptionOf(field(name))).toMatch(/^[A-Z].+\.$/)
+  expect(branch().document).toBe(DOCUMENT)
+})
+
+it('names the actions that go with an agent', async () => {
+  const { user, notices } = await show(<AgentEditor id="agent-2" />)
+  await user.click(button('Remove this agent'))
+  expect(notices()).toEqual(['notice.edit.removed “Power off agent-2” at 28 s and “Restart agent-2” at 31 s'])
+})
+
+it('names a later action that only the replay shows to have no effect', async () => {
+  const { user, work, notices } = await show(card(6))
+  await user.click(button('Delete'))
+  act(work)
+  await waitFor(() => expect(notices()).toEqual(['notice.edit.refused “Restart agent-2” at 31 s']))
+})
+
+it('says that the past of a live session cannot be edited', async () => {
+  const { app } = await show(
+    <>
+      <AgentEditor id="agent-2" />
+      {card(0)}
+    </>,
+  )
+  onTestFinished(() => liveStore.setState({ shownIn: null }))
+  act(() => {
+    liveStore.setState({ shownIn: { workspace: app.store.getState().workspace, branch: 'b0' } })
+    app.intents.setPlaying(false)
+  })
+  expect(screen.getAllByText(/the past cannot be edited/)).toHaveLength(2)
+  expect(field('CPUs').closest('fieldset').disabled).toBe(true)
+  expect(screen.queryByRole('button', { name: 'Delete' })).toBeNull()
+})
+
+it.each([
+  [0, 'Instances', '4', { app: { ...WEB, instances: 4 } }],
+  [1, 'Instances', '5', { instances: 5 }],
+  [
+    2,
+    /^Minimum health/,
+    '0',
+    { app: { id: '/web', mem: 128, upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 1 } } },
+  ],
+  [3, 'Tasks', '3', { tasks: [{ ...ACTIONS[3].tasks[0], count: 3 }] }],
+  [4, 'Instances', '2', { process: sampleProcess('game', { cpus: 0.1, mem: 64, count: 2 }) }],
+  [5, 'Weight', '3', { weight: 3 }],
+  [6, 'Agent', 'agent-3', { agent: 'agent-3' }],
+])('edits action %i in its own form, and keeps all else', async (index, label, text, change) => {
+  const { app, user, branch } = await show(<EditActionDialog about={`actions/${index}`} />)
+  fill(screen.getByLabelText(label), text)
+  await user.click(button('Save'))
+  expect(branch().document.actions).toEqual(ACTIONS.with(index, { ...ACTIONS[index], ...change }))
+  expect(app.store.getState().drafts).toEqual({})
+})

@@ -1,0 +1,17 @@
+/** Counts what serves at a time, so that a run can be compared with itself before an edit. */
+import { historyOf } from '#derive/history/history.ts'
+import { stepAt, workloadsUntil } from '#derive/history/steps.ts'
+import type { Branch } from '#store/session/session.ts'
+
+/** The serving instances of each workload, by its id. */
+export type Serving = ReadonlyMap<string, number>
+
+/** Null until the time is simulated. */
+export function servingAt({ trace, scenario, simulatedUntilMs, halted }: Branch, at: number): Serving | null {
+  if (simulatedUntilMs < Math.floor(at) && halted === null) return null
+  const moment = { trace, scenario, ordinal: trace.ordinalAt(at), at }
+  const serving = new Map<string, number>()
+  for (const { id, counts } of workloadsUntil(historyOf(moment), moment.ordinal))
+    serving.set(id, (serving.get(id) ?? 0) + (stepAt(counts, moment.ordinal)?.serving ?? 0))
+  return serving
+}

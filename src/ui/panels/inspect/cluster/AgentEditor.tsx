@@ -1,0 +1,106 @@
+/** The open card of an agent: what it has from its start, and what can be done to it now. */
+import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
+import { agentViews } from '#derive/cluster/agents.ts'
+import { tasksOn } from '#derive/cluster/tasks.ts'
+import { findAgent } from '#model/scenario/agentEdits.ts'
+import { isLive } from '#store/live/live.ts'
+import { type ActionDraft, clusterStatusAt, noEffectReason } from '#store/session/possible.ts'
+import { type CSSProperties, type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { componentActionMenu } from '../../../acting/actionMenus.ts'
+import { AgentFields } from '../../../editing/AgentFields.tsx'
+import { removeAgent } from '../../../editing/removals.ts'
+import { useDocument } from '../../../editing/useDocument.ts'
+import { Button, IconButton } from '../../../widgets/Button.tsx'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
+import { shortTaskId } from '../../../widgets/names.ts'
+import styles from './cluster.module.css'
+import { Actions } from './Selected.tsx'
+import { useSceneContext } from './useCluster.ts'
+
+const MAX_LISTED_TASKS = 60
+
+function AgentNow({ id }: { readonly id: string }): ReactNode {
+  const app = useApp()
+  const { words, color } = useSceneContext()
+  const moment = useShownMoment()
+  const agent = agentViews(moment).find((candidate) => candidate.id === id)
+  if (!agent) return null
+  const tasks = tasksOn(moment, agent)
+  const status = clusterStatusAt(moment)
+  const between = ['master', id] as const
+  const isRunning = !status.down.has(id) && !status.gone.has(id)
+  const whileRunning: ActionDraft[] = [
+    { do: 'cutLink', between },
+    { do: 'drainAgent', agent: id },
+  ]
+  const actions: ActionDraft[] = [
+    { do: 'restartAgent', agent: id },
+    { do: 'powerOff', agent: id },
+    { do: 'healLink', between },
+    ...(isRunning ? whileRunning : []),
+    { do: 'reactivateAgent', agent: id },
+  ]
+  return (
+    <>
+      <h3 data-now>{words.with(EDITING_TEXTS).t('now', { s: words.number(moment.at / 1000, 1) })}</h3>
+      <Actions
+        actions={actions.filter((action) => noEffectReason(action, status) === null)}
+        menu={() => componentActionMenu(app, words, id)}
+      />
+      <p className={styles.legend}>
+        {tasks.slice(0, MAX_LISTED_TASKS).map((task) => (
+          <button
+            key={`${task.owner.framework} ${task.id}`}
+            type="button"
+            style={{ '--color': color(task.owner) } as CSSProperties}
+            onClick={() => app.highlight.toggleTask(task.id, task.owner)}
+          >
+            {shortTaskId(task.id)}
+          </button>
+        ))}
+        {tasks.length > MAX_LISTED_TASKS ? words.t('legend.more', { count: tasks.length - MAX_LISTED_TASKS }) : null}
+      </p>
+    </>
+  )
+}
+
+export function AgentEditor({ id }: { readonly id: string }): ReactNode {
+  const app = useApp()
+  const words = useWords(EDITING_TEXTS)
+  const clusterWords = useSceneContext().words
+  const element = useRef<HTMLElement>(null)
+  const isLiveRun = useSession(isLive)
+  const document = useDocument()
+  const found = useMemo(() => findAgent(document, id), [document, id])
+  useRefocusOnRemoval(element)
+  // Undo may take the agent away.
+  useEffect(() => (found ? undefined : app.highlight.clear()), [found, app])
+  useEffect(() => {
+    const frame = requestAnimationFrame(() => element.current?.scrollIntoView({ block: 'nearest' }))
+    return () => cancelAnimationFrame(frame)
+  }, [])
+  if (!found) return null
+  const { agent, startsAtMs } = found
+  return (
+    <section ref={element} className={styles.agentEditor} aria-label={id} data-agent-editor={id}>
+      <header>
+        {isLiveRun ? (
+          <p>{words.t('live')}</p>
+        ) : (
+          <h3>{startsAtMs > 0 ? words.t('from', { s: words.number(startsAtMs / 1000, 1) }) : words.t('fromStart')}</h3>
+        )}
+        <IconButton icon="cross" label={clusterWords.t('selected.clear')} onClick={app.highlight.clear} />
+      </header>
+      <fieldset disabled={isLiveRun}>
+        <AgentFields agent={agent}>
+          <Button variant="link" onClick={() => removeAgent(app, words, id)}>
+            {words.t('removeAgent')}
+          </Button>
+        </AgentFields>
+      </fieldset>
+      <AgentNow id={id} />
+    </section>
+  )
+}
