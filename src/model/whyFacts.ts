@@ -3,7 +3,7 @@
  * the sentence that explains the wait. For example, the cause `InsufficientCpus` may come with the facts
  * `{ agent: 'node-1', needed: '4', offered: '2' }`. Each cause sets only a few keys.
  *
- * The keys are public, so they cannot be renamed: `mesoscope explain` prints them (docs/explain.md lists the causes).
+ * The keys are public, so they cannot be renamed: `mesoscope explain` prints them (docs/explain-format.md lists the causes).
  * BCS is Tencent's Mesos framework, which is simulated besides Marathon.
  */
 

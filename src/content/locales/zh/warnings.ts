@@ -10,7 +10,7 @@ export default {
   'warning.unknownKey': 'Marathon 会忽略此键',
   'warning.repeatedKey': '这个键在第 {earlier} 行和第 {line} 行各写了一次；只有最后一个值生效',
   'warning.requiredPortZero':
-    'Marathon 会把端口 0 换成服务端口（10000 起），而 "requirePorts" 随后要求主机提供这个端口；请写一个 agent 提供的端口，或去掉 "requirePorts"',
+    'Marathon 会把端口 0 换成服务端口（10000 起），而 "requirePorts" 随后要求主机提供这个端口；请写一个代理节点提供的端口，或去掉 "requirePorts"',
   'warning.unknownVariable': 'Mesoscope 不认识变量 {name}',
   'warning.badVariable': '{name} 的这个值会被忽略；有效值形如 {examples}',
   'warning.pinnedToId':
