@@ -32,6 +32,8 @@ export interface ViewOptions {
   readonly open: readonly number[]
   /** Null or absent: depth 1 follows everything, depths 2 and 3 the first instance of each chapter. */
   readonly follow?: Follow | null
+  /** Makes depth 1, too, follow the first instance by default. The Messages button sets it. */
+  readonly followsOne?: boolean
   /** Records that get a row although the depth, `follow`, a hidden lane or a fold would leave them out. */
   readonly revealed?: readonly number[]
 }

@@ -13,7 +13,9 @@
  * `launchStepStop` makes larger jumps, between the twelve messages that the diagram numbers as the steps of a launch.
  */
 import type { PlaybackStop } from '../overview/chapter.ts'
+import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
+import { isClientNotification } from './routine.ts'
 import type { RowList } from './rowList.ts'
 import { rowId } from './rows.ts'
 import type { Sections } from './sections.ts'
@@ -80,7 +82,11 @@ function stopOfRow({ chapterId, list, endOrdinal }: ShownSection, row: number): 
   if (firstEventOrdinal >= endOrdinal || kind === 'pause' || kind === 'foldHeading') return null
   // A fold is a row of collapsed repetitions, such as pings. In an idle cluster it grows forever, so it has no stop.
   const isLastRowOfRun = endOrdinal === Infinity && row === list.kinds.length - 1
-  if (kind === 'fold' && isLastRowOfRun) return null
+  const isInside = list.visibility.depth === DEPTH.inside
+  if (kind === 'fold' && isLastRowOfRun && !(isInside && list.isFollowUp(firstEventOrdinal))) return null
+  // A single event for the client only repeats the step before it.
+  const isSingle = kind === 'fold' && list.eventsOf(row, endOrdinal - 1).length === 1
+  if (isInside && isSingle && isClientNotification(list.run, firstEventOrdinal)) return null
   return { ordinal: list.nextButtonStopOf(row, endOrdinal), chapterId, rowId: rowId(firstEventOrdinal) }
 }
 

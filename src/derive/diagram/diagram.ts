@@ -117,14 +117,16 @@ export function instanceToFollowAt(
   view: ViewOptions,
   cursor: number,
 ): Follow | null {
-  const showsOneInstance = view.figure === 'sequence' && view.depth !== DEPTH.messages
+  const showsOneInstance = view.figure === 'sequence' && (view.depth !== DEPTH.messages || view.followsOne)
   if (!showsOneInstance || cursor < 0 || cursor >= trace.count) return null
   const instancesAtCursor = instancesOfRecord(runIndex(trace, scenario), cursor)
   const [id] = instancesAtCursor
   const activeFilter = new Sections(trace, scenario, view).at(cursor)?.follow // `view.follow`, or the default.
   const showsOtherInstance = activeFilter?.kind === 'instance' && !instancesAtCursor.includes(activeFilter.id)
   const mustSwitch = id !== undefined && showsOtherInstance
-  if (!mustSwitch) return view.follow ?? null
+  // A row's last effect may concern another instance. A link to that stop must still show the row.
+  const isAtStop = () => diagramStopsOf(trace, scenario, view).previousStop(cursor + 1)?.ordinal === cursor
+  if (!mustSwitch || isAtStop()) return view.follow ?? null
   // The new filter is limited to the chapter that contains the record once the trace is cut for that instance.
   const newSections = new Sections(trace, scenario, { ...view, follow: { kind: 'instance', id } })
   const chapter = newSections.at(cursor)?.chapter.id

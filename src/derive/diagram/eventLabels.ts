@@ -9,6 +9,7 @@ import { componentName, timerName } from '../text/names.ts'
 import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import { type LabelContext, messageNameInDialect } from './labels.ts'
+import { newsOfPoll, routineOf } from './routine.ts'
 import type { RunIndex } from './runIndex.ts'
 
 export function eventLabel(context: LabelContext, event: number): string {
@@ -63,6 +64,11 @@ function marksAgentUnreachable(run: RunIndex, firedTimer: number): boolean {
 /** The pause's duration and, if the event that ends the pause reveals it, what was waited for. */
 export function pauseLabel({ run, words }: LabelContext, nextEvent: number, span: string): string {
   const { trace } = run
+  const endsStartGrace =
+    trace.nameAt(nextEvent) === 'checkInterval' &&
+    effectsOf(run, nextEvent, DEPTH.wire).states.some((state) => trace.oldStateAt(state) === 'starting')
+  if (endsStartGrace) return words.t('pause.startGrace', { span })
+  if (run.isMessage(nextEvent) && newsOfPoll(run, run.sentRecordOf(nextEvent))) return words.t('pause.poll', { span })
   if (trace.typeOf(nextEvent) === 'timer')
     return words.maybe(`pause.${baseNameOf(trace.nameAt(nextEvent))}`, { span }, span)
   const isDelayedMessage = run.isMessage(nextEvent) && run.delayMsOf(run.sentRecordOf(nextEvent)) > 0
@@ -77,6 +83,11 @@ export function foldLabel(context: LabelContext, sample: readonly number[], coun
   const { run, words } = context
   const messages = sample.filter((event) => run.isMessage(event))
   if (messages.length === 0) return words.t('foldTimers', { what: eventLabel(context, sample[0] as number), count })
+  const routines = new Set(messages.map((event) => routineOf(run, event)))
+  if (!routines.has(null) && !routines.has('heartbeats')) {
+    const kinds = (['allocator', 'events'] as const).filter((kind) => routines.has(kind))
+    return words.t('fold', { what: words.series(kinds.map((kind) => words.t(`fold.${kind}`))), count })
+  }
   // Calls within one program are named only if the fold has no other messages.
   const betweenPrograms = messages.filter((event) => !run.isInternalCall(event))
   const messageName = (event: number): string => {

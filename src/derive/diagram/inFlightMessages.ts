@@ -3,16 +3,15 @@
  * Messages and positions are indexes of trace records. `list` has the diagram's rows, which stop before the record
  * `end`, and `revealed` are the records that the user has asked to see in spite of any filter.
  */
-import { isClientNotification } from './repetitions.ts'
 import type { RowContext } from './rows.ts'
 
 /** Returns `sent` records in the order of their arrival. `newestRow` is the last row up to the cursor, or -1. */
 export function messagesInFlight(context: RowContext, newestRow: number): readonly number[] {
   const { run, list, cursor, end, revealed } = context
   if (cursor >= end) return []
-  // A ping or a notification to the client gets no row of its own if it arrives on time, so a row for its flight would
+  // A ping or a folded follow-up gets no row of its own if it arrives on time, so a row for its flight would
   // only flicker. We do show it if the run has halted, because then it never arrives.
-  const isRoutine = (sent: number): boolean => run.messageTypeOf(sent).isPeriodic || isClientNotification(run, sent)
+  const isRoutine = (sent: number): boolean => run.messageTypeOf(sent).isPeriodic || list.isFollowUp(sent)
   const hasHalted = run.trace.typeOf(cursor) === 'halted'
   const wouldFlicker = (sent: number): boolean => !hasHalted && isRoutine(sent) && run.delayMsOf(sent) === 0
   const shown = new Set(

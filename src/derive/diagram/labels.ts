@@ -14,6 +14,7 @@ import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import type { Dialect } from '../view.ts'
 import type { RunIndex } from './runIndex.ts'
 import { detailsOf, hasPathParameter } from './labelDetails.ts'
+import { newsOfPoll } from './routine.ts'
 import { bcsMethodNameOf } from './sourceNames.ts'
 
 /** The translations. `hidesCauses` is set while an exercise asks the learner to find out why something failed. */
@@ -34,6 +35,11 @@ const DRIVER_COMPONENTS: ReadonlySet<string> = new Set(['driver', 'execdriver'])
 /** Returns "name (gloss): details", where the gloss explains the name in plain words. `shortLabel` omits the gloss. */
 export function messageLabel(context: LabelContext, sent: number, arrival: number | null) {
   const { run, words, dialect } = context
+  const news = newsOfPoll(run, sent)
+  if (news) {
+    const label = words.t('pollFinds', { poll: messageNameInDialect(context, news.poll), status: news.status })
+    return { label, shortLabel: label }
+  }
   const name = messageNameInDialect(context, sent)
   const taskState = taskStateIn(run, sent)
   const details = detailsOf(context, sent, arrival)

@@ -13,6 +13,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import { effectsOf } from './effects.ts'
+import { isClientNotification, isHeartbeat } from './routine.ts'
 import type { MessageType, RunIndex } from './runIndex.ts'
 import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 
@@ -20,14 +21,6 @@ import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 const MIN_PAUSE_MS = 200
 const SHOWN_ROUNDS = 2
 const SHOWN_PER_BURST = 5
-
-/** Whether a record belongs to a notification on Marathon's event stream, other than a status update or a fault. */
-export function isClientNotification(run: RunIndex, event: number): boolean {
-  if (!run.isMessage(event) || run.trace.type[event] === RECORD.lost || run.to(event).role !== 'client') return false
-  const { name, kind, isStatusUpdate } = run.messageTypeOf(event)
-  // Notifications are named in snake case, such as `deployment_info`.
-  return name.includes('_') && kind !== 'fault' && !isStatusUpdate
-}
 
 /** Whether an arrival or loss is that of a delayed message, or of the second copy of a duplicated one. */
 export function isLateOrCopy(run: RunIndex, event: number): boolean {
@@ -92,19 +85,9 @@ export class Repetitions {
     return machine.kind === 'health' || stateChangeRank(this.run, stateRecord) >= MAJOR_RANK
   }
 
-  /** Whether a ping or heartbeat arrives, or the call by which a driver passes one on to its scheduler. */
-  private isBackgroundPing(event: number): boolean {
-    const { run } = this
-    if (run.trace.type[event] === RECORD.lost) return false
-    if (run.messageTypeOf(event).isPeriodic) return true
-    if (run.from(event).role !== 'driver') return false
-    const cause = run.causeOf(run.sentRecordOf(event))
-    return run.isMessage(cause) && run.messageTypeOf(run.sentRecordOf(cause)).isPeriodic
-  }
-
   /** Counts an arrival or loss, and returns whether enough of its rounds have been shown. Of pings, we show none. */
   private countAndCheckRound(event: number): boolean {
-    if (this.isBackgroundPing(event)) return true
+    if (this.run.trace.type[event] !== RECORD.lost && isHeartbeat(this.run, event)) return true
     const now = this.run.timeOf(event)
     const counter = getOrAdd(this.roundCounts, messageKeyOf(this.run, event), () => ({ rounds: 1, lastMs: now }))
     if (now - counter.lastMs >= MIN_PAUSE_MS) counter.rounds += 1

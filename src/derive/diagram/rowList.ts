@@ -11,9 +11,10 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { IntColumn } from '../trace/columns.ts'
+import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import type { TraceParticipant } from './participants.ts'
-import { isClientNotification } from './repetitions.ts'
+import { routineOf } from './routine.ts'
 import type { RunIndex } from './runIndex.ts'
 import type { Visibility } from './visibility.ts'
 
@@ -79,6 +80,10 @@ export class RowList {
 
   /** A closed fold is one row for all its events. An open fold is a heading, and then a row for each event. */
   addToFold(event: number): void {
+    // What follows from one step ends with that step. Only repetitions are folded across pauses.
+    const isAfterPause = this.run.timeOf(event) - this.run.timeOf(this.lastEvent ?? event) >= PAUSE_MS
+    if (isAfterPause && this.visibility.depth === DEPTH.inside && this.isFollowUp(this.currentFoldStart))
+      this.currentFoldStart = null
     const startsFold = this.currentFoldStart === null
     this.currentFoldStart ??= event
     if (this.openFolds.includes(this.currentFoldStart)) {
@@ -90,10 +95,15 @@ export class RowList {
     } else if (startsFold) {
       this.addPauseBefore(event)
       this.startRow('fold')
-      // A fold of a single client notification is drawn as an arrow, so it needs its lanes.
-      if (isClientNotification(this.run, event)) this.countLanesOf(event)
+      if (this.isFollowUp(event)) this.countLanesOf(event)
     }
     this.events.push(event)
+  }
+
+  /** Whether an event only tells the client or the allocator of a step. Alone in its fold, it is drawn as an arrow. */
+  isFollowUp(event: number | null): boolean {
+    const routine = event === null ? null : routineOf(this.run, event)
+    return routine === 'events' || (routine === 'allocator' && this.visibility.depth === DEPTH.inside)
   }
 
   private addPauseBefore(event: number): void {

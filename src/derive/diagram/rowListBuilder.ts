@@ -10,6 +10,7 @@ import { RECORD } from '#model/trace/records.ts'
 import { DEPTH } from './depths.ts'
 import { effectsOf, causingEventOf, isHiddenTimer } from './effects.ts'
 import { isLateOrCopy, Repetitions } from './repetitions.ts'
+import { routineOf } from './routine.ts'
 import type { RunIndex } from './runIndex.ts'
 import { stateChangeRank, MAJOR_RANK, MINOR_RANK } from './stateMarks.ts'
 import type { RowList } from './rowList.ts'
@@ -59,7 +60,8 @@ export class RowListBuilder {
     if (!visibility.isShownAtDepth(sent)) return
     if (!visibility.passesFilter(sent)) return visibility.filteredOut.push(record)
     const isRepetition = repetitions.observeMessage(record, visibility.depth)
-    if (isRepetition) list.addToFold(record)
+    const isBookkeeping = visibility.depth === DEPTH.inside && routineOf(run, record) === 'allocator'
+    if (isRepetition || isBookkeeping) list.addToFold(record)
     else if (this.isNextHopOfLastRow(record)) list.appendHop(record)
     else list.addRow(record)
   }

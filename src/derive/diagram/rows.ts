@@ -17,7 +17,6 @@ import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import { eventLabel, foldLabel, pauseLabel } from './eventLabels.ts'
 import type { LabelContext } from './labels.ts'
-import { isClientNotification } from './repetitions.ts'
 import { labelAndOwner, withAgentIfLaneIsShared } from './rowLabels.ts'
 import { RowList } from './rowList.ts'
 import { chooseStateMarks, MINOR_RANK } from './stateMarks.ts'
@@ -48,9 +47,8 @@ export function buildRow(context: RowContext, rowIndex: number): DiagramRow {
     return foldRow(context, list.eventsOfOpenFold(rowIndex, lastShown), { completeOrdinal: first, isOpen: true })
   const events = list.eventsOf(rowIndex, lastShown)
   const completeOrdinal = list.nextButtonStopOf(rowIndex, end)
-  // Notifications on Marathon's event stream are listed as a fold, but one alone is drawn as an ordinary message.
-  const isSingleNotification = events.length === 1 && isClientNotification(run, first)
-  if (kind === 'fold' && !isSingleNotification) return foldRow(context, events, { completeOrdinal, isOpen: false })
+  const isSingleFollowUp = events.length === 1 && list.isFollowUp(first)
+  if (kind === 'fold' && !isSingleFollowUp) return foldRow(context, events, { completeOrdinal, isOpen: false })
   if (run.isMessage(first)) return messageRow(context, [...events], completeOrdinal)
   return eventRow(context, first, completeOrdinal)
 }
@@ -82,7 +80,7 @@ function messageRow(context: RowContext, events: readonly number[], completeOrdi
     records: events.map((event) => (isCopy(event) ? event : run.sentRecordOf(event))),
     completeOrdinal,
     marks: events.flatMap((event, i) => (hops[i]?.fate === 'arrived' ? marksAt(context, event, hops[i].to) : [])),
-    atMs: run.timeOf(first),
+    atMs: run.timeOf(events.at(-1) as number),
   }
   if (isLost) return { ...row, isTrouble: true, remark: lossRemark(context, first) }
   return isCopy(first) ? { ...row, remark: words.t('duplicate') } : row

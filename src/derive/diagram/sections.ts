@@ -141,9 +141,9 @@ export class Sections {
     if (!firstInstance) return EVERYTHING
 
     // The deeper zoom levels add the calls inside each program, and so show only one instance at a time.
-    const isDeepZoom = this.view.depth > DEPTH.messages
+    const followsOne = this.view.depth > DEPTH.messages || this.view.followsOne
     const hasSeveralInstances = instances.byId.size > 1
-    if (isDeepZoom && hasSeveralInstances) return { kind: 'instance', id: firstInstance.id }
+    if (followsOne && hasSeveralInstances) return { kind: 'instance', id: firstInstance.id }
 
     // If /db's chapter begins before /web has launched anything, only a section that follows /web reaches that launch.
     const nextChapterStart = this.endOf(index, null)

@@ -75,7 +75,9 @@ export function stateChangeRank(run: RunIndex, ordinal: number): number {
 const kindName = (words: Words, kind: string): string => words.with(ARROW_TEXTS).maybe(`of.${kind}`, {}, kind)
 
 export function buildStateMark(run: RunIndex, words: Words, ordinal: number, lane: string): StateMark {
-  const { kind, key } = run.from(ordinal)
+  const { kind, key, role } = run.from(ordinal)
+  // BCS' daemon may share its lane with the process, and lags behind it.
+  const isDaemonsView = role === 'daemon' && kind === 'process'
   const { t } = words.with(ARROW_TEXTS)
   const path = shownStatePath(run.trace.newStateAt(ordinal))
   // It is normal for an executor to exit. Any other machine that ends has gone down.
@@ -85,7 +87,7 @@ export function buildStateMark(run: RunIndex, words: Words, ordinal: number, lan
     ordinal,
     machine: run.trace.machineAt(ordinal),
     // The label's first word, as in "agent-1 unreachable" or "task staging".
-    of: kind === 'agent' && key !== '' ? key : kindName(words, kind),
+    of: kind === 'agent' && key !== '' ? key : kindName(words, isDaemonsView ? 'daemonsView' : kind),
     state: path === '' ? t(isDown ? 'state.down' : 'state.exited') : stateText(words, path),
     isTrouble: isDown || TROUBLE_STATES.test(path),
   }

@@ -7,8 +7,10 @@
 import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import { IntColumn } from '../trace/columns.ts'
+import { DEPTH } from './depths.ts'
 import { effectsOf, causingEventOf } from './effects.ts'
 import { isPartOfAgent, laneIdAtDepth, type TraceParticipant, parseParticipant } from './participants.ts'
+import { isHeartbeat, newsOfPoll } from './routine.ts'
 import type { RunIndex } from './runIndex.ts'
 import { stateChangeRank } from './stateMarks.ts'
 import { isRetried } from './statusUpdates.ts'
@@ -47,11 +49,14 @@ export class Visibility {
     return this.agentsWithLane.has(participant.program) ? laneIdAtDepth(participant, this.depth) : SHARED_AGENT_LANE
   }
 
-  /** Each type of message has a minimum depth. Exceptions: lost or late ones, and the ack of a retried update. */
+  /** Each type of message has a minimum depth. Exceptions: lost or late ones, a poll's news, a retry's ack. */
   isShownAtDepth(sent: number): boolean {
     const { run } = this
     const type = run.messageTypeOf(sent)
-    if (type.depth <= this.depth) return true
+    const isInside = this.depth === DEPTH.inside
+    // A heartbeat has no row at this depth, so neither has the call that passes it on.
+    if (isInside && run.isInternalCall(sent) && isHeartbeat(run, sent)) return false
+    if (type.depth <= this.depth || (isInside && newsOfPoll(run, sent))) return true
     if (run.isInternalCall(sent)) return false
     const isLostOrLate = run.trace.type[run.arrivalOrLossOf(sent)] === RECORD.lost || run.delayMsOf(sent) > 0
     return isLostOrLate || (type.isSchedulerAck && isRetried(run, sent))

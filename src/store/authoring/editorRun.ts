@@ -79,7 +79,7 @@ async function showPart(app: App, lesson: Lesson, partIndex: number): Promise<vo
   showRunInEditor(app, solvedScenario ?? lesson.scenario, solvedScenario ? 'afterTask' : 'scenario')
   intents.setPlaying(false)
   // The kind of diagram (`figure`) stays unless the lesson names one.
-  intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, partIndex) })
+  intents.setView({ figure: store.getState().view.figure, followsOne: false, ...viewOfPart(lesson, partIndex) })
   const findStop = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, partIndex)
   const stop = await simulateUntil(app, findStop, lesson.parts[partIndex]?.moment)
   if (hasAuthorLeft()) return

@@ -101,7 +101,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
     intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [], follow: null })
   }
   // The reset may have switched the kind of diagram (`figure`). We restore it, then apply the part's own settings.
-  intents.setView({ figure: viewBefore.figure, ...viewOfPart(lesson, partIndex) })
+  intents.setView({ figure: viewBefore.figure, followsOne: false, ...viewOfPart(lesson, partIndex) })
   intents.select(null)
   showLessonCard(app, lesson, partIndex, { isSeekingPart: true })
   void goToPart(app, partIndex)

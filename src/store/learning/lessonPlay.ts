@@ -32,7 +32,7 @@ export function showPart({ panels, intents, store }: App, lesson: Lesson, partIn
   const view = viewOfPart(lesson, partIndex)
   // The kind of diagram (`figure`) stays unless the lesson names one.
   if (!sameJson(view, viewOfPart(lesson, previousIndex)))
-    intents.setView({ figure: store.getState().view.figure, ...view })
+    intents.setView({ figure: store.getState().view.figure, followsOne: false, ...view })
 }
 
 /** Jumps to a part of the open lesson. If the run never reaches its stop, the cursor stays. */

@@ -6,7 +6,7 @@
  *
  * The `Session` is the page's state, and markers are the user's bookmarks in the run.
  */
-import { DEFAULT_VIEW, type Figure, FIGURES, type Follow, type ViewOptions } from '#derive/view.ts'
+import { DEFAULT_VIEW, type Figure, FIGURES, type ViewOptions } from '#derive/view.ts'
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
@@ -30,7 +30,7 @@ export function parseSelection(text: string | undefined): Selection | null {
 
 /** To keep links short, omits the values that a link implies anyway. */
 export function linkViewOf(session: Session): LinkView {
-  const { figure, depth, follow, hidden } = session.view
+  const { figure, depth, follow, followsOne, hidden } = session.view
   const selection = selectionText(session.selection)
   const markers = markersText(markersOf(session))
   const hasChosenLanguage = session.settings.lang !== null
@@ -43,6 +43,7 @@ export function linkViewOf(session: Session): LinkView {
     ...(hasChosenLanguage && { lang: session.lang }),
     ...(!isFigureImplied && { view: figure }),
     ...(follow?.kind === 'all' && !showsAllByDefault && { follow: 'all' }),
+    ...(figure === 'sequence' && showsAllByDefault && followsOne && follow?.kind !== 'all' && { follow: 'one' }),
     ...(selection !== undefined && { selection }),
     ...(hidden.length > 0 && { hidden }),
     ...(markers !== '' && { markers }),
@@ -58,17 +59,17 @@ function impliesSequence({ view, position, compared, briefing }: DecodedLink): b
   return parts.some((part) => part !== undefined && part !== null)
 }
 
-/** A link stores only `follow=all`. A single followed instance is derived from the link's position instead. */
-export function followFromLink({ follow }: LinkView): Follow | null {
-  return follow === 'all' ? { kind: 'all' } : null
+/** A link says only whether to follow `all` or `one`. Which instance that is, is derived from its position. */
+export function followFromLink({ follow }: LinkView): Pick<ViewOptions, 'follow' | 'followsOne'> {
+  return { follow: follow === 'all' ? { kind: 'all' } : null, followsOne: follow === 'one' }
 }
 
 /** The view of a link, completed with defaults; invalid values are ignored. */
 export function viewFromLink(
   link: DecodedLink,
   defaultFigure: Figure,
-): Pick<ViewOptions, 'depth' | 'follow' | 'hidden' | 'figure'> {
+): Pick<ViewOptions, 'depth' | 'follow' | 'followsOne' | 'hidden' | 'figure'> {
   const { view: figureName, depth = DEFAULT_VIEW.depth, hidden = [] } = link.view
   const figure = FIGURES.find((name) => name === figureName) ?? (impliesSequence(link) ? 'sequence' : defaultFigure)
-  return { depth, follow: followFromLink(link.view), hidden, figure }
+  return { depth, ...followFromLink(link.view), hidden, figure }
 }

@@ -24,7 +24,7 @@ import { cursorPosition } from './linkPosition.ts'
 export interface WorkspaceQuery {
   readonly position: LinkPosition | null
   /** Level of detail, filter and kind of diagram. Null for an address without a query, as earlier releases wrote it. */
-  readonly view: Pick<ViewOptions, 'depth' | 'follow' | 'figure'> | null
+  readonly view: Pick<ViewOptions, 'depth' | 'follow' | 'followsOne' | 'figure'> | null
   readonly selection: Selection | null
   /** Ids of the branch, and of the branch that it is compared with. */
   readonly branch: string | null
@@ -59,7 +59,7 @@ export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
   const figure = FIGURES.find((name) => name === figureName)
   return {
     position: readPosition(params, /* collected problems, ignored */ []),
-    view: figure ? { depth, follow: followFromLink(linkView), figure } : null,
+    view: figure ? { depth, ...followFromLink(linkView), figure } : null,
     selection: parseSelection(selection),
     branch,
     comparedWith,

@@ -111,6 +111,7 @@ export class RowPlayer {
   private onChange(session: Session, before: Session): void {
     if (this.isOwnSeek || !hasRun(session)) return
     const isViewChanged = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
+    if (session.playing && !before.playing) this.app.playback.deselectRow()
     const hasPaused = before.playing && !session.playing
     // An interruption abandons the row that is being animated. A pause or another view completes it at once.
     if (isInterrupted(session, before)) this.setPhase({ name: 'idle' })

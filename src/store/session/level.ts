@@ -17,6 +17,6 @@ export function levelOf(session: Session): Level {
 
 /** Shows a level at the user's request; links without a view then open in it too. */
 export function chooseLevel({ intents, opener, store }: App, level: Level): void {
-  intents.setView(level === 0 ? { figure: 'overview' } : { depth: level, folded: {} })
+  intents.setView(level === 0 ? { figure: 'overview' } : { depth: level, folded: {}, followsOne: true })
   if (!store.getState().embed) savePreferredFigure(opener.storage, level === 0 ? 'overview' : 'sequence')
 }

@@ -31,6 +31,8 @@ const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText
 /** A label that is longer than this many widths of the diagram is replaced by its short form. */
 const MAX_LABEL_TO_DIAGRAM_RATIO = 2.8
 const MAX_ADDED_NAMES = 2
+/** How far a symbol may extend from its lifeline, as a fraction of the distance to the next. */
+const MAX_SYMBOL_REACH = 0.75
 
 export interface Label {
   /** A `remark`, such as "delayed by 4 s", follows the text and is drawn in red. */
@@ -51,7 +53,7 @@ export interface RowParts {
   readonly marks: readonly PlacedMark[]
   readonly hops: readonly PlacedHop[]
   /** A timer's clock, or the loop of a call within one column. It extends from `x` to the right (1) or left (-1). */
-  readonly symbol?: { readonly x: number; readonly direction: number }
+  readonly symbol?: { readonly x: number; readonly direction: number; readonly y?: number }
 }
 
 type Range = readonly [left: number, right: number]
@@ -114,6 +116,19 @@ function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): Ro
   const { texts, range, marks, hops } = input
   const [minX, maxX] = range
   const { direction, symbol, labelX } = arrangeBesideLifeline(input, x, ctx)
+  // Beside a wide mark, the symbol would seem to belong to the next lifeline. The mark then goes below it.
+  if (symbol && marks.length > 0 && Math.abs(symbol.x - x) + SYMBOL_PX > MAX_SYMBOL_REACH * ctx.columns.columnWidth) {
+    const above = layoutSingleLaneRow({ ...input, marks: [] }, x, ctx)
+    const markHeight = Math.max(...marks.map(({ height }) => height))
+    const height = above.height + markHeight + GAP_PX.tight
+    return {
+      ...above,
+      symbol: { ...symbol, ...above.symbol, y: above.y },
+      marks,
+      y: above.height + markHeight / 2,
+      height,
+    }
+  }
   const parts = { marks, hops, ...(symbol && { symbol }) }
   const [from, to] = direction > 0 ? [labelX, maxX] : [minX, labelX]
   if (to - from >= MIN_SIDE_LABEL_PX && !wouldCoverTime(input, x, ctx)) {

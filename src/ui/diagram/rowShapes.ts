@@ -164,9 +164,9 @@ function markShape(placedMark: PlacedMark, y: number, opacity: number, scene: Ro
 }
 
 /** A timer's clock, or the loop of a call from a lifeline to itself. */
-function symbolShapes({ row, symbol, y }: PlacedRow): readonly SvgNode[] {
+function symbolShapes({ row, symbol, y: rowY }: PlacedRow): readonly SvgNode[] {
   if (!symbol) return []
-  const { x, direction } = symbol
+  const { x, direction, y = rowY } = symbol
   if (row.shape === 'timer') {
     const cx = x + (direction * SYMBOL_PX) / 2
     const face = [svgNode('circle', { cx, cy: y, r: 7.5 }), svgNode('path', { d: `M${cx},${y - 4.5}V${y}h3.5` })]
