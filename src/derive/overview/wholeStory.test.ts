@@ -42,7 +42,7 @@ it('a wait counts from its start, not from the last request during it', () => {
     web({ instances: 2 }),
     fault(20_000, 'cutLink', link),
     act(26_000, 'scaleApp', { app: '/web', instances: 4 }),
-    act(52_000, 'killTask', { task: '/web' }),
+    act(52_000, 'killTask', { task: 'web.instance-674b9de9-bce3-1b29-8d71-da03f0bae2df._app.1' }),
     fault(65_000, 'healLink', link),
   ]
   expect(read(cluster(actions, 100_000)).of('/web').at(-1).remark).toBe('after waiting 56.1 s')
@@ -84,6 +84,16 @@ it('a BCS process that was restarted while the master was down has not kept runn
   ]
   const run = read({ ...cluster(actions, 90_000), frameworks: [{ id: 'bcs', kind: 'bcs' }] })
   expect(run.of('gate').at(-1).title).toContain('was stopped and started')
+  expect(run.body(run.of('gate').at(-1)).caption.sentences.join()).toMatch(/out of service for \d(\.\d)?\ss/)
+})
+
+it('a deletion that hangs is a wait', () => {
+  const actions = [
+    web(),
+    fault(20_000, 'cutLink', { between: ['master', 'agent-1'] }),
+    act(30_000, 'destroyApp', { app: '/web' }),
+  ]
+  expect(read(cluster(actions)).of('/web').at(-1)).toMatchObject({ outcome: 'waiting', why: 'KillUnanswered' })
 })
 
 it('the failure of an old instance is not that of the new version', () => {
@@ -171,7 +181,7 @@ describe('an app that goes out of service', () => {
       [update({ cpus: 9, upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 } })],
     ],
   ])('in an upgrade is told with the reason: %s (%#)', (reason, actions) => {
-    const document = cluster([web(), ...actions], 100_000)
+    const document = cluster([web(), ...actions], 110_000)
     expect(summary(document)).toContain('/web is out of service')
     expect(lastCaption(document)).toContain('/web went out of service at')
     expect(lastCaption(document)).toContain(reason)

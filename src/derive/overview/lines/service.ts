@@ -5,6 +5,7 @@ import { IN_FLIGHT_MS, stepAt, stepsUntil } from '../../history/steps.ts'
 import type { TaskStep } from '../../history/types.ts'
 import { endCauseOfStep, versionAt } from '../facts.ts'
 import { definitionOf } from '../rows/rules.ts'
+import { oldServingTasks } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** Empty if the app has served throughout the chapter and those that it continues. */
@@ -34,7 +35,7 @@ export function oldInstancesFateText(context: WorkloadContext): string {
   const kill = lastOldKill(context)
   if (kill) return phrases.t(oldGoneKey(context, kill), { at: phrases.timestamp(kill.atMs) })
   const awaitsCheck = state === 'failing' || diagnosis?.why === 'Unhealthy' || diagnosis?.why === 'NotReady'
-  const doOldServe = counts.deploying && counts.old > 0 && counts.serving - counts.unconfirmed > counts.running
+  const doOldServe = counts.deploying && oldServingTasks(context).length > 0
   return awaitsCheck && doOldServe && hasChecks(context, cursor) ? phrases.t('tell.oldProtected') : ''
 }
 

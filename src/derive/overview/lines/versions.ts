@@ -91,7 +91,7 @@ export function oldVersionServesText(context: WorkloadContext): string {
   return context.phrases.t('line.oldVersionServes', versionParams(context, tasks))
 }
 
-/** @internal Exported for tests. The confirmed serving tasks of older versions. */
+/** The confirmed serving tasks of older versions. */
 export function oldServingTasks({ workload, cursor }: WorkloadContext): readonly Task[] {
   return oldTasks(workload, cursor).filter((task) => {
     const step = taskStepAt(task, cursor)

@@ -50,7 +50,7 @@ function situationOf(context: WorkloadContext) {
   const { diagnosis, counts, workload } = context
   const areAllRunning = counts.running >= counts.wanted
   if (diagnosis?.why === 'SchedulerGone' && areAllRunning) return 'unmanaged' // "/web is running unmanaged"
-  if (isDeploymentHanging(context)) return 'hangs' // "/web is running, but …"
+  if (isDeploymentHanging(context) && counts.wanted > 0) return 'hangs' // "/web is running, but …"
   if (isPartlyLaunched(context)) return workload.isAppOrBcsProcess ? 'restWaits' : 'restOfJobWaits'
   return 'waiting'
 }

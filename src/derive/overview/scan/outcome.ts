@@ -12,7 +12,7 @@ import { stepAt } from '../../history/steps.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { isCrashLooping } from '../../why/failures.ts'
 import { type Counts, countsAt, isServing, taskStepAt } from '../facts.ts'
-import { waitsInSchedulerView } from './schedulerView.ts'
+import { deploymentHangsSinceMs, waitsInSchedulerView } from './schedulerView.ts'
 import type { ProgressCheck, WorkloadChapter } from './types.ts'
 
 /**
@@ -30,7 +30,8 @@ export function outcomeOf(check: ProgressCheck, chapter: WorkloadChapter): Outco
   const counts = countsAt(workload, moment.ordinal)
   if (!counts) return null
   if (counts.wanted === 0) {
-    if (workload.isAppOrBcsProcess) return isEndOfRun || hasStopped(check, chapter, counts) ? 'stopped' : null
+    const endsWhileStopping = isEndOfRun && deploymentHangsSinceMs(scan, workload, moment) === null
+    if (workload.isAppOrBcsProcess) return endsWhileStopping || hasStopped(check, chapter, counts) ? 'stopped' : null
     const hasHadTasks = workload.tasks.some((task) => taskStepAt(task, moment.ordinal) !== undefined)
     return hasHadTasks ? 'ended' : null
   }

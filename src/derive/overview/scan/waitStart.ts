@@ -66,7 +66,7 @@ export function sequelStartMs({ scan, moment }: ProgressCheck, chapter: Workload
   // The current chapter should not end on a cause that held only while a message was on its way.
   const before = causes.findLast(({ fromMs }) => fromMs <= cause.fromMs - IN_FLIGHT_MS)
   const fromMs =
-    before?.step.why && before.fromMs > earliestMs && cause.fromMs - before.toMs < IN_FLIGHT_MS
+    before?.step.why && before.toMs > earliestMs && cause.fromMs - before.toMs < IN_FLIGHT_MS
       ? before.toMs
       : cause.fromMs
   return Math.max(earliestMs, fromMs)
