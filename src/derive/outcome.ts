@@ -18,6 +18,7 @@ import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import type { HistoryEvent, Workload } from './history/types.ts'
 import type { Overview } from './overview/chapter.ts'
+import { scanOf } from './overview/overview.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
 /** An action or a new framework at `atMs`, or a fix with which more instances run at `worksAtMs`. */
@@ -55,8 +56,8 @@ function nextRecordWithoutOffers(run: SimulatedSoFar, ordinal: number): number |
 }
 
 function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
-  const chapter = firstChapterFrom(overview, run, atMs)
-  return chapter && isSimulatedBeyond(run, atMs) ? overview.settledAt(chapter.id) : null
+  const chapter = isSimulatedBeyond(run, atMs) && firstChapterFrom(run, atMs)
+  return chapter ? overview.settledAt(chapter.id) : null
 }
 
 /** A new framework shows its outcome after its first offers. If a chapter begins by then, we also await its result. */
@@ -64,8 +65,8 @@ function newFrameworkOutcome(overview: Overview, run: SimulatedSoFar, atMs: numb
   const firstOffersByMs = atMs + 2 * run.scenario.master.allocationIntervalMs // It may just miss the first allocation.
   if (!isSimulatedBeyond(run, firstOffersByMs)) return null
   const afterOffersOrdinal = run.trace.ordinalAt(firstOffersByMs)
-  const chapter = firstChapterFrom(overview, run, atMs)
-  if (!chapter || chapter.fromMs > firstOffersByMs) return afterOffersOrdinal
+  const chapter = firstChapterFrom(run, atMs)
+  if (!chapter || chapter.firstOrdinal > afterOffersOrdinal) return afterOffersOrdinal
   const settledOrdinal = overview.settledAt(chapter.id)
   return settledOrdinal === null ? null : Math.max(settledOrdinal, afterOffersOrdinal)
 }
@@ -115,6 +116,7 @@ function chapterOfWorkload(overview: Overview, { framework, id }: Workload, ordi
   return chapters.findLast(({ owner }) => owner?.framework === framework && (owner.app === null || owner.app === id))
 }
 
-function firstChapterFrom(overview: Overview, { trace }: SimulatedSoFar, atMs: number) {
-  return overview.chaptersAt(trace.count - 1).find(({ fromMs }) => fromMs >= atMs)
+/** `chaptersAt` at the end of the trace would displace the cached lines that the page shows at the cursor. */
+function firstChapterFrom({ trace, scenario }: SimulatedSoFar, atMs: number) {
+  return scanOf(trace, scenario).chapters.find(({ firstOrdinal }) => (trace.at[firstOrdinal] as number) >= atMs)
 }

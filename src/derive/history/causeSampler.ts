@@ -15,7 +15,7 @@ import { isLargeCluster, LASTING_MS, samplingFactor } from './thresholds.ts'
 import type { RecordStamp, Workload } from './types.ts'
 
 /** The shortest time between samples. With whole seconds, they could fall in step with the allocator. */
-const MIN_GAP_MS = 650
+const MIN_GAP_MS = 850
 /** The same for changes of other workloads, and for all changes in a large cluster. */
 const SLOW_GAP_MS = 2000
 const MAX_GAP_MS = 16_000

@@ -13,6 +13,7 @@ import { RECORD } from '#model/trace/records.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
+import { CHECKPOINT_RECORDS, ReaderCheckpoints } from '../trace/readerCheckpoints.ts'
 import { ComponentWriter } from './components.ts'
 import { Frameworks } from './frameworks.ts'
 import { launchRequests } from './launches.ts'
@@ -20,15 +21,25 @@ import { HistoryLog } from './log.ts'
 import { StateChangeReader } from './machines.ts'
 import { isEndStatus, taskStatusAt } from './records.ts'
 import { TaskWriter } from './tasks.ts'
-import type { Component, History, Task, UserAction, Workload } from './types.ts'
+import type { History, Task, UserAction } from './types.ts'
 
 const readerOf = memoizePerTrace((trace) => new HistoryReader(trace))
 
-/** Returns one object per trace, extended by any new records; it is rebuilt when an edit truncates the trace. */
+/** Returns one object per trace, extended by any new records; after an edit it is another object. */
 export function historyOf({ trace, scenario }: { readonly trace: TraceStore; readonly scenario: Scenario }): History {
   const reader = readerOf(trace)
   reader.read(scenario)
-  return reader
+  return reader.view
+}
+
+/** Whether the history keeps the objects of its first `recordCount` records through any edit after them. */
+export function hasHistoryCheckpoint(trace: TraceStore, recordCount: number): boolean {
+  return readerOf(trace).checkpoints.has(recordCount)
+}
+
+/** Steps, events, notes and the scenario never change. */
+function isConstant(object: object): boolean {
+  return 'ordinal' in object || 'step' in object || 'note' in object || 'seed' in object
 }
 
 /** The record of a task's ACCEPT. A task that ran before the scenario began has none, so we use its first step. */
@@ -47,7 +58,10 @@ function launchedUntil(tasks: readonly Task[] | undefined, ordinal: number): rea
  * Reads each record once, in order, and passes it to the writers, which add steps to the history. The base class
  * `HistoryLog` holds the results, and the `ordinal` and `atMs` of the current record, with which steps are stamped.
  */
-class HistoryReader extends HistoryLog implements History {
+class HistoryReader extends HistoryLog {
+  /** Replaced at each edit, so that callers can cache by it. */
+  view = this.newView()
+  readonly checkpoints = new ReaderCheckpoints(this, isConstant)
   private readonly trace: TraceStore
   private readonly frameworks = new Frameworks(this)
   private readonly componentWriter: ComponentWriter
@@ -69,37 +83,41 @@ class HistoryReader extends HistoryLog implements History {
     this.stateChangeReader = new StateChangeReader(trace, this, { components, frameworks, processes })
   }
 
-  workload(id: string, framework?: string): Workload | undefined {
-    return this.frameworks.find(framework, ({ workloads }) => {
-      const writer = workloads.get(id)
-      // An ACCEPT that names a workload creates its writer, but does not yet make it part of the history (listed).
-      return writer?.isListed ? writer.workload : undefined
-    })
+  private newView(): History {
+    const { workloads, tasks, components, actions, allocations, links, maintenance, events, processChanges } = this
+    return {
+      workloads,
+      tasks,
+      components,
+      actions,
+      allocations,
+      links,
+      maintenance,
+      events,
+      processChanges,
+      workload: (id, framework) =>
+        this.frameworks.find(framework, (found) => {
+          const writer = found.workloads.get(id)
+          // An ACCEPT that names a workload creates its writer, but does not yet make it part of the history (listed).
+          return writer?.isListed ? writer.workload : undefined
+        }),
+      task: (id, framework) => this.frameworks.find(framework, (found) => found.tasks.get(id)?.task),
+      tasksOn: (agent) => this.tasksByAgent.get(agent) ?? [],
+      launchedBy: (acceptOrdinal) => this.tasksByAcceptOrdinal.get(acceptOrdinal) ?? [],
+      tasksWithId: (id, ordinal) => launchedUntil(this.tasksById.get(id), ordinal),
+      // An executor that has the id of its task is only in `tasksById`.
+      tasksOfExecutor: (id, ordinal) => launchedUntil(this.tasksByExecutor.get(id) ?? this.tasksById.get(id), ordinal),
+      frameworkName: (id) => this.frameworkName(id),
+      frameworkIdOfName: (name) => this.frameworkIdOfName(name),
+      component: (id) => this.componentWriter.component(id),
+    }
   }
 
-  task(id: string, framework?: string): Task | undefined {
-    return this.frameworks.find(framework, ({ tasks }) => tasks.get(id)?.task)
-  }
-
-  tasksOn(agent: string): readonly Task[] {
-    return this.tasksByAgent.get(agent) ?? []
-  }
-
-  launchedBy(acceptOrdinal: number): readonly Task[] {
-    return this.tasksByAcceptOrdinal.get(acceptOrdinal) ?? []
-  }
-
-  tasksWithId(id: string, ordinal: number): readonly Task[] {
-    return launchedUntil(this.tasksById.get(id), ordinal)
-  }
-
-  /** An executor that has the id of its task is only in `tasksById`. */
-  tasksOfExecutor(executor: string, ordinal: number): readonly Task[] {
-    return launchedUntil(this.tasksByExecutor.get(executor) ?? this.tasksById.get(executor), ordinal)
-  }
-
-  component(id: string): Component | undefined {
-    return this.componentWriter.component(id)
+  resume(trace: TraceStore, keptCount: number): boolean {
+    if (!this.checkpoints.restore(trace, keptCount)) return false
+    this.stateChangeReader.forgetStrings()
+    this.view = this.newView()
+    return true
   }
 
   /** Reads the records that are new. In a live session, the scenario may also have gained agents and frameworks. */
@@ -123,6 +141,10 @@ class HistoryReader extends HistoryLog implements History {
   private readRecordsThrough(lastOrdinal: number): void {
     const { trace } = this
     for (let ordinal = this.recordsRead; ordinal <= lastOrdinal; ordinal += 1) {
+      if (ordinal % CHECKPOINT_RECORDS === 0 && trace.isEditable) {
+        this.recordsRead = ordinal
+        this.checkpoints.takeIfDue(ordinal)
+      }
       this.ordinal = ordinal
       if (trace.at[ordinal] !== this.atMs) {
         this.atMs = trace.at[ordinal] as number

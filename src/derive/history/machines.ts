@@ -49,6 +49,11 @@ export class StateChangeReader {
     this.writers = writers
   }
 
+  /** An edit gives new meanings to the end of the trace's string table. */
+  forgetStrings(): void {
+    this.kindCache.fill(0)
+  }
+
   /** Reads the `state` record with this index. */
   read(ordinal: number): void {
     const kind = this.kindAt(ordinal)

@@ -8,6 +8,7 @@
  */
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Diagnosis } from '../why/explain.ts'
+import { LASTING_MS } from './thresholds.ts'
 import type { RecordStamp } from './types.ts'
 
 /** A diagnosis with its time, and the last record up to that time. */
@@ -49,9 +50,10 @@ function isSameVariant(a: Diagnosis, b: Diagnosis): boolean {
   return a.why === b.why && variantOf(a) === variantOf(b) && isOfferDue(a) === isOfferDue(b)
 }
 
-/** A young cause may come and go, so we trust it only for as long again as it has held. */
+/** A young cause may come and go, so we sample it often. A lasting one is trusted for as long again. */
 export function recheckMs({ start, sample }: Stretch, minGapMs: number): number {
-  return sample.atMs + Math.max(minGapMs, sample.atMs - start.atMs)
+  const ageMs = sample.atMs - start.atMs
+  return sample.atMs + Math.max(minGapMs, ageMs < LASTING_MS ? 0 : ageMs)
 }
 
 /** Adds a later sample, and returns the stretch that it is in. */

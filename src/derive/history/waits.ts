@@ -27,6 +27,13 @@ class Samples {
   readonly samplers = new Map<string, CauseSampler>()
   /** The last result of `waitCauseAt`. */
   readonly atCursor = new Map<Workload, CauseSample>()
+
+  resume(_trace: unknown, keptCount: number): boolean {
+    // A sample at the last kept record may be later than the edit.
+    for (const sampler of this.samplers.values()) sampler.dropOutdated(({ ordinal }) => ordinal >= keptCount - 1)
+    this.atCursor.clear()
+    return true
+  }
 }
 
 const samplesOf = memoizePerTrace(() => new Samples())

@@ -10,6 +10,7 @@
  * One launch may span several chapters, such as a long wait and then the tasks' start. The first is the `root`, and
  * the others are sequels. Records are given by their index (ordinal), and null means "not in the trace so far".
  */
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import { eventsUntil } from './context.ts'
 import { isComplete } from './rows/completion.ts'
@@ -24,17 +25,19 @@ import { findWorkloadSettledOrdinal } from './workloadSettled.ts'
 const MAX_REACTION_MS = 70_000
 
 /** An entry is valid until the trace grows. */
-const CACHE = new WeakMap<ChapterLog, { readonly recordCount: number; readonly ordinal: number | null }>()
+const cacheOf = memoizePerTrace(
+  () => new WeakMap<ChapterLog, { readonly recordCount: number; readonly ordinal: number | null }>(),
+)
 
 export function settledAt(scan: Scan, chapter: ChapterLog): number | null {
   const recordCount = scan.trace.count
-  const cached = CACHE.get(chapter)
+  const cached = cacheOf(scan.trace).get(chapter)
   if (cached?.recordCount === recordCount) return cached.ordinal
   let ordinal = findFailureOrdinal(scan, chapter)
   ordinal ??= chapter.workload ? findWorkloadSettledOrdinal(scan, chapter) : findClusterSettledOrdinal(scan, chapter)
   // The end of the run settles whatever is still open.
   if (scan.isEndOfRun(recordCount - 1)) ordinal ??= recordCount - 1
-  CACHE.set(chapter, { recordCount, ordinal })
+  cacheOf(scan.trace).set(chapter, { recordCount, ordinal })
   return ordinal
 }
 

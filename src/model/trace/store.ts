@@ -36,8 +36,10 @@ const IN_FLIGHT = -1
 /** Growing columns, append-only except for `truncate`. Readers must not write to the columns. */
 export class TraceStore extends RecordColumns {
   override count = 0
-  /** Number of truncations. Memoized derivations are invalid when it changes. */
-  truncationCount = 0
+  /** For each truncation, the number of records that it has kept. */
+  readonly keptCounts: number[] = []
+  /** Whether a user may edit the run. Only then do the readers of the trace take checkpoints. */
+  readonly isEditable: boolean
   override at = new Float64Array(INITIAL_CAPACITY)
   override type = new Uint8Array(INITIAL_CAPACITY)
   override from = new Int32Array(INITIAL_CAPACITY)
@@ -59,6 +61,21 @@ export class TraceStore extends RecordColumns {
   private pointBodies = new BodyStore()
   /** Number of points ever appended. `truncate` leaves it and `pointBodies` alone: no point's index is reused. */
   pointCount = 0
+
+  constructor({ isEditable = false } = {}) {
+    super()
+    this.isEditable = isEditable
+  }
+
+  /** Memoized derivations are invalid when this changes. */
+  get truncationCount(): number {
+    return this.keptCounts.length
+  }
+
+  /** Counts as a truncation that keeps every record. */
+  invalidateDerived(): void {
+    this.keptCounts.push(this.count)
+  }
 
   append(chunk: TraceChunk): void {
     assert(chunk.first === this.count, `chunk starts at ${chunk.first}, the trace ends at ${this.count}`)
@@ -114,7 +131,7 @@ export class TraceStore extends RecordColumns {
       this.indexedStringCount = stringCount
     }
     if (count >= this.count) return
-    this.truncationCount += 1
+    this.keptCounts.push(count)
     // A message whose delivery or loss is removed is in flight again.
     let earliestSent = count
     for (let i = count; i < this.count; i += 1) {
@@ -134,7 +151,7 @@ export class TraceStore extends RecordColumns {
 
   /** Copies the first `count` records into a new trace that can continue differently. The bodies are shared. */
   fork(count: number, stringCount = this.strings.length): TraceStore {
-    const copy = new TraceStore()
+    const copy = new TraceStore({ isEditable: this.isEditable })
     for (const text of this.strings) copy.strings.push(text)
     copy.ensureCapacity(this.count)
     for (const key of COLUMNS) copy[key].set(this[key].subarray(0, this.count))

@@ -63,6 +63,8 @@ export class SessionWriter {
     this.client().open(branch.id, branch.epoch, printScenario(branch.document), resumeFrom ?? null, validRecords)
     const { cursor } = this.session
     if (resumeFrom === branch.id && validRecords <= cursor.ordinal) this.client().holdReplay(branch.id, cursor.at)
+    // The cut and the first new records come together, so that the page draws once.
+    else if (validRecords > 0) this.client().holdReplay(branch.id, 0)
     this.lookAhead.update()
   }
 

@@ -7,6 +7,7 @@
  * is an index in the trace. `branch.seen` is the highest ordinal viewed. An edit returns its validation issues.
  * The cursor is the playback position. A branch's `document` is its JSON, and `scenario` is the parsed form of that.
  */
+import { forkWithIndexes } from '#derive/trace/perTrace.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
 import type { Action } from '#model/scenario/types.ts'
@@ -83,7 +84,7 @@ function forkAtCursor(writer: SessionWriter, parsed: Pick<Branch, 'document' | '
   const changesPast = unchangedRecordCount <= cursor.ordinal
   const branch: Branch = {
     ...createBranch(unusedBranchId(writer), name, parsed),
-    trace: parent.trace.fork(changesPast ? parent.trace.count : unchangedRecordCount),
+    trace: changesPast ? parent.trace.fork(parent.trace.count) : forkWithIndexes(parent.trace, unchangedRecordCount),
     forkedAtMs: Math.min(Math.floor(cursor.at), sameUntilMs),
     seen: cursor.ordinal,
     markers: parent.markers.filter(({ ordinal }) => ordinal <= cursor.ordinal),

@@ -45,6 +45,11 @@ export class ChapterProgress {
     for (const workload of this.unfinished) this.scheduleCheckAtNextSnapshot(workload, firstNewOrdinal - 1)
   }
 
+  /** An edit has replaced the records ahead. `onTraceGrown` finds the new snapshots. */
+  forgetSnapshotsAhead(): void {
+    this.workloadsBySnapshotOrdinal.clear()
+  }
+
   beforeRecord(ordinal: number): void {
     // The first record in each simulated second triggers a tick.
     const atMs = this.scan.timeOf(ordinal)

@@ -20,9 +20,9 @@ export const NO_MESSAGES: readonly number[] = []
 
 export class Scan {
   readonly trace: TraceStore
-  readonly history: History
+  history: History
   scenario: Scenario
-  readonly agents: ReadonlyMap<string, AgentSpec>
+  agents: ReadonlyMap<string, AgentSpec>
   readonly frameworks: ReadonlyMap<string, FrameworkSpec>
 
   /** In the order of their first records. `createChapter` adds to both collections. */
@@ -60,11 +60,12 @@ export class Scan {
 
   /**
    * Switches to an edited scenario of the same trace. Returns false instead if the edit adds agents or changes
-   * frameworks, because the maps `agents` and `frameworks` would be out of date.
+   * frameworks, because the jobs and chapters so far depend on them.
    */
   adoptScenario(scenario: Scenario): boolean {
     const clusterKey = ({ agents, frameworks }: Scenario): string => JSON.stringify([agents.length, frameworks])
     if (scenario !== this.scenario && clusterKey(scenario) !== clusterKey(this.scenario)) return false
+    if (scenario !== this.scenario) this.agents = new Map(scenario.agents.map((spec) => [spec.id, spec]))
     this.scenario = scenario
     return true
   }

@@ -7,6 +7,8 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { hasHistoryCheckpoint } from '../../history/history.ts'
+import { CHECKPOINT_RECORDS, ReaderCheckpoints } from '../../trace/readerCheckpoints.ts'
 import type { History } from '../../history/types.ts'
 import { scanAction } from './actions.ts'
 import { createChapter } from './chapters.ts'
@@ -40,23 +42,24 @@ export class Scanner {
   private readonly jobs: Job[]
   /** Ends the chapters that have reached their outcome. */
   private readonly progress: ChapterProgress
-  private readonly dispatchSent: Dispatch
-  private readonly dispatchArrival = dispatcherFor([
-    [HTTP_REQUEST, scanRequestArrival],
-    [['updateWeights', 'updateQuota'], scanRoleChangeArrival],
-  ])
-  private readonly dispatchEnteredState: Dispatch
-  private readonly dispatchExitedState = dispatcherFor([[['matching'], scanLauncher]]) // Marathon's launcher
-  private readonly dispatchTimer = dispatcherFor([[['backoff'], scanBackoffTimer]])
-  private recordsRead = 0
+  private dispatch: ReturnType<typeof newDispatchers>
+  private readonly checkpoints = new ReaderCheckpoints(this, isConstant)
+  recordsRead = 0
 
   constructor(trace: TraceStore, scenario: Scenario, history: History) {
     this.scan = new Scan(trace, scenario, history)
     this.offerScan = new OfferScan(this.scan)
     this.jobs = jobsOf(scenario)
     this.progress = new ChapterProgress(this.scan)
-    this.dispatchSent = dispatcherFor(sentMessageRules(this.offerScan))
-    this.dispatchEnteredState = dispatcherFor(enteredStateRules(this.offerScan))
+    this.dispatch = newDispatchers(this.offerScan)
+  }
+
+  /** Goes back to a record before an edit, to read on from there. False if the scan must start anew. */
+  resume(trace: TraceStore, keptCount: number): boolean {
+    if (!this.checkpoints.restore(trace, keptCount)) return false
+    this.dispatch = newDispatchers(this.offerScan) // The edit has cut the string table too.
+    this.progress.forgetSnapshotsAhead()
+    return true
   }
 
   /** Reads the records that the trace has gained since the last call. */
@@ -71,6 +74,11 @@ export class Scanner {
       createChapter(scan, 0, { kind: isImportedCluster ? 'import' : 'start', origin: 'start', subject: null })
     }
     for (let ordinal = this.recordsRead; ordinal < trace.count; ordinal += 1) {
+      // The scan refers to the history's tasks, so it can only go back to where the history can.
+      if (ordinal % CHECKPOINT_RECORDS === 0 && hasHistoryCheckpoint(trace, ordinal)) {
+        this.recordsRead = ordinal
+        this.checkpoints.takeIfDue(ordinal)
+      }
       progress.beforeRecord(ordinal)
       while (jobs[0] && jobs[0].dueMs <= scan.timeOf(ordinal)) beginJob(scan, jobs.shift() as Job, ordinal)
       this.readRecord(ordinal)
@@ -85,22 +93,46 @@ export class Scanner {
     const { type: types, name: names, link: oldStates, to: newStates } = scan.trace
     switch (types[ordinal]) {
       case RECORD.sent:
-        this.dispatchSent(scan, names, ordinal)
+        this.dispatch.sent(scan, names, ordinal)
         return scanMessageFault(scan, ordinal)
       case RECORD.delivered:
-        return this.dispatchArrival(scan, names, ordinal)
+        return this.dispatch.arrival(scan, names, ordinal)
       case RECORD.lost:
         return scanLostMessage(scan, ordinal)
       case RECORD.state:
-        this.dispatchExitedState(scan, oldStates, ordinal)
-        return this.dispatchEnteredState(scan, newStates, ordinal)
+        this.dispatch.exitedState(scan, oldStates, ordinal)
+        return this.dispatch.enteredState(scan, newStates, ordinal)
       case RECORD.timer:
-        return this.dispatchTimer(scan, names, ordinal)
+        return this.dispatch.timer(scan, names, ordinal)
       case RECORD.allocation:
         return this.offerScan.onAllocation(ordinal)
       case RECORD.action:
         return scanAction(scan, ordinal)
     }
+  }
+}
+
+/** What the scan never changes: a chapter's event, a task or an offer, a workload's history, the history, the scenario. */
+function isConstant(object: object): boolean {
+  return (
+    'isSkippedByNext' in object ||
+    'resources' in object ||
+    'versions' in object ||
+    'tasksOn' in object ||
+    'seed' in object
+  )
+}
+
+function newDispatchers(offerScan: OfferScan) {
+  return {
+    sent: dispatcherFor(sentMessageRules(offerScan)),
+    arrival: dispatcherFor([
+      [HTTP_REQUEST, scanRequestArrival],
+      [['updateWeights', 'updateQuota'], scanRoleChangeArrival],
+    ]),
+    enteredState: dispatcherFor(enteredStateRules(offerScan)),
+    exitedState: dispatcherFor([[['matching'], scanLauncher]]), // Marathon's launcher
+    timer: dispatcherFor([[['backoff'], scanBackoffTimer]]),
   }
 }
 
