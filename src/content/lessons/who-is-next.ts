@@ -160,7 +160,7 @@ export const WHO_IS_NEXT = lesson({
         experiment: {
           actions: [{ do: 'setWeight', role: 'B', weight: 4 }],
           moment: { afterMs: 8000 },
-          subjects: [highlight('agent', 'agent-2'), highlight('track', 'shares')],
+          subjects: [highlight('agent', 'agent-2'), ...BOTH_SHARES],
         },
         explanation: both(
           'Divided by 4, its share stays below memory-hungry’s after each task. So it gets every offer until the CPUs are gone. One launch fails, because a new weight rescinds open offers.',

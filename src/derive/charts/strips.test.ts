@@ -49,7 +49,14 @@ const container = (name: string) => ({ name, resources: { cpus: 0.5, mem: 64 }, 
 const POD = {
   ...launch({}),
   actions: [
-    { atMs: 5000, do: 'submitApp', framework: 'marathon', app: { id: '/pod', containers: ['a', 'b'].map(container) } },
+    {
+      atMs: 5000,
+      do: 'request',
+      framework: 'marathon',
+      method: 'POST',
+      path: '/v2/pods',
+      body: { id: '/pod', containers: ['a', 'b'].map(container) },
+    },
   ],
 }
 

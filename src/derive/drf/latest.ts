@@ -1,21 +1,13 @@
 /**
- * Finds the allocation (one pass of the allocator over the agents) behind the latest offer, so that the DRF panel can
- * explain it. A grant is the decision to offer one agent's resources to one framework. An ordinal is the index of a
+ * Finds the allocation (one pass of the allocator over the agents) behind the latest offer, so that a lesson can
+ * quote it. A grant is the decision to offer one agent's resources to one framework. An ordinal is the index of a
  * trace record.
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { indexedAllocationAt } from './allocationIndex.ts'
-
-export interface LatestOffer {
-  /** Ordinal of the `allocation` record. */
-  readonly allocation: number
-  /** The record lists its grants in another order than they were made. These are their indexes, in the true order. */
-  readonly grants: readonly number[]
-  /** Which grant to explain. With `grants` [2, 0, 1], turn 0 is the first that was made: `record.grants[2]`. */
-  readonly turn: number
-}
+import type { Decision } from './decision.ts'
 
 const MAX_RECORDS_BACK = 2000
 /** How far we search for the allocation behind a message, since others may have run while its offer was under way. */
@@ -37,13 +29,13 @@ function lastOfferOrAnswer(trace: TraceStore, afterOrdinal: number, lastOrdinal:
 }
 
 /** The first offer that an allocation made to a framework; null if it made none. */
-function firstOfferTo(trace: TraceStore, allocationOrdinal: number, framework: string | null): LatestOffer | null {
+function firstOfferTo(trace: TraceStore, allocationOrdinal: number, framework: string | null): Decision | null {
   const allocation = indexedAllocationAt(trace, allocationOrdinal)
   if (!allocation) return null
   const { grantOrder, record } = allocation
   const turn =
     framework === ANY_FRAMEWORK ? 0 : grantOrder.findIndex((index) => record.grants[index]?.framework === framework)
-  return turn < 0 ? null : { allocation: allocationOrdinal, grants: grantOrder, turn }
+  return turn < 0 ? null : { allocation: allocationOrdinal, grant: grantOrder[turn] as number }
 }
 
 /** Ordinals of the last allocations up to a record, newest first, in which frameworks competed. */
@@ -56,7 +48,7 @@ function recentAllocations(trace: TraceStore, ordinal: number): readonly number[
 }
 
 /** The latest offer among competing frameworks at or before a record; null if there is none. */
-export function latestOffer(trace: TraceStore, ordinal: number): LatestOffer | null {
+export function latestDecision(trace: TraceStore, ordinal: number): Decision | null {
   const [newestAllocation] = recentAllocations(trace, ordinal)
   if (newestAllocation === undefined) return null
   const message = lastOfferOrAnswer(trace, newestAllocation, ordinal)

@@ -6,7 +6,7 @@ import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
 import { isStandardResource } from '../cluster/amounts.ts'
-import { readSeriesAt, seriesIndex } from '../trace/seriesIndex.ts'
+import { readSeriesAt } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type DrfOrder, drfOrderAfter, type RankedFramework } from './order.ts'
 
@@ -14,27 +14,13 @@ import { type DrfOrder, drfOrderAfter, type RankedFramework } from './order.ts'
 export interface NextOffer extends DrfOrder {
   /** The role whose unmet guarantee puts the winner before all fair shares. */
   readonly guaranteedRole: string | null
-  /** Limits of the winner's role that are used up. */
-  readonly reachedLimits: readonly { readonly role: string; readonly resource: string; readonly limit: number }[]
   /** Ids of the frameworks whose role has used up a limit. */
   readonly frameworksAtLimit: readonly string[]
-  /** Number of agents whose resources the winner has declined, with a filter that still holds. */
-  readonly filteredAgentCount: number
 }
 
 export function quotaAt(trace: TraceStore, ordinal: number, role: string): QuotaPoint | null {
   const series = trace.series.get(quotaSeries(role))
   return (series && readSeriesAt<QuotaPoint>(trace, series, ordinal)?.body) ?? null
-}
-
-function countFilteredAgents({ trace, ordinal }: TraceMoment, { framework, role }: RankedFramework): number {
-  // Each filter has a time series `filter/<framework>/<role>/<agent>/<id>`, which is positive while the filter holds.
-  const prefix = `filter/${framework}/${role}/`
-  const active = seriesIndex(trace)
-    .withTopic('filter')
-    .filter((series) => series.name.startsWith(prefix) && (series.values[trace.pointIndexAt(series, ordinal)] ?? 0) > 0)
-  // An agent may have several filters. Without their ids, they have the same name and count once.
-  return new Set(active.map(({ name }) => name.slice(0, name.lastIndexOf('/')))).size
 }
 
 /** Compares what a framework's top-level role consumes of each resource with its guarantees, or with its limits. */
@@ -49,7 +35,7 @@ function checkQuota(moment: TraceMoment, framework: RankedFramework, kind: 'guar
     const quotaAmount = thousandths / 1000
     const held = topRole.amounts.find((amount) => amount.resource === resource)?.held ?? 0
     const consumed = held + (unusedReserved && isStandardResource(resource) ? unusedReserved[resource] : 0)
-    return { role: topRole.name, resource, limit: quotaAmount, isReached: consumed >= quotaAmount }
+    return { isReached: consumed >= quotaAmount }
   })
 }
 
@@ -60,15 +46,12 @@ export function nextOffer(moment: TraceMoment): NextOffer | null {
     (entry) => entry.skipReason === null && checkQuota(moment, entry, 'guarantees').some(({ isReached }) => !isReached),
   )
   const winnerIndex = unmetGuaranteeIndex < 0 ? order.winner : unmetGuaranteeIndex
-  const winner = order.entries[winnerIndex]
   return {
     entries: order.entries,
     winner: winnerIndex,
     guaranteedRole: order.entries[unmetGuaranteeIndex]?.sorterPath[0]?.name ?? null,
-    reachedLimits: winner ? checkQuota(moment, winner, 'limits').filter(({ isReached }) => isReached) : [],
     frameworksAtLimit: order.entries
       .filter((entry) => checkQuota(moment, entry, 'limits').some(({ isReached }) => isReached))
       .map(({ framework }) => framework),
-    filteredAgentCount: winner ? countFilteredAgents(moment, winner) : 0,
   }
 }

@@ -4,7 +4,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { historyOf } from '../history/history.ts'
-import { latestOffer } from './latest.ts'
+import { latestDecision } from './latest.ts'
 import { drfOrderAfter, drfOrderForGrant } from './order.ts'
 import { roleSettingAction, frameworkSettingsAt, TASK_SETTINGS, withTaskSetting } from './settings.ts'
 
@@ -24,8 +24,8 @@ describe('the latest offer', () => {
       )
       expect(offers.length).toBeGreaterThan(8)
       for (const ordinal of offers) {
-        const { allocation, grants, turn } = latestOffer(trace, ordinal)
-        expect(`driver:${drfOrderForGrant(trace, allocation, grants[turn]).grant.framework}`, `${ordinal}`).toBe(
+        const { allocation, grant } = latestDecision(trace, ordinal)
+        expect(`driver:${drfOrderForGrant(trace, allocation, grant).grant.framework}`, `${ordinal}`).toBe(
           trace.text(trace.to[ordinal]),
         )
       }

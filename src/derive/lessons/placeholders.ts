@@ -10,7 +10,7 @@ import type { LessonText } from '#model/lesson/text.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { parseAmounts, sumAmounts } from '../cluster/amounts.ts'
-import { latestOffer } from '../drf/latest.ts'
+import { latestDecision } from '../drf/latest.ts'
 import { drfOrderForGrant } from '../drf/order.ts'
 import { agentsAt, appsAt, tasksAt } from '../trace/seriesIndex.ts'
 import type { Cursor } from '../view.ts'
@@ -48,11 +48,8 @@ function shareText(
   framework: string,
   { isWeighted = false } = {},
 ): string | undefined {
-  const latest = latestOffer(trace, stop.ordinal)
-  // One allocation run makes several offers (grants), and shares change with each. `turn` is this offer's position in
-  // `grants`, which lists their indexes in the allocation's record.
-  const grantIndex = latest?.grants[latest.turn] ?? 0
-  const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
+  const latest = latestDecision(trace, stop.ordinal)
+  const order = latest && drfOrderForGrant(trace, latest.allocation, latest.grant)
   const entry = order?.entries.find((ranked) => ranked.framework === framework)
   if (!entry) return undefined
   const percent = words.number((entry.share * 100) / (isWeighted ? entry.weight : 1), 0)

@@ -19,7 +19,7 @@ import { type ReactNode, useMemo } from 'react'
 import { createStore } from 'zustand/vanilla'
 import { Diagram } from '../diagram/Diagram.tsx'
 import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
-import { DrfOrder } from '../panels/inspect/drf/DrfOrder.tsx'
+import { QuotedShares } from '../panels/inspect/drf/FairShares.tsx'
 import { AppContext, useApp, useWords } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { ChartPicture } from '../panels/inspect/machine/ChartPicture.tsx'
@@ -51,7 +51,7 @@ export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
             <DiagramShot shot={shot} width={panel ? WIDTH_PX - PANEL_PX : WIDTH_PX} />
             {panel ? (
               <div className={styles.panel} style={{ width: PANEL_PX }}>
-                {panel === 'order' ? <DrfOrder onlyTab="latest" /> : <Cluster />}
+                {panel === 'order' ? <QuotedShares /> : <Cluster />}
               </div>
             ) : null}
           </div>

@@ -26,13 +26,33 @@ const TEXT_PADDING = 6
 const TOTAL_BAR = { height: 14, widthFraction: 0.55 }
 const ROW_HEIGHT = 24
 const NAME_WIDTH = 56
+/** A row of a presentation is wide enough for a memory bar beside the CPU bar. */
+const MEMORY = { minRowWidth: 400, widthFraction: 0.45, labelWidth: 104, height: 10 }
+
+function memoryBar(view: ClusterView, agent: AgentView, left: number): Scene {
+  const { words, width } = view
+  const key = `agent ${agent.id} mem`
+  const { height, labelWidth } = MEMORY
+  const scale = barScale(
+    max(view.agents, ({ total }) => total.mem),
+    [left + labelWidth, width],
+  )
+  const boxes = agentBar(view, { key, measure: 'mem', scale, y: (ROW_HEIGHT - height) / 2, height }, agent)
+  const text = words.t('bar.memory', { amount: amountText(words, 'mem', agent.total.mem) })
+  return {
+    height: ROW_HEIGHT,
+    boxes,
+    labels: [{ key, x: scale(0) - TEXT_PADDING, y: ROW_HEIGHT / 2, text, anchor: 'end' }],
+  }
+}
 
 /** `agent-1 [task][task]   2 CPUs free`. An inactive agent has its status in place of the free amount. */
 function agentRow(view: ClusterView, agent: AgentView): Scene {
   const { words, width } = view
   const key = `agent ${agent.id}`
   const maxAgentCpus = max(view.agents, ({ total }) => total.cpus)
-  const scale = barScale(maxAgentCpus, [NAME_WIDTH, width])
+  const cpuRight = width < MEMORY.minRowWidth ? width : width * (1 - MEMORY.widthFraction)
+  const scale = barScale(maxAgentCpus, [NAME_WIDTH, cpuRight])
   const bar = agentBar(view, { key, measure: 'cpus', scale, y: 0, height: ROW_HEIGHT }, agent)
   const isActive = agent.status === 'active'
   const tone = statusTone(agent.status)
@@ -50,7 +70,8 @@ function agentRow(view: ClusterView, agent: AgentView): Scene {
   const ariaLabel = `${agent.id}${words.colon}${agentSummary(view, agent)}`
   const wholeRow = { key, x: 0, y: 0, width, height: ROW_HEIGHT, ariaLabel }
   const area: Box = { ...wholeRow, variant: 'area', target: { kind: 'agent', agent: agent.id } }
-  return { height: ROW_HEIGHT, boxes: [area, ...bar], labels }
+  const row = { height: ROW_HEIGHT, boxes: [area, ...bar], labels }
+  return cpuRight < width ? combined([row, memoryBar(view, agent, cpuRight)]) : row
 }
 
 function column(view: ClusterView, agents: readonly AgentView[]): Scene {

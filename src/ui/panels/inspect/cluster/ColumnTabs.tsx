@@ -8,11 +8,11 @@ import { Strips } from '../machine/Strips.tsx'
 import styles from './column.module.css'
 import { Timing } from './Selected.tsx'
 
-const DrfOrder = lazily(async () => (await import('../drf/DrfOrder.tsx')).DrfOrder)
+const FairShares = lazily(async () => (await import('../drf/FairShares.tsx')).FairShares)
 
 const CONTENTS: Readonly<Record<ColumnTab, ReactNode>> = {
   machines: <Strips />,
-  shares: <DrfOrder />,
+  shares: <FairShares />,
   timing: <Timing />,
 }
 

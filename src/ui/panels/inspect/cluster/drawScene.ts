@@ -82,7 +82,6 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, duratio
     .attr('data-agent', ({ target }) => (target?.kind === 'agent' ? target.agent : null))
     // A task has a box in the bar of each resource. Only those that a screen reader names get this attribute.
     .attr('data-task', ({ target, ariaLabel }) => (target?.kind === 'task' && ariaLabel ? target.task : null))
-    .attr('data-share', ({ framework }) => framework ?? null) // Set if the box shows a framework's DRF share.
     .attr('data-selected', ({ isSelected }) => booleanAttribute(isSelected))
     .attr('data-dimmed', ({ isDimmed }) => booleanAttribute(isDimmed))
     .attr('data-trouble', ({ isTrouble }) => booleanAttribute(isTrouble))

@@ -7,6 +7,7 @@ import {
   type TaskSetting,
   withTaskSetting,
 } from '#derive/drf/settings.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, shownMoment } from '#store/session/session.ts'
@@ -15,7 +16,6 @@ import { editScenario } from '../../../acting/editScenario.ts'
 import { performUserAction } from '../../../acting/perform.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'
-import { useShownMoment } from '../../../widgets/moment.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import styles from './drf.module.css'
@@ -24,39 +24,59 @@ import { SettingStepper } from './SettingStepper.tsx'
 
 /** Only the first frameworks always have controls; a later one has them while it is selected. */
 const MAX_LISTED = 4
-const FOLDED_SETTINGS = ['guarantee', 'limit', ...TASK_SETTINGS] as const
+const FOLDED_SETTINGS = ['weight', 'guarantee', 'limit', ...TASK_SETTINGS] as const
 
 function isTaskSetting(setting: Setting): setting is TaskSetting {
   return TASK_SETTINGS.some((name) => name === setting)
 }
 
-export function FrameworkControls(): ReactNode {
+interface SettingProps {
+  readonly spec: FrameworkSpec
+  readonly setting: Setting
+  readonly value: number | null
+}
+
+export function FrameworkSetting({ spec: { id, roles }, setting, value }: SettingProps): ReactNode {
   const app = useApp()
   const words = useDrfWords()
-  const { t } = words
-  const moment = useShownMoment()
+  const onChange = (next: number | null): void => {
+    const session = app.store.getState()
+    if (!isTaskSetting(setting))
+      performUserAction(app, words, roleSettingAction(shownMoment(session), roles[0] ?? '*', setting, next))
+    else if (next !== null)
+      editScenario(app, words, withTaskSetting(currentBranch(session).document, id, setting, next))
+  }
+  const label = setting === 'weight' ? words.t('set.weight', { name: frameworkName(id) }) : words.t(`set.${setting}`)
+  return <SettingStepper {...{ setting, label, value, onChange }} />
+}
+
+interface ControlsProps {
+  readonly moment: TraceMoment
+  /** The frameworks whose weight is set on their card. */
+  readonly withCard: readonly string[]
+}
+
+export function FrameworkControls({ moment, withCard }: ControlsProps): ReactNode {
+  const app = useApp()
+  const { t } = useDrfWords()
   const selected = useHighlight().owner?.framework
   const listed = moment.scenario.frameworks
     .filter(({ id }, n) => n < MAX_LISTED || id === selected)
-    .map((spec) => ({ spec, name: frameworkName(spec.id), values: frameworkSettingsAt(moment, spec) }))
-  const change = ({ id, roles: [role = '*'] }: FrameworkSpec, setting: Setting, value: number | null): void => {
-    const session = app.store.getState()
-    if (!isTaskSetting(setting))
-      performUserAction(app, words, roleSettingAction(shownMoment(session), role, setting, value))
-    else if (value !== null)
-      editScenario(app, words, withTaskSetting(currentBranch(session).document, id, setting, value))
-  }
-  const stepper = ({ spec, name, values }: (typeof listed)[number], setting: Setting): ReactNode => {
+    .map((spec) => {
+      const { weight, ...others } = frameworkSettingsAt(moment, spec)
+      return {
+        spec,
+        name: frameworkName(spec.id),
+        values: { ...others, weight: withCard.includes(spec.id) ? undefined : weight },
+      }
+    })
+  const stepper = ({ spec, values }: (typeof listed)[number], setting: Setting): ReactNode => {
     const value = values[setting]
-    if (value === undefined) return null
-    const label = setting === 'weight' ? t('set.weight', { name }) : t(`set.${setting}`)
-    const onChange = (next: number | null): void => change(spec, setting, next)
-    return <SettingStepper key={`${spec.id} ${setting}`} {...{ setting, label, value, onChange }} />
+    return value === undefined ? null : <FrameworkSetting key={setting} {...{ spec, setting, value }} />
   }
   const hasTasks = listed.some(({ values }) => values.count !== undefined)
   return (
     <div className={styles.controls}>
-      <div>{listed.map((framework) => stepper(framework, 'weight'))}</div>
       <details>
         <summary className="muted">{t(hasTasks ? 'set.quotaAndTasks' : 'set.quota')}</summary>
         {listed

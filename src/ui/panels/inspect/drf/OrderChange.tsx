@@ -6,14 +6,15 @@ import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
 import styles from './drf.module.css'
 import { decidingShareText, type DrfWords, useDrfWords } from './drfText.ts'
-import { MAX_CARDS } from './orderScene.ts'
+
+const MAX_LINES = 5
 
 /** Each framework with the share that decides its place. An unmet guarantee comes before all shares. */
 function rankingLines(words: DrfWords, order: NextOffer): readonly string[] {
   const { entries, winner, guaranteedRole, frameworksAtLimit } = order
   const guaranteed = guaranteedRole === null ? undefined : entries[winner]
   const sorted = guaranteed ? [guaranteed, ...entries.filter((entry) => entry !== guaranteed)] : entries
-  return sorted.slice(0, MAX_CARDS).map((entry) => {
+  return sorted.slice(0, MAX_LINES).map((entry) => {
     const params = { name: frameworkName(entry.framework), share: decidingShareText(words, order, entry) }
     if (entry === guaranteed) return words.t('change.guaranteed', params)
     return words.t(frameworksAtLimit.includes(entry.framework) ? 'change.limited' : 'change.place', params)

@@ -13,8 +13,6 @@ import {
   type DrfOrder,
   type RankedFramework,
 } from '#derive/drf/order.ts'
-import type { NextOffer } from '#derive/drf/next.ts'
-import { amountText } from '#derive/text/amounts.ts'
 import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { offerText } from '../cluster/clusterText.ts'
@@ -85,23 +83,6 @@ function comparisonText(words: DrfWords, order: DrfOrder): string | null {
 }
 
 type HeadlineAndReason = readonly [headline: string, reason: string]
-
-/** Who is asked first in the next allocation run, why, and what it will not be offered. */
-export function explainNextOffer(words: DrfWords, order: NextOffer): HeadlineAndReason {
-  const { t } = words
-  const { entries, winner, guaranteedRole, reachedLimits, filteredAgentCount } = order
-  const entry = entries[winner]
-  if (!entry) return [t('next.nobody'), t('next.nobody.why')]
-  const comparison = comparisonText(words, order) ?? t('why.alone')
-  const reasons = [
-    guaranteedRole === null ? comparison : t('why.guarantee', { role: guaranteedRole }),
-    ...reachedLimits.map(({ role, resource, limit }) =>
-      t('next.limit', { role, amount: amountText(words, resource, limit) }),
-    ),
-    ...(filteredAgentCount > 0 ? [t('next.filtered', { count: filteredAgentCount })] : []),
-  ]
-  return [t('next', { framework: frameworkName(entry.framework) }), reasons.join(words.gap)]
-}
 
 /** Who gets which resources, and why. */
 export function explainGrant(words: DrfWords, order: GrantOrder): HeadlineAndReason {

@@ -7,7 +7,7 @@ import { useScreenSize } from '../../../widgets/media.ts'
 import styles from './lesson.module.css'
 
 const Apps = lazily(async () => (await import('../../inspect/apps/Apps.tsx')).Apps)
-const DrfOrder = lazily(async () => (await import('../../inspect/drf/DrfOrder.tsx')).DrfOrder)
+const QuotedShares = lazily(async () => (await import('../../inspect/drf/FairShares.tsx')).QuotedShares)
 const Strip = lazily(async () => (await import('../../inspect/cluster/ClusterStrip.tsx')).ClusterStrip)
 
 interface SubjectPanelsProps {
@@ -32,7 +32,7 @@ export function SubjectPanels({ subjects, part }: SubjectPanelsProps): ReactNode
   const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
   const panels = {
     app: needs('app') && !showsApps && <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />,
-    share: needs('share') && !showsDrfOrder && <DrfOrder onlyTab="latest" />,
+    share: needs('share') && !showsDrfOrder && <QuotedShares />,
     agent: needs('agent', 'task') && !showsCluster && <Strip />,
   }
   return Object.entries(panels).map(([kind, panel]) =>

@@ -1,0 +1,123 @@
+/** The tab "Fair shares": the allocator's decision behind the marked row, or between decisions what each holds. */
+import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
+import type { Decision } from '#derive/drf/decision.ts'
+import { latestDecision } from '#derive/drf/latest.ts'
+import { quotaAt } from '#derive/drf/next.ts'
+import { type DrfOrder, drfOrderAfter, drfOrderForGrant, type RankedFramework } from '#derive/drf/order.ts'
+import { frameworkSettingsAt } from '#derive/drf/settings.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { recordedStateAt } from '#derive/why/connections.ts'
+import type { ReactNode } from 'react'
+import { useOpenPanels } from '../../../widgets/context.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
+import { frameworkName } from '../../../widgets/names.ts'
+import { useMoment } from '../../../widgets/useMoment.ts'
+import styles from '../cluster/cluster.module.css'
+import { Decisions } from './Decisions.tsx'
+import drfStyles from './drf.module.css'
+import { decidingShareText, explainGrant, useDrfWords } from './drfText.ts'
+import { FrameworkControls, FrameworkSetting } from './FrameworkControls.tsx'
+import { PaperNote } from './PaperNote.tsx'
+import { holdsOffers, type OrderView, ShareCard } from './ShareCard.tsx'
+
+/** At most `MAX_SHOWN` frameworks are shown, of which at most `MAX_AHEAD` precede the one that gets the offer. */
+const MAX_SHOWN = 8
+const MAX_AHEAD = 3
+/** So many cards are in view together. They keep their places, so that a stepper stays under the pointer. */
+const MAX_FIXED_CARDS = 2
+
+const keyOf = ({ framework, role }: RankedFramework): string => `${framework} ${role}`
+
+/** Where room is short, a framework that wants no offers gets a line instead of a card. */
+function arrange({ entries, winner }: DrfOrder) {
+  const ahead = Math.max(0, winner - MAX_AHEAD)
+  const shown = entries.slice(ahead, ahead + MAX_SHOWN)
+  const isIdle = ({ skipReason }: RankedFramework) => skipReason === 'Suppressed' || skipReason === 'Inactive'
+  const lines = shown.length > MAX_FIXED_CARDS && !shown.every(isIdle) ? shown.filter(isIdle) : []
+  const cards = shown.filter((entry) => !lines.includes(entry))
+  if (cards.length <= MAX_FIXED_CARDS) cards.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
+  return { cards, lines, ahead, behind: entries.length - ahead - shown.length }
+}
+
+interface SharesProps {
+  readonly now: TraceMoment
+  readonly decision: Decision | null
+  readonly hasControls: boolean
+}
+
+function Shares({ now, decision, hasControls }: SharesProps): ReactNode {
+  const words = useDrfWords()
+  const { t } = words
+  const { trace } = now
+  const decided = decision && drfOrderForGrant(trace, decision.allocation, decision.grant)
+  const then = decided ? { ...now, ordinal: decision.allocation, at: trace.at[decision.allocation] as number } : now
+  const order = decided ?? { entries: drfOrderAfter(trace, now.ordinal)?.entries ?? [], winner: -1 }
+  if (order.entries.length === 0) return <p>{t('next.noFramework')}</p>
+  if (recordedStateAt(then, 'master').state === '') return <p data-lead>{t('next.noMaster')}</p>
+
+  const view: OrderView = {
+    order,
+    words,
+    usage: sumUsage(agentViews(then)),
+    quotaOf: (role) => quotaAt(trace, then.ordinal, role),
+  }
+  const { cards, lines, ahead, behind } = arrange(order)
+  const weightOf = ({ framework, role }: RankedFramework) => {
+    const found = now.scenario.frameworks.find(({ id }) => id === framework)
+    if (!found || !hasControls) return undefined
+    const spec = { ...found, roles: [role] }
+    const value = frameworkSettingsAt(now, spec).weight ?? 1
+    return { value, stepper: <FrameworkSetting spec={spec} setting="weight" value={value} /> }
+  }
+  return (
+    <>
+      <p>
+        {decided ? t('order.at', { agent: decided.grant.agent, s: words.number(then.at / 1000, 1) }) : t('order.held')}
+      </p>
+      {ahead > 0 ? <p>{t('more.ahead', { count: ahead })}</p> : null}
+      <ul className={drfStyles.cards} aria-label={t('order.list')}>
+        {cards.map((entry) => (
+          <ShareCard key={keyOf(entry)} view={view} entry={entry} weight={weightOf(entry)} />
+        ))}
+      </ul>
+      {lines.map((entry) => (
+        <p key={keyOf(entry)} data-share={entry.framework}>
+          {t(entry.skipReason === 'Inactive' ? 'idle.inactive' : 'idle.suppressed', {
+            name: frameworkName(entry.framework),
+            share: decidingShareText(words, order, entry),
+          })}
+        </p>
+      ))}
+      {behind > 0 ? <p>{t('more.behind', { count: behind })}</p> : null}
+      {cards.some((entry) => holdsOffers(view, entry)) ? <p>{t('hatched')}</p> : null}
+      {decided ? <p>{explainGrant(words, decided).join(words.gap)}</p> : null}
+      <PaperNote moment={now} />
+      {hasControls ? <FrameworkControls moment={now} withCard={cards.map(({ framework }) => framework)} /> : null}
+    </>
+  )
+}
+
+export function FairShares(): ReactNode {
+  const { t } = useDrfWords()
+  const { now, decision } = useMoment()
+  // A lesson's text quotes the shares before the latest offer, wherever the part stops.
+  const isQuoted = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
+  const shown = decision ?? (isQuoted ? latestDecision(now.trace, now.ordinal) : null)
+  return (
+    <section className={styles.section} aria-label={t('order.title')}>
+      <Shares now={now} decision={shown} hasControls />
+      <Decisions {...now} ordinal={shown?.allocation ?? now.ordinal} />
+    </section>
+  )
+}
+
+/** The shares that a lesson's text quotes, without controls, for its card or its handout. */
+export function QuotedShares(): ReactNode {
+  const { t } = useDrfWords()
+  const now = useShownMoment()
+  return (
+    <section className={styles.section} aria-label={t('order.title')}>
+      <Shares now={now} decision={latestDecision(now.trace, now.ordinal)} hasControls={false} />
+    </section>
+  )
+}

@@ -1,0 +1,158 @@
+/** One framework in the DRF order: its share of each resource, the dominant one, and the division by the weight. */
+import type { NamedAmounts, Usage } from '#derive/cluster/agents.ts'
+import { isStandardResource } from '#derive/cluster/amounts.ts'
+import type { DrfOrder, HeldResource, RankedFramework, SorterNodeShare } from '#derive/drf/order.ts'
+import { amountText, partOfTotalText } from '#derive/text/amounts.ts'
+import type { QuotaPoint } from '#model/trace/series.ts'
+import type { CSSProperties, ReactNode } from 'react'
+import { frameworkName } from '../../../widgets/names.ts'
+import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
+import { decidingShareText, type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
+import styles from './shareCard.module.css'
+
+export interface OrderView {
+  /** Between decisions, `winner` is -1. */
+  readonly order: DrfOrder
+  /** The cluster's tasks and open offers. */
+  readonly usage: Usage
+  /** A role's quota, with amounts in thousandths. */
+  readonly quotaOf: (role: string) => QuotaPoint | null
+  readonly words: DrfWords
+}
+
+interface CardProps {
+  readonly view: OrderView
+  readonly entry: RankedFramework
+  /** The role's weight at the cursor with its stepper, if the user can change it here. */
+  readonly weight?: { readonly value: number; readonly stepper: ReactNode } | undefined
+}
+
+/**
+ * The offered part of a bar. The allocator charges a framework for its tasks and its offers together (`held`): with
+ * 5 CPUs held and 3 used by tasks, 2 are offered. Because the allocator and the master learn of changes at different
+ * moments, we also add up the offers themselves, and take the larger result.
+ */
+function offeredAmount({ usage }: OrderView, { framework }: RankedFramework, amount: HeldResource): number {
+  // The master does not know yet what the current allocation run has offered.
+  const { resource, held, granted: justOffered } = amount
+  if (!isStandardResource(resource)) return Math.min(held, justOffered) // `usage` has no custom resources.
+  const amountIn = (byFramework: NamedAmounts): number => {
+    const [, amounts] = byFramework.find(([name]) => name === framework) ?? []
+    return amounts?.[resource] ?? 0
+  }
+  const heldButUnused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000 // Rounds off floating-point errors.
+  const sumOfOffers = amountIn(usage.offeredTo) + justOffered
+  return Math.min(held, Math.max(heldButUnused, sumOfOffers))
+}
+
+/** Bars are drawn for CPUs, memory, every framework's dominant resource, and GPUs if any framework holds one. */
+function shownAmounts({ entries }: DrfOrder, { amounts }: RankedFramework): readonly HeldResource[] {
+  const shown = new Set(['cpus', 'mem', ...entries.map(({ dominant }) => dominant)])
+  const isHeldGpu = ({ resource, held }: HeldResource): boolean => resource === 'gpus' && held > 0
+  if (entries.some((entry) => entry.amounts.some(isHeldGpu))) shown.add('gpus')
+  return amounts.filter(({ resource }) => shown.has(resource))
+}
+
+function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
+  return (['guarantees', 'limits'] as const).flatMap((quotaKind) => {
+    const quota = Object.entries(quotaOf(role)?.[quotaKind] ?? {})
+    const amounts = quota.map(([resource, milli]) => amountText(words, resource, milli / 1000))
+    return amounts.length === 0 ? [] : [words.t(`quota.${quotaKind}`, { role, amount: words.series(amounts) })]
+  })
+}
+
+const heldText = (words: DrfWords, { resource, held, total }: HeldResource): string =>
+  `${resourceName(words, resource)} ${partOfTotalText(words, resource, held, total)}`
+
+/** `CPUs [used][offered]  33 % dominant`, with a tick at the role's guarantee and limit. */
+function ResourceRow({ view, entry, amount }: CardProps & { readonly amount: HeldResource }): ReactNode {
+  const { words } = view
+  const { resource, held, total } = amount
+  const offered = offeredAmount(view, entry, amount)
+  const along = (value: number): string => `${Math.min(100, (100 * value) / total)}%`
+  const isDominant = resource === entry.dominant
+  const share = percent(words, held / total)
+  return (
+    <div className={styles.resource} data-dominant={isDominant || undefined} data-tip={heldText(words, amount)}>
+      <span>{resourceName(words, resource)}</span>
+      <span className={styles.bar}>
+        <i style={{ width: along(held - offered) }} />
+        <i style={{ width: along(offered) }} data-offered />
+        {(['guarantees', 'limits'] as const).map((kind) => {
+          const milli = view.quotaOf(entry.role)?.[kind][resource]
+          return milli === undefined ? null : <i key={kind} data-quota={kind} style={{ left: along(milli / 1000) }} />
+        })}
+      </span>
+      <span>{isDominant ? words.t('dominant', { share }) : share}</span>
+    </div>
+  )
+}
+
+/** A weight belongs to a role, so it divides the role's share, which other frameworks may add to. */
+function Division({ view: { words, order }, entry, weight, role }: CardProps & { readonly role: SorterNodeShare }) {
+  const { t } = words
+  const isShared = order.entries.some((other) => other !== entry && other.sorterPath.includes(role))
+  const isOutdated = weight !== undefined && weight.value !== role.weight
+  const text = isOutdated
+    ? t('division.earlier', { share: weightedText(words, role), weight: role.weight })
+    : t('division', { share: percent(words, role.share) })
+  return (
+    <div className={styles.division}>
+      <span>{isShared ? t('roleShare', { role: role.name, share: text }) : text}</span>
+      {weight?.stepper ?? <span>{words.number(role.weight)}</span>}
+      {isOutdated ? null : <b>{`= ${percent(words, role.share / role.weight)}`}</b>}
+    </div>
+  )
+}
+
+function badgeOf({ words: { t }, order: { entries, winner } }: OrderView, entry: RankedFramework): string {
+  const index = entries.indexOf(entry)
+  if (winner < 0) return ''
+  if (index === winner) return t('winner')
+  if (entry.skipReason !== null) return ''
+  const n = entries.slice(winner, index + 1).filter(({ skipReason }) => skipReason === null).length
+  return n === 2 ? t('place.second') : t('place.later', { n })
+}
+
+export function ShareCard(props: CardProps): ReactNode {
+  const { view, entry } = props
+  const { words, order } = view
+  const { framework, sorterPath, skipReason } = entry
+  const color = useOwnerColor()({ framework, app: null })
+  const roleIndex = sorterPath.findIndex(({ name }) => name === entry.role)
+  const amounts = shownAmounts(order, entry)
+  const badge = badgeOf(view, entry)
+  const notes = [
+    ...sorterPath
+      .slice(0, roleIndex)
+      .map((role) => words.t('roleShare', { role: role.name, share: weightedText(words, role) })),
+    ...quotaLines(view, entry.role),
+  ]
+  const index = order.entries.indexOf(entry)
+  const facts = [decidingShareText(words, order, entry), badge, ...amounts.map((amount) => heldText(words, amount))]
+  return (
+    <li
+      className={styles.card}
+      style={{ '--color': color } as CSSProperties}
+      data-share={framework}
+      data-winner={index === order.winner || undefined}
+      aria-label={`${index + 1}. ${frameworkName(framework)}${words.colon}${facts.filter(Boolean).join('; ')}`}
+    >
+      <div className={styles.head}>
+        <b>{frameworkName(framework)}</b> <span>{badge}</span>
+      </div>
+      {amounts.map((amount) => (
+        <ResourceRow key={amount.resource} view={view} entry={entry} amount={amount} />
+      ))}
+      <Division {...props} role={sorterPath[roleIndex] as SorterNodeShare} />
+      {notes.map((note) => (
+        <p key={note}>{note}</p>
+      ))}
+      {skipReason === null ? null : <div className={styles.skip}>{skipText(words, skipReason)}</div>}
+    </li>
+  )
+}
+
+export function holdsOffers(view: OrderView, entry: RankedFramework): boolean {
+  return shownAmounts(view.order, entry).some((amount) => offeredAmount(view, entry, amount) > 0)
+}
