@@ -57,26 +57,26 @@ describe('the experiments', () => {
   const launched = act(start, submit('/web', 1, 3))
 
   it('lead through a broken upgrade, two crashes, their repairs, a second framework and a weight', () => {
-    expect(offered(launched)).toEqual(['brokenVersion', 'powerOff', 'addFramework'])
+    expect(offered(launched)).toEqual(['brokenVersion', 'powerOff', 'compete'])
     const broken = choose(launched, 'brokenVersion')
     expect([broken.chapter.outcome, offered(broken)]).toEqual(['waiting', ['cancelDeployment']])
     expect(servingVersions(broken)).toHaveLength(3)
     expect(servingVersions(broken)).not.toContain('new')
     const rolledBack = choose(broken, 'cancelDeployment')
     expect(countsOf(rolledBack)).toMatchObject({ running: 3, serving: 3 })
-    expect(offered(rolledBack)).toContain('addFramework')
+    expect(offered(rolledBack)).toContain('compete')
     const masterDown = choose(choose(rolledBack, 'powerOff'), 'crashMaster')
     expect(masterDown.chapter.subject).toBe('master')
     expect(offered(masterDown)).toEqual(['restartMaster', 'restartAgent'])
     const repaired = choose(choose(masterDown, 'restartMaster'), 'restartAgent')
     expect(countsOf(repaired)).toMatchObject({ running: 3, unconfirmed: 0 })
-    const weighted = choose(choose(repaired, 'addFramework'), 'weight')
+    const weighted = choose(choose(repaired, 'compete'), 'weight')
     const { before, after } = orderAroundChange(weighted)
     expect([before, after].map(({ entries }) => entries[0].framework)).toEqual(['marathon', 'batch'])
   })
 
   it('end a change of weight without open offers, although the framework is offered something every second', () => {
-    const competing = choose(act(start, submit('/web', 1, 6)), 'addFramework')
+    const competing = choose(act(start, submit('/web', 1, 6)), 'compete')
     const offerMs = Math.ceil(competing.at / 1000) * 1000
     const weighted = act({ ...competing, at: offerMs - 1 }, { do: 'setWeight', role: 'batch', weight: 2 })
     expect(sumUsage(agentViews(weighted)).offeredTo).toEqual([])

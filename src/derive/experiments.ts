@@ -1,7 +1,7 @@
 /**
  * Suggests up to three things for the user to try next. Repairs come first, then changes that the run has not had yet:
  *
- *     after a launch         ship a broken version, power off its host, add a second framework
+ *     after a launch         ship a broken version, power off its host, let two teams compete
  *     after the bad version  roll back
  *     after the power-off    restart the agent, crash the master
  *     with two frameworks    raise a weight, set a limit
@@ -13,6 +13,8 @@
 import { asList, asObject } from '#base/json.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Subject } from '#model/explanation.ts'
+import { contestOf } from './contest/contest.ts'
+import { teamSizes } from './contest/teams.ts'
 import { type DrfOrder, drfOrderAfter } from './drf/order.ts'
 import { roleSettingAction, canHaveQuota } from './drf/settings.ts'
 import { historyOf } from './history/history.ts'
@@ -20,12 +22,14 @@ import { workloadOwner, stepAt, stepsUntil, workloadsUntil } from './history/ste
 import type { Workload } from './history/types.ts'
 import { waitsOf } from './history/waits.ts'
 import type { Chapter } from './overview/chapter.ts'
+import { scanOf } from './overview/overview.ts'
 import { type UntimedAction, repairsAt, rollbacksAt } from './repairs.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { appAt } from './trace/seriesIndex.ts'
 
 export const MAX_EXPERIMENTS = 3
 const MAX_WEIGHT = 10
+const TILT_FACTOR = 3
 const ROUNDING_TOLERANCE = 1e-9
 
 /** `name`: the action's target. `amount`: the new weight, or the CPU limit. */
@@ -34,7 +38,7 @@ export type Experiment = Readonly<
   | { kind: 'crash'; action: UntimedAction }
   | { kind: 'brokenVersion' | 'cutLink'; action: UntimedAction; name: string }
   | { kind: 'weight' | 'limit'; action: UntimedAction; name: string; amount: number }
-  | { kind: 'addFramework' }
+  | { kind: 'compete' }
 >
 
 /** For a broken version of an app without checks. It needs no port, and its grace period keeps the upgrade stuck. */
@@ -65,18 +69,20 @@ function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonl
   const agent = agentOfRunningTask(workloads, ordinal)
   if (agent === undefined) return [] // Nothing runs that an experiment could disturb.
   const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
-  const addFramework: Experiment[] = scenario.frameworks.length === 1 ? [{ kind: 'addFramework' }] : []
+  const compete: Experiment[] = scenario.frameworks.length === 1 && teamSizes(moment) ? [{ kind: 'compete' }] : []
   // While an earlier fault is in effect, we suggest no further change to agents, apps or roles.
-  if (needsRepair) return [crashMaster, ...addFramework]
+  if (needsRepair) return [crashMaster, ...compete]
 
   const drfOrder = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
-  const experiments = drfOrder ? [...higherWeight(drfOrder), ...cpuLimit(moment, drfOrder)] : []
+  const experiments = drfOrder
+    ? (tilts(moment, drfOrder) ?? [...higherWeight(drfOrder), ...cpuLimit(moment, drfOrder)])
+    : []
   const app = workloads.find((workload) => isStableApp(workload, ordinal))
   const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
   if (app && !wasRolledBack) experiments.push(brokenVersion(moment, app))
   const powerOff: Experiment = { kind: 'crash', action: { do: 'powerOff', agent } }
   const cutLink: Experiment = { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } }
-  return [...experiments, powerOff, ...addFramework, crashMaster, cutLink]
+  return [...experiments, powerOff, ...compete, crashMaster, cutLink]
 }
 
 /** An update of the app whose instances start but never turn healthy. Simulated tasks read that from their `env`. */
@@ -88,6 +94,23 @@ function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workl
     ...(asList(healthChecks).length === 0 && { healthChecks: [FALLBACK_HEALTH_CHECK] }),
   }
   return { kind: 'brokenVersion', name: id, action: { do: 'updateApp', framework, app } }
+}
+
+/** In a contest of short tasks: a weight that favours the first team, and a limit at a third of its tasks. */
+function tilts(moment: TraceMoment, { entries }: DrfOrder): Experiment[] | null {
+  const phases = contestOf(scanOf(moment.trace, moment.scenario))?.phases
+  const phase = phases?.findLast(({ firstOrdinal }) => firstOrdinal <= moment.ordinal)
+  const job = phase?.teams[0]?.workload
+  const entry = entries.find(({ framework }) => framework === job?.framework)
+  if (!job || !entry || phase?.plan().steadyFromMs === null) return null
+  const { framework: name, role } = entry
+  const weight = TILT_FACTOR * entry.weight
+  const raise: Experiment = { kind: 'weight', name, amount: weight, action: { do: 'setWeight', role, weight } }
+  const taskCpus = job.jobParts[0]?.spec.cpus
+  if (!taskCpus || !canHaveQuota(role)) return [raise]
+  const running = job.tasks.filter(({ steps }) => stepAt(steps, moment.ordinal)?.state === 'running').length
+  const amount = taskCpus * Math.max(1, Math.round(running / TILT_FACTOR))
+  return [raise, { kind: 'limit', name, amount, action: roleSettingAction(moment, role, 'limit', amount) }]
 }
 
 /** The smallest whole weight that puts the last framework in DRF order first. Failing that, twice its weight. */
@@ -132,8 +155,8 @@ function isStableApp({ kind, counts }: Workload, ordinal: number): boolean {
 
 /** Whether the run has had an action of the experiment's kind. */
 function wasTried(moment: TraceMoment, experiment: Experiment): boolean {
-  // `possibleExperiments` itself omits `addFramework` with two frameworks, and `brokenVersion` after a rollback.
-  if (experiment.kind === 'addFramework' || experiment.kind === 'brokenVersion') return false
+  // `possibleExperiments` itself omits `compete` with two frameworks, and `brokenVersion` after a rollback.
+  if (experiment.kind === 'compete' || experiment.kind === 'brokenVersion') return false
   return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ action }) => action.do === experiment.action.do)
 }
 

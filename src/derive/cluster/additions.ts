@@ -39,6 +39,12 @@ export function nextAgent(scenario: Scenario): AgentDocument {
   return first ? { id, resources: formatResources(first.resources) } : { id }
 }
 
+/** A name for a new framework and its role: `wanted`, or else `wanted-2`. */
+export function unusedName(scenario: Scenario, wanted: string): string {
+  const taken = takenNames(scenario)
+  return taken.has(wanted) ? freeName(taken, wanted, 2) : wanted
+}
+
 /** Adds a framework to `document` (`scenario` is its parsed form), in a new role: weights and quotas are per role. */
 export function withFramework(
   document: ScenarioDocument,
@@ -46,8 +52,7 @@ export function withFramework(
   kind: AddedKind,
   startAtMs: number,
 ): ScenarioDocument {
-  const taken = takenNames(scenario)
-  const id = taken.has(kind) ? freeName(taken, kind, 2) : kind
+  const id = unusedName(scenario, kind)
   const common = { id, role: id, startAtMs }
   // A batch framework launches one task per offer and sets no decline filter, so DRF decides anew before every task.
   const tasks = [{ id, count: 8, cpus: 1, mem: 512, perOffer: 1 }]
@@ -55,8 +60,12 @@ export function withFramework(
 }
 
 /** Adds a framework that starts during the run, and gives it time before the run ends. */
-export function withLateFramework(document: ScenarioDocument, framework: FrameworkDocument): ScenarioDocument {
-  const minEndMs = (framework.startAtMs ?? 0) + MIN_RUN_AFTER_START_MS
+export function withLateFramework(
+  document: ScenarioDocument,
+  framework: FrameworkDocument,
+  minRunMs = MIN_RUN_AFTER_START_MS,
+): ScenarioDocument {
+  const minEndMs = (framework.startAtMs ?? 0) + minRunMs
   const end = typeof document.untilMs === 'number' ? { untilMs: Math.max(document.untilMs, minEndMs) } : {}
   return { ...document, frameworks: [...document.frameworks, framework], ...end }
 }

@@ -8,7 +8,7 @@ import { diagramModelOf } from '../diagram/diagram.ts'
 import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
 import type { Decision } from '../drf/decision.ts'
 import type { Caption, Chapter, Overview, OverviewRow } from '../overview/chapter.ts'
-import { overviewOf } from '../overview/overview.ts'
+import { pageOverviewOf } from '../contest/pageOverview.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Owner, ownerKey } from '../trace/owners.ts'
@@ -63,7 +63,7 @@ export interface Moment {
 export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords, focus: Focus = {}): Moment {
   const { trace, scenario, ordinal } = now
   const isOverview = view.figure === 'overview'
-  const overview = overviewOf(trace, scenario, words)
+  const overview = pageOverviewOf(trace, scenario, words)
   const model = diagramModelOf(trace, scenario, view, words)
   const selected = focus.isArriving ? null : selectedRow(now, view, words, focus)
   const chapters = overview.chaptersAt(ordinal)

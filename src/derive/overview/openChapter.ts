@@ -9,12 +9,14 @@ import { previousStop } from './stops.ts'
 const LINGER_MS = 1000
 
 /** Chooses between the chapter of the user's latest action and the chapter whose diagram got the latest row. */
-export function defaultOpenChapter(scan: Scan, cursor: number): string | null {
+export function defaultOpenChapter(
+  scan: Scan,
+  cursor: number,
+  lastRow = previousStop(scan, cursor + 1),
+): string | null {
   const actionChapter = scan.chapters.findLast(
     ({ origin, visibleFromOrdinal }) => visibleFromOrdinal <= cursor && (origin === 'action' || origin === 'start'),
   )
-  // Each completed row is a stop. The `+ 1` includes a row that is completed at the cursor itself.
-  const lastRow = previousStop(scan, cursor + 1)
   const rowChapter = lastRow && scan.chaptersById.get(lastRow.chapterId)
   if (!lastRow || !rowChapter) return actionChapter?.id ?? null
   const isActionChapterNewer = actionChapter !== undefined && actionChapter.firstOrdinal > rowChapter.firstOrdinal

@@ -104,7 +104,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
 }
 
 /** Like React's `useMemo`: computes a value again only if its inputs differ from those of the last call. */
-function lastValueCache<T>() {
+export function lastValueCache<T>() {
   let last: { readonly inputs: readonly unknown[]; readonly value: T } | undefined
   return (inputs: readonly unknown[], compute: () => T): T => {
     if (last?.inputs.length !== inputs.length || last.inputs.some((input, index) => input !== inputs[index]))
@@ -128,7 +128,7 @@ export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
 }
 
 /** The stops of the Overview, which are the same in every language. */
-export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'nextStop' | 'previousStop'> {
+function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'nextStop' | 'previousStop'> {
   return {
     nextStop: (ordinal) => nextStop(scanOf(trace, scenario), Math.min(ordinal, trace.count - 1)),
     // This ordinal may be one past the last record, so that a stop at the last record is found too.

@@ -8,6 +8,7 @@ import { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.
 import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
 import { CHAPTER_ROWS_TEXTS } from '#content/locales/features/chapterRows.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
+import { CONTEST_TEXTS } from '#content/locales/features/contest.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
 import type { Params, PlaceholderNames, Say, Sentence as Template, Value } from '#content/locales/words.ts'
 import type { ActionRefusal } from '#model/errors/refusal.ts'
@@ -25,6 +26,7 @@ import type { WorkloadLog } from './scan/types.ts'
 type Texts = typeof CHAPTERS_TEXTS.en &
   typeof CHAPTER_ACTIONS_TEXTS.en &
   typeof CHAPTER_LINES_TEXTS.en &
+  typeof CONTEST_TEXTS.en &
   typeof CHAPTER_ROWS_TEXTS.en
 
 export type TextKey = keyof Texts
@@ -103,7 +105,7 @@ export class Phrases {
 
   constructor(words: Formats) {
     this.words = words
-    this.tables = [CHAPTERS_TEXTS, CHAPTER_ACTIONS_TEXTS, CHAPTER_LINES_TEXTS, CHAPTER_ROWS_TEXTS].map(
+    this.tables = [CHAPTERS_TEXTS, CHAPTER_ACTIONS_TEXTS, CHAPTER_LINES_TEXTS, CHAPTER_ROWS_TEXTS, CONTEST_TEXTS].map(
       (texts) => texts[words.lang],
     )
     this.t = (key, ...[params]) => this.tOrEmpty(key, params ?? {})

@@ -27,9 +27,13 @@ interface ChapterStops {
 const CACHE = new WeakMap<ChapterLog, ChapterStops>()
 
 /** If several rows stop at the same record, the last row of the latest chapter wins. */
-export function nextStop(scan: Scan, playbackOrdinal: number): PlaybackStop | null {
+export function nextStop(
+  scan: Scan,
+  playbackOrdinal: number,
+  chapters: readonly ChapterLog[] = scan.chapters,
+): PlaybackStop | null {
   let nearest: PlaybackStop | null = null
-  for (const chapter of scan.chapters) {
+  for (const chapter of chapters) {
     if (nearest && chapter.firstOrdinal > nearest.ordinal) break
     if (playbackOrdinal >= 0 && cannotStopAfter(scan, chapter, playbackOrdinal)) continue
     for (const stop of rowsAndStopsOf(scan, chapter).stops)
@@ -38,9 +42,13 @@ export function nextStop(scan: Scan, playbackOrdinal: number): PlaybackStop | nu
   return nearest
 }
 
-export function previousStop(scan: Scan, playbackOrdinal: number): PlaybackStop | null {
+export function previousStop(
+  scan: Scan,
+  playbackOrdinal: number,
+  chapters: readonly ChapterLog[] = scan.chapters,
+): PlaybackStop | null {
   let nearest: PlaybackStop | null = null
-  for (const chapter of scan.chapters.toReversed()) {
+  for (const chapter of chapters.toReversed()) {
     if (chapter.firstOrdinal >= playbackOrdinal || (nearest && cannotStopAfter(scan, chapter, nearest.ordinal)))
       continue
     const stop = rowsAndStopsOf(scan, chapter).stops.findLast(({ ordinal }) => ordinal < playbackOrdinal)

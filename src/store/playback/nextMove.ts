@@ -51,6 +51,8 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   const followsLiveCluster = playing && liveStore.getState().followsPresent && isLive(session)
   if (followsLiveCluster) return moveInLiveRun(branch, cursor, backlogOf(stops, stop, Infinity))
   if (!stop) return moveWithoutRow(branch, cursor)
+  if (stop.shortcut && stop.shortcut.ordinal <= (target ?? -1))
+    return { kind: 'animateRow', stop: stop.shortcut, speedUp: 1 }
   // The Overview, the least detailed diagram, never speeds up: it has few rows, and all of them matter.
   if (target === null || view.figure === 'overview') return { kind: 'animateRow', stop, speedUp: 1 }
   return hurryThrough(stop, backlogOf(stops, stop, target))

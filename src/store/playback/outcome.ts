@@ -16,12 +16,12 @@ import { type Branch, currentBranch } from '../session/session.ts'
 
 /** The search reads the Overview (the run's summary diagram), which needs the translated `words` for its labels. */
 async function loadSearchModules(lang: Lang) {
-  const [{ overviewOf }, { findOutcomeRecord }, dictionary] = await Promise.all([
-    import('#derive/overview/overview.ts'),
+  const [{ pageOverviewOf }, { findOutcomeRecord }, dictionary] = await Promise.all([
+    import('#derive/contest/pageOverview.ts'),
     import('#derive/outcome.ts'),
     loadDictionary(lang),
   ])
-  return { overviewOf, findOutcomeRecord, words: makeWords(lang, dictionary) }
+  return { pageOverviewOf, findOutcomeRecord, words: makeWords(lang, dictionary) }
 }
 
 type SearchModules = Awaited<ReturnType<typeof loadSearchModules>>
@@ -72,7 +72,7 @@ function pauseAtOutcome(app: App, modules: SearchModules, change: Change, edited
     searchedRevision = revision
     const hasEnded = halted !== null
     const knownUntilMs = hasEnded ? Infinity : simulatedUntilMs
-    const overview = modules.overviewOf(trace, scenario, modules.words)
+    const overview = modules.pageOverviewOf(trace, scenario, modules.words)
     const found = modules.findOutcomeRecord(overview, { trace, scenario, at: knownUntilMs }, change)
     if (found === null) return
     outcomeOrdinal = Math.max(found, startOrdinal)

@@ -3,8 +3,10 @@ import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { Words } from '#content/locales/words.ts'
 import { ADDED_KINDS, type AddedKind, nextAgent, withFramework } from '#derive/cluster/additions.ts'
+import { withTeams } from '#derive/contest/teams.ts'
 import type { App } from '#store/app.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { currentBranch, shownMoment } from '#store/session/session.ts'
+import { showColumnTab } from '#store/session/sidePanels.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { editScenario } from './editScenario.ts'
 import { performUserAction, showOutcome } from './perform.ts'
@@ -15,7 +17,15 @@ export function addAgentEntry(app: App, words: Words): MenuAction {
   return { label: words.with(CLUSTER_TEXTS).t('do.addAgent'), run }
 }
 
-export function addFramework(app: App, words: Words, kind: AddedKind): void {
+export function addTeams(app: App, words: Words): void {
+  const session = app.store.getState()
+  const document = withTeams(currentBranch(session).document, shownMoment(session))
+  if (!document || !editScenario(app, words, document)) return
+  showColumnTab(app, 'shares')
+  showOutcome(app, Math.floor(session.cursor.at) + 1)
+}
+
+function addFramework(app: App, words: Words, kind: AddedKind): void {
   const session = app.store.getState()
   const { document, scenario } = currentBranch(session)
   const atMs = Math.floor(session.cursor.at) + 1 // The next whole ms: what was already shown must not change.

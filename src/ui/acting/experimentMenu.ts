@@ -14,7 +14,7 @@ import { lossBranchOf } from '#store/loss/lossBranch.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { frameworkName } from '../widgets/names.ts'
-import { addFramework } from './additionMenu.ts'
+import { addTeams } from './additionMenu.ts'
 import { actionMenuEntry } from './perform.ts'
 import { repairEntry } from './repairMenu.ts'
 
@@ -25,8 +25,8 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
       return repairEntry(app, words, experiment.action)
     case 'crash':
       return actionMenuEntry(app, words, experiment.action)
-    case 'addFramework':
-      return { label: t('addFramework'), run: () => addFramework(app, words, 'batch') }
+    case 'compete':
+      return { label: t('compete'), run: () => addTeams(app, words) }
     case 'brokenVersion': {
       const isOnlyApp = existingApps(moment.trace, moment.ordinal).length === 1
       const label = isOnlyApp ? t('brokenVersion') : t('brokenVersionOf', { name: experiment.name })
@@ -77,7 +77,7 @@ export function experimentEntries(
   const entriesOf = (list: readonly Experiment[]) => list.map((experiment) => entryOf(app, words, moment, experiment))
   const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
   if (experiments.length + comparison.length <= MAX_EXPERIMENTS) return [...entriesOf(experiments), ...comparison]
-  const replaceable = experiments.findLast(({ kind }) => kind !== 'addFramework' && kind !== 'repair')
+  const replaceable = experiments.findLast(({ kind }) => kind !== 'compete' && kind !== 'repair')
   if (!replaceable || !prefersComparison(app, experiments)) return entriesOf(experiments)
   return [...entriesOf(experiments.filter((experiment) => experiment !== replaceable)), ...comparison]
 }

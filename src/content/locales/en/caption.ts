@@ -3,11 +3,11 @@ export default {
   tryNext: 'Try next',
   brokenVersion: 'Ship a broken version',
   brokenVersionOf: 'Ship a broken version of {name}',
-  addFramework: 'Add a second framework',
   cutLink: 'Cut {name} off from the master',
   weight: 'Raise the weight of {name} to {amount}',
   limit: 'Limit {name} to {amount}',
   compare: 'Compare with before',
   compareWithout: 'Compare with a run without faults',
   withoutFaults: 'Without faults',
+  compete: 'Let two teams compete',
 } as const

@@ -49,7 +49,7 @@ function completeOrdinalsByPlanId({ scan, chapter }: OverviewContext, plans: rea
 }
 
 /** Usually one row. An offer may be split into a row per agent, of which the last keeps the plan's id. */
-function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeOrdinal: number): OverviewRow[] {
+export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], completeOrdinal: number): OverviewRow[] {
   const { phrases, cursor, chapter, plan, tasks } = context
   const { round } = context.firstEvent
   const arrows = arrowsOf(context)

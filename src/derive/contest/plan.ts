@@ -1,0 +1,130 @@
+/** Chooses the rows of a phase, where Next stops, and when its split is stated. */
+import { max } from 'd3'
+import type { PlaybackStop } from '../overview/chapter.ts'
+import { groupBy } from '../overview/context.ts'
+import { completionsOf } from '../overview/rows/completion.ts'
+import { planRows, type RowPlan } from '../overview/rows/plan.ts'
+import type { OfferRound } from '../overview/scan/offers.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import { isStartingOrRunning } from '../overview/scan/taskEvents.ts'
+import type { ChapterEvent, ChapterLog } from '../overview/scan/types.ts'
+import type { Phase } from './contest.ts'
+
+/** Tasks that run for at most this long are replaced often enough for an average. */
+const MAX_SHORT_TASK_MS = 30_000
+const AVERAGED_MS = 25_000
+/** Playback to the result shows so many rows one by one, and gets through the rest in so many hops. */
+const [ROWS_PLAYED, HOPS] = [7, 7]
+
+export interface PlannedRow {
+  readonly chapter: ChapterLog
+  readonly plan: RowPlan
+  readonly completeOrdinal: number
+}
+
+export interface PhasePlan {
+  /** In the order in which they complete. */
+  readonly rows: readonly PlannedRow[]
+  /** Offers with which a team has launched nothing. */
+  readonly unused: readonly OfferRound[]
+  readonly stops: readonly PlaybackStop[]
+  /** When the tasks from before the phase have ended. Null if the tasks are long, so that the split stands still. */
+  readonly steadyFromMs: number | null
+  /** Where the split is stated; null if the phase, or the trace so far, ends earlier. */
+  readonly resultOrdinal: number | null
+}
+
+type Bounds = Omit<Phase, 'plan'>
+
+const isLaunchDetail = ({ kind, update }: ChapterEvent): boolean =>
+  kind === 'launch' || kind === 'start' || (update !== undefined && isStartingOrRunning(update.state))
+
+export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
+  const { id, teams, firstOrdinal, visibleFromOrdinal, end } = phase
+  const roundMs = scan.scenario.master.allocationIntervalMs
+  const longestMs =
+    max(
+      teams.flatMap(({ workload }) => workload.jobParts),
+      ({ spec }) => spec.runMs ?? Infinity,
+    ) ?? Infinity
+  const steadyFromMs = longestMs <= MAX_SHORT_TASK_MS ? scan.timeOf(firstOrdinal) + longestMs + roundMs : null
+
+  const rows: PlannedRow[] = []
+  const unused: OfferRound[] = []
+  const add = (chapter: ChapterLog, plan: RowPlan): void =>
+    void rows.push({ chapter, plan, completeOrdinal: completionsOf(scan, [plan])[0]?.completeOrdinal ?? Infinity })
+  for (const chapter of phase.opening)
+    for (const plan of planRows(scan, chapter, scan.trace.count - 1)) add(chapter, plan)
+  for (const team of teams) {
+    const chapters = scan.chapters.filter(({ workload }) => workload === team.workload)
+    const shown: ChapterEvent[] = []
+    for (const event of new Set(chapters.flatMap(({ events }) => events))) {
+      if (event.ordinal < firstOrdinal || event.ordinal >= end) continue
+      if (event.kind === 'offer' && event.round?.accepts.length === 0) unused.push(event.round)
+      else if (event.kind === 'offer' || (event.task && (steadyFromMs === null || !isLaunchDetail(event))))
+        shown.push(event)
+    }
+    // Like events of one round share a row.
+    const keyOf = ({ kind, round, update, ordinal }: ChapterEvent): string =>
+      `${kind} ${update?.state} ${round?.sentOrdinal ?? Math.floor(scan.timeOf(ordinal) / roundMs)}`
+    for (const [first, ...others] of groupBy(shown, keyOf).values()) {
+      const { kind, ordinal } = first
+      add(team, {
+        id: `${kind}-${ordinal}-${team.subject}`,
+        kind,
+        events: [first, ...others],
+        folded: [],
+        foldReason: null,
+      })
+    }
+  }
+  rows.sort((a, b) => a.completeOrdinal - b.completeOrdinal || 0)
+  unused.sort((a, b) => a.sentOrdinal - b.sentOrdinal)
+
+  const resultOrdinal = rows.length === 0 && phase.previous ? null : findResult(scan, phase, rows, steadyFromMs)
+  const stopAt = (ordinal: number, row: string): PlaybackStop => ({ ordinal, chapterId: id, rowId: `${id}/${row}` })
+  const stops = [
+    ...rows.map(({ plan, completeOrdinal }) => stopAt(completeOrdinal, plan.id)),
+    stopAt(resultOrdinal ?? Infinity, 'split'),
+  ]
+    .filter(({ ordinal }) => ordinal >= visibleFromOrdinal && ordinal < end)
+    .sort((a, b) => a.ordinal - b.ordinal)
+    .filter(({ ordinal }, n, all) => ordinal !== all[n + 1]?.ordinal)
+  return { rows, unused, stops: withShortcuts(stops, resultOrdinal), steadyFromMs, resultOrdinal }
+}
+
+/** Short tasks have their result after a period, and long ones once a round launches no more. */
+function findResult(
+  scan: Scan,
+  { visibleFromOrdinal, end }: Bounds,
+  rows: readonly PlannedRow[],
+  steadyFromMs: number | null,
+) {
+  const { trace } = scan
+  if (visibleFromOrdinal >= trace.count) return null
+  const roundMs = scan.scenario.master.allocationIntervalMs
+  let dueMs = scan.timeOf(visibleFromOrdinal) + 2 * roundMs
+  if (steadyFromMs !== null) dueMs = Math.max(dueMs, steadyFromMs + AVERAGED_MS)
+  else
+    for (const { completeOrdinal } of rows)
+      if (scan.timeOf(completeOrdinal) < dueMs + roundMs)
+        dueMs = Math.max(dueMs, scan.timeOf(completeOrdinal) + roundMs)
+  // Halfway between two rounds, the offers are answered and the new tasks run.
+  const atMs = (Math.floor(dueMs / roundMs) + 0.5) * roundMs
+  const last = trace.count - 1
+  if (scan.timeOf(last) <= atMs + 2 * roundMs && !scan.isEndOfRun(last)) return null
+  const ordinal = trace.ordinalAt(atMs)
+  return ordinal < end ? ordinal : null
+}
+
+/** The hops land on decisions, so that Fair shares has one to show. */
+function withShortcuts(stops: readonly PlaybackStop[], resultOrdinal: number | null): readonly PlaybackStop[] {
+  const resultIndex = stops.findIndex(({ ordinal }) => ordinal === resultOrdinal)
+  const stride = Math.ceil((resultIndex + 1 - ROWS_PLAYED) / HOPS)
+  if (stride < 2) return stops
+  return stops.map((stop, n) => {
+    if (n < ROWS_PLAYED || n >= resultIndex) return stop
+    const decision = stops.slice(n + stride - 1, resultIndex).find(({ rowId }) => rowId.includes('/offer-'))
+    return { ...stop, shortcut: decision ?? (stops[resultIndex] as PlaybackStop) }
+  })
+}
