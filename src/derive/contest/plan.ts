@@ -25,7 +25,7 @@ export interface PlannedRow {
 export interface PhasePlan {
   /** In the order in which they complete. */
   readonly rows: readonly PlannedRow[]
-  /** Offers with which a team has launched nothing. */
+  /** The offers of the rounds in which no team has launched anything. */
   readonly unused: readonly OfferRound[]
   readonly stops: readonly PlaybackStop[]
   /** When the tasks from before the phase have ended. Null if the tasks are long, so that the split stands still. */
@@ -50,7 +50,7 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   const steadyFromMs = longestMs <= MAX_SHORT_TASK_MS ? scan.timeOf(firstOrdinal) + longestMs + roundMs : null
 
   const rows: PlannedRow[] = []
-  const unused: OfferRound[] = []
+  const declined: OfferRound[] = []
   const add = (chapter: ChapterLog, plan: RowPlan): void =>
     void rows.push({ chapter, plan, completeOrdinal: completionsOf(scan, [plan])[0]?.completeOrdinal ?? Infinity })
   for (const chapter of phase.opening)
@@ -60,7 +60,7 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
     const shown: ChapterEvent[] = []
     for (const event of new Set(chapters.flatMap(({ events }) => events))) {
       if (event.ordinal < firstOrdinal || event.ordinal >= end) continue
-      if (event.kind === 'offer' && event.round?.accepts.length === 0) unused.push(event.round)
+      if (event.kind === 'offer' && event.round?.accepts.length === 0) declined.push(event.round)
       else if (event.kind === 'offer' || (event.task && (steadyFromMs === null || !isLaunchDetail(event))))
         shown.push(event)
     }
@@ -79,6 +79,8 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
     }
   }
   rows.sort((a, b) => a.completeOrdinal - b.completeOrdinal || 0)
+  const used = new Set(rows.map(({ plan }) => plan.events[0].round?.allocation))
+  const unused = declined.filter(({ allocation }) => !used.has(allocation))
   unused.sort((a, b) => a.sentOrdinal - b.sentOrdinal)
 
   const resultOrdinal = rows.length === 0 && phase.previous ? null : findResult(scan, phase, rows, steadyFromMs)

@@ -47,86 +47,65 @@ function withDecision(context: RowContext, row: OverviewRow): OverviewRow {
   }
 }
 
-export function phaseRows(scan: Scan, phrases: Phrases, phase: Phase, cursor: number): readonly OverviewRow[] {
-  const { rows: planned, unused, resultOrdinal } = phase.plan()
-  const build = ({ chapter, plan: whole, completeOrdinal }: PlannedRow): readonly OverviewRow[] => {
-    const [firstEvent, ...later] = whole.events
-    const plan: typeof whole = { ...whole, events: [firstEvent, ...eventsUntil(later, cursor)] }
-    const context = {
-      scan,
-      phrases,
-      chapter,
-      cursor: Math.min(cursor, completeOrdinal),
-      plan,
-      kind: plan.kind,
-      firstEvent,
-      tasks: unique(tasksOf(plan.events)),
-    }
-    return rowsOfPlan(context, [plan], completeOrdinal <= cursor ? completeOrdinal : Infinity).map((row) => ({
-      ...(plan.kind === 'offer' ? withDecision(context, row) : row),
-      id: row.id.replace(chapter.id, phase.id),
-    }))
-  }
-  const note = (
-    id: string,
-    label: string,
-    caption: Caption,
-    completeOrdinal: number,
-    records: readonly number[],
-  ): OverviewRow => ({
-    id: `${phase.id}/${id}`,
-    shape: 'note',
-    label,
-    shortLabel: phrases.truncateLabel(label),
-    hops: [],
-    lane: 'master',
-    owner: null,
-    isTrouble: false,
-    agents: [],
-    tasks: [],
-    records,
-    completeOrdinal,
-    caption,
-    repeat: null,
-  })
+function describeRow(scan: Scan, phrases: Phrases, planned: PlannedRow, cursor: number): readonly OverviewRow[] {
+  const { chapter, completeOrdinal } = planned
+  const [firstEvent, ...later] = planned.plan.events
+  const plan: PlannedRow['plan'] = { ...planned.plan, events: [firstEvent, ...eventsUntil(later, cursor)] }
+  const tasks = unique(tasksOf(plan.events))
+  const context = { scan, phrases, chapter, cursor, plan, kind: plan.kind, firstEvent, tasks }
+  const rows = rowsOfPlan(context, [plan], completeOrdinal <= cursor ? completeOrdinal : Infinity)
+  return plan.kind === 'offer' ? rows.map((row) => withDecision(context, row)) : rows
+}
 
+const NOTE = {
+  shape: 'note',
+  hops: [],
+  lane: 'master',
+  owner: null,
+  isTrouble: false,
+  agents: [],
+  tasks: [],
+  repeat: null,
+} as const
+
+function note(phrases: Phrases, id: string, caption: Caption, completeOrdinal: number, records: number[]): OverviewRow {
+  const label = caption.headline
+  return { ...NOTE, id, label, shortLabel: phrases.truncateLabel(label), records, completeOrdinal, caption }
+}
+
+/** The rounds in which nothing was launched fold into one note between two rows. */
+function unusedOfferNotes(phrases: Phrases, phase: Phase, rows: readonly OverviewRow[], from: number, cursor: number) {
+  const idle = phase.plan().unused.filter((round) => round.sentOrdinal > from && round.count('declines', cursor) > 0)
+  const gaps = groupBy(idle, ({ sentOrdinal }) => rows.findIndex((row) => row.completeOrdinal > sentOrdinal))
+  return [...gaps.values()].map((rounds) => {
+    const label = phrases.t('contest.unused', { count: sum(rounds, ({ offerCount }) => offerCount) })
+    const caption = phrases.caption(label, phrases.t('contest.unused.why'))
+    const records = rounds.flatMap(({ sentOrdinal, declines }) => [sentOrdinal, ...ordinalsUntil(declines, cursor)])
+    records.sort((a, b) => a - b)
+    return note(phrases, `${phase.id}/unused-${records[0]}`, caption, (rounds.at(-1) ?? rounds[0]).sentOrdinal, records)
+  })
+}
+
+const byCompletion = (a: OverviewRow, b: OverviewRow): number => a.completeOrdinal - b.completeOrdinal || 0
+
+export function phaseRows(scan: Scan, phrases: Phrases, phase: Phase, cursor: number): readonly OverviewRow[] {
+  const { rows: planned, resultOrdinal } = phase.plan()
   const begun = planned.filter(({ plan }) => plan.events[0].ordinal <= cursor)
   const cache = getOrAdd(COMPLETE_ROWS, phrases, () => new WeakMap())
-  const rows = begun
-    .slice(-MAX_ROWS)
-    .flatMap((row) => (row.completeOrdinal <= cursor ? getOrAdd(cache, row, () => build(row)) : build(row)))
+  const rows = begun.slice(-MAX_ROWS).flatMap((one): readonly OverviewRow[] => {
+    const build = (at: number) =>
+      describeRow(scan, phrases, one, at).map((row) => ({ ...row, id: row.id.replace(one.chapter.id, phase.id) }))
+    return one.completeOrdinal <= cursor ? getOrAdd(cache, one, () => build(one.completeOrdinal)) : build(cursor)
+  })
   const lastOmitted = begun.at(-MAX_ROWS - 1)?.completeOrdinal ?? -1
   if (lastOmitted >= 0) {
-    const label = phrases.t('contest.earlier', { count: begun.length - MAX_ROWS })
-    rows.unshift(note('earlier', label, phrases.caption(label), lastOmitted, []))
+    const caption = phrases.caption(phrases.t('contest.earlier', { count: begun.length - MAX_ROWS }))
+    rows.unshift(note(phrases, `${phase.id}/earlier`, caption, lastOmitted, []))
   }
   if (resultOrdinal !== null && resultOrdinal <= cursor && resultOrdinal > lastOmitted) {
     const { caption } = describeSplit(scan, phrases, phase, resultOrdinal)
-    rows.push(note('split', caption.headline, caption, resultOrdinal, [resultOrdinal]))
+    rows.push(note(phrases, `${phase.id}/split`, caption, resultOrdinal, [resultOrdinal]))
   }
-  rows.sort((a, b) => a.completeOrdinal - b.completeOrdinal || 0)
-
-  // The rounds in which nothing was launched fold into one note between two rows.
-  const usedAllocations = new Set(planned.map(({ plan }) => plan.events[0].round?.allocation))
-  const idle = unused.filter(
-    (round) =>
-      round.sentOrdinal > lastOmitted && round.count('declines', cursor) > 0 && !usedAllocations.has(round.allocation),
-  )
-  const gaps = groupBy(idle, ({ sentOrdinal }) =>
-    rows.findIndex(({ completeOrdinal }) => completeOrdinal > sentOrdinal),
-  )
-  const folds = [...gaps.values()].map((rounds) => {
-    const label = phrases.t('contest.unused', { count: sum(rounds, ({ offerCount }) => offerCount) })
-    const records = rounds
-      .flatMap(({ sentOrdinal, declines }) => [sentOrdinal, ...ordinalsUntil(declines, cursor)])
-      .sort((a, b) => a - b)
-    return note(
-      `unused-${rounds[0].sentOrdinal}`,
-      label,
-      phrases.caption(label, phrases.t('contest.unused.why')),
-      (rounds.at(-1) ?? rounds[0]).sentOrdinal,
-      records,
-    )
-  })
-  return [...folds, ...rows].sort((a, b) => a.completeOrdinal - b.completeOrdinal || 0)
+  rows.sort(byCompletion)
+  return [...unusedOfferNotes(phrases, phase, rows, lastOmitted, cursor), ...rows].sort(byCompletion)
 }

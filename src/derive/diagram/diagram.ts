@@ -16,7 +16,7 @@ import type { Words } from '#content/locales/words.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Overview, OverviewRow } from '../overview/chapter.ts'
-import { chapterStarts, overviewOf, overviewStops } from '../overview/overview.ts'
+import { pageChapterStarts, pageOverviewOf, pageStops } from '../contest/pageOverview.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { Follow, ViewOptions } from '../view.ts'
 import { DEPTH } from './depths.ts'
@@ -44,14 +44,14 @@ export function diagramModelOf(
   view: ViewOptions,
   words: ModelWords,
 ): DiagramModel {
-  const { chaptersAt } = overviewOf(trace, scenario, words)
+  const { chaptersAt } = pageOverviewOf(trace, scenario, words)
   const queriesOf = view.figure === 'overview' ? overviewQueries : detailQueries
   return { chaptersAt, ...diagramStopsOf(trace, scenario, view), ...queriesOf(trace, scenario, view, words) }
 }
 
 /** Finds the next and the previous stop. Unlike `diagramModelOf`, this needs no translations. */
 export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramStops {
-  if (view.figure === 'overview') return overviewStops(trace, scenario)
+  if (view.figure === 'overview') return pageStops(trace, scenario)
   return {
     nextStop: (cursor) => nextDetailStop(new Sections(trace, scenario, view), Math.min(cursor, trace.count - 1)),
     // The search excludes the cursor itself, so it must be allowed to start one past the last record.
@@ -60,12 +60,12 @@ export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: View
 }
 
 function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions, words: ModelWords): ChapterQueries {
-  const overview = overviewOf(trace, scenario, words)
+  const overview = pageOverviewOf(trace, scenario, words)
   const chapterOf = (record: number, cursor: number) => overviewChapterOf(overview, record, cursor)
   const bodyAt = (chapter: string, requestedCursor: number): DiagramBody => {
     const context = contextAt(trace, scenario, words, requestedCursor)
     const { cursor } = context
-    const app = chapterStarts(trace, scenario).find(({ id }) => id === chapter)?.owner?.app
+    const app = pageChapterStarts(trace, scenario).find(({ id }) => id === chapter)?.owner?.app
     // The user or a lesson can ask to see (reveal) records that would otherwise have no row.
     const isInChapter = (record: number) => record >= 0 && record <= cursor && chapterOf(record, cursor) === chapter
     const revealed = view.revealed?.filter(isInChapter) ?? []

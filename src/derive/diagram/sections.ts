@@ -22,7 +22,7 @@ import { partitionPoint } from '#base/search.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { ChapterStart } from '../overview/chapter.ts'
-import { chapterStarts } from '../overview/overview.ts'
+import { pageChapterStarts } from '../contest/pageOverview.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Follow, ViewOptions } from '../view.ts'
 import { DEPTH } from './depths.ts'
@@ -58,7 +58,7 @@ export class Sections {
   private readonly chosenOwner: Owner | null = null
 
   constructor(trace: TraceStore, scenario: Scenario, view: ViewOptions) {
-    this.chapters = chapterStarts(trace, scenario)
+    this.chapters = pageChapterStarts(trace, scenario)
     this.run = runIndex(trace, scenario)
     this.view = view
     // `view.follow` holds either a pin, which names its chapter, or the user's choice.

@@ -1,7 +1,9 @@
 /** Where a chapter stands in the list while Next is in it, and where a click on it leads. */
+import { contestOf, type Phase } from '../contest/contest.ts'
+import { pageChapterStarts, pageOverviewOf } from '../contest/pageOverview.ts'
 import { diagramModelOf } from '../diagram/diagram.ts'
 import type { Chapter } from '../overview/chapter.ts'
-import { overviewOf, scanOf } from '../overview/overview.ts'
+import { scanOf } from '../overview/overview.ts'
 import type { ChapterLog } from '../overview/scan/types.ts'
 import { rowsAndStopsOf } from '../overview/stops.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -15,9 +17,15 @@ import type { Moment, MomentWords } from './moment.ts'
 export function continuedBelow({ now, chapter, row, isSelected }: Moment, view: ViewOptions): string | null {
   if (!chapter || isSelected || row?.completeOrdinal !== now.ordinal) return null
   const scan = scanOf(now.trace, now.scenario)
-  const firstStopOf = (log: ChapterLog): number =>
-    view.figure === 'overview' ? (rowsAndStopsOf(scan, log).stops[0]?.ordinal ?? Infinity) : log.visibleFromOrdinal
-  const lowest = scan.chapters.findLast(
+  const firstStopOf = (log: ChapterLog | Phase): number =>
+    view.figure === 'overview'
+      ? (('plan' in log ? log.plan() : rowsAndStopsOf(scan, log)).stops[0]?.ordinal ?? Infinity)
+      : log.visibleFromOrdinal
+  const contest = contestOf(scan)
+  const listed: readonly (ChapterLog | Phase)[] = contest
+    ? [...contest.kept, ...contest.phases].sort((a, b) => a.firstOrdinal - b.firstOrdinal)
+    : scan.chapters
+  const lowest = listed.findLast(
     (log) => log.id === chapter.id || (log.visibleFromOrdinal <= now.ordinal && firstStopOf(log) <= now.ordinal),
   )
   return lowest && lowest.id !== chapter.id ? lowest.id : null
@@ -33,11 +41,11 @@ export function withChapterBelow(chapters: readonly Chapter[], openId: string | 
 /** The record to go to for a chapter: its result, or else its last row so far. At best, the chapter opens there anyway. */
 export function recordOfChapter(now: TraceMoment, view: ViewOptions, words: MomentWords, id: string): number {
   const { trace, scenario, ordinal } = now
-  const overview = overviewOf(trace, scenario, words)
+  const overview = pageOverviewOf(trace, scenario, words)
   const model = diagramModelOf(trace, scenario, view, words)
   const body = model.bodyAt(id, ordinal)
   const lastRow = body.slice(body.newest, body.newest + 1)[0]?.completeOrdinal
-  const visibleFrom = scanOf(trace, scenario).chaptersById.get(id)?.visibleFromOrdinal ?? 0
+  const visibleFrom = pageChapterStarts(trace, scenario).find((start) => start.id === id)?.visibleFromOrdinal ?? 0
   const candidates = [overview.settledAt(id) ?? Infinity, lastRow ?? Infinity].filter(
     (record) => record >= visibleFrom && record <= ordinal,
   )

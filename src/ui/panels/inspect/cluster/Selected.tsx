@@ -9,25 +9,23 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
-import { openStateChart } from '#store/session/machineChoice.ts'
-import { type ReactNode, useEffect, useRef } from 'react'
+import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { isActionSupportedBy, frameworkKindById } from '../../../acting/supportedActions.ts'
 import { performUserAction } from '../../../acting/perform.ts'
 import { taskMenuEntries } from '../../../acting/workMenus.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
-import { Icon } from '../../../widgets/Icon.tsx'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { shortTaskId } from '../../../widgets/names.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
+import { TaskStrips } from '../machine/Strips.tsx'
 import styles from './cluster.module.css'
-import { ownerName, taskStateLabel } from './clusterText.ts'
+import { ownerName } from './clusterText.ts'
 import { phasesScene, phaseTime } from './phases.ts'
 import { SceneView } from './SceneView.tsx'
 import { useSceneContext } from './useCluster.ts'
 
-const LAUNCH_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
 /** Kill and Fail have buttons; the task's menu is shown only if it has more entries than that. */
 const TASK_BUTTON_COUNT = 2
 
@@ -56,38 +54,11 @@ export function Actions({
 function Head({ title, isSelected }: { readonly title: string; readonly isSelected: boolean }): ReactNode {
   const { highlight } = useApp()
   const { t } = useSceneContext().words
-  const head = useRef<HTMLElement>(null)
-  useEffect(() => {
-    if (!isSelected) return
-    // Scroll a frame later, when the pictures above have been measured and have their height.
-    const frame = requestAnimationFrame(() => head.current?.parentElement?.scrollIntoView({ block: 'nearest' }))
-    return () => cancelAnimationFrame(frame)
-  }, [title, isSelected])
   return (
-    <header ref={head}>
+    <header>
       <h2>{title}</h2>
       {isSelected ? <IconButton icon="cross" label={t('selected.clear')} onClick={highlight.clear} /> : null}
     </header>
-  )
-}
-
-/** The task's states so far, followed by the states that a launch in progress has yet to reach. */
-function States({ launch: { states, progress } }: { readonly launch: Launch }): ReactNode {
-  const { words } = useSceneContext()
-  const currentIndex = LAUNCH_STATES.indexOf(states.at(-1) ?? '')
-  const upcoming = progress === 'underWay' && currentIndex >= 0 ? LAUNCH_STATES.slice(currentIndex + 1) : []
-  return (
-    <ol className={styles.states} aria-label={words.t('selected.states')}>
-      {[...states, ...upcoming].map((state, n) => (
-        <li
-          key={`${n} ${state}`}
-          aria-current={n === states.length - 1 ? 'step' : undefined}
-          data-ahead={n >= states.length || undefined}
-        >
-          <span>{taskStateLabel(words, state)}</span>
-        </li>
-      ))}
-    </ol>
   )
 }
 
@@ -119,14 +90,8 @@ function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
   return (
     <>
       <p>{facts.filter(Boolean).join(' · ')}</p>
-      <div className={styles.machine}>
-        <States launch={launch} />
-        <Button variant="link" onClick={() => openStateChart(`master/task:${launch.id}`)}>
-          {t('beside.machine')}
-          <Icon name="right" small />
-        </Button>
-      </div>
       {hasEnded ? null : <TaskActions launch={launch} />}
+      <TaskStrips framework={launch.owner.framework} id={launch.id} />
     </>
   )
 }

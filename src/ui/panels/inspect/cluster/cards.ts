@@ -83,9 +83,10 @@ function barsFor(scales: Scales, key: string, size: Amounts): Bar[] {
     }))
 }
 
-function sizeText({ words }: ClusterView, measure: Measure, size: Amounts): string {
+/** Only an agent's memory is named, so that the bars stay in place when a waiting instance appears below them. */
+function sizeText({ words, waiting }: ClusterView, measure: Measure, size: Amounts): string {
   const amount = amountText(words, measure, size[measure])
-  return measure === 'mem' ? words.t('bar.memory', { amount }) : amount
+  return measure === 'mem' && !waiting.some(({ need }) => need === size) ? words.t('bar.memory', { amount }) : amount
 }
 
 const cpuBarLeft = (scales: Scales): number => scales.get('cpus')?.(0) ?? 0
@@ -124,7 +125,7 @@ function cpuRow(view: ClusterView, bar: Bar, agent: AgentView, notes: readonly N
   const free = view.words.t('strip.free', { amount: amountText(view.words, 'cpus', agent.unused.cpus) })
   const text = (activity ?? [free]).find((candidate) => textWidth(candidate) <= room)
   if (text && agent.status === 'active')
-    labels.push({ key: `${key} free`, x: right, y, text, anchor: 'end', tone: activity && 'strong' })
+    labels.push({ key: `${key} free`, x: right, y, text, anchor: 'end', tone: 'overBar' })
   return { height, boxes, labels }
 }
 

@@ -32,8 +32,6 @@ export interface Box extends Rect {
   /** A box with both `ariaLabel` and `target` is a button. */
   readonly ariaLabel?: string | undefined
   readonly target?: Target | undefined
-  /** Id of the framework whose DRF share the box shows. */
-  readonly framework?: string
   readonly isSelected?: boolean
   readonly isDimmed?: boolean
   readonly isTrouble?: boolean
@@ -49,7 +47,7 @@ export interface Label {
   /** The vertical centre of the text. */
   readonly y: number
   readonly text: string
-  readonly tone?: 'title' | 'strong' | 'trouble' | 'figure' | undefined
+  readonly tone?: 'title' | 'strong' | 'trouble' | 'overBar' | undefined
   readonly anchor?: 'end'
   readonly color?: string
 }
