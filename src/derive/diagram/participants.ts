@@ -58,7 +58,7 @@ export interface TraceParticipant {
 }
 
 /** A Marathon pod's executor is `instance-POD.UUID`; its instance is `POD.instance-UUID`. */
-const POD_EXECUTOR = /^instance-(.+)\.(?:marathon-)?([0-9a-f-]{36})$/
+const POD_EXECUTOR = /^instance-(.+)\.([0-9a-f-]{36})$/
 const KIND_AND_KEY = /^\/([^:]+):?(.*)$/
 
 export function parseParticipant(id: string, agents: ReadonlySet<string>): TraceParticipant {
@@ -80,7 +80,8 @@ export function parseParticipant(id: string, agents: ReadonlySet<string>): Trace
 
 /** The instance of a task or executor. A task of another framework than Marathon or BCS is its own instance. */
 export function toInstanceId(id: string): string {
-  return ownerOfTaskId(id)?.instance ?? id.replace(POD_EXECUTOR, '$1.instance-$2')
+  // A pod's executor comes first, because its id also has the form of an old task id, `APP.UUID`.
+  return POD_EXECUTOR.test(id) ? id.replace(POD_EXECUTOR, '$1.instance-$2') : (ownerOfTaskId(id)?.instance ?? id)
 }
 
 /** The NAME of a component `ROLE:NAME`. */

@@ -68,7 +68,7 @@ function shortExecutor(id: string): string {
   const atSignIndex = id.lastIndexOf('@')
   const withoutAgent = atSignIndex < 0 ? id : id.slice(0, atSignIndex)
   // A pod's executor is `instance-POD.UUID`, which we reorder to `POD.instance-UUID`.
-  return shortTaskId(withoutAgent.replace(/^instance-(.+)\.(?:marathon-)?([0-9a-f-]{36})$/, '$1.instance-$2'))
+  return shortTaskId(withoutAgent.replace(/^instance-(.+)\.([0-9a-f-]{36})$/, '$1.instance-$2'))
 }
 
 /** An offer's id `…-O13` becomes `O-13`. Mesos' agent ids, `…-S2`, are shortened alike. */
