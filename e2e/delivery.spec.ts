@@ -56,7 +56,7 @@ test.describe('a delivery', () => {
 
   test('of a lost message cannot be changed, and the menu gives the reason', async ({ mesoscope, page }) => {
     await behindLaunch(mesoscope)
-    await mesoscope.breakIt('actionLabel.loseMessage')
+    await mesoscope.breakIt({ label: 'Lose this message' })
     await expect.poll(() => mesoscope.find({ type: 'lost' }).catch(() => -1)).toBeGreaterThan(0)
     await mesoscope.goto(await mesoscope.find({ type: 'lost' }))
     await mesoscope.drawn()

@@ -155,11 +155,13 @@ export class Mesoscope {
   }
 
   /** Selects an entry of “Break it”. */
-  async breakIt(key: Key): Promise<void> {
+  async breakIt(key: (Key & `act.${string}`) | { readonly label: string }): Promise<void> {
     const menu = this.page.getByRole('button', { name: this.labWord('break'), exact: true })
     await this.openSheet()
     await menu.click()
-    await this.page.getByRole('menuitem', { name: this.word(key), exact: true }).click()
+    await this.page
+      .getByRole('menuitem', { name: typeof key === 'string' ? this.word(key) : key.label, exact: true })
+      .click()
   }
 
   /** A drawn message, by a part of its label, and the names of the programs that send and receive it. */

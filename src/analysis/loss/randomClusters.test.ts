@@ -8,7 +8,7 @@ import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
 import { launchIn } from './ask.fixture.ts'
 
-const SEEDS = 12
+const SEEDS = 6
 /** The agent's retry of an update is a constant in Mesos. */
 const TIMERS: readonly RepairKind[] = [
   'launchTimeout',

@@ -23,6 +23,17 @@ export function lossSentences(phrases: Phrases, effects: LossEffects, launch: La
   ])
 }
 
+/** Null until the launch is complete. */
+export function completionText(phrases: Phrases, { completeAtMs }: LossEffects, launch: Launch | null): string | null {
+  if (!launch || completeAtMs === null) return null
+  const params = {
+    scheduler: phrases.framework(launch.framework),
+    name: launch.name,
+    at: phrases.timestamp(completeAtMs),
+  }
+  return lossText(phrases, launch.isChange ? 'complete.change' : 'complete', params)
+}
+
 function repairText(phrases: Phrases, { repair, lostAtMs }: LossEffects): string | null {
   if (!repair) return null
   const { kind, by, atMs, state = '' } = repair

@@ -32,7 +32,7 @@ export function lossMapOf(scan: Scan, chapterId: string, instance = 0): LossMap 
   // An upgrade replaces an instance, so its map has a new one and an old one.
   const groups = [instancesOf(/^ACCEPT$/), instancesOf(/^KILL$/)].map(unique)
   const chosen = groups.flatMap((ids) => ids[instance] ?? ids[0] ?? [])
-  const hops = withRevive(scan, root, [...new Set(rows.flatMap((row) => hopsOf(run, row, chosen)))])
+  const hops = unique(rows.flatMap((row) => hopsOf(run, row, chosen)))
   return {
     launch,
     instances: groups.find((ids) => ids.length > 0) ?? [],
@@ -57,16 +57,4 @@ function hopsOf(run: RunIndex, row: readonly number[], chosen: readonly string[]
     sharedCount += 1
     return sharedCount <= MAX_SHARED_PER_ROW
   })
-}
-
-/** The Overview tells the call for offers as a wait, without an arrow. */
-function withRevive(scan: Scan, { workload, firstOrdinal }: ChapterLog, hops: readonly number[]): readonly number[] {
-  const revive = scan.reviveOrdinals.get(workload?.framework ?? '')?.find((sent) => sent > firstOrdinal) ?? Infinity
-  const precedesAccept = hops.some((sent) => sent > revive && scan.trace.nameAt(sent) === 'ACCEPT')
-  if (!precedesAccept || hops.includes(revive)) return hops
-  return hops.toSpliced(
-    hops.findIndex((sent) => sent > revive),
-    0,
-    revive,
-  )
 }

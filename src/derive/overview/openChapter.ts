@@ -23,6 +23,8 @@ export function defaultOpenChapter(
   if (!isActionChapterNewer) return rowChapter.id
   const isActionAfterRow = actionChapter.firstOrdinal > lastRow.ordinal
   if (isActionAfterRow) return actionChapter.id
+  // What a lost message does to a launch is drawn in the launch's chapter.
+  if (actionChapter.action?.do === 'loseMessage' && rowChapter.workload) return rowChapter.id
   // An older chapter has got a row since the action. It stays open until it has its outcome.
   const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastRow.ordinal) >= LINGER_MS
   const isDone = hasLingered && (settledAt(scan, rowChapter) ?? Infinity) <= cursor

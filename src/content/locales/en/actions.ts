@@ -110,7 +110,7 @@ export default {
   'actionLabel.loseNext': 'Drop the next {name}, {a} → {b}',
   'actionLabel.duplicateNext': 'Duplicate the next {name}, {a} → {b}',
   'actionLabel.delayNext': 'Delay the next {name} by {by}, {a} → {b}',
-  'actionLabel.loseMessage': 'Lose this message',
+  'actionLabel.loseMessage': 'Lose {name}',
   'actionLabel.deliverAt': 'Deliver {name} at {s} s',
   'actionLabel.submitTasks': 'Submit {name}',
   'actionLabel.submitProcess': 'Submit {name}',

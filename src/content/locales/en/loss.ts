@@ -41,6 +41,7 @@ export default {
   'map.instance': 'The rows follow {instance}.',
   'map.choose': 'Choose an answer to watch its run.',
   noMessage: 'Select a message that crosses the network',
+  lose: 'Lose this message',
   'map.done': 'Done',
   'map.running': '{scheduler} would see {name} running…',
   'map.change': '{scheduler} would finish the change of {name}…',

@@ -1,6 +1,6 @@
 /** What repaired a lost message, and what stays broken. */
 export default {
-  'repair.launchTimeout': '{by}’s launch timeout ends the wait after {time}: it kills the task and launches again.',
+  'repair.launchTimeout': 'At its launch timeout, {by} kills the task and launches again.',
   'repair.registrationTimeout':
     '{by} waits {time} for the executor, until its registration timeout, and destroys the container.',
   'repair.updateRetry': '{by} gets no acknowledgement, and repeats the update after {time}.',
@@ -32,6 +32,8 @@ export default {
   'stall.cause': '{name} waits: {cause}.',
   'client.answer': 'Your client gets no answer to its request.',
   'client.event': 'Your client misses this event.',
+  complete: '{scheduler} sees {name} running at {at}',
+  'complete.change': 'The change of {name} is finished at {at}',
   wasLost: '{name} was lost.',
   remark: 'took {time}, mostly recovering from the lost {name}',
   spared: 'nothing is lost',

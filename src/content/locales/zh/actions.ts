@@ -103,7 +103,7 @@ export default {
   'actionLabel.loseNext': '丢失下一条{name}，{a} → {b}',
   'actionLabel.duplicateNext': '下一条{name}送达两次，{a} → {b}',
   'actionLabel.delayNext': '下一条{name}推迟 {by}，{a} → {b}',
-  'actionLabel.loseMessage': '丢失这条消息',
+  'actionLabel.loseMessage': '丢失 {name}',
   'actionLabel.deliverAt': '{name} 在 {s} 秒送达',
   'actionLabel.submitTasks': '提交 {name}',
   'actionLabel.submitProcess': '提交 {name}',

@@ -36,6 +36,7 @@ export default {
   'map.instance': '各行跟随 {instance}。',
   'map.choose': '选择一个答案即可观看那次运行。',
   noMessage: '请先选择一条经过网络的消息',
+  lose: '丢失这条消息',
   'map.done': '完成',
   'map.running': '{scheduler} 看到 {name} 运行的时间',
   'map.change': '{scheduler} 完成 {name} 变更的时间',

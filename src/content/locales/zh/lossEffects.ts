@@ -1,5 +1,5 @@
 export default {
-  'repair.launchTimeout': '{time}后 {by} 的启动超时结束了等待：它终止该任务并重新启动。',
+  'repair.launchTimeout': '启动超时后，{by} 终止该任务并重新启动。',
   'repair.registrationTimeout': '{by} 等待执行器 {time}，直到注册超时，然后销毁容器。',
   'repair.updateRetry': '{by} 没有收到确认，{time}后重发状态更新。',
   'repair.reconciliation': '{by} 在 {at}对账，从管理节点得知任务的状态。',
@@ -24,6 +24,8 @@ export default {
   'stall.cause': '{name} 在等待：{cause}。',
   'client.answer': '你的客户端收不到请求的响应。',
   'client.event': '你的客户端会错过这个事件。',
+  complete: '{scheduler} 在 {at}看到 {name} 运行',
+  'complete.change': '{name} 的变更在 {at}完成',
   wasLost: '{name} 丢失了。',
   remark: '用时 {time}，主要用于从 {name} 的丢失中恢复',
   spared: '没有消息丢失',

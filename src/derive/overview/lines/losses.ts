@@ -1,7 +1,7 @@
 /** Adds what came of a lost message to the line of the action that lost it, and to that of the launch that it hit. */
 import { isExpectedMessage } from '#model/actions/losses.ts'
 import { lossEffectsAt } from '../../loss/effects.ts'
-import { lossSentences, lossText } from '../../loss/effectsText.ts'
+import { completionText, lossSentences, lossText } from '../../loss/effectsText.ts'
 import { isPartOfLaunch, lastOrdinalOfLaunch, launchChapterOf, launchOfChapter } from '../../loss/launches.ts'
 import { findMessage } from '../../loss/messages.ts'
 import type { LineContext } from '../context.ts'
@@ -27,12 +27,17 @@ export function withLossEffects(context: LineContext, line: ChapterLine): Chapte
   if (!scan.latest.lossChapters.includes(chapter) || phrases.words.hidesCauses) return line
   const sent = lostMessageOf(chapter, cursor)
   if (sent === undefined) return withOtherMessage(context, line)
-  const sentences = () => describeLoss(context, sent, launchChapterOf(scan, sent)).sentences
+  const describe = () => describeLoss(context, sent, launchChapterOf(scan, sent))
+  const caption = () => {
+    const own = line.caption()
+    const { effects, launch, sentences } = describe()
+    return phrases.caption(completionText(phrases, effects, launch) ?? own.headline, ...sentences, ...own.sentences)
+  }
   return {
     ...line,
     dependsOnTime: true,
-    details: () => [...sentences(), ...(line.details?.() ?? [])],
-    caption: () => phrases.caption(line.caption().headline, ...sentences(), ...line.caption().sentences),
+    details: () => [...describe().sentences, ...(line.details?.() ?? [])],
+    caption,
   }
 }
 
@@ -73,7 +78,7 @@ export function withLossInLaunch(context: LineContext, line: ChapterLine): Chapt
     const [first, ...others] = lossSentences(phrases, news, launch)
     if (!first || repair?.kind === 'updateRetry') return { headline, sentences: own }
     const opening = lossText(phrases, 'wasLost', { name }) + phrases.words.gap + first
-    return phrases.caption(headline, own[0], opening, ...others)
+    return phrases.caption(headline, opening, ...others, ...own)
   }
   return { ...line, caption, ...(line.outcome === 'running' && remarkOnRepair(context, sent)) }
 }

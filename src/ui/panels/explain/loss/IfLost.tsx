@@ -23,7 +23,7 @@ import { WayBack } from './WayBack.tsx'
 
 export function IfLost({ moment }: { readonly moment: Moment }): ReactNode {
   const app = useApp()
-  const words = useWords()
+  const words = useWords(LOSS_TEXTS)
   const controls = useRef<HTMLDivElement>(null)
   useRefocusOnRemoval(controls)
   const search = useStore(lossStore, (state) => state.search)
@@ -36,9 +36,7 @@ export function IfLost({ moment }: { readonly moment: Moment }): ReactNode {
         <div className={styles.box}>
           {message.launch ? <Answer launch={message.launch} loss={message.loss} /> : null}
           {message.isOneOfSeveral ? <MessageName now={now} sent={message.sent} /> : null}
-          <Button onClick={() => loseMessage(app, words, message.loss, message.launch)}>
-            {words.t('actionLabel.loseMessage')}
-          </Button>
+          <Button onClick={() => loseMessage(app, words, message.loss, message.launch)}>{words.t('lose')}</Button>
         </div>
       ) : null}
       {search ? <Progress {...search} /> : null}

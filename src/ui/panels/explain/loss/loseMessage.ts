@@ -34,11 +34,12 @@ export function loseMessage(app: App, words: Words, loss: Loss, launch: Launch |
 }
 
 export function loseMessageEntry(app: App, words: Words): MenuAction {
+  const { t } = words.with(LOSS_TEXTS)
   const session = app.store.getState()
   const message = markedMessage(momentOf(session, words), session)
   return {
-    label: words.t('actionLabel.loseMessage'),
-    disabledReason: message ? null : words.with(LOSS_TEXTS).t('noMessage'),
+    label: t('lose'),
+    disabledReason: message ? null : t('noMessage'),
     run: () => void (message && loseMessage(app, words, message.loss, message.launch)),
   }
 }
