@@ -13,6 +13,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { App } from '#store/app.ts'
 import { loseMessageEntry } from '../panels/explain/loss/loseMessage.ts'
+import { removalMenuEntry } from '../editing/removals.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { type ActionContext, actionContextAt } from './actionContext.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
@@ -131,11 +132,16 @@ export function componentActionMenu(app: App, words: Words, laneId: string): rea
       { items: sectionEntries('agentProcess', { agent: id }, entryFor) },
       { items: linkEntries('master', id, entryFor) },
       agentMaintenanceGroup(id, entryFor),
+      { items: [removalMenuEntry(app, words, id)] },
     ]
   }
   const frameworkKind = frameworkKindById(scenario, id)
   // A framework's second scheduler has an id such as `marathon~2`, but actions name the framework, `marathon`.
-  if (frameworkKind) return schedulerGroups(baseComponentOf(id), frameworkKind, entryFor)
+  if (frameworkKind)
+    return [
+      ...schedulerGroups(baseComponentOf(id), frameworkKind, entryFor),
+      { items: [removalMenuEntry(app, words, baseComponentOf(id))] },
+    ]
   if (laneId === 'daemon') return [{ items: daemonActions(actionContextAt(moment)).map(entryFor) }]
   // The remaining lanes stand for all executors, or for what they run.
   return [crashExecutorGroup(app, words)]
