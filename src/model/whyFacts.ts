@@ -53,6 +53,7 @@ interface VariantsByCause {
     | 'restarts' // The process is being stopped and started again.
   Unreachable:
     | 'launching' // A task was assigned to an agent that the master cannot reach.
+    | 'poweredOff' // The agent's host is dead, and the master has not given up on it yet.
     | 'justLost' // The master has just given up on the agent.
     | 'unreported' // It gave up earlier, but the scheduler has not been told.
     | 'strategy' // Marathon waits for `inactiveAfterSeconds`.

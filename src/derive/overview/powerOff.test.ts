@@ -2,6 +2,7 @@ import { sampleProcess } from '#model/actions/samples.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { expect, it } from 'vitest'
 import { historyOf } from '../history/history.ts'
+import { explain } from '../why/explain.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { summaryLines } from './summary.ts'
 
@@ -25,7 +26,7 @@ function runOf(kind, actions, untilMs = 130_000) {
     frameworks: [{ id: framework, kind: framework }],
   })
   const records = Array.from({ length: run.trace.count }, (_, i) => recordAt(run.trace, i))
-  return { records, history: historyOf(run), summary: summaryLines(run.overview, run.end, ' ').join('\n') }
+  return { run, records, history: historyOf(run), summary: summaryLines(run.overview, run.end, ' ').join('\n') }
 }
 
 it.each(Object.keys(WORK))('kills the %s at once, and the master notices only by its pings', (kind) => {
@@ -45,6 +46,12 @@ it.each(Object.keys(WORK))('makes the restart a reboot, which reports the %s as 
     message: expect.stringContaining('unknown container'),
   })
   expect(summary).toContain('node restarts after a reboot')
+})
+
+it('is the reason that explain gives', () => {
+  const { run } = runOf('app', [on(30_000, 'powerOff')], 50_000)
+  const moment = { ...run, ordinal: run.trace.ordinalAt(40_000), at: 40_000 }
+  expect(explain(moment, { app: '/web' })).toMatchObject({ why: 'Unreachable', facts: { how: 'poweredOff', agent } })
 })
 
 it('kills the tasks that outlived the agent process', () => {

@@ -11,7 +11,7 @@
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { hasNewAgentId } from './registrations.ts'
 import { historyOf } from '../history/history.ts'
-import { IN_FLIGHT_MS, hasDied } from '../history/steps.ts'
+import { IN_FLIGHT_MS, hasDied, stepAt } from '../history/steps.ts'
 import { stateInMaster, recordedStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
@@ -77,7 +77,9 @@ function unreachableFacts(moment: TraceMoment, instance: PlacedInstance): WhyFac
   const { state, since } = stateInMaster(moment, 'agent', agent)
   if (state === 'unreachable' || state === 'gone' || state === 'removed')
     return { how: moment.at - since <= IN_FLIGHT_MS ? 'justLost' : 'unreported', fromMs: since }
-  return stage === 'launching' ? { how: 'launching' } : {}
+  if (stage === 'launching') return { how: 'launching' }
+  const outage = stepAt(historyOf(moment).component(agent)?.steps ?? [], moment.ordinal)
+  return outage?.down === 'powerOff' ? { how: 'poweredOff' } : {}
 }
 
 function unreachableCause(moment: TraceMoment, { placed, appState }: PendingWorkload): Cause | null {

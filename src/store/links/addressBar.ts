@@ -19,16 +19,27 @@ import { workspaceIdInHistory } from './workspaceAddress.ts'
 /** The values whose change adds an entry. */
 function screenOf(session: Session): readonly unknown[] {
   const { lifetime, current, comparedWith, view } = session
-  // The document of a live cluster (`mesoscope serve`) grows every second, which must not add entries.
-  const document = isLive(session) ? null : currentBranch(session).document
-  return [lifetime, current, document, comparedWith, view.depth, view.figure, view.hidden.join()]
+  // One entry for each step of Undo: none for the growth of a live cluster's document, or each press of a series.
+  const undoStep = currentBranch(session).undo.at(-1)
+  return [lifetime, current, undoStep, comparedWith, view.depth, view.figure, view.hidden.join()]
 }
 
 /** The values whose change rewrites the entry. An address has the cursor only once its record is simulated. */
 function detailsOf(session: Session): readonly unknown[] {
   const { workspace, cursor, lang, selection, isImported, view } = session
   const hasPosition = isRecordSimulated(currentBranch(session), cursor.ordinal)
-  return [workspace, cursor, hasPosition, lang, selection, isImported, markersOf(session), view.follow?.kind === 'all']
+  const document = isLive(session) ? null : currentBranch(session).document
+  return [
+    workspace,
+    document,
+    cursor,
+    hasPosition,
+    lang,
+    selection,
+    isImported,
+    markersOf(session),
+    view.follow?.kind === 'all',
+  ]
 }
 
 const differ = (a: readonly unknown[], b: readonly unknown[]): boolean => a.some((value, i) => value !== b[i])

@@ -351,6 +351,7 @@ export default {
     one: '1 instance is on {agent}, which is out of contact',
     other: '{count} instances are on {agent}, which is out of contact',
   },
+  'why.Unreachable.poweredOff': '{agent} has lost power, and {framework} does not know yet',
   'why.Unreachable.justLost': 'the master has just given up on {agent}',
   'why.Unreachable.unreported': '{framework} does not know that the master gave up on {agent}',
   'why.Unreachable.launching': 'it was assigned to {agent}, which is out of contact',

@@ -196,6 +196,8 @@ export default {
     'Its process on {agent} has ended. {framework} does not know yet, and waits for its readiness check.',
   'why.Unreachable':
     'The master cannot reach {agent}, which has {instances}. The master has not given up on the agent yet, so {framework} has not been told.',
+  'why.Unreachable.poweredOff':
+    '{instances} died when {agent} lost power. The master has not given up on the agent yet, so {framework} does not know.',
   'why.Unreachable.justLost': 'The master has just given up on {agent}, which has {instances}.',
   'why.Unreachable.unreported':
     '{agent} had {instances}. The master gave up on that agent at {from} s, but {framework} has not been told.',

@@ -300,6 +300,7 @@ export default {
   'why.Unhealthy.cutOff': '它未被确认健康，且 {agent} 已失去联系',
   'why.NotReady': '它未通过就绪检查',
   'why.Unreachable': '{count} 个实例位于失去联系的 {agent} 上',
+  'why.Unreachable.poweredOff': '{agent} 已断电，{framework} 还不知情',
   'why.Unreachable.justLost': '管理节点刚刚放弃 {agent}',
   'why.Unreachable.unreported': '{framework} 不知道管理节点已放弃 {agent}',
   'why.Unreachable.launching': '它被分配到的 {agent} 已失去联系',

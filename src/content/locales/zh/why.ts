@@ -155,6 +155,8 @@ export default {
   'why.NotReady.cutOff': '它尚未通过就绪检查，管理节点也连不上 {agent}：该节点可能已宕机。',
   'why.NotReady.ended': '它在 {agent} 上的进程已结束。{framework} 尚不知情，仍在等待它的就绪检查。',
   'why.Unreachable': '管理节点连不上 {agent}，其上有 {instances}。管理节点尚未放弃该节点，因此 {framework} 还不知情。',
+  'why.Unreachable.poweredOff':
+    '{agent} 断电，其上的 {instances}随之终止。管理节点尚未放弃该节点，因此 {framework} 还不知情。',
   'why.Unreachable.justLost': '管理节点刚刚放弃 {agent}，该节点上有 {instances}。',
   'why.Unreachable.unreported':
     '{agent} 上原有 {instances}。管理节点已在 {from} 秒放弃该节点，但 {framework} 还不知情。',

@@ -117,7 +117,8 @@ function isUnreachable(world: World, { agent = '', how, task, untilMs = 0 }: Why
   if (how === 'missed') return !isAlive(world.view, task)
   if (how === 'unreported' || how === 'justLost')
     return !world.isReachable(agent) && !recordOf(world, agent) && unreachableSinceMs === null
-  if (how === undefined || how === 'launching')
+  if (how === 'poweredOff' && isAlive(world.view, task)) return false
+  if (how === undefined || how === 'launching' || how === 'poweredOff')
     return !world.isReachable(agent) && !isGivenUp && unreachableSinceMs === null
   if (how === 'lost') return world.marathon === null
   if (unreachableSinceMs === null || strategy === undefined) return false
