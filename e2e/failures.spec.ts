@@ -19,7 +19,8 @@ test('an app that outgrows its memory shows its failures, and more memory as the
   await mesoscope.button('command.toEnd').click()
   await page.keyboard.press('u')
   await expect(mesoscope.dialog.locator('[data-failures=memory]')).toContainText('Memory limit exceeded')
-  await expect(mesoscope.dialog.getByRole('region', { name: WHY_TEXTS.en.fixes })).toContainText('256 MB', {
+  // The fixes are listed once: in the dialog, or in the caption behind it.
+  await expect(page.getByRole('region', { name: WHY_TEXTS.en.fixes, includeHidden: true })).toContainText('256 MB', {
     timeout: 60_000,
   })
 })

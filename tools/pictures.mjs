@@ -61,16 +61,18 @@ const HALF_FREE = {
   untilMs: 20_000,
 }
 
-/** Opens the explanation for a waiting app. */
+/** Shows the caption of a waiting app, with its fixes. */
 async function why(page) {
   await page.evaluate(async (scenario) => {
     await window.mesoscope.load(scenario)
     await window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER)
     await window.mesoscope.goto(window.mesoscope.getState().records - 1)
   }, HALF_FREE)
-  await page.keyboard.press('u')
   // Waits for the first suggested change.
-  await page.getByRole('dialog').getByRole('button', { name: /CPU/ }).first().waitFor()
+  await page
+    .getByRole('button', { name: /^Request .*CPU/ })
+    .first()
+    .waitFor()
 }
 
 async function submit(page) {

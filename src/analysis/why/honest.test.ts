@@ -114,13 +114,14 @@ describe('a change that harms a batch framework', () => {
   })
 })
 
-it('of two equally small changes, the one that acts now comes first', () => {
+it('a repair that acts now comes first, and a lost safeguard last', () => {
   const shop = submit(5000, { id: '/shop', instances: 3, constraints: [['hostname', 'UNIQUE']] })
   const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
   const document = cluster(agents, [shop, { atMs: 20_000, do: 'crashAgent', agent: 'agent-1' }])
   const { fixes, text } = ask(document, { app: '/shop' }, 200_000)
-  expect(fixes.slice(0, 2)).toMatchObject([
+  expect(fixes).toMatchObject([
     { does: 'restartAgent', fromMs: 200_000 },
+    { does: 'addAgentLike', fromMs: 0 },
     { does: 'dropConstraint', fromMs: 5000 },
   ])
   expect(text).toContain('- Restart agent-1; acts now')

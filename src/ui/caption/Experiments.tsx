@@ -17,6 +17,7 @@ import type { Subject } from '#model/explanation.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useRef } from 'react'
 import { experimentEntries } from '../acting/experimentMenu.ts'
+import { useAnnounceCaptionSubject } from '../panels/explain/why/captionSubject.ts'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useRefocusOnRemoval } from '../widgets/focus.ts'
@@ -47,6 +48,7 @@ function TestedFixes({ subject, shown }: { readonly subject: Subject; readonly s
   const cursor = useSession((session) => session.cursor)
   const document = useBranch((branch) => branch.document)
   const name = 'app' in subject ? subject.app : subject.framework
+  useAnnounceCaptionSubject(name)
   const hasRepairButton = (fix: Fix): boolean =>
     shown.some((experiment) => experiment.kind === 'repair' && duplicatesRepair(fix, experiment.action))
   return (

@@ -1,6 +1,7 @@
 /**
  * Dialog that explains why an app or framework waits: the main cause, a picture, changes that help, the failed checks;
  * or how an offer was allocated. An `Owner` of tasks is an app, or a framework if its `app` is null.
+ * What the caption already says about the same owner is left out.
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
@@ -21,6 +22,7 @@ import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
 import { ownerName } from '../../inspect/cluster/clusterText.ts'
+import { useCaptionSubject } from './captionSubject.ts'
 import { Checks } from './Checks.tsx'
 import { Fixes } from './Fixes.tsx'
 import { OfferWhy, selectedOfferId } from './OfferWhy.tsx'
@@ -35,29 +37,37 @@ type Tab = (typeof TABS)[number]
 export function Why({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
   const { t } = useWords(WHY_TEXTS)
-  const [tab, setTab] = useState(() => initialTab(store.getState(), about))
+  const moment = useMomentAtOpening()
+  const tabs = TABS.filter((option) => option === 'offer' || ownersInTab(moment, option).length > 0)
+  const [wantedTab, setTab] = useState(() => initialTab(store.getState(), about))
+  const tab = tabs.includes(wantedTab) ? wantedTab : (tabs[0] ?? 'offer')
   const nameOf = (option: Tab): string => t(`subject.${option}`)
   return (
     <DialogFrame title={t('why.title')} size="wide">
       <div className={styles.subject}>
-        <Segmented label={t('subject')} value={tab} options={TABS} nameOf={nameOf} onChange={setTab} />
+        <Segmented label={t('subject')} value={tab} options={tabs} nameOf={nameOf} onChange={setTab} />
       </div>
-      {tab === 'offer' ? <OfferWhy /> : <OwnerTab key={tab} requestedId={about} tab={tab} />}
+      {tab === 'offer' ? <OfferWhy /> : <OwnerTab key={tab} requestedId={about} tab={tab} moment={moment} />}
     </DialogFrame>
   )
 }
 
-/** Initial tab: that of the requested id, else the offer if one is selected, else apps if there are any. */
+/** Initial tab: that of the requested id, else the offer if one is selected, else apps. */
 function initialTab(session: Session, requestedId: string | null): Tab {
   const { trace, scenario } = currentBranch(session)
-  if (requestedId !== null) return scenario.frameworks.some(({ id }) => id === requestedId) ? 'framework' : 'app'
-  if (selectedOfferId(session, trace) !== null) return 'offer'
-  return existingApps(trace, session.cursor.ordinal).length === 0 ? 'framework' : 'app'
+  const frameworks = ownersInTab({ trace, scenario, ...session.cursor }, 'framework')
+  if (requestedId !== null) return frameworks.some(({ framework }) => framework === requestedId) ? 'framework' : 'app'
+  return selectedOfferId(session, trace) === null ? 'app' : 'offer'
 }
 
-function OwnerTab({ requestedId, tab }: { readonly requestedId: string | null; readonly tab: Tab }): ReactNode {
+interface OwnerTabProps {
+  readonly requestedId: string | null
+  readonly tab: Tab
+  readonly moment: TraceMoment
+}
+
+function OwnerTab({ requestedId, tab, moment }: OwnerTabProps): ReactNode {
   const { t } = useWords(WHY_TEXTS)
-  const moment = useMomentAtOpening()
   const owners = ownersInTab(moment, tab)
   const [chosenName, setChosenName] = useState<string | null>(null)
   const names = owners.map(ownerName)
@@ -97,6 +107,8 @@ function useMomentAtOpening(): TraceMoment {
 /** Converts an owner to the form that `explain` takes. */
 const subjectOf = ({ framework, app }: Owner): Subject => (app === null ? { framework } : { app })
 
+const useIsInCaption = ({ framework, app }: Owner): boolean => useCaptionSubject((id) => id === (app ?? framework))
+
 function WaitSummary({ explanation, owner }: { readonly explanation: Explanation; readonly owner: Owner }): ReactNode {
   const name = ownerName(owner)
   const words = useWords(WHY_TEXTS)
@@ -105,6 +117,8 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
   const isFailing = explanation.failures?.looping === true
   const facts = factsWithoutFailureMessage(explanation)
   const obstacles = obstaclesText(words, explanation)
+  // Without a picture of the agents, the cause is all that the dialog has to show.
+  const showsCause = !useIsInCaption(owner) || explanation.agents.length === 0
   if (hasNoTasksLeft(explanation)) return <h3 className={styles.head}>{words.t('noTasksLeft', { name })}</h3>
   const headline = <h3 className={styles.head}>{words.t(isFailing ? 'failing' : 'waits', { name })}</h3>
   if (!explanation.waiting || explanation.why === null)
@@ -113,9 +127,9 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
   return (
     <div className="stack" aria-live="polite">
       {headline}
-      <p className={styles.first}>{whyText(words, explanation.why, facts, owner.framework)}</p>
+      {showsCause ? <p className={styles.first}>{whyText(words, explanation.why, facts, owner.framework)}</p> : null}
       {obstacles === null ? null : <p className={styles.first}>{obstacles}</p>}
-      {explanation.since === null ? null : (
+      {explanation.since === null || facts.deleting ? null : (
         <p className="muted">{words.t(sinceKey, { s: words.number(explanation.since / 1000, 1), ...counts })} </p>
       )}
     </div>
@@ -150,6 +164,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
   const subject = subjectOf(owner)
   const explanation = explain(moment, subject)
   const { lang } = useWords()
+  const showsFixes = !useIsInCaption(owner) && mayHaveFixes(explanation)
   const cursor = { ordinal: moment.ordinal, at: moment.at }
   return (
     <>
@@ -160,7 +175,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
           {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((warning, i) => (
             <p key={i}>{warningSentence(lang, warning)}</p>
           ))}
-          {mayHaveFixes(explanation) ? <Fixes key={ownerName(owner)} {...{ subject, cursor, document }} /> : null}
+          {showsFixes ? <Fixes key={ownerName(owner)} {...{ subject, cursor, document }} /> : null}
         </div>
         {explanation.why === 'QuotaLimit' ? (
           <QuotaLimitBar facts={explanation.facts} />
@@ -173,9 +188,12 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
   )
 }
 
+/** A framework with apps waits only for what they wait for, so it is not listed besides them. */
 function ownersInTab({ trace, scenario, ordinal }: TraceMoment, tab: Tab): readonly Owner[] {
-  if (tab === 'framework') return scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
-  return existingApps(trace, ordinal).map(({ framework, point }) => ({ framework, app: point.id }))
+  const apps = existingApps(trace, ordinal).map(({ framework, point }) => ({ framework, app: point.id }))
+  if (tab === 'app') return apps
+  const withApps = new Set(apps.map(({ framework }) => framework))
+  return scenario.frameworks.flatMap(({ id }) => (withApps.has(id) ? [] : { framework: id, app: null }))
 }
 
 /** The requested app or framework, else the first that waits. */
