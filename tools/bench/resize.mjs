@@ -4,6 +4,11 @@ import { jumps, open, quantile, row, spread } from './inPage.mjs'
 const AT_MS = 120_000
 const framework = 'marathon'
 const app = (id, cpus, instances) => ({ id, cmd: 'sleep infinity', cpus, mem: 512, instances })
+const PLAYGROUND = {
+  version: 1,
+  agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }],
+  frameworks: [{ id: framework, kind: 'marathon' }],
+}
 const ACTIONS = [
   { atMs: 10_000, do: 'submitApp', framework, app: app('/web', 1, 3) },
   { atMs: 20_000, do: 'submitApp', framework, app: app('/big', 9, 1) },
@@ -15,13 +20,12 @@ const ACTIONS = [
 /** Returns the last record of the first two minutes. */
 function openPlayground(page) {
   return page.evaluate(
-    async ([actions, atMs]) => {
-      await window.mesoscope.load('playground')
-      await window.mesoscope.load({ ...window.mesoscope.getState().scenario, actions })
+    async ([scenario, atMs]) => {
+      await window.mesoscope.load(scenario)
       const lines = (await window.mesoscope.lines(0, 6000)).trim().split('\n')
       return lines.findLastIndex((line) => JSON.parse(line).at <= atMs)
     },
-    [ACTIONS, AT_MS],
+    [{ ...PLAYGROUND, actions: ACTIONS }, AT_MS],
   )
 }
 
