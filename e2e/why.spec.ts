@@ -1,6 +1,7 @@
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import { GALLERY_LINKS } from '#content/gallery/links.fixture.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import whyZh from '#content/locales/zh/why.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
 import { written } from './pages/words.ts'
@@ -55,7 +56,7 @@ for (const [title, later] of [
   })
 
 for (const lang of ['en', 'zh'] as const) {
-  const word = (key: keyof typeof WHY_TEXTS.en): string => String(WHY_TEXTS[lang][key])
+  const word = (key: keyof typeof WHY_TEXTS.en): string => String({ en: WHY_TEXTS.en, zh: whyZh }[lang][key])
   test(`the reason why an app waits is shown, and a fix opens as a branch in which the app runs (${lang}) @smoke`, async ({
     page,
   }) => {

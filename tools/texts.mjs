@@ -1,5 +1,6 @@
-// Writes the files of src/content/locales that import the languages: features/*.ts and index.ts, and updates the
-// documents.ts of each language besides English and Chinese. Run it after adding a feature, a lesson or a language.
+// Writes the files of src/content/locales that import the languages: features/*.ts, index.ts and each translation's
+// diagramFeatures.ts, and updates the documents.ts of each language besides English and Chinese.
+// Run it after adding a feature, a lesson or a language.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
@@ -16,7 +17,37 @@ function exportName(file) {
   return existing ? existing[1] : `${stem.toUpperCase()}_TEXTS`
 }
 
+/** See `DiagramTexts` in words.ts. */
+const DIAGRAM_FEATURES = ['arrows', 'chapterActions', 'chapterLines', 'chapterRows', 'chapters', 'why']
+
+function diagramBinding(file, name) {
+  return [
+    '// Written by `npm run texts`.',
+    `import en from '../en/${file}'`,
+    "import type { DiagramTexts } from '../words.ts'",
+    '',
+    `export const ${exportName(file)}: DiagramTexts<typeof en> = { en, name: '${name}' }`,
+    '',
+  ].join('\n')
+}
+
+function diagramTranslations() {
+  return [
+    '// Written by `npm run texts`.',
+    ...DIAGRAM_FEATURES.map((name) => `import type ${name}En from '../en/${name}.ts'`),
+    "import type { Translation } from '../words.ts'",
+    ...DIAGRAM_FEATURES.map((name) => `import ${name} from './${name}.ts'`),
+    '',
+    'export default {',
+    ...DIAGRAM_FEATURES.map((name) => `  ${name}: ${name} satisfies Translation<typeof ${name}En>,`),
+    '}',
+    '',
+  ].join('\n')
+}
+
 function binding(file) {
+  const name = path.basename(file, '.ts')
+  if (DIAGRAM_FEATURES.includes(name)) return diagramBinding(file, name)
   return [
     '// Written by `npm run texts`.',
     ...languages.map((lang) => `import ${lang} from '../${lang}/${file}'`),
@@ -63,6 +94,9 @@ if (others.length > 0) {
   const { BUILT_IN_TEXTS } = await load(path.join(root, 'src/content/builtInTexts.ts'))
   for (const lang of others) await writeDocuments(lang, BUILT_IN_TEXTS)
 }
+
+for (const lang of languages)
+  if (lang !== 'en') writeFileSync(path.join(locales, lang, 'diagramFeatures.ts'), diagramTranslations())
 
 const index = path.join(locales, 'index.ts')
 writeFileSync(

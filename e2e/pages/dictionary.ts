@@ -19,6 +19,7 @@ import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Lang, Sentence } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
+import whyZh from '#content/locales/zh/why.ts'
 
 const FEATURES = [
   ALLOCATION_TEXTS,
@@ -37,7 +38,7 @@ const FEATURES = [
   SEARCH_TEXTS,
   SHARE_TEXTS,
   SUBMIT_TEXTS,
-  WHY_TEXTS,
+  { en: WHY_TEXTS.en, zh: whyZh },
 ] as const
 
 type KeysOf<T> = T extends { readonly en: infer D } ? keyof D : never

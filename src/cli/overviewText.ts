@@ -8,6 +8,7 @@ import { type ChapterRecord, chapterRecords, summaryLines } from '#derive/overvi
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { timelineOf } from '#derive/history/timeline.ts'
+import { loadChapterWords } from './chapterWords.ts'
 
 export type OverviewFormat = 'summary' | 'chapters' | 'timeline' | 'mermaid' | 'plantuml'
 
@@ -20,9 +21,14 @@ export function chaptersOf(trace: TraceStore, scenario: Scenario): readonly Chap
   return chapterRecords(overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS)), trace.count - 1)
 }
 
-export function overviewText(format: OverviewFormat, trace: TraceStore, scenario: Scenario, lang: Lang): string {
+export async function overviewText(
+  format: OverviewFormat,
+  trace: TraceStore,
+  scenario: Scenario,
+  lang: Lang,
+): Promise<string> {
   if (format === 'timeline') return `${JSON.stringify(timelineOf({ trace, scenario }))}\n`
-  const words = wordsFor(lang, CHAPTERS_TEXTS)
+  const words = await loadChapterWords(lang)
   const overview = overviewOf(trace, scenario, words)
   const end = trace.count - 1
   if (format === 'summary') return plainLines(summaryLines(overview, end, words.gap))

@@ -1,7 +1,6 @@
 /** `explain`: prints why an app or a framework waits at a moment, and changes that would help. */
 import { runToCompletion } from '#base/steps.ts'
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { LANGS, wordsFor } from '#content/locales/words.ts'
+import { LANGS } from '#content/locales/words.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
 import type { Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -20,6 +19,7 @@ import { CliError } from '../cliError.ts'
 import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
+import { loadChapterWords } from '../chapterWords.ts'
 
 function subjectOf(args: Args, document: ScenarioDocument): Subject {
   const app = args.options.get('app')
@@ -61,7 +61,7 @@ async function computeExplanation(args: Args, document: ScenarioDocument, subjec
 async function explain(args: Args, context: CliContext): Promise<number> {
   const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
-  const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), CHAPTERS_TEXTS)
+  const words = await loadChapterWords(choiceOption(args, 'lang', LANGS, 'en'))
   const subject = subjectOf(args, given.document)
   const answer = await computeExplanation(args, withDefaultEnd(given.document), subject)
   if (format === 'json') await print(`${JSON.stringify(answer, null, 2)}\n`)

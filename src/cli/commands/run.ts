@@ -72,7 +72,7 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
   const chunks = withProgressAndWarnings(run, hasDefaultEnd ? [runWarnings, pendingChecks] : [runWarnings])
   const display = { depth, components: componentsOf(scenario) }
   if (overviewFormat) {
-    const overview = overviewText(overviewFormat, await collectTrace(chunks), scenario, lang)
+    const overview = await overviewText(overviewFormat, await collectTrace(chunks), scenario, lang)
     await printWithSizeHint(overview, format, 'an earlier --until')
   } else if (format === 'text') await printText(chunks, display, labels)
   else if (format === 'jsonl') await printJson(chunks, display)

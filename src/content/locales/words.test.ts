@@ -7,10 +7,13 @@ import { LANGS, makeWords, wordsFor, type Sentence, type Texts, filledChinese } 
 import { zh } from './zh/index.ts'
 
 const IDENTIFIERS = import.meta.glob<Texts>('./*/identifiers.ts', { eager: true, import: 'default' })
-const FILES = import.meta.glob<Texts>(['./*/*.ts', '!./features/*', '!./*/{index,documents,identifiers}.ts'], {
-  eager: true,
-  import: 'default',
-})
+const FILES = import.meta.glob<Texts>(
+  ['./*/*.ts', '!./features/*', '!./*/{index,documents,identifiers,diagramFeatures}.ts'],
+  {
+    eager: true,
+    import: 'default',
+  },
+)
 const featuresOf = (lang: string): string[] =>
   Object.keys(FILES)
     .filter((file) => file.startsWith(`./${lang}/`))

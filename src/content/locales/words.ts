@@ -3,6 +3,7 @@
  * times as `Intl` formats them. Each language is a folder; the English files define the keys and the
  * placeholders of each sentence.
  */
+import { must } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import type { ParamsOf } from '#model/errors/coded.ts'
 import type { en } from './en/index.ts'
@@ -19,8 +20,10 @@ export type Sentence = string | { readonly one?: string; readonly other: string 
 
 /** Keys of the shared texts. */
 export type Key = keyof typeof en
+/** The key under which a dictionary has the translations of all `DiagramTexts`, by their names. */
+export const DIAGRAM_TRANSLATIONS = Symbol('diagram translations')
 /** The shared texts of a language. */
-export type Dictionary = Translation<typeof en>
+export type Dictionary = Translation<typeof en> & { readonly [DIAGRAM_TRANSLATIONS]?: Readonly<Record<string, Texts>> }
 
 /** The text of a sentence, or those of its singular and plural. */
 type TextOf<S> = S extends string ? S : S[keyof S]
@@ -31,11 +34,20 @@ export type PlainKey = { [K in Key]: ArgumentsOf<(typeof en)[K]> extends readonl
 
 export type Texts = Readonly<Record<string, Sentence>>
 /** The English texts `D` in another language: a missing key is a type error. */
-type Translation<D> = { readonly [K in keyof D]: D[K] extends string ? string : Sentence }
+export type Translation<D> = { readonly [K in keyof D]: D[K] extends string ? string : Sentence }
 /** The texts of one feature in all languages. */
 export type FeatureTexts<D extends Texts> = { readonly en: D } & {
   readonly [L in Exclude<Lang, 'en'>]: Translation<D>
 }
+/**
+ * The texts of a large feature that the first diagram needs. Their translations load with each language's dictionary,
+ * so that a link does not wait for the languages that it does not show.
+ */
+export interface DiagramTexts<D extends Texts> {
+  readonly en: D
+  readonly name: string
+}
+export type AnyTexts<D extends Texts> = FeatureTexts<D> | DiagramTexts<D>
 /** Fills in one of the texts `D`. */
 export type Say<D extends Texts> = <K extends keyof D>(key: K, ...params: ArgumentsOf<D[K]>) => string
 
@@ -49,7 +61,9 @@ export interface Words {
   /** For keys that are made from data; returns the fallback if there is no such key. */
   readonly maybe: (key: string, params: Params, fallback: string) => string
   /** The same words, with the texts of a feature too. */
-  readonly with: <D extends Texts>(texts: FeatureTexts<D>) => FeatureWords<D>
+  readonly with: <D extends Texts>(texts: AnyTexts<D>) => FeatureWords<D>
+  /** The sentences of a feature in this language. */
+  readonly sentencesOf: <D extends Texts>(texts: AnyTexts<D>) => Translation<D>
   /** Fills in a sentence that is not looked up by key. */
   readonly say: (sentence: Sentence, params: Params) => string
   readonly number: (value: number, digits?: number) => string
@@ -88,11 +102,11 @@ function englishList(items: readonly string[]): string {
 }
 
 /** The texts of one feature, for code outside the page's components. It has no shared texts. */
-export function wordsFor<D extends Texts>(
-  lang: Lang,
-  texts: FeatureTexts<D>,
+export function wordsFor<D extends Texts, L extends Lang>(
+  lang: L,
+  texts: [L] extends ['en'] ? AnyTexts<D> : FeatureTexts<D>,
 ): Omit<Words, 't' | 'with'> & { readonly t: Say<D> } {
-  return makeWords(lang, UNIT_TEXTS[lang] as Dictionary).with(texts)
+  return makeWords(lang, UNIT_TEXTS[lang] as Dictionary).with<D>(texts)
 }
 
 export function makeWords(lang: Lang, dictionary: Dictionary): Words {
@@ -112,13 +126,22 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
     const isOne = Number(params['count'] ?? 0) === 1
     return fill((isOne ? sentence.one : undefined) ?? sentence.other, formatNumbers(params))
   }
+  const sentencesOf = <D extends Texts>(texts: AnyTexts<D>): Translation<D> => {
+    if (lang === 'en') return texts.en as Translation<D>
+    if (!('name' in texts)) return texts[lang]
+    return must(
+      dictionary[DIAGRAM_TRANSLATIONS]?.[texts.name],
+      'the dictionary has the diagram texts',
+    ) as Translation<D>
+  }
   const features = new WeakMap<object, Words>()
   return {
     lang,
     documentLang: documentLang(lang),
     locale,
-    with: <D extends Texts>(texts: FeatureTexts<D>) =>
-      getOrAdd(features, texts, () => makeWords(lang, { ...dictionary, ...texts[lang] })) as FeatureWords<D>,
+    sentencesOf,
+    with: <D extends Texts>(texts: AnyTexts<D>) =>
+      getOrAdd(features, texts, () => makeWords(lang, { ...dictionary, ...sentencesOf(texts) })) as FeatureWords<D>,
     t: (key, ...[params]) => say(dictionary[key], params ?? {}),
     maybe: (key, params, fallback) => {
       const sentence = (dictionary as Readonly<Record<string, Sentence | undefined>>)[key]

@@ -52,7 +52,7 @@ export function explanationLines(
 function statusText(words: Formats, name: string, findings: Findings): string {
   const { waiting, since, instances, at, why, facts } = findings
   const { running, wanted, unready, old: oldVersionCount } = instances
-  if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
+  if (hasNoTasksLeft(findings)) return words.say(words.sentencesOf(WHY_TEXTS).noTasksLeft, { name })
   const params = { name, running, wanted, at: timeText(words, at) }
   if (!waiting) return translate(words, 'running', params)
   if (facts.deleting) return translate(words, 'deleting', params)

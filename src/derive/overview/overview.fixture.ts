@@ -1,5 +1,6 @@
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { type Lang, wordsFor } from '#content/locales/words.ts'
+import { en } from '#content/locales/en/index.ts'
+import { zh } from '#content/locales/zh/index.ts'
+import { type Lang, makeWords } from '#content/locales/words.ts'
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -17,7 +18,7 @@ export function scenarioOf(document: unknown): Scenario {
 }
 
 export function overviewIn(lang: Lang, trace: TraceStore, scenario: Scenario): Overview {
-  return overviewOf(trace, scenario, wordsFor(lang, CHAPTERS_TEXTS))
+  return overviewOf(trace, scenario, makeWords(lang, { en, zh }[lang]))
 }
 
 /** Runs a document, or the built-in scenario with this id. */

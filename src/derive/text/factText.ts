@@ -80,7 +80,7 @@ export function exactSizeText(formats: NamingFormats, mb: unknown): string {
 }
 
 /** Returns a function that fills in the sentence with a given key, from the texts that explain waits. */
-export function whyTranslator({ lang, say }: Formats): (key: string, params?: Params) => string {
-  const texts = WHY_TEXTS[lang] as Readonly<Record<string, Sentence>>
+export function whyTranslator({ sentencesOf, say }: Formats): (key: string, params?: Params) => string {
+  const texts = sentencesOf(WHY_TEXTS) as Readonly<Record<string, Sentence>>
   return (key, params = {}) => say(texts[key] ?? key, params)
 }

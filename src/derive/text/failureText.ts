@@ -10,7 +10,7 @@ type Key = keyof (typeof WHY_TEXTS)['en']
 /** The conclusion for an app that no setting can cure. */
 export function brokenText(words: Formats, { kind }: Failures): string {
   const hasOwnText = kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished'
-  return words.say(WHY_TEXTS[words.lang][hasOwnText ? (`broken.${kind}` as const) : 'broken'], {})
+  return words.say(words.sentencesOf(WHY_TEXTS)[hasOwnText ? (`broken.${kind}` as const) : 'broken'], {})
 }
 
 function failureCountKey({ reported, launched, count }: Failures): Key {
@@ -27,7 +27,7 @@ export function hasNoTasksLeft({ waiting, instances, failures }: Findings): bool
 
 /** "It failed once: its task was lost.", Mesos' message, and a conclusion if no setting can cure the app (`broken`). */
 export function failureSentences(words: Formats, failures: Failures, facts: WhyFacts): readonly string[] {
-  const say = (key: Key, params: Params = {}): string => words.say(WHY_TEXTS[words.lang][key], params)
+  const say = (key: Key, params: Params = {}): string => words.say(words.sentencesOf(WHY_TEXTS)[key], params)
   const { count, kind, state, message, broken } = failures
   const timeoutSeconds = Number(facts['timeoutMs'] ?? 0) / 1000 // Only the texts about a time limit use it.
   const how = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, { s: timeoutSeconds })

@@ -3,7 +3,7 @@
  * session holds the branches (forks of the simulated run) and the playback cursor. `Words` are the translations.
  */
 import { must } from '#base/assert.ts'
-import type { FeatureTexts, FeatureWords, Texts, Words } from '#content/locales/words.ts'
+import type { AnyTexts, FeatureWords, Texts, Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { currentBranch, type Branch, type Session, type SessionStore } from '#store/session/session.ts'
 import type { OpenPanels } from '#store/session/openPanels.ts'
@@ -23,8 +23,8 @@ export function useApp(): App {
 
 /** The shared texts and the formats of the page's language; with `texts`, those of a feature too. */
 export function useWords(): Words
-export function useWords<D extends Texts>(texts: FeatureTexts<D>): FeatureWords<D>
-export function useWords(texts?: FeatureTexts<Texts>): Words {
+export function useWords<D extends Texts>(texts: AnyTexts<D>): FeatureWords<D>
+export function useWords(texts?: AnyTexts<Texts>): Words {
   const words = must(useContext(WordsContext), 'the component stands inside the page')
   return texts ? words.with(texts) : words
 }

@@ -1,6 +1,5 @@
 // Written by `npm run texts`.
 import en from '../en/chapterRows.ts'
-import zh from '../zh/chapterRows.ts'
-import type { FeatureTexts } from '../words.ts'
+import type { DiagramTexts } from '../words.ts'
 
-export const CHAPTER_ROWS_TEXTS: FeatureTexts<typeof en> = { en, zh }
+export const CHAPTER_ROWS_TEXTS: DiagramTexts<typeof en> = { en, name: 'chapterRows' }

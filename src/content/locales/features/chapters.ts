@@ -1,6 +1,5 @@
 // Written by `npm run texts`.
 import en from '../en/chapters.ts'
-import zh from '../zh/chapters.ts'
-import type { FeatureTexts } from '../words.ts'
+import type { DiagramTexts } from '../words.ts'
 
-export const CHAPTERS_TEXTS: FeatureTexts<typeof en> = { en, zh }
+export const CHAPTERS_TEXTS: DiagramTexts<typeof en> = { en, name: 'chapters' }

@@ -1,8 +1,9 @@
-import type { Dictionary } from '../words.ts'
+import { DIAGRAM_TRANSLATIONS, type Dictionary } from '../words.ts'
 import actions from './actions.ts'
 import actMenus from './actMenus.ts'
 import commands from './commands.ts'
 import diagram from './diagram.ts'
+import diagramFeatures from './diagramFeatures.ts'
 import errors from './errors.ts'
 import identifiers from './identifiers.ts'
 import notices from './notices.ts'
@@ -13,6 +14,7 @@ import steps from './steps.ts'
 import units from './units.ts'
 
 export const zh: Dictionary = {
+  [DIAGRAM_TRANSLATIONS]: diagramFeatures,
   ...actions,
   ...actMenus,
   ...commands,

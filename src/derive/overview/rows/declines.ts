@@ -120,7 +120,7 @@ function describeReasons(context: RowContext, reasons: readonly (DeclineReason |
   if (first.kind === 'backoff')
     return { brief: phrases.t('lack.backoff'), full: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
-  const brief = ARROW_TEXTS[phrases.words.lang][first.reason]
+  const brief = phrases.words.sentencesOf(ARROW_TEXTS)[first.reason]
   const misfits = reasons.filter((reason) => reason?.kind === 'misfit')
   return { brief, full: misfitText(context, name, misfits) || brief }
 }

@@ -1,0 +1,23 @@
+// Written by `npm run texts`.
+import type arrowsEn from '../en/arrows.ts'
+import type chapterActionsEn from '../en/chapterActions.ts'
+import type chapterLinesEn from '../en/chapterLines.ts'
+import type chapterRowsEn from '../en/chapterRows.ts'
+import type chaptersEn from '../en/chapters.ts'
+import type whyEn from '../en/why.ts'
+import type { Translation } from '../words.ts'
+import arrows from './arrows.ts'
+import chapterActions from './chapterActions.ts'
+import chapterLines from './chapterLines.ts'
+import chapterRows from './chapterRows.ts'
+import chapters from './chapters.ts'
+import why from './why.ts'
+
+export default {
+  arrows: arrows satisfies Translation<typeof arrowsEn>,
+  chapterActions: chapterActions satisfies Translation<typeof chapterActionsEn>,
+  chapterLines: chapterLines satisfies Translation<typeof chapterLinesEn>,
+  chapterRows: chapterRows satisfies Translation<typeof chapterRowsEn>,
+  chapters: chapters satisfies Translation<typeof chaptersEn>,
+  why: why satisfies Translation<typeof whyEn>,
+}
