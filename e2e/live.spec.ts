@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
@@ -23,7 +24,7 @@ class LiveServer {
   static async start(...options: readonly string[]): Promise<LiveServer> {
     // The server uses the tests' build, and saves its session among their results.
     const env = { E2E_DIST: 'dist', ...process.env, XDG_STATE_HOME: test.info().outputPath() }
-    const args = ['tools/mesoscope.mjs', 'serve', '--port', '0', ...options]
+    const args = ['tools/mesoscope.mjs', 'serve', ...(options.includes('--port') ? [] : ['--port', '0']), ...options]
     const child = spawn(process.execPath, args, { cwd: root, env })
     const line = await new Promise<string>((resolve) => child.stdout.once('data', (text) => resolve(String(text))))
     return new LiveServer(child, /http:\S+/.exec(line)?.[0] ?? '')
@@ -235,6 +236,30 @@ test.describe('a live cluster', () => {
     await page.evaluate(() => window.mesoscope.ready)
     const lines = await page.evaluate(() => window.mesoscope.lines(0, 1_000_000))
     expect(lines.trimEnd() === output?.trimEnd()).toBe(true)
+  })
+})
+
+test.describe('with the service worker', () => {
+  test.use({ serviceWorkers: 'allow' })
+  let server: LiveServer
+  test.afterEach(() => server.stop())
+
+  test('the stored page shows the app of the next server on its port', async ({ page }) => {
+    test.slow()
+    server = await LiveServer.start()
+    const { port } = new URL(server.url)
+    await page.goto(`${server.url}#/s/playground?v=1`)
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
+    await page.goto('about:blank')
+    await server.stop()
+
+    const file = test.info().outputPath('app.json')
+    writeFileSync(file, JSON.stringify({ ...WEB, id: '/from-file' }))
+    server = await LiveServer.start(file, '--port', port)
+    expect(new URL(server.url).hash).toBe('')
+    await page.goto(server.url)
+    expect(await page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true)
+    await expect(page.locator('[data-chapter]', { hasText: '/from-file' }).first()).toBeVisible()
   })
 })
 

@@ -15,6 +15,7 @@ import { listen, type Listening, type ListenOptions } from '../serve/listen.ts'
 import { LiveServer } from '../serve/live.ts'
 import { requestUrl } from '../serve/target.ts'
 import { print, type CliContext } from '../io.ts'
+import { versionIn } from '../version.ts'
 
 export const DEFAULT_PORT = 4173
 
@@ -36,12 +37,15 @@ function builtPage(context: CliContext): string {
   return page
 }
 
-async function startServer(page: string, settings: Options, served: ServedSession): Promise<Listening> {
+async function startServer(context: CliContext, settings: Options, served: ServedSession): Promise<Listening> {
   const { cluster, initial, save } = served
+  const [page, version] = [builtPage(context), versionIn(context)]
+  cluster.server = { version, shown: initial.isLiveShown }
   const { host, jsonp = null } = settings
   const live = new LiveServer(cluster, { names: hostNames(host, hostname()), host, jsonp, save, warn: console.error })
-  // The tag tells the page that the server also has a live cluster, and whether to show it at once.
-  const files = serveFiles(page, `<meta name="mesoscope-live" content="${initial.isLiveShown ? 'shown' : 'live'}" />`)
+  // The tag tells the page that the server also has a live cluster. The service worker stores the page with
+  // its tag, so the tag holds nothing of this session, only the version of that page.
+  const files = serveFiles(page, `<meta name="mesoscope-live" content="${version}" />`)
   const listening = await listen((request, response) => {
     const answer = isClusterPath(requestUrl(request).pathname) ? live.answer : files
     answer(request, response).catch((error: unknown) => {
@@ -85,7 +89,7 @@ async function serveUntilStopped(names: readonly string[], context: CliContext, 
     : sessionInFile(state, names, context, speed))
   let savedFile: string | null
   try {
-    const { url, close } = await startServer(builtPage(context), settings, served)
+    const { url, close } = await startServer(context, settings, served)
     const stop = waitForStopSignal()
     const address = `${url}${served.initial.fragment}`
     const resumed = served.isResumed ? `Resumed ${state} at ${(served.cluster.session.now / 1000).toFixed(3)} s.\n` : ''

@@ -2,8 +2,7 @@
 
 /** Calls `changed` at most once, and only before the user's first click or key press. */
 export function onFirstEdit(changed: () => void): void {
-  const serverTag = document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')
-  if (!serverTag) return
+  if (!document.querySelector('meta[name="mesoscope-live"]')) return
   const source = new EventSource('live/events')
   const stop = (): void => source.close()
   for (const name of ['pointerdown', 'keydown']) window.addEventListener(name, stop, { once: true, capture: true })
@@ -14,6 +13,7 @@ export function onFirstEdit(changed: () => void): void {
   source.addEventListener('edit', onEdit)
   source.addEventListener('session', ({ data }: MessageEvent<string>) => {
     // `shown`: the server was started with a cluster that is too large for a link.
-    if (serverTag.content === 'shown' || (JSON.parse(data) as { readonly edits: number }).edits > 0) onEdit()
+    const { shown, edits } = JSON.parse(data) as { readonly shown: boolean; readonly edits: number }
+    if (shown || edits > 0) onEdit()
   })
 }

@@ -24,11 +24,24 @@ const MAX_REQUESTS = 20
 /** `full`: the run is too large for further edits. */
 type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
 /** `talks`: the latest API requests that the server answered. `edits`: the number of edits so far. */
-type ServerState = Clock & { readonly talks: readonly LoggedApiRequest[]; readonly edits: number }
+interface ServerState extends Clock {
+  readonly talks: readonly LoggedApiRequest[]
+  readonly edits: number
+  /** Whether to show the cluster at once: its scenario is too large or too private to be passed in the URL. */
+  readonly shown: boolean
+  readonly version?: string
+}
 
-/** The server sets this tag if its initial scenario is too large or too private to be passed in the URL. */
-function serverAsksToShowCluster(): boolean {
-  return globalThis.document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content === 'shown'
+/** The service worker may have stored the page of another version, whose simulator can compute another run. */
+function warnOfOtherVersion({ intents }: App, server: string | undefined): void {
+  const page = globalThis.document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content
+  if (!page || !server || page === server) return
+  intents.notify({ key: 'notice.live.version', params: { page, server }, tone: 'warning' })
+  // `offline.ts` offers the server's version once it is downloaded.
+  navigator.serviceWorker
+    ?.getRegistration()
+    .then((registration) => registration?.update())
+    .catch(() => null)
 }
 
 /** Whether the page shows a built-in scenario that the user is not working with, so that we may replace it. */
@@ -93,13 +106,14 @@ export class LiveLink {
     })
   }
 
-  private onConnected({ edits: editCount, talks: requests, ...clock }: ServerState): void {
+  private onConnected({ edits: editCount, talks: requests, shown, version, ...clock }: ServerState): void {
+    warnOfOtherVersion(this.app, version)
     this.setClock(clock)
     liveStore.setState({ requests: requests.slice(-MAX_REQUESTS) })
     // The document may have grown during a reload or a lost connection.
     this.mirror.invalidate()
     if (this.isClusterShown) this.mirror.loadInBackground()
-    else if (editCount > 0 || serverAsksToShowCluster()) this.showOrOfferOnce()
+    else if (editCount > 0 || shown) this.showOrOfferOnce()
   }
 
   private setClock(clock: Clock): void {

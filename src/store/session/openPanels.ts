@@ -29,6 +29,7 @@ export type DialogName =
   | 'timelineKey'
   | 'timelineTable'
   | 'plan'
+  | 'premise'
   | 'decide'
 
 /** The tabs below the cluster. */

@@ -5,8 +5,16 @@ import { machineChoice } from './machineChoice.ts'
 import type { DialogName } from './openPanels.ts'
 import { timelineView } from './timelineView.ts'
 
-/** Dialogs about a message, an app, a branch or a moment. */
-const RUN_DIALOGS: ReadonlySet<DialogName> = new Set(['deliver', 'scale', 'why', 'branchName', 'until', 'operate'])
+/** Dialogs about the scenario, a message, an app, a branch or a moment. */
+const RUN_DIALOGS: ReadonlySet<DialogName> = new Set([
+  'deliver',
+  'scale',
+  'why',
+  'branchName',
+  'until',
+  'operate',
+  'premise',
+])
 
 export function resetRunState({ highlight, panels, playback }: App): void {
   highlight.clear()

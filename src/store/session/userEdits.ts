@@ -65,7 +65,8 @@ export function editInNewBranch(writer: SessionWriter, document: ScenarioDocumen
 
 function editInPlace(writer: SessionWriter, document: ScenarioDocument) {
   const branch = currentBranch(writer.session)
-  return replaceDocument(writer, { ...branch, undo: [...branch.undo, branch.document], redo: [] }, document)
+  const restarts = (branch.restarts ?? []).filter(({ editCount }) => editCount <= branch.undo.length)
+  return replaceDocument(writer, { ...branch, restarts, undo: [...branch.undo, branch.document], redo: [] }, document)
 }
 
 /** Copies the current branch at the cursor into a new branch. */

@@ -39,6 +39,7 @@ const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   timelineKey: lazily(async () => (await import('../timeline/Dialogs.tsx')).KeyDialog),
   timelineTable: lazily(async () => (await import('../timeline/Dialogs.tsx')).TableDialog),
   runs: lazily(async () => (await import('../panels/navigate/runs/Runs.tsx')).Runs),
+  premise: lazily(async () => (await import('../caption/PremiseDialog.tsx')).PremiseDialog),
   plan: lazily(async () => (await import('../panels/edit/plan/Plan.tsx')).Plan),
   decide: lazily(async () => (await import('../panels/learn/decide/DecidePage.tsx')).DecidePage),
   branchName: lazily(async () => (await import('../panels/navigate/branches/RenameDialog.tsx')).RenameDialog),

@@ -57,6 +57,9 @@ export function ScenarioMenu(): ReactNode {
     ...(runs.length === 0 ? [] : [recentGroup(app, words, runs)]),
     {
       items: [
+        ...(openBuiltInId === null
+          ? []
+          : [{ label: t('scenario.about'), run: () => openDialog(app.panels, 'premise') }]),
         ...commandEntry(app, words, 'editor'),
         { label: t('scenario.file'), run: () => chooseFiles(app, words) },
         ...commandEntry(app, words, 'logs'),

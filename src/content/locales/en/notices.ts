@@ -71,6 +71,8 @@ export default {
   'notice.keep.runs': 'Recent runs',
   'notice.keep.share': 'Share',
   'notice.live': 'A client is sending requests to the live cluster.',
+  'notice.live.version':
+    'This page is version {page}, but the server is {server}. The run may differ until the page is updated.',
   'notice.live.watch': 'Watch',
   'notice.live.unreachable': 'The cluster did not answer. Is mesoscope serve still running?',
   'notice.live.refused': 'The cluster rejected this: {message}',

@@ -61,6 +61,7 @@ export default {
   'notice.keep.runs': '最近的运行',
   'notice.keep.share': '分享',
   'notice.live': '有程序正在与实时集群通信。',
+  'notice.live.version': '此页面的版本是 {page}，而服务器是 {server}。页面更新之前，显示的运行可能不同。',
   'notice.live.watch': '观看',
   'notice.live.unreachable': '集群没有响应。mesoscope serve 是否仍在运行？',
   'notice.live.refused': '集群拒绝了此操作：{message}',

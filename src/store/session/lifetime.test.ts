@@ -1,0 +1,120 @@
+import { describe, expect, it, vi } from 'vitest'
+import { closeComparison, startComparison } from '../compare/comparing.ts'
+import { openBuiltIn } from '../links/opening.ts'
+import { openLink } from '../links/openLink.ts'
+import { nearApp } from '../nearApp.fixture.ts'
+import { restoreWorkspace } from '../persistence/restore.ts'
+import { parseWorkspace, savedWork } from '../persistence/workspace.ts'
+import { currentBranch } from './session.ts'
+import { startAgain } from './startAgain.ts'
+import { timelineView } from './timelineView.ts'
+import { waitForRecords } from './waitForRecords.ts'
+
+const SUBMIT = { do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 600' } }
+
+async function opened(id = 'playground') {
+  const near = nearApp()
+  const { app } = near
+  const work = (): void => {
+    near.work()
+    near.work()
+  }
+  await openBuiltIn(app.opener, id)
+  work()
+  const session = () => app.store.getState()
+  return { app, work, session, branch: () => currentBranch(session()), writer: app.opener.writer }
+}
+
+describe('opening another run', () => {
+  it('settles a link, `goto` and `lines` of the old one, which do not touch the new one', async () => {
+    const { app, work, session } = await opened()
+    const going = app.page.goto(300_000)
+    await openLink(app.opener, '#/s/playground?v=1&at=400000', { restore: false })
+    const lines = app.page.lines(0, 500_000)
+    await openBuiltIn(app.opener, 'first-app')
+    work()
+    await going
+    expect(await lines).toContain('agent-3')
+    expect(session()).toMatchObject({ cursor: { ordinal: -1 }, notices: [], awaitedLinkOrdinal: null })
+  })
+
+  it('supersedes an opening that is still loading', async () => {
+    const { app, session } = await opened()
+    const slow = openLink(app.opener, '#/s/docker-app?v=1&depth=3', { restore: false })
+    await openBuiltIn(app.opener, 'first-app')
+    await vi.dynamicImportSettled()
+    expect([await slow, session().base, session().view.depth]).toEqual(['superseded', 'first-app', 1])
+  })
+
+  it('resets the comparison, the highlight and the zoom, which a new workspace id keeps', async () => {
+    const { app, session, writer } = await opened()
+    const state = () => [session().comparedWith, app.highlight.getState().agent, timelineView.getState().zoom]
+    const zoom = { fromMs: 0, toMs: 5 }
+    app.intents.branchHere('copy')
+    startComparison(app, 'b0')
+    app.highlight.toggleAgent('agent-1')
+    timelineView.setState({ zoom })
+    writer.set({ workspace: 'forked' })
+    expect(state()).toEqual(['b0', 'agent-1', zoom])
+    await openBuiltIn(app.opener, 'first-app')
+    app.intents.branchHere('copy')
+    expect(state()).toEqual([null, null, null])
+  })
+})
+
+it('waits for a time across seeks and a silence without a master, unless its signal aborts', async () => {
+  const { app, work, writer } = await opened()
+  const stopping = new AbortController()
+  const stopped = waitForRecords(writer, { ordinal: 900_000 }, { signal: stopping.signal })
+  stopping.abort()
+  expect(await stopped).toBeNull()
+  app.intents.act({ do: 'crashMaster' }, 'crash')
+  app.intents.edit({ ...currentBranch(writer.session).document, untilMs: 900_000 }, 'longer')
+  const waiting = waitForRecords(writer, { atMs: 200_000 })
+  app.playback.toStart()
+  work()
+  expect((await waiting).simulatedUntilMs).toBeGreaterThan(200_000)
+})
+
+it('returns from a comparison to its first moment, where the next action makes no branch', async () => {
+  const { app, work, session } = await opened()
+  const { cursor } = session()
+  app.intents.branchHere('copy')
+  work()
+  startComparison(app, 'b0')
+  app.playback.seekTime(66_000)
+  closeComparison(app)
+  app.intents.act(SUBMIT, 'submit')
+  expect(session()).toMatchObject({ cursor, comparedWith: null, branchIds: ['b0', 'b1'] })
+})
+
+describe('Start again', () => {
+  it('keeps edited and added agents, and restores the frameworks and actions', async () => {
+    const { app, branch } = await opened('idea-3-hoarding')
+    const original = branch().document
+    const agents = [{ id: 'agent-1', resources: 'cpus:16;mem:1024' }]
+    app.intents.edit({ ...original, agents, frameworks: original.frameworks.slice(1) }, 'edit')
+    app.intents.act({ do: 'addAgent', agent: { id: 'mine' } }, 'add')
+    app.intents.act({ do: 'crashMaster' }, 'crash')
+    startAgain(app)
+    expect(branch().document).toEqual({ ...original, agents: [...agents, { id: 'mine' }] })
+  })
+
+  it('drops the name and parent of a branch; Undo brings them back with the moment, also after a reload', async () => {
+    const { app, work, session, branch, writer } = await opened()
+    const place = () => [branch().name, branch().parent, session().cursor.at]
+    app.intents.branchHere('A fix')
+    app.intents.act(SUBMIT, 'submit')
+    work()
+    app.playback.seekTime(15_000)
+    startAgain(app)
+    work()
+    expect(place()).toEqual(['New start', null, 10_000])
+    restoreWorkspace(writer, parseWorkspace(JSON.parse(JSON.stringify({ version: 1, ...savedWork(session()) })), 'w'))
+    app.intents.undo()
+    work()
+    expect(place()).toEqual(['A fix', 'b0', 15_000])
+    app.intents.redo()
+    expect(place()).toEqual(['New start', null, 10_000])
+  })
+})
