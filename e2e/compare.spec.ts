@@ -63,6 +63,25 @@ test.describe('comparing two branches', () => {
     await expect(page.locator('[data-diagram]')).toBeVisible()
   })
 
+  test('has its chapters in line, and closes at the moment from which it began', async ({ mesoscope, page }) => {
+    const compare = new ComparePage(mesoscope)
+    await crashedBranch(mesoscope)
+    await page.evaluate(() => window.mesoscope.pause())
+    await page.getByRole('radio').first().check()
+    const { at } = await mesoscope.state()
+    await page.keyboard.press('c')
+    await expect(compare.outcomes).toBeVisible()
+    const topsIn = (side: number) =>
+      page
+        .locator('[data-run]')
+        .nth(side)
+        .locator('[data-chapter]')
+        .evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().top)))
+    await expect(async () => expect(await topsIn(0)).toEqual(await topsIn(1))).toPass()
+    await compare.button('close').click()
+    expect((await mesoscope.state()).at).toBe(at)
+  })
+
   test('stays open at every depth, with the same lanes and chapter on both sides', async ({ mesoscope, page }) => {
     const compare = await openComparison(mesoscope)
     const sides = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')] as const

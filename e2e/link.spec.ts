@@ -80,6 +80,19 @@ test('an embedded page shows only the diagram and the transport bar', async ({ m
   await expect(mesoscope.diagram).toBeVisible()
 })
 
+test('a scenario from the menu waits at its premise, which the menu shows again later', async ({ mesoscope, page }) => {
+  const title = 'BlueKing BCS: a process starts'
+  await mesoscope.open()
+  await mesoscope.button('scenario.menu', { title: 'First app: the 12 steps' }).click()
+  await page.getByRole('menu').getByText(title).click()
+  await expect(page.locator('[data-caption]')).toContainText('BlueKing Container Service')
+  expect(await mesoscope.state()).toMatchObject({ record: -1, playing: false })
+  await mesoscope.goto(50)
+  await mesoscope.button('scenario.menu', { title }).click()
+  await mesoscope.menuItem(mesoscope.word('scenario.about')).click()
+  await expect(mesoscope.dialog).toContainText('BlueKing Container Service')
+})
+
 test('a link to a late moment shows the progress of the replay, which can be stopped', async ({ mesoscope, page }) => {
   // The worker is asked for only a part of the run, so that the replay cannot end before the click.
   await page.addInitScript(() => {

@@ -121,7 +121,7 @@ test.describe('from the opening into the lab', () => {
 
   test('Back also returns to the story while the lab is still loading', async ({ page, context }) => {
     const opening = new Opening(page)
-    const release = await held(context, '**/assets/addressBar*.js')
+    const release = await held(context, '**/assets/saving-*.js')
     await opening.open('#/story/6')
     await opening.hears(6)
     await opening.link('lab').click()

@@ -49,28 +49,23 @@ for (const [name, fragment] of [
   ['a built-in scenario', '#/s/first-app'],
   ['its own scenario', OWN_SCENARIO],
 ])
-  test(`a link with ${name} shows its cluster starting at every depth before the code about workloads and errors is loaded`, async ({
+  test(`a link with ${name} keeps what the user does before the address can be written`, async ({
     mesoscope,
     page,
     context,
   }) => {
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))
-    const release = await held(context, '**/assets/{workloads,diagnosis,errors}-*.js')
+    const release = await held(context, '**/assets/saving-*.js')
     await page.goto(`/${fragment}`)
     await mesoscope.ready()
-    const { records } = await mesoscope.state()
-    await mesoscope.goto(records - 1)
-    for (let depth = 0; depth < 4; depth += 1) {
-      await page.getByRole('radio').nth(depth).check()
-      await expect(page.locator('[data-row]').last()).toBeVisible()
-    }
-    await expect(page.locator('[data-agent]').first()).toBeVisible()
-    expect(await page.evaluate((last) => window.mesoscope.lines(0, last), records - 1)).not.toContain('submitApp')
+    await mesoscope.goto(20)
+    await page.evaluate(() => window.mesoscope.load('playground'))
+    expect(new URL(page.url()).hash).toBe(fragment)
     release()
-    await mesoscope.computed()
-    await mesoscope.goto((await mesoscope.state()).records - 1)
-    await expect(page.locator('[data-chapter]').last()).toContainText('running')
+    await expect(page).toHaveURL(/playground/)
+    await page.goBack()
+    await expect.poll(async () => (await mesoscope.state()).record).toBe(20)
     expect(errors).toEqual([])
   })
 

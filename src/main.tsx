@@ -78,8 +78,11 @@ async function showPage(app: App, browser: BrowserEnvironment, handover: LabHand
 export function openLab(handover: LabHandover | null, records: Promise<string | null> | null = null): PageApi {
   const browser: BrowserEnvironment = { makeWorker: takeSimulator, storage: storage(), window, waitForDiagramFrame }
   const app = makeApp(browser)
+  // In a task of its own, so that programs see the page after all its own reactions to the first records.
+  const ready = app.page.ready.then(() => new Promise<void>((resolve) => setTimeout(resolve)))
+  const page = { ...app.page, ready }
   // Extends the object of the first script, because programs may already hold a reference to it.
-  window.mesoscope = Object.assign(window.mesoscope ?? {}, app.page)
+  window.mesoscope = Object.assign(window.mesoscope ?? {}, page)
   void startSimulator(app, records).then(() => showPage(app, browser, handover))
-  return app.page
+  return page
 }

@@ -106,7 +106,7 @@ export class Phrases {
   constructor(words: Formats) {
     this.words = words
     this.tables = [CHAPTERS_TEXTS, CHAPTER_ACTIONS_TEXTS, CHAPTER_LINES_TEXTS, CHAPTER_ROWS_TEXTS, CONTEST_TEXTS].map(
-      (texts) => texts[words.lang],
+      (texts) => words.sentencesOf<Readonly<Record<string, Template>>>(texts),
     )
     this.t = (key, ...[params]) => this.tOrEmpty(key, params ?? {})
   }

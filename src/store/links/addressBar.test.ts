@@ -44,10 +44,11 @@ it('adds a history entry for another scenario, even if a notice appears before i
 
 it('writes nothing before the first drawing, and then an entry for each run that was open', async () => {
   const { app, work } = nearApp()
-  const drawing = Promise.withResolvers<void>()
+  let draw: () => void
+  const firstDiagramDrawn = new Promise<void>((resolve) => (draw = resolve))
   const entries: string[] = []
   const page = windowOf(entries)
-  const bar = new AddressBar({ ...app, firstDiagramDrawn: drawing.promise }, page, () => undefined)
+  const bar = new AddressBar({ ...app, firstDiagramDrawn }, page, () => undefined)
   onTestFinished(() => bar.stop())
   const workspaces: string[] = []
   const open = async (title: string) => {
@@ -63,7 +64,7 @@ it('writes nothing before the first drawing, and then an entry for each run that
   const pushState = vi.spyOn(page.history, 'pushState')
   await new Promise((resolve) => setTimeout(resolve, 20))
   expect(entries).toHaveLength(1)
-  drawing.resolve()
+  draw()
   await vi.waitFor(() => expect(entries).toEqual(workspaces), { timeout: 30_000 })
   expect(pushState.mock.lastCall[2]).toContain('view=concept')
 })

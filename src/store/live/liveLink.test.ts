@@ -69,6 +69,7 @@ describe('a page that follows a live cluster', () => {
     expect(app.store.getState().playing).toBe(false)
     work()
     const cursor = { at: 1_800_000, ordinal: branch().trace.ordinalAt(1_800_000) }
+    await vi.waitFor(() => expect(app.store.getState().playing).toBe(true))
     expect([app.store.getState(), liveStore.getState()]).toMatchObject([
       { playing: true, cursor },
       { followsPresent: true },
