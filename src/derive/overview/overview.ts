@@ -9,6 +9,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
 import type { Formats } from '../text/whyText.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
 import { ChapterLineCache, ownerOfChapter } from './lines/lineCache.ts'
 import { defaultOpenChapter } from './openChapter.ts'
@@ -22,14 +23,24 @@ import { nextStop, previousStop } from './stops.ts'
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
 
 /** One scan of a trace serves all languages. It reads new records as the trace grows. */
-const SCANNERS = new WeakMap<TraceStore, Scanner>()
-/** What is computed from a scan is cached under that scan, so that both are dropped together. */
-const CHAPTER_STARTS = new WeakMap<Scan, readonly ChapterStart[]>()
-const LINES_BY_WORDING = new WeakMap<Scan, Map<string, ChapterLineCache>>()
+class ScanCache {
+  scanner: Scanner | null = null
+  starts: readonly ChapterStart[] | null = null
+  readonly linesByWording = new Map<string, ChapterLineCache>()
+
+  resume(trace: TraceStore, keptCount: number): boolean {
+    if (!this.scanner?.resume(trace, keptCount)) return false
+    this.starts = null
+    for (const lines of this.linesByWording.values()) lines.resume(keptCount, this.scanner.recordsRead)
+    return true
+  }
+}
+
+const scanCacheOf = memoizePerTrace(() => new ScanCache())
 /** The results of `overviewOf`, by trace and wording. */
 const OVERVIEWS = new WeakMap<TraceStore, Map<string, { readonly scenario: Scenario; readonly overview: Overview }>>()
 
-/** Memoized. The result reads new records at each call, and starts again when an edit truncates the trace. */
+/** Memoized. The result reads new records at each call, and after an edit resumes before it. */
 export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const byWording = getOrAdd(OVERVIEWS, trace, () => new Map())
   const key = wordingKey(words)
@@ -44,7 +55,7 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
 
 /** The one-line summaries of a scan's chapters, in one wording. */
 function lineCacheOf(scan: Scan, words: Formats): ChapterLineCache {
-  const byWording = getOrAdd(LINES_BY_WORDING, scan, () => new Map())
+  const byWording = scanCacheOf(scan.trace).linesByWording
   return getOrAdd(byWording, wordingKey(words), () => new ChapterLineCache(scan, new Phrases(words)))
 }
 
@@ -83,7 +94,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       if (!chapter) return NO_BODY
       const { phrases } = lineCacheOf(scan, words)
       // Two views ask for the same body, which we build only once.
-      return memoizeBody([chapter, clampToTrace(ordinal), trace.count], () => ({
+      return memoizeBody([chapter, clampToTrace(ordinal), trace.count, scan.history], () => ({
         rows: buildChapterRows({ scan, phrases, chapter, cursor: clampToTrace(ordinal) }),
         caption: captionAt(id, ordinal),
       }))
@@ -116,15 +127,16 @@ export function lastValueCache<T>() {
 /** The scan of a trace, brought up to date with the trace's new records. */
 export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
   const history = historyOf({ trace, scenario }) // The lives of all tasks and components, on which the scan builds.
-  let scanner = SCANNERS.get(trace)
-  // We start anew if an edit has truncated the trace, which replaces its history, or if the scan cannot switch to this
-  // scenario. It can if only actions were added, as in a live session, but not if agents or frameworks were.
-  if (scanner?.scan.history !== history || !scanner.scan.adoptScenario(scenario)) {
-    scanner = new Scanner(trace, scenario, history)
-    SCANNERS.set(trace, scanner)
+  const cache = scanCacheOf(trace)
+  // The scan can switch to this scenario if only actions have changed, but not if agents or frameworks have.
+  if (!cache.scanner?.scan.adoptScenario(scenario)) {
+    cache.scanner = new Scanner(trace, scenario, history)
+    cache.starts = null
+    cache.linesByWording.clear()
   }
-  scanner.grow()
-  return scanner.scan
+  cache.scanner.scan.history = history
+  cache.scanner.grow()
+  return cache.scanner.scan
 }
 
 /** The stops of the Overview, which are the same in every language. */
@@ -139,7 +151,7 @@ function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'n
 /** All chapters of the trace so far, in the order in which they appear during playback. */
 export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly ChapterStart[] {
   const scan = scanOf(trace, scenario)
-  const cached = CHAPTER_STARTS.get(scan)
+  const cached = scanCacheOf(trace).starts
   if (cached?.length === scan.chapters.length) return cached
   const starts = scan.chapters
     .map((chapter) => ({
@@ -149,6 +161,6 @@ export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly C
       owner: ownerOfChapter(chapter),
     }))
     .sort((a, b) => a.visibleFromOrdinal - b.visibleFromOrdinal)
-  CHAPTER_STARTS.set(scan, starts)
+  scanCacheOf(trace).starts = starts
   return starts
 }

@@ -3,6 +3,7 @@
  * each) made of diagram rows. They stop at each trace record that completes a row. An ordinal is the index of a trace
  * record, and `playbackOrdinal` is -1 before the first record. `scan` has the chapters, in the order of their start.
  */
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { PlaybackStop } from './chapter.ts'
 import { completionsOf, isComplete, type RowCompletion } from './rows/completion.ts'
 import { planRows } from './rows/plan.ts'
@@ -24,7 +25,7 @@ interface ChapterStops {
   readonly isStable: boolean
 }
 
-const CACHE = new WeakMap<ChapterLog, ChapterStops>()
+const cacheOf = memoizePerTrace(() => new WeakMap<ChapterLog, ChapterStops>())
 
 /** If several rows stop at the same record, the last row of the latest chapter wins. */
 export function nextStop(
@@ -71,13 +72,13 @@ function isDormant(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
 export function rowsAndStopsOf(scan: Scan, chapter: ChapterLog): ChapterStops {
   const recordCount = scan.trace.count
   const changeCount = chapter.changeOrdinals.length
-  const cached = CACHE.get(chapter)
+  const cached = cacheOf(scan.trace).get(chapter)
   if (cached?.recordCount === recordCount) return cached
   if (cached?.isStable && cached.changeCount === changeCount) return cached
   const rows = allRowsOf(scan, chapter)
   const isStable = isDormant(scan, chapter, recordCount - 1) && rows.every(isComplete)
   const fresh = { rows, stops: stopsOfRows(scan, chapter, rows), recordCount, changeCount, isStable }
-  CACHE.set(chapter, fresh)
+  cacheOf(scan.trace).set(chapter, fresh)
   return fresh
 }
 

@@ -38,7 +38,7 @@ export function createBranch(id: string, name: BranchName, parsed: ParsedDocumen
     undo: [],
     redo: [],
     epoch: 0,
-    trace: new TraceStore(),
+    trace: new TraceStore({ isEditable: true }),
     revision: 0, // Rises when the trace changes in place.
     simulatedUntilMs: 0,
     halted: null,

@@ -69,7 +69,12 @@ export function closeBranch(writer: SessionWriter, id: string, reopenedBy: Direc
   writer.set({ branches: others, branchIds: otherIds, comparedWith: comparedWith === id ? null : comparedWith })
   // The simulation worker and the page both drop the branch's run. It is simulated again if the branch is reopened.
   writer.closeInWorker(id)
-  const withoutRun = { epoch: NOT_SENT_TO_WORKER, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
+  const withoutRun = {
+    epoch: NOT_SENT_TO_WORKER,
+    trace: new TraceStore({ isEditable: true }),
+    simulatedUntilMs: 0,
+    halted: null,
+  }
   const closed = { ...branch, ...withoutRun, cursor: id === currentId ? cursor : branch.cursor }
   pushBranchStep(writer, reopenedBy, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
   writer.notify({ key: `notice.closed.${reopenedBy}`, params: { name: branch.name }, tone: 'info' })

@@ -1,0 +1,76 @@
+// @module-tag long
+/** `SEEDS=200` runs more seeds. */
+import { expect, it } from 'vitest'
+import { makeRng, nextInt } from '#base/rng.ts'
+import { withAction } from '#model/scenario/edit.ts'
+import { TraceStore } from '#model/trace/store.ts'
+import { startRun } from '#sim/simulate.ts'
+import { historyOf } from '../history/history.ts'
+import { timelineOf } from '../history/timeline.ts'
+import { variedRun } from '../history/truth/variedRuns.fixture.ts'
+import { chance, pick } from '../history/userRuns.fixture.ts'
+import { forkWithIndexes } from '../trace/perTrace.ts'
+import { CHECKPOINT_RECORDS } from '../trace/readerCheckpoints.ts'
+import { overviewIn, scenarioOf } from './overview.fixture.ts'
+import { chapterStarts, scanOf } from './overview.ts'
+import { chapterRecords } from './summary.ts'
+
+const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 6) }, (_, k) => 1 + k)
+const framework = 'marathon'
+const EDITS = [
+  { do: 'submitApp', framework, app: { id: '/late', cmd: 'sleep 1000', instances: 2 } },
+  { do: 'scaleApp', framework, app: '/shop', instances: 9, force: true },
+  { do: 'failTask', task: '/cache' },
+  { do: 'crashAgent', agent: 'agent-1' },
+  { do: 'crashMaster' },
+]
+
+/** Replaces the records after `keptCount`, as the worker does after an edit. */
+function simulateFrom(trace, scenario, keptCount) {
+  const run = startRun(scenario)
+  while (run.records < keptCount) run.advance({ events: 1000, records: keptCount })
+  if (keptCount > 0) run.takeChunk()
+  trace.truncate(keptCount, keptCount > 0 ? run.strings.length : 0)
+  while (run.advance({ events: 5000 }));
+  trace.append(run.takeChunk())
+}
+
+function shownAt(trace, scenario, cursor) {
+  const overview = overviewIn('en', trace, scenario)
+  return {
+    chapters: chapterRecords(overview, cursor),
+    starts: chapterStarts(trace, scenario),
+    stops: [overview.previousStop(cursor), overview.nextStop(cursor)],
+    settled: overview.chaptersAt(cursor).map(({ id }) => overview.settledAt(id)),
+    timeline: timelineOf({ trace, scenario }),
+    steps: historyOf({ trace, scenario }).events.map(({ step }) => step),
+  }
+}
+
+function expectFresh(trace, scenario, ...cursors) {
+  const fresh = trace.fork(trace.count)
+  for (const cursor of [...cursors, trace.count - 1])
+    expect(shownAt(trace, scenario, cursor)).toEqual(shownAt(fresh, scenario, cursor))
+}
+
+it.each(SEEDS)('after edits and forks, the history and the chapters equal fresh ones: seed %i', (seed) => {
+  const rng = makeRng(seed, 'edits')
+  let { document, scenario } = variedRun(seed)
+  let trace = new TraceStore({ isEditable: true })
+  simulateFrom(trace, scenario, 0)
+  for (let edits = 0; edits < 3; edits += 1) {
+    const atMs = nextInt(rng, 10_000, scenario.untilMs - 10_000)
+    const keptCount = trace.ordinalAt(atMs - 1) + 1
+    shownAt(trace, scenario, keptCount - 1)
+    const before = { trace, scenario, chapter: scanOf(trace, scenario).startChapter }
+    document = withAction(document, { ...pick(rng, EDITS), atMs })
+    scenario = scenarioOf(document)
+    if (chance(rng, 50)) trace = forkWithIndexes(trace, keptCount)
+    if (chance(rng, 50)) shownAt(trace, scenario, keptCount - 1) // The page draws before the worker answers.
+    simulateFrom(trace, scenario, keptCount)
+    const hasResumed = scanOf(trace, scenario).startChapter === before.chapter
+    expect(hasResumed).toBe(keptCount >= CHECKPOINT_RECORDS)
+    expectFresh(trace, scenario, keptCount - 1)
+    if (trace !== before.trace) expectFresh(before.trace, before.scenario)
+  }
+})
