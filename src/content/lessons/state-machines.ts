@@ -181,7 +181,7 @@ export const STATE_MACHINES = lesson({
         correct: 1,
         experiment: {
           actions: [{ do: 'destroyApp', framework: 'marathon', app: '/web' }],
-          moment: entered(IN_MASTER, 'terminal.killed'),
+          moment: taskStateSeenBy('TASK_KILLED', 'master'),
           subjects: [CURRENT_ROW, ...THREE_VIEWS],
         },
         explanation: both(

@@ -15,7 +15,7 @@ import { frameworkName } from '../text/names.ts'
 import type { LabelContext } from './labels.ts'
 import { type TraceParticipant, GROUP_BY_ROLE, ROLES } from './participants.ts'
 import type { LaneUse } from './rowList.ts'
-import { DRIVER_CLASSES, isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from './sourceNames.ts'
+import { DRIVER_CLASSES, DRIVER_PROCESSES, isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from './sourceNames.ts'
 import type { Lane } from './types.ts'
 
 /** `words` translates texts. With the `dialect` 'driver', drivers are named after their classes in Mesos' source. */
@@ -81,8 +81,9 @@ function buildLane(naming: Naming, id: string, { participant, rows }: LaneUse): 
 }
 
 function laneName({ words, dialect }: Naming, role: Role): string {
-  const className = dialect === 'driver' ? DRIVER_CLASSES[role] : undefined
-  return className ?? words.maybe(`part.${role}`, {}, /* fallback */ role)
+  if (dialect === 'driver' && (role === 'driver' || role === 'execdriver'))
+    return `${DRIVER_CLASSES[role]} (${DRIVER_PROCESSES[role]})`
+  return words.maybe(`part.${role}`, {}, /* fallback */ role)
 }
 
 function programName({ words }: Naming, participant: TraceParticipant): string {

@@ -37,6 +37,8 @@ class TaskCounter {
   private readonly outOfContact = new Set<Task>()
   /** Tasks whose process has started and not exited. */
   private readonly withLiveProcess = new Set<Task>()
+  /** Tasks whose process has exited, whether or not the master knows. */
+  private readonly withDeadProcess = new Set<Task>()
   private eventsRead = 0
   private processChangesRead = 0
 
@@ -56,6 +58,7 @@ class TaskCounter {
       if (change && change.ordinal <= Math.min(eventOrdinal, ordinal)) {
         this.processChangesRead += 1
         setMembership(this.withLiveProcess, change.task, change.isAlive)
+        setMembership(this.withDeadProcess, change.task, !change.isAlive)
         this.recount(change.task, change.ordinal)
       } else if (event && eventOrdinal <= ordinal) {
         this.eventsRead += 1
@@ -69,7 +72,11 @@ class TaskCounter {
     // `isProcessRunning` goes by the steps, which show a start only once TASK_RUNNING has reached the master. To count
     // the task from its real start, we also go by `processChanges`.
     const runsByProcessChanges = this.withLiveProcess.has(task) && state !== 'ended'
-    setMembership(this.running, task, runsByProcessChanges || isProcessRunning(task, ordinal))
+    setMembership(
+      this.running,
+      task,
+      runsByProcessChanges || (!this.withDeadProcess.has(task) && isProcessRunning(task, ordinal)),
+    )
     setMembership(this.outOfContact, task, discrepancy === 'stillRunning')
     this.ordinals.push(ordinal)
     this.countColumns.running.push(this.running.size)

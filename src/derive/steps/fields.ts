@@ -14,8 +14,15 @@ export interface Field {
 }
 
 const MAX_VALUES = 3
+const MAX_LENGTH = 44
 const NS_PER_MS = 1e6
 const HTTP_API_KEYS: Readonly<Record<string, string>> = { slaveId: 'agentId', offerId: 'offerIds' }
+
+function mainResources(words: Words, resources: string): string {
+  const parts = resources.split(';')
+  const text = resourcesText(words, parts.slice(0, 2).join(';'))
+  return parts.length > 2 ? `${text} …` : text
+}
 
 function valueText(words: Words, { run }: Facts, key: string, value: string): string {
   const name = /^(?:framework|slave|agent)Id$/.test(key) && nameOfId(run.trace, value)
@@ -24,10 +31,11 @@ function valueText(words: Words, { run }: Facts, key: string, value: string): st
   if (/^[0-9a-f-]{32,36}$/.test(value)) return `${value.slice(0, 8)}…`
   if (key === 'executorId') return shortTaskId(toInstanceId(value))
   if (/^(?:taskIds?|instanceId|id)$/.test(key)) return shortTaskId(value)
-  if (/^(?:resources|total|guarantees|limits)$/.test(key)) return resourcesText(words, value)
+  if (/^(?:resources|total|guarantees|limits)$/.test(key)) return mainResources(words, value)
   if (key === 'gracePeriod') return words.duration(Number(value) / NS_PER_MS)
   if (/^(?:failoverTimeout|startGracePeriod|timeout)$/.test(key)) return words.duration(Number(value) * 1000)
-  return maskCredentials(value)
+  const text = maskCredentials(value)
+  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text
 }
 
 /** Keys that the message lacks are left out. */
@@ -37,9 +45,10 @@ export function fieldsOf(words: Words, facts: Facts, keys: readonly string[]): r
     const values = facts.all(key)
     if (!values || values[0] === '') return []
     const distinct = [...new Set(values)]
+    // The resources of several offers or tasks would take too many lines.
+    if (key === 'resources' && values.length > 1) return []
     const texts = distinct.slice(0, MAX_VALUES).map((value) => valueText(words, facts, key, String(value)))
-    if (distinct.length > MAX_VALUES) texts.push('…')
-    const value = key === 'resources' ? texts.join(' | ') : words.series(texts)
+    const value = words.series(distinct.length > MAX_VALUES ? [...texts, '…'] : texts)
     return { key, value: value || words.with(STEP_CAPTION_TEXTS).t('field.none') }
   })
 }

@@ -25,7 +25,7 @@ export interface Step extends Explanation {
 function explainOverviewRow(context: StepContext, row: DiagramRow, { caption, label }: OverviewRow): RecordExplanation {
   const { run, words, cursor } = context
   const first = row.records.find((record) => run.isSent(record)) ?? row.records[0]
-  const isOneMessage = row.hops.length > 0 && row.records.length <= row.hops.length
+  const isOneMessage = row.hops.length > 0 && row.records.filter((i) => run.isSent(i)).length <= row.hops.length
   const own = caption.sentences.join(words.gap)
   const fromTable = first !== undefined && (isOneMessage || own === '') ? explainEvent(context, first, label) : null
   // The diagram adds to the label of an update that carries a newer state.

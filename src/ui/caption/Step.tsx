@@ -10,6 +10,8 @@ import { useApp, useSession, useWords } from '../widgets/context.ts'
 import styles from './caption.module.css'
 import { CaptionText } from './CaptionText.tsx'
 
+/** A longer name is left to the chapter's line in the diagram. */
+const MAX_CHAPTER_LENGTH = 36
 const STEPS = new WeakMap<Moment, Step | null>()
 
 function useStep(moment: Moment): Step | null {
@@ -27,11 +29,12 @@ interface StepProps {
 export function StepText({ moment, fallback }: StepProps): ReactNode {
   const step = useStep(moment)
   if (!step) return fallback
+  const isChapterShown = step.chapter !== step.headline && step.chapter.length <= MAX_CHAPTER_LENGTH
+  const place = [isChapterShown && step.chapter, step.place].filter(Boolean).join(' · ')
   return (
     <>
-      <div key={step.chapter} className={styles.place}>
-        <span>{step.chapter}</span>
-        {step.place === '' ? null : <span> · {step.place}</span>}
+      <div key={place} className={styles.place}>
+        {place}
       </div>
       <CaptionText headline={step.headline} text={step.why} isWhy />
     </>
@@ -59,7 +62,7 @@ export function StepFields({ moment }: StepProps): ReactNode {
             {fields.map(({ key, value }) => (
               <Fragment key={key}>
                 <dt>{key}</dt>
-                <dd title={value}>{value}</dd>
+                <dd>{value}</dd>
               </Fragment>
             ))}
           </dl>

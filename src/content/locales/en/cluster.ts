@@ -2,6 +2,7 @@
 export default {
   title: 'Cluster',
   agents: { one: '{count} agent', other: '{count} agents' },
+  noneInContact: 'no agent in contact',
   inUse: '{used} of {total} in use',
   noAgents: 'No agent has started yet.',
   masterDown: 'This is what the master knew before it went down.',

@@ -1,6 +1,7 @@
 export default {
   title: '集群',
   agents: '{count} 个代理节点',
+  noneInContact: '没有可联系的代理节点',
   inUse: '共 {total}，已用 {used} 个',
   noAgents: '还没有代理节点启动。',
   masterDown: '这是管理节点宕机前掌握的情况。',

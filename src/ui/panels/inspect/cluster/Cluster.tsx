@@ -100,7 +100,11 @@ export function Cluster({ agentEditor }: { readonly agentEditor?: ReactNode }): 
     <section className={styles.section} aria-label={t('title')}>
       <header>
         <h2>{t('title')}</h2>
-        <p>{t('inUse', { used: words.number(used, 1), total: amountText(words, 'cpus', total) })}</p>
+        <p>
+          {reachable.length === 0
+            ? t('noneInContact')
+            : t('inUse', { used: words.number(used, 1), total: amountText(words, 'cpus', total) })}
+        </p>
       </header>
       {isMasterDown ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
