@@ -44,6 +44,7 @@ test.describe('actions', () => {
   test('lose a message, which is shown as lost with the reason', async ({ mesoscope }) => {
     await mesoscope.open()
     await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'POST /v2/apps' }))
+    await mesoscope.page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
     await mesoscope.breakIt({ label: 'Lose this message' })
     await expect.poll(() => mesoscope.find({ type: 'lost' }).catch(() => -1)).toBeGreaterThan(0)
     const lost = await mesoscope.find({ type: 'lost' })

@@ -1,15 +1,17 @@
 /** "Lose this message": makes the branch without the message and the later actions, and plays it to its result. */
+import type { Words } from '#content/locales/words.ts'
 import { actionsWithLoss, type Launch, type Loss, type LossAnswer } from '#model/loss.ts'
 import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
+import { momentOf } from '../playback/moment.ts'
 import type { BranchName } from '../session/branchName.ts'
-import { currentBranch, type Selection, type Session } from '../session/session.ts'
+import { currentBranch, cursorAtRecord, type Selection, type Session } from '../session/session.ts'
 import { editInNewBranch } from '../session/userEdits.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
 import { askAboutLosses, knownAnswers } from './askAboutLosses.ts'
 
-/** Time for the result to reach the client. */
-const TRANSIT_MS = 200
+/** Where playback may pause, after the result. The first leaves it time to reach the client. */
+const PAUSE_AFTER_MS = [200, 1000, 2000, 3000, 5000] as const
 /** The branch lasts at least this long after its result. */
 const AFTER_RESULT_MS = 30_000
 
@@ -28,7 +30,13 @@ export function hasMovedOn(now: Session, before: Session): boolean {
   return hasOtherRun || now.playing || now.cursor.ordinal !== before.cursor.ordinal
 }
 
-export async function playLoss(app: App, loss: Loss, launch: Launch | null, name: BranchName): Promise<void> {
+export async function playLoss(
+  app: App,
+  words: Words,
+  loss: Loss,
+  launch: Launch | null,
+  name: BranchName,
+): Promise<void> {
   const { store, intents, playback, opener } = app
   intents.setPlaying(false)
   const answer = await searchResult(app, loss, launch)
@@ -40,9 +48,17 @@ export async function playLoss(app: App, loss: Loss, launch: Launch | null, name
   const details = editInNewBranch(opener.writer, { ...document, actions, untilMs }, name)
   if (details.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
   playback.seekTime(loss.atMs - 1)
-  const atMs = answer.resultAtMs + TRANSIT_MS
+  const atMs = answer.resultAtMs + Math.max(...PAUSE_AFTER_MS)
   const branch = await waitForRecords(opener.writer, { atMs }, { endsOnEdit: true, endsOnSeek: true })
-  if (branch) intents.playUntil(branch.trace.ordinalAt(atMs))
+  if (branch) intents.playUntil(pauseOrdinal(store.getState(), words, answer.resultAtMs))
+}
+
+/** Prefers a record at which the caption sums up, instead of explaining the last row. */
+function pauseOrdinal(session: Session, words: Words, resultAtMs: number): number {
+  const { trace } = currentBranch(session)
+  const ordinalAfter = (ms: number): number => trace.ordinalAt(resultAtMs + ms)
+  const sumsUp = (ms: number): boolean => momentOf(session, words, cursorAtRecord(trace, ordinalAfter(ms))).isSummary
+  return ordinalAfter(PAUSE_AFTER_MS.find(sumsUp) ?? PAUSE_AFTER_MS[0])
 }
 
 /** Undefined if the search fails, or if the user cancels it or moves on. */

@@ -91,7 +91,7 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
   Pulling: () => rewrite(['imagePullMs'], () => 1),
   Starting: ({ how }) =>
     how === 'unheard'
-      ? undo('loseNext', 'cutLink', 'cutOneWay', 'crashMaster', 'crashAgent', 'powerOff')
+      ? undo('loseNext', 'loseMessage', 'cutLink', 'cutOneWay', 'crashMaster', 'crashAgent', 'powerOff')
       : omit('containerLaunchMs'),
   Unhealthy: () => omit('healthChecks'),
   NotReady: () => omit('readinessChecks'),
@@ -100,5 +100,7 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
     how === undefined || check ? undo(agent) : omit('taskKillGracePeriodSeconds'),
   OldVersion: (_facts, asked) => 'app' in asked && act({ do: 'restartApp', framework: 'marathon', app: asked.app }),
   NoOffers: ({ agent, how }, asked) =>
-    how === 'unanswered' ? undo('loseNext', 'cutLink', 'cutOneWay') : !agent && !how && addAgent()({}, asked),
+    how === 'unanswered'
+      ? undo('loseNext', 'loseMessage', 'cutLink', 'cutOneWay')
+      : !agent && !how && addAgent()({}, asked),
 }

@@ -30,7 +30,7 @@ export function markedMessage({ now: { trace, scenario }, row, chapter }: Moment
 }
 
 export function loseMessage(app: App, words: Words, loss: Loss, launch: Launch | null): void {
-  void playLoss(app, loss, launch, branchNameFromFeatureText(words, LOSS_TEXTS, 'branch', { name: loss.name }))
+  void playLoss(app, words, loss, launch, branchNameFromFeatureText(words, LOSS_TEXTS, 'branch', { name: loss.name }))
 }
 
 export function loseMessageEntry(app: App, words: Words): MenuAction {
