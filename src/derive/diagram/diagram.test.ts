@@ -48,6 +48,7 @@ describe('a launch of three instances', () => {
     const rows = run.rows({ figure: 'overview' })
     expect(rows.map(({ shape, marks }) => marks.map(({ of, state }) => `${of} ${state}`).join(', ') || shape)).toEqual([
       'instance scheduled',
+      'message',
       'pause',
       'instance provisioned',
       'task staging',
@@ -204,17 +205,11 @@ describe('rows of the Overview', () => {
     expect(text).not.toContain('instance provisioned')
   })
 
-  it('have one pause above a revealed message that ends it', () => {
-    const run = lastChapter(cluster([submit('/web', 1), submit('/api', 1, 12_000)], 20_000))
-    const rows = run.rows({
-      figure,
-      revealed: run
-        .sent('UPDATE_FRAMEWORK')
-        .filter((i) => run.trace.at[i] > 12_000)
-        .slice(0, 1),
-    })
-    expect(rows.slice(1, 4).map(({ shape }) => shape)).toEqual(['pause', 'message', 'message'])
-    expect(rows[2].label).toBe('UPDATE_FRAMEWORK: wants offers')
+  it('show the wait before a scheduler asks for offers again, and the one after', () => {
+    const rows = lastChapter(cluster([submit('/web', 1), submit('/api', 1, 12_000)], 20_000)).rows({ figure })
+    expect(rows.slice(1, 5).map(({ shape }) => shape)).toEqual(['pause', 'message', 'pause', 'message'])
+    expect(rows[1].label).toContain('until Marathon turns offers back on')
+    expect(rows[2].label).toBe('Marathon asks for offers again')
     expect(rows.flatMap(({ marks = [] }) => marks.map(({ state }) => state))).not.toContain('offered')
   })
 

@@ -133,7 +133,7 @@ export class Sections {
 
   /** Rule 3: a section follows everything, unless its first launch would be hard to find or lie past its end. */
   private defaultFollow(index: number): Follow {
-    const { owner, firstOrdinal } = this.chapters[index] as ChapterStart
+    const { owner, firstOrdinal, isLoss } = this.chapters[index] as ChapterStart
     if (!owner) return EVERYTHING
     const instances = knownInstances(this.run.trace)
     const firstInstanceBefore = (end: number) => instances.launchedIn(firstOrdinal, end, { owner, limit: 1 })[0]
@@ -143,7 +143,9 @@ export class Sections {
     // The deeper zoom levels add the calls inside each program, and so show only one instance at a time.
     const followsOne = this.view.depth > DEPTH.messages || this.view.followsOne
     const hasSeveralInstances = instances.byId.size > 1
-    if (followsOne && hasSeveralInstances) return { kind: 'instance', id: firstInstance.id }
+    // Following only the replacement of a lost instance would hide how the loss is reported.
+    if (followsOne && hasSeveralInstances)
+      return isLoss ? { kind: 'app', owner } : { kind: 'instance', id: firstInstance.id }
 
     // If /db's chapter begins before /web has launched anything, only a section that follows /web reaches that launch.
     const nextChapterStart = this.endOf(index, null)

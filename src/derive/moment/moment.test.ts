@@ -1,8 +1,11 @@
 import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
 import { overviewOf } from '../overview/overview.ts'
 import { expect, it } from 'vitest'
-import { DEFAULT_VIEW, type Figure } from '../view.ts'
-import { momentAt } from './moment.ts'
+import { agentViews, sumUsage } from '../cluster/agents.ts'
+import { findOutcomeRecord } from '../outcome.ts'
+import type { Figure } from '../view.ts'
+import { recordOfChapter } from './chapterPlaces.ts'
+import { momentAtRecord, momentsOfNext } from './moment.fixture.ts'
 
 const app = { id: '/shop', cmd: 'serve', cpus: 1, mem: 512, instances: 4 }
 
@@ -16,9 +19,60 @@ function shop(actions) {
   })
   const overview = overviewOf(run.trace, run.scenario, WORDS)
   const headlineAt = (ordinal: number, figure: Figure = 'overview') =>
-    momentAt({ ...run, ordinal, at: run.trace.at[ordinal] }, { ...DEFAULT_VIEW, figure }, WORDS).caption.headline
+    momentAtRecord(run, ordinal, { figure }).caption.headline
   return { ...run, overview, headlineAt }
 }
+
+const OVERVIEW = { figure: 'overview' } as const
+const labelsOf = (run, view) => [...momentsOfNext(run, view)].map(({ row }) => row.label)
+
+it('has nothing on offer at the notes before an offer', () => {
+  const moments = [...momentsOfNext(shop([]), OVERVIEW), ...momentsOfNext(runOf('two-frameworks'), OVERVIEW)]
+  const notes = moments.filter(({ row }) => /next allocation round|compares shares/.test(row.label))
+  expect(notes.length).toBeGreaterThan(0)
+  for (const { now, row } of notes) expect(sumUsage(agentViews(now)).offeredTo, row.label).toEqual([])
+})
+
+it.each([
+  { do: 'addAgent', agent: { id: 'agent-4', resources: 'cpus:4;mem:4096' } },
+  { do: 'setWeight', role: '*', weight: 2 },
+])('is a result where playback pauses after $do, with all agents active', (action) => {
+  const run = shop([{ atMs: 20_001, ...action }])
+  const pause = findOutcomeRecord(run.overview, { ...run, at: Infinity }, { atMs: 20_001 })
+  const { now, isResult, row } = momentAtRecord(run, pause, OVERVIEW)
+  expect([isResult, row.completeOrdinal]).toEqual([true, pause])
+  expect(agentViews(now).filter(({ status }) => status !== 'active')).toEqual([])
+})
+
+it('goes to the result of an earlier chapter', () => {
+  const run = shop([{ atMs: 20_000, do: 'crashAgent', agent: 'agent-1' }])
+  const { now, view } = momentAtRecord(run, run.end, OVERVIEW)
+  const { id } = run.overview.chaptersAt(run.end).find(({ kind }) => kind === 'launch')
+  const there = momentAtRecord(run, recordOfChapter(now, view, WORDS, id), OVERVIEW)
+  expect([there.chapter.id, there.caption.headline]).toEqual([id, '/shop is running'])
+  expect(there.now.at).toBeLessThan(12_000)
+})
+
+it('stops at the polls of BCS that find a change, and at no heartbeat', () => {
+  const run = runOf('bcs-launch')
+  expect(labelsOf(run, { depth: 2 }).filter((label) => /Inspect|HEARTBEAT/.test(label))).toEqual([
+    'InspectProcessStatus() finds it starting',
+    'InspectProcessStatus() finds it running',
+  ])
+  expect(
+    run
+      .rows({ depth: 2 })
+      .map(({ label }) => label)
+      .join(),
+  ).toContain('the start grace period')
+  expect(run.rows(OVERVIEW).find(({ label }) => label.includes('fetches')).label).toMatch(/0\.4\ss/)
+})
+
+it('follows one instance at Messages only if asked to', () => {
+  const run = shop([])
+  const launches = (view) => labelsOf(run, view).filter((label) => label.startsWith('RunTaskMessage')).length
+  expect([launches({ depth: 1 }), launches({ depth: 1, followsOne: true })]).toEqual([8, 2])
+})
 
 it('does not tell an earlier recovery again while an agent returns', () => {
   const { overview, trace, headlineAt } = shop([

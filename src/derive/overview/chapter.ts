@@ -120,6 +120,8 @@ export interface ChapterBody {
 export interface ChapterStart extends Pick<Chapter, 'id' | 'firstOrdinal' | 'owner'> {
   /** The record at which the chapter appears in the list. A long wait, for example, appears only once it has lasted. */
   readonly visibleFromOrdinal: number
+  /** Whether it begins with the loss of a task. */
+  readonly isLoss?: boolean
 }
 
 /** A place where playback and its buttons Back and Next stop. */

@@ -55,7 +55,7 @@ describe('the chapters of three apps', () => {
 
   it('merge parallel messages, and draw a status update as four hops', () => {
     const { rows } = body(of('/web')[0])
-    expect(rows).toHaveLength(8)
+    expect(rows).toHaveLength(9)
     const launch = rows.find(({ hops }) => hops[0].step === 7)
     expect(launch.label).toBe('launch /web × 3 on agent-1')
     expect(launch.records.map((i) => trace.text(trace.name[i]))).toEqual(Array(3).fill('RunTaskMessage'))
@@ -86,7 +86,7 @@ describe('the chapters of three apps', () => {
   it('draw a repeated exchange once, and say until when it is declined', () => {
     const [db] = of('/db')
     const { rows, caption } = body(db)
-    expect(rows.map(({ repeat }) => repeat?.count)).toEqual([undefined, undefined, 2, 2])
+    expect(rows.map(({ repeat }) => repeat?.count)).toEqual([undefined, undefined, undefined, 2, 2])
     expect(rows.at(-1).repeat.label).toMatch(/^2 times so far; declined until 171\.\d s$/)
     expect(caption.sentences).toContain('The cluster has 3 CPUs free in total, but a task cannot span machines.')
     expect(overview.settledAt(db.id)).toBe(rows.at(-1).completeOrdinal)

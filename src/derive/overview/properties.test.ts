@@ -133,12 +133,19 @@ describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
 
   it('shows at a cursor what a trace that ends there shows', () => {
     const { scenario, trace, overview } = run()
+    // The notes at an allocation announce its offers, which leave within the same millisecond.
+    const afterOffers = (cursor: number): number => {
+      const last = trace.ordinalAt(trace.at[cursor])
+      for (let i = last; trace.at[i] === trace.at[cursor]; i -= 1)
+        if (trace.typeOf(i) === 'allocation' && trace.cause[i] <= cursor) return last
+      return cursor
+    }
     const rng = makeRng(seed, 'cursors')
     const stops = stopsOf(overview)
     for (let k = 0; k < 6; k += 1) {
       const cursor = k % 2 === 0 ? nextInt(rng, 0, trace.count - 1) : stops[nextInt(rng, 0, stops.length - 1)].ordinal
       expect(shownAt(overview, cursor), `at ${cursor}`).toEqual(
-        shownAt(overviewIn('en', trace.fork(cursor + 1), scenario), cursor),
+        shownAt(overviewIn('en', trace.fork(afterOffers(cursor) + 1), scenario), cursor),
       )
     }
   })

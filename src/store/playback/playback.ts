@@ -80,6 +80,7 @@ export class Playback {
 
   /** Moves to a virtual time and stops playing. If that is not simulated yet, the ordinal catches up later. */
   seekTime(atMs: number): void {
+    this.deselectRow()
     if (atMs <= 0) return this.toStart()
     const { trace, halted, simulatedUntilMs } = currentBranch(this.host.store.getState())
     // A `quiet` run has ended because nothing more happens, so its trace is complete for any later time.

@@ -2,7 +2,7 @@
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import { type ReactNode, useState } from 'react'
+import { memo, type ReactNode, useEffect, useState } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
@@ -10,6 +10,9 @@ import styles from './diagram.module.css'
 
 /** Number of chapters listed on each side of the open one; a button triples it. */
 const INITIAL_PER_SIDE = 25
+/** In a longer list, the lines out of view are written only when the cursor has rested for a moment. */
+const MAX_EAGER_LINES = 40
+const REST_MS = 250
 
 export interface ChaptersProps<C> {
   readonly chapters: readonly C[]
@@ -28,16 +31,28 @@ export interface ChaptersProps<C> {
   readonly remarkOf?: ((chapter: C) => string | undefined) | undefined
 }
 
-export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly children: ReactNode }): ReactNode {
-  const { chapters, open, colorOf, isDimmed, onOpenChapter, timeOf, remarkOf, children } = props
-  const { onToggleChapter = onOpenChapter, isContinued } = props
-  const { t, number } = useWords(OVERVIEW_TEXTS)
+interface ListProps<C> extends ChaptersProps<C> {
+  /** How many lines on each side of the open chapter can be in view. */
+  readonly linesInView: number
+  readonly children: ReactNode
+}
+
+export function Chapters<C extends Chapter>(props: ListProps<C>): ReactNode {
+  const { chapters, open, linesInView, children } = props
+  const { t } = useWords(OVERVIEW_TEXTS)
   const [countPerSide, setCountPerSide] = useState(INITIAL_PER_SIDE)
   const openIndex = chapters.findIndex(({ id }) => id === open)
   const middle = openIndex < 0 ? chapters.length : openIndex
   const [from, to] = [Math.max(0, middle - countPerSide), Math.min(chapters.length, middle + countPerSide + 1)]
-  const dotColor = ({ kind, isTrouble, owner }: Chapter): string =>
-    kind === 'fault' && isTrouble ? 'var(--trouble)' : colorOf(owner)
+
+  const [restedOn, setRestedOn] = useState(chapters)
+  const isMoving = chapters.length > MAX_EAGER_LINES && restedOn !== chapters
+  useEffect(() => {
+    const timer = isMoving ? setTimeout(() => setRestedOn(chapters), REST_MS) : undefined
+    return () => clearTimeout(timer)
+  }, [isMoving, chapters])
+  const catchUp = isMoving ? () => setRestedOn(chapters) : undefined
+
   const moreButton = (label: string): ReactNode => (
     <li>
       <Button variant="bare" wide onClick={() => setCountPerSide(countPerSide * 3)}>
@@ -46,33 +61,61 @@ export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly
     </li>
   )
   return (
-    <ol className={styles.chapters} aria-label={t('chapters')}>
+    <ol className={styles.chapters} aria-label={t('chapters')} onWheel={catchUp} onTouchMove={catchUp}>
       {from > 0 ? moreButton(t('earlier', { count: from })) : null}
-      {chapters.slice(from, to).map((chapter) => (
+      {chapters.slice(from, to).map((chapter, index) => (
         <li key={chapter.id} data-chapter={chapter.id}>
-          <button
-            type="button"
-            className={styles.chapter}
-            aria-expanded={chapter.id === open}
-            data-trouble={(chapter.isResultTrouble && remarkOf?.(chapter) === undefined) || undefined}
-            data-dimmed={isDimmed?.(chapter.owner) || undefined}
-            onClick={({ target }) => ((target as Element).closest('svg') ? onToggleChapter : onOpenChapter)?.(chapter)}
-            onKeyDown={(event) => {
-              if (event.key !== 'Enter' || !event.shiftKey) return
-              event.preventDefault()
-              onToggleChapter?.(chapter)
-            }}
+          <Deferrable
+            isOpen={chapter.id === open}
+            isDeferred={isMoving && Math.abs(from + index - middle) > linesInView}
           >
-            <Icon name={chapter.id === open ? 'down' : 'right'} />
-            <time>{timeOf?.(chapter) ?? t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
-            <i style={{ background: dotColor(chapter) }} />
-            <span>{isContinued && chapter.id === open ? t('continued', { label: chapter.label }) : chapter.label}</span>
-            <small>{remarkOf?.(chapter) ?? chapter.result}</small>
-          </button>
+            <Line list={props} chapter={chapter} />
+          </Deferrable>
           {chapter.id === open ? children : null}
         </li>
       ))}
       {to < chapters.length ? moreButton(t('later', { count: chapters.length - to })) : null}
     </ol>
+  )
+}
+
+/** A deferred line keeps what it shows. A new one is empty. */
+const Deferrable = memo(
+  ({
+    isDeferred,
+    children,
+  }: {
+    readonly isOpen: boolean
+    readonly isDeferred: boolean
+    readonly children: ReactNode
+  }) => (isDeferred ? <div className={styles.chapter} /> : children),
+  (shown, next) => next.isDeferred && !shown.isOpen,
+)
+
+function Line<C extends Chapter>({ list, chapter }: { readonly list: ChaptersProps<C>; readonly chapter: C }) {
+  const { colorOf, isDimmed, isContinued, onOpenChapter, onToggleChapter = onOpenChapter, timeOf, remarkOf } = list
+  const { t, number } = useWords(OVERVIEW_TEXTS)
+  const { label, kind, owner } = chapter
+  const isOpen = chapter.id === list.open
+  return (
+    <button
+      type="button"
+      className={styles.chapter}
+      aria-expanded={isOpen}
+      data-trouble={chapter.isResultTrouble || undefined}
+      data-dimmed={isDimmed?.(owner) || undefined}
+      onClick={({ target }) => ((target as Element).closest('svg') ? onToggleChapter : onOpenChapter)?.(chapter)}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' || !event.shiftKey) return
+        event.preventDefault()
+        onToggleChapter?.(chapter)
+      }}
+    >
+      <Icon name={isOpen ? 'down' : 'right'} />
+      <time>{timeOf?.(chapter) ?? t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
+      <i style={{ background: kind === 'fault' && chapter.isTrouble ? 'var(--trouble)' : colorOf(owner) }} />
+      <span>{isContinued && isOpen ? t('continued', { label }) : label}</span>
+      <small>{remarkOf?.(chapter) ?? chapter.result}</small>
+    </button>
   )
 }

@@ -13,7 +13,7 @@ import type { DiagramWords } from './lanes.ts'
 import { layoutRows, type PlacedRow, type RowLayoutContext } from './rowStack.ts'
 import styles from './rows.module.css'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
-import { type ScrollTarget, useRowWindow } from './useRowWindow.ts'
+import { type RowWindow, type ScrollTarget, useRowWindow } from './useRowWindow.ts'
 import { useScrolling } from './useScrolling.ts'
 
 /** A user's bookmark at the trace record with the index `ordinal`. It is drawn as a line between two rows. */
@@ -43,11 +43,15 @@ export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContex
   readonly height: number
 }
 
+/** The window moves during a render, which React then repeats. As a child, the rows are laid out only once. */
 export function Rows(props: RowsProps): ReactNode {
-  const { title, body, columns, target, markers = [], area, height, times, fromMs } = props
+  return <RowsInWindow {...props} rowWindow={useRowWindow(props.body.count, props.height, props.target)} />
+}
+
+function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): ReactNode {
+  const { title, body, columns, target, markers = [], area, rowWindow, times, fromMs } = props
   const svg = useRef<SVGSVGElement>(null)
   const words = useWords(OVERVIEW_TEXTS)
-  const rowWindow = useRowWindow(body.count, height, target)
   const { first, end, above: marginTop, below: marginBottom } = rowWindow
   const drawnRows = body.slice(first, end)
   const hasRowsBelow = end < body.count

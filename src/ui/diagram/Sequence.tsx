@@ -21,6 +21,8 @@ import { focusRowsOnArrowKey } from './useRowEvents.ts'
 // Constant defaults, so that `useMemo` does not see a new object on each render.
 const NO_LANES = [] as const
 const NOT_FOLDED = {}
+/** Neither a chapter's line nor a row is lower. */
+const MIN_LINE_PX = 26
 
 interface SequenceProps<C> extends ChaptersProps<C> {
   /** What a screen reader calls the diagram. */
@@ -61,6 +63,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
     const header = layout.heads.find((candidate) => candidate.columns.includes(column))
     return header && headers.statusOf(header.lane, header.kind).downSince
   }
+  const linesInView = Math.max(1, Math.ceil(size.height / MIN_LINE_PX) - (rows?.target.from ?? 0))
   // `Rows` scrolls to its `target` rows whenever their key changes. Another chapter or size must scroll again too.
   const scrollKey = `${props.open} ${rows?.target.key} ${width} ${size.height}`
   return (
@@ -81,7 +84,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
     >
       <LaneHeaders {...headers} columns={layout} colorOf={colorOf} />
       <div className={styles.area} ref={area}>
-        <Chapters {...props}>
+        <Chapters {...props} linesInView={linesInView}>
           {rows && width > 0 ? (
             <Rows
               {...rows}

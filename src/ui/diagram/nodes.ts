@@ -32,13 +32,20 @@ export function setAttributes(element: Element, attributes: Readonly<Record<stri
   }
 }
 
-function update(element: Element, { attributes, children, text }: SvgNode): void {
-  for (const name of element.getAttributeNames()) if (!(name in attributes)) element.removeAttribute(name)
-  setAttributes(element, attributes)
+/** What each element shows. Comparing with this is much faster than reading the page. */
+const shownNodes = new WeakMap<Element, SvgNode>()
+const EMPTY = svgNode('g', {})
+
+function update(element: Element, node: SvgNode): void {
+  const { attributes, children, text } = node
+  const shown = shownNodes.get(element) ?? EMPTY
+  shownNodes.set(element, node)
+  for (const name in shown.attributes) if (!(name in attributes)) element.removeAttribute(name)
+  for (const name in attributes)
+    if (attributes[name] !== shown.attributes[name]) element.setAttribute(name, String(attributes[name]))
   const isLeaf = children.length === 0
-  const wasLeaf = element.firstElementChild === null
   // Setting the text also removes the content of the other kind: old children, or an old text.
-  if (isLeaf !== wasLeaf || (isLeaf && element.textContent !== text)) element.textContent = text
+  if (text !== shown.text || (isLeaf && shown.children.length > 0)) element.textContent = text
   if (!isLeaf) renderSvgNodes(element, children)
 }
 

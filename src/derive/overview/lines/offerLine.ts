@@ -14,7 +14,7 @@ import { shareSeries } from '#model/trace/series.ts'
 import { partitionPoint } from '#base/search.ts'
 import { seriesIndex } from '../../trace/seriesIndex.ts'
 import type { Scan } from '../scan/scan.ts'
-import { firstGrantIndex, type GrantOrder } from '../../drf/order.ts'
+import type { GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext } from '../context.ts'
@@ -22,7 +22,7 @@ import {
   activeOrderEntries,
   decisionOfRound,
   explainOrder,
-  orderForGrant,
+  firstOrderOf,
   orderForRound,
   QUOTA_STAGE,
 } from '../rows/shares.ts'
@@ -36,7 +36,7 @@ export function offerLine(context: LineContext): ChapterLine {
   const known = events.length > 0 ? events : chapter.events.slice(0, 1)
   const rounds = known.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
   // The chapter begins with a run of the allocator. The line lists the frameworks as they stood at its first grant.
-  const initialOrder = orderForGrant(context, chapter.firstOrdinal, firstGrantIndex(scan.trace, chapter.firstOrdinal))
+  const initialOrder = firstOrderOf(context, chapter.firstOrdinal)
   const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, initialOrder)
   const messageOrdinals = rounds.flatMap((round) => [
     [round.sentOrdinal],

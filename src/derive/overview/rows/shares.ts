@@ -14,10 +14,12 @@ import type { Decision } from '../../drf/decision.ts'
 import {
   drfOrderForGrant,
   explainPrecedence,
+  firstGrantIndex,
   type GrantOrder,
   type RankedFramework,
   type SorterNodeShare,
 } from '../../drf/order.ts'
+import { memoizePerTrace } from '../../trace/perTrace.ts'
 import type { Caption, OrderEntry } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import type { Phrases } from '../phrases.ts'
@@ -34,6 +36,8 @@ const MAX_EXPLAINED_SKIPS = 2
 const MAX_LISTED_SHARES = 4
 
 const GRANT_INDEXES_BY_ROUND = new WeakMap<OfferRound, readonly number[]>()
+/** By the record of an offer or an allocation. Decoding a large allocation at each jump would be slow. */
+const ordersOf = memoizePerTrace(() => new Map<number, GrantOrder | null>())
 
 export interface OrderExplanation {
   /** The reason in brief: `cpu-hungry has the lower share (33 % < 44 %)` */
@@ -167,5 +171,16 @@ export function decisionOfRound(context: OverviewContext, round: OfferRound, age
 /** A round is explained by the order for its first grant. */
 export function orderForRound(context: OverviewContext, round: OfferRound): GrantOrder | null {
   const [firstIndex] = grantIndexesOf(context, round)
-  return firstIndex === undefined ? null : orderForGrant(context, round.allocation.ordinal, firstIndex)
+  if (firstIndex === undefined) return null
+  return getOrAdd(ordersOf(context.scan.trace), round.sentOrdinal, () =>
+    orderForGrant(context, round.allocation.ordinal, firstIndex),
+  )
+}
+
+/** The order at the first grant of an allocation. */
+export function firstOrderOf(context: OverviewContext, allocation: number): GrantOrder | null {
+  const { trace } = context.scan
+  return getOrAdd(ordersOf(trace), allocation, () =>
+    orderForGrant(context, allocation, firstGrantIndex(trace, allocation)),
+  )
 }

@@ -1,0 +1,50 @@
+// @module-tag long
+import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
+import { DRF_TEXTS } from '#content/locales/features/drf.ts'
+import { BUILT_IN } from '#content/scenarios/index.ts'
+import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
+import { drfOrderAfter, drfOrderForGrant } from '#derive/drf/order.ts'
+import { continuedBelow, withChapterBelow } from '#derive/moment/chapterPlaces.ts'
+import { momentsOfNext } from '#derive/moment/moment.fixture.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import { frameworkName } from '#derive/text/names.ts'
+import { expect, it } from 'vitest'
+import { decidingShareText, type DrfWords, explainGrant } from '../panels/inspect/drf/drfText.ts'
+
+const DRF_WORDS = WORDS.with(CLUSTER_TEXTS).with(DRF_TEXTS) as DrfWords
+const VERDICT = /(\S+) (?:has the lower share|wins a tie) \((.+?) ([<=]) (.+?)\)/
+
+/** Compares the caption with the tab "Fair shares". Returns whether the caption names a winner. */
+function expectAgreement({ now: { trace, ordinal }, caption, chapter, row, decision }: Moment): boolean {
+  const text = [caption.headline, ...caption.sentences].join(' ')
+  const decided = decision && drfOrderForGrant(trace, decision.allocation, decision.grant)
+  const order = decided ?? drfOrderAfter(trace, ordinal)
+  const cards = order?.entries.map((entry) => decidingShareText(DRF_WORDS, order, entry)) ?? []
+  const explanation = decided ? explainGrant(DRF_WORDS, decided).join(' ') : ''
+  expect([text, chapter.label, chapter.result, row.label, explanation, ...cards].join()).not.toMatch(/NaN|undefined/)
+  const [verdict, winner, first, sign, second] = VERDICT.exec(text) ?? []
+  if (!verdict) return false
+  expect(frameworkName(decided?.grant.framework ?? '').toLowerCase(), text).toBe(winner.toLowerCase())
+  if (sign === '<')
+    for (const figure of [first, second]) expect(explanation, text).toContain(figure.replace(/ ÷ 1$/, ''))
+  else expect(explanation, text).not.toContain('lower')
+  return true
+}
+
+it.each(BUILT_IN.map(({ id }) => id).filter((id) => id !== 'large'))('Next shows one moment at a time in %s', (id) => {
+  const run = runOf(id)
+  for (const view of [{ figure: 'overview' }, { depth: 2 }] as const) {
+    let [lowestPlace, verdicts] = [0, 0]
+    for (const moment of momentsOfNext(run, view)) {
+      const { now, chapter, row } = moment
+      expect(row.completeOrdinal, row.label).toBe(now.ordinal)
+      const chapters = run.diagram(view).chaptersAt(now.ordinal)
+      const listed = withChapterBelow(chapters, chapter.id, continuedBelow(moment, moment.view))
+      const place = listed.findIndex((other) => other.id === chapter.id)
+      expect(place, `${chapter.id} at ${now.ordinal}`).toBeGreaterThanOrEqual(lowestPlace)
+      lowestPlace = place
+      if (expectAgreement(moment)) verdicts += 1
+    }
+    if (id === 'two-frameworks') expect(verdicts).toBeGreaterThanOrEqual(5)
+  }
+})
