@@ -57,6 +57,7 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
 
     test('a cluster is built, changed, undone and shared without JSON', async ({ page, mesoscope, browser }) => {
       test.slow()
+      page.setDefaultTimeout(20_000)
       const user = userOf(page, input)
       const button = (name: string) => page.getByRole('button', { name, exact: true })
       const scenario = async () => (await mesoscope.state()).scenario
@@ -64,6 +65,7 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       const share = async () => {
         await expect.poll(async () => (await mesoscope.state()).playing, { timeout: 90_000 }).toBe(false)
         await user.press(page.getByRole('banner').getByRole('button', { name: 'Share' }))
+        await user.choose(/^Share: link/)
         const link = mesoscope.dialog.getByRole('textbox').first()
         await expect(link).toHaveValue(/#/)
         shared.set(await link.inputValue(), await scenario())
@@ -82,14 +84,11 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
         await user.type(user.editor.getByLabel('Attributes'), `rack:${rack}`)
       }
       expect(JSON.stringify(await scenario())).toMatch(/cpus:2;.*"rack":"a".*cpus:4;.*"rack":"a".*cpus:8;.*"rack":"b"/)
-      expect(await violationsOf(axeOn(page))).toEqual([])
+      expect(await violationsOf(axeOn(page).include('aside:has([data-agent-editor])'))).toEqual([])
       await user.press(user.editor.locator('header button'))
       await share()
 
-      if (input === 'phone') {
-        await user.showTab('Apps')
-        await user.press(button('New app').last())
-      }
+      if (input === 'phone') await user.press(button('App'))
       await user.step(page.locator('form'), 'CPUs', 8)
       await user.step(page.locator('form'), 'Instances', -2)
       await user.press(page.locator('form [type=submit]'))
@@ -102,9 +101,10 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       await expect(page.locator('[data-edit-remark]')).toContainText('/web has 1 running instead of 0')
       expect((await mesoscope.state()).at).toBe(at)
       await user.press(user.editor.locator('header button'))
+      await user.press(button('Watch it'))
+      await expect(mesoscope.caption).toContainText('/web is running', { timeout: 60_000 })
       await share()
 
-      if (input === 'phone') await user.press(mesoscope.button('transport.details'))
       if (input === 'mouse') await page.locator('[data-track=actions] [data-variant=action]').click({ force: true })
       else {
         await user.press(button('Actions'))

@@ -14,7 +14,7 @@ import { type Branch, currentBranch } from '#store/session/session.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { type Baseline, lastEditStore } from './lastEdit.ts'
-import { servingAt } from './serving.ts'
+import { servingAt, SOON_MS } from './serving.ts'
 
 export type EditingWords = FeatureWords<typeof EDITING_TEXTS.en>
 
@@ -41,6 +41,7 @@ function baselineOf(branch: Branch, atMs: number): Baseline {
     simulatedUntilMs,
     atMs,
     serving: servingAt(branch, atMs),
+    servingSoon: servingAt(branch, atMs + SOON_MS),
     refused: new Set(refusedActions(branch)),
   }
 }

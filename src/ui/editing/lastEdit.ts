@@ -12,6 +12,7 @@ export interface Baseline {
   /** The cursor's time, at which `serving` was counted. */
   readonly atMs: number
   readonly serving: Serving | null
+  readonly servingSoon: Serving | null
   readonly refused: ReadonlySet<Action>
 }
 

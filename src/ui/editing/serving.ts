@@ -3,6 +3,9 @@ import { historyOf } from '#derive/history/history.ts'
 import { stepAt, workloadsUntil } from '#derive/history/steps.ts'
 import type { Branch } from '#store/session/session.ts'
 
+/** Playing pauses where an app begins to wait. If an edit lets it launch there instead, it serves within this time. */
+export const SOON_MS = 10_000
+
 /** The serving instances of each workload, by its id. */
 export type Serving = ReadonlyMap<string, number>
 

@@ -46,6 +46,8 @@ export default {
   'did.change': '“{action}” was changed.',
   'effect.none': 'As many instances run as before.',
   'effect.one': '{name} has {now} running instead of {before}.',
+  'effect.soon': 'In a moment, {name} has {now} running instead of {before}.',
+  watch: 'Watch it',
   'effect.more': '{count} more changed.',
   compare: 'Compare with before',
   before: 'Before the edit',

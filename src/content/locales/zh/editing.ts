@@ -45,6 +45,8 @@ export default {
   'did.change': '“{action}”已修改。',
   'effect.none': '运行中的实例数与之前相同。',
   'effect.one': '{name} 有 {now} 个在运行，之前是 {before} 个。',
+  'effect.soon': '片刻之后，{name} 有 {now} 个在运行，之前是 {before} 个。',
+  watch: '看看过程',
   'effect.more': '另有 {count} 项变化。',
   compare: '与之前对比',
   before: '修改之前',

@@ -32,7 +32,7 @@ function moveFocus(event: KeyboardEvent<SVGSVGElement>, step: number): void {
   next?.focus()
 }
 
-/** Makes room for an inset. It never moves up while it is open, so that its buttons stay under the pointer. */
+/** Makes room for an inset. It moves up only once the mouse has left, so that its buttons stay under the pointer. */
 function useInset(closed: Scene | null, cardKey: string | undefined) {
   const insetElement = useRef<HTMLDivElement>(null)
   const { height } = useSize(insetElement)
@@ -47,6 +47,7 @@ function useInset(closed: Scene | null, cardKey: string | undefined) {
     insetElement,
     insetStyle,
     insetHeight: height,
+    onMouseLeave: () => setPlace({ cardKey, top: 0 }),
   }
 }
 
@@ -71,7 +72,8 @@ export function SceneView({ label, layout, onSelect, inset }: SceneViewProps): R
   // Punctuation is removed, because the ids of the hatch patterns must be valid inside `url(#…)`.
   const sceneId = useId().replaceAll(/\W/g, '')
   const { width } = useSize(frame)
-  const { scene, insetElement, insetStyle, insetHeight } = useInset(width > 0 ? layout(width) : null, inset?.cardKey)
+  const closed = width > 0 ? layout(width) : null
+  const { scene, insetElement, insetStyle, insetHeight, onMouseLeave } = useInset(closed, inset?.cardKey)
   const geometry = [width, insetStyle?.top, insetHeight].join()
   useLayoutEffect(() => {
     if (!svg.current || !scene) return
@@ -115,7 +117,11 @@ export function SceneView({ label, layout, onSelect, inset }: SceneViewProps): R
         <g data-layer="boxes" />
         <g data-layer="labels" aria-hidden="true" />
       </svg>
-      <div ref={insetElement} style={insetStyle}>
+      <div
+        ref={insetElement}
+        style={insetStyle}
+        onPointerLeave={({ pointerType }) => pointerType === 'mouse' && onMouseLeave()}
+      >
         {inset?.content}
       </div>
     </div>
