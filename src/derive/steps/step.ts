@@ -39,10 +39,10 @@ function explainOverviewRow(context: StepContext, row: DiagramRow, { caption, la
   }
 }
 
-/** Null if the moment's caption is the summary of its chapter. */
+/** Null if no row is marked. */
 export function stepAt(moment: Moment, figure: ViewOptions['figure'], words: Words): Step | null {
   const { now, row, chapter } = moment
-  if (moment.isSummary || !row || !chapter) return null
+  if (!row || !chapter) return null
   const run = runIndex(now.trace, now.scenario)
   const context = { run, words, cursor: now.ordinal }
   const overviewRow = figure === 'overview' ? moment.overviewRow : null

@@ -17,6 +17,11 @@ function isTooFastToRead(session: Session): boolean {
   return session.playing && session.view.figure !== 'overview' && msPerRow(session) < MIN_READING_MS
 }
 
+/** Playback pauses at a lost message, whose chapter may have nothing to sum up yet. */
+function isBareLoss({ isResult, row, caption }: Moment): boolean {
+  return isResult && row?.hops[0]?.fate === 'lost' && caption?.sentences.length === 0
+}
+
 function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
   const { t, gap } = useWords(OVERVIEW_TEXTS)
   const { headline, sentences } = moment.caption ?? { headline: t('before'), sentences: [t('before.how')] }
@@ -27,6 +32,6 @@ export function MomentText({ moment }: { readonly moment: Moment }): ReactNode {
   // The first step should not wait for the download. If that fails, `StepText` reports it when it is needed.
   useEffect(() => void import('./Step.tsx').catch(() => undefined), [])
   const isTooFast = useSession(isTooFastToRead)
-  if (moment.isSummary || isTooFast) return <OverviewText moment={moment} />
+  if (isTooFast || (moment.isSummary && !isBareLoss(moment))) return <OverviewText moment={moment} />
   return <StepText moment={moment} fallback={<CaptionText headline={moment.row?.label ?? ''} text="" />} />
 }

@@ -59,7 +59,7 @@ export default {
   'state.timeout': 'timed out',
   'state.shutdown': 'shut down',
   'state.exited': 'exited',
-  'state.metadata': 'checking its package',
+  'state.metadata': 'preparing',
   'state.command': 'running its command',
   'state.foreground': 'in the foreground',
   'task.TASK_STAGING': 'staging',

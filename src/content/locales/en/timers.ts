@@ -104,7 +104,7 @@ export default {
     'A container cannot start without its image. The time counts against the executor’s deadline to register.',
   'happens.containerLaunch': 'The container’s start on {agent} takes {span}',
   'purpose.containerLaunch':
-    'The container limits what a task can use. The first program in it is the executor, not the task’s command.',
+    'A container limits what a task can use. The agent does not run the task’s command itself: it starts an executor for that.',
   'happens.memoryGrowth': 'A task reaches its memory limit',
   'purpose.memoryGrowth':
     'A process that wants too much CPU is slowed down. Memory cannot be taken back, so the container is killed.',
@@ -124,7 +124,7 @@ export default {
   'purpose.killGrace': 'A process gets this long to exit after SIGTERM. Then SIGKILL makes sure that the kill ends.',
   'happens.dockerInspect': 'The executor asks Docker about the container',
   'purpose.dockerInspect':
-    'Docker starts the process, not the executor. So the executor has to ask before it can report the task as running.',
+    'The executor has only called “docker run”, which does not say when the container is up. It has to ask before it reports the task as running.',
   'happens.nestedLaunch': 'Starting the group’s containers takes {span}',
   'purpose.nestedLaunch':
     'Each task of a group gets a container inside the executor’s, so that they can share network and volumes.',

@@ -58,7 +58,7 @@ export default {
   'state.timeout': '超时',
   'state.shutdown': '已关闭',
   'state.exited': '已退出',
-  'state.metadata': '正在核对程序包',
+  'state.metadata': '准备中',
   'state.command': '执行命令中',
   'state.foreground': '前台运行',
   'task.TASK_STAGING': '待启动',

@@ -74,7 +74,7 @@ export default {
   'happens.imagePull': '{agent} 上的镜像拉取在 {span}后结束',
   'purpose.imagePull': '没有镜像，容器就无法启动。这段时间计入执行器的注册时限。',
   'happens.containerLaunch': '{agent} 启动容器用时 {span}',
-  'purpose.containerLaunch': '容器限制任务可用的资源。其中最先运行的程序是执行器，而不是任务的命令。',
+  'purpose.containerLaunch': '容器限制任务可用的资源。代理节点自己不运行任务的命令，而是为此启动一个执行器。',
   'happens.memoryGrowth': '任务达到内存上限',
   'purpose.memoryGrowth': '进程用 CPU 太多只会被限速。内存却无法收回，所以容器会被终止。',
   'happens.containerUpdate': '{agent} 已调整容器的资源',
@@ -88,7 +88,8 @@ export default {
   'happens.killGrace': '{span}的宽限期已过',
   'purpose.killGrace': '进程收到 SIGTERM 后有这么长的时间退出，之后由 SIGKILL 确保终止完成。',
   'happens.dockerInspect': '执行器向 Docker 查询容器',
-  'purpose.dockerInspect': '进程由 Docker 而不是执行器启动，所以执行器要先查询，才能报告任务已在运行。',
+  'purpose.dockerInspect':
+    '执行器只是调用了“docker run”，它不会告知容器何时就绪。执行器要先查询，才能报告任务已在运行。',
   'happens.nestedLaunch': '启动任务组的容器用时 {span}',
   'purpose.nestedLaunch': '组内每个任务在执行器的容器内各有一个容器，因此可以共用网络和卷。',
   'happens.dockerKillRetry': '执行器再次尝试停止容器',

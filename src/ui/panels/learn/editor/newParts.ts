@@ -28,7 +28,7 @@ export function launchStepParts(words: Words, trace: TraceStore): readonly Part[
 function defaultTitle(words: Words, session: Session, subject: Subject | null): string {
   const record = subject?.kind === 'row' ? (subject.ordinal ?? null) : null
   const moment = momentOf(session, words, session.cursor, { record })
-  return (stepAt(moment, session.view.figure, words) ?? moment.caption)?.headline ?? ''
+  return (moment.isSummary ? moment.caption : stepAt(moment, session.view.figure, words))?.headline ?? ''
 }
 
 /** Adds parts after the open one, or at the end, as far as there is room. `opensLast`: show the last one's form. */

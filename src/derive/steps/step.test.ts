@@ -1,0 +1,65 @@
+import { describe, expect, it } from 'vitest'
+import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
+import { DEPTHS, stepThrough } from './steps.fixture.ts'
+
+const APP = { id: '/web', cmd: 'serve --password=hunter2', cpus: 1, mem: 512, env: { instances: 'hunter2' } }
+
+function stepsOf(depth: keyof typeof DEPTHS, ...actions: object[]) {
+  const run = runOf({
+    version: 1,
+    untilMs: 40_000,
+    agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app: APP }, ...actions],
+  })
+  const stops = stepThrough(run, DEPTHS[depth], WORDS)
+  return (label: string) => stops.filter(({ row }) => row.label.includes(label)).map(({ step }) => step)
+}
+
+describe('the caption of a step', () => {
+  const inside = stepsOf('inside')
+
+  it('has its place in the launch, the names of the run, a reason and fields', () => {
+    expect(inside('RegisterExecutorMessage')).toMatchObject([
+      {
+        chapter: 'Submit /web',
+        place: 'between steps 7 and 8',
+        headline: 'The executor registers with agent-1',
+        why: expect.stringContaining('holds tasks back'),
+        fields: [{ key: 'executorId' }, { key: 'frameworkId', value: expect.stringContaining('Marathon') }],
+      },
+    ])
+  })
+
+  it.each(['RunTaskMessage', 'UPDATE_FRAMEWORK', 'RECONCILE'])('tells the two purposes of %s apart', (name) => {
+    expect(new Set(inside(name).map(({ why }) => why)).size).toBe(2)
+  })
+
+  it('shows neither the command nor the environment', () => {
+    expect(JSON.stringify(stepsOf('wire')(''))).not.toContain('hunter2')
+  })
+
+  it('does not say that a lost message arrives, and tells its retry', () => {
+    const loss = { atMs: 10_500, do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' }
+    const headlines = stepsOf('inside', loss)('TASK_STARTING').map(({ headline }) => headline)
+    expect(headlines).toContain('TASK_STARTING never reaches the master')
+    expect(headlines).toContain('agent-1 sends TASK_STARTING again')
+    expect(headlines).not.toContain('agent-1 reports TASK_STARTING to the master')
+  })
+
+  it('gives a kill no place in a launch', () => {
+    const kill = stepsOf('inside', { atMs: 20_000, do: 'destroyApp', framework: 'marathon', app: '/web' })
+    expect(new Set(kill('TASK_KILLED').map(({ place }) => place))).toEqual(new Set(['']))
+  })
+
+  it('explains the latest state of an update in the Overview', () => {
+    const stops = stepThrough(runOf('first-app'), DEPTHS.overview, WORDS)
+    expect(stops.find(({ row }) => row.label.includes('latest state')).step.why).toContain('TASK_RUNNING waits behind')
+  })
+
+  it('lets the daemon start a process of BCS, not the executor', () => {
+    const headlines = stepThrough(runOf('bcs-launch'), DEPTHS.inside, WORDS).map(({ step }) => step.headline)
+    expect(headlines).toContain('The executor asks the daemon to start game.0')
+    expect(headlines.join()).not.toContain('The executor starts')
+  })
+})
