@@ -57,7 +57,7 @@ export function StepFields({ moment }: StepProps): ReactNode {
     <div key={record} className={styles.fields}>
       {fields.length === 0 ? null : (
         <>
-          <h3>{t('field.title')}</h3>
+          <b>{t('field.title')}</b>
           <dl>
             {fields.map(({ key, value }) => (
               <Fragment key={key}>
