@@ -35,6 +35,7 @@ test('the cluster follows the cursor, backwards too @smoke', async ({ mesoscope,
   await cluster.seek(28_900)
   await expect(cluster.agent('agent-3')).toHaveAccessibleName(/Pulling nginx/)
   await expect(cluster.picture).not.toContainText('/db')
+  await cluster.showTab('timing')
   await expect(cluster.section('selected.title')).toContainText(cluster.word('phase.pulling'))
 })
 
@@ -96,9 +97,12 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
   const cluster = new Cluster(mesoscope)
   const order = cluster.section('order.title')
   await cluster.open('two-frameworks')
-  await cluster.seek(3005)
-  await expect(order).toContainText('Next: memory-hungry.')
-  await order.getByText(cluster.word('order.latest'), { exact: true }).click()
+  await cluster.showTab('shares')
+  await cluster.seek(2900)
+  await expect(order).toContainText(cluster.word('order.held'))
+  await page.getByRole('button', { name: 'Next', exact: true }).click()
+  await expect(mesoscope.caption).toContainText('cpu-hungry gets the offer')
+  await expect(cluster.agent('agent-1')).toBeInViewport({ ratio: 1 })
   await expect(order).toContainText('cpu-hungry is offered 4 CPUs, 9 GB')
   await expect(order.locator('[data-share]').first()).toHaveAccessibleName(
     /^1. cpu-hungry: 33\s%; gets the offer; CPUs 3 of 9/,
@@ -148,13 +152,15 @@ test.describe('on a phone, in Chinese', () => {
         .tap()
     }
     await openSheet()
+    await cluster.showTab('shares')
     await expect(cluster.section('order.title')).toContainText('batch', { timeout: 40_000 })
     const label = cluster.word('set.weight', { name: 'batch' })
     await cluster
       .section('order.title')
       .getByRole('button', { name: cluster.word('set.more', { label }) })
       .tap()
-    await expect(cluster.section('order.title')).toContainText('权重 2', { timeout: 40_000 })
-    await expect(page.locator('[data-order=after]')).toBeInViewport()
+    await expect(page.locator('[data-chapter]').last()).toContainText('权重', { timeout: 40_000 })
+    await expect(page.getByRole('textbox', { name: label })).toHaveValue('2')
+    await expect(page.locator('[data-share=batch]')).toBeInViewport()
   })
 })

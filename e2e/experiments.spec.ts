@@ -44,8 +44,8 @@ const TOUR = [
   'Crash the master',
   'Restart the master',
   'Restart agent-1',
-  'Add a second framework',
-  'Raise the weight of batch',
+  'Let two teams compete',
+  'Raise the weight of builds',
 ]
 
 /** Sentences and clauses of five words or more that the left column shares with the page. Two fixes may have the same timing. */
@@ -76,9 +76,7 @@ async function takeTour(mesoscope: Mesoscope, press: (button: Locator) => Promis
     expect.soft(await repeatedSentences(page)).toEqual([])
     await counts.expectAgreement(button.toString())
   }
-  await expect(page.locator('[data-order=before] li').first()).toContainText('Marathon')
-  await expect(page.locator('[data-order=after] li').first()).toContainText('batch')
-  await expect(page.locator('[data-order=after] li').first()).toBeInViewport({ ratio: 1 })
+  await expect(overview.caption).toContainText(/builds and reports: \d tasks to \d.*Before, it was \d tasks to \d/)
   return place
 }
 

@@ -73,6 +73,25 @@ test('the state chart shows the path of an instance, stays still, opens a group,
   ).toBe('active')
 })
 
+test('the strips are in view below the cluster, follow a step, and open their chart', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/first-app?v=1&at=0&view=overview')
+  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'RunTaskMessage' }))
+  const strips = page.locator('[data-machine-row]')
+  const states = () => strips.evaluateAll((all) => all.map((strip) => strip.getAttribute('data-state')))
+  await expect.poll(states).toEqual(['Provisioned', 'live.staging', '', ''])
+  await page.getByRole('button', { name: 'Next', exact: true }).click()
+  await expect(page.locator('[data-machine-row][data-changed]')).toHaveAttribute('data-state', 'registering.starting')
+  await expect(strips.last()).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('[data-agent]')).toBeInViewport({ ratio: 1 })
+  await strips.first().click()
+  await page.getByRole('button', { name: /^All \d+ states/ }).click()
+  await expect(page.getByRole('row', { name: /^scheduled/ })).toContainText('it is not placed yet')
+  const back = page.getByRole('button', { name: mesoscope.word('machine.toChart') })
+  await expect(back).toBeInViewport({ ratio: 1 })
+  await back.click()
+  await expect(page.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', 'Provisioned')
+})
+
 test('a lane head of the Overview opens its state chart', async ({ mesoscope, page }) => {
   await page.goto('/#/s/first-app?v=1&at=261&view=overview')
   await mesoscope.ready()

@@ -51,8 +51,8 @@ test.describe('the same run in other panels', () => {
     await mesoscope.computed()
     await mesoscope.button('command.toEnd').click()
     await page.keyboard.press('G')
-    const order = page.getByRole('region', { name: 'Order of offers' })
-    await expect(order).toContainText('Next: ')
+    const order = page.getByRole('region', { name: 'Fair shares' })
+    await expect(order).toContainText('What each framework holds now')
     const title = order.getByText(/^Round \d+/)
     const last = (await title.textContent()) ?? ''
     await mesoscope.button('allocation.previous').click()

@@ -2,6 +2,7 @@
 import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { Params } from '#content/locales/words.ts'
+import type { ColumnTab } from '#store/session/openPanels.ts'
 import type { Locator } from '@playwright/test'
 import type { Mesoscope } from './mesoscope.ts'
 import { Overview } from './overview.ts'
@@ -39,6 +40,10 @@ export class Cluster {
       },
       [atMs, records] as const,
     )
+  }
+
+  async showTab(tab: ColumnTab): Promise<void> {
+    await this.mesoscope.page.getByRole('tab', { name: this.mesoscope.word(`sheet.${tab}`) }).click()
   }
 
   section(title: Key): Locator {

@@ -5,12 +5,15 @@ import { describe, expect, it } from 'vitest'
 import { agentViews, sumUsage } from './cluster/agents.ts'
 import { withFramework } from './cluster/additions.ts'
 import { taskMarksAt, tasksOn } from './cluster/tasks.ts'
-import { orderAroundChange } from './drf/change.ts'
+import { pageOverviewOf } from './contest/pageOverview.ts'
+import { withTeams } from './contest/teams.ts'
+import { WORDS } from './diagram/diagram.fixture.ts'
+import { drfOrderAfter } from './drf/order.ts'
 import { experimentsAt, subjectToFix } from './experiments.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import { findOutcomeRecord } from './outcome.ts'
-import { overviewIn, scenarioOf } from './overview/overview.fixture.ts'
+import { scenarioOf } from './overview/overview.fixture.ts'
 
 const submit = (id, cpus, instances) => ({
   do: 'submitApp',
@@ -23,7 +26,7 @@ function resultOf(document, change) {
   const scenario = scenarioOf(document)
   const at = (change.atMs ?? change.worksAtMs) + 170_000
   const { trace } = simulate(scenario, { untilMs: at })
-  const overview = overviewIn('en', trace, scenario)
+  const overview = pageOverviewOf(trace, scenario, WORDS)
   const ordinal = findOutcomeRecord(overview, { trace, scenario, at }, change)
   const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.defaultChapterAt(ordinal))
   return { document, chapter, trace, scenario, ordinal, at: trace.at[ordinal] }
@@ -43,7 +46,7 @@ function choose(moment, name) {
   expect(experiment, `${name} among ${offered(moment).join()}`).toBeDefined()
   if (experiment.action) return act(moment, experiment.action)
   const atMs = moment.at + 1
-  return resultOf(withFramework(moment.document, moment.scenario, 'batch', atMs), { atMs })
+  return resultOf(withTeams(moment.document, moment), { atMs })
 }
 
 /** The versions of the tasks that the cluster picture draws solid. */
@@ -56,7 +59,7 @@ describe('the experiments', () => {
   const start = { document: PLAYGROUND, at: 10_000 }
   const launched = act(start, submit('/web', 1, 3))
 
-  it('lead through a broken upgrade, two crashes, their repairs, a second framework and a weight', () => {
+  it('lead through a broken upgrade, two crashes, their repairs, a contest and a weight', () => {
     expect(offered(launched)).toEqual(['brokenVersion', 'powerOff', 'compete'])
     const broken = choose(launched, 'brokenVersion')
     expect([broken.chapter.outcome, offered(broken)]).toEqual(['waiting', ['cancelDeployment']])
@@ -71,22 +74,20 @@ describe('the experiments', () => {
     const repaired = choose(choose(masterDown, 'restartMaster'), 'restartAgent')
     expect(countsOf(repaired)).toMatchObject({ running: 3, unconfirmed: 0 })
     const weighted = choose(choose(repaired, 'compete'), 'weight')
-    const { before, after } = orderAroundChange(weighted)
-    expect([before, after].map(({ entries }) => entries[0].framework)).toEqual(['marathon', 'batch'])
+    expect(weighted.chapter.result).toMatch(/^\d tasks to \d → \d tasks to \d$/)
   })
 
   it('end a change of weight without open offers, although the framework is offered something every second', () => {
-    const competing = choose(act(start, submit('/web', 1, 6)), 'compete')
+    const { document, scenario, at } = act(start, submit('/web', 1, 6))
+    const competing = resultOf(withFramework(document, scenario, 'batch', at + 1), { atMs: at + 1 })
     const offerMs = Math.ceil(competing.at / 1000) * 1000
     const weighted = act({ ...competing, at: offerMs - 1 }, { do: 'setWeight', role: 'batch', weight: 2 })
     expect(sumUsage(agentViews(weighted)).offeredTo).toEqual([])
-    const batch = Object.values(orderAroundChange(weighted)).map(({ entries }) =>
-      entries.find(({ framework }) => framework === 'batch'),
+    const { trace, ordinal, chapter } = weighted
+    expect(drfOrderAfter(trace, ordinal).entries[0]).toMatchObject({ framework: 'batch', share: 0.5, weight: 2 })
+    expect(pageOverviewOf(trace, weighted.scenario, WORDS).captionAt(chapter.id, ordinal).sentences[0]).toContain(
+      'no two frameworks wait',
     )
-    expect(batch).toMatchObject([
-      { share: 0.5, weight: 1, dominant: 'cpus' },
-      { share: 0.5, weight: 2, dominant: 'cpus' },
-    ])
   })
 
   it('come with fixes in the chapter of an outage only if an app waits', () => {

@@ -112,8 +112,9 @@ function findContest(scan: Scan): Contest | null {
   }
 
   const isTeamTask = (task: Task): boolean => teams.some(({ workload }) => workload === scan.taskLog(task).workload)
-  const isTakenOver = ({ origin, workload, subject, events }: ChapterLog): boolean => {
-    if (origin === 'contest') return isOfTeam(subject) && events.every(({ task }) => !task || isTeamTask(task))
+  const isTakenOver = ({ origin, workload, events }: ChapterLog): boolean => {
+    // An app's launch has its rows in the app's chapter.
+    if (origin === 'contest') return events.every(({ task }) => !task || task.app !== '' || isTeamTask(task))
     return origin === 'idle' || (origin !== 'action' && teams.some((team) => team.workload === workload))
   }
   const opening = new Set(phases.flatMap((phase) => phase.opening))

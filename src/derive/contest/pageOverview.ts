@@ -7,13 +7,13 @@ import type { Chapter, ChapterBody, ChapterStart, Overview, PlaybackStop } from 
 import { lazyChapter } from '../overview/lines/lazyChapter.ts'
 import { defaultOpenChapter } from '../overview/openChapter.ts'
 import { chapterStarts, lastValueCache, overviewOf, scanOf } from '../overview/overview.ts'
-import { Phrases } from '../overview/phrases.ts'
+import { Phrases, truncateCaption } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import { nextStop, previousStop } from '../overview/stops.ts'
 import type { Formats } from '../text/whyText.ts'
 import { type Contest, contestOf, type Phase } from './contest.ts'
 import { phaseRows } from './rows.ts'
-import { describeSplit } from './split.ts'
+import { describeSplit, noRivalSentence } from './split.ts'
 
 const OVERVIEWS = new WeakMap<Overview, Overview>()
 const STARTS = new WeakMap<Contest, readonly ChapterStart[]>()
@@ -81,7 +81,7 @@ function chapterOfPhase(
   cursor: number,
   change: Chapter | undefined,
 ): Chapter {
-  const { id, firstOrdinal, teams, end } = phase
+  const { id, visibleFromOrdinal: firstOrdinal, teams, end } = phase
   const line = once(() => {
     const { result, caption } = describeSplit(scan, phrases, phase, cursor)
     const names = phrases.words.list(teams.map(({ workload }) => phrases.nameOf(workload)))
@@ -115,7 +115,10 @@ function withContest(overview: Overview, trace: TraceStore, scenario: Scenario, 
   const [memoizeChapters, memoizeBody] = [lastValueCache<readonly Chapter[]>(), lastValueCache<ChapterBody>()]
   const captionAt = (id: string, cursor: number) => {
     const phase = phaseAt(id, cursor)
-    return phase ? describeSplit(scan(), phrases, phase, clamp(cursor)).caption : overview.captionAt(id, cursor)
+    if (phase) return describeSplit(scan(), phrases, phase, clamp(cursor)).caption
+    const caption = overview.captionAt(id, cursor)
+    const noRival = noRivalSentence(scan(), phrases, id, cursor)
+    return noRival ? truncateCaption({ ...caption, sentences: [noRival, ...caption.sentences] }) : caption
   }
   return {
     ...pageStops(trace, scenario),

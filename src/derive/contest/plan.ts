@@ -115,8 +115,9 @@ function findResult(
   const atMs = (Math.floor(dueMs / roundMs) + 0.5) * roundMs
   const last = trace.count - 1
   if (scan.timeOf(last) <= atMs + 2 * roundMs && !scan.isEndOfRun(last)) return null
-  const ordinal = trace.ordinalAt(atMs)
-  return ordinal < end ? ordinal : null
+  // An action that the user takes at the result comes before that time, and must not take the result away.
+  const endsEarlier = end <= last && scan.timeOf(end) <= atMs - roundMs / 2
+  return endsEarlier ? null : Math.min(trace.ordinalAt(atMs), end - 1)
 }
 
 /** The hops land on decisions, so that Fair shares has one to show. */

@@ -1,5 +1,5 @@
 /** Measures how the teams split the cluster in a phase, and puts that into words. */
-import { sum } from 'd3'
+import { cumsum, sum } from 'd3'
 import { agentViews, reachableAgents, sumUsage } from '../cluster/agents.ts'
 import { quotaAt } from '../drf/next.ts'
 import { stepAt } from '../history/steps.ts'
@@ -10,17 +10,25 @@ import type { Scan } from '../overview/scan/scan.ts'
 import { type Phase, queuedAt, type Team } from './contest.ts'
 
 interface Split {
-  /** Running tasks, by team. */
+  /** Running tasks, by team: their usual number (the median over time), and their average. */
   readonly tasks: readonly number[]
-  /** The period of which they are the average; null if they are those of one moment. */
+  readonly means: readonly number[]
+  /** Null if the numbers are those of one moment. */
   readonly period: readonly [fromMs: number, toMs: number] | null
 }
 
 const countsOf = ({ workload }: Team) => workload.jobParts.map(({ received }) => received?.history.counts ?? [])
 
-function meanRunning(counts: readonly InstanceCounts[], fromMs: number, toMs: number): number {
-  const heldMs = (atMs: number, n: number) => Math.min(toMs, counts[n + 1]?.atMs ?? toMs) - Math.max(fromMs, atMs)
-  return sum(counts, ({ running, atMs }, n) => running * Math.max(0, heldMs(atMs, n))) / (toMs - fromMs)
+function runningOver(counts: readonly InstanceCounts[], fromMs: number, toMs: number) {
+  const spans = counts
+    .map(({ running, atMs }, n) => ({
+      running,
+      ms: Math.min(toMs, counts[n + 1]?.atMs ?? toMs) - Math.max(fromMs, atMs),
+    }))
+    .filter(({ ms }) => ms > 0)
+    .sort((a, b) => a.running - b.running)
+  const middle = cumsum(spans, ({ ms }) => ms).findIndex((ms) => ms >= (toMs - fromMs) / 2)
+  return { usual: spans[middle]?.running ?? 0, mean: sum(spans, ({ running, ms }) => running * ms) / (toMs - fromMs) }
 }
 
 /** Short tasks make the split wobble, so it is averaged once the phase has its result, for as long as all teams wait. */
@@ -29,13 +37,17 @@ function splitAt(scan: Scan, { teams, plan }: Phase, ordinal: number): Split {
   const toMs = scan.timeOf(ordinal)
   const isSteady = ordinal >= (resultOrdinal ?? Infinity) && teams.every((team) => queuedAt(team, ordinal) > 0)
   const period = isSteady && fromMs !== null && fromMs < toMs ? ([fromMs, toMs] as const) : null
-  const running = (counts: readonly InstanceCounts[]) =>
-    period ? meanRunning(counts, ...period) : (stepAt(counts, ordinal)?.running ?? 0)
-  return { tasks: teams.map((team) => sum(countsOf(team), running)), period }
+  const byTeam = (measure: 'usual' | 'mean') =>
+    teams.map((team) =>
+      sum(countsOf(team), (counts) =>
+        period ? runningOver(counts, ...period)[measure] : stepAt(counts, ordinal)?.running,
+      ),
+    )
+  return { tasks: byTeam('usual'), means: byTeam('mean'), period }
 }
 
 function ratioText(phrases: Phrases, { tasks }: Split): string {
-  const [count = 0, ...others] = tasks.map(Math.round)
+  const [count = 0, ...others] = tasks
   return others.reduce((a: string, b) => phrases.t('split.to', { a, b }), phrases.t('tasks', { count }))
 }
 
@@ -71,8 +83,8 @@ export function describeSplit(
   const split = splitAt(scan, phase, ordinal)
   const now = ratioText(phrases, split)
   const names = phase.teams.map(({ workload }) => phrases.nameOf(workload))
-  const parts = ({ tasks }: Split, digits: number) =>
-    words.list(tasks.map((n, k) => t('split.part', { name: names[k] ?? '', n: words.number(n, digits) })))
+  const parts = ({ means }: Split) =>
+    words.list(means.map((n, k) => t('split.part', { name: names[k] ?? '', n: words.number(n, 1) })))
   if (split.tasks.every((n) => n === 0) && phase.teams.every((team) => queuedAt(team, ordinal) === 0))
     return { result: t('split.over'), caption: phrases.caption(t('split.over')) }
   const headline = t('split.headline', { names: words.list(names), split: now })
@@ -82,7 +94,7 @@ export function describeSplit(
   }
   const [from = '', to = ''] = split.period?.map((ms) => phrases.timestamp(ms)) ?? []
   const measured = split.period
-    ? t('split.average', { from, to, parts: parts(split, 1) })
+    ? t('split.average', { from, to, parts: parts(split) })
     : sharesText(scan, phrases, phase, ordinal)
   if (!phase.roleChange || !phase.previous)
     return {
@@ -93,11 +105,11 @@ export function describeSplit(
   if (before === now)
     return {
       result: t('split.same', { split: now }),
-      caption: phrases.caption(headline, t('split.unchanged'), unmovedReason(scan, phrases, phase, ordinal), measured),
+      caption: phrases.caption(headline, measured, t('split.unchanged'), unmovedReason(scan, phrases, phase, ordinal)),
     }
   return {
     result: t('split.moved', { before, split: now }),
-    caption: phrases.caption(headline, t('split.before', { before }), measured, t('split.noKill')),
+    caption: phrases.caption(headline, measured, t('split.before', { before }), t('split.noKill')),
   }
 }
 
@@ -110,4 +122,17 @@ function sharesText(scan: Scan, phrases: Phrases, { teams }: Phase, ordinal: num
     return phrases.t('split.part', { name: phrases.nameOf(workload), n: phrases.percent(Math.max(...shares)) })
   })
   return phrases.t('split.shares', { parts: phrases.words.list(parts) })
+}
+
+/** Outside a contest, says why a new weight moves no task; null if two frameworks do wait. */
+export function noRivalSentence(scan: Scan, phrases: Phrases, chapterId: string, ordinal: number): string | null {
+  const action = scan.chaptersById.get(chapterId)?.action
+  if (action?.do !== 'setWeight' || action.impossible !== undefined) return null
+  // A scheduler outside the simulator does not reveal what it waits for.
+  if (scan.scenario.frameworks.some(({ kind }) => kind === 'external')) return null
+  const waiting = scan.history.workloads.filter(({ counts }) => {
+    const { wanted = 0, running = 0 } = stepAt(counts, ordinal) ?? {}
+    return running < wanted
+  })
+  return new Set(waiting.map(({ framework }) => framework)).size < 2 ? phrases.t('unmoved.noRival') : null
 }

@@ -21,9 +21,10 @@ export function continuedBelow({ now, chapter, row, isSelected }: Moment, view: 
     view.figure === 'overview'
       ? (('plan' in log ? log.plan() : rowsAndStopsOf(scan, log)).stops[0]?.ordinal ?? Infinity)
       : log.visibleFromOrdinal
+  const startOf = (log: ChapterLog | Phase): number => ('plan' in log ? log.visibleFromOrdinal : log.firstOrdinal)
   const contest = contestOf(scan)
   const listed: readonly (ChapterLog | Phase)[] = contest
-    ? [...contest.kept, ...contest.phases].sort((a, b) => a.firstOrdinal - b.firstOrdinal)
+    ? [...contest.kept, ...contest.phases].sort((a, b) => startOf(a) - startOf(b))
     : scan.chapters
   const lowest = listed.findLast(
     (log) => log.id === chapter.id || (log.visibleFromOrdinal <= now.ordinal && firstStopOf(log) <= now.ordinal),

@@ -135,6 +135,7 @@ function isPastRow({ trace, ordinal, at }: TraceMoment, view: ViewOptions, chapt
 
 /** The launch of a task belongs to the decision whose offer it has used. */
 function decisionOf(row: OverviewRow, rows: readonly OverviewRow[]): Decision | null {
+  if (row.endsTasks) return null
   const [task = ''] = row.tasks
   return row.decision ?? rows.find(({ decision, tasks }) => decision && tasks.includes(task))?.decision ?? null
 }

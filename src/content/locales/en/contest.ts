@@ -19,7 +19,7 @@ export default {
   'split.moved': '{before} → {split}',
   'split.before': 'Before, it was {before}.',
   'split.unchanged': 'That is the same as before.',
-  'split.average': 'From {from} to {to}, the average was {parts}.',
+  'split.average': 'The usual split from {from} to {to}; on average {parts}.',
   'split.shares': 'The dominant shares are {parts}.',
   'split.fair': 'DRF compares shares, not numbers of tasks.',
   'split.wobbles': 'The split can wobble, because whole agents are offered.',

@@ -95,8 +95,9 @@ export class ChapterLog {
     return this.root !== this
   }
 
-  get isBegunByUser(): boolean {
-    return this.root.origin === 'action'
+  /** Whether the user has asked for its launches, now or by submitting its app. */
+  get isAwaitedByUser(): boolean {
+    return this.root.origin === 'action' || this.workload?.isAppOrBcsProcess === true
   }
 
   get isBackdated(): boolean {

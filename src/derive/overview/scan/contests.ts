@@ -36,7 +36,7 @@ export class Contests {
     if (!allocation.contestChapter && this.seemsUsable(round, workloads)) this.openContest(round, round.sentOrdinal)
     allocation.rounds.push(round)
     // The chapter of a request such as "Scale /web" shows the offer too, and Next already stops for it there.
-    const isAwaitedByUser = workloads.some(({ currentChapter }) => currentChapter?.isBegunByUser)
+    const isAwaitedByUser = workloads.some(({ currentChapter }) => currentChapter?.isAwaitedByUser)
     if (allocation.contestChapter) {
       addRoundToChapter(allocation.contestChapter, round, { isSkippedByNext: isAwaitedByUser })
     } else {

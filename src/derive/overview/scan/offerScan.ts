@@ -161,7 +161,7 @@ function showInWorkloadChapter(scan: Scan, workload: WorkloadLog, round: OfferRo
   const chapter = resolveCurrentChapter(scan, workload, round.sentOrdinal)
   if (!chapter) return
   // Next stops in the contest's chapter instead, unless the user has asked for this launch.
-  const stopsInContest = round.allocation.contestChapter !== null && !chapter.isBegunByUser
+  const stopsInContest = round.allocation.contestChapter !== null && !chapter.isAwaitedByUser
   const isSkippedByNext = stopsInContest || hasUserMovedOn(scan, chapter, round.sentOrdinal)
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }

@@ -31,7 +31,7 @@ export function addLaunchEvent(scan: Scan, event: TaskEvent): ChapterLog[] {
   const current = resolveCurrentChapter(scan, workload, event.ordinal)
   const chapter = current ?? beginNextChapter(scan, workload, event.ordinal, { origin: 'demand' })
   // A user who has asked for the launch follows it in the chapter of that request.
-  if (!contestChapter || chapter.isBegunByUser) return addTo(event, { main: chapter, copy: contestChapter })
+  if (!contestChapter || chapter.isAwaitedByUser) return addTo(event, { main: chapter, copy: contestChapter })
   return addTo(event, { main: contestChapter, copy: chapter })
 }
 
