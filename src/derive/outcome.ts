@@ -13,7 +13,7 @@
 import { partitionPoint } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { least } from 'd3'
-import { OFFER_FREE_SEARCH_MS, nearestMomentWithoutOffers } from './drf/change.ts'
+import { OFFER_FREE_SEARCH_MS, nextMomentWithoutOffers } from './drf/change.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import type { HistoryEvent, Workload } from './history/types.ts'
@@ -33,7 +33,6 @@ const WAIT_FOR_INSTANCES_MS = 30_000
 const LAUNCH_SLACK_MS = 5000
 /** Time in which a status update gets from the master to the client, the user of Marathon's API. */
 const REPORT_TO_CLIENT_MS = 50
-const FORWARDS = 1
 
 const isSimulatedBeyond = (run: SimulatedSoFar, ms: number): boolean => run.at > ms
 
@@ -52,7 +51,7 @@ export function findOutcomeRecord(overview: Overview, run: SimulatedSoFar, chang
 function nextRecordWithoutOffers(run: SimulatedSoFar, ordinal: number): number | null {
   const at = run.trace.at[ordinal] as number
   if (!isSimulatedBeyond(run, at + OFFER_FREE_SEARCH_MS)) return null
-  return nearestMomentWithoutOffers({ ...run, ordinal, at }, FORWARDS).ordinal
+  return nextMomentWithoutOffers({ ...run, ordinal, at }).ordinal
 }
 
 function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {

@@ -1,7 +1,7 @@
 /** Measures how the teams split the cluster in a phase, and puts that into words. */
 import { cumsum, sum } from 'd3'
 import { agentViews, reachableAgents, sumUsage } from '../cluster/agents.ts'
-import { quotaAt } from '../drf/next.ts'
+import { quotaAt } from '../drf/quota.ts'
 import { stepAt } from '../history/steps.ts'
 import type { InstanceCounts, Task } from '../history/types.ts'
 import type { Caption } from '../overview/chapter.ts'

@@ -7,7 +7,6 @@
 import { asObject, sameJson } from '#base/json.ts'
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
-import { latestRoleChange } from '#derive/drf/change.ts'
 import { type Experiment, experimentsAt, subjectToFix } from '#derive/experiments.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { UntimedAction } from '#derive/repairs.ts'
@@ -19,14 +18,12 @@ import { type ReactNode, useRef } from 'react'
 import { experimentEntries } from '../acting/experimentMenu.ts'
 import { useAnnounceCaptionSubject } from '../panels/explain/why/captionSubject.ts'
 import { Button } from '../widgets/Button.tsx'
-import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { useRefocusOnRemoval } from '../widgets/focus.ts'
 import { lazily } from '../widgets/lazily.tsx'
-import { useScreenSize } from '../widgets/media.ts'
 import { useShownMoment } from '../widgets/moment.ts'
 import styles from './caption.module.css'
 
-const OrderChange = lazily(async () => (await import('../panels/inspect/drf/OrderChange.tsx')).OrderChange)
 const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx')).Fixes)
 
 const isRepeatedClick = ({ detail: clickCount }: { readonly detail: number }): boolean => clickCount > 1
@@ -83,12 +80,6 @@ function suggestionsAt(moment: TraceMoment, { chapter, isAtRow }: ExperimentsPro
   return { experiments: [...repairs, ...others.slice(0, 1)], fixesFor: waiting }
 }
 
-/** Smaller screens have no panel for the DRF order, so its last change is shown here unless the bottom sheet has it. */
-function useShowsDrfOrder(moment: TraceMoment): boolean {
-  const isInSheet = useOpenPanels(({ sheet }) => sheet.tab === 'shares' && sheet.size !== 'closed')
-  return useScreenSize() !== 'desktop' && !isInSheet && latestRoleChange(moment) !== null
-}
-
 interface ExperimentsProps {
   readonly chapter: Chapter
   /** Whether the caption explains one row of the sequence diagram instead of the whole chapter. */
@@ -102,12 +93,10 @@ export function Experiments(props: ExperimentsProps): ReactNode {
   const controls = useRef<HTMLDivElement>(null)
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
   useRefocusOnRemoval(controls)
-  const showsDrfOrder = useShowsDrfOrder(moment)
   const { experiments, fixesFor, mayCompare = false } = suggestionsAt(moment, props)
   const entries = experimentEntries(app, words, moment, experiments, { mayCompare })
   return (
     <div ref={controls} className={styles.controls} data-controls>
-      {showsDrfOrder ? <OrderChange moment={moment} /> : null}
       {entries.length === 0 ? null : (
         <fieldset className={styles.experiments}>
           <legend>{words.t('tryNext')}</legend>

@@ -49,4 +49,8 @@ export default {
   invalid: 'Check “{field}”: {why}.',
   notNow: '{name} (not possible now)',
   'key.step': 'Step that fails',
+  'newAgent.name': 'Name',
+  'newAgent.cpus': 'CPUs',
+  'newAgent.mem': 'Memory, MB',
+  'newAgent.json': 'All keys, as JSON',
 } as const

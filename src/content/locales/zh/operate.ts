@@ -48,4 +48,8 @@ export default {
   invalid: '请检查“{field}”：{why}。',
   notNow: '{name}（现在不可用）',
   'key.step': '失败的步骤',
+  'newAgent.name': '名称',
+  'newAgent.cpus': 'CPU',
+  'newAgent.mem': '内存（MB）',
+  'newAgent.json': '全部字段（JSON）',
 }

@@ -26,6 +26,7 @@ import {
   buildEditForm,
   TARGET_KEYS,
 } from './actionForm.ts'
+import { NewAgentInput } from './NewAgentInput.tsx'
 import { WorkDialog } from './WorkDialog.tsx'
 
 function fieldName(words: Words, key: string): string {
@@ -47,6 +48,7 @@ function ParameterInput({ field, text, error, onText }: InputProps): ReactNode {
   const common = { label: isRequired ? label : words.t('optional', { key: label }), value: text, error, onChange }
   if (type === 'boolean')
     return <CheckField label={label} checked={text === 'true'} onChange={(on) => onChange(String(on))} />
+  if (type === 'json' && key === 'agent') return <NewAgentInput {...common} />
   if (type === 'json' && text.includes('\n'))
     return <TextField {...common} rows={Math.min(10, text.split('\n').length)} />
   const mustBeChoice = TARGET_KEYS.has(key) && choices.length > 0

@@ -2,7 +2,7 @@
 import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
 import type { Decision } from '#derive/drf/decision.ts'
 import { latestDecision } from '#derive/drf/latest.ts'
-import { quotaAt } from '#derive/drf/next.ts'
+import { quotaAt } from '#derive/drf/quota.ts'
 import { type DrfOrder, drfOrderAfter, drfOrderForGrant, type RankedFramework } from '#derive/drf/order.ts'
 import { frameworkSettingsAt } from '#derive/drf/settings.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'

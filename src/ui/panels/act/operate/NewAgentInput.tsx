@@ -1,0 +1,50 @@
+/** The agent of the action `addAgent`: fields for its name and size, over the JSON that has all its keys. */
+import { asObject } from '#base/json.ts'
+import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import { ErrorList, TextField } from '../../../widgets/Field.tsx'
+
+interface NewAgentProps {
+  readonly label: string
+  readonly value: string
+  readonly error: string
+  readonly onChange: (json: string) => void
+}
+
+function parseAgent(json: string) {
+  try {
+    return asObject(JSON.parse(json))
+  } catch {
+    return null // It is being typed. The form reports it if it is submitted so.
+  }
+}
+
+export function NewAgentInput({ label, value, error, onChange }: NewAgentProps): ReactNode {
+  const { t } = useWords(OPERATE_TEXTS)
+  const agent = parseAgent(value)
+  const set = (key: string, text: string): void => onChange(JSON.stringify({ ...agent, [key]: text }, null, 2))
+  const resources = typeof agent?.['resources'] === 'string' ? agent['resources'].split(';') : []
+  const amountField = (name: 'cpus' | 'mem'): ReactNode => {
+    const index = resources.findIndex((part) => part.startsWith(`${name}:`))
+    const amount = resources[index]?.slice(name.length + 1)
+    const setAmount = (text: string) => set('resources', resources.with(index, `${name}:${text}`).join(';'))
+    return amount === undefined ? null : (
+      <TextField label={t(`newAgent.${name}`)} value={amount} inputMode="decimal" onChange={setAmount} />
+    )
+  }
+  return (
+    <>
+      {agent ? (
+        <TextField label={t('newAgent.name')} value={String(agent['id'] ?? '')} onChange={(id) => set('id', id)} />
+      ) : null}
+      {amountField('cpus')}
+      {amountField('mem')}
+      <ErrorList errors={error === '' ? [] : [error]} role="alert" />
+      <details>
+        <summary>{t('newAgent.json')}</summary>
+        <TextField label={label} value={value} rows={6} onChange={onChange} />
+      </details>
+    </>
+  )
+}
