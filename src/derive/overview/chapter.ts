@@ -62,6 +62,8 @@ export interface OverviewRow {
   readonly isTrouble: boolean
   readonly agents: readonly string[]
   readonly tasks: readonly string[]
+  /** In a contest: the row reports their end, long after the decision that launched them. */
+  readonly endsTasks?: boolean
   /** The ordinals of the row's messages or events, in ascending order. */
   readonly records: readonly number[]
   /** The record at which the row is complete, where playback stops; Infinity while a message is under way. */
