@@ -13,12 +13,12 @@
 import { partitionPoint } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { least } from 'd3'
+import { pageChapterStarts } from './contest/pageOverview.ts'
 import { OFFER_FREE_SEARCH_MS, nextMomentWithoutOffers } from './drf/change.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import type { HistoryEvent, Workload } from './history/types.ts'
 import type { Overview } from './overview/chapter.ts'
-import { scanOf } from './overview/overview.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
 /** An action or a new framework at `atMs`, or a fix with which more instances run at `worksAtMs`. */
@@ -117,5 +117,8 @@ function chapterOfWorkload(overview: Overview, { framework, id }: Workload, ordi
 
 /** `chaptersAt` at the end of the trace would displace the cached lines that the page shows at the cursor. */
 function firstChapterFrom({ trace, scenario }: SimulatedSoFar, atMs: number) {
-  return scanOf(trace, scenario).chapters.find(({ firstOrdinal }) => (trace.at[firstOrdinal] as number) >= atMs)
+  const later = pageChapterStarts(trace, scenario).filter(
+    ({ firstOrdinal }) => (trace.at[firstOrdinal] as number) >= atMs,
+  )
+  return least(later, ({ firstOrdinal }) => firstOrdinal)
 }

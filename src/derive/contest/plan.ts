@@ -14,7 +14,7 @@ import type { Phase } from './contest.ts'
 const MAX_SHORT_TASK_MS = 30_000
 const AVERAGED_MS = 25_000
 /** Playback to the result shows so many rows one by one, and gets through the rest in so many hops. */
-const [ROWS_PLAYED, HOPS] = [7, 7]
+const [ROWS_PLAYED, HOPS] = [6, 6]
 
 export interface PlannedRow {
   readonly chapter: ChapterLog

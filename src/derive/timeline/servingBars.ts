@@ -40,6 +40,9 @@ const NORMAL_LAUNCH_CAUSES = new Set<Why>(['OffersSuppressed', 'Starting', 'Pull
 /** A span is the period in which one entry (`step`) of the counts or waits holds. An open span has not ended yet. */
 const endMsOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (open ? Infinity : toMs)
 
+/** A job with so many times more tasks than ever ran together is a queue, in which waiting is normal. */
+const QUEUE_FACTOR = 10
+
 const NO_WAIT = { wait: null, untilMs: Infinity }
 
 export function workloadContent(run: SeenRun, workload: Workload): RowContent {
@@ -113,12 +116,19 @@ function barsOf(
   const bars: Bar[] = []
   let peakServing = 0 // The most instances that have served so far; a scale-down lowers it.
   let shortageStartMs = 0
+  const mostServing = segments.reduce((most, { serving }) => Math.max(most, serving), 0)
   for (const segment of segments) {
     const { toMs, serving, wanted, unconfirmed, wait } = segment
     peakServing = Math.min(wanted, Math.max(peakServing, serving))
     if (serving >= wanted) {
       shortageStartMs = toMs // The next shortage begins here at the earliest.
       if (serving > 0) bars.push(barOf(run, segment, unconfirmed > 0 ? 'unconfirmed' : 'serving', workload))
+      continue
+    }
+    const isQueue = workload?.kind === 'job' && wanted > QUEUE_FACTOR * mostServing
+    if (isQueue && serving > 0) {
+      bars.push({ ...barOf(run, segment, 'starting', workload), level: serving / mostServing })
+      shortageStartMs = toMs
       continue
     }
     // Fewer instances than before mean a loss, except for a job, whose tasks are meant to end.

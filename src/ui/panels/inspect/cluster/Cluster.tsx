@@ -30,12 +30,14 @@ const MIN_CPU_SHARE_FOR_LABEL = 0.2
 const SHORT_NAME_LENGTH = 5
 
 /** Returns the apps and frameworks that need a legend because their blocks may be too small for a label. */
-function ownersNeedingLegend({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
+function ownersNeedingLegend({ moment, agents, tasksOf, waiting }: ClusterModel): readonly Owner[] {
   // Groups of agents are coloured by framework.
   if (agents.length >= MIN_AGENTS_FOR_GROUPS)
     return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
   const maxAgentCpus = Math.max(...agents.map(({ total }) => total.cpus))
+  // A waiting owner is named beside its colour already.
   const isTooNarrow = (cpus: number, owner: Owner): boolean =>
+    !waiting.some((one) => ownerKey(one.owner) === ownerKey(owner)) &&
     cpus / maxAgentCpus < MIN_CPU_SHARE_FOR_LABEL * Math.max(1, ownerName(owner).length / SHORT_NAME_LENGTH)
   const isTiled = agents.length >= MIN_AGENTS_FOR_TILES // Tiles have no labels.
   const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isTiled || isTooNarrow(amounts.cpus, owner))
