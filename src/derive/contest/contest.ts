@@ -7,6 +7,7 @@
 import { once } from '#base/once.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { sum } from 'd3'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Task } from '../history/types.ts'
 import { hasWorkload } from '../overview/scan/chapters.ts'
 import type { Scan } from '../overview/scan/scan.ts'
@@ -123,15 +124,17 @@ function findContest(scan: Scan): Contest | null {
   return { firstOrdinal, phases, kept: scan.chapters.filter((chapter) => !isReplaced(chapter)), isTakenOver }
 }
 
-const CACHE = new WeakMap<Scan, { readonly recordCount: number; readonly contest: Contest | null }>()
+const cacheOf = memoizePerTrace(
+  () => new WeakMap<Scan, { readonly recordCount: number; readonly contest: Contest | null }>(),
+)
 
 /** The contest in the trace so far. The result is the same object until the trace grows. */
 export function contestOf(scan: Scan): Contest | null {
   const recordCount = scan.trace.count
-  const cached = CACHE.get(scan)
+  const cached = cacheOf(scan.trace).get(scan)
   if (cached?.recordCount === recordCount) return cached.contest
   const batchCount = [...scan.frameworks.values()].filter(({ kind }) => kind === 'batch').length
   const contest = batchCount >= 2 && batchCount <= MAX_TEAMS ? findContest(scan) : null
-  CACHE.set(scan, { recordCount, contest })
+  cacheOf(scan.trace).set(scan, { recordCount, contest })
   return contest
 }
