@@ -72,6 +72,12 @@ describe('a failing new version is rolled back', () => {
     expect(answerAt(60, actions).fixes).toMatchObject([{ does: 'rollBack', facts: { version: 1 } }])
   })
 
+  it('without an outage of the version before', () => {
+    const healthChecks = [{ protocol: 'COMMAND', command: { value: './healthy' }, gracePeriodSeconds: 7200 }]
+    const { fixes } = answerAt(60, [web({ instances: 2 }), update({ ...NEVER_HEALTHY, healthChecks })])
+    expect(fixes).toMatchObject([{ does: 'cancelUpgrade', price: FREE }])
+  })
+
   it('in a pod', () => {
     const pod = (shell: string) => ({
       id: '/web',

@@ -102,6 +102,13 @@ describe('the scheduler’s own reason', () => {
     expect(answer.text).toContain('nothing changes within an hour')
   })
 
+  it('is a process of BCS that the order to stop does not reach', () => {
+    const cut = act(20_000, 'cutLink', { between: ['n', 'master'] })
+    const stop = act(30_000, 'stopProcess', { framework: 'bcs', process: 'game' })
+    const { text } = answerAt(bcs({ policy: 'Never' }, {}, cut, stop), 50, 'game')
+    expect(text).toContain('Its instance on n must stop, but the master cannot reach that agent')
+  })
+
   it('is an old instance that does not stop, although the new one serves', () => {
     const stubborn = web({ cmd: "trap '' TERM; sleep 9000", taskKillGracePeriodSeconds: 100 })
     const answer = answerAt(cluster([agents(1)], [stubborn, ask(15_000, 'restartApp', { app: '/web' })]), 60)

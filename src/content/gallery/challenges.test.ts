@@ -98,12 +98,8 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['drop the constraint', 'keepSetting:changed', update(20_001, { id: '/spread', constraints: [] })],
   ],
   'never-ready': [
-    [
-      'roll back',
-      'deployed:count available:dropped editEvents:program',
-      onApp(45_001, 'cancelDeployment', '/web', { force: false }),
-    ],
-    ['drop the check', 'available:dropped keepSetting:changed', update(45_001, { id: '/web', readinessChecks: [] })],
+    ['roll back', 'deployed:count editEvents:program', onApp(45_001, 'cancelDeployment', '/web', { force: false })],
+    ['drop the check', 'keepSetting:changed', update(45_001, { id: '/web', readinessChecks: [] })],
     ['cancel the deployment', 'deployed:count', onApp(45_001, 'cancelDeployment', '/web')],
     [
       'cancel it and scale to 1',

@@ -80,7 +80,7 @@ export function countInstancesInState({ tasks }: AppState, state: LiveTask['stat
 export function classifyAppStatus(app: AppState): AppStatus {
   const { wanted, running, unconfirmed } = app.counts
   const hasInstanceIn = (state: LiveTask['state']): boolean => countInstancesInState(app, state) > 0
-  if (wanted === 0) return 'stopped'
+  if (wanted === 0) return app.isHanging ? 'waits' : 'stopped'
   if (app.schedulerOutage !== null || app.isCrashLooping) return 'unhealthy'
   if (unconfirmed > 0 || hasInstanceIn('unhealthy')) return 'unhealthy'
   if (running >= wanted) return app.isHanging ? 'waits' : 'runs'

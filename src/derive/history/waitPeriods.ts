@@ -115,8 +115,8 @@ function lacksInSchedulerView(trace: TraceStore, snapshots: Series | undefined, 
  */
 function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, index: number): number | null {
   const counts = stepAt(workload.counts, snapshots.ordinals[index] as number)
-  // Parsing is costly, so we parse the snapshot only during a deployment whose new instances all run.
-  if (!counts?.deploying || counts.running < counts.wanted) return null
+  // Parsing is costly, so we parse the snapshot only during a deletion, or a deployment whose new instances all run.
+  if (!(counts?.deploying || counts?.presence === 'deleted') || counts.running < counts.wanted) return null
   const snapshot = readAppSummary(trace, snapshots, index)
   return snapshot?.stopSinceMs === undefined ? null : snapshot.stopSinceMs + STUCK_MS
 }

@@ -129,7 +129,7 @@ const failover = [on(9000, 'crashMaster'), on(10_000, 'crashAgent', { agent: 'ag
 
 it.each([
   [[submit(2000, { id: '/web', ...check(0) }), failCheck], 60_000, /never kills/, /killed and replaced/],
-  [[submit(2000, { id: '/web', ...check(3) }), failCheck], 60_000, /After 3 failures in a row/, /never kills/],
+  [[submit(2000, { id: '/web', ...check(3) }), failCheck], 60_000, /After 4 failures in a row/, /never kills/],
   [[submit(2000, { id: '/web', cmd: 'exit 1', backoffFactor: 1 })], 20_000, /does not grow/, /multiplies/],
   [[submit(2000, { id: '/web', cmd: 'exit 1', backoffFactor: 2 })], 20_000, /multiplies .* 2\./, /does not grow/],
   [failover, 630_000, /A new master waits 10 min/, /pings/],

@@ -20,9 +20,9 @@ export function nextText(words: NamingFormats, { next, endlessLoop }: Pick<Remed
   const texts = FIXES_TEXTS[words.lang]
   const loop = next?.loop ?? endlessLoop
   if (!loop) return next ? changeText(words, next) : words.say(texts['next.nothing'], {})
-  const key = ['health', 'memory', 'overdue'].includes(loop.kind) ? 'loop.killed' : 'loop.fails'
-  if (!next || isPassingPhase(next)) return words.say(texts[key], {})
-  return [changeText(words, next), words.say(texts[`${key}.then`], {})].join(words.gap)
+  const ending = ['health', 'memory', 'overdue'].includes(loop.kind) ? 'killed' : 'fails'
+  if (!next || isPassingPhase(next)) return words.say(texts[`loop.${ending}`], {})
+  return [changeText(words, next), words.say(texts[`loop.${ending}.then`], {})].join(words.gap)
 }
 
 /** Says that the wait ends only because the scenario scales the app down; null if it does not. */

@@ -115,7 +115,8 @@ export function notRescheduled({ appState }: PendingWorkload): Cause | null {
 export function stuckStopCause(moment: TraceMoment, { placed, appState, isStuck }: PendingWorkload): Cause | null {
   const fromMs = appState?.stopSinceMs
   if (!isStuck || fromMs === undefined) return null
-  const { agent = '', task = '' } = placed.find(({ isOutgoing, stage }) => isOutgoing && stage !== 'lost') ?? {}
+  const outgoing = appState?.deleting ? placed : placed.filter(({ isOutgoing }) => isOutgoing)
+  const { agent = '', task = '' } = outgoing.find(({ stage }) => stage !== 'lost') ?? outgoing[0] ?? {}
   const isCutOff = unreachableSince(moment, agent) !== null
   const facts: WhyFacts = {
     agent,

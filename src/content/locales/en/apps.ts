@@ -29,6 +29,7 @@ export default {
   waits: 'waiting',
   waitsFor: 'waiting: {cause}',
   stopping: 'stopping',
+  stopHangs: 'an instance does not stop',
   hanging: 'its deployment hangs: an old instance does not stop',
   'scheduler.down': '{framework} is down',
   'scheduler.removed': 'the master has removed {framework}',

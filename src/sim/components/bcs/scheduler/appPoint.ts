@@ -77,6 +77,8 @@ export function recordAppState(api: BcsApi, name: string): void {
   const reschedules = ongoing.filter(({ kind }) => kind === 'reschedule')
   const count = (...states: readonly string[]): number => groups.filter(({ status }) => states.includes(status)).length
   const { policy, maxtimes } = app.spec.restartPolicy
+  const { stopSinceMs } = app
+  const awaitsStop = stopSinceMs !== undefined && groups.some(({ status }) => !isFinalStatus(status))
   const point: AppPoint = {
     id: name,
     wanted: app.stopping ? 0 : app.spec.instance,
@@ -89,6 +91,7 @@ export function recordAppState(api: BcsApi, name: string): void {
     since: earliest(waitingForOffers.map(({ createdAt }) => createdAt)),
     tokens: 0, // Only Marathon has launch tokens and deployments.
     deployments: [],
+    ...(awaitsStop && { stopSinceMs, deleting: true }),
     needs: needsOf(app.spec), // The resources of one taskgroup.
     restartPolicy: { policy, maxtimes },
     ...(app.gaveUp ? { gaveUp: true } : {}),

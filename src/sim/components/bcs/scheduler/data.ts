@@ -14,6 +14,8 @@ export interface App {
   status: string
   /** Whether its user stopped the application. */
   stopping: boolean
+  /** When it was first told to stop. */
+  stopSinceMs?: number
   /** Whether a launch found no fitting offer in time. */
   gaveUp: boolean
   /** Agents that the last launch attempt skipped: `excluded` by a constraint, or `avoided` as recently lost. */

@@ -199,6 +199,7 @@ export function stopApp(api: BcsApi, app: App): void {
   const { store } = api.data
   const { name } = app.spec
   app.stopping = true
+  app.stopSinceMs ??= api.now
   recordAppPresence(api, name, 'deleted')
   for (const { id, app: owner } of store.transactions.values())
     if (owner === name) api.sendEvent(transactionMachineId(api, id), { type: 'cancelled' })

@@ -1,5 +1,5 @@
 /**
- * The collapsed details of “Why is it waiting?”. They show where resources get stuck on their way to an app:
+ * The details of “Why is it waiting?”. They show where resources get stuck on their way to an app:
  * - `funnel`: how many offers failed each of Marathon's successive checks;
  * - `offers`: why the scheduler declined each agent's newest offer;
  * - `refusals`: why Mesos' allocator did not offer an agent in the first place;
@@ -58,7 +58,13 @@ function List({ title, rows }: { readonly title: string; readonly rows: readonly
   )
 }
 
-export function Checks({ explanation }: { readonly explanation: Explanation }): ReactNode {
+export function Checks({
+  explanation,
+  isOpen,
+}: {
+  readonly explanation: Explanation
+  readonly isOpen: boolean
+}): ReactNode {
   const words = useWords(WHY_TEXTS)
   const { t, colon, seconds, duration } = words
   const { funnel, offers, refusals, filters, at: nowMs } = explanation
@@ -73,7 +79,7 @@ export function Checks({ explanation }: { readonly explanation: Explanation }): 
     t('why.filter', { agent, s: seconds(untilMs), left: duration(untilMs - nowMs) }),
   )
   return (
-    <details className={styles.checks}>
+    <details className={styles.checks} open={isOpen}>
       <summary>{offerCount > 0 ? t('checks', { count: offerCount }) : t('refusals')}</summary>
       {offerCount > 0 ? <Funnel steps={funnel} /> : null}
       <List title={t('why.last')} rows={declineRows} />

@@ -164,7 +164,8 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
   const subject = subjectOf(owner)
   const explanation = explain(moment, subject)
   const { lang } = useWords()
-  const showsFixes = !useIsInCaption(owner) && mayHaveFixes(explanation)
+  const isInCaption = useIsInCaption(owner)
+  const showsFixes = !isInCaption && mayHaveFixes(explanation)
   const cursor = { ordinal: moment.ordinal, at: moment.at }
   return (
     <>
@@ -183,7 +184,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
           <FitPicture moment={moment} owner={owner} fit={explanation} />
         )}
       </div>
-      <Checks explanation={explanation} />
+      <Checks explanation={explanation} isOpen={isInCaption} />
     </>
   )
 }

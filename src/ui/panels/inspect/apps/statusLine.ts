@@ -24,6 +24,7 @@ interface StatusTexts {
 export function appStatusLine(words: Words, app: AppState, texts: StatusTexts): string {
   const { t } = words.with(APP_TEXTS)
   const { wanted, running } = app.counts
+  if (wanted === 0 && app.isHanging) return t('stopHangs')
   if (wanted === 0) return t(app.tasks.length > 0 ? 'stopping' : 'stopped')
   const remarks = [problemText(words, app, texts), outgoingText(words, app)].filter((remark) => remark !== null)
   if (remarks.length > 0) return remarks.reduce((first, rest) => t('and', { first, rest }), countText(words, app))
