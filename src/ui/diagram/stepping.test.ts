@@ -14,13 +14,16 @@ import { decidingShareText, type DrfWords, explainGrant } from '../panels/inspec
 const DRF_WORDS = WORDS.with(CLUSTER_TEXTS).with(DRF_TEXTS) as DrfWords
 const VERDICT = /(\S+) (?:has the lower share|wins a tie) \((.+?) ([<=]) (.+?)\)/
 
+/** Joins texts, and replaces their non-breaking spaces. */
+const plain = (texts: readonly string[]): string => texts.join(' ').replaceAll(/\s/g, ' ')
+
 /** Compares the caption with the tab "Fair shares". Returns whether the caption names a winner. */
 function expectAgreement({ now: { trace, ordinal }, caption, chapter, row, decision }: Moment): boolean {
-  const text = [caption.headline, ...caption.sentences].join(' ')
+  const text = plain([caption.headline, ...caption.sentences])
   const decided = decision && drfOrderForGrant(trace, decision.allocation, decision.grant)
   const order = decided ?? drfOrderAfter(trace, ordinal)
   const cards = order?.entries.map((entry) => decidingShareText(DRF_WORDS, order, entry)) ?? []
-  const explanation = decided ? explainGrant(DRF_WORDS, decided).join(' ') : ''
+  const explanation = decided ? plain(explainGrant(DRF_WORDS, decided)) : ''
   expect([text, chapter.label, chapter.result, row.label, explanation, ...cards].join()).not.toMatch(/NaN|undefined/)
   const [verdict, winner, first, sign, second] = VERDICT.exec(text) ?? []
   if (!verdict) return false

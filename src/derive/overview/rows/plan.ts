@@ -104,7 +104,10 @@ class Planner {
       if (canMerge(candidate, this.roundRows)) return this.merge(lastRow, event)
       if (this.isFailedRetry(event)) return this.fold(lastRow, event, 'failedRetries')
       // Only the first few similar events get rows of their own, so that the diagram stays short.
-      if (similarRows.length >= maxSimilarRows(candidate)) return this.fold(lastRow, event, overflowReason(candidate))
+      // An unanswered offer may yet be used, and Next stops at it then, so it gets one row more.
+      const mayBeUsed = event.kind === 'offer' && this.chapter.workload && event.round?.hasOpenOffers(this.untilOrdinal)
+      if (similarRows.length >= maxSimilarRows(candidate) + (mayBeUsed ? 1 : 0))
+        return this.fold(lastRow, event, overflowReason(candidate))
     }
     const row = this.startRow(event)
     similarRows.push(row)
