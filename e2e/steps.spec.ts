@@ -38,7 +38,7 @@ for (const words of [WORDS, makeWords('zh', zh)]) {
     ] as const) {
       test(`the longest captions of ${id} fit`, async ({ page }) => {
         test.setTimeout(120_000)
-        const stops = stepThrough(runOf(id), DEPTHS[depth], words)
+        const stops = stepThrough(runOf(id), DEPTHS[depth], words).filter(({ isResult }) => !isResult())
         const distinct = [...new Map(stops.toReversed().map((stop) => [stop.step.why, stop])).values()]
         const mesoscope = new Mesoscope(page, words.lang)
         const { caption } = mesoscope

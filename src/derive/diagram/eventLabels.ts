@@ -26,7 +26,8 @@ export function eventLabel(context: LabelContext, event: number): string {
       const action = words.maybe(`action.${String(verb)}`, {}, String(verb))
       return components.length > 0 ? action + words.colon + components.join(' → ') : action
     }
-    default: // A `state` record gets a row only when its component starts.
+    default: // A `state` record gets a row only when its component starts, or a slow callback ends.
+      if (run.restarts.has(event) && trace.oldStateAt(event) !== '') return words.t('callback.ends')
       return words.t(run.restarts.has(event) ? 'restarts' : 'starts')
   }
 }

@@ -31,9 +31,14 @@ export function explainEvent(context: StepContext, record: number, label: string
   const { t } = words.with(STEP_CAPTION_TEXTS)
   const type = run.trace.typeOf(record)
   if (type === 'action') return { headline: label, why: actionEffect(run.trace, words, record) }
-  if (type !== 'state' || run.trace.oldStateAt(record) !== '') return explainRecord(run, words, record, cursor)
+  if (type !== 'state') return explainRecord(run, words, record, cursor)
+  const kind = run.trace.oldStateAt(record) === '' ? 'start' : 'callback'
+  if (kind === 'callback' && !run.restarts.has(record)) return explainRecord(run, words, run.causeOf(record), cursor)
   const from = programName(words, run.from(record))
-  return { headline: capitalized(t('start.headline', { from })), why: t('start.why') }
+  return {
+    headline: capitalized(t(kind === 'start' ? 'start.headline' : 'callback.headline', { from })),
+    why: t(kind === 'start' ? 'start.why' : 'callback.why'),
+  }
 }
 
 /** A wait is explained by the timer that ends it, which may have no row itself. */

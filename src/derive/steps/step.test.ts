@@ -57,6 +57,12 @@ describe('the caption of a step', () => {
     expect(stops.find(({ row }) => row.label.includes('latest state')).step.why).toContain('TASK_RUNNING waits behind')
   })
 
+  it('does not take a slow callback for a restart', () => {
+    const stops = stepThrough(runOf('idea-7-freed-before-ack'), { depth: 2, follow: { kind: 'all' } }, WORDS)
+    const { step } = stops.find(({ row }) => row.label === 'a slow callback returns')
+    expect(step.headline).toBe('slow has finished a slow callback')
+  })
+
   it('lets the daemon start a process of BCS, not the executor', () => {
     const headlines = stepThrough(runOf('bcs-launch'), DEPTHS.inside, WORDS).map(({ step }) => step.headline)
     expect(headlines).toContain('The executor asks the daemon to start game.0')

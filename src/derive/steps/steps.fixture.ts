@@ -22,7 +22,8 @@ export function stepThrough(run: ReturnType<typeof runOf>, depth: Partial<ViewOp
     const { ordinal } = stop
     const now = { trace, scenario, ordinal, at: trace.at[ordinal] as number }
     const moment = momentAt(now, view, words, { isArriving: true })
-    if (moment.row) stops.push({ ordinal, row: moment.row, step: stepAt(moment, view.figure, words) })
+    const isResult = (): boolean => momentAt(now, view, words).isResult
+    if (moment.row) stops.push({ ordinal, isResult, row: moment.row, step: stepAt(moment, view.figure, words) })
   }
   return stops
 }

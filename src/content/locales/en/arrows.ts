@@ -66,6 +66,7 @@ export default {
   'pause.agentReregisterTimeout': '{span}: the master waits for its agents',
   'pause.reviveInterval': '{span}: Marathon waits for its revive interval',
   'pause.backoff': '{span}: Marathon delays the next launch',
+  'callback.ends': 'a slow callback returns',
   'follow.all': 'everything',
   'follow.instance': 'instance {n} of {count}',
   otherAgents: 'Other agents',

@@ -40,6 +40,8 @@ export default {
     'A closed connection does not say who leads next, so that has to be found out first. Running tasks do not need the master.',
   'broken.executor':
     'With checkpointing, it keeps its tasks running and waits for the agent to return. Without, it shuts down.',
+  'callback.headline': '{from} has finished a slow callback',
+  'callback.why': 'Callbacks run one at a time. While one is busy, offers and status updates have to wait behind it.',
   'start.headline': '{from} starts',
   'start.why':
     'A new process has nothing in memory. It knows only what was stored, and has to make contact with the others.',

@@ -66,6 +66,7 @@ export default {
   'pause.agentReregisterTimeout': '{span}：管理节点等待代理节点',
   'pause.reviveInterval': '{span}：Marathon 等待恢复邀约的间隔结束',
   'pause.backoff': '{span}：Marathon 推迟下一次启动',
+  'callback.ends': '耗时的回调返回',
   'follow.all': '全部',
   'follow.instance': '第 {n} 个实例（共 {count} 个）',
   otherAgents: '其他代理节点',

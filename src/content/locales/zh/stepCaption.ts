@@ -33,6 +33,8 @@ export default {
   'broken.scheduler': '管理节点收回它的邀约，但在故障转移超时之前让任务继续运行，以便新的调度器接管。',
   'broken.master': '连接关闭并不能说明下一个主节点是谁，这要先查明。运行中的任务不依赖管理节点。',
   'broken.executor': '启用了检查点时，它让任务继续运行，等待代理节点回来；否则就自行关闭。',
+  'callback.headline': '{from} 处理完一个耗时的回调',
+  'callback.why': '回调逐个执行。一个回调未结束时，邀约和状态更新都只能排在它后面等待。',
   'start.headline': '{from}启动',
   'start.why': '新进程的内存是空的。它只知道保存下来的内容，还需要与其他组件建立联系。',
   'happens.foldHeartbeats': '各组件互报平安',
