@@ -75,12 +75,12 @@ test('the state chart shows the path of an instance, stays still, opens a group,
 
 test('the strips are in view below the cluster, follow a step, and open their chart', async ({ mesoscope, page }) => {
   await mesoscope.open('#/s/first-app?v=1&at=0&view=overview')
-  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'RunTaskMessage' }))
+  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'ACCEPT' }))
   const strips = page.locator('[data-machine-row]')
   const states = () => strips.evaluateAll((all) => all.map((strip) => strip.getAttribute('data-state')))
-  await expect.poll(states).toEqual(['Provisioned', 'live.staging', '', ''])
+  await expect.poll(states).toEqual(['Provisioned', '', '', ''])
   await page.getByRole('button', { name: 'Next', exact: true }).click()
-  await expect(page.locator('[data-machine-row][data-changed]')).toHaveAttribute('data-state', 'registering.starting')
+  await expect(page.locator('[data-machine-row][data-changed]')).toHaveAttribute('data-state', 'live.staging')
   await expect(strips.last()).toBeInViewport({ ratio: 1 })
   await expect(page.locator('[data-agent]')).toBeInViewport({ ratio: 1 })
   await strips.first().click()

@@ -15,6 +15,9 @@ import styles from './strips.module.css'
 const LINE_WIDTH = 272
 const DOT_WIDTH = 12
 
+/** A long name keeps its end, which tells the instances of an app apart. */
+const instanceName = (id: string): string => shortTaskId(id).replace(/^.{2,}(.{11})$/, '…$1')
+
 type NamedStop = StripStop & { readonly name: string; readonly meaning: string }
 
 function describe(words: Words, { kind, subject, keeper }: Strip, state: string) {
@@ -78,7 +81,7 @@ function UnmemoizedStrip({ strip, instance, isChanged }: StripProps): ReactNode 
     >
       <span className={styles.head}>
         <b>{keeper.component === undefined ? t(`keeper.${keeper.role}`) : componentName(words, keeper.component)}</b>{' '}
-        <span>{[t(`strip.${subject}`), ...(instance === null ? [] : [shortTaskId(instance)])].join(' ')}</span>{' '}
+        <span>{[t(`strip.${subject}`), ...(instance === null ? [] : [instanceName(instance)])].join(' ')}</span>{' '}
         {id === null ? null : <span className={styles.chart}>{`${t('strip.chart')} ›`}</span>}
       </span>
       <span className={styles.line}>
