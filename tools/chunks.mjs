@@ -6,7 +6,7 @@ import path from 'node:path'
 const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
 const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$|\/shownDiagram\.ts$/
-/** What every visit loads besides: the cluster (on a phone as a strip), and after the first chapter the rest. */
+/** What every visit loads after the first chapter. A phone shows the cluster as a strip. */
 const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
 const STRIP = /\/ClusterStrip\.tsx$/
 const CLUSTER = /\/Cluster\.tsx$/
@@ -64,9 +64,10 @@ export const CHUNKS = [
   chunk('model', neededBy(SIMULATOR), neededBy(LAB, DIAGRAM)),
   chunk('appModel', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('workerCore', neededBy(SIMULATOR)),
-  chunk('history', usedBy(SIMULATOR), neededBy(LAB, DIAGRAM, STRIP, CLUSTER)),
+  chunk('history', usedBy(SIMULATOR), neededBy(LAB, DIAGRAM)),
   chunk('panelModel', usedBy(SIMULATOR), neededBy(...AFTER_VIEW)),
-  chunk('common', neededBy(STORY), neededBy(LAB, DIAGRAM, SHARING, SCENARIOS, ...AFTER_VIEW)),
+  chunk('common', neededBy(STORY), neededBy(LAB, DIAGRAM)),
+  chunk('commonLater', neededBy(STORY), neededBy(SHARING, SCENARIOS, ...AFTER_VIEW)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
   chunk('first', neededBy(LAB)),

@@ -18,7 +18,18 @@ function exportName(file) {
 }
 
 /** See `DiagramTexts` in words.ts. */
-const DIAGRAM_FEATURES = ['arrows', 'chapterActions', 'chapterLines', 'chapterRows', 'chapters', 'why']
+const DIAGRAM_FEATURES = [
+  'arrows',
+  'chapterActions',
+  'chapterLines',
+  'chapterRows',
+  'chapters',
+  'contest',
+  'jsonErrors',
+  'lossEffects',
+  'overview',
+  'why',
+]
 
 function diagramBinding(file, name) {
   return [

@@ -5,6 +5,7 @@
 import { LESSONS } from '#content/lessons/index.ts'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
+import overviewZh from '#content/locales/zh/overview.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { PageState } from '#store/api/pageApi.ts'
@@ -174,7 +175,7 @@ export class Mesoscope {
   }
 
   get caption(): Locator {
-    return this.page.getByRole('region', { name: String(OVERVIEW_TEXTS[this.lang].caption) })
+    return this.page.getByRole('region', { name: String({ en: OVERVIEW_TEXTS.en, zh: overviewZh }[this.lang].caption) })
   }
 
   /** Moves to the next of the twelve steps and returns its number. */

@@ -1,5 +1,6 @@
 /** Page object of the Overview and the short form. */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
+import overviewZh from '#content/locales/zh/overview.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { expect, type Locator } from '@playwright/test'
 import type { Mesoscope } from './mesoscope.ts'
@@ -13,7 +14,7 @@ export class Overview {
   }
 
   word(key: keyof typeof OVERVIEW_TEXTS.en): string {
-    return written(this.mesoscope.lang, OVERVIEW_TEXTS[this.mesoscope.lang][key], {})
+    return written(this.mesoscope.lang, { en: OVERVIEW_TEXTS.en, zh: overviewZh }[this.mesoscope.lang][key], {})
   }
 
   formWord(key: keyof typeof NEW_APP_TEXTS.en): string {

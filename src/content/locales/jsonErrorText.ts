@@ -2,8 +2,8 @@
 import { JSON_ERRORS_TEXTS } from './features/jsonErrors.ts'
 import type { Sentence, Words } from './words.ts'
 
-export function explainErrorKeys({ lang, say }: Pick<Words, 'lang' | 'say'>, text: string): string {
-  const texts = JSON_ERRORS_TEXTS[lang]
+export function explainErrorKeys({ sentencesOf, say }: Pick<Words, 'sentencesOf' | 'say'>, text: string): string {
+  const texts = sentencesOf(JSON_ERRORS_TEXTS)
   return text.replace(/(?<![\w./-])error\.([a-zA-Z]+(?:\.[a-z]+)*)/g, (key, name: string) => {
     const meanings: Readonly<Record<string, Sentence | undefined>> = texts
     const meaning = meanings[`meaning.${name}`] ?? texts.other

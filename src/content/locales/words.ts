@@ -40,7 +40,7 @@ export type FeatureTexts<D extends Texts> = { readonly en: D } & {
   readonly [L in Exclude<Lang, 'en'>]: Translation<D>
 }
 /**
- * The texts of a large feature that the first diagram needs. Their translations load with each language's dictionary,
+ * The texts of a feature that the first diagram needs. Their translations load with each language's dictionary,
  * so that a link does not wait for the languages that it does not show.
  */
 export interface DiagramTexts<D extends Texts> {

@@ -7,7 +7,7 @@ import { shortCauseText } from '../overview/lines/why.ts'
 import { nonEmptyTexts, type OptionalTexts, type Phrases } from '../overview/phrases.ts'
 
 export function lossText({ words }: Phrases, key: keyof typeof LOSS_EFFECTS_TEXTS.en, params: Params = {}): string {
-  return words.say(LOSS_EFFECTS_TEXTS[words.lang][key], params)
+  return words.say(words.sentencesOf(LOSS_EFFECTS_TEXTS)[key], params)
 }
 
 /** The most important sentence comes first. Empty if nothing is known. */

@@ -15,6 +15,7 @@ import { copyPendingText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
 import { showColumnTab, togglePanel } from '../session/sidePanels.ts'
+import { lessonForSharedLink } from '../links/playingLesson.ts'
 
 export const THEMES = ['system', 'light', 'dark'] as const
 
@@ -92,12 +93,10 @@ function toggleArchitecture({ intents, store, opener: { storage } }: App): void 
 /** The link to the current moment of the run; null if it is too large. The code for links loads on demand. */
 async function currentLink({ store, panels, opener: { storage } }: App) {
   const [session, openPanels] = [store.getState(), panels.getState()]
-  const [{ isRedacted, linkOf }, { lessonForSharedLink }, { isLocalAddress, readPublicAddress, sharedAddress }] =
-    await Promise.all([
-      import('../links/writeLink.ts'),
-      import('../links/playingLesson.ts'),
-      import('../links/publicAddress.ts'),
-    ])
+  const [{ isRedacted, linkOf }, { isLocalAddress, readPublicAddress, sharedAddress }] = await Promise.all([
+    import('../links/writeLink.ts'),
+    import('../links/publicAddress.ts'),
+  ])
   const lesson = lessonForSharedLink(openPanels)
   const fragment = await linkOf(session, lesson)
   const pageUrl = sharedAddress(readPublicAddress(storage), globalThis.location)

@@ -6,7 +6,8 @@ import { asObjects, type Fields } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { SavedFrame } from '../session/session.ts'
 import { readVersioned, type LocalStorage } from './versioned.ts'
-import { parseSavedFrame, documentHash, MAX_FRAMES, type Workspace } from './workspace.ts'
+import { parseSavedFrame, MAX_FRAMES, type Workspace } from './workspace.ts'
+import { documentHash } from './documentHash.ts'
 
 const KEY = 'mesoscope.storyboards'
 const VERSION = 1

@@ -6,16 +6,14 @@
  * history, markers (bookmarks in its run), and possibly frames (captioned pictures of the diagram, which form a
  * storyboard). A parser that returns a list gives one item, or none for invalid input, for use with `flatMap`.
  */
-import { getOrAdd } from '#base/collections.ts'
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
-import { hashText } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import { printScenario } from '#model/scenario/print.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME_LENGTH, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, Cursor, Marker, Restart, SavedFrame, Session } from '../session/session.ts'
 import type { Puts } from './storage.ts'
+import { documentHash } from './documentHash.ts'
 
 /** The version of this format, as opposed to the `edition` of one workspace. */
 export const WORKSPACE_VERSION = 1
@@ -86,12 +84,6 @@ export interface WorkspaceSummary {
   readonly markers: number
   /** Hashes of the branches' documents. */
   readonly hashes: readonly number[]
-}
-
-const HASHES = new WeakMap<ScenarioDocument, number>()
-
-export function documentHash(document: ScenarioDocument): number {
-  return getOrAdd(HASHES, document, () => hashText(printScenario(document)))
 }
 
 export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace): WorkspaceSummary {

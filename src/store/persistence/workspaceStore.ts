@@ -23,7 +23,6 @@ import { migrateLegacyWorkspace, tombstoneIfMigrated } from './legacyWorkspace.t
 import { UnloadBackups } from './unloadBackups.ts'
 import type { LocalStorage } from './versioned.ts'
 import {
-  documentHash,
   editionOf,
   entriesOf,
   isFromNewerVersion,
@@ -33,6 +32,7 @@ import {
   summaryOf,
   type Workspace,
 } from './workspace.ts'
+import { documentHash } from './documentHash.ts'
 
 /** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was set aside under a backup key. */
 export type StorageProblem = StorageFailure | 'unread' | 'aside'

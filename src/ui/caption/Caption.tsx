@@ -3,7 +3,10 @@
  * (an episode of the run). While playback rests, it suggests experiments, such as "crash an agent".
  */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
-import { isAwaitingLink } from '#store/session/session.ts'
+import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground.ts'
+import { initialCursorOf, PLAYGROUND } from '#store/links/builtIn.ts'
+import { sameDocument } from '#store/links/opening.ts'
+import { currentBranch, isAwaitingLink, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
@@ -12,6 +15,7 @@ import styles from './caption.module.css'
 import { MomentText } from './MomentText.tsx'
 
 const StepFields = lazily(async () => (await import('./Step.tsx')).StepFields)
+const PremiseText = lazily(async () => (await import('./Premise.tsx')).PremiseText)
 const Premise = lazily(async () => (await import('./Premise.tsx')).Premise)
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
 const IfLost = lazily(async () => (await import('../panels/explain/loss/IfLost.tsx')).IfLost)
@@ -24,11 +28,19 @@ function useIsAtRest(): boolean {
   return !isPlayingOrEmbedded && !isScrubbingOrPresenting
 }
 
+/** The playground opens on a started cluster, so its premise stands below the caption of that moment. */
+function isAtPlaygroundStart(session: Session): boolean {
+  const { base, cursor, embed } = session
+  if (embed || base !== PLAYGROUND || cursor.at !== initialCursorOf(base).at) return false
+  return sameDocument(currentBranch(session).document, PLAYGROUND_DOCUMENT)
+}
+
 function Text(): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
   const moment = useMoment()
   const { chapter, row, isSummary, isResult, isArriving } = moment
   const isTrouble = (isSummary ? chapter : row)?.isTrouble
+  const endsWithPremise = useSession(isAtPlaygroundStart) && isSummary
   const isPlaying = useSession(({ playing }) => playing)
   const isAtRest = useIsAtRest() && !isArriving
   const hasExperiments = isAtRest && chapter && chapter.kind !== 'start'
@@ -36,6 +48,7 @@ function Text(): ReactNode {
     <>
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
         <MomentText moment={moment} />
+        {endsWithPremise ? <PremiseText /> : null}
         {isResult && !isPlaying ? <small>{t('paused.outcome')}</small> : null}
       </div>
       {isAtRest && !isSummary ? <StepFields moment={moment} /> : null}

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { Apps, DockedPanel, ClusterColumn, ClusterPicture, Inspector } from './lazyComponents.tsx'
+import { Apps, DockedPanel, ClusterColumn, Inspector } from './lazyComponents.tsx'
 import styles from './shell.module.css'
 import { isAwaitingLink } from '#store/session/session.ts'
 
@@ -43,9 +43,7 @@ export function RightColumn(): ReactNode {
             <Apps />
           </div>
         ) : null}
-        <ErrorBoundary>
-          {isClusterHidden ? null : <ClusterColumn hasTabs={!hasInspector} fallback={<ClusterPicture />} />}
-        </ErrorBoundary>
+        <ErrorBoundary>{isClusterHidden ? null : <ClusterColumn hasTabs={!hasInspector} />}</ErrorBoundary>
       </aside>
       {hasInspector ? inspector : null}
     </div>

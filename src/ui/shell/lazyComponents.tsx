@@ -19,11 +19,10 @@ export const Inspector = lazily(async () => (await import('../panels/inspect/ins
 export const LossMap = lazily(async () => (await import('../panels/explain/loss/LossMap.tsx')).LossMap)
 export const DockedPanel = lazily(async () => (await import('../panels/inspect/dock/Beside.tsx')).DockedPanel)
 export const Apps = lazilyAfterDiagram(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
-export const ClusterPicture = lazily(async () => (await import('../panels/inspect/cluster/Cluster.tsx')).ClusterPicture)
 export const ClusterColumn = lazilyAfterDiagram(
   async () => (await import('../panels/inspect/cluster/ClusterColumn.tsx')).ClusterColumn,
 )
-export const ClusterStrip = lazily(
+export const ClusterStrip = lazilyAfterDiagram(
   async () => (await import('../panels/inspect/cluster/ClusterStrip.tsx')).ClusterStrip,
 )
 export const Caption = lazilyAfterDiagram(async () => (await import('../caption/Caption.tsx')).Caption)

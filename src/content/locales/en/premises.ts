@@ -4,8 +4,7 @@ export default {
   edited: 'You have changed this scenario, so your run may differ.',
   'premise.first-app':
     'Marathon launches one app on one agent, in the twelve steps of the DC/OS documentation. Watch Marathon wait for an offer: it cannot take resources, only accept them.',
-  'premise.playground':
-    'This is your own cluster: Marathon and three empty agents. Submit an app and watch it launch, then break something.',
+  'premise.playground': 'This cluster is yours. Submit an app, watch it launch, then break something.',
   'premise.docker-app':
     'Marathon runs nginx from a Docker image, on an agent with room to spare. Watch the unused part of the offer go back, and the task wait while the image is pulled.',
   'premise.you-decide':

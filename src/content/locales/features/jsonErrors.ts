@@ -1,6 +1,5 @@
 // Written by `npm run texts`.
 import en from '../en/jsonErrors.ts'
-import zh from '../zh/jsonErrors.ts'
-import type { FeatureTexts } from '../words.ts'
+import type { DiagramTexts } from '../words.ts'
 
-export const JSON_ERRORS_TEXTS: FeatureTexts<typeof en> = { en, zh }
+export const JSON_ERRORS_TEXTS: DiagramTexts<typeof en> = { en, name: 'jsonErrors' }

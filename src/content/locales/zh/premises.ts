@@ -3,7 +3,7 @@ export default {
   edited: '你修改过此场景，运行结果可能不同。',
   'premise.first-app':
     'Marathon 按 DC/OS 文档中的十二个步骤，在一个代理节点上启动一个应用。请留意 Marathon 如何等待邀约：它不能自取资源，只能接受邀约。',
-  'premise.playground': '这是你自己的集群：Marathon 和三个空闲的代理节点。提交一个应用，看它启动，再制造点故障。',
+  'premise.playground': '这是你自己的集群。提交一个应用，看它启动，再制造点故障。',
   'premise.docker-app':
     'Marathon 在一个资源充裕的代理节点上用 Docker 镜像运行 nginx。请留意邀约中未用的部分如何退回，以及任务如何等待镜像拉取。',
   'premise.you-decide':
