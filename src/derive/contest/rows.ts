@@ -105,8 +105,12 @@ export function phaseRows(scan: Scan, phrases: Phrases, phase: Phase, cursor: nu
     rows.unshift(note(phrases, `${phase.id}/earlier`, caption, lastOmitted, []))
   }
   if (resultOrdinal !== null && resultOrdinal <= cursor && resultOrdinal > lastOmitted) {
-    const { caption } = describeSplit(scan, phrases, phase, resultOrdinal)
-    rows.push(note(phrases, `${phase.id}/split`, caption, resultOrdinal, [resultOrdinal]))
+    const { caption, result } = describeSplit(scan, phrases, phase, resultOrdinal)
+    const label = phrases.t('split.row', { result })
+    rows.push({
+      ...note(phrases, `${phase.id}/split`, phrases.caption(label), resultOrdinal, [resultOrdinal]),
+      caption,
+    })
   }
   rows.sort(byCompletion)
   return [...unusedOfferNotes(phrases, phase, rows, lastOmitted, cursor), ...rows].sort(byCompletion)

@@ -33,4 +33,5 @@ export default {
   'unmoved.limit': 'The likely cause is the limit of role {role}, which no weight overrides.',
   'unmoved.small':
     'The change is worth less than one task here: a task starts only where it fits, and who holds nothing always goes first.',
+  'split.row': 'the split: {result}',
 } as const

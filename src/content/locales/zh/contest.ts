@@ -27,4 +27,5 @@ export default {
   'unmoved.quota': '上限只有低于角色 {role} 本来就能得到的量才起作用；保证量则要高于这个量，而且任务要放得下。',
   'unmoved.limit': '原因可能是角色 {role} 的上限，权重无法突破它。',
   'unmoved.small': '这次改动的效果不足一个任务：任务只能在放得下的地方启动，而未占用资源的一方总是优先。',
+  'split.row': '比例：{result}',
 }
