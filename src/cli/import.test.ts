@@ -115,7 +115,7 @@ describe('app --check', () => {
       cmd: './run',
       instance: 5,
       contraints: [],
-      healthChecks: [{ pth: '/' }],
+      healthChecks: [{ pth: '/', portIndex: 0 }],
       env: { cmdd: '' },
     }
     expect(await printed('app', '--check', shell.file('a.json', JSON.stringify(app, null, 1)))).toBe('')
