@@ -27,6 +27,7 @@ class ScanCache {
   scanner: Scanner | null = null
   starts: readonly ChapterStart[] | null = null
   readonly linesByWording = new Map<string, ChapterLineCache>()
+  readonly memoizeBody = lastValueCache<ChapterBody>()
 
   resume(trace: TraceStore, keptCount: number): boolean {
     if (!this.scanner?.resume(trace, keptCount)) return false
@@ -62,7 +63,6 @@ function lineCacheOf(scan: Scan, words: Formats): ChapterLineCache {
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const clampToTrace = (ordinal: number): number => Math.min(ordinal, trace.count - 1)
   const memoizeChapters = lastValueCache<readonly Chapter[]>()
-  const memoizeBody = lastValueCache<ChapterBody>()
 
   function visibleChapter(scan: Scan, id: string, ordinal: number) {
     const chapter = scan.chaptersById.get(id)
@@ -94,10 +94,13 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       if (!chapter) return NO_BODY
       const { phrases } = lineCacheOf(scan, words)
       // Two views ask for the same body, which we build only once.
-      return memoizeBody([chapter, clampToTrace(ordinal), trace.count, scan.history], () => ({
-        rows: buildChapterRows({ scan, phrases, chapter, cursor: clampToTrace(ordinal) }),
-        caption: captionAt(id, ordinal),
-      }))
+      return scanCacheOf(trace).memoizeBody(
+        [chapter, phrases, clampToTrace(ordinal), trace.count, scan.history],
+        () => ({
+          rows: buildChapterRows({ scan, phrases, chapter, cursor: clampToTrace(ordinal) }),
+          caption: captionAt(id, ordinal),
+        }),
+      )
     },
     captionAt,
     detailsAt: (id, ordinal) => {

@@ -12,14 +12,14 @@ const DOCUMENT = {
 }
 
 /** A simulated run with the cursor at its tenth record, and a panel that listens. */
-function watched() {
+function watched(part?: 'diagram') {
   const { app, work } = nearApp()
   app.intents.openDocument(DOCUMENT, { name: 'x', base: null })
   work()
   const seek = (ordinal: number) =>
     app.intents.seek({ ordinal, at: currentBranch(app.store.getState()).trace.at[ordinal] })
   seek(10)
-  const panels = withDeferredUpdates(app.store)
+  const panels = withDeferredUpdates(app.store, part)
   const listener = vi.fn()
   panels.subscribe(listener)
   const edit = () => expect(app.intents.act({ do: 'crashMaster' }, 'Crash')).toEqual([])
@@ -45,6 +45,14 @@ describe('the session of the panels around the diagram', () => {
     expect(panels.getState()).toBe(app.store.getState())
     vi.advanceTimersByTime(100)
     expect(listener.mock.calls).toEqual([[app.store.getState(), before]])
+  })
+
+  it('reports an edit to the diagram as soon as its records have arrived', () => {
+    const { work, edit, listener } = watched('diagram')
+    edit()
+    expect(listener).not.toHaveBeenCalled()
+    work()
+    expect(listener).toHaveBeenCalled()
   })
 
   it('reports an edit whose records do not come', () => {

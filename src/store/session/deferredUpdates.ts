@@ -35,7 +35,8 @@ function haveRecordsArrived({ branches, current, cursor }: Session, before: Sess
   return branch.halted !== null || branch.simulatedUntilMs > cursor.at
 }
 
-export function withDeferredUpdates(store: SessionStore): SessionStore {
+/** The `diagram` itself skips only the updates before the new records, which would draw the same rows again. */
+export function withDeferredUpdates(store: SessionStore, part: 'panels' | 'diagram' = 'panels'): SessionStore {
   const listeners = new Set<(session: Session, before: Session) => void>()
   let lastNotified = store.getState()
   let phase: 'idle' | 'awaitingRecords' | 'settling' = 'idle'
@@ -56,6 +57,11 @@ export function withDeferredUpdates(store: SessionStore): SessionStore {
     const belongsToEdit = phase !== 'idle' || isEdit(session, before)
     const canDefer = belongsToEdit && keepsShownRecord(session, before)
     if (!canDefer) return notify()
+    if (
+      part === 'diagram' &&
+      (haveRecordsArrived(session, before) || session.cursor !== before.cursor || session.view !== before.view)
+    )
+      return notify()
     if (phase === 'settling') return
     if (haveRecordsArrived(session, before)) defer('settling', SETTLING_MS)
     else if (phase === 'idle') defer('awaitingRecords', MAX_AWAITING_RECORDS_MS)

@@ -9,7 +9,7 @@ import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useScreenSize } from '../widgets/media.ts'
-import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
+import { DeferUntilDiagramDrawn, DeferUntilRecordsArrive } from './DeferUntilDiagramDrawn.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
 import * as Lazy from './lazyComponents.tsx'
@@ -46,7 +46,9 @@ function Figure(): ReactNode {
           <Lazy.Concept />
         </div>
       ) : (
-        <Lazy.LiveDiagram fallback={<div aria-busy="true" />} />
+        <DeferUntilRecordsArrive>
+          <Lazy.LiveDiagram fallback={<div aria-busy="true" />} />
+        </DeferUntilRecordsArrive>
       )}
     </div>
   )

@@ -15,7 +15,8 @@ import { affordableDiagnoses } from '../../history/thresholds.ts'
 import type { Owner } from '../../trace/owners.ts'
 import type { Chapter } from '../chapter.ts'
 import { eventsUntil, ownerOfWorkload } from '../context.ts'
-import { Phrases } from '../phrases.ts'
+import type { Phrases } from '../phrases.ts'
+import { forgetRowTexts } from '../rows/describeRow.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { haveSameLine, lazyChapter } from './lazyChapter.ts'
@@ -34,7 +35,7 @@ interface CacheEntry {
 
 export class ChapterLineCache {
   private readonly scan: Scan
-  phrases: Phrases
+  readonly phrases: Phrases
   private readonly entries = new Map<ChapterLog, CacheEntry>()
 
   constructor(scan: Scan, phrases: Phrases) {
@@ -44,7 +45,7 @@ export class ChapterLineCache {
 
   /** After an edit that has kept `keptCount` records, keeps the lines that were final within the `scannedCount`. */
   resume(keptCount: number, scannedCount: number): void {
-    this.phrases = new Phrases(this.phrases.words) // The texts of rows are cached under this object.
+    forgetRowTexts(this.phrases, keptCount)
     for (const [log, { cursor, lastChangeOrdinal, line }] of this.entries)
       if (!line || line.dependsOnTime || cursor >= keptCount || lastChangeOrdinal >= scannedCount)
         this.entries.delete(log)

@@ -26,7 +26,20 @@ const DESCRIBERS = {
 const hasDescriber = (kind: EventKind): kind is keyof typeof DESCRIBERS => kind in DESCRIBERS
 
 /** By `Phrases` (the translator for one run and language), and then by chapter and row. */
-const CACHE = new WeakMap<Phrases, Map<string, { readonly stamp: string; readonly texts: readonly RowTexts[] }>>()
+const CACHE = new WeakMap<Phrases, Map<string, CachedTexts>>()
+
+interface CachedTexts {
+  readonly stamp: string
+  /** The cursor at which the texts were written. They depend on no later record. */
+  readonly cursor: number
+  readonly texts: readonly RowTexts[]
+}
+
+/** An edit has replaced all but the first `keptCount` records. */
+export function forgetRowTexts(phrases: Phrases, keptCount: number): void {
+  const cache = CACHE.get(phrases)
+  for (const [key, { cursor }] of cache ?? []) if (cursor >= keptCount) cache?.delete(key)
+}
 
 /** Returns one entry, except for an offer among competing frameworks, which may be split into a row per agent. */
 export function describeRow(context: RowContext): readonly RowTexts[] {
@@ -36,7 +49,8 @@ export function describeRow(context: RowContext): readonly RowTexts[] {
   const cached = cache.get(key)
   if (cached?.stamp === stamp) return cached.texts
   const texts = describeUncached(context)
-  if (!texts.some(({ dependsOnLaterEvents }) => dependsOnLaterEvents)) cache.set(key, { stamp, texts })
+  if (!texts.some(({ dependsOnLaterEvents }) => dependsOnLaterEvents))
+    cache.set(key, { stamp, cursor: context.cursor, texts })
   return texts
 }
 
