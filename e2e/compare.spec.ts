@@ -101,9 +101,9 @@ test.describe('comparing two branches', () => {
     const compare = await openComparison(mesoscope)
     const [left, right] = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')]
     await left.locator('[data-marked]').press('Enter')
-    await expect(compare.details('left')).toContainText('launch task from Master to agent-1 is lost')
+    await expect(compare.details('left')).toContainText('RunTaskMessage never reaches agent-1')
     await right.locator('[data-marked]').press('Enter')
-    await expect(compare.details('right')).toContainText('Master forwards task my-app')
+    await expect(compare.details('right')).toContainText('The master runs nothing itself')
     await expect(compare.details('right')).toContainText('master.cpp')
     // The keys for the selection act on the side that has it.
     await mesoscope.page.keyboard.press('h')

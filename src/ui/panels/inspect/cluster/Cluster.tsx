@@ -16,7 +16,6 @@ import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'
-import columnStyles from './column.module.css'
 import { ownerName } from './clusterText.ts'
 import { type ClusterModel, clusterModel, MIN_AGENTS_FOR_GROUPS, MIN_AGENTS_FOR_TILES } from './model.ts'
 import type { Target } from './scene.ts'
@@ -119,14 +118,5 @@ export function Cluster({ agentEditor }: { readonly agentEditor?: ReactNode }): 
       />
       <Legend model={model} />
     </section>
-  )
-}
-
-/** The cluster alone: a placeholder for the page's right column until that column's code has loaded. */
-export function ClusterPicture(): ReactNode {
-  return (
-    <div className={columnStyles.cluster}>
-      <Cluster />
-    </div>
   )
 }
