@@ -167,7 +167,7 @@ test.describe('a live cluster', () => {
     await expect(live).toBeVisible()
     await new Mesoscope(page).breakIt('act.crash')
     await page
-      .getByRole('menuitem', { name: /private-1/ })
+      .getByRole('menuitem', { name: /Crash private-1/ })
       .first()
       .click()
     await expect

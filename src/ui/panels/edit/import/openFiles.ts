@@ -30,10 +30,12 @@ const MAX_LINK_LENGTH = 200_000
 
 /** `newCluster`: imported apps get a cluster of their own instead of joining the open one. */
 export async function openSources(app: App, words: Words, sources: readonly Source[], newCluster = false) {
+  const { lifetime } = app.store.getState()
   // `isInside`: the file was found in a folder or an archive, not chosen by itself.
   const isLog = await Promise.all(sources.map(async (source) => !source.isInside && (await isLogFile(source))))
   const documents = sources.filter((_, i) => !isLog[i])
   const input = await readFiles(documents, MAX_MB)
+  if (lifetime.aborted) return // The user has opened another run while the files were read.
   // A log can also turn up among the skipped (`unneeded`) files of a folder or archive, or in a file that was read.
   const hasLog = isLog.includes(true) || input.unneeded.some(isLogName) || input.files.some(containsLog)
   // The log viewer gets all sources, and finds the logs in them itself.
