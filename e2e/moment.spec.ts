@@ -3,20 +3,21 @@ import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('a click on a chapter takes the page there, and its triangle only unfolds it', async ({ mesoscope }) => {
+test('a click on a chapter takes the page there, and its triangle only unfolds it', async ({ mesoscope, page }) => {
   const overview = new Overview(mesoscope)
   await overview.open()
   await overview.example('plain')
   const launched = await mesoscope.state()
-  await overview.experiment('Crash').first().click()
+  await page.getByRole('button', { name: 'Add agent' }).first().click()
+  await expect(overview.region).toContainText('4 active')
   await overview.paused()
-  const [crashed, headline] = [await mesoscope.state(), await overview.caption.getByRole('heading').first().innerText()]
+  const [added, headline] = [await mesoscope.state(), await overview.caption.getByRole('heading').first().innerText()]
   const launch = overview.chapters.filter({ hasText: 'Submit' })
   await launch.locator('svg').click()
   await expect(launch).toHaveAttribute('aria-expanded', 'true')
   await expect(overview.region.locator('.row.current')).toHaveCount(0)
   await expect(overview.caption.getByRole('heading').first()).toHaveText(headline)
-  expect((await mesoscope.state()).record).toBe(crashed.record)
+  expect((await mesoscope.state()).record).toBe(added.record)
   await launch.click()
   await expect(overview.region.locator('.row.current')).toContainText('running')
   expect((await mesoscope.state()).record).toBe(launched.record)

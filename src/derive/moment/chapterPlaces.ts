@@ -15,7 +15,7 @@ import type { Moment, MomentWords } from './moment.ts'
  * continued below the lowest one that Next has been in. Returns the id of that one, or null if it keeps its place.
  */
 export function continuedBelow({ now, chapter, row, isSelected }: Moment, view: ViewOptions): string | null {
-  if (!chapter || isSelected || row?.completeOrdinal !== now.ordinal) return null
+  if (!chapter || isSelected || !row || row.completeOrdinal < now.ordinal) return null
   const scan = scanOf(now.trace, now.scenario)
   const firstStopOf = (log: ChapterLog | Phase): number =>
     view.figure === 'overview'

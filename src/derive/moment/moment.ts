@@ -107,8 +107,7 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
     get decision() {
       const part = overviewRow()
       if (!part) return caption().decision ?? null
-      // A row that counts repetitions knows only the first of them, while a detailed view steps through each.
-      return part.repeat && !isOverview ? null : decisionOf(part, overview.bodyAt(chapter.id, ordinal).rows)
+      return decisionOf(part, overview.bodyAt(chapter.id, ordinal).rows)
     },
   }
 }
@@ -180,9 +179,9 @@ function overviewRowOf(overview: Overview, chapter: Chapter, row: DiagramRow, or
   if (isOverview) return rows.find(({ id }) => id === row.id) ?? null
   // A call inside a program is in none of the Overview's rows. It follows from the last one that began before it.
   const [record = ordinal] = row.records
-  return (
+  const found =
     rows.find(({ records, hops }) => hops.length > 0 && records.includes(record)) ??
-    rows.findLast(({ records }) => (records[0] ?? Infinity) <= record) ??
-    null
-  )
+    rows.findLast(({ records }) => (records[0] ?? Infinity) <= record)
+  // A row that counts repetitions tells only the first decision, while a detailed view steps through each.
+  return !found || (found.repeat && found.decision) ? null : found
 }

@@ -162,6 +162,7 @@ export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly C
       firstOrdinal: chapter.firstOrdinal,
       visibleFromOrdinal: chapter.visibleFromOrdinal,
       owner: ownerOfChapter(chapter),
+      isLoss: chapter.origin === 'loss',
     }))
     .sort((a, b) => a.visibleFromOrdinal - b.visibleFromOrdinal)
   scanCacheOf(trace).starts = starts
