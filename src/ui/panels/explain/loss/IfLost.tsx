@@ -14,6 +14,7 @@ import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
+import { Unbroken } from '../../../widgets/Unbroken.tsx'
 import { loseMessage, markedMessage } from './loseMessage.ts'
 import styles from './loss.module.css'
 import { MapButton } from './MapButton.tsx'
@@ -60,7 +61,7 @@ function Answer({ launch, loss }: { readonly launch: Launch; readonly loss: Loss
     >
       <h3>{words.t('ifLost')}</h3>
       {text ? <b>{text.headline}</b> : <AskingStatus asking={asking} />}
-      <p>{asking.state === 'asking' && !asking.isLarge ? words.t('asking') : text?.reason}</p>
+      <p>{asking.state === 'asking' && !asking.isLarge ? words.t('asking') : <Unbroken text={text?.reason ?? ''} />}</p>
     </div>
   )
 }
