@@ -71,6 +71,17 @@ test('the map survives a reload, is exported, and plays a run', async ({ mesosco
   await expect(page.locator('[data-loss-map]')).toHaveCount(0)
 })
 
+test('a link opens the map, and a step closes it', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/first-app?v=1')
+  const submit = await mesoscope.find({ type: 'action' })
+  const at = await mesoscope.find({ type: 'delivered', name: 'deployment_success' })
+  await page.goto('about:blank')
+  await page.goto(`/#/s/first-app?v=1&at=${at}&lang=zh&sel=lost:action-${submit}.0`)
+  await expect(page.locator('[data-loss-map] [data-if-lost]').last()).toContainText('准时', SLOW)
+  await mesoscope.goto(submit)
+  await expect(page.locator('[data-loss-map]')).toHaveCount(0)
+})
+
 test('the lesson on lost messages ends with the map of its run', async ({ mesoscope, page }) => {
   test.slow()
   await mesoscope.open('', '?lesson=two-acknowledgements')

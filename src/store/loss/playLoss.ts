@@ -27,7 +27,10 @@ export const lossStore = createStore<LossState>(() => ({ search: null, origin: n
 /** Whether the user has left the moment at which they asked. */
 export function hasMovedOn(now: Session, before: Session): boolean {
   const hasOtherRun = now.lifetime !== before.lifetime || now.current !== before.current
-  return hasOtherRun || now.playing || now.cursor.ordinal !== before.cursor.ordinal
+  // A restored cursor changes its ordinal by itself, to the newest record of its time, while the records arrive.
+  const { ordinal, at } = now.cursor
+  const hasStepped = ordinal !== before.cursor.ordinal && ordinal !== currentBranch(now).trace.ordinalAt(at)
+  return hasOtherRun || now.playing || at !== before.cursor.at || hasStepped
 }
 
 export async function playLoss(

@@ -54,7 +54,7 @@ export function LossMap({ selection }: { readonly selection: LossesSelection }):
   const map = useLossMap(selection)
   const isBusy = useSession(isLoading)
   useRefocusOnRemoval(element)
-  useCloseOnLeaving()
+  useCloseOnLeaving(isBusy)
   return (
     <div ref={element} className={styles.map} data-drawing data-loss-map>
       {isBusy ? null : map ? <Drawing map={map} chapterId={selection.chapter} width={width} /> : <p>{t('map.none')}</p>}
@@ -63,23 +63,16 @@ export function LossMap({ selection }: { readonly selection: LossesSelection }):
 }
 
 /** Playing, stepping and choosing a depth all ask for the diagram that the map covers. */
-function useCloseOnLeaving(): void {
+function useCloseOnLeaving(isBusy: boolean): void {
   const { store, intents } = useApp()
-  useEffect(
-    () =>
-      store.subscribe((now, before) => {
-        if (
-          now.selection?.kind !== 'losses' ||
-          now.selection !== before.selection ||
-          isLoading(now) ||
-          isLoading(before)
-        )
-          return
-        const hasOtherView = now.view.figure !== before.view.figure || now.view.depth !== before.view.depth
-        if (hasOtherView || hasMovedOn(now, before)) intents.select(null)
-      }),
-    [store, intents],
-  )
+  useEffect(() => {
+    if (isBusy) return undefined // A link moves the cursor once more when its record has arrived.
+    return store.subscribe((now, before) => {
+      if (now.selection?.kind !== 'losses' || now.selection !== before.selection || isLoading(now)) return
+      const hasOtherView = now.view.figure !== before.view.figure || now.view.depth !== before.view.depth
+      if (hasOtherView || hasMovedOn(now, before)) intents.select(null)
+    })
+  }, [store, intents, isBusy])
 }
 
 function rowsOf({ trace, scenario }: TraceMoment, words: Words, messages: readonly number[]): readonly DiagramRow[] {
