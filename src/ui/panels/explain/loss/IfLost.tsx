@@ -59,7 +59,7 @@ function Answer({ launch, loss }: { readonly launch: Launch; readonly loss: Loss
       data-delay-ms={answer?.delayMs}
       data-verdict={text?.verdict}
     >
-      <h3>{words.t('ifLost')}</h3>
+      <div>{words.t('ifLost')}</div>
       {text ? <b>{text.headline}</b> : <AskingStatus asking={asking} />}
       <p>{asking.state === 'asking' && !asking.isLarge ? words.t('asking') : <Unbroken text={text?.reason ?? ''} />}</p>
     </div>
