@@ -33,6 +33,9 @@ const CONFIRM_MS = 250
  */
 const QUIET_MS = 16_000
 
+/** Changes that follow each other within this time are one burst. */
+const BURST_GAP_MS = 250
+
 /** The caller simulates the run in slices of time, and calls `findChange` for each, in order. */
 export class WaitObserver {
   private readonly replay: Replay
@@ -114,7 +117,11 @@ export class WaitObserver {
     let stretch: Stretch = { start: first, sample: first, previous: null }
     for (let startMs = first.atMs; startMs <= seenMs; startMs = causeStartMs(stretch)) {
       const { atMs } = stretch.sample
-      if (atMs >= startMs + LASTING_MS) return startMs
+      if (atMs >= startMs + LASTING_MS) {
+        const breakMs = this.briefBreakMs(why, startMs)
+        if (breakMs === undefined) return startMs
+        return breakMs < seenMs ? this.startIfLasting(why, breakMs, seenMs) : null
+      }
       stretch = withSample(
         source,
         stretch,
@@ -122,6 +129,13 @@ export class WaitObserver {
       )
     }
     return null
+  }
+
+  /** A launch can interrupt a cause between two samples, so we also look at the start of each burst of task changes. */
+  private briefBreakMs(why: Diagnosis['why'], startMs: number): number | undefined {
+    return timesOfPossibleProgress(this.replay, this.original, startMs, startMs + LASTING_MS)
+      .filter((ms, index, times) => ms - (times[index - 1] ?? -Infinity) > BURST_GAP_MS)
+      .findLast((ms) => this.diagnoseAt(ms).why !== why)
   }
 
   /** The event that ended the original cause. A brief cause (x above) may lie between it and `changeMs`. */
