@@ -44,6 +44,6 @@ export function compete(sizes: readonly (readonly number[])[], seed = 1) {
   }))
   const document = { version: 1, seed, agents, frameworks: [{ id: 'marathon', kind: 'marathon' }] }
   const app = { id: '/web', cmd: 'serve', cpus: 1, mem: 512, instances: 3 }
-  const launched = act({ document, at: 10_000 }, { do: 'submitApp', framework: 'marathon', app })
+  const launched = act({ document, at: 10_000 }, { do: 'submitApp', framework: 'marathon', app }, 3000)
   return pauseAfter(withTeams(launched.document, launched), launched.at + 1)
 }

@@ -29,3 +29,6 @@ export function minWaitMs(scenario: Scenario): number {
 export function affordableDiagnoses({ agents }: Scenario, when: keyof typeof MAX_AGENT_VISITS): number {
   return MAX_AGENT_VISITS[when] / Math.max(1, agents.length)
 }
+
+/** A job with so many times more tasks than run together is a queue, in which waiting is normal. */
+export const QUEUE_FACTOR = 50

@@ -12,7 +12,7 @@
 import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/explanation.ts'
 import { isTransient } from '../history/causeClasses.ts'
-import { LASTING_MS } from '../history/thresholds.ts'
+import { LASTING_MS, QUEUE_FACTOR } from '../history/thresholds.ts'
 import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
 import type { InstanceCounts, Span, RecordStamp, Wait, Workload } from '../history/types.ts'
 import { stretchesOf } from '../history/waits.ts'
@@ -39,9 +39,6 @@ const NORMAL_LAUNCH_CAUSES = new Set<Why>(['OffersSuppressed', 'Starting', 'Pull
 
 /** A span is the period in which one entry (`step`) of the counts or waits holds. An open span has not ended yet. */
 const endMsOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (open ? Infinity : toMs)
-
-/** A job with so many times more tasks than ever ran together is a queue, in which waiting is normal. */
-const QUEUE_FACTOR = 10
 
 const NO_WAIT = { wait: null, untilMs: Infinity }
 

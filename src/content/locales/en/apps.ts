@@ -58,4 +58,5 @@ export default {
   'instance.stopping': 'stopping',
   'instance.unreachable': 'unreachable',
   newReady: 'new version: {running} of {wanted} ready',
+  queue: '{running} running, {waiting} waiting',
 } as const

@@ -48,4 +48,5 @@ export default {
   'instance.stopping': '正在停止',
   'instance.unreachable': '不可达',
   newReady: '新版本 {running}/{wanted} 个已就绪',
+  queue: '{running} 个运行中，{waiting} 个等待中',
 }

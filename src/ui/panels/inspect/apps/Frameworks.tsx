@@ -9,6 +9,7 @@ import { type AppStatus, schedulerOutageAt } from '#derive/history/appState.ts'
 import { historyOf } from '#derive/history/history.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { stepAt, workloadsUntil } from '#derive/history/steps.ts'
+import { QUEUE_FACTOR } from '#derive/history/thresholds.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import type { ReactNode } from 'react'
@@ -54,6 +55,8 @@ function frameworkStatus(
     return { status: 'unhealthy', text: withRemark(t(`scheduler.${outage}`, { framework: frameworkName(spec.id) })) }
   const waiting = workloads.find((workload) => countOf(workload, 'serving') < countOf(workload, 'wanted'))
   if (!waiting) return { status: running > 0 ? 'runs' : 'stopped', text: countText }
+  if (running > 0 && wanted > QUEUE_FACTOR * running)
+    return { status: 'waits', text: t('queue', { running, waiting: wanted - running }) }
   const cause = showsCause ? causeText(words, moment, waiting) : null
   return { status: 'waits', text: cause === null ? countText : withRemark(t('waitsFor', { cause })) }
 }
