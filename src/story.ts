@@ -61,7 +61,9 @@ export function openStory(): PageApi {
   // The listeners open the lab, which in turn removes them.
   const openLab = (handover: LabHandover): Promise<PageApi> => (lab ??= leave(story, removeListeners, handover))
   const removeListeners = addStoryListeners(story, openLab)
-  const page = storyApi(story, () => openLab(story.currentHandover()))
+  const api = storyApi(story, () => openLab(story.currentHandover()))
+  // In a task of its own, so that programs see the story after it has drawn the finished run.
+  const page = { ...api, ready: api.ready.then(() => new Promise<void>((resolve) => setTimeout(resolve))) }
   window.mesoscope = Object.assign(window.mesoscope ?? {}, page)
   story.start(phaseInAddress())
   // Under `mesoscope serve`, the first API request that changes the cluster opens the lab.
