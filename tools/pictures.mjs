@@ -1,14 +1,15 @@
 // `node tools/pictures.mjs [NAME…]`: takes the pictures of the README and the guide from the built page; all, or the named.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { ensureDeps, root, run } from './ensure.mjs'
+import { ensureDeps, root } from './ensure.mjs'
 import { movingPicture } from './movingPicture.mjs'
+import { buildPage } from './page.mjs'
 
 ensureDeps()
 const { requireChromium } = await import('./browser.mjs')
 const { serve } = await import('./bench/serve.mjs')
 const { chromium } = await import('playwright-core')
-if (run('vite/bin/vite.js', ['build', '--logLevel', 'warn']).status !== 0) process.exit(1)
+buildPage()
 
 /** Name, size, theme, steps before the picture is taken, address within the page, language. */
 const PICTURES = [
@@ -90,39 +91,58 @@ async function jump(page, name, keys = '') {
   for (const key of [...keys, 'ArrowRight']) await page.keyboard.press(key === 'p' ? 'Shift+P' : key)
 }
 
-/** Takes a picture at each row of a launch in the playground, and of the crash of its agent. */
-async function playground() {
+const press = (page, name) => page.getByRole('button', { name }).first().click()
+
+/** Presses a button, and waits until playback has paused at the result. */
+async function playTo(page, name) {
+  await press(page, name)
+  await page.waitForFunction(() => window.mesoscope.getState().playing)
+  await page.waitForFunction(() => !window.mesoscope.getState().playing, null, { timeout: 120_000 })
+}
+
+/** Opens the playground and launches its app. `take` lets the panels follow, and takes a picture. */
+async function launchInPlayground() {
   const page = await browser.newPage({
     viewport: { width: 1366, height: 768 },
     locale: 'en-US',
     reducedMotion: 'reduce',
   })
   await page.goto(`${server.url}#/s/playground`)
-  const frames = []
-  const take = async (ms) => {
-    // Waits until the panels have followed. A fixed time suffices, as nothing is tested here.
-    await page.waitForTimeout(400)
-    frames.push({ png: await page.screenshot(), ms })
+  await playTo(page, /^Submit app$/)
+  const take = async (options) => {
+    await page.mouse.move(0, 0)
+    await page.waitForTimeout(1500)
+    await page.waitForFunction(() => !document.querySelector('[data-if-lost]:not([data-delay-ms])'))
+    return page.screenshot(options)
   }
-  const state = () => page.evaluate(() => window.mesoscope.getState())
-  const play = async (control) => {
-    await control.hover()
-    await take(2000)
-    await control.click()
-    await page.waitForFunction(() => window.mesoscope.getState().playing)
-    for (let now = await state(); now.playing; now = await state()) {
-      await take(1200)
-      await page.waitForFunction(
-        (n) => window.mesoscope.getState().record !== n || !window.mesoscope.getState().playing,
-        now.record,
-      )
-    }
-  }
-  await play(page.getByRole('button', { name: 'Submit app', exact: true }))
-  await play(page.locator('[data-caption]').getByRole('button', { name: /^Power off agent/ }))
-  await take(6000)
+  return { page, take }
+}
+
+/** A finished launch, and then one frame for each of the README's three things to try. */
+async function readmeFrames() {
+  const { page, take } = await launchInPlayground()
+  const launched = await take()
+  const { record } = await page.evaluate(() => window.mesoscope.getState())
+  await jump(page, 'RunTaskMessage')
+  const step = await take()
+  await page.evaluate((ordinal) => window.mesoscope.goto(ordinal), record)
+  await press(page, 'What if a message is lost?')
+  await page.locator('[data-delay-ms]').first().waitFor()
+  const losses = await take()
+  await page.keyboard.press('Escape')
+  await playTo(page, 'Let two teams compete')
+  await playTo(page, /^Raise the weight/)
+  const contest = await take()
   await page.close()
-  return frames
+  return [launched, step, losses, contest].map((png) => ({ png, ms: 5000 }))
+}
+
+async function timelinePicture() {
+  const { page, take } = await launchInPlayground()
+  await playTo(page, /^Power off agent/)
+  const png = await take({ clip: { x: 0, y: 588, width: 1366, height: 180 } })
+  await page.close()
+  return png
 }
 
 const names = process.argv.slice(2)
@@ -163,7 +183,8 @@ try {
     await page.screenshot({ path: path.join(folder, `${name}.png`) })
     await page.close()
   }
-  if (isWanted('launch')) writeFileSync(path.join(folder, 'launch.png'), movingPicture(await playground()))
+  if (isWanted('launch')) writeFileSync(path.join(folder, 'launch.png'), movingPicture(await readmeFrames()))
+  if (isWanted('timeline')) writeFileSync(path.join(folder, 'timeline.png'), await timelinePicture())
 } finally {
   await browser.close()
   server.close()
