@@ -76,8 +76,6 @@ test('an app can be followed alone, and its accept names it @smoke', async ({ me
   await page.getByRole('radiogroup', { name: 'Depth' }).getByText('Messages').click()
   await mesoscope.goto((await mesoscope.find({ type: 'sent', step: 8 })) - 1)
   const accept = (app: string) => mesoscope.diagram.getByText(new RegExp(`ACCEPT: .*${app}`))
-  await page.getByRole('button', { name: /^Follow: instance/ }).click()
-  await page.getByRole('menuitemradio', { name: 'everything' }).click()
   await expect(accept('/web')).toBeVisible()
   await expect(accept('/api')).toBeVisible()
   await page.getByRole('button', { name: 'Follow: everything' }).click()
