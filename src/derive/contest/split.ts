@@ -105,7 +105,12 @@ export function describeSplit(
   if (before === now)
     return {
       result: t('split.same', { split: now }),
-      caption: phrases.caption(headline, measured, t('split.unchanged'), unmovedReason(scan, phrases, phase, ordinal)),
+      caption: phrases.caption(
+        headline,
+        measured,
+        t('split.before', { before }),
+        unmovedReason(scan, phrases, phase, ordinal),
+      ),
     }
   return {
     result: t('split.moved', { before, split: now }),

@@ -18,7 +18,6 @@ export default {
   'split.same': 'still {split}',
   'split.moved': '{before} → {split}',
   'split.before': 'Before, it was {before}.',
-  'split.unchanged': 'That is the same as before.',
   'split.average': 'The usual split from {from} to {to}; on average {parts}.',
   'split.shares': 'The dominant shares are {parts}.',
   'split.fair': 'DRF compares shares, not numbers of tasks.',

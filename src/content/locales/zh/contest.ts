@@ -14,7 +14,6 @@ export default {
   'split.same': '仍是 {split}',
   'split.moved': '{before} → {split}',
   'split.before': '此前是 {before}。',
-  'split.unchanged': '与此前相同。',
   'split.average': '这是 {from}到 {to}之间通常的比例；平均任务数：{parts}。',
   'split.shares': '主导份额：{parts}。',
   'split.fair': 'DRF 比较的是份额，而不是任务数。',
