@@ -73,6 +73,7 @@ const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } =
       ? 'updateWants'
       : all('suppressedRoles')?.length === all('roles')?.length && 'suppress',
   subscribe: ({ run, record }) => Boolean(memberAt(run.trace.body(record), ['frameworkInfo', 'id'])) && 'resubscribe',
+  schedulerStream: ({ run, record }) => run.trace.nameAt(run.causeOf(record)) === 'UPDATE_FRAMEWORK' && 'updateApplied',
   offers: (facts) => provisionsInstance(facts) && 'offersMatched',
   onOffers: (facts) => provisionsInstance(facts) && 'onOffersMatched',
   onUpdate: ({ text }) =>

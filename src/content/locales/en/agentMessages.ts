@@ -69,7 +69,7 @@ export default {
     'Without an event stream the agent could acknowledge nothing, so the executor has to subscribe first.',
   'happens.agentNotReady': '{agent} is not ready for the executor',
   'purpose.agentNotReady':
-    'After a restart it must first read from its disk which executors it had. The executor has to try again.',
+    'After a restart it first reads its records and waits for its old executors. The executor has to try again.',
   // From an executor to the agent
   'happens.registerExecutor': 'The executor registers with {agent}',
   'purpose.registerExecutor':
@@ -88,7 +88,7 @@ export default {
     'An executor talks only to its agent. Unlike a status update, this message is neither stored nor repeated.',
   'happens.executorHeartbeat': 'The executor sends {agent} a heartbeat',
   'purpose.executorHeartbeat':
-    'Calls use a connection of their own. If a firewall dropped it as idle, the next status update would be lost.',
+    'Calls use a connection of their own. If a firewall dropped it as idle, the next status update would be late.',
   // An executor and its driver
   'happens.onExecutorRegistered': 'The executor learns that it is registered',
   'purpose.onExecutorRegistered':
@@ -113,7 +113,7 @@ export default {
     'Mesos has only carried the bytes. What they mean is agreed between the scheduler and its executor.',
   'happens.onAcknowledged': 'The executor learns that its update is stored',
   'purpose.onAcknowledged':
-    'It waits for this before it exits. Otherwise the true end of a task could be lost with it.',
+    'Before it exits, it waits a while for this. Otherwise the true end of a task could be lost with it.',
   'happens.sendUpdate': 'The executor announces {state}',
   'purpose.sendUpdate':
     'Nobody else in Mesos watches the task itself. Agent, master and scheduler know only what the executor tells them.',

@@ -3,7 +3,7 @@ export default {
   // Requests
   'happens.createProcess': 'You ask {scheduler} to run {app}',
   'purpose.createProcess':
-    'BCS runs plain processes on the host, without an image. It opens a transaction: a job that it retries until an offer fits.',
+    'BCS runs plain processes, without an image. It looks for an offer once a second, and gives up after ten misses in a row.',
   'happens.deleteProcess': 'You ask {scheduler} to stop {app}',
   'purpose.deleteProcess':
     'Each instance has an executor of its own. BCS has Mesos shut these down, instead of killing single tasks.',
@@ -28,7 +28,7 @@ export default {
     'The process is not its child, and the daemon never calls. So the executor learns of a change only by asking, once a second.',
   'happens.daemonStop': 'The executor asks the daemon to stop {task}',
   'purpose.daemonStop':
-    'The process would outlive the executor’s container. The timeout says how long it may take before the daemon kills it.',
+    'The process would outlive the executor’s container. The timeout says how long after the stop command the daemon kills it.',
   'happens.daemonDelete': 'The executor asks the daemon to forget {task}',
   'purpose.daemonDelete':
     'The daemon keeps its record so that the end can be polled. It deletes the record only if the process has stopped.',
@@ -37,18 +37,19 @@ export default {
     'A process outlives a dead executor. By BCS’ design, the daemon stops such an orphan after ten minutes of silence.',
   'happens.daemonReload': 'The executor asks the daemon to reload {task}',
   'purpose.daemonReload':
-    'The daemon runs all commands of a process, in its directory and with its environment. The task’s state does not change.',
+    'By BCS’ design, the daemon runs the reload command, as it does those to start and stop. The task’s state does not change.',
   'happens.daemonRestart': 'The executor asks the daemon to restart {task}',
-  'purpose.daemonRestart': 'The daemon stops and starts the process in place. The task keeps its ID and its resources.',
+  'purpose.daemonRestart':
+    'By BCS’ design, the daemon stops and starts it in place. The task keeps its ID and resources.',
   'happens.daemonAnswer': 'The daemon confirms the request',
   'purpose.daemonAnswer':
     'The executor makes such calls one after the other, and waits for each answer. The state of the process needs a poll of its own.',
   'happens.daemonStatus': 'The daemon says that the process is {status}',
   'purpose.daemonStatus':
-    'It answers from its record, which it checks only every 5 s. If the state is new, the executor turns it into a status update.',
+    'It answers from its record, and checks a running process only every 5 s. The executor turns a new state into a status update.',
   'happens.daemonRefusal': 'The daemon reports an error',
   'purpose.daemonRefusal':
-    'Its HTTP status is always 200. Only the body tells that the process is unknown, or in the wrong state for this request.',
+    'Its HTTP status is always 200. Only the body tells what failed, such as a stop of a process that is still starting.',
   // Packages
   'happens.askChecksum': 'The daemon asks for the package’s checksum',
   'purpose.askChecksum':
@@ -61,7 +62,7 @@ export default {
     'A file name does not prove that a copy is current. The daemon compares the sums to decide whether to download.',
   'happens.package': 'The package store sends the package',
   'purpose.package':
-    'The daemon unpacks it for this process, and keeps the archive, so that later starts on this host are faster.',
+    'The daemon keeps the archive and unpacks it once. All processes of this package on the host share the files.',
   // The process
   'happens.startCommand': 'The daemon runs the start command of {task}',
   'purpose.startCommand':

@@ -58,8 +58,7 @@ export default {
   'happens.badRequest': '{scheduler} cannot use your request',
   'purpose.badRequest': 'The body or the parameters are malformed. Nothing is stored, and nothing reaches Mesos.',
   'happens.forbidden': '{scheduler} refuses your request',
-  'purpose.forbidden':
-    'It protects itself, for example by a limit on deployments that run at once. Nothing has changed.',
+  'purpose.forbidden': 'It limits how many deployments run at once, and that limit is reached. Nothing has changed.',
   'happens.notFound': '{scheduler} does not know what you named',
   'purpose.notFound': 'It goes by its own records. The ID is wrong, or what it named is already gone.',
   'happens.conflict': 'Your request conflicts with an earlier one',
@@ -79,12 +78,13 @@ export default {
   'purpose.streamDetached': 'Events are not kept for it. If it returns, it has to read the current state anew.',
   'happens.definitionEvent': '{scheduler} announces a request that it took',
   'purpose.definitionEvent':
-    'Only the sender gets the HTTP response. This tells all other listeners who changed which definition.',
+    'Only the sender gets the HTTP response. This tells all listeners which address sent a change, and to which path.',
   'happens.groupChanged': '{scheduler} has stored the change',
   'purpose.groupChanged':
     'All definitions form one tree with versions. The new version says what should run; a deployment has yet to make it so.',
   'happens.groupNotChanged': '{scheduler} could not apply the change',
-  'purpose.groupNotChanged': 'Listeners learn that the earlier version of the definitions still holds.',
+  'purpose.groupNotChanged':
+    'The change was refused, for example because a deployment locks the app. The old definitions hold.',
   'happens.deploymentStep': '{scheduler} begins a step of a deployment',
   'purpose.deploymentStep':
     'A change is carried out in steps, such as creating an app and then scaling it. Listeners can follow which one is under way.',
@@ -99,21 +99,19 @@ export default {
   'happens.deploymentFailed': 'A deployment has ended unfinished',
   'purpose.deploymentFailed':
     'Usually it was cancelled, or a forced change replaced it. Whoever waits for its success can stop waiting.',
-  'happens.instanceChanged': '{scheduler} announces an instance’s new condition',
+  'happens.instanceChanged': '{scheduler} announces a change of an instance',
   'purpose.instanceChanged':
     'An instance exists before its task and can outlive it. So Marathon has states of its own, beside those of Mesos.',
   'happens.instanceHealth': '{scheduler} announces an instance’s health',
-  'purpose.instanceHealth':
-    'This sums up all its health checks. A deployment waits for it before it counts a new instance.',
-  'happens.unknownInstance': 'A task that {scheduler} does not know has ended',
+  'purpose.instanceHealth': 'It is healthy only if all its checks pass. A deployment counts a new instance only then.',
+  'happens.unknownInstance': '{scheduler} writes off a task that it does not know',
   'purpose.unknownInstance':
-    'Marathon kills tasks that belong to none of its instances. This event tells it that it can stop trying.',
+    'The task belongs to none of its instances, and has ended or is unreachable. Any attempts to kill it stop.',
   'happens.checkAdded': '{scheduler} starts tracking a health check',
   'purpose.checkAdded':
     'Checks belong to a version of the app, so that old and new instances are each judged by their own.',
   'happens.checkRemoved': '{scheduler} drops a health check',
-  'purpose.checkRemoved':
-    'The app or version that it belonged to is no longer in use, so there is nothing left to judge.',
+  'purpose.checkRemoved': 'Its app is being deleted, or its old version has no instance left to judge.',
   'happens.checkFailed': '{scheduler} announces a failed health check',
   'purpose.checkFailed': 'One failure may be a hiccup. Only enough of them in a row get an instance killed.',
   'happens.checkChanged': 'A health check has a new result',
@@ -121,9 +119,10 @@ export default {
     'A running task need not be a working one. Load balancers use this to send traffic only to healthy instances.',
   'happens.unhealthyKill': '{scheduler} gives up on an unhealthy instance',
   'purpose.unhealthyKill':
-    'It has failed too many checks in a row. To Mesos this is an ordinary kill, so only this event tells the reason.',
+    'It has failed too many checks in a row. Marathon’s kill gives Mesos no reason, so listeners learn it from this event.',
   'happens.appTerminated': '{scheduler} announces that {app} is gone',
-  'purpose.appTerminated': 'No instance will be launched for it again, so listeners can drop what they keep about it.',
+  'purpose.appTerminated':
+    'Its deployment has waited until the last instance was gone. Listeners can drop what they keep about it.',
   'happens.registeredEvent': '{scheduler} tells you that it has a master',
   'purpose.registeredEvent':
     'Clients do not see its connection to Mesos, without which it can neither launch nor kill.',

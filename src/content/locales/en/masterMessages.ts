@@ -58,7 +58,7 @@ export default {
     'Later rounds serve the guarantee first, and stop at the limit. No running task is killed for it.',
   'happens.updateWeights': 'The allocator gets a new weight',
   'purpose.updateWeights':
-    'A role’s share is divided by its weight before roles are compared. This changes later offers, not running tasks.',
+    'With twice the weight, a role can hold twice as much at the same place in line. Running tasks are not affected.',
   'happens.updateWhitelist': 'The allocator learns which agents it may offer',
   'purpose.updateWhitelist':
     'An operator can limit offers to listed hosts. Other agents stay registered; without a list, all are offered.',
@@ -78,7 +78,7 @@ export default {
     'If quotas are set, it waits until most are back. Otherwise the guarantees would use up the first few agents.',
   'happens.offerCallback': 'The allocator picks {scheduler} for {agent}',
   'purpose.offerCallback':
-    'Of the frameworks that can take an offer, quota goes first, then the lowest dominant share. The master turns the choice into offers.',
+    'Quota guarantees go first. Then the lowest dominant share wins, among roles and then within the role. The master makes the offers.',
   'happens.inverseOfferCallback': 'The allocator wants {agent} back from {scheduler}',
   'purpose.inverseOfferCallback':
     'The framework holds resources on a machine with planned maintenance, and should get time to move its tasks.',
@@ -111,7 +111,7 @@ export default {
     'The scheduler’s address or settings may have changed. An agent with its tasks then resends unacknowledged updates at once.',
   'happens.shutdownAgent': 'The master orders {agent} to shut down',
   'purpose.shutdownAgent':
-    'The agent may not be part of the cluster. It must end its tasks, since schedulers may replace them elsewhere.',
+    'The master refuses to have this agent. It must end its tasks, since schedulers may replace them elsewhere.',
   'happens.drain': 'The master tells {agent} to drain',
   'purpose.drain': 'The agent kills its tasks itself, so a machine can be emptied without the help of each scheduler.',
   'happens.applyOperation': 'The master has {agent} change a reservation or volume',
@@ -153,13 +153,13 @@ export default {
     'The master keeps tasks only in memory. After a restart or a break in contact, only the agent knows what really runs.',
   'happens.agentTotals': '{agent} brings the master up to date',
   'purpose.agentTotals':
-    'Its resources or pending operations may have changed while it was registering, and offers must match them.',
+    'Its registration does not list operations on reservations or volumes. From this list the master can tell if one was lost.',
   'happens.unregisterAgent': '{agent} signs off',
   'purpose.unregisterAgent':
     'The master can remove it and tell the schedulers at once, instead of waiting for pings to go unanswered.',
   'happens.updateToMaster': '{agent} reports {state} to the master',
   'purpose.updateToMaster':
-    'The master cannot see the task. The agent sends one update at a time, each after the scheduler has acknowledged the one before.',
+    'The master cannot see the task. The agent sends a task’s updates one by one, each after the scheduler has acknowledged the one before.',
   'happens.endToMaster': '{agent} reports {state} to the master',
   'purpose.endToMaster':
     'The master frees the task’s resources as soon as it hears of the end. It does not wait for the scheduler’s acknowledgement.',

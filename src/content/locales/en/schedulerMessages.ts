@@ -21,7 +21,7 @@ export default {
     'No other framework can have these resources while the offer is open, so a scheduler should return what it does not need.',
   'happens.callRevive': '{scheduler} wants offers again',
   'purpose.callRevive':
-    'It can only launch on an offer. Those that it turned off or declined earlier stay away unless it asks.',
+    'It can only launch on an offer. Unless it asks, offers that it turned off stay off, and declined ones wait for their filters.',
   'happens.callSuppress': '{scheduler} needs no offers for now',
   'purpose.callSuppress':
     'It would only decline them, and each would keep resources from other frameworks for a moment.',
@@ -113,7 +113,7 @@ export default {
     'Other frameworks can now have these resources. A filter keeps the same offer from coming back for refuseSeconds.',
   'happens.acceptInverse': '{scheduler} agrees to vacate an agent',
   'purpose.acceptInverse':
-    'The operator can see that the maintenance is safe for this framework. Moving the tasks remains the scheduler’s job.',
+    'The operator can see that this framework means to leave in time. Moving the tasks remains the scheduler’s job.',
   'happens.declineInverse': '{scheduler} cannot vacate an agent in time',
   'purpose.declineInverse': 'This warns the operator, but is no veto: the machine can still be taken down.',
   'happens.revive': '{scheduler} asks the master for offers',
@@ -136,7 +136,7 @@ export default {
     'A launch or an update may have been lost. The master answers from its own records, also for a task that it has never heard of.',
   'happens.reconcileAll': '{scheduler} asks the master for all its tasks',
   'purpose.reconcileAll':
-    'The master sends one update for each task that it knows. This reveals tasks that run although the scheduler has forgotten them.',
+    'The master sends one update per task on its registered agents. This reveals tasks that run although the scheduler has forgotten them.',
   'happens.messageViaMaster': '{scheduler} writes to its executor through the master',
   'purpose.messageViaMaster':
     'The scheduler has no connection to the agent, so the master relays the bytes. Nobody confirms or repeats them.',
@@ -203,6 +203,9 @@ export default {
   'happens.schedulerStream': 'The master opens the event stream of {scheduler}',
   'purpose.schedulerStream':
     'The master cannot call an HTTP scheduler. So this response stays open, and carries all offers and updates.',
+  'happens.updateApplied': 'The master has updated {scheduler}',
+  'purpose.updateApplied':
+    'Most calls are only confirmed as received. This answer says that the change was valid and is applied.',
   'happens.callTaken': 'The master has received the call',
   'purpose.callTaken': 'This says only that the call was well formed. Its result, if any, comes later as an event.',
   'happens.redirect': 'This master is not the leader',

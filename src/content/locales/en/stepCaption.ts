@@ -31,7 +31,7 @@ export default {
   'wait.idle': 'Each program acts only on a message or a timer, and none that is shown here is due.',
   'broken.headline': '{from} loses its connection to {to}',
   'broken.why':
-    'A connection closes when the process at its other end dies, which is noticed long before any timeout. It does not tell whether that process will return.',
+    'A connection closes when the process at its other end dies, or the network resets it. That is noticed before any timeout, but does not tell which it was.',
   'broken.agent':
     'The agent may only be restarting. So the master stops offering it, but keeps the tasks of frameworks that use checkpointing.',
   'broken.scheduler':
@@ -70,7 +70,7 @@ export default {
   'effect.agentStart':
     'An agent first looks on its disk for executors from before. The master offers its resources only once it has registered.',
   'effect.agentEnd':
-    'Unlike silence, this is certain. Schedulers can replace the agent’s tasks without waiting for it to return.',
+    'Unlike silence, this is deliberate. Schedulers can replace the agent’s tasks without waiting for it to return.',
   'effect.agentService': 'Mesos never moves running tasks back. The machine gets work only through new offers.',
   'effect.maintenance':
     'A plan stops nothing by itself. It appears in offers, so that schedulers can avoid the machine.',
@@ -81,5 +81,5 @@ export default {
   'effect.scheduler':
     'The master only offers and reports. Which offers to use, and what to ask, is the scheduler’s choice.',
   'effect.network':
-    'Mesos does not rely on the network, and no program is told of this. Only retries, timeouts and reconciliation make up for lost or late messages.',
+    'Mesos does not rely on the network: a sender is not told what became of a message. Retries, timeouts and reconciliation make up for some losses.',
 } as const

@@ -45,8 +45,7 @@ export default {
   'purpose.registryTimeout':
     'A master that cannot use its registry cannot decide safely. It exits, so that another can lead.',
   'happens.registryStore': 'The registry has stored a change',
-  'purpose.registryStore':
-    'The master writes first and acts afterwards, so that a successor never contradicts what it has told others.',
+  'purpose.registryStore': 'The master writes first and acts afterwards, so that a successor knows of this change too.',
   'happens.agentLosesLeader': '{agent} learns that the old master is gone',
   'purpose.agentLosesLeader':
     'Agents take their leader from ZooKeeper, which waits for the old master’s session to expire. Only then can they turn to a new one.',
@@ -71,7 +70,7 @@ export default {
     'It must know what still runs before it reports to the master. Executors that do not answer within {span} are destroyed.',
   'happens.executorReconnectRetry': '{agent} calls any silent executors again',
   'purpose.executorReconnectRetry':
-    'An executor’s first answer can vanish in its dead connection to the old agent process.',
+    'An executor from before Mesos 1.1.2 may answer first on its dead connection to the old agent.',
   'happens.shutdownGrace': 'The executor’s time to shut down is over',
   'purpose.shutdownGrace':
     'A shutdown must not depend on the executor’s good will. After {span}, it is killed with all that is in its container.',
@@ -96,7 +95,7 @@ export default {
     'It removes the container. If a task was still alive in it, the agent reports its end, as the executor no longer can.',
   'happens.authorize': '{agent} has authorised the task',
   'purpose.authorize':
-    'Hosts can have different user accounts, so the agent checks again that the task may run as its user.',
+    'An agent can have access rules of its own for the user that a task runs as. Without any, every task passes.',
   'happens.fetch': 'Fetching files on {agent} ends after {span}',
   'purpose.fetch': 'The files that a task or its executor names must be in the sandbox before the executor can start.',
   'happens.imagePull': 'The image pull on {agent} ends after {span}',
@@ -161,13 +160,13 @@ export default {
   'happens.schedulerExit': 'The process of {scheduler} exits',
   'purpose.schedulerExit':
     'A scheduler ends when it is done, or cannot go on safely. Tasks do not depend on its process, only on the framework’s registration.',
-  'happens.masterSilence': '{scheduler} has not heard from the master for {span}',
+  'happens.masterSilence': 'After {span}, {scheduler} checks whether the master is silent',
   'purpose.masterSilence':
     'A cut link closes no connection. A scheduler has to notice the silence itself, and reconnect if it lasts.',
   // Marathon
   'happens.launchTokens': '{scheduler} may launch more tasks',
   'purpose.launchTokens':
-    'It limits how many tasks it starts in each interval, so that a large deployment does not swamp it with updates.',
+    'Each launch costs a token, so that not too many start at once. A healthy start gives one back, and this timer refills them.',
   'happens.reviveInterval': '{scheduler} may turn offers on or off again',
   'purpose.reviveInterval':
     'Each revive makes the master offer everything anew. So Marathon collects its changes, and keeps an interval between them.',
@@ -176,7 +175,7 @@ export default {
     'A request for offers can be lost, or undone by a late decline. So Marathon repeats it once if instances still wait.',
   'happens.backoff': 'The launch delay of {span} ends',
   'purpose.backoff':
-    'After a failure, Marathon waits before it launches the app again. This backoff keeps a broken app from flooding the cluster.',
+    'After a task fails or finishes, Marathon waits before the next launch. This backoff keeps a broken app from flooding the cluster.',
   'happens.delayCleanup': '{scheduler} looks for old launch delays',
   'purpose.delayCleanup': 'An app that has not failed for long enough should start again from the shortest backoff.',
   'happens.offerMatching': '{scheduler} stops matching an offer',
@@ -187,16 +186,16 @@ export default {
     'Mesos does not repeat a lost launch. So Marathon kills a task that takes too long to run, in order to launch another.',
   'happens.expunge': '{scheduler} reviews its unreachable instances',
   'purpose.expunge':
-    'They may still run and come back. The app’s unreachableStrategy says when to replace them, and when to forget them.',
+    'It has given up on them, but they may still come back. After the app’s expungeAfterSeconds, it forgets them.',
   'happens.reconciliation': '{scheduler} is due to check its tasks',
   'purpose.reconciliation':
     'Some news from the master is sent only once. Regular reconciliation repairs what a lost message has left wrong.',
   'happens.scaleApps': '{scheduler} counts the instances of all apps',
   'purpose.scaleApps':
-    'This is a safety net: whatever event was missed, an app with too few or too many instances is put right.',
+    'This is a safety net: an app with too few or too many instances is put right, unless a deployment locks it.',
   'happens.killRetry': '{scheduler} has no confirmation of a kill',
   'purpose.killRetry':
-    'A kill can be lost on any hop. Marathon repeats it until a status update says that the task has ended.',
+    'A kill can be lost on any hop. Marathon repeats it until it hears that the task has ended or is unreachable.',
   'happens.snapshot': '{scheduler} has loaded its instances',
   'purpose.snapshot':
     'Only its stored instances tell it whether anything waits to launch, and so whether to turn offers on or off.',
@@ -259,14 +258,14 @@ export default {
   'purpose.reloadScript': 'The process is the same before and after it, so there is no new state to report to Mesos.',
   'happens.transactionLifetime': 'A transaction reaches the end of its lifetime',
   'purpose.transactionLifetime':
-    'A transaction is a job that BCS retries. The limit is meant to end one that can never succeed.',
+    'A transaction is a job that BCS retries. Its code defines this limit, but only the simulation enforces it.',
   'happens.transactionLook': '{scheduler} works on a transaction',
   'purpose.transactionLook':
-    'BCS does not act when a request or an offer arrives. It keeps offers in a pool, and tries its open jobs at intervals.',
+    'An offer’s arrival launches nothing in BCS. It keeps offers in a pool, and tries its open jobs at intervals.',
   'happens.offerLife': '{scheduler} has kept an offer for {span}',
   'purpose.offerLife':
     'BCS keeps offers so that it can launch without waiting. Other frameworks get a chance only when it gives one back.',
   'happens.silenceCheck': '{scheduler} looks for silent task groups',
   'purpose.silenceCheck':
-    'Its executors report every 30 s, even without a change. So a long silence means that a task group is lost.',
+    'Its executors report every 30 s, even without a change. After 12 minutes of silence, BCS takes a group for lost.',
 } as const
