@@ -7,7 +7,7 @@ import { currentBranch } from '../session/session.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import { recognise, recogniseText } from '#model/import/recognise.ts'
 
-/** Builds a scenario from apps, pods or a dump. Other input is left for the scenario parser to check. @internal */
+/** Builds a scenario from apps, pods or a dump. Other input is left for the scenario parser to check. */
 export function documentOf(given: unknown): unknown {
   const found = typeof given === 'string' ? recogniseText(given) : recognise(given)
   const isImported = found.kind === 'apps' || found.kind === 'group' || found.kind === 'cluster' || 'pods' in found

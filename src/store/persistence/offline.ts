@@ -28,7 +28,9 @@ export function enableOfflineUse({ navigator }: Window, intents: Intents, activi
   }
   const register = (): void => {
     tries += 1
-    serviceWorker.register('./sw.js', { scope: './' }).then((registration) => {
+    serviceWorker.register('./sw.js', { scope: './' }).then((registration?: ServiceWorkerRegistration) => {
+      // A browser under automation may block service workers by registering nothing.
+      if (!registration) return
       if (!isWatchingUpdates) watchUpdates(registration, serviceWorker, intents)
       isWatchingUpdates = true
       whenInstallFails(registration, retry)
