@@ -5,7 +5,7 @@ import path from 'node:path'
 
 const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
-const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$|\/shownDiagram\.ts$/
+const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$/
 /** What every visit loads after the first chapter. A phone shows the cluster as a strip. */
 const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
 const STRIP = /\/ClusterStrip\.tsx$/

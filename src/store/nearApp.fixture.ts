@@ -5,10 +5,6 @@ import { RunManager } from '#worker/runManager.ts'
 import { onTestFinished } from 'vitest'
 import { makeApp, type App, type BrowserEnvironment } from './app.ts'
 import { memoryStorage } from './persistence/storage.fixture.ts'
-import { setDiagramCode } from './session/diagramCode.ts'
-import * as shownDiagram from './session/shownDiagram.ts'
-
-setDiagramCode(shownDiagram)
 
 export interface NearApp {
   readonly app: App

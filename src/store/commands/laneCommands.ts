@@ -7,7 +7,7 @@
  */
 import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import type { App } from '../app.ts'
-import { diagramModuleIfLoaded } from '../session/diagramCode.ts'
+import { rowsOfOpenChapter } from '../session/shownDiagram.ts'
 import type { Command } from './command.ts'
 
 const LANE_NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9]
@@ -40,11 +40,11 @@ export const LANE_COMMANDS: readonly Command[] = LANE_NUMBERS.flatMap((laneNumbe
 
 export const showsSequenceDiagram = ({ store }: App): boolean => store.getState().view.figure === 'sequence'
 
-/** The open chapter's rows and lanes. Null until the diagram's code has loaded and the first messages exist. */
+/** The open chapter's rows and lanes. Null until the first messages exist. */
 function getOpenChapter({ store }: App, countsHiddenLanes: boolean): DiagramBody | null {
   const session = store.getState()
   const hidden = countsHiddenLanes ? [] : session.view.hidden
-  return diagramModuleIfLoaded()?.rowsOfOpenChapter(session, { hidden }) ?? null
+  return rowsOfOpenChapter(session, { hidden })
 }
 
 function recentRows(chapter: DiagramBody): readonly DiagramRow[] {

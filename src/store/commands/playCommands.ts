@@ -9,7 +9,7 @@ import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands } from './command.ts'
 import { findShownCause, findShownEffect } from '../playback/causeAndEffect.ts'
 import { currentBranch, cursorAtRecord } from '../session/session.ts'
-import { diagramModuleIfLoaded } from '../session/diagramCode.ts'
+import { makeHasRowPredicate, rowsOfOpenChapter } from '../session/shownDiagram.ts'
 import { startAgain } from '../session/startAgain.ts'
 import { MAX_SPEED, MIN_SPEED } from '../session/intents.ts'
 
@@ -24,7 +24,7 @@ function selectRecord({ intents }: App, ordinal: number): void {
 
 /** Selects the diagram's row below or above the selected one; without a selection, the newest row. */
 function selectNeighbour(app: App, by: 1 | -1): void {
-  const shownRows = diagramModuleIfLoaded()?.rowsOfOpenChapter(app.store.getState())
+  const shownRows = rowsOfOpenChapter(app.store.getState())
   if (!shownRows) return
   const selectedIndex = shownRows.indexOf(selectedOrdinal(app)) // -1 if no row shows the record.
   const { start, direction } =
@@ -43,7 +43,7 @@ function selectCauseOrEffect(app: App, which: 'cause' | 'effect'): void {
   const { trace } = currentBranch(session)
   const selected = selectedOrdinal(app)
   if (selected < 0 || selected >= trace.count) return
-  const hasRow = diagramModuleIfLoaded()?.makeHasRowPredicate(session)
+  const hasRow = makeHasRowPredicate(session)
   const found = which === 'cause' ? findShownCause(trace, selected, hasRow) : findShownEffect(trace, selected, hasRow)
   // If the effect is after the cursor, the cursor moves to it.
   if (found > session.cursor.ordinal) app.playback.pauseAt(cursorAtRecord(trace, found))

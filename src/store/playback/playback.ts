@@ -8,7 +8,7 @@
  * `currentBranch` returns the run on the screen; the user can keep several variants (branches) of a scenario.
  */
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
-import { diagramModuleIfLoaded, whenDiagramLoaded } from '../session/diagramCode.ts'
+import { findLaunchStep, followInstanceAtCursor } from '../session/shownDiagram.ts'
 import { currentBranch, type Cursor, cursorAtRecord } from '../session/session.ts'
 import type { PlaybackStatus } from './status.ts'
 import { type Host, RowPlayer } from './rowPlayer.ts'
@@ -23,12 +23,13 @@ export class Playback {
     visited: null,
     owner: null,
   }))
-  private player: RowPlayer | null = null
+  private readonly player: RowPlayer
   /** The page's state (`store`) and the functions that change it (`intents`). */
   private readonly host: Host
 
   constructor(host: Omit<Host, 'playback'>) {
     this.host = { ...host, playback: this }
+    this.player = new RowPlayer(this.host)
   }
 
   /** Whether playback paused by itself, and the cursor has not moved since. */
@@ -36,27 +37,20 @@ export class Playback {
     return this.status.getState().pause?.cursor === this.host.store.getState().cursor
   }
 
-  /** The player needs the diagram's lazily loaded module. Calls that come earlier wait for it, and keep their order. */
-  private withPlayer(callback: (player: RowPlayer) => void): void {
-    whenDiagramLoaded((diagram) => callback((this.player ??= new RowPlayer(this.host, diagram))))
-  }
-
   /** Makes the player watch the store, and advance whenever `playing` is set. Returns a function that ends this. */
   start(): () => void {
-    let stop: (() => void) | undefined
-    this.withPlayer((player) => (stop = player.start()))
-    return () => this.withPlayer(() => stop?.())
+    return this.player.start()
   }
 
   /** Moves to the next (1) or previous (-1) row of the diagram, and stops playing. */
   step(direction: 1 | -1): void {
     this.deselectRow()
-    this.withPlayer((player) => player.step(direction))
+    this.player.step(direction)
   }
 
   /** Plays the last row again. */
   replay(): void {
-    this.withPlayer((player) => player.replay())
+    this.player.replay()
   }
 
   /** Stops playing and moves the cursor. */
@@ -93,7 +87,7 @@ export class Playback {
 
   /** Where the cursor lands for the next or previous launch step; null if none is simulated. */
   findLaunchStep(direction: 1 | -1) {
-    return diagramModuleIfLoaded()?.findLaunchStep(this.host.store.getState(), direction) ?? null
+    return findLaunchStep(this.host.store.getState(), direction)
   }
 
   /** In the Overview, the least detailed diagram, the commands for launch steps move by one row instead. */
@@ -114,7 +108,7 @@ export class Playback {
 
   previousLaunchStep(): void {
     if (this.showsOverview) this.step(-1)
-    else whenDiagramLoaded(() => this.jumpToRecord(this.findLaunchStep(-1)?.ordinal ?? -1))
+    else this.jumpToRecord(this.findLaunchStep(-1)?.ordinal ?? -1)
   }
 
   /** Moves the cursor to a record and stops playing. */
@@ -122,7 +116,7 @@ export class Playback {
     const { trace } = currentBranch(this.host.store.getState())
     this.pauseAt(cursorAtRecord(trace, Math.max(-1, Math.min(ordinal, trace.count - 1))))
     // The diagram may show only one instance of an app. If the record is about another one, it switches to that.
-    diagramModuleIfLoaded()?.followInstanceAtCursor(this.host.store.getState(), this.host.intents)
+    followInstanceAtCursor(this.host.store.getState(), this.host.intents)
   }
 
   /** Takes all views to a record of a chapter. */

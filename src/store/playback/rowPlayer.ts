@@ -12,7 +12,7 @@
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
-import type { DiagramModule } from '../session/diagramCode.ts'
+import { followInstanceAtCursor, stopsIn } from '../session/shownDiagram.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { type Move, nextMove } from './nextMove.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
@@ -69,11 +69,9 @@ export class RowPlayer {
   private isOwnSeek = false
   private lastRequestCursor: Cursor | null = null
   private readonly app: Host
-  private readonly diagram: DiagramModule
 
-  constructor(app: Host, diagram: DiagramModule) {
+  constructor(app: Host) {
     this.app = app
-    this.diagram = diagram
   }
 
   /** Advances the cursor whenever `session.playing` is set, until the returned function is called. */
@@ -102,7 +100,7 @@ export class RowPlayer {
     this.app.intents.setPlaying(false)
     this.finishAnimation()
     const session = this.app.store.getState()
-    const stop = this.diagram.stopsIn(session).previousStop(session.cursor.ordinal + 1) // At or before the cursor.
+    const stop = stopsIn(session).previousStop(session.cursor.ordinal + 1) // At or before the cursor.
     if (!stop) return
     this.seekToStopBefore(stop.ordinal)
     this.animateRow(stop, speedFactor(session))
@@ -126,7 +124,7 @@ export class RowPlayer {
 
   /** A detailed diagram shows the rows of one app instance. Chooses the instance that the cursor's record is about. */
   private showInstanceAtCursor(): void {
-    this.diagram.followInstanceAtCursor(this.app.store.getState(), this.app.intents)
+    followInstanceAtCursor(this.app.store.getState(), this.app.intents)
   }
 
   /** Changes the phase, and stops the timer and the animation of the previous one. */
@@ -143,7 +141,7 @@ export class RowPlayer {
   }
 
   private seekToStopBefore(ordinal: number): void {
-    this.seek(this.diagram.stopsIn(this.app.store.getState()).previousStop(ordinal)?.ordinal ?? START)
+    this.seek(stopsIn(this.app.store.getState()).previousStop(ordinal)?.ordinal ?? START)
   }
 
   /** Moves the cursor to a record. Its clock shows the record's time, or `notBeforeMs` if that is later. */
@@ -184,7 +182,7 @@ export class RowPlayer {
     const session = this.app.store.getState()
     const wantsMove = this.phase.name === 'stepRequested' || (this.phase.name === 'idle' && session.playing)
     if (!wantsMove || !hasRun(session)) return
-    const move = nextMove(session, this.diagram.stopsIn)
+    const move = nextMove(session, stopsIn)
     const awaitsRecords = move.kind === 'wait' || move.kind === 'simulateUpTo'
     // The phase `stepRequested` stays while we wait, so that the step is tried again when records arrive.
     if (!awaitsRecords) this.setPhase({ name: 'idle' })
