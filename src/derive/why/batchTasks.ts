@@ -2,8 +2,10 @@
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { RECORD } from '#model/trace/records.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
+import { offersOfMessage } from '../loss/offers.ts'
 import { unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
@@ -24,7 +26,27 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJo
   const placed = launched.filter(({ state }) => !isTerminal(state)).map(placedTask)
   const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)
   const isDone = wanted === 0 && launched.length > 0 && launched.every(({ state }) => state === 'TASK_FINISHED')
-  return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone }
+  const lostAcceptAgent = agentOfLostAccept(moment, spec, missing)
+  return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone, lostAcceptAgent }
+}
+
+/** An agent that is still on offer, if every missing task was in an ACCEPT that the master never got. */
+function agentOfLostAccept(moment: TraceMoment, spec: BatchSpec, missing: readonly { readonly task: TaskSpec }[]) {
+  const { trace, ordinal } = moment
+  const taskInMaster = masterTaskLookup(moment, spec.id)
+  let agent: string | undefined
+  for (const { task: job } of missing)
+    // Tasks launch in order, so a long queue shows at its end.
+    for (let n = (job.count ?? 1) - 1; n >= 0; n -= 1) {
+      const id = taskIdOf(job, n)
+      if (taskInMaster(id)) continue
+      const launched = historyOf(moment).tasksWithId(id, ordinal)
+      const accept = launched.findLast(({ framework }) => framework === spec.id)?.acceptOrdinal ?? -1
+      const outcome = trace.outcomeOrdinal[accept] ?? -1
+      if (outcome > ordinal || trace.type[outcome] !== RECORD.lost) return undefined
+      agent = offersOfMessage(trace, accept).find(({ endOrdinal }) => endOrdinal > ordinal)?.agent ?? agent
+    }
+  return agent
 }
 
 /** `running` is what the master believes, and `serving` what is true. One dead task is returned as an example. */
@@ -51,8 +73,10 @@ function dueJobs({ scenario, at }: TraceMoment, spec: BatchSpec): readonly TaskS
   return [...spec.tasks, ...later].filter(({ atMs }) => atMs <= at)
 }
 
-export function taskIdsOf({ id, count }: TaskSpec): readonly string[] {
-  return count === null ? [id] : Array.from({ length: count }, (_, n) => `${id}-${n}`)
+const taskIdOf = ({ id, count }: TaskSpec, n: number): string => (count === null ? id : `${id}-${n}`)
+
+export function taskIdsOf(job: TaskSpec): readonly string[] {
+  return Array.from({ length: job.count ?? 1 }, (_, n) => taskIdOf(job, n))
 }
 
 function placedTask({ task, agent, state }: TaskPoint): PlacedInstance {

@@ -21,6 +21,8 @@ export interface PendingWorkload extends InstanceSummary {
   readonly demand: Demand | null
   /** For a batch framework: the id of its first job (a set of equal tasks) that waits. `demand` is that job's. */
   readonly firstJobId: string | null
+  /** For a batch framework that wants no offer, because its ACCEPT was lost: the agent that is still on offer. */
+  readonly lostAcceptAgent?: string | undefined
   /** The first waiting instance, if all of them need an offer of their own reservation and not just any room. */
   readonly instanceWithReservation?: AppTask | undefined
   /** The agents that constraints such as UNIQUE count as taken, once for each instance on them. */

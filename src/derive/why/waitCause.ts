@@ -34,11 +34,16 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSea
     deploymentCause(moment, workload) ?? // The deployment has not reached this app.
     (serving < wanted ? notRescheduled(workload) : null) ?? // BCS' restart policy forbids a replacement.
     (serving >= wanted ? stuckStopCause(moment, workload) : null) ?? // None is missing, but an old one does not stop.
+    lostAcceptCause(workload) ?? // A batch scheduler believes that it has launched the tasks.
     (fitSearch && offerCause(fitSearch)) ?? // The scheduler gets no offer that it can use.
     placedCause(moment, workload) ?? // An instance has an agent, but does not serve.
     (fitSearch && unusedRoomCause(fitSearch)) // An agent has room, but nothing is launched on it.
   // If no stage is blocked, the scheduler has yet to queue the instances ('unscheduled'), or no agent can be offered.
   return cause ?? { why: 'NoOffers', facts: awaitingOfferCount === 0 ? { framework, how: 'unscheduled' } : {} }
+}
+
+function lostAcceptCause({ lostAcceptAgent: agent, framework }: PendingWorkload): Cause | null {
+  return agent === undefined ? null : { why: 'NoOffers', facts: { agent, framework, how: 'unanswered' } }
 }
 
 /** Whether a deployment action runs for the app. Each action is a state machine, such as `marathon/scale:/web`. */

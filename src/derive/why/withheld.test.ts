@@ -147,3 +147,16 @@ it('does not blame a met constraint whose text is part of an unmet one', () => {
   const moment = momentOf(cluster([agent], [submit(2000, { id: '/web', constraints })], { untilMs: 9000 }), 9000)
   expect(explain(moment, { app: '/web' }).facts).toMatchObject({ field: 'subrack', values: 'b' })
 })
+
+it.each([
+  [1, { why: 'NoOffers', facts: { framework: 'etl', how: 'unanswered' } }],
+  [9, { why: 'InsufficientCpus' }],
+])('blames a job’s lost ACCEPT only if no other job waits, with a second of %i CPUs', (cpus, cause) => {
+  const tasks = [
+    { id: 'second', cpus, atMs: 6000 },
+    { id: 'first', cpus: 1, atMs: 2000 },
+  ]
+  const lose = { atMs: 0, do: 'loseNext', from: 'etl', to: 'master', name: 'ACCEPT' }
+  const document = cluster(agents(3), [lose], { frameworks: [{ id: 'etl', kind: 'batch', tasks }] })
+  expect(explain(momentOf(document, 30_500), { framework: 'etl' })).toMatchObject(cause)
+})
