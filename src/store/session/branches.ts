@@ -81,7 +81,7 @@ function viewForNewScenario({ view }: Session): Session['view'] {
 }
 
 /** Notices about an event, an action or a branch of the open run. */
-const RUN_NOTICE = /^notice\.(moved|lost|until|branched|closed|action|stuck|crashed)/
+const RUN_NOTICE = /^notice\.(moved|lost|until|branched|closed|action|edit|stuck|crashed)/
 
 /** Ends the open run, loads the state of a new or saved workspace, and starts to simulate its branch `shown`. */
 export function replaceBranches(writer: SessionWriter, shown: Branch, workspaceState: Partial<Session>): void {
@@ -175,6 +175,12 @@ export function addBranch(writer: SessionWriter, document: ScenarioDocument, nam
   const branch = { ...fresh, parent: name === null ? null : session.current }
   writer.set({ branches: { ...session.branches, [id]: branch }, branchIds: [...session.branchIds, id] })
   return id
+}
+
+/** The branch with the undo stack of a new edit. What was undone, a restart too, can no longer be redone. */
+export function withUndoStack(branch: Branch, undo: Branch['undo']): Branch {
+  const restarts = (branch.restarts ?? []).filter(({ editCount }) => editCount <= branch.undo.length)
+  return { ...branch, restarts, undo, redo: [] }
 }
 
 /** Undoes or redoes the last edit of the current branch, by moving a document between its two stacks. */

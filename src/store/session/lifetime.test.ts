@@ -5,6 +5,8 @@ import { openLink } from '../links/openLink.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
 import { parseWorkspace, savedWork } from '../persistence/workspace.ts'
+import { openDialog } from './openPanels.ts'
+import { revise } from './revise.ts'
 import { currentBranch } from './session.ts'
 import { startAgain } from './startAgain.ts'
 import { timelineView } from './timelineView.ts'
@@ -36,6 +38,14 @@ describe('opening another run', () => {
     await going
     expect(await lines).toContain('agent-3')
     expect(session()).toMatchObject({ cursor: { ordinal: -1 }, notices: [], awaitedLinkOrdinal: null })
+  })
+
+  it('closes the form of an earlier action, and the notice about an edit', async () => {
+    const { app, session } = await opened()
+    openDialog(app.panels, 'editAction', 'actions/0')
+    app.intents.notify({ key: 'notice.edit.removed', params: { list: 'a' }, tone: 'warning' })
+    await openBuiltIn(app.opener, 'first-app')
+    expect([app.panels.getState().dialog, session().notices]).toEqual([null, []])
   })
 
   it('supersedes an opening that is still loading', async () => {
@@ -98,6 +108,19 @@ describe('Start again', () => {
     app.intents.act({ do: 'crashMaster' }, 'crash')
     startAgain(app)
     expect(branch().document).toEqual({ ...original, agents: [...agents, { id: 'mine' }] })
+  })
+
+  it('once undone, does not come back with the Undo of a revision', async () => {
+    const { app, work, session, branch, writer } = await opened()
+    app.intents.branchHere('A fix')
+    app.intents.act(SUBMIT, 'submit')
+    work()
+    app.playback.seekTime(15_000)
+    startAgain(app)
+    app.intents.undo()
+    revise(writer, { ...branch().document, agents: [{ id: 'only' }] })
+    app.intents.undo()
+    expect([branch().name, branch().parent, session().cursor.at]).toEqual(['A fix', 'b0', 15_000])
   })
 
   it('drops the name and parent of a branch; Undo brings them back with the moment, also after a reload', async () => {

@@ -13,6 +13,7 @@ const RUN_DIALOGS: ReadonlySet<DialogName> = new Set([
   'branchName',
   'until',
   'operate',
+  'editAction',
   'premise',
 ])
 

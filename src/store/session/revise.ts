@@ -5,7 +5,7 @@
 import { sameJson } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
-import { ifValid, replaceDocument } from './branches.ts'
+import { ifValid, replaceDocument, withUndoStack } from './branches.ts'
 import { currentBranch } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
@@ -21,6 +21,6 @@ export function revise(
     const branch = currentBranch(writer.session)
     const undo = amends ? branch.undo : [...branch.undo, branch.document]
     const isBackAtStart = sameJson(undo.at(-1), document)
-    replaceDocument(writer, { ...branch, undo: isBackAtStart ? undo.slice(0, -1) : undo, redo: [] }, document)
+    replaceDocument(writer, withUndoStack(branch, isBackAtStart ? undo.slice(0, -1) : undo), document)
   })
 }

@@ -19,6 +19,7 @@ import {
   countUnchangedRecords,
   switchToNewChild,
   unusedBranchId,
+  withUndoStack,
 } from './branches.ts'
 import { currentBranch, type Branch } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
@@ -65,8 +66,7 @@ export function editInNewBranch(writer: SessionWriter, document: ScenarioDocumen
 
 function editInPlace(writer: SessionWriter, document: ScenarioDocument) {
   const branch = currentBranch(writer.session)
-  const restarts = (branch.restarts ?? []).filter(({ editCount }) => editCount <= branch.undo.length)
-  return replaceDocument(writer, { ...branch, restarts, undo: [...branch.undo, branch.document], redo: [] }, document)
+  return replaceDocument(writer, withUndoStack(branch, [...branch.undo, branch.document]), document)
 }
 
 /** Copies the current branch at the cursor into a new branch. */
