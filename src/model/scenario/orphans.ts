@@ -3,6 +3,7 @@
  * invalid, so it has to go. An action on a missing app or role is valid, and stays.
  */
 import { memberAt } from '#base/json.ts'
+import { processNameOf } from '../bcs/keyCase.ts'
 import { listDefinitions } from '../import/members.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
@@ -63,7 +64,7 @@ const hostKey = (component: string): string => `host ${agentOf(component) ?? bas
 function subjectsCreatedBy(action: Action): readonly string[] {
   if (action.do === 'submitApp') return [appKey(action.app['id'])]
   if (action.do === 'submitGroup') return listDefinitions(action.group).map(({ id }) => appKey(id))
-  if (action.do === 'submitProcess') return [`process ${String(memberAt(action.process, ['metadata', 'name']))}`]
+  if (action.do === 'submitProcess') return [`process ${processNameOf(action.process)}`]
   if (action.do === 'addAgent') return agentKeys(action.agent)
   const pod = podOfAction(action)
   return pod ? [appKey(pod['id'])] : []

@@ -1,6 +1,7 @@
 /** The short form for a batch job or a process of the BCS scheduler: its fields, checks and resulting action. */
 import { memberAt, sameJson } from '#base/json.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
+import { processNameOf } from '#model/bcs/keyCase.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
@@ -23,7 +24,7 @@ function takenNames({ frameworks, actions }: Scenario): ReadonlySet<unknown> {
   const own = frameworks.flatMap((spec) => (spec.kind === 'batch' ? spec.tasks.map(({ id }) => id) : []))
   const submitted = actions.flatMap((action): readonly unknown[] => {
     if (action.do === 'submitTasks') return action.tasks.map(({ id }) => id)
-    return action.do === 'submitProcess' ? [memberAt(action.process, ['metadata', 'name'])] : []
+    return action.do === 'submitProcess' ? [processNameOf(action.process)] : []
   })
   return new Set([...own, ...submitted])
 }
