@@ -30,6 +30,8 @@ const MAX_EVENTS = 2_000_000
 const LASTING_MS = 3 * ANSWER_WITHIN_MS
 /** How long the effects of a repair are played, if there is no launch to wait for. */
 const AFTER_REPAIR_MS = 2000
+/** In a busy run, the search for a repair ends after Marathon's longest usual timer, its reconciliation. */
+const BUSY_RUN = { records: 50_000, searchMs: 620_000 }
 const OPTIONS = { bodies: true }
 
 /** Yields how far the run has come, or nothing. */
@@ -123,7 +125,10 @@ function* runLaunch(replay: Replay, sent: number, launch: Launch, baseline: Base
 function* runToRepair(replay: Replay, sent: number): Steps<LossAnswer> {
   const { trace, scenario } = replay
   const isRepaired = (): boolean => repairOf(runIndex(trace, scenario), sent, trace.count - 1) !== null
-  const reachedMs = yield* advanceUntil(replay, trace.at[sent] as number, isRepaired)
+  const lostAtMs = trace.at[sent] as number
+  const givesUp = (): boolean =>
+    trace.count - sent > BUSY_RUN.records && (trace.at[trace.count - 1] as number) > lostAtMs + BUSY_RUN.searchMs
+  const reachedMs = yield* advanceUntil(replay, lostAtMs, () => givesUp() || isRepaired())
   const effects = lossEffectsAt(replay.momentAt(reachedMs), sent, null)
   const resultAtMs = effects.repair ? effects.repair.atMs + AFTER_REPAIR_MS : lastingWaitMs(effects)
   return { delayMs: null, runsOnTime: false, effects, resultAtMs }

@@ -4,9 +4,10 @@ import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
 import { drfOrderAfter, drfOrderForGrant } from '../drf/order.ts'
 import { experimentsAt } from '../experiments.ts'
 import { momentAt } from '../moment/moment.ts'
-import { overviewOf } from '../overview/overview.ts'
+import { overviewOf, scanOf } from '../overview/overview.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { act, compete } from './contest.fixture.ts'
+import { hasLongQueue } from './contest.ts'
 
 describe('two teams', () => {
   const even = compete([4, 4, 4].map((cpus) => [cpus, 4096]))
@@ -21,6 +22,12 @@ describe('two teams', () => {
       'builds and reports compete',
     ])
     expect(overviewOf(trace, scenario, WORDS).chaptersAt(ordinal).length).toBeGreaterThan(10)
+  })
+
+  it('have long queues, unlike the app', () => {
+    const scan = scanOf(trace, scenario)
+    const queued = scan.chapters.filter((chapter) => hasLongQueue(scan, chapter, ordinal))
+    expect(new Set(queued.map(({ workload }) => workload.framework))).toEqual(new Set(['builds', 'reports']))
   })
 
   it('have a row at each stop, whose decision names the same winner, and Back retraces Next', () => {

@@ -16,6 +16,7 @@ import { settledAt } from '../overview/settled.ts'
 import { type PhasePlan, planPhase } from './plan.ts'
 
 const MIN_QUEUE_LENGTH = 4
+const LONG_QUEUE_LENGTH = 100
 /** Among more batch frameworks, a split says less than their own chapters do. */
 const MAX_TEAMS = 4
 /** What begins within this time of the contest is a part of its beginning. */
@@ -51,6 +52,12 @@ export interface Contest {
 
 export function queuedAt({ workload: { jobParts, tasks } }: Team, ordinal: number): number {
   return sum(jobParts, ({ spec }) => spec.count ?? 1) - sum(tasks, ({ acceptOrdinal }) => +(acceptOrdinal <= ordinal))
+}
+
+/** Whether the chapter is that of a team with so many tasks waiting that the start of its last one is of no interest. */
+export function hasLongQueue(scan: Scan, { workload }: ChapterLog, ordinal: number): boolean {
+  const teams = contestOf(scan)?.phases.at(-1)?.teams ?? []
+  return teams.some((team) => team.workload === workload && queuedAt(team, ordinal) >= LONG_QUEUE_LENGTH)
 }
 
 /** Each framework's first job with a queue, from the first that still waits when another begins. */

@@ -3,6 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import { actionsWithLoss, type Launch, type Loss, type LossAnswer } from '#model/loss.ts'
 import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
+import { isLive } from '../live/live.ts'
 import { momentOf } from '../playback/moment.ts'
 import type { BranchName } from '../session/branchName.ts'
 import { currentBranch, cursorAtRecord, type Selection, type Session } from '../session/session.ts'
@@ -64,7 +65,7 @@ function pauseOrdinal(session: Session, words: Words, resultAtMs: number): numbe
   return ordinalAfter(PAUSE_AFTER_MS.find(sumsUp) ?? PAUSE_AFTER_MS[0])
 }
 
-/** Undefined if the search fails, or if the user cancels it or moves on. */
+/** Undefined if the search fails, or if the user cancels it, moves on or edits the run. */
 async function searchResult(app: App, loss: Loss, launch: Launch | null): Promise<LossAnswer | undefined> {
   const question = { document: currentBranch(app.store.getState()).document, launch, losses: [loss] }
   const controller = new AbortController()
@@ -72,7 +73,9 @@ async function searchResult(app: App, loss: Loss, launch: Launch | null): Promis
   const showProgress = (simulatedMs: number): void => lossStore.setState({ search: { simulatedMs, cancel } })
   lossStore.getState().search?.cancel()
   showProgress(0)
-  const unsubscribe = app.store.subscribe((now, before) => hasMovedOn(now, before) && cancel())
+  // An edit may keep the cursor, yet give the id to another message. A live cluster only gains later actions.
+  const isEdited = (now: Session): boolean => !isLive(now) && currentBranch(now).document !== question.document
+  const unsubscribe = app.store.subscribe((now, before) => (hasMovedOn(now, before) || isEdited(now)) && cancel())
   const why = await askAboutLosses(app, question, controller.signal, showProgress)
   unsubscribe()
   if (lossStore.getState().search?.cancel === cancel) lossStore.setState({ search: null })

@@ -1,6 +1,7 @@
 /** Which message the user means, and the action behind every "Lose this message". */
 import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
 import type { Words } from '#content/locales/words.ts'
+import { hasLongQueue } from '#derive/contest/contest.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import { launchChapterOf, launchOfChapter } from '#derive/loss/launches.ts'
 import { lossOf, messagesOfRow } from '#derive/loss/messages.ts'
@@ -25,7 +26,7 @@ export function markedMessage({ now: { trace, scenario }, row, chapter }: Moment
   if (sent === undefined) return null
   const scan = scanOf(trace, scenario)
   const launchChapter = launchChapterOf(scan, sent, scan.chaptersById.get(chapter?.id ?? ''))
-  const launch = launchChapter && launchOfChapter(scan, launchChapter)
+  const launch = launchChapter && !hasLongQueue(scan, launchChapter, sent) ? launchOfChapter(scan, launchChapter) : null
   return { sent, loss: lossOf(trace, sent), launch, isOneOfSeveral: messages.length > 1 }
 }
 
