@@ -21,7 +21,7 @@ export default {
   'split.average': 'The usual split from {from} to {to}; on average {parts}.',
   'split.shares': 'The dominant shares are {parts}.',
   'split.fair': 'DRF compares shares, not numbers of tasks.',
-  'split.wobbles': 'The split can wobble, because whole agents are offered.',
+  'split.wobbles': 'The split can wobble: whole agents are offered, and open offers count toward a share.',
   'split.noKill': 'No task is killed for this: the split changes as tasks end.',
   'unmoved.otherRole': 'None of them is in role {role}.',
   'unmoved.sameRole': 'They are all in role {role}, and a weight counts only between roles.',

@@ -17,7 +17,7 @@ export default {
   'split.average': '这是 {from}到 {to}之间通常的比例；平均任务数：{parts}。',
   'split.shares': '主导份额：{parts}。',
   'split.fair': 'DRF 比较的是份额，而不是任务数。',
-  'split.wobbles': '邀约以整个代理节点为单位，所以比例可能波动。',
+  'split.wobbles': '邀约以整个代理节点为单位，未答复时也计入份额，所以比例可能波动。',
   'split.noKill': '不会为此终止任务：比例随着任务结束而变化。',
   'unmoved.otherRole': '它们都不属于角色 {role}。',
   'unmoved.sameRole': '它们都属于角色 {role}，而权重只在角色之间起作用。',
