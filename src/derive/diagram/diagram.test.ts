@@ -53,7 +53,7 @@ describe('a launch of three instances', () => {
       'instance provisioned',
       'task staging',
       'offer declined',
-      'executor registering',
+      'executor starting',
       'process running',
       'task starting, instance starting',
       'task running, instance running',

@@ -79,7 +79,9 @@ export function buildStateMark(run: RunIndex, words: Words, ordinal: number, lan
   // BCS' daemon may share its lane with the process, and lags behind it.
   const isDaemonsView = role === 'daemon' && kind === 'process'
   const { t } = words.with(ARROW_TEXTS)
-  const path = shownStatePath(run.trace.newStateAt(ordinal))
+  const state = run.trace.newStateAt(ordinal)
+  // An executor's substate keeps the name that it has on its strip.
+  const path = kind === 'executor' ? state : shownStatePath(state)
   // It is normal for an executor to exit. Any other machine that ends has gone down.
   const isDown = path === '' && kind !== 'executor'
   return {
