@@ -10,3 +10,13 @@ it("starts a bar's label after a glyph that covers a thin box", () => {
   const [label] = rowLabels({ kind: 'instance' }, shapes, context)
   expect(label?.x).toBeGreaterThan(glyph.x + glyph.width)
 })
+
+it("moves an action's label behind the cursor only if it stays next to its glyph", () => {
+  const band = { y: 0, height: 10 }
+  const glyph = { ...band, x: 0, width: 12, marks: [{ text: () => ({ labels: ['Restart agent-1'] }) }] }
+  const shapes = { band, boxes: [], glyphs: [glyph], slivers: [] }
+  const context = { axis: { width: 900, x: (ms) => ms }, words: {}, measure: () => 280 }
+  const labelX = (seenMs) => rowLabels({ kind: 'actions' }, shapes, { ...context, seenMs })[0].x
+  expect(labelX(20)).toBeGreaterThan(20)
+  expect(labelX(150)).toBe(labelX(800))
+})

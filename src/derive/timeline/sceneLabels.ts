@@ -44,6 +44,7 @@ const PADDING_PX = { tight: 2, normal: 4, wide: 8, afterDots: 12 }
 const OVERHANG_PX = { mark: 8, growingBar: 16 }
 const MIN_LABELLED_PX = { bar: 16, share: 24 }
 const MAX_CARRY_OVER_PX = 16
+const MAX_SHIFT_PX = 24
 const LINE_HEIGHT_PX = 16
 const HALF_TEXT_HEIGHT_PX = 6
 const MAX_NAMED_ACTIONS = 3
@@ -119,13 +120,16 @@ function actionLabels(slots: readonly GlyphSlot[], context: SceneContext): Label
   return labels
 }
 
-/** The cursor mostly rests at `seenMs`. A label that it would cross goes into the gap before its glyph, or behind it. */
+/**
+ * The cursor mostly rests at `seenMs`. A label that it would cross goes into the gap before its glyph, or behind the
+ * cursor if that is still next to the glyph.
+ */
 function xClearOfCursor({ x, width }: Label, gap: Gap, { axis, seenMs }: SceneContext): number {
   const cursorX = axis.x(seenMs)
   if (cursorX < x || cursorX > x + width) return x
   const beforeGlyph = gap.right - PADDING_PX.normal - width
   if (beforeGlyph >= gap.left + 2 * PADDING_PX.wide) return beforeGlyph
-  return cursorX + width <= axis.width ? cursorX + PADDING_PX.wide : x
+  return cursorX - x <= MAX_SHIFT_PX && cursorX + width <= axis.width ? cursorX + PADDING_PX.wide : x
 }
 
 /** The labels of actions that share one place, longest first. */
