@@ -42,6 +42,15 @@ describe('a lost message of a launch', () => {
     expect(ask('RegisterExecutorMessage').headline).toBe('/web would run 62 s later')
   })
 
+  it('finds the revive that Marathon sends for further instances', () => {
+    const app = { id: '/shop', cmd: 'serve', instances: 3 }
+    const three = launchIn({ ...APP, actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app }] })
+    expect(three.ask('UPDATE_FRAMEWORK')).toMatchObject({
+      brief: '0.2 s later',
+      reason: expect.stringMatching(/repeats its revive after 1.2 s/),
+    })
+  })
+
   it('follows an offer timeout', () => {
     const timed = launchIn({ ...APP, master: { offerTimeoutMs: 30_000 } })
     expect(timed.ask('ResourceOffersMessage')).toMatchObject({

@@ -45,6 +45,7 @@ const TIMER_RULES: Readonly<Record<string, TimerRule>> = {
   killRetry: { kind: 'killRetry', repairs: /^kill/i },
   httpTimeout: { kind: 'requestTimeout', repairs: HTTP, awaitsAnswer: true },
   reviveRepeat: { kind: 'revive', repairs: REVIVE },
+  reviveInterval: { kind: 'revive', repairs: REVIVE },
   offerTimeout: { kind: 'offerTimeout', repairs: /^(?:ResourceOffersMessage|OFFERS|ACCEPT|DECLINE)$/ },
   registrationBackoff: REGISTRATION_RETRY,
   subscribeBackoff: REGISTRATION_RETRY,
@@ -100,6 +101,8 @@ function timerBehind(trace: TraceStore, record: number, sent: number): Repair | 
     if (!rule?.repairs.test(trace.nameAt(sent))) continue
     // A reconciliation may report that a task is still on its way, which repairs nothing.
     if (rule.kind === 'reconciliation' && /^TASK_STA(?:G|RT)ING$/.test(trace.nameAt(record))) return null
+    // Marathon's rate limiter also releases the UPDATE_FRAMEWORK that suppresses offers.
+    if (trace.nameAt(i).startsWith('reviveInterval') && trace.nameAt(record) !== 'REVIVE') return null
     const armedAtMs = trace.at[trace.cause[i] as number] as number
     if (!rule.awaitsAnswer || armedAtMs <= (trace.at[sent] as number)) return repairAt(trace, rule.kind, i)
   }
