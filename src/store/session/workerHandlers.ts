@@ -63,7 +63,8 @@ function onProgress(writer: SessionWriter, branchId: string, simulatedUntilMs: n
   // A shared link may give the cursor an ordinal but no time, so it is left alone while the run replays up to there.
   const aligned = isAwaitingLink(writer.session) ? cursor : alignCursor(branch, cursor)
   writer.set({ branches: { ...branches, [branchId]: branch }, opening, cursor: aligned })
-  if (aligned !== cursor && aligned.ordinal > branch.seen) writer.setBranch(branchId, { seen: aligned.ordinal })
+  const isOnRecord = !isAwaitingLink(writer.session) && isSimulatedPast(branch, aligned.at)
+  if (isOnRecord && aligned.ordinal > branch.seen) writer.setBranch(branchId, { seen: aligned.ordinal })
   writer.lookAhead.update() // May ask the worker to simulate further.
 }
 
