@@ -11,7 +11,7 @@ import { diagnoseWorkload } from '../why/explain.ts'
 import { historyOf } from './history.ts'
 import { IN_FLIGHT_MS } from './steps.ts'
 import { type CauseSample, type CauseSource, causeStartMs, recheckMs, type Stretch, withSample } from './stretches.ts'
-import { isLargeCluster, LASTING_MS, samplingFactor } from './thresholds.ts'
+import { isSampledCoarsely, LASTING_MS, samplingFactor } from './thresholds.ts'
 import type { RecordStamp, Workload } from './types.ts'
 
 /** The shortest time between samples. With whole seconds, they could fall in step with the allocator. */
@@ -71,7 +71,7 @@ export class CauseSampler {
   }
 
   private nextSampleMs(moment: TraceMoment, workload: Workload): number {
-    const [isLarge, factor] = [isLargeCluster(moment.scenario), samplingFactor(moment.scenario)]
+    const [isLarge, factor] = [isSampledCoarsely(moment.scenario), samplingFactor(moment.scenario)]
     const stretch = this.sampled.at(-1)
     if (!stretch) return this.start.atMs + (isLarge ? SLOW_GAP_MS : 0)
     const { events } = historyOf(moment)
@@ -118,9 +118,9 @@ function sourceOf(moment: TraceMoment, workload: Workload): CauseSource {
   return {
     trace,
     sampleAt: (at) => sampleCause({ trace, scenario, ordinal: trace.ordinalAt(at), at }, workload),
-    precisionMs: isLargeCluster(scenario) ? LARGE_CLUSTER_PRECISION_MS * samplingFactor(scenario) : 1,
+    precisionMs: isSampledCoarsely(scenario) ? LARGE_CLUSTER_PRECISION_MS * samplingFactor(scenario) : 1,
     actions: historyOf(moment).actions,
     toleranceMs: IN_FLIGHT_MS,
-    minGapMs: isLargeCluster(scenario) ? Infinity : MIN_GAP_MS,
+    minGapMs: isSampledCoarsely(scenario) ? Infinity : MIN_GAP_MS,
   }
 }

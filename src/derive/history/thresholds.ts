@@ -16,13 +16,13 @@ export function samplingFactor({ agents }: Scenario): number {
   return Math.max(1, Math.ceil(agents.length / SMALL_CLUSTER_AGENTS))
 }
 
-export function isLargeCluster(scenario: Scenario): boolean {
+export function isSampledCoarsely(scenario: Scenario): boolean {
   return samplingFactor(scenario) > 1
 }
 
 /** A shorter wait gets no cause. In a large cluster nearly every launch waits for Marathon's next revive. */
 export function minWaitMs(scenario: Scenario): number {
-  return isLargeCluster(scenario) ? NORMAL_WAIT_MS : LASTING_MS
+  return isSampledCoarsely(scenario) ? NORMAL_WAIT_MS : LASTING_MS
 }
 
 /** How many workloads can be diagnosed at once; not a whole number. */

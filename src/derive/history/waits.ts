@@ -16,7 +16,7 @@ import { historyOf } from './history.ts'
 import { joinEqualCauses, joinIntoWaits } from './lastingCauses.ts'
 import { stepAt } from './steps.ts'
 import type { CauseSample, Stretch } from './stretches.ts'
-import { isLargeCluster, minWaitMs } from './thresholds.ts'
+import { isSampledCoarsely, minWaitMs } from './thresholds.ts'
 import type { Span, Wait, Workload } from './types.ts'
 import { type WaitPeriod, waitPeriodsUntil } from './waitPeriods.ts'
 
@@ -79,7 +79,7 @@ export function lastingWaitsOf(cursor: TraceMoment, workload: Workload, sinceMs:
 /** The cause for which a workload waits at the cursor; null if it has none. */
 export function waitCauseAt(cursor: TraceMoment, workload: Workload): Diagnosis | null {
   let moment = cursor
-  if (isLargeCluster(cursor.scenario)) {
+  if (isSampledCoarsely(cursor.scenario)) {
     // Hundreds of launches may be under way, so we diagnose only those that take long.
     const period = waitPeriodsUntil(cursor, workload).at(-1)
     if (!period?.open || !needsCause(cursor, period)) return null
@@ -132,7 +132,7 @@ function spansOf(last: Stretch | null, { toMs, open }: WaitPeriod): readonly Spa
  */
 function roundedCursor(cursor: TraceMoment, { counts }: Workload, { fromMs }: WaitPeriod): TraceMoment {
   const { trace, scenario, ordinal } = cursor
-  if (!isLargeCluster(scenario) || trace.typeOf(ordinal) === 'halted') return cursor
+  if (!isSampledCoarsely(scenario) || trace.typeOf(ordinal) === 'halted') return cursor
   const at = Math.floor(cursor.at / SECOND_MS) * SECOND_MS - 1
   const hasSettled = at - Math.max(fromMs, stepAt(counts, ordinal)?.atMs ?? 0) > SECOND_MS
   return hasSettled ? { trace, scenario, ordinal: trace.ordinalAt(at), at } : cursor

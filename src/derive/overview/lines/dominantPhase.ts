@@ -5,7 +5,7 @@
 import { isObstacle } from '../../history/causeClasses.ts'
 import { launchOfTask, type Phase } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
-import { isLargeCluster } from '../../history/thresholds.ts'
+import { isSampledCoarsely } from '../../history/thresholds.ts'
 import { waitsOf } from '../../history/waits.ts'
 import { isResourceShortage } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -42,7 +42,7 @@ function waitOutsidePhasesText(context: WorkloadContext, halfMs: number): string
 
 /** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
 function waitsSoFar({ scan, workload: { history }, moment }: WorkloadContext) {
-  if (!history || isLargeCluster(scan.scenario)) return []
+  if (!history || isSampledCoarsely(scan.scenario)) return []
   const spans = waitsOf(scan.traceMomentAt(moment), history)
   return spans.map(({ fromMs, toMs, step: { why, facts } }) => ({ fromMs, toMs, why, facts }))
 }

@@ -7,7 +7,7 @@
  */
 import { launchOfTask } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
-import { isLargeCluster } from '../../history/thresholds.ts'
+import { isSampledCoarsely } from '../../history/thresholds.ts'
 import { waitPeriodsUntil } from '../../history/waitPeriods.ts'
 import { runningTasks, taskStepAt } from '../facts.ts'
 import { dominantPhaseText } from './dominantPhase.ts'
@@ -71,7 +71,7 @@ function launchDurationMs({ scan, workload, chapter, moment }: WorkloadContext, 
   const durationMs = moment.atMs - scan.timeOf(chapter.root.firstOrdinal)
   // The cluster panel shows this launch too, timed without the request's latency. Two figures for a short launch would
   // confuse, so we adopt the panel's figure if it is close to ours and cheap to compute.
-  if (durationMs >= NOTABLE_DELAY_MS || isLargeCluster(scan.scenario)) return durationMs
+  if (durationMs >= NOTABLE_DELAY_MS || isSampledCoarsely(scan.scenario)) return durationMs
   // The panel times the task that was launched last, which need not be the last to run.
   const lastLaunched = workload.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? lastToRun
   const { phases = [] } = launchOfTask(scan.traceMomentAt(moment), workload.framework, lastLaunched.id) ?? {}
