@@ -1,5 +1,5 @@
 /** How far a branch is simulated. After an edit its trace may still hold the former run's records: they do not count. */
-import type { Branch } from './session.ts'
+import type { Branch, Cursor } from './session.ts'
 
 /** What a caller needs of a run. Every given condition must hold. */
 export interface Need {
@@ -31,4 +31,12 @@ export const hasFailed = ({ epoch, failedEpoch }: Branch): boolean => failedEpoc
 /** Whether the worker is still on its way to a time. */
 export function isCatchingUpTo(branch: Branch, atMs: number): boolean {
   return branch.halted === null && !hasFailed(branch) && branch.simulatedUntilMs < atMs
+}
+
+/** The time of what the panels show. After a jump ahead of the worker, they stay at an earlier record until it arrives. */
+export function shownTimeMs(branch: Branch, { ordinal, at }: Cursor): number {
+  const { trace, simulatedUntilMs } = branch
+  if (isSimulatedPast(branch, at) || ordinal >= trace.count) return at
+  const unchangedUntilMs = ordinal + 1 < trace.count ? (trace.at[ordinal + 1] as number) : simulatedUntilMs
+  return unchangedUntilMs < Math.floor(at) ? (trace.at[ordinal] ?? 0) : at
 }

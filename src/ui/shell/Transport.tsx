@@ -3,6 +3,7 @@ import { commandById } from '#store/commands/commands.ts'
 import { isLive } from '#store/live/live.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { shownTimeMs } from '#store/session/simulated.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { openSubmitForm } from '#store/session/work.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
@@ -74,9 +75,10 @@ function Clock(): ReactNode {
   const { ordinal, at } = useThrottledCursor('atOnce')
   // The trace grows in place; a new `revision` in the store makes this selector run again.
   const count = useBranch((branch) => branch.trace.count)
+  const shownMs = useBranch((branch) => shownTimeMs(branch, { ordinal, at }))
   return (
     <div className={styles.clock} role="timer" aria-live="off" aria-label={t('transport.clock')}>
-      <b>{t('time.s', { s: seconds(at) })}</b>
+      <b>{t('time.s', { s: seconds(shownMs) })}</b>
       <small>{ordinal < count ? t('transport.event', { n: ordinal + 1, count }) : t('dialog.loading')}</small>
     </div>
   )
