@@ -5,6 +5,7 @@ import { parseLesson } from '#model/lesson/parse.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { endLesson } from '../learning/lessonOpening.ts'
 import { decodeFragment } from '../links/link.ts'
+import { openBuiltIn } from '../links/opening.ts'
 import { openLink } from '../links/openLink.ts'
 import { linkOfLesson } from '../links/writeLink.ts'
 import { nearApp } from '../nearApp.fixture.ts'
@@ -193,5 +194,24 @@ describe('any lesson', () => {
     }
     expect(playableLesson(draft).parts).toEqual([{ text: 'One', question: { text: 'Why?' } }])
     expect(parseLesson(playableLesson(draft)).ok).toBe(true)
+  })
+})
+
+describe('a draft whose scenario is still loading', () => {
+  const SLOW = { version: 1, kind: 'lesson', title: 'slow', scenario: { ...FIRST_APP, seed: 99 }, parts: [] } as const
+
+  it('gives way to a scenario that is opened later', async () => {
+    const { app, lesson } = await opened()
+    await Promise.all([editLesson(app, SLOW, {}), openBuiltIn(app.opener, 'playground')])
+    expect([app.store.getState().base, app.panels.getState().editor, lesson()]).toEqual(['playground', null, undefined])
+  })
+
+  it('gives way to a later draft for the open scenario', async () => {
+    const { app, lesson } = await opened()
+    await Promise.all([
+      editLesson(app, SLOW, {}),
+      editLesson(app, { ...SLOW, title: 'later', scenario: FIRST_APP }, {}),
+    ])
+    expect([lesson()?.title, currentBranch(app.store.getState()).document]).toEqual(['later', FIRST_APP])
   })
 })

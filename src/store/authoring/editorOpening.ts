@@ -35,7 +35,7 @@ export function closeEditor(app: App): void {
 export async function openDraft(app: App, draft: Draft, partIndex: number | null): Promise<void> {
   closeEditor(app)
   endLesson(app)
-  await openScenario(app, draft.lesson.scenario)
+  if ((await openScenario(app, draft.lesson.scenario)) === 'superseded') return
   if (draft.isImported) markImported(app.opener.writer) // Keeps an imported scenario out of the page's URL.
   const wasEverSaved = draft.edition > 0 // `edition` counts the saves.
   const saveStatus = wasEverSaved ? 'saved' : 'new'

@@ -19,17 +19,21 @@ import type { App } from '../app.ts'
 import { simulateLesson } from '../learning/lessonRun.ts'
 import { simulateUntil } from '../learning/lessonSearch.ts'
 import { findBuiltInOrigin, titleOf } from '../links/builtIn.ts'
-import { switchToDocument } from '../links/opening.ts'
+import { type OpeningResult, switchToDocument } from '../links/opening.ts'
 import { addBranch, switchBranch } from '../session/branches.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { OffscreenRuns } from '../simulator/offscreenRuns.ts'
 import { lessonEditorStore, type EditorState } from './editorState.ts'
 
 /** Opens a lesson's scenario, unless a branch has it already. */
-export async function openScenario(app: App, document: ScenarioDocument): Promise<void> {
-  if (switchToDocument(app.opener, document)) return
-  const builtInId = (await findBuiltInOrigin(document))?.id ?? null
-  app.intents.openDocument(document, { name: titleOf(document, app.store.getState().lang), base: builtInId })
+export async function openScenario(app: App, document: ScenarioDocument): Promise<OpeningResult> {
+  const { writer } = app.opener
+  const isOpen = switchToDocument(app.opener, document)
+  const origin = await writer.lifetimes.loadForOpening(isOpen ? Promise.resolve(null) : findBuiltInOrigin(document))
+  if (origin === 'superseded') return origin
+  const name = titleOf(document, writer.session.lang)
+  if (!isOpen) app.intents.openDocument(document, { name, base: origin?.id ?? null })
+  return 'opened'
 }
 
 /**
