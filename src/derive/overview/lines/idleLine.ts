@@ -4,11 +4,11 @@
  *
  * The page shows `label: result`, the command line shows `title (remark)`, and the `caption` explains them.
  */
-import { firstGrantIndex } from '../../drf/order.ts'
+import { lastAtMost } from '#base/search.ts'
 import type { Task } from '../../history/types.ts'
-import { ordinalsUntil, type OverviewContext, unique } from '../context.ts'
+import { type OverviewContext, unique } from '../context.ts'
 import { type Phrases, nonEmptyTexts } from '../phrases.ts'
-import { equalSharesCaption, orderForGrant } from '../rows/shares.ts'
+import { equalSharesCaption, firstOrderOf } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLine } from './line.ts'
@@ -16,24 +16,20 @@ import type { ChapterLine } from './line.ts'
 /** `Unused offers: a and b decline 6 offers` */
 export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
   const { phrases, cursor, scan } = context
-  const isUnanswered = (round: OfferRound) => round.count('declines', cursor) + round.count('accepts', cursor) === 0
-  const heldRounds = rounds.filter((round) => mayHoldOffers(scan, round) && isUnanswered(round))
-  const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
-  const declineCount = countDeclinesDuring(scan, declined, cursor)
+  const { heldRounds, decliners, lastDeclined, declineCount, rescindCount } = tallyAnswers(scan, rounds, cursor)
   const offers = phrases.t('offers', { count: declineCount })
   const parts = nonEmptyTexts([
     heldRounds.length > 0 && phrases.t('line.holds', frameworkParams(phrases, heldRounds)),
-    declined.length > 0 && phrases.t('line.declineAll', { ...frameworkParams(phrases, declined), offers }),
+    decliners.length > 0 && phrases.t('line.declineAll', { ...frameworkParams(phrases, decliners), offers }),
   ])
   const title =
     parts.length === 0 ? phrases.t('line.offered', frameworkParams(phrases, rounds)) : phrases.paragraph(parts)
-  const rescindCount = rounds.reduce((sum, round) => sum + round.count('rescinds', cursor), 0)
   const remark = rescindCount > 0 ? phrases.t('remark.takenBack', { count: rescindCount }) : ''
   const textKey = heldRounds.length > 0 ? 'held' : 'idle'
   const fairResult = () => {
-    const allocation = declined.at(-1)?.allocation.ordinal
+    const allocation = lastDeclined?.allocation.ordinal
     if (allocation === undefined || heldRounds.length > 0) return null
-    const order = orderForGrant(context, allocation, firstGrantIndex(scan.trace, allocation))
+    const order = firstOrderOf(context, allocation)
     return order && equalSharesCaption(context, order)
   }
   return {
@@ -46,16 +42,34 @@ export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]
   }
 }
 
-/** Counts all declines of these rounds' frameworks from the first round to the last, also while nobody competed. */
-function countDeclinesDuring(scan: Scan, rounds: readonly OfferRound[], cursor: number): number {
-  const firstOrdinal = rounds[0]?.sentOrdinal ?? 0
-  const lastOrdinal = rounds.reduce(
-    (last, { declines }) => Math.max(last, ordinalsUntil(declines, cursor).at(-1) ?? 0),
-    0,
-  )
-  return unique(rounds.map(({ framework }) => framework))
-    .flatMap((framework) => scan.roundsByFramework.get(framework) ?? [])
-    .reduce((sum, round) => sum + round.count('declines', lastOrdinal) - round.count('declines', firstOrdinal), 0)
+/** A large run has ten thousand rounds here, and each jump asks again, so this is one pass that copies no list. */
+function tallyAnswers(scan: Scan, rounds: readonly OfferRound[], cursor: number) {
+  const heldRounds: OfferRound[] = []
+  const firstDeclinedBy = new Map<string, OfferRound>()
+  let lastDeclined: OfferRound | undefined
+  let [lastOrdinal, rescindCount] = [0, 0]
+  for (const round of rounds) {
+    rescindCount += lastAtMost(round.rescinds, cursor) + 1
+    const declineOrdinal = latestUntil(round.declines, cursor)
+    if (declineOrdinal > 0) {
+      if (!firstDeclinedBy.has(round.framework)) firstDeclinedBy.set(round.framework, round)
+      lastDeclined = round
+      lastOrdinal = Math.max(lastOrdinal, declineOrdinal)
+    } else if (round.count('accepts', cursor) === 0 && mayHoldOffers(scan, round)) heldRounds.push(round)
+  }
+  const decliners = [...firstDeclinedBy.values()]
+  const firstOrdinal = decliners[0]?.sentOrdinal ?? 0
+  // All declines of these frameworks count, from the first round to the last, also while nobody competed.
+  const declineCount = decliners
+    .map(({ framework }) => scan.declineOrdinals.get(framework) ?? [])
+    .reduce((sum, declines) => sum + lastAtMost(declines, lastOrdinal) - lastAtMost(declines, firstOrdinal), 0)
+  return { heldRounds, decliners, lastDeclined, declineCount, rescindCount }
+}
+
+/** The last of some ascending ordinals that is not after the cursor, or 0. */
+export function latestUntil(ordinals: readonly number[], cursor: number): number {
+  const index = lastAtMost(ordinals, cursor)
+  return index < 0 ? 0 : (ordinals[index] as number)
 }
 
 /** The placeholder values that name the frameworks of some tasks or rounds. */

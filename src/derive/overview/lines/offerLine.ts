@@ -17,7 +17,7 @@ import type { Scan } from '../scan/scan.ts'
 import type { GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext } from '../context.ts'
+import { acceptedTasks, type LineContext, type OverviewContext } from '../context.ts'
 import {
   activeOrderEntries,
   decisionOfRound,
@@ -27,24 +27,19 @@ import {
   QUOTA_STAGE,
 } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
-import { frameworkParams, idleLine, mayHoldOffers } from './idleLine.ts'
+import { frameworkParams, idleLine, latestUntil, mayHoldOffers } from './idleLine.ts'
 import type { ChapterLine } from './line.ts'
 
 export function offerLine(context: LineContext): ChapterLine {
   const { scan, chapter, events, cursor } = context
   // The chapter appears with the allocator's decision, a few records before the offer that results from it.
   const known = events.length > 0 ? events : chapter.events.slice(0, 1)
-  const rounds = known.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
+  const rounds: OfferRound[] = []
+  for (const { kind, round } of known) if (kind === 'offer' && round) rounds.push(round)
   // The chapter begins with a run of the allocator. The line lists the frameworks as they stood at its first grant.
   const initialOrder = firstOrderOf(context, chapter.firstOrdinal)
   const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, initialOrder)
-  const messageOrdinals = rounds.flatMap((round) => [
-    [round.sentOrdinal],
-    round.accepts,
-    round.declines,
-    round.rescinds,
-  ])
-  const toMs = scan.timeOf(latestOrdinal(messageOrdinals, cursor))
+  const toMs = scan.timeOf(rounds.reduce((latest, round) => Math.max(latest, latestMessageOf(round, cursor)), 0))
   return { ...line, toMs, ...(initialOrder && { order: activeOrderEntries(initialOrder) }) }
 }
 
@@ -143,7 +138,12 @@ function agentsWhileJoining(scan: Scan, ordinal: number): number {
 
 /** The latest message up to the cursor in any of these lists. */
 function latestOrdinal(lists: readonly (readonly number[])[], cursor: number): number {
-  return lists.reduce((latest, ordinals) => Math.max(latest, ordinalsUntil(ordinals, cursor).at(-1) ?? 0), 0)
+  return lists.reduce((latest, ordinals) => Math.max(latest, latestUntil(ordinals, cursor)), 0)
+}
+
+function latestMessageOf({ sentOrdinal, accepts, declines, rescinds }: OfferRound, cursor: number): number {
+  const answer = Math.max(latestUntil(accepts, cursor), latestUntil(declines, cursor), latestUntil(rescinds, cursor))
+  return Math.max(answer, sentOrdinal <= cursor ? sentOrdinal : 0)
 }
 
 function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {

@@ -88,7 +88,7 @@ export class OfferScan {
 
   onDecline(ordinal: number): void {
     const round = this.findAnsweredRound(ordinal)
-    recordAnswer(round, 'declines', ordinal)
+    recordDecline(this.scan, round, ordinal)
     if (round) this.contests.onDecline(round, ordinal)
   }
 
@@ -102,7 +102,7 @@ export class OfferScan {
     }
     const accept = scan.trace.body(ordinal) as MessageBodies['ACCEPT']
     // Mesos treats an ACCEPT without operations as a DECLINE.
-    if (accept.operations.length === 0) return recordAnswer(round, 'declines', ordinal)
+    if (accept.operations.length === 0) return recordDecline(scan, round, ordinal)
     recordAnswer(round, 'accepts', ordinal)
     scanReservation(scan, ordinal, accept, round)
   }
@@ -193,4 +193,9 @@ function recordAnswer(round: OfferRound | undefined, answerKind: AnswerKind, ord
   if (!round) return
   round[answerKind].push(ordinal)
   for (const chapter of round.offerChapters) chapter.invalidateSummary(ordinal)
+}
+
+function recordDecline(scan: Scan, round: OfferRound | undefined, ordinal: number): void {
+  recordAnswer(round, 'declines', ordinal)
+  if (round) pushTo(scan.declineOrdinals, round.framework, ordinal)
 }

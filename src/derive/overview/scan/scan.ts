@@ -41,6 +41,8 @@ export class Scan {
   // The remaining fields hold the ordinals of records that the texts of chapters refer to.
   /** The messages that rescind an offer because of an action or an event in the cluster, not after a timeout. */
   readonly rescindsShownWithCause = new Set<number>()
+  /** The `declines` of all rounds of each framework. */
+  readonly declineOrdinals = new Map<string, number[]>()
   /** The calls with which each framework has asked for offers again. */
   readonly reviveOrdinals = new Map<string, number[]>()
   /** The messages with which each agent has said that it shuts down. */
