@@ -129,10 +129,28 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
   const completeOrdinal = Math.min(row.completeOrdinal, ordinal)
   const completeMs = trace.at[completeOrdinal] as number
   const { label, remark } = row
-  const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
-  const key = [label.replace(GENERATED_IDS, '#'), row.lane, ...hops].join(' ')
+  const key = keyOf(row)
   const isLost = row.hops.some(({ fate }) => fate === 'lost')
   return [{ chapter, label, remark, isLost, record, completeOrdinal, completeMs, atMs: row.atMs ?? completeMs, key }]
+}
+
+function keyOf({ label, lane, hops }: DiagramRow): string {
+  return [label.replace(GENERATED_IDS, '#'), lane, ...hops.map(({ from, to }) => `${from}>${to}`)].join(' ')
+}
+
+/** The rows that show the same message or event in both runs, from top to bottom. */
+export function pairRows(rows: Both<readonly DiagramRow[]>): readonly Both<DiagramRow>[] {
+  const keyed = forBothSides((side) =>
+    rows[side].filter(({ shape }) => shape !== 'pause').map((row) => ({ row, key: keyOf(row) })),
+  )
+  const pairs: Both<DiagramRow>[] = []
+  const nextIndex = { left: 0, right: 0 }
+  while (nextIndex.left < keyed.left.length && nextIndex.right < keyed.right.length) {
+    const skipCounts = rowsToSkipUntilEqual(keyed, nextIndex)
+    for (const side of SIDES) nextIndex[side] += (skipCounts?.[side] ?? 0) + 1
+    if (skipCounts) pairs.push(forBothSides((side) => keyed[side][nextIndex[side] - 1]?.row as DiagramRow))
+  }
+  return pairs
 }
 
 /** Walks both lists of rows in step, like a text diff. `nextIndex` holds the index of the next row on each side. */
@@ -166,7 +184,10 @@ function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readon
 }
 
 /** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
-function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, nextIndex: Both<number>): Both<number> | null {
+function rowsToSkipUntilEqual(
+  rows: Both<readonly Pick<ComparedRow, 'key'>[]>,
+  nextIndex: Both<number>,
+): Both<number> | null {
   for (let total = 0; total <= MAX_SKIPPED_ROWS; total += 1)
     for (let left = 0; left <= total; left += 1) {
       const right = total - left

@@ -23,10 +23,10 @@ import { type ContentRequest, diagramContent } from './diagramContent.ts'
 import { emphasize, type Highlights } from './emphasis.ts'
 import { Footer } from './Footer.tsx'
 import { laneStatuses } from './laneStatus.ts'
-import type { NamedMarker } from './Rows.tsx'
+import type { NamedMarker, RowsProps } from './Rows.tsx'
 import { Sequence } from './Sequence.tsx'
 
-export interface DiagramProps extends ContentRequest, Highlights {
+export interface DiagramProps extends ContentRequest, Highlights, Pick<RowsProps, 'stackRows'> {
   /** Replaces the name that a screen reader says. */
   readonly name?: string | undefined
   /** In a comparison: the chapters that only the other run has. They are listed without rows. */
@@ -97,6 +97,7 @@ export function Diagram(props: DiagramProps): ReactNode {
           transition,
           body,
           flight,
+          stackRows: props.stackRows,
           markers: markersInOpenChapter,
           fromMs: chapters.find(({ id }) => id === openChapterId)?.fromMs,
           times: isOverview ? 'gaps' : 'all', // With `gaps`, only a row after a pause shows its time.

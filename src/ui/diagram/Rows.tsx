@@ -36,6 +36,8 @@ export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContex
   /** The rows to scroll into view. */
   readonly target: ScrollTarget
   readonly markers?: readonly NamedMarker[] | undefined
+  /** Replaces the usual stacking of the rows, if all of them are drawn. */
+  readonly stackRows?: typeof layoutRows | undefined
   /** HTML to lay over a row, positioned from the top of the drawing. */
   readonly overlayOf?: (placed: PlacedRow) => ReactNode
   /** The element that scrolls, and its height. */
@@ -55,7 +57,8 @@ function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): Rea
   const { first, end, above: marginTop, below: marginBottom } = rowWindow
   const drawnRows = body.slice(first, end)
   const hasRowsBelow = end < body.count
-  const layout = layoutRows(drawnRows, {
+  const stackRows = first > 0 || hasRowsBelow ? layoutRows : (props.stackRows ?? layoutRows)
+  const layout = stackRows(drawnRows, {
     columns,
     times,
     fromMs,

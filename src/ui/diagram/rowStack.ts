@@ -40,6 +40,8 @@ export interface RowLayoutContext extends LayoutContext {
   readonly timeText: (ms: number) => string
   /** Gives a row more height than its drawing needs. */
   readonly heightOf?: ((row: DiagramRow, ownPx: number) => number) | undefined
+  /** Empty space above some rows. */
+  readonly gaps?: ReadonlyMap<DiagramRow, number>
   /** Names of the markers that follow a row. */
   readonly markersAfter?: (row: DiagramRow) => readonly string[]
 }
@@ -59,6 +61,7 @@ export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): 
       const previousMs = placed.findLast((above) => above.row.atMs !== undefined)?.row.atMs
       const time = timeLabel(row, previousMs, ctx)
       const parts = layoutRow(row, time, ctx)
+      top += ctx.gaps?.get(row) ?? 0
       placed.push({ ...parts, row, top, time })
       top += ctx.heightOf?.(row, parts.height) ?? parts.height
     }

@@ -7,7 +7,7 @@ import { useState } from 'react'
 import { create } from 'zustand'
 
 /** A chapter of up to so many rows is drawn whole. */
-const MAX_UNWINDOWED_ROWS = 48
+export const MAX_UNWINDOWED_ROWS = 48
 /** The same while the diagram is exported as a picture. */
 const MAX_EXPORTED_ROWS = 400
 /** Rows that are drawn beyond each edge of the view. While the user scrolls, more of them let the window move less often. */

@@ -14,8 +14,11 @@ import { Diagram } from '../../../diagram/Diagram.tsx'
 import { useBranchName } from '../../../shell/BranchMenu.tsx'
 import { useApp, useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
+import { useScreenSize } from '../../../widgets/media.ts'
 import { useRerenderOnRecordsUpTo } from '../../../widgets/moment.ts'
+import { stackRowsBeside } from './alignRows.ts'
 import styles from './compare.module.css'
+import { equivalentCursor } from './sides.ts'
 import type { Navigation } from './useNavigation.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 
@@ -91,6 +94,10 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
   const otherSide = side === 'left' ? 'right' : 'left'
   // The diagram needs the other run to give both the same lanes.
   const otherRun = { ...runs[otherSide], chapter: navigation.openChapterIds[otherSide] }
+  const otherOrdinal = useSession((session) =>
+    session.branches[ids[otherSide]] ? equivalentCursor(session, ids[otherSide]).ordinal : -1,
+  )
+  const isAlone = useScreenSize() === 'phone'
   const activate = (): void => comparisonStore.setState({ side })
   return (
     <div className={styles.side} data-run onPointerDownCapture={activate} onFocusCapture={activate}>
@@ -107,6 +114,7 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
           name={t('name', { side: t(side), name })}
           ordinal={Math.min(ordinal, trace.count - 1)}
           alongside={otherRun}
+          stackRows={isAlone ? undefined : stackRowsBeside({ ...otherRun, ordinal: otherOrdinal }, side)}
           {...chapterProps}
           onSelect={(selected) => intents.select(selected === null ? null : { kind: 'record', ordinal: selected })}
           onState={(change) => openStateChart(change.machine, change.ordinal)}

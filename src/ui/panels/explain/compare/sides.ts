@@ -11,7 +11,7 @@ import type { Branch, Cursor, Session, SessionStore } from '#store/session/sessi
 import { shallow } from 'zustand/shallow'
 
 /** The same moment in another branch: the same record while the runs are equal, later the last one at that time. */
-function equivalentCursor({ branches, current, cursor }: Session, otherId: string): Cursor {
+export function equivalentCursor({ branches, current, cursor }: Session, otherId: string): Cursor {
   const [from, to] = [branches[current], branches[otherId]] as [Branch, Branch]
   if (cursor.at < identicalUntilMs(from.document, to.document)) return cursor
   return { ordinal: to.trace.ordinalAt(cursor.at), at: cursor.at }
