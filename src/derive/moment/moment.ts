@@ -82,7 +82,12 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
   const isPause = once(
     () => (chapter.outcome !== null && overview.settledAt(chapter.id) === ordinal) || isPauseAfterChange(overview, now),
   )
-  const isSummary = once(() => !isHeldAtRow && (row === null || isPastRow(now, view, chapter, row) || isPause()))
+  // Between two stops of a launch there is nothing to sum up yet, so the marked row keeps its explanation.
+  const hasSummary = (): boolean =>
+    !isOverview || chapter.outcome !== null || overview.captionAt(chapter.id, ordinal).sentences.length > 0
+  const isSummary = once(
+    () => !isHeldAtRow && (row === null || (isPastRow(now, view, chapter, row) && hasSummary()) || isPause()),
+  )
   const overviewRow = once(() => (row && !isSummary() ? overviewRowOf(overview, chapter, row, ordinal, view) : null))
   const caption = once(() => overviewRow()?.caption ?? overview.captionAt(chapter.id, ordinal))
   return {
