@@ -30,15 +30,15 @@ export async function startApp(
   if (!isEmbedded) recordVisits(store, storage)
   reportCursorStops(store, workerClient) // The simulation's worker saves its state wherever playback pauses.
   const addressBar = new AddressBar(app, window, (hash, workspace) => navigate(app, window, hash, workspace))
-  let handover: Promise<void> | undefined
   await addressBar.openEntry(async (_, workspace) => {
     const result = await openInitialLink(app, window, workspace, continueFromStory !== null)
-    if (result !== 'superseded') handover = continueFromStory?.()
+    // What the story hands over belongs to this entry, so that one Back returns to the story.
+    if (result !== 'superseded') await continueFromStory?.()
     return result
   })
   saveSettingsOnChange(app) // Only now, because the language of a link is not the user's choice.
   if (continueFromStory) addressBar.scheduleUrlWrite() // The story's address does not name the run.
-  await Promise.all([handover, app.firstDiagramDrawn])
+  await app.firstDiagramDrawn
   await startSaving(app, window)
 }
 
