@@ -146,6 +146,8 @@ export class Mesoscope {
     const entry = this.page.getByRole('menuitemcheckbox', { name: this.word(`command.${panel}`) })
     if ((await entry.getAttribute('aria-checked')) === 'true') await this.page.keyboard.press('Escape')
     else await entry.click()
+    // The menu leaves the pointer on an agent's card, whose tooltip would open.
+    await this.page.mouse.move(0, 0)
     await expect(this.page.getByRole('menu')).toHaveCount(0)
   }
 

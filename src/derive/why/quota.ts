@@ -49,7 +49,7 @@ export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapsh
   }
 }
 
-/** A reservation counts against its role's limit even while no task uses it. Source: docs/quota.md. */
+/** A reservation counts against its role's limit even while no task uses it. Source: Mesos' guide to quota. */
 function idleReservationFacts(
   moment: TraceMoment,
   agents: readonly AgentSnapshot[],
