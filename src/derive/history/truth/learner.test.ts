@@ -9,24 +9,29 @@ import { learnerRun } from './learnerRuns.fixture.ts'
 
 const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 40) }, (_, k) => FIRST + k)
+/** An action ends a chapter between the first failure and the second. */
+const RARE_SEEDS = [261]
 const CHANGES_TRIED = 4
 
-it.each(SEEDS)('a learner’s run is told truly, and advice before its last action holds: seed %i', (seed) => {
-  const { document, scenario } = learnerRun(seed)
-  const { trace, checked, found } = checkedRun(scenario)
-  expect(found).toEqual([])
-  expect(violations({ trace, scenario, overview: overviewIn('en', trace, scenario) })).toEqual([])
+it.each([...SEEDS, ...RARE_SEEDS])(
+  'a learner’s run is told truly, and advice before its last action holds: seed %i',
+  (seed) => {
+    const { document, scenario } = learnerRun(seed)
+    const { trace, checked, found } = checkedRun(scenario)
+    expect(found).toEqual([])
+    expect(violations({ trace, scenario, overview: overviewIn('en', trace, scenario) })).toEqual([])
 
-  const lastActionMs = scenario.actions.at(-1)?.atMs ?? 0
-  const waits = checked.filter(({ why, atMs }) => why !== 'NotDeployed' && atMs < lastActionMs)
-  const questions = waits.filter((_, k) => k === seed % waits.length || k === waits.length - 1)
-  const problems = questions.flatMap(({ atMs: at, workload }) =>
-    failedExperiments(
-      document,
-      { trace, scenario, ordinal: trace.ordinalAt(at), at },
-      subjectOf(workload),
-      CHANGES_TRIED,
-    ),
-  )
-  expect(problems).toEqual([])
-})
+    const lastActionMs = scenario.actions.at(-1)?.atMs ?? 0
+    const waits = checked.filter(({ why, atMs }) => why !== 'NotDeployed' && atMs < lastActionMs)
+    const questions = waits.filter((_, k) => k === seed % waits.length || k === waits.length - 1)
+    const problems = questions.flatMap(({ atMs: at, workload }) =>
+      failedExperiments(
+        document,
+        { trace, scenario, ordinal: trace.ordinalAt(at), at },
+        subjectOf(workload),
+        CHANGES_TRIED,
+      ),
+    )
+    expect(problems).toEqual([])
+  },
+)

@@ -62,7 +62,7 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdina
   const isRequestAccepted = moment.ordinal >= chapter.currentSinceOrdinal
   if (!isRequestAccepted || !counts) return { state: 'requested', moment }
   const query = { scan, chapter, workload, now: moment, isChapterOver: end !== null }
-  if (isFailing(query)) return { state: 'failing', moment }
+  if (isFailing(query)) return { state: 'failing', moment: lastFailingMoment(query) }
   const wait = reportedWait(query, playbackOrdinal)
   // `wait` has its own `moment`: if the cause of the wait is gone, we report an earlier moment at which it held.
   if (wait) return { state: 'waiting', ...wait }
@@ -83,6 +83,20 @@ function isFailing({ scan, chapter, workload, now: moment, isChapterOver }: Chap
   if (!isFinalSummaryOfApp) return true
   const appInMarathon = appAt(scan.trace, workload.framework, workload.id, moment.ordinal)?.point
   return appInMarathon?.failures !== undefined // Marathon omits the field if it counts none.
+}
+
+/** One failure is no crash loop. If its chapter ends while the replacement runs, the line describes the time before. */
+function lastFailingMoment({ scan, chapter, workload, now, isChapterOver }: ChapterQuery): Moment {
+  const [failure, secondFailure] = eventsUntil(chapter.failures, now.ordinal)
+  const isComplete = (ordinal: number): boolean => {
+    const { running, wanted } = countsAt(workload, ordinal) ?? NO_COUNTS
+    return running >= wanted
+  }
+  if (!isChapterOver || workload.kind !== 'app' || !failure || secondFailure || !isComplete(now.ordinal)) return now
+  let lastIncomplete = now.ordinal
+  while (lastIncomplete > failure.ordinal && isComplete(lastIncomplete)) lastIncomplete -= 1
+  const ordinal = scan.trace.ordinalAt(scan.timeOf(lastIncomplete) - 1)
+  return ordinal > failure.ordinal ? scan.momentOfRecord(ordinal) : now
 }
 
 /** The workload's tasks that are in one of these states at the reported moment. A step is an entry of their history. */
