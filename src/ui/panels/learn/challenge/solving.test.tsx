@@ -13,11 +13,17 @@ import { useOpenPanels } from '../../../widgets/context.ts'
 import { OperateDialog } from '../../act/operate/OperateDialog.tsx'
 import { SubmitDialog } from '../../act/submit/SubmitDialog.tsx'
 import { Editor } from '../../edit/editor/Editor.tsx'
+import { AgentEditor } from '../../inspect/cluster/AgentEditor.tsx'
 
 /** The texts for a form's fields, by the start of their labels. */
 type Fields = Readonly<Record<string, string>>
 /** `rows`: the range of the fields with one label that get the text; default: all. */
-type Move = readonly [dialog: DialogName, about: string | null, fields: Fields, rows?: readonly [number, number]]
+type Move = readonly [
+  dialog: DialogName | 'agentCard',
+  about: string | null,
+  fields: Fields,
+  rows?: readonly [number, number],
+]
 
 const editApp = (app: string, fields: Fields): Move => ['submit', app, fields]
 const action = (name: string, fields: Fields): Move => ['operate', name, fields]
@@ -32,7 +38,7 @@ const MOVES: Readonly<Record<string, Move>> = {
   'two-of-the-same': action('killTask', { Task: 'j1' }),
   'early-revive': action('revive', { Framework: 'late' }),
   'endless-no': editScenario({ 'Decline duration': '120000' }),
-  'impossible-spread': editScenario({ Resources: 'cpus:8;mem:8192' }),
+  'impossible-spread': ['agentCard', 'small', { CPUs: '8' }],
   'never-ready': action('healLink', {}),
   'second-seat': editApp('/one', { 'Minimum health capacity': '0', 'Maximum over capacity': '0' }),
   'public-agents': editScenario({ Role: 'slave_public' }),
@@ -49,6 +55,7 @@ const TOO_LATE = ['sick-watchman']
 
 function Forms() {
   const { name, about = null } = useOpenPanels(({ dialog }) => dialog) ?? {}
+  if (name === 'agentCard') return <AgentEditor id={about} />
   if (name === 'editor') return <Editor />
   return name && (name === 'submit' ? <SubmitDialog about={about} /> : <OperateDialog about={about} />)
 }
@@ -68,7 +75,7 @@ it.each(CHALLENGES)('$id is solved in a form, without JSON', async (lesson) => {
     }
   }
   // The editor runs its last change when it closes.
-  if (dialog === 'editor') await act(async () => closeDialog(app.panels))
+  if (dialog === 'editor' || dialog === 'agentCard') await act(async () => closeDialog(app.panels))
   else fireEvent.click(screen.getByText(/^(Update app|Run)$/))
 
   const { scenario, parts } = lesson
