@@ -140,7 +140,7 @@ async function readmeFrames() {
 async function timelinePicture() {
   const { page, take } = await launchInPlayground()
   await playTo(page, /^Power off agent/)
-  const png = await take({ clip: { x: 0, y: 588, width: 1366, height: 180 } })
+  const png = await take({ clip: { x: 0, y: 592, width: 1366, height: 176 } })
   await page.close()
   return png
 }
