@@ -12,15 +12,7 @@ const bundled = licenses({ serviceWorker: true })
 /** Configuration of the page: build, development server and preview. */
 export default defineConfig({
   base: './',
-  plugins: [
-    react(),
-    sharedWorker(),
-    firstPaint(),
-    firstRecords(),
-    contentPolicy(),
-    offline(),
-    bundled.write,
-  ],
+  plugins: [react(), sharedWorker(), firstPaint(), firstRecords(), contentPolicy(), offline(), bundled.write],
   worker: { format: 'es', plugins: () => [bundled.collect] },
   build: {
     target: 'es2023',

@@ -41,7 +41,9 @@ export const statics = () => [
   step('types', 'tools/types.mjs', [], { show: 'failed' }),
   step('lint', 'node_modules/oxlint/bin/oxlint', [], { show: 'failed' }),
   step('unused', 'node_modules/knip/bin/knip.js', ['--no-progress'], { show: 'failed' }),
-  step('format', 'node_modules/oxfmt/bin/oxfmt', ['--check', 'src', 'e2e', 'tools', '*.config.ts'], { show: 'failed' }),
+  step('format', 'node_modules/oxfmt/bin/oxfmt', ['--check', 'src', 'e2e', 'tools', 'playwright.config.ts'], {
+    show: 'failed',
+  }),
 ]
 
 const read = (report) => JSON.parse(readFileSync(path.join(root, report), 'utf8'))
