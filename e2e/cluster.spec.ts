@@ -24,6 +24,8 @@ const THREE_APPS = {
   untilMs: 70_000,
 }
 
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
 test('the cluster follows the cursor, backwards too @smoke', async ({ mesoscope, page }) => {
   const cluster = new Cluster(mesoscope)
   await cluster.open(THREE_APPS)
