@@ -84,6 +84,7 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
         await user.type(user.editor.getByLabel('Attributes'), `rack:${rack}`)
       }
       expect(JSON.stringify(await scenario())).toMatch(/cpus:2;.*"rack":"a".*cpus:4;.*"rack":"a".*cpus:8;.*"rack":"b"/)
+      // Only the card's panel: on a phone its raised sheet hides `main`, which axe reports for the page.
       expect(await violationsOf(axeOn(page).include('aside:has([data-agent-editor])'))).toEqual([])
       await user.press(user.editor.locator('header button'))
       await share()

@@ -111,6 +111,7 @@ async function launchInPlayground() {
   await playTo(page, /^Submit app$/)
   const take = async (options) => {
     await page.mouse.move(0, 0)
+    // Slow panels follow the cursor once a second. A fixed time suffices, as nothing is tested here.
     await page.waitForTimeout(1500)
     await page.waitForFunction(() => !document.querySelector('[data-if-lost]:not([data-delay-ms])'))
     return page.screenshot(options)

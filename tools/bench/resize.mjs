@@ -52,6 +52,7 @@ export async function benchResize(browser, url) {
   await page.locator('aside [data-agent="agent-2"][role=button]').click({ position: { x: 24, y: 14 } })
   const times = []
   for (let cpus = 5; cpus <= 16; cpus += 1) {
+    // The panels finish drawing the previous press first, so that each time covers one resize.
     await page.waitForTimeout(300)
     times.push(await resize(page, 'CPUs: more', cpus))
   }
