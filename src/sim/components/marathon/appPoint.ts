@@ -24,7 +24,7 @@ export function appPoint(api: MarathonApi, id: string): AppPoint {
   const onlyWaitsForOldInstances = summary.serving >= summary.wanted && awaitsStop(data, id)
   return {
     ...summary,
-    ...(onlyWaitsForOldInstances && { stopSinceMs: waitingForStopSince(api, id) }),
+    ...(onlyWaitsForOldInstances && { stopSinceMs: data.store.stopAwaitedSince.get(id) ?? api.now }),
     ...(onlyWaitsForOldInstances && !data.store.apps.has(id) && { deleting: true }),
     status: statusOf(summary),
     ...(isGone(data, id) && { gone: true }),
@@ -64,12 +64,6 @@ function appSummary(api: MarathonApi, id: string) {
     tokens: data.launchTokens,
     deployments: deploymentsOf(data, id),
   }
-}
-
-/** When the deployment began to wait only for old instances to stop. The time is carried over from point to point. */
-function waitingForStopSince({ data, now }: MarathonApi, id: string): number {
-  const previousPoint = data.writtenPoints.get(id)
-  return previousPoint?.stopSinceMs ?? now
 }
 
 /**

@@ -26,8 +26,10 @@ function writeIfChanged(api: MarathonApi, id: string): void {
   const previous = writtenPoints.get(id)
   const isNewVersion = previous?.version !== version
   if (previous?.text === text && !isNewVersion) return
-  // `appPoint` carries `stopSinceMs` (since when old instances have been awaited) over to the next point.
-  writtenPoints.set(id, { text, version, stopSinceMs: point.stopSinceMs })
+  writtenPoints.set(id, { text, version })
+  // `appPoint` carries this time over to the next point. It is stored, because a deletion outlasts a restart.
+  if (point.stopSinceMs === undefined) store.stopAwaitedSince.delete(id)
+  else store.stopAwaitedSince.set(id, point.stopSinceMs)
   const document = spec && isNewVersion ? documentOf(spec) : null
   // Inserts the document before the closing brace, to avoid serializing the point twice.
   const json = document === null ? text : `${text.slice(0, -1)},"app":${JSON.stringify(document)}}`

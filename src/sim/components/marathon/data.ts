@@ -221,8 +221,6 @@ interface WrittenPoint {
   /** The point as JSON. */
   readonly text: string
   readonly version: SimTime | null
-  /** Since when the app's deployment has only been waiting for old instances to stop. */
-  readonly stopSinceMs: SimTime | undefined
 }
 
 /** Progress of a running deployment. */

@@ -162,6 +162,8 @@ export class MarathonStore {
   readonly failures = new Map<string, TaskFailure>()
   /** Failures by app, for the simulation's trace; Marathon itself does not count them. */
   readonly failureCounts = new Map<string, { readonly configVersion: SimTime; readonly failures: AppFailures }>()
+  /** Since when each app's deployment has only been waiting for old instances to stop. Also only for the trace. */
+  readonly stopAwaitedSince = new Map<string, SimTime>()
   /** Last version assigned; every change gets a higher one. */
   lastVersion: SimTime = -1
 }
