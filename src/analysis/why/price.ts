@@ -1,10 +1,13 @@
 /** What a fix costs the app that it helps: an outage, a safeguard, or instances that are still missing. */
+import { historyOf } from '#derive/history/history.ts'
+import { isPlannedOutage, serviceOutagesOf } from '#derive/history/service.ts'
+import { stepAt } from '#derive/history/steps.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Fix, FixKind, FixLabel, Price, Safeguard } from '#model/fixes.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { MAX_EVENTS_PER_RUN } from './budget.ts'
-import { addedOutageMs } from './outage.ts'
 import type { Plan } from './plan.ts'
 import type { Trial } from './trial.ts'
 
@@ -56,6 +59,21 @@ function* instancesStillMissing({ goal }: Plan, changed: Trial): Generator<void,
   return 0
 }
 
+/** The length of the longest outage that only the changed run has, and that no failure began; 0 if there is none. */
+function addedOutageMs(changed: TraceMoment, unchanged: TraceMoment, framework: string, app: string): number {
+  const workload = historyOf(changed).workload(app, framework)
+  if (!workload) return 0
+  const outages = serviceOutagesOf(workload, changed).filter((one) => !one.open && isPlannedOutage(workload, one))
+  const original = outages.length > 0 && historyOf(unchanged).workload(app, framework)
+  if (!original) return 0
+  const known = serviceOutagesOf(original, unchanged)
+  const added = outages.filter(({ fromMs, toMs }) => {
+    const { available = 0 } = stepAt(original.counts, unchanged.trace.ordinalAt(fromMs)) ?? {}
+    return available > 0 && !known.some((other) => other.fromMs <= toMs && other.toMs >= fromMs)
+  })
+  return Math.max(0, ...added.map(({ fromMs, toMs }) => toMs - fromMs))
+}
+
 /** Both trials must be without the scenario's later actions, whose effects are not the fix's. */
 export function* priceOf(plan: Plan, label: FixLabel, changed: Trial, unchanged: Trial): Generator<void, Price> {
   const { subject, workload } = plan.goal
@@ -66,9 +84,7 @@ export function* priceOf(plan: Plan, label: FixLabel, changed: Trial, unchanged:
     ? instancesWithoutRoom(plan, changed)
     : yield* instancesStillMissing(plan, changed)
   const isInService = workload.serving + workload.runningOld > 0
-  const outageMs = isInService
-    ? addedOutageMs(changed.replay.trace, unchanged.replay.trace, workload.framework, subject.app)
-    : 0
+  const outageMs = isInService ? addedOutageMs(changed.moment, unchanged.moment, workload.framework, subject.app) : 0
   return { outageMs, safeguards, missing }
 }
 

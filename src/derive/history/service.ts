@@ -3,6 +3,7 @@ import { partitionPoint } from '#base/search.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { historyOf } from './history.ts'
 import { IN_FLIGHT_MS, stepAt, stepsToSpans } from './steps.ts'
+import { isPlannedStop } from './taskEnd.ts'
 import type { InstanceCounts, Span, Workload } from './types.ts'
 
 /** An instance that ends sooner, as with the command `exit 1`, has not brought the app into service. */
@@ -25,6 +26,11 @@ export function serviceOutagesOf(workload: Workload, cursor: TraceMoment): reado
     }
   }
   return outages.map((outage) => untilUnreportedStart(workload, outage, cursor))
+}
+
+/** Whether the last instance was stopped on purpose, as in an upgrade, and did not fail. */
+export function isPlannedOutage({ tasks }: Workload, { step: { ordinal } }: Span<InstanceCounts>): boolean {
+  return tasks.some(({ steps }) => steps.some((step) => step.ordinal === ordinal && isPlannedStop(step)))
 }
 
 /** The counts are the master's. An outage ends earlier if a process has started and the master hears of it late. */

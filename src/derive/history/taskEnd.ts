@@ -1,7 +1,7 @@
 /** Decides the cause of a task's end, from what the trace has revealed (`known`). A `reason` is Mesos' `REASON_…`. */
 import { failureKind } from '#model/failureKind.ts'
 import type { TaskKnowledge } from './taskKnowledge.ts'
-import type { ComponentState, EndCause, TaskEnd, WorkloadKind } from './types.ts'
+import type { ComponentState, EndCause, TaskEnd, TaskStep, WorkloadKind } from './types.ts'
 
 /** Whether somebody wanted an end with this cause. */
 const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
@@ -23,6 +23,11 @@ const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
   lost: false,
   sibling: false, // Another container of the pod has ended.
   invalid: false,
+}
+
+/** Whether a task is being stopped, or has ended, because somebody wanted that. */
+export function isPlannedStop(step: TaskStep): boolean {
+  return step.state === 'ended' ? step.end.planned : step.stopping !== null && IS_PLANNED[step.stopping]
 }
 
 /** The states of the task's agent when the task ends. Several can hold at once. */

@@ -3,13 +3,8 @@ import type { CausePoint } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import type { Api } from '../kernel/definition.ts'
 
-type Writer = Pick<Api<object>, 'recordPoint' | 'recordsSeries' | 'focus'>
-
-/** A run that only tries a fix (its `focus` has a `serving` target) records no causes, because nobody reads them. */
-export function isRecordingCauses({ recordsSeries, focus }: Writer): boolean {
-  return recordsSeries && (focus === null || focus.serving < 0)
-}
+type Writer = Pick<Api<object>, 'recordPoint' | 'recordsSeries'>
 
 export function recordCause(api: Writer, point: CausePoint): void {
-  if (isRecordingCauses(api)) api.recordPoint(causesSeries(), 1, point)
+  if (api.recordsSeries) api.recordPoint(causesSeries(), 1, point)
 }

@@ -9,7 +9,7 @@ import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { appJson } from '#model/marathon/write.ts'
 import type { Checker, CheckResult, DefinitionNote, FieldChange, WorkloadNote } from '#model/trace/causes.ts'
-import { recordCause, isRecordingCauses } from '../causes.ts'
+import { recordCause } from '../causes.ts'
 import { eachInstanceOf, isInDeployment, type MarathonApi } from './data.ts'
 import type { InstanceRecord, RunSpec, TaskRecord } from './store.ts'
 import { isGone, unpassedCheck } from './appStatus.ts'
@@ -65,7 +65,7 @@ export function recordAppChangeCause(
   before: RunSpec | undefined,
   isRollback: boolean,
 ): void {
-  if (!isRecordingCauses(api)) return
+  if (!api.recordsSeries) return
   const spec = api.data.store.apps.get(id)
   const hasNewConfig = spec !== undefined && spec.configVersion !== before?.configVersion
   noteWorkload(api, id, hasNewConfig ? definitionNoteOf(api, spec, before, isRollback) : undefined)
@@ -111,7 +111,7 @@ function noteMarathonChecks(api: MarathonApi, instance: InstanceRecord): void {
 
 /** Called at the end of an event, for the apps that it has changed. */
 export function noteChangedApps(api: MarathonApi): void {
-  if (!isRecordingCauses(api)) return
+  if (!api.recordsSeries) return
   for (const id of api.data.changedApps) {
     noteWorkload(api, id)
     for (const instance of eachInstanceOf(api.data, id)) noteMarathonChecks(api, instance)
