@@ -10,7 +10,7 @@
  */
 import type { DefinitionNote, WorkloadNote } from '#model/trace/causes.ts'
 import type { Appendable, HistoryLog } from './log.ts'
-import type { InstanceCounts, Task, Workload, WorkloadKind } from './types.ts'
+import type { InstanceCounts, Task, TaskStep, Workload, WorkloadKind } from './types.ts'
 
 /** What one instance adds to the counts of its workload. */
 interface Tally {
@@ -48,6 +48,18 @@ export function newInstance(): Instance {
   return { tasks: [], tally: NO_TALLY }
 }
 
+/** Whether a step changes only the master's view: it gives up on a task that runs, or cannot deliver its kill. */
+function isOutOfContact({ state, discrepancy }: TaskStep): boolean {
+  return discrepancy === 'stillRunning' || (state === 'stopping' && discrepancy === 'cutOff')
+}
+
+/** A task out of contact is taken to do what it did before, or to have started if it was being launched. */
+function mayServe(steps: readonly TaskStep[]): boolean {
+  const known = steps.findLast((step) => !isOutOfContact(step))
+  if (known?.state === 'running') return known.discrepancy !== 'dead'
+  return (known?.state ?? 'launching') === 'launching' && steps.at(-1)?.discrepancy === 'stillRunning'
+}
+
 function tallyOf(tasks: readonly Task[]): Tally {
   // The flags that start as true must hold for every task. For the others, one task is enough.
   const tally = {
@@ -64,8 +76,7 @@ function tallyOf(tasks: readonly Task[]): Tally {
     // A pod goes on without a container that has finished, so we skip it.
     if (!step || (step.state === 'ended' && step.end.cause === 'finished')) continue
     if (step.state !== 'running') tally.serving = false
-    if (step.state === 'running' ? step.discrepancy === 'dead' : step.discrepancy !== 'stillRunning')
-      tally.available = false
+    if (!mayServe(steps)) tally.available = false
     if (step.state === 'stopping' || step.state === 'unreachable' || step.state === 'ended') tally.active = false
     if (step.state === 'ended') continue
     tally.live = true
