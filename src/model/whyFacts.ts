@@ -73,6 +73,7 @@ interface VariantsByCause {
     | 'expires' // The master rescinds offers before the scheduler answers.
     | 'slow' // The scheduler handles its messages late.
     | 'unanswered' // The master has had no answer to an earlier offer.
+    | 'acceptLost' // The answer was lost and the offer has ended, but the scheduler does not launch the tasks again.
 }
 
 /** Times are virtual ms, amounts as Mesos prints them. Several names are joined by commas. */
@@ -117,7 +118,7 @@ type GeneralFacts = {
   state?: string
   /** The instance that waits for an offer was queued before the app was changed, and has the older definition. */
   outdated?: true
-  /** For `KillUnanswered`: the deployment that hangs is the app's deletion. */
+  /** The deployment that hangs is the app's deletion. */
   deleting?: true
   /** BCS has stopped looking for offers. */
   gaveUp?: true

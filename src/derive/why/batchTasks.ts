@@ -5,11 +5,18 @@ import { isTerminal } from '#model/taskState.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
+import { stepsUntil } from '../history/steps.ts'
 import { offersOfMessage } from '../loss/offers.ts'
-import { unreachableSince } from './connections.ts'
+import { recordedStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
+
+export interface LostAccept {
+  readonly agent: string
+  /** False once the master has withdrawn the offer, for example after its offer timeout. */
+  readonly isStillOffered: boolean
+}
 
 /** A job is one `TaskSpec`. If 1 of its 5 tasks has ended and 2 are `placed`, 2 are `missing` and 4 are `wanted`. */
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJobId?: string) {
@@ -26,27 +33,43 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJo
   const placed = launched.filter(({ state }) => !isTerminal(state)).map(placedTask)
   const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)
   const isDone = wanted === 0 && launched.length > 0 && launched.every(({ state }) => state === 'TASK_FINISHED')
-  const lostAcceptAgent = agentOfLostAccept(moment, spec, missing)
-  return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone, lostAcceptAgent }
+  const lostAccept = lostAcceptOf(moment, spec, missing)
+  return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone, lostAccept }
 }
 
-/** An agent that is still on offer, if every missing task was in an ACCEPT that the master never got. */
-function agentOfLostAccept(moment: TraceMoment, spec: BatchSpec, missing: readonly { readonly task: TaskSpec }[]) {
+/** Set if every missing task was in an ACCEPT that the master never got. An agent that is still on offer is preferred. */
+function lostAcceptOf(moment: TraceMoment, spec: BatchSpec, missing: readonly { readonly task: TaskSpec }[]) {
   const { trace, ordinal } = moment
   const taskInMaster = masterTaskLookup(moment, spec.id)
-  let agent: string | undefined
+  let found: LostAccept | undefined
   for (const { task: job } of missing)
     // Tasks launch in order, so a long queue shows at its end.
     for (let n = (job.count ?? 1) - 1; n >= 0; n -= 1) {
       const id = taskIdOf(job, n)
       if (taskInMaster(id)) continue
       const launched = historyOf(moment).tasksWithId(id, ordinal)
-      const accept = launched.findLast(({ framework }) => framework === spec.id)?.acceptOrdinal ?? -1
-      const outcome = trace.outcomeOrdinal[accept] ?? -1
+      const { acceptOrdinal = -1, agent = '' } = launched.findLast(({ framework }) => framework === spec.id) ?? {}
+      const outcome = trace.outcomeOrdinal[acceptOrdinal] ?? -1
       if (outcome > ordinal || trace.type[outcome] !== RECORD.lost) return undefined
-      agent = offersOfMessage(trace, accept).find(({ endOrdinal }) => endOrdinal > ordinal)?.agent ?? agent
+      if (hasForgottenSince(moment, spec.id, acceptOrdinal)) return undefined
+      if (!found?.isStillOffered) found = { agent, isStillOffered: isStillOffered(moment, acceptOrdinal) }
     }
-  return agent
+  return found
+}
+
+/** A scheduler that restarts without its stored data launches its tasks anew. */
+function hasForgottenSince(moment: TraceMoment, framework: string, sinceOrdinal: number): boolean {
+  return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ ordinal, action }) => {
+    if (ordinal < sinceOrdinal || action.impossible !== undefined) return false
+    return action.do === 'restartScheduler' && action.framework === framework && action.forgets === true
+  })
+}
+
+/** Whether the master still waits for the answer to an offer. A restarted master knows no earlier offers. */
+function isStillOffered(moment: TraceMoment, acceptOrdinal: number): boolean {
+  const { trace, ordinal } = moment
+  if (recordedStateAt(moment, 'master').since > (trace.at[acceptOrdinal] as number)) return false
+  return offersOfMessage(trace, acceptOrdinal).some(({ endOrdinal }) => endOrdinal > ordinal)
 }
 
 /** `running` is what the master believes, and `serving` what is true. One dead task is returned as an example. */

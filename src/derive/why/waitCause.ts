@@ -42,8 +42,10 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSea
   return cause ?? { why: 'NoOffers', facts: awaitingOfferCount === 0 ? { framework, how: 'unscheduled' } : {} }
 }
 
-function lostAcceptCause({ lostAcceptAgent: agent, framework }: PendingWorkload): Cause | null {
-  return agent === undefined ? null : { why: 'NoOffers', facts: { agent, framework, how: 'unanswered' } }
+function lostAcceptCause({ lostAccept, framework }: PendingWorkload): Cause | null {
+  if (!lostAccept) return null
+  const { agent, isStillOffered } = lostAccept
+  return { why: 'NoOffers', facts: { agent, framework, how: isStillOffered ? 'unanswered' : 'acceptLost' } }
 }
 
 /** Whether a deployment action runs for the app. Each action is a state machine, such as `marathon/scale:/web`. */

@@ -36,7 +36,8 @@ function recordSent(sim: Sim, route: Route, serial: number, at: number, body: un
   const { world, recorder, cause } = sim
   const step = launchStepOf(sim, route, body) // The number that labels the message's arrow in the diagram.
   const recordedArrival = isLost ? NEVER_ARRIVES : at
-  const recordedBody = sim.recordsBodies ? body : undefined
+  // No later record tells what a lost message carried, such as the tasks of an ACCEPT, so its body is always kept.
+  const recordedBody = sim.recordsBodies || isLost ? body : undefined
   const sentOrdinal = recorder.sent(world.now, route, cause, serial, recordedArrival, step, recordedBody)
   return { kind: 'flight', at, seq: 0, number: serial, route, body, sentOrdinal, step }
 }

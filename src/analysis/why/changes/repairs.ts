@@ -29,7 +29,7 @@ const ACTION_GAP_MS = 1000
 export function repairs(problem: WaitProblem): readonly Change[] {
   const { why, facts } = problem.explanation
   // An offer stays unanswered if the ACCEPT was lost. The scheduler then believes in its launch until it reregisters.
-  const isOutOfSync = why === 'MasterUnreachable' || facts.how === 'unanswered'
+  const isOutOfSync = why === 'MasterUnreachable' || facts.how === 'unanswered' || facts.how === 'acceptLost'
   return [
     ...restoreCluster(problem),
     ...(isOutOfSync ? registerAgain(problem) : []),

@@ -366,6 +366,7 @@ export default {
   'why.OldVersion': 'its update was interrupted, and nothing replaces the old instances',
   'why.NoOffers': 'an offer of {agent} will fit',
   'why.NoOffers.unanswered': 'an offer or its answer is missing',
+  'why.NoOffers.acceptLost': 'the ACCEPT of {framework} was lost',
   'why.NoOffers.recovers': 'the restarted master waits for its agents',
   'why.NoOffers.returning': '{agent} has not registered with the restarted master yet',
   'why.NoOffers.unscheduled': '{framework} has not queued the missing instances yet',

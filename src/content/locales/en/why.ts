@@ -197,7 +197,7 @@ export default {
   'why.Unreachable':
     'The master cannot reach {agent}, which has {instances}. The master has not given up on the agent yet, so {framework} has not been told.',
   'why.Unreachable.poweredOff':
-    '{instances} died when {agent} lost power. The master has not given up on the agent yet, so {framework} does not know.',
+    'When {agent} lost power, {instances} died. The master has not given up on the agent yet, so {framework} does not know.',
   'why.Unreachable.justLost': 'The master has just given up on {agent}, which has {instances}.',
   'why.Unreachable.unreported':
     '{agent} had {instances}. The master gave up on that agent at {from} s, but {framework} has not been told.',
@@ -235,6 +235,8 @@ export default {
   'why.NoOffers.slow': '{framework} takes {s} s per message, so it handles offers and status updates late.',
   'why.NoOffers.unanswered':
     'The master offered {agent} to {framework} and has had no response, so it does not offer those resources again.',
+  'why.NoOffers.acceptLost':
+    '{framework} accepted an offer of {agent}, but the ACCEPT never reached the master. It does not launch those tasks again.',
   'why.NoOffers.agent': '{agent} has room: its next offer will fit.',
   'why.NoOffers': 'There is no agent to offer.',
   subject: 'Subject',

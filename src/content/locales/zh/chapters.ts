@@ -312,6 +312,7 @@ export default {
   'why.OldVersion': '更新被中断，旧实例不会再被替换',
   'why.NoOffers': '{agent} 的邀约将能容纳它',
   'why.NoOffers.unanswered': '邀约或其答复没有送达',
+  'why.NoOffers.acceptLost': '{framework} 的 ACCEPT 丢失了',
   'why.NoOffers.recovers': '重启后的管理节点在等待代理节点',
   'why.NoOffers.returning': '{agent} 尚未向重启后的管理节点注册',
   'why.NoOffers.unscheduled': '{framework} 还没有把缺少的实例加入队列',

@@ -191,6 +191,7 @@ export default {
   'why.NoOffers.expires': '{framework} 答复太晚：管理节点在 {s} 秒后撤回邀约。',
   'why.NoOffers.slow': '{framework} 处理每条消息需要 {s} 秒，因此不能及时处理收到的消息。',
   'why.NoOffers.unanswered': '管理节点已把 {agent} 提供给 {framework}，却没有收到答复，因此不会再次提供这些资源。',
+  'why.NoOffers.acceptLost': '{framework} 接受了 {agent} 的邀约，但 ACCEPT 没有送达管理节点。它不会再次启动这些任务。',
   'why.NoOffers.agent': '{agent} 有空间：等它的下一份邀约即可。',
   'why.NoOffers': '没有可以提供邀约的代理节点。',
   subject: '对象',

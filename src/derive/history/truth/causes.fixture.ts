@@ -7,6 +7,7 @@ import { insufficientResource } from '#model/shortages.ts'
 import type { NoMatchReason } from '#model/trace/series.ts'
 import { type AgentData, executorMachineId, executorsOf } from '#sim/components/agent/data.ts'
 import type { AllocatorData } from '#sim/components/allocator/data.ts'
+import { batchSize } from '#sim/components/batch/data.ts'
 import { delayedUntil } from '#sim/components/marathon/backoff.ts'
 import { isLive, isScheduled } from '#sim/components/marathon/conditions.ts'
 import { isAlive, type World } from './world.fixture.ts'
@@ -136,6 +137,17 @@ function executorStates({ view }: World, { agent = '', task = '' }: WhyFacts): r
     ({ queued, launched }) => queued.has(task) || launched.has(task),
   )
   return own.map(({ key }) => view.stateOf(executorMachineId(key, agent)) ?? '')
+}
+
+/** The scheduler has launched the whole job, and the master has never had one of its tasks on this agent. */
+function hasLostAccept({ batch, workload, registration, now }: World, agent?: string): boolean {
+  if (!batch) return false
+  const { batches, tasks } = batch.store
+  const job = batches.filter(({ spec }) => spec.id === workload.id && spec.atMs <= now)
+  return (
+    job.every(({ spec, next }) => next === batchSize(spec)) &&
+    [...tasks].some(([id, task]) => task.agent === agent && registration?.tasks.has(id) !== true)
+  )
 }
 
 const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
@@ -284,6 +296,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
     instances.some(({ spec }) => spec.configVersion !== marathon.store.apps.get(id)?.configVersion),
   NoOffers: (world, { agent, how }) => {
     if (how === 'unscheduled') return world.bcs === null && !world.instances.some(isScheduled)
+    if (how === 'acceptLost') return hasLostAccept(world, agent)
     if (how === 'recovers') return /aused/.test(world.view.stateOf('allocator') ?? '')
     if (agent === undefined) return world.agents.every(({ name }) => !world.isUsable(name))
     return how === 'returning' ? !world.isUsable(agent) : world.fitsOn(agent)
