@@ -9,8 +9,11 @@ import { learnerRun } from './learnerRuns.fixture.ts'
 
 const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 40) }, (_, k) => FIRST + k)
-/** An action ends a chapter between the first failure and the second. */
-const RARE_SEEDS = [261]
+/**
+ * 261: an action ends a chapter between two failures. 948: a revive ends a filter within one allocation interval.
+ * 968: Marathon restarts while a deletion hangs.
+ */
+const RARE_SEEDS = [261, 948, 968]
 const CHANGES_TRIED = 4
 
 it.each([...SEEDS, ...RARE_SEEDS])(

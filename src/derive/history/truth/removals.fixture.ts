@@ -43,7 +43,8 @@ const dropQuota = (role?: string): Edit => act({ do: 'setQuota', role, guarantee
 const dropReservations = rewrite(['resources'], (text) =>
   typeof text === 'string' ? text.replace(/\(\w+\)/g, '') : text,
 )
-const keepAskingForOffers = configure('flags', { disableSuppressOffers: true, declineOfferDurationMs: 1 })
+/** Only a duration of 0 sets no filter: any other one lasts at least one allocation interval. */
+const keepAskingForOffers = configure('flags', { disableSuppressOffers: true, declineOfferDurationMs: 0 })
 
 export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
   ...NEVER,
@@ -100,7 +101,7 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
     how === undefined || check ? undo(agent) : omit('taskKillGracePeriodSeconds'),
   OldVersion: (_facts, asked) => 'app' in asked && act({ do: 'restartApp', framework: 'marathon', app: asked.app }),
   NoOffers: ({ agent, how }, asked) =>
-    how === 'unanswered'
+    how === 'unanswered' || how === 'acceptLost'
       ? undo('loseNext', 'loseMessage', 'cutLink', 'cutOneWay')
       : !agent && !how && addAgent()({}, asked),
 }
