@@ -37,7 +37,7 @@ export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts 
   const endedStates = taskStates.filter((step) => step.state === 'ended')
   const hasTasksLeft = endedStates.length < taskStates.length
   const lastEndInChapter = endedStates.findLast(({ ordinal }) => ordinal >= chapter.firstOrdinal)?.end
-  const time = phrases.duration(moment.atMs - scan.timeOf(chapter.firstOrdinal))
+  const time = phrases.duration(moment.atMs - scan.timeOf(chapter.root.firstOrdinal))
   const wordingIfAllEnded = app.presence === 'present' ? 'stopped' : 'gone'
   return {
     ...textsFor(context, hasTasksLeft ? 'leftRunning' : wordingIfAllEnded),
