@@ -1,18 +1,25 @@
 // @module-tag long
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { wordsFor } from '#content/locales/words.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { serviceOutagesOf } from '#derive/history/service.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
+import { applyPatch } from '#model/patch.ts'
 import { describe, expect, it } from 'vitest'
 import { FULL_BUDGET } from './budget.ts'
 import { explainWithFixes } from './explainWithFixes.ts'
-import { cluster, momentOf, submit } from './incidents.fixture.ts'
+import { cluster, explainAt, momentOf, submit } from './incidents.fixture.ts'
 import { act, agents, ask, frameworks, marathon, quota } from './retold/table.fixture.ts'
 
 const web = (app: object = {}) => submit(2000, { id: '/web', cmd: 'serve', cpus: 1, mem: 256, ...app })
 const update = (app: object, atMs = 30_000) => ask(atMs, 'updateApp', { app: { id: '/web', ...app }, force: true })
 const checked = (protocol: string) => ({
   healthChecks: [{ protocol, portIndex: 0, gracePeriodSeconds: 15, intervalSeconds: 5, timeoutSeconds: 2 }],
+})
+const pod = (shell: string) => ({
+  id: '/web',
+  containers: [{ name: 'c', resources: { cpus: 1, mem: 64 }, exec: { command: { shell } } }],
 })
 const NEVER_HEALTHY = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' } }
 const FREE = { outageMs: 0, safeguards: [], missing: 0 }
@@ -40,6 +47,14 @@ describe('a later action', () => {
     ).toEqual([])
   })
 
+  it('does not hide a failure just before its new version', () => {
+    const actions = [
+      ask(3000, 'request', podRequest(pod('sleep 2; exit 1'))),
+      ask(45_000, 'request', { ...podRequest(pod('serve'), '/web'), query: { force: 'true' } }),
+    ]
+    expect(answerAt(30, actions).launchesAnywayAtMs).toBeGreaterThan(45_000)
+  })
+
   it('that scales down is no launch', () => {
     const scale = ask(50_000, 'scaleApp', { app: '/web', instances: 3, force: true })
     const { launchesAnywayAtMs, text } = answerAt(30, [web({ cpus: 3, instances: 4 }), scale])
@@ -62,6 +77,15 @@ describe('an upgrade without room', () => {
   })
 })
 
+it('prices the outage that the run with the fix then has', () => {
+  const actions = [web({ cpus: 4, ...checked('HTTP') }), update({ cmd: 'next' })]
+  const document = cluster([agents(1)], actions)
+  const fix = explainAt(document, '/web', 60_000).fixes.find(({ does }) => does === 'oldFirst')
+  const fixed = momentOf(applyPatch(document, fix.change).value, 60_000)
+  const outages = serviceOutagesOf(historyOf(fixed).workload('/web'), fixed)
+  expect(outages.map(({ fromMs, toMs }) => toMs - fromMs)).toEqual([fix.price.outageMs])
+})
+
 describe('a failing new version is rolled back', () => {
   it('and keeps its health check', () => {
     expect(answerAt(60, [web(), update({ ...NEVER_HEALTHY, ...checked('HTTP') })]).kinds).toEqual(['cancelUpgrade'])
@@ -79,10 +103,6 @@ describe('a failing new version is rolled back', () => {
   })
 
   it('in a pod', () => {
-    const pod = (shell: string) => ({
-      id: '/web',
-      containers: [{ name: 'c', resources: { cpus: 1, mem: 64 }, exec: { command: { shell } } }],
-    })
     const actions = [
       ask(2000, 'request', podRequest(pod('serve'))),
       ask(30_000, 'request', podRequest(pod('sleep 3; exit 1'), '/web')),
@@ -153,6 +173,26 @@ describe('a deletion hangs', () => {
     })
     expect(answer.text).toContain('the deletion has been hanging since 30 s')
   })
+
+  it('while Marathon is down', () => {
+    const { text } = answerAt(50, [stubborn, destroy, ask(44_000, 'crashScheduler', {})], { agents: [agents(1)] })
+    expect(text).toContain('/web is still being deleted at 50 s')
+    expect(text).toContain('Restart Marathon; acts now (stopped by')
+  })
+
+  it('without a break when Marathon restarts', () => {
+    const restart = [ask(44_000, 'crashScheduler', {}), ask(47_000, 'restartScheduler', {})]
+    const answer = answerAt(50, [stubborn, destroy, ...restart], { agents: [agents(1)] }, ONLY_NEXT)
+    expect(answer).toMatchObject({ waiting: true, why: 'KillUnanswered', since: 40_005 })
+  })
+})
+
+it.each([
+  ['crashAgent', 1],
+  ['powerOff', undefined],
+])('counts only old instances that live: after %s', (fault, old) => {
+  const actions = [web(), update({ cpus: 4 }), act(40_000, fault, { agent: 'n' })]
+  expect(answerAt(50, actions, { agents: [agents(1)] }, ONLY_NEXT).instances.old).toBe(old)
 })
 
 it('tells what of a quota is only reserved, and for which app', () => {
@@ -164,4 +204,38 @@ it('tells what of a quota is only reserved, and for which app', () => {
   ]
   const { facts } = answerAt(60, actions, { ...quota('data', 'cpus:5'), ...frameworks(marathon({ role: 'data' })) })
   expect(facts).toMatchObject({ used: '5', reserved: '4', reservedFor: '/kafka' })
+})
+
+describe('a job whose ACCEPT was lost', () => {
+  const lose = act(0, 'loseNext', { from: 'etl', to: 'master', name: 'ACCEPT' })
+  const TIMEOUT = { master: { offerTimeoutMs: 10_000 } }
+  function answerFor(atMs: number, actions: readonly object[], more = {}) {
+    const etl = { id: 'etl', kind: 'batch', failoverTimeoutMs: 0, tasks: [{ id: 'job', cpus: 1 }] }
+    const document = cluster([agents(1)], [lose, ...actions], { frameworks: [etl], ...more })
+    return explainWithFixes(document, momentOf(document, atMs), { framework: 'etl' })
+  }
+
+  it.each([
+    [8000, 'unanswered'],
+    [30_500, 'acceptLost'],
+  ])('is never blamed on a filter after an offer timeout: at %i ms', (atMs, how) => {
+    expect(answerFor(atMs, [], TIMEOUT)).toMatchObject({
+      why: 'NoOffers',
+      facts: { how },
+      next: null,
+      fixes: [{ does: 'restartScheduler' }],
+    })
+  })
+
+  it('has no open offer with a restarted master', () => {
+    const failover = [act(10_000, 'crashMaster', {}), act(12_000, 'restartMaster', {})]
+    expect(answerFor(40_000, failover).facts.how).toBe('acceptLost')
+  })
+
+  it('is launched anew by a scheduler without its stored data', () => {
+    const etl = { framework: 'etl' }
+    const restart = [act(20_000, 'crashScheduler', etl), act(25_000, 'restartScheduler', { ...etl, forgets: true })]
+    const { why } = answerFor(40_000, [act(15_000, 'deactivateAgent', { agent: 'n' }), ...restart], TIMEOUT)
+    expect(why).toBe('AgentsUnavailable')
+  })
 })

@@ -8,6 +8,7 @@
  *
  * The methods are generators only so that the caller can pause a long simulation.
  */
+import { historyOf } from '#derive/history/history.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -110,9 +111,15 @@ export class Trial {
 
   private lastFailureBetween(app: string, afterMs: number, untilMs: number): AppFailures | null {
     const { trace } = this.replay
-    const snapshot = appAt(trace, this.goal.workload.framework, app, trace.ordinalAt(untilMs))?.point
+    const { framework } = this.goal.workload
+    const snapshot = appAt(trace, framework, app, trace.ordinalAt(untilMs))?.point
     const failure = snapshot?.failures // The app's latest failure as of `untilMs`.
-    if (!failure || failure.atMs <= afterMs) return null
+    if (!failure || failure.atMs <= afterMs) {
+      // A new version starts without failures, and so may hide one of the version before.
+      const versions = historyOf(this.replay).workload(app, framework)?.versions
+      const update = versions?.findLast(({ atMs }) => atMs > afterMs && atMs <= untilMs)
+      return update ? this.lastFailureBetween(app, afterMs, update.atMs - 1) : null
+    }
     // A lost task is not the app's own failure, but may hide an earlier one.
     return failure.kind === 'lost' ? this.lastFailureBetween(app, afterMs, failure.atMs - 1) : failure
   }

@@ -56,7 +56,8 @@ export function* fixOf(
   const { onlyWinsRace, ...sideEffects } = yield* findSideEffects(comparison)
   if (onlyWinsRace) return null
   const price = yield* priceOf(plan, label, alone, unattended ?? unchanged)
-  const endsStop = problem.explanation.facts.how === 'stuck'
+  const { how, deleting } = problem.explanation.facts
+  const endsStop = how === 'stuck' || deleting === true
   return {
     change: operations,
     launchesAtMs,

@@ -35,7 +35,7 @@ export function explanationLines(
   const name = 'app' in subject ? subject.app : frameworkName(framework)
   const hasWaitBegun = findings.since !== null
   return nonEmptyTexts([
-    statusText(words, name, findings),
+    statusText(words, subject, name, findings),
     // The cause leaves out Mesos' failure message, because the sentences about the failures quote it.
     findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
     obstaclesText(words, findings), // All unmet needs on the agent that comes closest.
@@ -49,13 +49,13 @@ export function explanationLines(
   ])
 }
 
-function statusText(words: Formats, name: string, findings: Findings): string {
+function statusText(words: Formats, subject: Subject, name: string, findings: Findings): string {
   const { waiting, since, instances, at, why, facts } = findings
   const { running, wanted, unready, old: oldVersionCount } = instances
   if (hasNoTasksLeft(findings)) return words.say(words.sentencesOf(WHY_TEXTS).noTasksLeft, { name })
   const params = { name, running, wanted, at: timeText(words, at) }
   if (!waiting) return translate(words, 'running', params)
-  if (facts.deleting) return translate(words, 'deleting', params)
+  if (facts.deleting && 'app' in subject) return translate(words, 'deleting', params)
   // Instances are missing, but we do not know since when.
   if (since === null) return translate(words, 'missing', params)
   const sentences = [translate(words, 'waiting', { ...params, since: timeText(words, since) })]

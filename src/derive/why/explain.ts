@@ -11,7 +11,7 @@ import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/serie
 import { appAt, servingConditionSince } from '../trace/seriesIndex.ts'
 import { formatDemand } from '#model/demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
-import { isWaiting, STUCK_MS } from './instances.ts'
+import { isRunning, isWaiting, STUCK_MS } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
 import { hasStarted } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -22,6 +22,7 @@ import { agentsStartedBy } from './agentSnapshots.ts'
 import { makeFitSearch } from './search.ts'
 import { waitCause } from './waitCause.ts'
 import { taskFailuresAt } from './taskFailures.ts'
+import { isDeadUnnoticed } from './taskReality.ts'
 import {
   appPendingWorkload,
   batchPendingWorkload,
@@ -79,6 +80,7 @@ function findCause(moment: TraceMoment, pending: PendingWorkload) {
   const facts: WhyFacts = {
     ...(appState && failureFacts(moment, framework, appState)),
     ...cause?.facts,
+    ...(cause && appState?.deleting && { deleting: true }),
     ...(fitSearch && { ...leftoverFacts(fitSearch), ...oldInstanceFacts(fitSearch) }), // What occupies the agents.
     ...(fitSearch && appState?.outdated && { outdated: true }), // The instance was queued with an old definition.
   }
@@ -105,8 +107,15 @@ function estimatedWaitStart({ trace, ordinal, at }: TraceMoment, pending: Pendin
   return Math.min(tooFewSinceMs ?? at, cause.since ?? at)
 }
 
+/** The old instances that run, without those whose process has ended unnoticed, as on a host without power. */
+function countLiveOld(moment: TraceMoment, { framework, placed, runningOld }: PendingWorkload): number {
+  const old = placed.filter((instance) => instance.isOutgoing && isRunning(instance))
+  return runningOld - old.filter((instance) => isDeadUnnoticed(moment, framework, instance)).length
+}
+
 function explainExisting(moment: TraceMoment, pending: PendingWorkload): Findings {
-  const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = pending
+  const { wanted, serving, runningNewest, framework, roles, appState, kind, demand } = pending
+  const old = countLiveOld(moment, pending)
   const { cause, fitSearch, diagnosis } = findCause(moment, pending)
   const offers = appState?.offers ?? []
   // Marathon counts an app's failures itself (`failuresAt`). For other schedulers, we count the failed tasks.
@@ -121,7 +130,7 @@ function explainExisting(moment: TraceMoment, pending: PendingWorkload): Finding
       // In the answer, only instances that serve count as running.
       running: serving,
       ...(runningNewest > serving ? { unready: runningNewest - serving } : {}),
-      ...(runningOld > 0 ? { old: runningOld } : {}),
+      ...(old > 0 ? { old } : {}),
     },
     why: diagnosis.why,
     facts: { ...diagnosis.facts, ...failedTasks?.facts },

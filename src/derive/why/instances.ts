@@ -129,4 +129,4 @@ function listedInstances({ tasks }: AppPoint): readonly PlacedInstance[] {
 }
 
 /** Whether the scheduler includes an instance in its total `running`. */
-const isRunning = ({ stage, isKilled }: PlacedInstance): boolean => stage === 'running' && !isKilled
+export const isRunning = ({ stage, isKilled }: PlacedInstance): boolean => stage === 'running' && !isKilled

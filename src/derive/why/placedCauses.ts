@@ -124,7 +124,6 @@ export function stuckStopCause(moment: TraceMoment, { placed, appState, isStuck 
     how: 'stuck',
     fromMs,
     ...(isCutOff && { check: 'cutOff' }),
-    ...(appState?.deleting && { deleting: true }),
   }
   return { why: 'KillUnanswered', facts }
 }
