@@ -45,7 +45,7 @@ const TIMERS = {
   containerLaunch: receiptOf('slave.cpp: launchExecutor', 'takesTime'),
   memoryGrowth: receiptOf('slave.cpp: launchExecutor', 'takesTime'),
   containerUpdate: receiptOf('slave.cpp: registerExecutor', 'takesTime'),
-  containerRecovery: receiptOf('slave.cpp: recover', 'takesTime'),
+  containerRecovery: receiptOf('slave.cpp: _recoverContainerizer', 'takesTime'),
   subscribeBackoff: receiptOf('sched.cpp: doReliableRegistration'),
   connectDelay: receiptOf('scheduler/constants.hpp: DEFAULT_CONNECTION_DELAY_MAX'),
   'execdriver connectDelay': receiptOf('executor/executor.cpp: backoff'),
@@ -54,7 +54,7 @@ const TIMERS = {
   killGrace: receiptOf('launcher/executor.cpp: kill'),
   operationRetry: receiptOf('status_update_manager/operation.cpp: update'),
   zkSessionTimeout: receiptOf('contender/zookeeper.cpp: contend'),
-  dockerInspect: receiptOf('docker/executor.cpp: launchTask'),
+  dockerInspect: receiptOf('docker/executor.cpp: DockerExecutorProcess::launchTask'),
   'executor containerLaunch': receiptOf('default_executor.cpp: launchGroup', 'takesTime'),
   'executor killRetry': receiptOf('docker/executor.cpp: _killTask'),
   selfExit: receiptOf('launcher/executor.cpp: selfTerminate'),
@@ -75,7 +75,6 @@ const TIMERS = {
   taskLostExpunge: receiptOf('TaskJobsConfig.scala: taskLostExpungeInterval'),
   reconciliation: receiptOf('MarathonConf.scala: reconciliationInterval'),
   scaleApps: receiptOf('MarathonConf.scala: scaleAppsInterval'),
-  masterSilence: receiptOf('HeartbeatActor.scala: HeartbeatActor'),
   killRetry: receiptOf('KillConfig.scala: killRetryTimeout'),
   snapshot: receiptOf('InstanceTrackerActor.scala: initializing', 'takesTime'),
   recount: receiptOf('TaskStartActor.scala: firstSyncDelay'),
@@ -102,8 +101,9 @@ const TIMERS = {
   reloadCmd: receiptOf('executor/executor.go: ReloadTasks', 'takesTime'),
   'process run': receiptOf('manager/manager.go: processIsOk', 'processEnd'),
   lifetime: receiptOf('scheduler/transaction.go: TRANSACTION_DEFAULT_LIFEPERIOD'),
-  transactionLook: receiptOf('scheduler/transaction.go: startTransactionLoop', 'hostResources'),
+  transactionLook: receiptOf('scheduler/transaction.go: handleTransaction', 'hostResources'),
   offerLife: receiptOf('offer/offerpool.go: checkOffers'),
+  masterSilence: receiptOf('scheduler/scheduler.go: discvMesos'),
   silenceCheck: receiptOf('scheduler/scheduler.go: DATA_CHECK_INTERVAL'),
 } satisfies Record<string, Receipt>
 
@@ -124,7 +124,10 @@ export function timerReceipt(role: Role, name: string): Receipt | undefined {
 const REFUSALS: Readonly<Record<string, Receipt>> = {
   Inactive: receiptOf('hierarchical.cpp: deactivateFramework'),
   Suppressed: receiptOf('hierarchical.cpp: suppressRoles'),
-  OfferConstraints: receiptOf('offer_constraints_filter.cpp: isAgentExcluded', 'regexSyntax'),
+  OfferConstraints: receiptOf(
+    'offer_constraints_filter.cpp: OfferConstraintsFilterImpl::isAgentExcluded',
+    'regexSyntax',
+  ),
   NothingAllocatable: receiptOf('resources.cpp: isAllocatableTo'),
   MinAllocatable: receiptOf('hierarchical.cpp: allocatable'),
   Gpus: receiptOf('hierarchical.cpp: isCapableOfReceivingAgent'),

@@ -47,7 +47,6 @@ const MARATHON = {
   'GroupsResource.scala': 'marathon/api/v2/GroupsResource.scala',
   'HealthCheckActor.scala': 'marathon/core/health/impl/HealthCheckActor.scala',
   'HealthCheckWorker.scala': 'marathon/core/health/impl/HealthCheckWorker.scala',
-  'HeartbeatActor.scala': 'marathon/core/heartbeat/HeartbeatActor.scala',
   'HttpEventStreamServlet.scala': 'marathon/core/event/impl/stream/HttpEventStreamServlet.scala',
   'InfoResource.scala': 'marathon/api/v2/InfoResource.scala',
   'InstanceTrackerActor.scala': 'marathon/core/task/tracker/impl/InstanceTrackerActor.scala',

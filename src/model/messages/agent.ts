@@ -28,7 +28,7 @@ export const AGENT_ENTRIES = [
     ['ExecutorToFrameworkMessage', 'control', 3, 'slave.cpp: executorMessage', { http: 'MESSAGE' }],
   ]),
   // To the master's SlaveObserver.
-  ...defineMessages('agent', 'observer', [['PongSlaveMessage', 'control', 3, 'master.cpp: SlaveObserver']]),
+  ...defineMessages('agent', 'observer', [['PongSlaveMessage', 'control', 3, 'slave.cpp: ping']]),
   // To a scheduler's driver.
   ...defineMessages('agent', 'driver', [
     ['ExecutorToFrameworkMessage', 'control', 3, 'slave.cpp: executorMessage', { http: 'MESSAGE' }],
@@ -36,14 +36,8 @@ export const AGENT_ENTRIES = [
   // To an executor's driver: first the v0 messages, then the v1 events, then the HTTP responses to v1 calls.
   ...defineMessages('agent', 'execdriver', [
     ['ExecutorRegisteredMessage', 'control', 2, 'slave.cpp: registerExecutor', { http: 'SUBSCRIBED' }],
-    [
-      'ExecutorReregisteredMessage',
-      'control',
-      2,
-      'slave.cpp: registerExecutor, subscribe, reregisterExecutor',
-      { http: 'SUBSCRIBED' },
-    ],
-    ['ReconnectExecutorMessage', 'control', 2, 'slave.cpp: recover'],
+    ['ExecutorReregisteredMessage', 'control', 2, 'slave.cpp: reregisterExecutor', { http: 'SUBSCRIBED' }],
+    ['ReconnectExecutorMessage', 'control', 2, 'slave.cpp: _recover'],
     ['RunTaskMessage', 'launch', 1, 'slave.cpp: ___run', { http: 'LAUNCH', step: 8, simplified: 'resizeDelay' }],
     ['KillTaskMessage', 'control', 2, 'slave.cpp: kill', { http: 'KILL' }],
     ['ShutdownExecutorMessage', 'control', 2, 'slave.cpp: _shutdownExecutor', { http: 'SHUTDOWN' }],

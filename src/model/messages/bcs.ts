@@ -10,8 +10,8 @@ export const BCS_ENTRIES = [
   ...defineMessages('client', 'scheduler', [
     ['POST /processes', 'launch', 1, 'api/api.go: buildApplication', { step: 4, simplified: 'bcsApi' }],
     ['DELETE /processes/{name}', 'control', 2, 'api/api.go: deleteApplication', { simplified: 'bcsApi' }],
-    ['PUT /processes/{name}/reload', 'control', 2, 'api/api.go: sendApplicationCommand', { simplified: 'bcsApi' }],
-    ['PUT /processes/{name}/restart', 'control', 2, 'api/api.go: sendApplicationCommand', { simplified: 'bcsApi' }],
+    ['PUT /processes/{name}/reload', 'control', 2, 'api/api.go: reloadTaskGroup', { simplified: 'bcsApi' }],
+    ['PUT /processes/{name}/restart', 'control', 2, 'api/api.go: restartTaskGroup', { simplified: 'bcsApi' }],
   ]),
   ...defineMessages('executor', 'daemon', [
     [

@@ -7,28 +7,46 @@ import { defineMessages } from './defineMessages.ts'
 
 /** Calls to the master. Both API generations share one protobuf, so only the labels differ. */
 export const CALLS = defineMessages('driver', 'master', [
-  ['SUBSCRIBE', 'control', 2, 'sched.cpp: start, doReliableRegistration', { driver: 'RegisterFrameworkMessage' }],
-  ['TEARDOWN', 'control', 2, 'sched.cpp: stop', { driver: 'UnregisterFrameworkMessage' }],
-  ['DeactivateFrameworkMessage', 'control', 2, 'sched.cpp: abort'],
-  ['ACCEPT', 'launch', 1, 'sched.cpp: acceptOffers', { driver: 'ACCEPT (LaunchTasksMessage)', step: 6 }],
-  ['DECLINE', 'decline', 1, 'sched.cpp: declineOffer', { step: 3 }],
+  ['SUBSCRIBE', 'control', 2, 'sched.cpp: doReliableRegistration', { driver: 'RegisterFrameworkMessage' }],
+  ['TEARDOWN', 'control', 2, 'sched.cpp: SchedulerProcess::stop', { driver: 'UnregisterFrameworkMessage' }],
+  ['DeactivateFrameworkMessage', 'control', 2, 'sched.cpp: SchedulerProcess::abort'],
+  [
+    'ACCEPT',
+    'launch',
+    1,
+    'sched.cpp: SchedulerProcess::acceptOffers',
+    { driver: 'ACCEPT (LaunchTasksMessage)', step: 6 },
+  ],
+  ['DECLINE', 'decline', 1, 'sched.cpp: SchedulerProcess::declineOffer', { step: 3 }],
   ['ACCEPT_INVERSE_OFFERS', 'offer', 2, 'master.cpp: acceptInverseOffers'],
   ['DECLINE_INVERSE_OFFERS', 'decline', 2, 'master.cpp: declineInverseOffers'],
-  ['REVIVE', 'control', 2, 'sched.cpp: reviveOffers', { driver: 'ReviveOffersMessage' }],
-  ['SUPPRESS', 'control', 2, 'sched.cpp: suppressOffers'],
-  ['KILL', 'control', 2, 'sched.cpp: killTask', { driver: 'KillTaskMessage' }],
+  ['REVIVE', 'control', 2, 'sched.cpp: SchedulerProcess::reviveOffers', { driver: 'ReviveOffersMessage' }],
+  ['SUPPRESS', 'control', 2, 'sched.cpp: SchedulerProcess::suppressOffers'],
+  ['KILL', 'control', 2, 'sched.cpp: SchedulerProcess::killTask', { driver: 'KillTaskMessage' }],
   ['SHUTDOWN', 'control', 2, 'master.cpp: shutdown'],
   ['ACKNOWLEDGE', 'status', 3, 'sched.cpp: statusUpdate', { driver: 'StatusUpdateAcknowledgementMessage' }],
-  ['RECONCILE', 'status', 3, 'sched.cpp: reconcileTasks', { driver: 'ReconcileTasksMessage' }],
-  ['MESSAGE', 'control', 3, 'sched.cpp: sendFrameworkMessage', { driver: 'FrameworkToExecutorMessage' }],
-  ['REQUEST', 'offer', 3, 'sched.cpp: requestResources', { driver: 'ResourceRequestMessage' }],
-  ['UPDATE_FRAMEWORK', 'control', 2, 'sched.cpp: updateFramework'],
+  ['RECONCILE', 'status', 3, 'sched.cpp: SchedulerProcess::reconcileTasks', { driver: 'ReconcileTasksMessage' }],
+  [
+    'MESSAGE',
+    'control',
+    3,
+    'sched.cpp: SchedulerProcess::sendFrameworkMessage',
+    { driver: 'FrameworkToExecutorMessage' },
+  ],
+  ['REQUEST', 'offer', 3, 'sched.cpp: SchedulerProcess::requestResources', { driver: 'ResourceRequestMessage' }],
+  ['UPDATE_FRAMEWORK', 'control', 2, 'sched.cpp: SchedulerProcess::updateFramework'],
 ])
 
 export const DRIVER_ENTRIES = [
   ...CALLS,
   ...defineMessages('driver', 'agent', [
-    ['FrameworkToExecutorMessage', 'control', 3, 'sched.cpp: sendFrameworkMessage', { http: 'MESSAGE' }],
+    [
+      'FrameworkToExecutorMessage',
+      'control',
+      3,
+      'sched.cpp: SchedulerProcess::sendFrameworkMessage',
+      { http: 'MESSAGE' },
+    ],
   ]),
   // Methods of the driver: scheduler code calls them in the driver's own process.
   ...defineMessages('scheduler', 'driver', [

@@ -7,10 +7,16 @@ import { defineMessages } from './defineMessages.ts'
 
 export const EXECUTOR_ENTRIES = [
   ...defineMessages('execdriver', 'agent', [
-    ['RegisterExecutorMessage', 'control', 2, 'exec.cpp: initialize', { http: 'SUBSCRIBE' }],
+    ['RegisterExecutorMessage', 'control', 2, 'exec.cpp: ExecutorProcess::initialize', { http: 'SUBSCRIBE' }],
     ['ReregisterExecutorMessage', 'control', 2, 'exec.cpp: reconnect', { http: 'SUBSCRIBE' }],
-    ['StatusUpdateMessage', 'status', 1, 'exec.cpp: sendStatusUpdate', { http: 'UPDATE', step: 9 }],
-    ['ExecutorToFrameworkMessage', 'control', 3, 'exec.cpp: sendFrameworkMessage', { http: 'MESSAGE' }],
+    ['StatusUpdateMessage', 'status', 1, 'exec.cpp: ExecutorProcess::sendStatusUpdate', { http: 'UPDATE', step: 9 }],
+    [
+      'ExecutorToFrameworkMessage',
+      'control',
+      3,
+      'exec.cpp: ExecutorProcess::sendFrameworkMessage',
+      { http: 'MESSAGE' },
+    ],
     [
       'SUBSCRIBE',
       'control',
@@ -42,7 +48,7 @@ export const EXECUTOR_ENTRIES = [
   ...defineMessages('executor', 'task', [
     ['fork', 'launch', 2, 'launcher/executor.cpp: launch', { simplified: 'nestedContainer' }],
     ['SIGTERM', 'control', 2, 'launcher/executor.cpp: kill'],
-    ['SIGKILL', 'control', 2, 'launcher/executor.cpp: kill'],
+    ['SIGKILL', 'control', 2, 'launcher/executor.cpp: escalated'],
   ]),
   ...defineMessages('task', 'executor', [
     ['exit', 'status', 2, 'launcher/executor.cpp: reaped', { simplified: 'reapDelay' }],
