@@ -8,6 +8,7 @@ import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { searchMoment } from '#derive/lessons/momentSearch.ts'
 import { partTextFormatter } from '#derive/lessons/placeholders.ts'
+import { laneFacts } from '#derive/panels/laneFacts.ts'
 import { tasksAt } from '#derive/trace/seriesIndex.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
@@ -257,7 +258,37 @@ it('lesson 8 does not mark Marathon as down above the row in which it steps down
   expect(marks.map(({ state }) => state)).toEqual(['stepping down'])
 })
 
+/** The screen at the end of the experiment that answers a lesson's last question. */
+async function shownAtAnswer(id: string): Promise<DisplayedRun> {
+  const lesson = lessons.find((one) => one.id === id)
+  const run = await played(lesson)
+  const { stop } = run.partPositions.at(-1)
+  const { actions, moment } = lesson.parts.at(-1).question.answers.find(({ correct }) => correct)
+  const document = withAction(run.document, { ...actions[0], atMs: stop.at + 1 } as Action)
+  const trace = traceOf({ ...document, untilMs: stop.at + PATIENCE_MS[0] })
+  const shown = shownAt(lesson, { ...run, document, trace }, lesson.parts.length - 1)
+  return { ...shown, cursor: searchMoment(trace, moment, stop)().ordinal }
+}
+
+it('the answer of lesson 16 counts no running task from the exit of its process on', async () => {
+  const shown = await shownAtAnswer('state-machines')
+  const { trace, cursor } = shown
+  const records = [...Array(cursor + 1).keys()]
+  const exit = records.findLast((i) => trace.typeOf(i) === 'delivered' && trace.nameAt(i) === 'exit')
+  const signal = records.findLast((i) => trace.typeOf(i) === 'sent' && trace.nameAt(i) === 'SIGTERM')
+  expect([signal, exit, cursor].map((i) => laneFacts(shown, i).runningTasks)).toEqual([1, 0, 0])
+})
+
 describe('lesson bcs-process', () => {
+  it('names the relaunches of its failing process, instead of counting them as instances', async () => {
+    const { trace, scenario, cursor } = await shownAtAnswer('bcs-process')
+    const model = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, depth: 2 }, ENGLISH)
+    const { follow } = model.bodyAt(model.defaultChapterAt(cursor), cursor)
+    const instances = follow.choices().filter(({ value }) => value.kind === 'instance')
+    expect(follow.current.label).toBe('lobby.0')
+    expect(instances.slice(0, 2).map(({ label }) => label)).toEqual(['lobby.0', 'lobby.0 #2'])
+  })
+
   it('stops at every method of the interfaces Executor and Manager, and the arrow has its name', async () => {
     const lesson = lessons.find(({ id }) => id === 'bcs-process') as Lesson
     const run = await played(lesson)
