@@ -7,7 +7,7 @@ const APP = { id: '/web', cmd: 'serve --password=hunter2', cpus: 1, mem: 512, en
 function stepsOf(depth: keyof typeof DEPTHS, ...actions: object[]) {
   const run = runOf({
     version: 1,
-    untilMs: 40_000,
+    untilMs: 130_000,
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app: APP }, ...actions],
@@ -50,6 +50,19 @@ describe('the caption of a step', () => {
   it('gives a kill no place in a launch', () => {
     const kill = stepsOf('inside', { atMs: 20_000, do: 'destroyApp', framework: 'marathon', app: '/web' })
     expect(new Set(kill('TASK_KILLED').map(({ place }) => place))).toEqual(new Set(['']))
+  })
+
+  it('tells what a returned agent has listed from its own report, and from the repetition', () => {
+    const outage = [
+      { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
+      { atMs: 120_000, do: 'restartAgent', agent: 'agent-1' },
+    ]
+    const headlines = stepsOf('inside', ...outage)('TASK_FAILED').map(({ headline }) => headline)
+    expect(headlines.filter((headline) => /^(?:agent-1|The master has)/.test(headline))).toEqual([
+      expect.stringMatching(/^The master has found web\.\w+ again, as TASK_FAILED$/),
+      'agent-1 reports TASK_FAILED to the master',
+      'agent-1 sends TASK_FAILED again',
+    ])
   })
 
   it('explains the latest state of an update in the Overview', () => {

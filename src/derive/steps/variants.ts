@@ -6,7 +6,7 @@ import { DEPTH } from '../diagram/depths.ts'
 import { effectsOf } from '../diagram/effects.ts'
 import { isBcsExecutor } from '../diagram/sourceNames.ts'
 import { isQueued, isRetried } from '../diagram/statusUpdates.ts'
-import type { Facts } from './facts.ts'
+import { type Facts, factsOf } from './facts.ts'
 import { MESSAGE_EXPLANATIONS, type MessageExplanation } from './messageTable.ts'
 import type { TextId } from './texts.ts'
 import { TIMER_EXPLANATIONS } from './timerTable.ts'
@@ -81,11 +81,14 @@ const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } =
   agentLost: ({ text }) => text('executorId') !== '' && 'executorLost',
   onAgentLost: ({ text }) => text('executorId') !== '' && 'onExecutorLost',
   recoverOffered: ({ text }) => text('isAllocated') === 'true' && 'recoverUsed',
-  updateToScheduler: ({ text }) =>
-    text('source') === 'SOURCE_MASTER' &&
-    (text('reason') === 'REASON_RECONCILIATION' ? 'updateReconciled' : 'updateOfMaster'),
+  updateToScheduler: ({ text }) => {
+    if (text('source') !== 'SOURCE_MASTER') return false
+    if (/^REASON_(?:SLAVE|AGENT)_REREGISTERED$/.test(text('reason'))) return 'updateOfReturn'
+    return text('reason') === 'REASON_RECONCILIATION' ? 'updateReconciled' : 'updateOfMaster'
+  },
   updateToMaster: ({ run, record, text }) => {
     if (isRetried(run, record)) return 'updateRetried'
+    if (isResent(run, record)) return 'updateResent'
     if (![text('state'), ''].includes(text('latestState'))) return 'updateWithLatest'
     return isTerminal(text('state')) && 'endToMaster'
   },
@@ -116,6 +119,21 @@ const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } =
 function isReconnection(run: Facts['run'], sent: number): boolean {
   const cause = run.causeOf(sent)
   return run.trace.typeOf(cause) === 'timer' && run.from(cause).role === 'execdriver'
+}
+
+/** Whether the agent has sent this update before, and its update manager releases it again because it was resumed. */
+function isResent(run: Facts['run'], sent: number): boolean {
+  const { trace } = run
+  let origin = run.causeOf(sent)
+  while (origin >= 0 && trace.nameAt(origin) === 'forward') origin = run.causeOf(origin)
+  if (origin < 0 || trace.nameAt(origin) !== 'resume') return false
+  const uuidOf = (record: number): string => factsOf(run, record, record).text('uuid')
+  const uuid = uuidOf(sent)
+  for (let i = sent - 1; i >= 0; i -= 1) {
+    const isAlike = trace.name[i] === trace.name[sent] && trace.from[i] === trace.from[sent] && run.isSent(i)
+    if (isAlike && trace.to[i] === trace.to[sent] && uuidOf(i) === uuid) return true
+  }
+  return false
 }
 
 function tableEntry({ run, record, text }: Facts): MessageExplanation | undefined {

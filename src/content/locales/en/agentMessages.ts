@@ -141,7 +141,7 @@ export default {
     'Everything before was preparation: only now does the command run. The executor stays, to notice when it ends.',
   'happens.sigterm': 'The executor asks the process to exit',
   'purpose.sigterm':
-    'A process can catch this signal and finish its work. If it is still there after the grace period, SIGKILL follows.',
+    'A process can catch this signal and finish its work. If it is still there after the grace period, SIGKILL ends it by force.',
   'happens.sigkill': 'The executor ends the process by force',
   'purpose.sigkill': 'This signal cannot be caught or ignored, so a stuck process cannot keep its resources.',
   'happens.exit': 'The executor sees that the process has ended',

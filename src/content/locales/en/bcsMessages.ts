@@ -16,7 +16,7 @@ export default {
   // The executor and the daemon
   'happens.onLaunchProcesses': 'The executor of BCS reads the task group',
   'purpose.onLaunchProcesses':
-    'Mesos has no fields for a pid file or a stop command. BCS packs them into each task’s data, which only this executor understands.',
+    'Mesos has no fields for settings such as a stop command. BCS packs them into each task’s data, which only this executor understands.',
   'happens.sendPolled': 'The executor announces {state}',
   'purpose.sendPolled':
     'It knows the process only from polling the daemon. It reports each change that it finds, and the current state every 30 s.',
@@ -79,7 +79,7 @@ export default {
     'The daemon sees only whether the process exists. By BCS’ design, the executor tests whether it works.',
   'happens.processProbed': 'The health check of {task} has a result',
   'purpose.processProbed':
-    'The executor reports a change in a status update. Too many failures in a row end the whole task group.',
+    'By BCS’ design, the executor reports a change in a status update. Too many failures in a row end the whole task group.',
   'happens.commandExit': 'The daemon sees its command end',
   'purpose.commandExit':
     'A command’s exit code does not prove what became of the process. For that, the daemon looks up the ID from the pid file.',

@@ -95,7 +95,7 @@ export default {
   'purpose.observeConnected': 'Its pings must stop saying “disconnected”, or the agent would register over and over.',
   'happens.ping': 'The master pings {agent}',
   'purpose.ping':
-    'A dead host or a cut link closes no connection. Only missing pings and answers reveal it, to both sides.',
+    'Not every failure closes a connection. Missing pings and answers reveal even a dead host or a cut link, to both sides.',
   'happens.pong': '{agent} answers the ping',
   'purpose.pong':
     'This resets the master’s count of missed pings. It shows that the agent lives, and says nothing about its tasks.',
@@ -166,6 +166,9 @@ export default {
   'happens.updateRetried': '{agent} sends {state} again',
   'purpose.updateRetried':
     'No acknowledgement came, and the agent cannot tell what was lost. So a scheduler may get the same update twice.',
+  'happens.updateResent': '{agent} sends {state} again',
+  'purpose.updateResent':
+    'It has just heard that the master or a scheduler is there. So it repeats all unacknowledged updates, without waiting for their retries.',
   'happens.updateWithLatest': '{agent} reports {state} to the master',
   'purpose.updateWithLatest':
     '{latestState} waits behind this update, and is attached as “latest state”. The master records that; the scheduler gets each in turn.',

@@ -178,10 +178,13 @@ export default {
     'The request has timed out, or the agent or its maintenance has changed. An answer would no longer count.',
   'happens.updateToScheduler': 'The master passes {state} to {scheduler}',
   'purpose.updateToScheduler':
-    'Only the scheduler can act on it. The master does not repeat it: the agent does, until the scheduler acknowledges this uuid.',
+    'Only the scheduler can act on it. The master does not repeat it: the agent does, until the scheduler acknowledges its ID, the uuid.',
   'happens.updateOfMaster': 'The master itself reports {state} to {scheduler}',
   'purpose.updateOfMaster':
     'This is the master’s own conclusion, not news from the executor. It is sent only once, and needs no acknowledgement.',
+  'happens.updateOfReturn': 'The master has found {task} again, as {state}',
+  'purpose.updateOfReturn':
+    'The scheduler may have given this task up. The master reports the state that the agent listed when it registered again.',
   'happens.updateReconciled': 'The master answers {state} for {task}',
   'purpose.updateReconciled':
     'Reconciliation tells what the master has on record, without asking the agent. The answer needs no acknowledgement.',

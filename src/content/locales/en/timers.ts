@@ -111,7 +111,7 @@ export default {
   'purpose.containerUpdate': 'Its limits must cover the executor and all its tasks before a new task is handed over.',
   'happens.containerRecovery': '{agent} has looked for its old containers',
   'purpose.containerRecovery':
-    'Containers outlive the agent’s process. After a restart it compares them with its records on disk, to take them over.',
+    'Containers outlive the agent’s process, but not a reboot. It compares what is left with its records on disk, to take that over.',
   // Executors and tasks
   'happens.executorConnect': 'The executor tries to reach {agent}',
   'purpose.executorConnect':
@@ -130,7 +130,7 @@ export default {
   'happens.dockerKillRetry': 'The executor tries again to stop the container',
   'purpose.dockerKillRetry':
     '“docker stop” can hang or fail. No scheduler repeats a kill that a health check began, so the executor must.',
-  'happens.selfExit': 'The executor exits',
+  'happens.selfExit': 'The executor begins to exit',
   'purpose.selfExit':
     'It lingers after its last task, so that the final status update can get out before its process ends.',
   'happens.executorCheck': 'The executor’s health check is due',
@@ -261,11 +261,11 @@ export default {
     'A transaction is a job that BCS retries. Its code defines this limit, but only the simulation enforces it.',
   'happens.transactionLook': '{scheduler} works on a transaction',
   'purpose.transactionLook':
-    'An offer’s arrival launches nothing in BCS. It keeps offers in a pool, and tries its open jobs at intervals.',
+    'That is an open job, such as a launch, which BCS tries at intervals. An offer’s arrival starts nothing: it only goes into a pool.',
   'happens.offerLife': '{scheduler} has kept an offer for {span}',
   'purpose.offerLife':
     'BCS keeps offers so that it can launch without waiting. Other frameworks get a chance only when it gives one back.',
   'happens.silenceCheck': '{scheduler} looks for silent task groups',
   'purpose.silenceCheck':
-    'Its executors report every 30 s, even without a change. After 12 minutes of silence, BCS takes a group for lost.',
+    'Its executors report every 30 s, even without a change. A group that this check finds silent for over 12 minutes counts as lost.',
 } as const

@@ -8,8 +8,7 @@ export default {
   'happens.restartProcess': '你请 {scheduler} 重启 {app}',
   'purpose.restartProcess': '进程应在原主机上重新启动。对 Mesos 而言任务没有变，所以不需要邀约。',
   'happens.onLaunchProcesses': 'BCS 的执行器读取任务组',
-  'purpose.onLaunchProcesses':
-    'Mesos 没有表示 pid 文件或停止命令的字段。BCS 把它们放进任务的 data，只有这个执行器能解析。',
+  'purpose.onLaunchProcesses': 'Mesos 没有表示停止命令等设置的字段。BCS 把它们放进任务的 data，只有这个执行器能解析。',
   'happens.sendPolled': '执行器宣布 {state}',
   'purpose.sendPolled': '它只能通过轮询常驻进程了解进程的状况。发现变化就报告，此外每 30 秒报告一次当前状态。',
   'happens.daemonCreate': '执行器请常驻进程启动 {task}',
@@ -51,7 +50,7 @@ export default {
   'happens.processProbe': '执行器检查 {task} 的健康状况',
   'purpose.processProbe': '常驻进程只能看出进程是否存在。按 BCS 的设计，由执行器检查它是否正常工作。',
   'happens.processProbed': '{task} 的健康检查有了结果',
-  'purpose.processProbed': '结果有变时，执行器通过状态更新报告。连续失败次数过多，整个任务组都会结束。',
+  'purpose.processProbed': '按 BCS 的设计，结果有变时执行器通过状态更新报告。连续失败次数过多，整个任务组都会结束。',
   'happens.commandExit': '常驻进程发现命令已结束',
   'purpose.commandExit': '命令的退出码不能说明进程的状况。要确认这一点，常驻进程会查找 pid 文件中的进程号。',
   'happens.startExit': '常驻进程发现启动命令已成功',

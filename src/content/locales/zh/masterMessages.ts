@@ -64,7 +64,7 @@ export default {
   'happens.observeConnected': '观察器记下 {agent} 已恢复',
   'purpose.observeConnected': '探测消息不能再说“已断开”，否则代理节点会反复重新注册。',
   'happens.ping': '管理节点探测 {agent}',
-  'purpose.ping': '主机宕机或链路中断不会关闭连接。双方只能从探测和回应的缺失中发现问题。',
+  'purpose.ping': '并非所有故障都会关闭连接。探测和回应一旦缺失，即使是主机宕机或链路中断，双方也能发现。',
   'happens.pong': '{agent} 回应探测',
   'purpose.pong': '管理节点的未回应计数因此清零。这只说明代理节点还活着，与其任务的状况无关。',
   'happens.agentRegistered': '管理节点接纳 {agent}',
@@ -111,6 +111,8 @@ export default {
   'purpose.endToMaster': '管理节点一得知任务结束就释放其资源，不等调度器确认。',
   'happens.updateRetried': '{agent} 重发 {state}',
   'purpose.updateRetried': '确认没有到来，代理节点也不知道丢的是哪条消息。所以调度器可能两次收到同一个更新。',
+  'happens.updateResent': '{agent} 再次发送 {state}',
+  'purpose.updateResent': '它刚得知管理节点或调度器可以联系上，于是不等重试，立即重发所有未确认的更新。',
   'happens.updateWithLatest': '{agent} 向管理节点报告 {state}',
   'purpose.updateWithLatest':
     '{latestState} 排在这个更新之后，作为“最新状态”附带发出。管理节点记下它；调度器则按顺序逐个收到。',

@@ -123,9 +123,11 @@ export default {
   'purpose.rescindInverse': '请求已超时，或者代理节点及其维护计划有变，此时再答复已无效。',
   'happens.updateToScheduler': '管理节点把 {state} 转给 {scheduler}',
   'purpose.updateToScheduler':
-    '只有调度器能据此采取行动。管理节点不会重发；重发由代理节点负责，直到调度器确认这个 uuid。',
+    '只有调度器能据此采取行动。管理节点不会重发；重发由代理节点负责，直到调度器确认它的 ID（uuid）。',
   'happens.updateOfMaster': '管理节点自己向 {scheduler} 报告 {state}',
   'purpose.updateOfMaster': '这是管理节点自己的判断，并非来自执行器。它只发送一次，也不需要确认。',
+  'happens.updateOfReturn': '管理节点重新找到 {task}：{state}',
+  'purpose.updateOfReturn': '调度器可能已放弃这个任务。管理节点报告的是代理节点重新注册时列出的状态。',
   'happens.updateReconciled': '管理节点答复：{task} 为 {state}',
   'purpose.updateReconciled': '状态核对给出的是管理节点的记录，并不询问代理节点。这个答复不需要确认。',
   'happens.agentLost': '管理节点告知 {scheduler}：{agent} 已失联',

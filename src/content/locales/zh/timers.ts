@@ -80,7 +80,7 @@ export default {
   'happens.containerUpdate': '{agent} 已调整容器的资源',
   'purpose.containerUpdate': '交付新任务之前，容器的限额必须足以容纳执行器及其全部任务。',
   'happens.containerRecovery': '{agent} 已查找原有的容器',
-  'purpose.containerRecovery': '代理节点的进程结束后容器仍在。重启后，它对照磁盘上的记录来接管这些容器。',
+  'purpose.containerRecovery': '代理节点的进程结束后容器仍在，主机重启后则不在。它对照磁盘上的记录，接管留下的容器。',
   'happens.executorConnect': '执行器尝试连接 {agent}',
   'purpose.executorConnect': '重启后的代理节点无法主动联系 HTTP 执行器，所以执行器以随机间隔不断尝试。',
   'happens.executorSubscribe': '执行器该再次订阅了',
@@ -94,7 +94,7 @@ export default {
   'purpose.nestedLaunch': '组内每个任务在执行器的容器内各有一个容器，因此可以共用网络和卷。',
   'happens.dockerKillRetry': '执行器再次尝试停止容器',
   'purpose.dockerKillRetry': '“docker stop”可能卡住或失败。由健康检查发起的终止没有调度器来重试，只能靠执行器自己。',
-  'happens.selfExit': '执行器退出',
+  'happens.selfExit': '执行器开始退出',
   'purpose.selfExit': '最后一个任务结束后它会稍作停留，让最终的状态更新能在进程结束前发出。',
   'happens.executorCheck': '执行器该做健康检查了',
   'purpose.executorCheck': '进程存在不等于工作正常。这项检查在任务所在的主机上进行，不会因网络问题而失败。',
@@ -185,9 +185,11 @@ export default {
   'happens.transactionLifetime': '一个事务的存续期已到',
   'purpose.transactionLifetime': '事务是 BCS 反复尝试的一项工作。它的代码定义了这个期限，但只有模拟会执行它。',
   'happens.transactionLook': '{scheduler} 处理一个事务',
-  'purpose.transactionLook': '在 BCS 中，邀约到达不会触发启动。它把邀约存入池中，定期尝试未完成的工作。',
+  'purpose.transactionLook':
+    '事务是一项未完成的工作，例如一次启动，BCS 会定期尝试。邀约到达不会触发启动，只是存入池中。',
   'happens.offerLife': '{scheduler} 保留一份邀约已达 {span}',
   'purpose.offerLife': 'BCS 保留邀约，以便随时启动任务。只有它退回邀约，其他框架才有机会。',
   'happens.silenceCheck': '{scheduler} 查找长时间沉默的任务组',
-  'purpose.silenceCheck': '即使没有变化，它的执行器也每 30 秒报告一次。沉默 12 分钟后，BCS 就认为任务组已丢失。',
+  'purpose.silenceCheck':
+    '即使没有变化，它的执行器也每 30 秒报告一次。这次检查发现沉默超过 12 分钟的任务组，就认为它已丢失。',
 }
