@@ -38,6 +38,8 @@ export type RepairKind =
   | 'reconciliation'
   | 'killRetry'
   | 'requestTimeout'
+  | 'createTimeout'
+  | 'executorExit'
   | 'revive'
   | 'offerTimeout'
   | 'registrationRetry'

@@ -82,10 +82,28 @@ describe('a lost message of a launch', () => {
   })
 })
 
+describe('a lost message of BCS', () => {
+  it.each([
+    ['POST /process daemon', /reports the task as failed, and does not ask again/],
+    ['200 executor', /reports the task as failed, and does not ask again/],
+    ['GET /process/{id}/status', /asks the daemon again/],
+    ['GET /api/storage', /^The daemon keeps waiting for the package store/],
+    ['200 daemon', /^The daemon keeps waiting for the package store/],
+  ])('%s has its reason', (message, reason) => {
+    expect(launchIn(LAUNCHES.process).ask(message).reason).toMatch(reason)
+  })
+
+  it('is not repaired by the offer timeout, if it is the launch', () => {
+    const { ask } = launchIn({ ...LAUNCHES.process, master: { offerTimeoutMs: 30_000 } })
+    expect(ask('ACCEPT').reason).toMatch(/takes the offer back, 20 s after the loss\. Nobody has repeated ACCEPT\./)
+  })
+})
+
 describe('the map', () => {
   it.each([
     ['scaling', 'ACCEPT', /launch timeout/],
     ['upgrade', 'KILL master', /repeats the kill after 30 s/],
+    ['upgrade', 'StatusUpdateMessage agent TASK_KILLED', /executor exits .* agent-1 reports the task’s end/],
     ['pod', 'LAUNCH_GROUP', /launch timeout|kills the task/],
     ['job', 'ACCEPT', /takes the task for launched/],
     ['process', 'UPDATE agent TASK_RUNNING', /reports the state again/],
@@ -93,6 +111,17 @@ describe('the map', () => {
     const { map, nameOf, ask } = launchIn(LAUNCHES[kind])
     expect(map.messages.map(nameOf)).toContainEqual(expect.stringContaining(message))
     expect(ask(message).reason).toMatch(reason)
+  })
+
+  it.each([
+    [12, 11, 0],
+    [60, 50, 9],
+    [500, 4, 495],
+  ])('of %i agents has %i declines, and counts %i more', (count, shown, omittedCount) => {
+    const { map, nameOf } = launchIn({ ...APP, agents: [{ ...APP.agents[0], count }], untilMs: 12_000 })
+    const names = map.messages.map(nameOf)
+    expect([names.filter((name) => name === 'DECLINE master').length, map.omittedCount]).toEqual([shown, omittedCount])
+    expect(names).toContain('StatusUpdateMessage driver TASK_RUNNING')
   })
 
   it('has the hops of one instance, and the shared ones', () => {

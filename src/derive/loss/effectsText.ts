@@ -54,24 +54,26 @@ function openOfferText(phrases: Phrases, { onOffer, offerTimeoutMs }: LossEffect
     : lossText(phrases, 'onOffer.untilTimeout', { ...params, time: phrases.duration(offerTimeoutMs) })
 }
 
+function unrepeatedText(phrases: Phrases, { name, to }: LossEffects): string | null {
+  // Only the package store sends the daemon a response.
+  if (to === 'registry' || (to.startsWith('daemon:') && name === '200')) return lossText(phrases, 'stall.package')
+  const expectsAnswer = to !== 'client' && !/^(?:DECLINE|ACKNOWLEDGE|20)|Acknowledgement/.test(name)
+  return expectsAnswer ? lossText(phrases, 'stall.unrepeated', { name }) : null
+}
+
 function stallTexts(phrases: Phrases, effects: LossEffects, stall: Stall, launch: Launch): OptionalTexts {
   const scheduler = phrases.framework(launch.framework)
   if (stall.kind === 'request') return [lossText(phrases, 'stall.request', { scheduler })]
   if (stall.kind === 'taskEnded') return [lossText(phrases, 'stall.taskEnded', { scheduler, state: stall.state })]
   const { cause, unanswered } = stall
-  const isUnrepaired = effects.repair === null || effects.repair.kind === 'offerTimeout'
+  // The offer timeout frees the agent, but does not make up for the launch.
+  const isUnrepaired = effects.repair === null || (effects.repair.kind === 'offerTimeout' && effects.name === 'ACCEPT')
   // The diagnosis of a job goes by the master's tasks, so it would have this one wait for an offer.
   if (launch.app === null && effects.name === 'ACCEPT' && isUnrepaired)
     return [lossText(phrases, 'stall.accept', { scheduler })]
   const causeText =
     cause.why && lossText(phrases, 'stall.cause', { name: launch.name, cause: shortCauseText(phrases, cause, launch) })
-  if (!unanswered) {
-    const expectsAnswer = effects.to !== 'client' && !/^(?:DECLINE|ACKNOWLEDGE|20)|Acknowledgement/.test(effects.name)
-    return [
-      !effects.repair && expectsAnswer && lossText(phrases, 'stall.unrepeated', { name: effects.name }),
-      causeText,
-    ]
-  }
+  if (!unanswered) return [isUnrepaired && unrepeatedText(phrases, effects), causeText]
   const agent = agentOf(unanswered.to)
   // Source: slave/slave.cpp, killTask, without a framework.
   const isUnknownToAgent = agent === null && unanswered.to === effects.to && effects.name.startsWith('RunTask')

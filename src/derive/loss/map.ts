@@ -1,5 +1,6 @@
 /** Chooses the messages of the map: each hop that the Overview shows for one instance of a launch. */
 import type { Launch } from '#model/loss.ts'
+import { isLargeCluster } from '#model/scenario/size.ts'
 import { instancesInMessage } from '../diagram/instances.ts'
 import { type RunIndex, runIndex } from '../diagram/runIndex.ts'
 import { unique } from '../overview/context.ts'
@@ -9,8 +10,8 @@ import type { ChapterLog } from '../overview/scan/types.ts'
 import { isPartOfLaunch, launchOfChapter } from './launches.ts'
 import { canBeLost } from './messages.ts'
 
-/** A row of the Overview may stand for a thousand declines, which would all get the same answer. */
-const MAX_SHARED_PER_ROW = 4
+/** A row of the Overview may stand for a thousand declines. Each costs a run, which takes seconds in a large cluster. */
+const MAX_SHARED_PER_ROW = { usual: 50, large: 4 }
 
 export interface LossMap {
   readonly launch: Launch
@@ -18,6 +19,8 @@ export interface LossMap {
   readonly instances: readonly string[]
   /** `sent` records, from top to bottom. */
   readonly messages: readonly number[]
+  /** How many further shared messages get no row. */
+  readonly omittedCount: number
 }
 
 /** Null if the chapter is no launch. `instance` is an index into `instances`. */
@@ -32,11 +35,16 @@ export function lossMapOf(scan: Scan, chapterId: string, instance = 0): LossMap 
   // An upgrade replaces an instance, so its map has a new one and an old one.
   const groups = [instancesOf(/^ACCEPT$/), instancesOf(/^KILL$/)].map(unique)
   const chosen = groups.flatMap((ids) => ids[instance] ?? ids[0] ?? [])
-  const hops = unique(rows.flatMap((row) => hopsOf(run, row, chosen)))
+  const hops = rows.map((row) =>
+    row.filter((sent) => isHopOf(run, sent, chosen) && canBeLost(run, sent) && isPartOfLaunch(scan, root, sent)),
+  )
+  const maxShared = MAX_SHARED_PER_ROW[isLargeCluster(scan.scenario) ? 'large' : 'usual']
+  const messages = unique(hops.flatMap((row) => limitShared(run, row, maxShared)))
   return {
     launch,
     instances: groups.find((ids) => ids.length > 0) ?? [],
-    messages: hops.filter((sent) => canBeLost(run, sent) && isPartOfLaunch(scan, root, sent)),
+    messages,
+    omittedCount: new Set(hops.flat()).size - messages.length,
   }
 }
 
@@ -49,12 +57,13 @@ function messageRows(scan: Scan, root: ChapterLog): readonly (readonly number[])
     .sort((a, b) => (a[0] as number) - (b[0] as number))
 }
 
-function hopsOf(run: RunIndex, row: readonly number[], chosen: readonly string[]): readonly number[] {
-  let sharedCount = 0
-  return row.filter((sent) => {
-    const instances = instancesInMessage(run, sent)
-    if (instances.length > 0) return instances.some((id) => chosen.includes(id))
-    sharedCount += 1
-    return sharedCount <= MAX_SHARED_PER_ROW
-  })
+/** A shared message names no instance. */
+function isHopOf(run: RunIndex, sent: number, chosen: readonly string[]): boolean {
+  const instances = instancesInMessage(run, sent)
+  return instances.length === 0 || instances.some((id) => chosen.includes(id))
+}
+
+function limitShared(run: RunIndex, row: readonly number[], max: number): readonly number[] {
+  const omitted = new Set(row.filter((sent) => instancesInMessage(run, sent).length === 0).slice(max))
+  return row.filter((sent) => !omitted.has(sent))
 }

@@ -9,6 +9,7 @@
  */
 import type { Repair, RepairKind } from '#model/loss.ts'
 import { agentOf, baseComponentOf, ownerOf } from '#model/roles.ts'
+import { isTerminal } from '#model/taskState.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { instancesInMessage } from '../diagram/instances.ts'
@@ -29,6 +30,8 @@ interface TimerRule {
   readonly repairs: RegExp
   /** The timer waits for one answer, so it counts only if it already ran at the loss. */
   readonly awaitsAnswer?: true
+  /** A further condition on the lost message and the timer. */
+  readonly onlyIf?: (run: RunIndex, sent: number, timer: number) => boolean
 }
 
 const REGISTRATION_RETRY: TimerRule = { kind: 'registrationRetry', repairs: REGISTRATION, awaitsAnswer: true }
@@ -44,6 +47,7 @@ const TIMER_RULES: Readonly<Record<string, TimerRule>> = {
   reconciliation: { kind: 'reconciliation', repairs: /^(?:ACCEPT|StatusUpdate|UPDATE$|ACKNOWLEDGE$)/ },
   killRetry: { kind: 'killRetry', repairs: /^kill/i },
   httpTimeout: { kind: 'requestTimeout', repairs: HTTP, awaitsAnswer: true },
+  reap: { kind: 'executorExit', repairs: UPDATE, onlyIf: isLastReportOfReapedExecutor },
   reviveRepeat: { kind: 'revive', repairs: REVIVE },
   reviveInterval: { kind: 'revive', repairs: REVIVE },
   offerTimeout: { kind: 'offerTimeout', repairs: /^(?:ResourceOffersMessage|OFFERS|ACCEPT|DECLINE)$/ },
@@ -57,7 +61,7 @@ const TIMER_RULES: Readonly<Record<string, TimerRule>> = {
 export function repairOf(run: RunIndex, sent: number, last: number): Repair | null {
   const { trace } = run
   const news = [...taskNews(run, sent, last), ...offerNews(trace, sent, last), ...repeatedCalls(trace, sent, last)]
-  const timers = news.flatMap((record) => timerBehind(trace, record, sent) ?? [])
+  const timers = news.flatMap((record) => timerBehind(run, record, sent) ?? [])
   return timers.sort((a, b) => a.atMs - b.atMs).at(-1) ?? laterMessage(run, sent, last)
 }
 
@@ -94,17 +98,30 @@ function nextArriving(trace: TraceStore, sent: number, last: number, matches: (i
   return null
 }
 
-function timerBehind(trace: TraceStore, record: number, sent: number): Repair | null {
+function isLastReportOfReapedExecutor(run: RunIndex, sent: number, timer: number): boolean {
+  const isEnd = isTerminal(run.trace.bodyString(sent, 'state') ?? '')
+  return isEnd && run.from(sent).role === 'execdriver' && run.from(timer).role === 'agent'
+}
+
+/** Whether a message is BCS' CreateProcess or its answer. The executor repeats its polls, but never this call. */
+function isOfCreation(run: RunIndex, sent: number): boolean {
+  const request = run.from(sent).role === 'daemon' ? run.causeOf(sent) : sent
+  return run.trace.nameAt(request) === 'POST /process'
+}
+
+function timerBehind(run: RunIndex, record: number, sent: number): Repair | null {
+  const { trace } = run
   for (let i = record; i > sent; i = trace.cause[i] as number) {
     if (trace.type[i] !== RECORD.timer || trace.timerEventOf(i) !== 'fired') continue
     const rule = TIMER_RULES[/^\w+/.exec(trace.nameAt(i))?.[0] ?? '']
-    if (!rule?.repairs.test(trace.nameAt(sent))) continue
+    if (!rule?.repairs.test(trace.nameAt(sent)) || rule.onlyIf?.(run, sent, i) === false) continue
     // A reconciliation may report that a task is still on its way, which repairs nothing.
     if (rule.kind === 'reconciliation' && /^TASK_STA(?:G|RT)ING$/.test(trace.nameAt(record))) return null
     // Marathon's rate limiter also releases the UPDATE_FRAMEWORK that suppresses offers.
     if (trace.nameAt(i).startsWith('reviveInterval') && trace.nameAt(record) !== 'REVIVE') return null
     const armedAtMs = trace.at[trace.cause[i] as number] as number
-    if (!rule.awaitsAnswer || armedAtMs <= (trace.at[sent] as number)) return repairAt(trace, rule.kind, i)
+    if (rule.awaitsAnswer && armedAtMs > (trace.at[sent] as number)) continue
+    return repairAt(trace, rule.kind === 'requestTimeout' && isOfCreation(run, sent) ? 'createTimeout' : rule.kind, i)
   }
   return null
 }

@@ -39,6 +39,10 @@ export default {
   'map.rule':
     'Mesos delivers a message at most once. Here one vanishes while its connection stays open; a broken connection is another fault.',
   'map.instance': 'The rows follow {instance}.',
+  'map.omitted': {
+    one: 'One more message like those shown is left out.',
+    other: '{count} more messages like those shown are left out.',
+  },
   'map.choose': 'Choose an answer to watch its run.',
   noMessage: 'Select a message that crosses the network',
   lose: 'Lose this message',

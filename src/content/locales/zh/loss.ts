@@ -34,6 +34,7 @@ export default {
   'map.how': '每个答案都来自一次运行：同样的启动，但缺少那条消息，也没有你之后的操作。',
   'map.rule': 'Mesos 的消息至多送达一次。这里是一条消息消失而连接保持不变；连接断开是另一种故障。',
   'map.instance': '各行跟随 {instance}。',
+  'map.omitted': '另有 {count} 条同类消息未列出。',
   'map.choose': '选择一个答案即可观看那次运行。',
   noMessage: '请先选择一条经过网络的消息',
   lose: '丢失这条消息',

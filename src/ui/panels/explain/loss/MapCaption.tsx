@@ -19,13 +19,18 @@ export function MapCaption({ selection }: { readonly selection: LossesSelection 
   const controls = useRef<HTMLDivElement>(null)
   useRefocusOnRemoval(controls)
   const search = useStore(lossStore, (state) => state.search)
-  const instances = useLossMap(selection)?.instances ?? []
+  const { instances = [], omittedCount = 0 } = useLossMap(selection) ?? {}
   const instance = instances.length > 1 && (instances[selection.instance] ?? instances[0])
+  const sentences = [
+    t('map.how'),
+    instance && t('map.instance', { instance: shortTaskId(instance) }),
+    omittedCount > 0 && t('map.omitted', { count: omittedCount }),
+  ]
   return (
     <>
       <div className={captionStyles.text} aria-live="polite">
         <h2>{t('map.title')}</h2>
-        <p>{t('map.how') + (instance ? gap + t('map.instance', { instance: shortTaskId(instance) }) : '')}</p>
+        <p>{sentences.filter(Boolean).join(gap)}</p>
         <p>{t('map.rule')}</p>
         <p data-not-exported>{t('map.choose')}</p>
       </div>
