@@ -28,6 +28,20 @@ function stopsOf(overview) {
   return stops
 }
 
+/** For each allocation with offers, the records from its trigger to its last offers message. Overlaps are joined. */
+function allocationSpans(records) {
+  const spans = []
+  let trigger = 0
+  for (const { i, cause, type, from, name } of records) {
+    if (type === 'allocation') trigger = cause ?? i
+    if (type !== 'sent' || from !== 'master' || !['ResourceOffersMessage', 'OFFERS'].includes(name)) continue
+    const last = spans.at(-1)
+    if (last && trigger <= last.to) last.to = i
+    else spans.push({ from: trigger, to: i })
+  }
+  return spans
+}
+
 const launchedBy = (body) => (body.taskGroup?.tasks ?? [body.task]).map(({ taskId }) => taskId)
 const sorted = (items) => [...new Set(items)].sort()
 
@@ -132,21 +146,33 @@ describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
   })
 
   it('shows at a cursor what a trace that ends there shows', () => {
-    const { scenario, trace, overview } = run()
-    // The notes at an allocation announce its offers, which leave within the same millisecond.
-    const afterOffers = (cursor: number): number => {
-      const last = trace.ordinalAt(trace.at[cursor])
-      for (let i = last; trace.at[i] === trace.at[cursor]; i -= 1)
-        if (trace.typeOf(i) === 'allocation' && trace.cause[i] <= cursor) return last
-      return cursor
-    }
+    const { scenario, trace, overview, records } = run()
     const rng = makeRng(seed, 'cursors')
     const stops = stopsOf(overview)
+    const allocations = allocationSpans(records)
     for (let k = 0; k < 6; k += 1) {
-      const cursor = k % 2 === 0 ? nextInt(rng, 0, trace.count - 1) : stops[nextInt(rng, 0, stops.length - 1)].ordinal
+      const drawn = k % 2 === 0 ? nextInt(rng, 0, trace.count - 1) : stops[nextInt(rng, 0, stops.length - 1)].ordinal
+      // The next test covers the cursors inside an allocation.
+      const cursor = allocations.findLast(({ from, to }) => from <= drawn && drawn < to)?.to ?? drawn
       expect(shownAt(overview, cursor), `at ${cursor}`).toEqual(
-        shownAt(overviewIn('en', trace.fork(afterOffers(cursor) + 1), scenario), cursor),
+        shownAt(overviewIn('en', trace.fork(cursor + 1), scenario), cursor),
       )
+    }
+  })
+
+  it('looks ahead inside an allocation only for the notes that announce its offers', () => {
+    const { scenario, trace, overview, records } = run()
+    const rng = makeRng(seed, 'allocations')
+    const allocations = allocationSpans(records)
+    const rowIds = (chapters) => chapters.flatMap(({ rows }) => rows.map(({ id }) => id))
+    const isAnnouncement = (id) => /\b(offerWait|shareComparison)-/.test(id)
+    for (const { from, to } of allocations.filter((_, k) => k === 0 || nextInt(rng, 1, allocations.length) <= 2)) {
+      const cursor = nextInt(rng, from, to - 1)
+      const shownUntil = (last) => shownAt(overviewIn('en', trace.fork(last + 1), scenario), cursor)
+      const shown = shownAt(overview, cursor)
+      expect(shown, `at ${cursor}`).toEqual(shownUntil(to))
+      const known = new Set(rowIds(shownUntil(cursor)))
+      expect(rowIds(shown).filter((id) => !known.has(id) && !isAnnouncement(id))).toEqual([])
     }
   })
 
