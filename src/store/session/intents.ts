@@ -50,7 +50,7 @@ export function makeIntents(writer: SessionWriter) {
 
     seek: (cursor: Cursor) => seek(writer, cursor),
     stopReplaying: () => stopWaiting(writer),
-    setPlaying: (playing: boolean) => writer.set({ playing, playUntil: null }),
+    setPlaying: (playing: boolean) => setPlaying(writer, playing),
     /** Plays up to a record and stops there. */
     playUntil: (ordinal: number) => writer.set({ playing: true, playUntil: ordinal }),
     setSpeed: (speed: number) => writer.set({ speed: Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed)) }),
@@ -62,6 +62,12 @@ export function makeIntents(writer: SessionWriter) {
     notify: (notice: Omit<Notice, 'n'>) => writer.notify(notice),
     dismiss: (n: number) => writer.set({ notices: writer.session.notices.filter((notice) => notice.n !== n) }),
   }
+}
+
+/** Each step pauses first, so a pause that changes nothing must not notify the panels. */
+function setPlaying(writer: SessionWriter, playing: boolean): void {
+  const { session } = writer
+  if (session.playing !== playing || session.playUntil !== null) writer.set({ playing, playUntil: null })
 }
 
 function seek(writer: SessionWriter, cursor: Cursor): void {

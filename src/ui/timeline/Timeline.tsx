@@ -7,7 +7,7 @@ import { timelineView } from '#store/session/timelineView.ts'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { textWidth } from '../widgets/textWidth.ts'
-import { useSession } from '../widgets/context.ts'
+import { useApp, useSession } from '../widgets/context.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { ResizeEdge, Tools } from './Controls.tsx'
@@ -42,8 +42,9 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   const extent = frozenExtent ?? currentExtent
   const [left, right] = MARGINS[screenSize]
   const plotWidth = Math.max(1, width - left - right)
-  // The axis omits the run's idle beginning, unless the cursor is in it.
-  const startMs = useSession(({ cursor }) => (cursor.at < extent.startMs ? 0 : extent.startMs))
+  // The axis omits the run's idle beginning, unless the cursor is in it. `useTimelineBranches` follows the cursor.
+  const { cursor } = useApp().store.getState()
+  const startMs = cursor.at < extent.startMs ? 0 : extent.startMs
   const { words, at: seenMs } = branches[0].run // The chart ends at the furthest time that the user has seen.
   const context = useMemo((): SceneContext => {
     // `folds` are long quiet periods, which the axis collapses.

@@ -5,8 +5,9 @@
  * and during a series of seeks, as when the user drags the slider (scrubbing) or holds a key.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Owner } from '#derive/trace/owners.ts'
 import { type Cursor, shownMoment } from '#store/session/session.ts'
-import { useEffect, useLayoutEffect, useState } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
 import { useApp, useBranch, useSessionStore } from './context.ts'
 import { SeekTracker, UpdateThrottle } from './pacing.ts'
@@ -42,8 +43,9 @@ export function useThrottledCursor(seekMode: 'throttled' | 'atOnce' = 'throttled
       if (session.cursor === before.cursor) return
       // The tracker notes the time of each move. It defers the update if moves come in a series or the panel is slow.
       const defersSeek = seekMode === 'throttled' && (seekTracker.shouldDeferUpdate() || panels.getState().scrubbing)
-      if (session.playing) throttle.scheduleUpdate('play')
-      else if (defersSeek) throttle.scheduleUpdate('drag')
+      if (session.playing) return throttle.scheduleUpdate('play')
+      requestAnimationFrame(() => seekTracker.markFrame())
+      if (defersSeek) throttle.scheduleUpdate('drag')
       else showNow()
     })
     return () => {
@@ -67,4 +69,18 @@ export function useShownMoment(): TraceMoment {
   const cursor = useThrottledCursor()
   useRerenderOnRecordsUpTo(cursor.ordinal)
   return shownMoment(useApp().store.getState(), cursor)
+}
+
+/** The app or framework of the diagram's open chapter. A panel that lags behind the cursor gets it when it catches up. */
+export function useChapterOwner({ ordinal }: TraceMoment): Owner | null {
+  const { store, playback } = useApp()
+  const subscribe = useCallback(
+    (onChange: () => void) =>
+      playback.status.subscribe(() => {
+        if (store.getState().cursor.ordinal === ordinal) onChange()
+      }),
+    [store, playback, ordinal],
+  )
+  const getOwner = (): Owner | null => playback.status.getState().owner
+  return useSyncExternalStore(subscribe, getOwner, getOwner)
 }

@@ -68,4 +68,13 @@ describe('a panel after a jump of the cursor', () => {
     vi.advanceTimersByTime(pauseMs)
     expect(jumps.shouldDeferUpdate()).toBe(isDeferred)
   })
+
+  it('is deferred if the next jump follows the frame of a slow diagram', () => {
+    const jumps = new SeekTracker()
+    jumps.shouldDeferUpdate()
+    vi.advanceTimersByTime(200)
+    jumps.markFrame()
+    vi.advanceTimersByTime(16)
+    expect(jumps.shouldDeferUpdate()).toBe(true)
+  })
 })

@@ -84,8 +84,8 @@ export class UpdateThrottle {
   }
 }
 
-/** Seeks at shorter intervals count as one movement. */
-const SEEK_SERIES_MS = 90
+/** A seek that comes sooner after the last one was drawn belongs to the same movement. */
+const SEEK_SERIES_MS = 70
 /** A panel that takes longer than this would visibly delay the diagram after a seek. */
 const SLOW_SEEK_MS = 50
 
@@ -101,6 +101,11 @@ export class SeekTracker {
     const isSeries = now - this.lastBusyAt < SEEK_SERIES_MS
     this.lastBusyAt = now
     return isSeries || this.isSlow
+  }
+
+  /** Called at the frame that shows a seek, so that a slow diagram is not mistaken for a user's pause. */
+  markFrame(): void {
+    this.lastBusyAt = performance.now()
   }
 
   markRenderStart(): void {

@@ -10,10 +10,9 @@ import { amountText } from '#derive/text/amounts.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { groups, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
-import { useStore } from 'zustand'
 import { useApp, useOpenPanels } from '../../../widgets/context.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
-import { useShownMoment } from '../../../widgets/moment.ts'
+import { useChapterOwner, useShownMoment } from '../../../widgets/moment.ts'
 import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'
 import { ownerName } from './clusterText.ts'
@@ -70,13 +69,12 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
 
 /** `agentEditor` opens in the card of the selected agent. */
 export function Cluster({ agentEditor }: { readonly agentEditor?: ReactNode }): ReactNode {
-  const { highlight: highlightStore, playback } = useApp()
-  // The app or framework whose part of the run the sequence diagram is playing.
-  const playingOwner = useStore(playback.status, (status) => status.owner)
+  const { highlight: highlightStore } = useApp()
   const sceneContext = useSceneContext()
   const { words } = sceneContext
   const { t } = words
   const moment = useShownMoment()
+  const playingOwner = useChapterOwner(moment)
   const [openGroup, setOpenGroup] = useState<string | null>(null)
   const focusedOwner = sceneContext.highlight.owner ?? playingOwner
   // The model's `fit` says, for each agent, whether a waiting instance of the focused owner fits there.

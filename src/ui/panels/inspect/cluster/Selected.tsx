@@ -10,7 +10,6 @@ import { isTerminal } from '#model/taskState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import type { ReactNode } from 'react'
-import { useStore } from 'zustand'
 import { isActionSupportedBy, frameworkKindById } from '../../../acting/supportedActions.ts'
 import { performUserAction } from '../../../acting/perform.ts'
 import { taskMenuEntries } from '../../../acting/workMenus.ts'
@@ -18,7 +17,7 @@ import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { shortTaskId } from '../../../widgets/names.ts'
-import { useShownMoment } from '../../../widgets/moment.ts'
+import { useChapterOwner, useShownMoment } from '../../../widgets/moment.ts'
 import { TaskStrips } from '../machine/Strips.tsx'
 import styles from './cluster.module.css'
 import { ownerName } from './clusterText.ts'
@@ -120,7 +119,7 @@ function LaunchSection({ moment, launch }: LaunchProps): ReactNode {
 export function Timing(): ReactNode {
   const moment = useShownMoment()
   const { highlight, words } = useSceneContext()
-  const ownerInDiagram = useStore(useApp().playback.status, (status) => status.owner)
+  const ownerInDiagram = useChapterOwner(moment)
   const owner = highlight.owner ?? ownerInDiagram
   const launch = newestLaunch(moment, (candidate) => owner === null || isHighlighted(owner, candidate))
   if (!launch || launch.phases.length === 0) return <p className="muted">{words.t('launch.none')}</p>
