@@ -15,7 +15,7 @@ function agentOfOffer(trace: TraceStore, offerId: string): string {
   return series ? ((trace.pointBody(series, 0) as OfferPoint | null)?.agent ?? '') : ''
 }
 
-/** Empty for an ACCEPT that only reserves resources, and in a trace without bodies. */
+/** Empty for an ACCEPT that only reserves resources. */
 export function launchRequests(trace: TraceStore, acceptOrdinal: number): readonly LaunchRequest[] {
   const body = trace.body(acceptOrdinal) as MessageBodies['ACCEPT'] | null
   if (!body?.operations) return []

@@ -8,7 +8,7 @@ import type { Route } from './world.ts'
 const NO_STEP = 0
 const IDLE_OFFER_STEP = 2
 const WANTED_OFFER_STEP = 5
-const ACCEPT_STEP = 6
+export const ACCEPT_STEP = 6
 
 export function launchStepOf(sim: Sim, { step = NO_STEP, to }: Route, body: unknown): number {
   if (step === 'offer') return hasTasksToLaunch(sim, to) ? WANTED_OFFER_STEP : IDLE_OFFER_STEP

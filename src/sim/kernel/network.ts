@@ -10,7 +10,7 @@
  * has a `cause`, which is the index (ordinal) of the record that led to it.
  */
 import { LOST_BY_ACTION } from '#model/actions/losses.ts'
-import { launchStepOf } from './launchStep.ts'
+import { ACCEPT_STEP, launchStepOf } from './launchStep.ts'
 import { stepInstance } from './machines.ts'
 import { enqueueJob, addToQueue, instanceOf, type Sim } from './sim.ts'
 import { flightId, sentCounterOf, type Flight, type Instance, type MessageFault, type Route } from './world.ts'
@@ -36,8 +36,9 @@ function recordSent(sim: Sim, route: Route, serial: number, at: number, body: un
   const { world, recorder, cause } = sim
   const step = launchStepOf(sim, route, body) // The number that labels the message's arrow in the diagram.
   const recordedArrival = isLost ? NEVER_ARRIVES : at
-  // No later record tells what a lost message carried, such as the tasks of an ACCEPT, so its body is always kept.
-  const recordedBody = sim.recordsBodies || isLost ? body : undefined
+  // No later record tells what a lost message carried, so its body is always kept. So is that of a launch, which may
+  // still be lost on arrival.
+  const recordedBody = sim.recordsBodies || isLost || step === ACCEPT_STEP ? body : undefined
   const sentOrdinal = recorder.sent(world.now, route, cause, serial, recordedArrival, step, recordedBody)
   return { kind: 'flight', at, seq: 0, number: serial, route, body, sentOrdinal, step }
 }

@@ -36,7 +36,7 @@ export interface RunOptions {
   readonly recordsSeries?: boolean
   /** If set, the time series of only one app are recorded. */
   readonly focus?: Focus | null
-  /** Whether bodies of messages are recorded; those that are lost when sent always are. Default true. */
+  /** Whether bodies of messages are recorded; launches and those lost when sent always are. Default true. */
   readonly bodies?: boolean
   /** Whether the whole string table stays in memory, as `Run.resume` needs it. Default true. */
   readonly strings?: boolean
