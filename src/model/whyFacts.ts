@@ -50,6 +50,8 @@ interface VariantsByCause {
   Pulling: 'aborts' // The executor registration timeout will end the download.
   Starting:
     | 'unheard' // The launch has not reached the agent.
+    | 'idle' // The executor has registered, but has not begun the task.
+    | 'started' // The executor has reported the task as running, but the scheduler does not know that.
     | 'restarts' // The process is being stopped and started again.
   Unreachable:
     | 'launching' // A task was assigned to an agent that the master cannot reach.

@@ -20,7 +20,7 @@ const PHASES: ReadonlySet<Why | null> = new Set([
   null,
 ])
 /** The variants of those causes in which a lost message has stopped the loop. */
-const STALLED: ReadonlySet<WhyFacts['how']> = new Set(['lost', 'unheard', 'unanswered'])
+const STALLED: ReadonlySet<WhyFacts['how']> = new Set(['lost', 'unheard', 'idle', 'started', 'unanswered'])
 
 /** The loop that the app is in at a moment after the question (`original`), if any. */
 export function loopAt(moment: TraceMoment, original: Explanation): Loop | null {

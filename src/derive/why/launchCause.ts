@@ -5,12 +5,12 @@
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TimerRecord } from '#model/trace/records.ts'
-import { historyOf } from '../history/history.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { registrationTimeoutFacts } from './failures.ts'
 import { recordedStateAt, unreachableSince } from './connections.ts'
 import type { PlacedInstance } from './instances.ts'
+import { isExecutorIdle, isLaunchUndelivered, isStartUnreported, launchedTask } from './launchHops.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { slowestContainer } from './nested.ts'
 import { slowSchedulerCause } from './slow.ts'
@@ -28,12 +28,19 @@ export function launchCause(moment: TraceMoment, { placed: instances, framework 
   if (timesOutDuringDownload(moment, instance))
     return { why: 'Pulling', facts: { agent, task, how: 'aborts', ...registrationTimeoutFacts(moment, agent) } }
   if (downloading) return { why: 'Pulling', facts: { agent, task } }
+  const launched = launchedTask(moment, framework, task)
+  const executorChange = lastExecutorChange(moment, instance)
+  if (launched && isExecutorIdle(moment, launched, executorChange))
+    return { why: 'Starting', facts: { agent, task, how: 'idle' } }
   // Blame a slow scheduler if no executor exists (it accepts late) or the executor runs (it reads the update late).
-  const executorState = lastExecutorChange(moment, instance)?.state
+  const executorState = executorChange?.state
   const slowCause = slowSchedulerCause(moment, framework)
   if (slowCause && (!executorState || executorState === 'running')) return slowCause
-  const isUndelivered = isLaunchUndelivered(moment, framework, task)
-  return { why: 'Starting', facts: { agent, task, ...(isUndelivered && { how: 'unheard' }) } }
+  if (launched && isLaunchUndelivered(moment, launched))
+    return { why: 'Starting', facts: { agent, task, how: 'unheard' } }
+  if (launched && isStartUnreported(moment, launched))
+    return { why: 'Starting', facts: { agent, task, framework, how: 'started' } }
+  return { why: 'Starting', facts: { agent, task } }
 }
 
 /** The last change of the agent's state machine for a task's executor: the machine's id (`of`) and its new `state`. */
@@ -77,16 +84,4 @@ function isDownloading(moment: TraceMoment, instance: PlacedInstance): boolean {
   const pod = parsePodTaskId(task)
   const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
   return slowest !== null && isDownloadState(recordedStateAt(moment, slowest.machine).state)
-}
-
-const MAX_DELIVERY_MS = 1000
-
-/** Whether the agent has not heard of a task that was launched more than `MAX_DELIVERY_MS` ago. */
-function isLaunchUndelivered(moment: TraceMoment, framework: string, task: string): boolean {
-  const { trace, ordinal, at } = moment
-  const launched = historyOf(moment)
-    .tasksWithId(task, ordinal)
-    .findLast((candidate) => candidate.framework === framework)
-  if (!launched || at - (trace.at[launched.acceptOrdinal] ?? at) <= MAX_DELIVERY_MS) return false
-  return !launched.records.some((i) => i <= ordinal && trace.seenBy(i) === 'agent')
 }

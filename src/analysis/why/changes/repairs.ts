@@ -98,7 +98,7 @@ export function restartApp(problem: WaitProblem): Change {
 /** Restarts an agent, which then reports its tasks to the master: a launch that never arrived is detected as lost. */
 function recoverLostLaunch(problem: WaitProblem): readonly Change[] {
   const { agent, how } = problem.explanation.facts
-  const isLaunchUndelivered = how === 'unheard'
+  const isLaunchUndelivered = how === 'unheard' || how === 'idle'
   const isAgentLostDuringLaunch = how === 'launching'
   if (agent === undefined || !(isLaunchUndelivered || isAgentLostDuringLaunch)) return []
   const healOperations = linkRepairs(problem).flatMap(({ operations }) => operations)

@@ -342,6 +342,8 @@ export default {
   'why.Pulling': '{agent} is still fetching its image or files',
   'why.Starting': 'it is starting on {agent}',
   'why.Starting.unheard': 'its launch has not reached {agent}',
+  'why.Starting.idle': 'its executor on {agent} has not begun the task',
+  'why.Starting.started': 'the news of its start on {agent} is missing',
   'why.Starting.restarts': 'its process on {agent} is restarting',
   'why.Unhealthy': 'it has not passed its health check',
   'why.Unhealthy.fails': 'it fails its health check',

@@ -171,6 +171,8 @@ export default {
     '{agent} is downloading the image or the files, but its executor registration timeout of {timeout} s will abort this attempt first.',
   'why.Starting': 'An offer was accepted, and it is starting on {agent}.',
   'why.Starting.unheard': 'An offer was accepted, but the launch has not reached {agent}.',
+  'why.Starting.idle': 'An offer was accepted, but the executor on {agent} has not begun the task.',
+  'why.Starting.started': 'It has started on {agent}, but {framework} does not know that yet.',
   'why.Starting.restarts': 'Its process on {agent} is being stopped and started again.',
   'why.Unhealthy.fails': {
     one: 'An instance on {agent} is running, but failing its health check.',

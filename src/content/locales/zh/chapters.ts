@@ -294,6 +294,8 @@ export default {
   'why.Pulling': '{agent} 仍在获取它的镜像或文件',
   'why.Starting': '它正在 {agent} 上启动',
   'why.Starting.unheard': '启动命令尚未到达 {agent}',
+  'why.Starting.idle': '它在 {agent} 上的执行器尚未开始执行任务',
+  'why.Starting.started': '它已在 {agent} 上启动的消息尚未送达',
   'why.Starting.restarts': '它在 {agent} 上的进程正在重启',
   'why.Unhealthy': '它尚未通过健康检查',
   'why.Unhealthy.fails': '它未通过健康检查',

@@ -144,6 +144,8 @@ export default {
   'why.Pulling.aborts': '{agent} 正在下载镜像或文件，但 {timeout} 秒的执行器注册超时会先中止这次尝试。',
   'why.Starting': '邀约已被接受：它正在 {agent} 上启动。',
   'why.Starting.unheard': '邀约已被接受，但启动命令尚未到达 {agent}。',
+  'why.Starting.idle': '邀约已被接受，但 {agent} 上的执行器尚未开始执行该任务。',
+  'why.Starting.started': '它已在 {agent} 上启动，但 {framework} 还不知道。',
   'why.Starting.restarts': '它在 {agent} 上的进程正在停止并重新启动。',
   'why.Unhealthy.fails': '{count} 个实例在运行，但健康检查失败，例如在 {agent} 上。',
   'why.Unhealthy.cutOff': '{framework} 未确认它健康，管理节点也连不上 {agent}：该节点可能已宕机。',

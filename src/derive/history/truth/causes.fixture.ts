@@ -276,6 +276,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
   Starting: (world, { agent, task, how }) =>
     how === 'restarts' ||
     ((how !== 'unheard' || executorStates(world, { agent, task }).length === 0) &&
+      (how !== 'idle' || (executorStates(world, { agent, task }).includes('running') && !isAlive(world.view, task))) &&
       (world.marathon
         ? /^(?:Provisioned|Staging|Starting)$/.test(instanceWith(world, task)?.condition ?? '')
         : world.registration?.tasks.get(task ?? '')?.state !== 'TASK_RUNNING' || world.bcs !== null)),

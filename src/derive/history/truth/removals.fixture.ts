@@ -91,7 +91,7 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
   DeclinedScarceResources: () => configure('flags', { gpuSchedulingBehavior: 'unrestricted' }),
   Pulling: () => rewrite(['imagePullMs'], () => 1),
   Starting: ({ how }) =>
-    how === 'unheard'
+    how === 'unheard' || how === 'idle' || how === 'started'
       ? undo('loseNext', 'loseMessage', 'cutLink', 'cutOneWay', 'crashMaster', 'crashAgent', 'powerOff')
       : omit('containerLaunchMs'),
   Unhealthy: () => omit('healthChecks'),

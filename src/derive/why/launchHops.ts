@@ -1,0 +1,54 @@
+/** Finds the hop at which a launch has stopped: to the agent, to the executor, or on the way back to the scheduler. */
+import type { SeenBy } from '#model/trace/records.ts'
+import { historyOf } from '../history/history.ts'
+import type { Task } from '../history/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { StateChange } from '../trace/stateIndex.ts'
+import { recordedStateAt } from './connections.ts'
+
+const MAX_DELIVERY_MS = 1000
+
+export function launchedTask(moment: TraceMoment, framework: string, id: string): Task | undefined {
+  return historyOf(moment)
+    .tasksWithId(id, moment.ordinal)
+    .findLast((task) => task.framework === framework)
+}
+
+/** Whether what follows from a record should have arrived by now. */
+function isOverdue({ trace, at }: TraceMoment, record = -1): boolean {
+  return at - (trace.at[record] ?? at) > MAX_DELIVERY_MS
+}
+
+function recordsSeenBy({ trace, ordinal }: TraceMoment, { records }: Task, observer: SeenBy): readonly number[] {
+  return records.filter((record) => record <= ordinal && trace.seenBy(record) === observer)
+}
+
+/** Whether the agent has not heard of a task. */
+export function isLaunchUndelivered(moment: TraceMoment, task: Task): boolean {
+  return isOverdue(moment, task.acceptOrdinal) && recordsSeenBy(moment, task, 'agent').length === 0
+}
+
+/** Whether the agent has the task and a registered executor for it (`executor`), which has not begun the task. */
+export function isExecutorIdle(moment: TraceMoment, task: Task, executor: StateChange | undefined): boolean {
+  if (executor?.state !== 'running' || !isOverdue(moment, executor.ordinal)) return false
+  if (recordsSeenBy(moment, task, 'executor').length > 0) return false
+  // BCS' executor reports nothing before the process starts, but has a state machine for each of its tasks.
+  const inBcsExecutor = recordedStateAt(moment, `executor:${task.executor}@${task.agent}/task:${task.id}`)
+  return inBcsExecutor.state === null && isOverdue(moment, recordsSeenBy(moment, task, 'agent')[0])
+}
+
+/** For an instance that counts as launching: whether its executor has reported all its tasks as running. */
+export function isStartUnreported(moment: TraceMoment, { acceptOrdinal, instance }: Task): boolean {
+  const { trace } = moment
+  const hasStarted = (task: Task): boolean => {
+    const reports = recordsSeenBy(moment, task, 'executor')
+    // BCS may start a process again within the same task.
+    const lastStarting = reports.findLast((record) => trace.nameAt(record) === 'TASK_STARTING') ?? -1
+    const running = reports.find((record) => record > lastStarting && trace.nameAt(record) === 'TASK_RUNNING')
+    return isOverdue(moment, running)
+  }
+  const tasks = historyOf(moment)
+    .launchedBy(acceptOrdinal)
+    .filter((task) => task.instance === instance)
+  return tasks.length > 0 && tasks.every(hasStarted)
+}
