@@ -23,7 +23,7 @@ import { nameParts } from './wrap.ts'
 const MAX_MENU_ENTRIES = 30
 /** A name up to this length never wraps. */
 const MAX_UNBROKEN_CHARS = 9
-/** Columns narrower than this get a smaller font, unless the diagram has a column of times. */
+/** A head narrower than this gets a smaller font. */
 const NARROW_COLUMN_PX = 84
 
 export interface LaneHeadersProps {
@@ -73,9 +73,11 @@ function ProgramHead(props: HeadProps): ReactNode {
   const sharedNameKey = `lane.shared.${role as 'agent'}` as const // Only roles with several programs have this text.
   const name = kind === 'shared' ? t(sharedNameKey, { count: head.programs.length }) : lane.programName
   const isUnfolded = kind === 'unfolded'
+  const width = columns.columnWidth * head.columns.length
   return (
     <li
-      style={{ width: columns.columnWidth * head.columns.length }}
+      style={{ width }}
+      data-narrow={width < NARROW_COLUMN_PX || undefined}
       {...(isUnfolded ? {} : laneAttributes(head.columns[0] as Column, lessonLanes))}
       data-down={status.outage}
     >
