@@ -1,5 +1,6 @@
 /** "Lose this message": makes the branch without the message and the later actions, and plays it to its result. */
 import type { Words } from '#content/locales/words.ts'
+import { PAUSE_AFTER_MS, pauseOrdinal } from '#derive/loss/pause.ts'
 import { actionsWithLoss, type Launch, type Loss, type LossAnswer } from '#model/loss.ts'
 import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
@@ -11,8 +12,6 @@ import { editInNewBranch } from '../session/userEdits.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
 import { askAboutLosses, knownAnswers } from './askAboutLosses.ts'
 
-/** Where playback may pause, after the result. The first leaves it time to reach the client. */
-const PAUSE_AFTER_MS = [200, 1000, 2000, 3000, 5000] as const
 /** The branch lasts at least this long after its result. */
 const AFTER_RESULT_MS = 30_000
 
@@ -54,15 +53,9 @@ export async function playLoss(
   playback.seekTime(loss.atMs - 1)
   const atMs = answer.resultAtMs + Math.max(...PAUSE_AFTER_MS)
   const branch = await waitForRecords(opener.writer, { atMs }, { endsOnEdit: true, endsOnSeek: true })
-  if (branch) intents.playUntil(pauseOrdinal(store.getState(), words, answer.resultAtMs))
-}
-
-/** Prefers a record at which the caption sums up, instead of explaining the last row. */
-function pauseOrdinal(session: Session, words: Words, resultAtMs: number): number {
-  const { trace } = currentBranch(session)
-  const ordinalAfter = (ms: number): number => trace.ordinalAt(resultAtMs + ms)
-  const sumsUp = (ms: number): boolean => momentOf(session, words, cursorAtRecord(trace, ordinalAfter(ms))).isSummary
-  return ordinalAfter(PAUSE_AFTER_MS.find(sumsUp) ?? PAUSE_AFTER_MS[0])
+  if (!branch) return
+  const momentAt = (ordinal: number) => momentOf(store.getState(), words, cursorAtRecord(branch.trace, ordinal))
+  intents.playUntil(pauseOrdinal(branch.trace, answer.resultAtMs, momentAt))
 }
 
 /** Undefined if the search fails, or if the user cancels it, moves on or edits the run. */

@@ -1,0 +1,31 @@
+// @module-tag long
+import { runOf } from '#derive/diagram/diagram.fixture.ts'
+import { pauseOrdinal } from '#derive/loss/pause.ts'
+import { momentAtRecord } from '#derive/moment/moment.fixture.ts'
+import { expect, it } from 'vitest'
+import { launchIn } from './ask.fixture.ts'
+import { APP } from './launches.fixture.ts'
+
+const { ask } = launchIn(APP)
+
+function pauseAfterLosing(message) {
+  const { branch, resultAtMs } = ask(message)
+  const run = runOf({ ...branch, untilMs: resultAtMs + 30_000 })
+  const momentAt = (ordinal) => momentAtRecord(run, ordinal, { figure: 'overview' })
+  return momentAt(pauseOrdinal(run.trace, resultAtMs, momentAt))
+}
+
+it.each([
+  ['ResourceOffersMessage', '/web is waiting'],
+  ['RunTaskMessage agent', '/web is waiting'],
+  ['RegisterExecutorMessage', '/web is running'],
+  ['DECLINE', '/web is running'],
+])('without %s, playback pauses at the time of the marked row, and sums up', (message, headline) => {
+  const { now, row, isSummary, caption } = pauseAfterLosing(message)
+  expect([now.at, isSummary, caption.headline]).toEqual([now.trace.at[row.completeOrdinal], true, headline])
+})
+
+it('plays on to a repair that has no row', () => {
+  const { caption } = pauseAfterLosing('StatusUpdateMessage driver TASK_RUNNING')
+  expect(caption.headline).toBe('Marathon sees /web running at 15 s')
+})
