@@ -22,6 +22,7 @@ interface VariantsByCause {
   NotDeployed:
     | 'refused' // Marathon rejected the app.
     | 'unheard' // Marathon was not running when the app was submitted.
+    | 'forgotten' // Its scheduler was restarted without its stored data.
     | 'deleted'
   SchedulerGone:
     | 'ended' // Its process is not running.

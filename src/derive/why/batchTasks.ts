@@ -5,9 +5,9 @@ import { isTerminal } from '#model/taskState.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
-import { stepsUntil } from '../history/steps.ts'
 import { offersOfMessage } from '../loss/offers.ts'
 import { recordedStateAt, unreachableSince } from './connections.ts'
+import { restartsWithoutData } from './forgetting.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
@@ -51,18 +51,11 @@ function lostAcceptOf(moment: TraceMoment, spec: BatchSpec, missing: readonly { 
       const { acceptOrdinal = -1, agent = '' } = launched.findLast(({ framework }) => framework === spec.id) ?? {}
       const outcome = trace.outcomeOrdinal[acceptOrdinal] ?? -1
       if (outcome > ordinal || trace.type[outcome] !== RECORD.lost) return undefined
-      if (hasForgottenSince(moment, spec.id, acceptOrdinal)) return undefined
+      // A scheduler that restarts without its stored data launches its tasks anew.
+      if (restartsWithoutData(moment, spec.id).some((restart) => restart.ordinal > acceptOrdinal)) return undefined
       if (!found?.isStillOffered) found = { agent, isStillOffered: isStillOffered(moment, acceptOrdinal) }
     }
   return found
-}
-
-/** A scheduler that restarts without its stored data launches its tasks anew. */
-function hasForgottenSince(moment: TraceMoment, framework: string, sinceOrdinal: number): boolean {
-  return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ ordinal, action }) => {
-    if (ordinal < sinceOrdinal || action.impossible !== undefined) return false
-    return action.do === 'restartScheduler' && action.framework === framework && action.forgets === true
-  })
 }
 
 /** Whether the master still waits for the answer to an offer. A restarted master knows no earlier offers. */

@@ -11,6 +11,7 @@ import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/serie
 import { appAt, servingConditionSince } from '../trace/seriesIndex.ts'
 import { formatDemand } from '#model/demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
+import { forgottenAppFacts } from './forgetting.ts'
 import { isRunning, isWaiting, STUCK_MS } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
 import { hasStarted } from './connections.ts'
@@ -148,7 +149,7 @@ function explainExisting(moment: TraceMoment, pending: PendingWorkload): Finding
   }
 }
 
-/** Why no scheduler has an app: its submission was rejected, it was deleted, or (no facts) it was never submitted. */
+/** Why no scheduler has an app: it was rejected, forgotten or deleted, or (no facts) it was never submitted. */
 function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
   const { trace, scenario, ordinal } = moment
   // The last snapshot of an app that no longer exists is its deletion. Only a rejection after that matters.
@@ -157,7 +158,7 @@ function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
     return series?.ordinals[trace.pointIndexAt(series, ordinal)] ?? []
   })
   const rejection = rejectedSubmissionFacts(moment, id, Math.max(0, ...deletionOrdinals))
-  return rejection ?? (deletionOrdinals.length > 0 ? { how: 'deleted' } : {})
+  return rejection ?? forgottenAppFacts(moment, id) ?? (deletionOrdinals.length > 0 ? { how: 'deleted' } : {})
 }
 
 /** The findings for an app or a framework that does not exist at that moment. */

@@ -23,9 +23,10 @@ function restart(api: ActionApi, { framework, takeover, forgets }: ActionOf<'res
   if (!spec) return
   const current = currentScheduler(api, framework)
   const { store } = (api.dataOf(current) ?? {}) as { readonly store?: object }
-  const stored = forgets === true ? undefined : store && cloneData(store)
-  const other = otherInstance(framework, current)
-  const plan = takeover === true ? frameworkProcess(spec, other, stored) : frameworkProcess(spec, current)
+  const plan =
+    takeover === true
+      ? frameworkProcess(spec, otherInstance(framework, current), forgets === true ? {} : { store: cloneData(store) })
+      : frameworkProcess(spec, current, forgets === true ? { lostStore: api.diskOf(current)?.['store'] } : {})
   if (plan) api.startProcess(forgets === true ? { ...plan, wiped: true } : plan)
 }
 

@@ -11,6 +11,8 @@ export interface SchedulerInput<Store = never> {
   readonly framework: string
   /** Set in a failover: the store of the scheduler that this one replaces. */
   readonly store?: Store
+  /** Set in a restart without stored data. Only for the trace, which must be told that this store's apps are gone. */
+  readonly lostStore?: Store
 }
 
 type SchedulerApi<Data = object> = Api<Data, SentBy['scheduler']>

@@ -19,6 +19,7 @@ function actionApi(sim: Sim): ActionApi {
     startProcess: (plan) => startProcess(sim, plan),
     endProcess: (process) => endProcess(sim, process),
     processUp: (process) => sim.world.processes.has(process),
+    diskOf: (process) => sim.world.disks.get(process),
     powerOff: (host) => powerOff(sim, host),
     powerOn: (host) => powerOn(sim, host),
     isPoweredOff: (host) => sim.world.poweredOff.has(host),

@@ -194,6 +194,8 @@ export interface ActionApi extends WorldView {
   startProcess(plan: ProcessPlan): void
   endProcess(process: string): void
   processUp(process: string): boolean
+  /** What the processes of this name have stored, also if none runs. */
+  diskOf(process: string): Readonly<Record<string, unknown>> | undefined
   /** Ends all processes of a host, and tells nobody. */
   powerOff(host: string): void
   powerOn(host: string): void

@@ -5,6 +5,7 @@
 export default {
   'why.NotDeployed': 'It does not exist: it has not been submitted yet, or it was deleted.',
   'why.NotDeployed.deleted': 'It was deleted.',
+  'why.NotDeployed.forgotten': '{framework} no longer knows it: it was restarted without its stored data.',
   'why.NotDeployed.refused': '{framework} rejected it: {message}',
   'why.NotDeployed.unheard': 'It does not exist: {framework} was not running when it was submitted.',
   'why.SchedulerGone.ended': '{framework} is not running. Its tasks may still be, but nothing is managing them.',

@@ -2,6 +2,7 @@
 export default {
   'why.NotDeployed': '它不存在：尚未启动，或已被删除。',
   'why.NotDeployed.deleted': '它已被删除。',
+  'why.NotDeployed.forgotten': '{framework} 重启时丢失了存储的数据，已不知道它的存在。',
   'why.NotDeployed.refused': '{framework} 拒绝了它：{message}',
   'why.NotDeployed.unheard': '它不存在：提交它时 {framework} 没有运行。',
   'why.SchedulerGone.ended': '{framework} 没有运行。它的任务可能仍在运行，但已无人管理。',

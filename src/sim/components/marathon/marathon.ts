@@ -57,6 +57,7 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
   data.driver = `driver:${api.id}`
   data.startedAt = api.now
   if (isFirstStart) noteInitialApps(api)
+  if (event.body.lostStore) markAppsChanged(data, event.body.lostStore)
   for (const instance of data.store.instances.values()) restoreInstance(api, instance)
   if (isFirstStart) for (const spec of data.store.apps.values()) scheduleMissing(api, spec)
   reconcileHealthChecks(api)
@@ -70,6 +71,12 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
   api.startTimer('snapshot', SNAPSHOT_MS)
   for (const plan of data.store.deployments.values()) startDeployment(api, plan)
   scheduleTeardown(api, stopAtMs)
+}
+
+/** Gives each app of a lost store a new snapshot, also one that was being deleted and has only instances left. */
+function markAppsChanged(data: MarathonData, { apps, instances }: MarathonStore): void {
+  for (const id of apps.keys()) markAppChanged(data, id)
+  for (const { spec } of instances.values()) markAppChanged(data, spec.app.id)
 }
 
 /** Schedules the instances that were missing when the scenario began. */

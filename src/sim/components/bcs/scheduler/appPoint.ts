@@ -42,11 +42,14 @@ export function forgetGroup(api: BcsApi, id: string): void {
 }
 
 export function forgetApp(api: BcsApi, name: string): void {
-  const { store, framework } = api.data
   for (const { id } of taskgroupsOfApp(api.data, name)) forgetGroup(api, id)
-  store.apps.delete(name)
+  api.data.store.apps.delete(name)
   api.removeMachine(appMachineId(api, name))
-  api.recordPoint(appSeries(framework, name), 0) // A last point, with no instances and no body.
+  recordAppGone(api, name)
+}
+
+export function recordAppGone(api: BcsApi, name: string): void {
+  api.recordPoint(appSeries(api.data.framework, name), 0) // A last point, with no instances and no body.
   recordAppPresence(api, name, 'gone')
 }
 

@@ -31,7 +31,7 @@ import {
 } from './data.ts'
 import * as calls from './calls.ts'
 import { appMachine, taskgroupMachine, transactionMachine } from './machines.ts'
-import { recordOnStatusEntry } from './appPoint.ts'
+import { recordAppGone, recordOnStatusEntry } from './appPoint.ts'
 import { POOL_EFFECTS } from './pool.ts'
 import { startTransactionTimers, finishTransaction, giveUp, attempt, scheduleNextAttempt } from './transactions.ts'
 
@@ -92,6 +92,7 @@ export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine
 function start(api: BcsApi, event: Started<SchedulerInput<BcsStore>>): void {
   openStore(api, event)
   api.data.driver = `driver:${api.id}`
+  for (const name of event.body.lostStore?.apps.keys() ?? []) recordAppGone(api, name)
   restore(api)
   startDriver(api, 'library')
   apps.armSilentTaskgroupCheck(api)
