@@ -102,6 +102,17 @@ describe('a failing new version is rolled back', () => {
     expect(fixes).toMatchObject([{ does: 'cancelUpgrade', price: FREE }])
   })
 
+  it.each([
+    ['powerOff', 60],
+    ['powerOff', 200],
+    ['crashAgent', 60],
+  ])('together with the restart of its only agent, after %s, at %i s', (outage, seconds) => {
+    const actions = [web(), update({ ...NEVER_HEALTHY, ...checked('HTTP') }), act(35_000, outage, { agent: 'n' })]
+    const { fixes, text } = answerAt(seconds, actions, { agents: [agents(1)] })
+    expect(fixes).toMatchObject([{ does: 'cancelUpgrade', also: [{ does: 'restartAgent' }] }])
+    expect(text).toContain('Roll back /web, and restart n')
+  })
+
   it('in a pod', () => {
     const actions = [
       ask(2000, 'request', podRequest(pod('serve'))),

@@ -11,7 +11,7 @@ import { forceLockedRequest } from './locked.ts'
 import { removeAllObstacles, removeOneObstacle } from './obstacles.ts'
 import { moreMemory } from './memory.ts'
 import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
-import { repairs } from './repairs.ts'
+import { repairs, rollBackAndRestoreCluster } from './repairs.ts'
 import { SCHEDULER_CHANGES } from './scheduler.ts'
 import { lowerDemands } from './amounts.ts'
 import { rollBack } from './upgrades.ts'
@@ -60,7 +60,14 @@ export function proposeChanges(problem: WaitProblem): readonly Change[] {
   // An app that the scheduler does not have must be submitted before anything else can help.
   if (why === 'NotDeployed') return how === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
   const causeProposers = PROPOSERS_BY_CAUSE[`${why}.${how}`] ?? PROPOSERS_BY_CAUSE[why] ?? []
-  const proposers = [preventFailures, repairs, restartAsNewFramework, forceLockedRequest, ...causeProposers]
+  const proposers = [
+    preventFailures,
+    repairs,
+    rollBackAndRestoreCluster,
+    restartAsNewFramework,
+    forceLockedRequest,
+    ...causeProposers,
+  ]
   const mayLackCapacity = problem.workload.awaitingOfferCount > 0 && !NOT_ABOUT_CAPACITY.has(why)
   if (mayLackCapacity) proposers.push(...CAPACITY_PROPOSERS)
   // `stopHolders` tears down the frameworks that hold offers. For `HeldByOthers` it is among the `causeProposers`.

@@ -22,6 +22,7 @@ import {
 } from './change.ts'
 import { anotherAgent } from './cluster.ts'
 import { setValueOp } from './patchOps.ts'
+import { isVersionFailing, rollBack, ROLLBACKS } from './upgrades.ts'
 
 /** Pause between two actions of one repair, such as a crash and the restart. */
 const ACTION_GAP_MS = 1000
@@ -37,6 +38,15 @@ export function repairs(problem: WaitProblem): readonly Change[] {
     ...restartDepartedAgents(problem),
     ...restartDaemons(problem),
   ]
+}
+
+/** A failing new version on an unavailable agent needs both: neither the repair nor the rollback helps alone. */
+export function rollBackAndRestoreCluster(problem: WaitProblem): readonly Change[] {
+  const rollbacks = isVersionFailing(problem) ? rollBack(problem) : []
+  if (rollbacks.length === 0) return []
+  return restoreCluster(problem).flatMap((repair) =>
+    rollbacks.map((rollback) => ({ ...combineChanges([rollback, repair]), supersededBy: ROLLBACKS })),
+  )
 }
 
 /** Repairs links and agents. If the master or the scheduler is down, each of these repairs includes its restart. */

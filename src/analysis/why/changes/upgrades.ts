@@ -45,12 +45,16 @@ function lastGoodVersion(problem: WaitProblem): { readonly version: number; read
   return null
 }
 
-function redeployGoodVersion(problem: WaitProblem): readonly Change[] {
-  const { moment, workload, explanation } = problem
-  const { framework, wanted, appState } = workload
+/** Whether the newest version would not work on any agent. */
+export function isVersionFailing({ moment, workload: { appState }, explanation: { failures } }: WaitProblem): boolean {
   const neverComesUp = appState !== null && instanceBehavior(moment, appState).startupMs === null
-  const isFailing = neverComesUp || explanation.failures?.broken || explanation.failures?.looping
-  const good = isFailing ? lastGoodVersion(problem) : null
+  return neverComesUp || failures?.broken === true || failures?.looping === true
+}
+
+function redeployGoodVersion(problem: WaitProblem): readonly Change[] {
+  const { workload } = problem
+  const { framework, wanted } = workload
+  const good = isVersionFailing(problem) ? lastGoodVersion(problem) : null
   if (!good) return []
   const app = appIdOf(workload)
   const pod = embeddedPod(good.definition)
