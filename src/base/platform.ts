@@ -8,6 +8,7 @@ interface PurePlatform {
     encodeInto(text: string, target: Uint8Array): { readonly written: number }
   }
   readonly TextDecoder: new (label: string, options?: { ignoreBOM: boolean; fatal?: boolean }) => Decoder
+  readonly URLSearchParams: new (query: string) => Iterable<[name: string, value: string]>
   structuredClone<T>(value: T): T
   btoa(binary: string): string
   atob(base64: string): string

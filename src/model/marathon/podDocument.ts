@@ -24,7 +24,7 @@ export function podRequest(body: Fields, id: string | null = null, force = false
 /** The pod that an action creates or replaces, or null. */
 export function podOfAction(action: object): Fields | null {
   const { do: name, method, path, body } = action as Fields
-  const isAboutPod = name === 'request' && method !== 'DELETE' && /^\/v2\/pods(?:\/|$)/.test(String(path))
+  const isAboutPod = name === 'request' && method !== 'DELETE' && /^\/v2\/pods(?:[/?]|$)/.test(String(path))
   return isAboutPod && isPlainObject(body) ? body : null
 }
 

@@ -1,5 +1,6 @@
 /** The schema of a scenario's timed actions (`{ atMs, do: 'addAgent', … }`), and parsers of their agents and tasks. */
 import { must } from '#base/assert.ts'
+import { platform } from '#base/platform.ts'
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../actions/actions.ts'
 import { AGENT, type ParsedAgent, agentSpecs, expandedIds } from './agent.ts'
 import { TASKS } from './framework.ts'
@@ -28,6 +29,14 @@ export function expandAction(action: Action): readonly Action[] {
   if (action.do !== 'addAgent' || action.agent.count === undefined) return [action]
   const { count, ...agent } = action.agent
   return expandedIds(agent.id, count).map((id) => ({ ...action, agent: { ...agent, id } }))
+}
+
+/** Moves a query from the path of a `request` to its `query`, whose own entries win. Other actions stay the same. */
+export function withQueryOutOfPath(action: Action): Action {
+  if (action.do !== 'request' || !action.path.includes('?')) return action
+  const queryStart = action.path.indexOf('?')
+  const inPath = Object.fromEntries(new platform.URLSearchParams(action.path.slice(queryStart)))
+  return { ...action, path: action.path.slice(0, queryStart), query: { ...inPath, ...action.query } }
 }
 
 /** Agent of an `addAgent`, with defaults. Only for actions of a parsed scenario. */

@@ -73,6 +73,23 @@ describe('a minimal scenario', () => {
 })
 
 describe('alternative notations in a document', () => {
+  it.each([
+    [{ path: '/v2/apps/web?force=true' }, { path: '/v2/apps/web', query: { force: 'true' } }],
+    [
+      { path: '/v2/pods/?force=false&host=a%2Eb', query: { force: 'true' } },
+      { path: '/v2/pods/', query: { force: 'true', host: 'a.b' } },
+    ],
+  ])('reads the query in the path of a request: %j', (written, clean) => {
+    const parse = (keys: object) =>
+      parseScenario({
+        version: 1,
+        agents: [{ id: 'a' }],
+        frameworks: [{ id: 'marathon', kind: 'marathon' }],
+        actions: [{ atMs: 0, do: 'request', framework: 'marathon', method: 'PUT', ...keys }],
+      })
+    expect(parse(written)).toEqual({ ...parse(clean), ok: true })
+  })
+
   it('unfolds the count of an agent, also of one that is added later', () => {
     const scenario = parsed({
       ...CLUSTER,

@@ -3,7 +3,7 @@ import { type Result, err, ok } from '#base/result.ts'
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { jsonSyntaxError } from '#base/jsonSyntax.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
-import { ACTION, expandAction } from './action.ts'
+import { ACTION, expandAction, withQueryOutOfPath } from './action.ts'
 import { agentSpecs } from './agent.ts'
 import { canonical } from './canonical.ts'
 import { checkAcrossEntries } from './checks.ts'
@@ -103,6 +103,6 @@ function scenarioOf(parsed: ScenarioRead, documentActions: readonly Action[]): S
 
 /** Action in canonical form with `atMs` as the first key, also if the document omits it. */
 function actionOf(action: Action): Action {
-  const { atMs = 0, ...keys } = canonical(ACTION, action) as Partial<Action>
+  const { atMs = 0, ...keys } = canonical(ACTION, withQueryOutOfPath(action)) as Partial<Action>
   return { atMs, ...keys } as Action
 }
