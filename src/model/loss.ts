@@ -40,6 +40,7 @@ export type RepairKind =
   | 'requestTimeout'
   | 'createTimeout'
   | 'executorExit'
+  | 'executorGivesUp'
   | 'revive'
   | 'offerTimeout'
   | 'registrationRetry'
@@ -55,6 +56,8 @@ export interface Repair {
   readonly by: string
   /** For `nextUpdate`: the state that it reports. */
   readonly state?: string
+  /** For `executorGivesUp`: the earlier repair, whose launch the executor has ignored. */
+  readonly after?: Repair
 }
 
 /** Why a launch is not complete. */

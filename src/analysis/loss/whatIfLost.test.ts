@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest'
 import { launchIn } from './ask.fixture.ts'
 import { APP, LAUNCHES } from './launches.fixture.ts'
 
-function summaryOf(document: ScenarioDocument): string {
-  const { overview, end } = overviewOfRun(document)
+function summaryOf(document: ScenarioDocument, lang: 'en' | 'zh' = 'en'): string {
+  const { overview, end } = overviewOfRun(document, lang)
   return summaryLines(overview, end, ' ').join('\n')
 }
 
@@ -80,6 +80,15 @@ describe('a lost message of a launch', () => {
       /Nothing is lost.*another message: DECLINE/s,
     )
   })
+})
+
+it('tells both timers that follow a lost TASK_RUNNING of either container of a pod', () => {
+  const { messages, nameOf, ask } = launchIn(LAUNCHES.pod)
+  const answers = messages.filter((sent) => nameOf(sent) === 'UPDATE agent TASK_RUNNING').map(ask)
+  const reason = /launch timeout.* old executor ignores that launch: it waits 60 s/
+  expect(answers).toMatchObject(Array(2).fill({ brief: '366 s later', reason: expect.stringMatching(reason) }))
+  expect(summaryOf(answers[1].branch)).toMatch(reason)
+  expect(summaryOf(answers[1].branch, 'zh')).toContain('旧执行器忽略了这次启动')
 })
 
 describe('a lost message of BCS', () => {

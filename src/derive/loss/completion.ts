@@ -1,10 +1,12 @@
 /** Finds the record at which a scheduler sees a launch complete. */
 import type { Launch } from '#model/loss.ts'
+import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { readAppSummary } from '#model/trace/appPoints.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { appAt } from '../trace/seriesIndex.ts'
 import { findMessage, isLost } from './messages.ts'
 
 /** Null if that does not happen up to the record `last`. */
@@ -18,10 +20,30 @@ export function completionOf(trace: TraceStore, launch: Launch, last = trace.cou
     const app = readAppSummary(trace, series, k)
     if (!app || app.gone) continue
     const isComplete = (app.serving ?? app.running) >= app.wanted && app.deployments.length === 0
-    if (isComplete && hasBegun) return series.ordinals[k] as number
+    if (isComplete && hasBegun && !countsBrokenPod(trace, launch, series.ordinals[k] as number))
+      return series.ordinals[k] as number
     hasBegun ||= !isComplete
   }
   return null
+}
+
+/**
+ * Marathon takes a pod for running while any container runs and none starts. So when it kills an overdue pod, the
+ * pod may count as running between the ends of two containers. Source: Instance.scala, conditionFromTasks.
+ */
+function countsBrokenPod(trace: TraceStore, launch: Launch, ordinal: number): boolean {
+  const tasks = appAt(trace, launch.framework, launch.app ?? '', ordinal)?.point.tasks ?? []
+  const counted = new Set(tasks.flatMap(({ id, leaves }) => (leaves ? [] : (podLaunchOf(id) ?? []))))
+  if (counted.size === 0) return false
+  return [...taskRecordsOf(trace, launch, ordinal)].some(
+    (record) => trace.nameAt(record) === 'TASK_KILLED' && counted.has(podLaunchOf(trace.taskIdAt(record)) ?? ''),
+  )
+}
+
+/** What the containers of one launch of a pod have in common. Null for any other task. */
+function podLaunchOf(taskId: string): string | null {
+  const task = parsePodTaskId(taskId)
+  return task && `${task.instance} ${task.incarnation}`
 }
 
 function arrivalOfRequest(trace: TraceStore, { request, fromMs }: Launch): number | null {

@@ -1,7 +1,7 @@
 /** Puts the effects of a lost message into sentences, for chapters, the summary, the caption and the map. */
 import { LOSS_EFFECTS_TEXTS } from '#content/locales/features/lossEffects.ts'
 import type { Params } from '#content/locales/words.ts'
-import type { Launch, LossEffects, Stall } from '#model/loss.ts'
+import type { Launch, LossEffects, Repair, Stall } from '#model/loss.ts'
 import { agentOf } from '#model/roles.ts'
 import { shortCauseText } from '../overview/lines/why.ts'
 import { nonEmptyTexts, type OptionalTexts, type Phrases } from '../overview/phrases.ts'
@@ -16,7 +16,7 @@ export function lossSentences(phrases: Phrases, effects: LossEffects, launch: La
   return nonEmptyTexts([
     // Source: exec/exec.cpp, runTask.
     name === 'ExecutorRegisteredMessage' && lossText(phrases, 'driverIgnores'),
-    repairText(phrases, effects),
+    ...repairTexts(phrases, effects.repair, effects.lostAtMs),
     openOfferText(phrases, effects),
     ...(stall && launch ? stallTexts(phrases, effects, stall, launch) : []),
     to === 'client' && lossText(phrases, /^\d{3}$/.test(name) ? 'client.answer' : 'client.event'),
@@ -34,11 +34,13 @@ export function completionText(phrases: Phrases, { completeAtMs }: LossEffects, 
   return lossText(phrases, launch.isChange ? 'complete.change' : 'complete', params)
 }
 
-function repairText(phrases: Phrases, { repair, lostAtMs }: LossEffects): string | null {
-  if (!repair) return null
-  const { kind, by, atMs, state = '' } = repair
-  const params = { by: phrases.framework(by), time: roundedDuration(phrases, atMs - lostAtMs), state }
-  return lossText(phrases, `repair.${kind}`, { ...params, at: phrases.timestamp(atMs) })
+/** `time` counts from the loss, or from the repair before. */
+function repairTexts(phrases: Phrases, repair: Repair | null, lostAtMs: number): readonly string[] {
+  if (!repair) return []
+  const { kind, by, atMs, state = '', after = null } = repair
+  const time = roundedDuration(phrases, atMs - (after?.atMs ?? lostAtMs))
+  const params = { by: phrases.framework(by), time, state, at: phrases.timestamp(atMs) }
+  return [...repairTexts(phrases, after, lostAtMs), lossText(phrases, `repair.${kind}`, params)]
 }
 
 /** Whole seconds from 10 s on: the latencies of single messages do not matter there. */

@@ -48,6 +48,8 @@ const TIMER_RULES: Readonly<Record<string, TimerRule>> = {
   killRetry: { kind: 'killRetry', repairs: /^kill/i },
   httpTimeout: { kind: 'requestTimeout', repairs: HTTP, awaitsAnswer: true },
   reap: { kind: 'executorExit', repairs: UPDATE, onlyIf: isLastReportOfReapedExecutor },
+  // Source: default_executor.cpp, _shutdown and launchGroup.
+  selfExit: { kind: 'executorGivesUp', repairs: /^UPDATE$/, onlyIf: isFromExitingExecutor },
   reviveRepeat: { kind: 'revive', repairs: REVIVE },
   reviveInterval: { kind: 'revive', repairs: REVIVE },
   offerTimeout: { kind: 'offerTimeout', repairs: /^(?:ResourceOffersMessage|OFFERS|ACCEPT|DECLINE)$/ },
@@ -62,7 +64,10 @@ export function repairOf(run: RunIndex, sent: number, last: number): Repair | nu
   const { trace } = run
   const news = [...taskNews(run, sent, last), ...offerNews(trace, sent, last), ...repeatedCalls(trace, sent, last)]
   const timers = news.flatMap((record) => timerBehind(run, record, sent) ?? [])
-  return timers.sort((a, b) => a.atMs - b.atMs).at(-1) ?? laterMessage(run, sent, last)
+  const latest = timers.sort((a, b) => a.atMs - b.atMs).at(-1)
+  if (latest?.kind !== 'executorGivesUp') return latest ?? laterMessage(run, sent, last)
+  const after = timers.findLast(({ kind }) => kind !== latest.kind)
+  return after ? { ...latest, after } : laterMessage(run, sent, last)
 }
 
 /** The records at which the scheduler first hears of each state of the message's tasks. */
@@ -101,6 +106,10 @@ function nextArriving(trace: TraceStore, sent: number, last: number, matches: (i
 function isLastReportOfReapedExecutor(run: RunIndex, sent: number, timer: number): boolean {
   const isEnd = isTerminal(run.trace.bodyString(sent, 'state') ?? '')
   return isEnd && run.from(sent).role === 'execdriver' && run.from(timer).role === 'agent'
+}
+
+function isFromExitingExecutor({ trace }: RunIndex, sent: number, timer: number): boolean {
+  return trace.fromAt(sent) === trace.fromAt(timer).replace(/^executor:/, 'execdriver:')
 }
 
 /** Whether a message is BCS' CreateProcess or its answer. The executor repeats its polls, but never this call. */

@@ -10,6 +10,8 @@ export default {
   'repair.createTimeout':
     'The executor’s request times out after {time}. It reports the task as failed, and does not ask again.',
   'repair.executorExit': 'The executor exits {time} later, and {by} reports the task’s end in its place.',
+  'repair.executorGivesUp':
+    'The old executor ignores that launch: it waits {time} for the lost update’s acknowledgement before it exits.',
   'repair.revive': '{by} repeats its revive after {time}, asking for offers again.',
   'repair.offerTimeout': 'The master’s offer timeout takes the offer back, {time} after the loss.',
   'repair.registrationRetry': 'The registration gets no answer, and is repeated after {time}.',
