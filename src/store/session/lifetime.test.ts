@@ -1,6 +1,7 @@
+import { withoutOrphans } from '#model/scenario/orphans.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { closeComparison, startComparison } from '../compare/comparing.ts'
-import { openBuiltIn } from '../links/opening.ts'
+import { openBuiltIn, openScenarioInput } from '../links/opening.ts'
 import { openLink } from '../links/openLink.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
@@ -108,6 +109,28 @@ describe('Start again', () => {
     app.intents.act({ do: 'crashMaster' }, 'crash')
     startAgain(app)
     expect(branch().document).toEqual({ ...original, agents: [...agents, { id: 'mine' }] })
+  })
+
+  it('restores a removed framework with its tasks and executors, where they still fit', async () => {
+    const { app, branch } = await opened()
+    const agentOf = (id: string) => ({
+      id,
+      resources: 'cpus:4;mem:1024',
+      tasks: [
+        { id: `a-${id}`, framework: 'kept', resources: 'cpus:1' },
+        { id: `b-${id}`, framework: 'etl', resources: 'cpus:1', executor: 'e' },
+      ],
+      executors: [{ id: 'e', framework: 'etl' }],
+    })
+    const [same, shrunk] = [agentOf('same'), agentOf('shrunk')]
+    const frameworks = ['kept', 'etl'].map((id) => ({ id, kind: 'batch' }))
+    expect(openScenarioInput(app.opener, { version: 1, agents: [same, shrunk], frameworks })).toEqual([])
+    const original = branch().document
+    const agents = [same, { ...shrunk, resources: 'cpus:1;mem:1024' }]
+    const edited = withoutOrphans({ ...original, agents, frameworks: original.frameworks.slice(0, 1) }).document
+    expect(app.intents.edit(edited, 'edit')).toEqual([])
+    startAgain(app)
+    expect(branch().document).toEqual({ ...original, agents: [same, edited.agents[1]] })
   })
 
   it('once undone, does not come back with the Undo of a revision', async () => {

@@ -4,7 +4,8 @@
  */
 import shellTexts from '#content/locales/en/shell.ts'
 import { withoutOrphans } from '#model/scenario/orphans.ts'
-import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import { builtIn, initialCursorOf } from '../links/builtIn.ts'
@@ -20,6 +21,34 @@ function openedDocument(session: Session): ScenarioDocument {
   return builtIn(session.base) ?? beforeEdits
 }
 
+/** A task or an executor that runs on an agent from the start. */
+type Initial = { readonly id: string; readonly framework: string }
+
+/** The edited agents. Removing a framework has taken its tasks and executors off them, which return with it. */
+function withTasksOfRemovedFrameworks(edited: ScenarioDocument, opened: ScenarioDocument): readonly AgentDocument[] {
+  const remaining = new Set(edited.frameworks.map(({ id }) => id))
+  if (opened.frameworks.every(({ id }) => remaining.has(id))) return edited.agents
+  const isRemoved = ({ framework }: Initial): boolean => !remaining.has(framework)
+  const restored = <T extends Initial>(original: readonly T[], present: readonly T[] = []): readonly T[] => {
+    // An unedited agent gets its former order back, and so the same run.
+    const placeOf = ({ id, framework }: T) => original.findIndex((one) => one.id === id && one.framework === framework)
+    return [...original.filter(isRemoved), ...present].sort((a, b) => placeOf(a) - placeOf(b))
+  }
+  const originals = new Map(opened.agents.map((agent) => [agent.id, agent]))
+  const agents = edited.agents.map((agent) => {
+    const { tasks, executors } = originals.get(agent.id) ?? {}
+    return {
+      ...agent,
+      ...(tasks?.some(isRemoved) && { tasks: restored(tasks, agent.tasks) }),
+      ...(executors?.some(isRemoved) && { executors: restored(executors, agent.executors) }),
+    }
+  })
+  // An agent that has been made too small for them stays as it is.
+  const parsed = parseScenario(withoutOrphans({ ...opened, agents }).document)
+  const invalid = new Set(parsed.ok ? [] : parsed.error.map(({ path }) => /^\/agents\/(\d+)/.exec(path)?.[1]))
+  return edited.agents.map((agent, index) => (invalid.has(String(index)) ? agent : (agents[index] ?? agent)))
+}
+
 /** An agent that the user added during the run is there from the start. One that the scenario adds keeps its time. */
 function withAgentsOf(edited: ScenarioDocument, opened: ScenarioDocument): ScenarioDocument {
   const isAddition = (action: Action) => action.do === 'addAgent'
@@ -30,7 +59,7 @@ function withAgentsOf(edited: ScenarioDocument, opened: ScenarioDocument): Scena
     for (const version of versions) additions.delete(version)
     return versions.map(({ agent }) => ({ ...action, agent }))
   })
-  const agents = [...edited.agents, ...[...additions].map(({ agent }) => agent)]
+  const agents = [...withTasksOfRemovedFrameworks(edited, opened), ...[...additions].map(({ agent }) => agent)]
   const { document } = withoutOrphans({ ...opened, agents, ...(actions && { actions }) })
   return sameDocument(document, opened) ? opened : document
 }
