@@ -43,7 +43,10 @@ export const liveStore = createStore<LiveClusterState>(() => ({
 }))
 
 /** Whether the open branch shows the live cluster. */
-export function isLive({ workspace, current }: Session, { shownIn }: LiveClusterState = liveStore.getState()): boolean {
+export function isLive(
+  { workspace, current }: Session,
+  { shownIn }: Pick<LiveClusterState, 'shownIn'> = liveStore.getState(),
+): boolean {
   return shownIn !== null && shownIn.workspace === workspace && shownIn.branch === current
 }
 

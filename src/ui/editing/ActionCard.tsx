@@ -3,12 +3,12 @@ import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import type { Names } from '#derive/timeline/types.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
 import { type TimedEntry, timeOfEntry, withEntryMoved } from '#model/scenario/timedEntries.ts'
-import { isLive } from '#store/live/live.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useRef, useState } from 'react'
 import { parseAmountField } from '../panels/act/submit/shortForm.ts'
 import { Button } from '../widgets/Button.tsx'
-import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useWords } from '../widgets/context.ts'
+import { useIsLive } from '../widgets/useIsLive.ts'
 import { useFocusWhileOpen } from '../widgets/focus.ts'
 import { useListener } from '../widgets/useListener.ts'
 import { applyEdit, refusalSentence } from './applyEdit.ts'
@@ -73,7 +73,7 @@ export function ActionCard({ entries, x, y, names, onClose }: ActionCardProps): 
   const { t } = words
   const card = useRef<HTMLDivElement>(null)
   const document = useDocument()
-  const isLiveRun = useSession(isLive)
+  const isLiveRun = useIsLive()
   const [chosen, setChosen] = useState(entries[0])
   const entry = entries.includes(chosen) ? chosen : entries[0]
   useFocusWhileOpen(card)

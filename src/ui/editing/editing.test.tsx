@@ -99,10 +99,7 @@ it('says that the past of a live session cannot be edited', async () => {
     </>,
   )
   onTestFinished(() => liveStore.setState({ shownIn: null }))
-  act(() => {
-    liveStore.setState({ shownIn: { workspace: app.store.getState().workspace, branch: 'b0' } })
-    app.intents.setPlaying(false)
-  })
+  act(() => liveStore.setState({ shownIn: { workspace: app.store.getState().workspace, branch: 'b0' } }))
   expect(screen.getAllByText(/the past cannot be edited/)).toHaveLength(2)
   expect(field('CPUs').closest('fieldset').disabled).toBe(true)
   expect(screen.queryByRole('button', { name: 'Delete' })).toBeNull()

@@ -3,11 +3,11 @@
  * panel on the right, timeline and play bar. Smaller screens have a separate caption, and the panels in a bottom sheet.
  * Three modes show less: `embed` (inside another site), `presenting` (a lesson as slides), and comparing two runs.
  */
-import { isLive, liveStore } from '#store/live/live.ts'
 import { dockStore } from '#store/session/dock.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { useIsLive } from '../widgets/useIsLive.ts'
 import { useScreenSize } from '../widgets/media.ts'
 import { DeferUntilDiagramDrawn, DeferUntilRecordsArrive } from './DeferUntilDiagramDrawn.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
@@ -64,8 +64,7 @@ interface CentreProps {
 
 function Centre({ comparedId, hasClusterStrip, hasRightColumn }: CentreProps): ReactNode {
   const hasContextMenu = useOpenPanels((s) => s.menu !== null)
-  const hasLiveCluster = useStore(liveStore, (state) => state.shownIn !== null)
-  const isShownLive = useSession((session) => hasLiveCluster && isLive(session))
+  const isShownLive = useIsLive()
   const dockedTab = useStore(dockStore, (state) => state.tab)
   const { t } = useWords()
   const coveringTab = hasRightColumn || comparedId !== null ? null : dockedTab

@@ -2,12 +2,12 @@
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { type Extent, extentOf } from '#derive/timeline/extent.ts'
 import type { SceneContext } from '#derive/timeline/scene.ts'
-import { isLive } from '#store/live/live.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { textWidth } from '../widgets/textWidth.ts'
-import { useApp, useSession } from '../widgets/context.ts'
+import { useApp } from '../widgets/context.ts'
+import { useIsLive } from '../widgets/useIsLive.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { ResizeEdge, Tools } from './Controls.tsx'
@@ -32,7 +32,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   const height = useTracksHeight(screenSize)
   const rows = useRows(branches, screenSize, height)
   const zoom = useStore(timelineView, (view) => view.zoom)
-  const isLiveRun = useSession(isLive)
+  const isLiveRun = useIsLive()
   // The axis' time range is frozen while the user drags the slider, so that it does not shift under the pointer.
   const [frozenExtent, setFrozenExtent] = useState<Extent | null>(null)
   const currentExtent = useMemo(() => {

@@ -3,7 +3,6 @@ import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { findAgent } from '#model/scenario/agentEdits.ts'
-import { isLive } from '#store/live/live.ts'
 import { type ActionDraft, clusterStatusAt, noEffectReason } from '#store/session/possible.ts'
 import { type CSSProperties, type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { componentActionMenu } from '../../../acting/actionMenus.ts'
@@ -11,7 +10,8 @@ import { AgentFields } from '../../../editing/AgentFields.tsx'
 import { removeAgent } from '../../../editing/removals.ts'
 import { useDocument } from '../../../editing/useDocument.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
-import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { useIsLive } from '../../../widgets/useIsLive.ts'
 import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { shortTaskId } from '../../../widgets/names.ts'
@@ -71,7 +71,7 @@ export function AgentEditor({ id }: { readonly id: string }): ReactNode {
   const words = useWords(EDITING_TEXTS)
   const clusterWords = useSceneContext().words
   const element = useRef<HTMLElement>(null)
-  const isLiveRun = useSession(isLive)
+  const isLiveRun = useIsLive()
   const document = useDocument()
   const found = useMemo(() => findAgent(document, id), [document, id])
   useRefocusOnRemoval(element)
