@@ -38,7 +38,7 @@ interface CursorProps extends Plot {
   readonly seenMs?: number
 }
 
-/** The cursor's line and time label, with an overlay that dims the bars from the cursor to `seenMs`. */
+/** The cursor's line and time label, with an overlay that dims what the user has seen after the cursor. */
 export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps & { readonly at: number }): ReactNode {
   const words = useWords(TIMELINE_TEXTS)
   const x = axis.x(at)
@@ -48,7 +48,8 @@ export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps &
   // The label is centred on the cursor, but stays inside the timeline.
   const labelX = Math.min(width - labelWidth, Math.max(0, left + x - labelWidth / 2))
   const isVisible = x >= -0.5 && x <= axis.width + 0.5
-  const dimmedWidth = Math.max(0, Math.round(axis.x(seenMs) - Math.max(0, x)))
+  // The overlay reaches the right edge, because the last label of a track can stand beyond the end of its bar.
+  const dimmedWidth = Math.round(axis.x(seenMs) - Math.max(0, x)) > 0 ? width : 0
   const element = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const timeline = element.current?.parentElement

@@ -17,7 +17,7 @@ import { selectTarget, useSceneContext } from './useCluster.ts'
 import { barScale, summedBar } from './bars.ts'
 import { agentBar } from './taskBlocks.ts'
 import { agentSummary } from './cards.ts'
-import { statusTone } from './notes.ts'
+import { activityInBar, agentCardNotes, statusTone } from './notes.ts'
 
 const MAX_ROWS = 3
 const COLUMN_GAP = 12
@@ -46,7 +46,7 @@ function memoryBar(view: ClusterView, agent: AgentView, left: number): Scene {
   }
 }
 
-/** `agent-1 [task][task]   2 CPUs free`. An inactive agent has its status in place of the free amount. */
+/** `agent-1 [task][task]   2 CPUs free`. An offer, a decline or a status replaces the free amount. */
 function agentRow(view: ClusterView, agent: AgentView): Scene {
   const { words, width } = view
   const key = `agent ${agent.id}`
@@ -62,7 +62,9 @@ function agentRow(view: ClusterView, agent: AgentView): Scene {
   const taskBoxes = bar.filter((box) => box.label !== undefined || box.target)
   const hasSpace = (text: string) =>
     taskBoxes.every((box) => box.x + box.width <= textRight - textWidth(text) - TEXT_PADDING)
-  const textsLongestFirst = isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(view, agent)]
+  const activity = activityInBar(agentCardNotes(words, view, agent))
+  const activeTexts = activity ?? [words.t('strip.free', { amount }), amount]
+  const textsLongestFirst = isActive ? activeTexts : [agentSummary(view, agent)]
   const text = textsLongestFirst.find(hasSpace)
   const labels: Label[] = [{ key, x: 0, y: ROW_HEIGHT / 2, text: truncate(agent.id, NAME_WIDTH - 2), tone }]
   if (text)

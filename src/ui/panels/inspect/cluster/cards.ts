@@ -19,7 +19,7 @@ import { agentBar } from './taskBlocks.ts'
 import { amountsText, nonZeroAmountsText, ownerName, CPUS_AND_MEM } from './clusterText.ts'
 import type { Note } from './fitNote.ts'
 import { resourcesToDraw, type ClusterView } from './model.ts'
-import { agentCardNotes, statusTone } from './notes.ts'
+import { activityInBar, agentCardNotes, statusTone } from './notes.ts'
 import { type Box, type Label, type Rect, type Scene, stackVertically, onCard, paragraph, shifted } from './scene.ts'
 
 const CARD_GAP = 3
@@ -121,7 +121,7 @@ function cpuRow(view: ClusterView, bar: Bar, agent: AgentView, notes: readonly N
   const blocks = boxes.filter(({ variant }) => variant !== 'track' && variant !== 'hatched')
   const right = scale(agent.total.cpus) - LABEL_GAP
   const room = right - (max(blocks, ({ x, width }) => x + width) ?? scale(0)) - 2
-  const activity = notes.find(({ inBar }) => inBar)?.inBar
+  const activity = activityInBar(notes)
   const free = view.words.t('strip.free', { amount: amountText(view.words, 'cpus', agent.unused.cpus) })
   const text = (activity ?? [free]).find((candidate) => textWidth(candidate) <= room)
   if (text && agent.status === 'active')

@@ -22,6 +22,9 @@ export function agentCardNotes(words: ClusterWords, model: ClusterModel, agent: 
   return count > 0 ? [...notes, { text: words.t('note.updates', { count }) }] : notes
 }
 
+/** The texts, longest first, that an agent's CPU bar shows in place of its free amount. */
+export const activityInBar = (notes: readonly Note[]): Note['inBar'] => notes.find(({ inBar }) => inBar)?.inBar
+
 /** Returns only the most important kind of note that applies. `model.fit` says where a waiting instance fits. */
 function activeAgentNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const aboutFit = fitNote(words, model.fit, agent)
