@@ -1,6 +1,6 @@
 /**
  * First script of the page. Loads either the story (the guided introduction) or the lab (the full simulator UI), and
- * meanwhile starts the simulator's worker or fetches the precomputed start of the run's trace.
+ * meanwhile starts the story's worker or fetches the precomputed start of the lab's trace.
  */
 import type { PageApi } from '#store/api/pageApi.ts'
 import { startFirstWorker } from './simulator.ts'
@@ -12,7 +12,6 @@ function fetchRecords(url: string): Promise<string | null> {
 }
 
 async function openLab(recordsUrl: string | undefined): Promise<PageApi> {
-  if (recordsUrl === undefined) startFirstWorker()
   const records = recordsUrl === undefined ? null : fetchRecords(recordsUrl)
   return (await import('./main.tsx')).openLab(null, records)
 }

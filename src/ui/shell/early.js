@@ -58,8 +58,11 @@ const prefetch = (href) =>
     .then((response) => response.blob())
     .catch(() => null)
 const loadWorker = () => FILES.worker.filter((file) => !firstFiles.some(([, href]) => href === file)).map(prefetch)
-const loadNext = () => (opens === 'lab' ? FILES.diagram.map(preload) : loadWorker())
+// The worker comes last: the page can start without it, and does so while it loads.
+const loadNext = async () => {
+  if (opens === 'lab') await Promise.all(FILES.diagram.map(preload))
+  if (opens === 'story' || !hasRecords) void loadWorker()
+}
 // Request the next files when only one of the first is pending, so that the page starts while they load.
 let missing = firstFiles.length
 for (const loaded of firstFiles.map(preload)) void loaded.then(() => (missing -= 1) === 1 && loadNext())
-if (opens === 'lab' && !hasRecords) void loadWorker()
