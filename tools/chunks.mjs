@@ -12,7 +12,7 @@ const STRIP = /\/ClusterStrip\.tsx$/
 const CLUSTER = /\/Cluster\.tsx$/
 const COLUMN = /\/ClusterColumn\.tsx$/
 const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|BreakMenu|Caption|Definition)\.tsx$/
-const SAVING = /\/src\/store\/.*\/(writeLink|autosave|workspaceStore|indexedDb|offline)\.ts$/
+const SAVING = /\/src\/store\/.*\/(writeLink|autosave|workspaceStore|indexedDb|offline|startAgain)\.ts$/
 /** Later parts of the lab that share a module with the story, and must not load the rest of it. */
 const SHARING = /\/DropOverlay\.tsx$|\/locales\/\w+\/index\.ts$/
 const SCENARIOS = /\/src\/content\/scenarios\/index\.ts$/
