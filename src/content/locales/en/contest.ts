@@ -1,6 +1,9 @@
 /** The page's chapter about competing frameworks. */
 export default {
-  'contest.unused': { one: '{count} offer is declined', other: '{count} offers are declined' },
+  'contest.unused': {
+    one: '{count} offer of leftovers is declined',
+    other: '{count} offers of leftovers are declined',
+  },
   'contest.earlier': {
     one: '{count} earlier row: go back to see it',
     other: '{count} earlier rows: go back to see them',

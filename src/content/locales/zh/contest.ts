@@ -1,5 +1,5 @@
 export default {
-  'contest.unused': '{count} 份邀约被拒绝',
+  'contest.unused': '{count} 份剩余资源的邀约被拒绝',
   'contest.earlier': '此前还有 {count} 行，后退即可查看',
   'contest.label': '{names} 竞争资源',
   'contest.offer': '把 {agent} 邀约给 {who}',
