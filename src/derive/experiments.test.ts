@@ -1,3 +1,4 @@
+// @module-tag long
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { simulate } from '#sim/simulate.ts'

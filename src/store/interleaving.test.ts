@@ -1,3 +1,4 @@
+// @module-tag long
 /** However openings, edits, playback, storage and the worker interleave, the address gives the screen. */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { en } from '#content/locales/en/index.ts'

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, it } from 'vitest'
 import { explain } from '#derive/why/explain.ts'
 import { FULL_BUDGET } from './budget.ts'

@@ -1,3 +1,4 @@
+// @module-tag long
 import { en } from '#content/locales/en/index.ts'
 import { STATE_MEANINGS_TEXTS } from '#content/locales/features/stateMeanings.ts'
 import { makeWords } from '#content/locales/words.ts'

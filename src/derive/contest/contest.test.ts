@@ -1,3 +1,4 @@
+// @module-tag long
 import { TWO_FRAMEWORKS } from '#content/scenarios/two-frameworks.ts'
 import { describe, expect, it } from 'vitest'
 import { runOf, WORDS } from '../diagram/diagram.fixture.ts'

@@ -1,3 +1,4 @@
+// @module-tag long
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'

@@ -1,3 +1,4 @@
+// @module-tag long
 /** Lines that must look beyond the events of their own chapter. */
 import { describe, expect, it } from 'vitest'
 import { explain } from '../why/explain.ts'

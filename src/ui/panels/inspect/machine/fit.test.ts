@@ -1,3 +1,4 @@
+// @module-tag long
 import { en } from '#content/locales/en/index.ts'
 import { makeWords, type Words } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
