@@ -58,10 +58,10 @@ function agentRow(view: ClusterView, agent: AgentView): Scene {
   const tone = statusTone(agent.status)
   const textRight = scale(agent.total.cpus) - TEXT_PADDING
   const amount = amountText(words, 'cpus', agent.unused.cpus)
-  // Omit a text that would cover a task. An agent in trouble is still recognizable by its red name.
+  // Omit a text that would cover a task or the name. An agent in trouble is still recognizable by its red name.
   const taskBoxes = bar.filter((box) => box.label !== undefined || box.target)
-  const hasSpace = (text: string) =>
-    taskBoxes.every((box) => box.x + box.width <= textRight - textWidth(text) - TEXT_PADDING)
+  const freeLeft = max(taskBoxes, (box) => box.x + box.width) ?? scale(0)
+  const hasSpace = (text: string) => freeLeft <= textRight - textWidth(text) - TEXT_PADDING
   const activity = activityInBar(agentCardNotes(words, view, agent))
   const activeTexts = activity ?? [words.t('strip.free', { amount }), amount]
   const textsLongestFirst = isActive ? activeTexts : [agentSummary(view, agent)]
