@@ -5,6 +5,7 @@ import type { Words } from '#content/locales/words.ts'
 import { ADDED_KINDS, type AddedKind, nextAgent, withFramework } from '#derive/cluster/additions.ts'
 import { withTeams } from '#derive/contest/teams.ts'
 import type { App } from '#store/app.ts'
+import { afterSettling } from '#store/playback/settling.ts'
 import { currentBranch, shownMoment } from '#store/session/session.ts'
 import { showColumnTab } from '#store/session/sidePanels.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
@@ -18,18 +19,23 @@ export function addAgentEntry(app: App, words: Words): MenuAction {
 }
 
 export function addTeams(app: App, words: Words): void {
-  const session = app.store.getState()
-  const document = withTeams(currentBranch(session).document, shownMoment(session))
-  if (!document || !editScenario(app, words, document)) return
-  showColumnTab(app, 'shares')
-  showOutcome(app, Math.floor(session.cursor.at) + 1)
+  afterSettling(app, words, (atMs) => {
+    const session = app.store.getState()
+    const document = withTeams(currentBranch(session).document, shownMoment(session))
+    if (!document || !editScenario(app, words, document)) return false
+    showColumnTab(app, 'shares')
+    showOutcome(app, atMs)
+    return true
+  })
 }
 
 function addFramework(app: App, words: Words, kind: AddedKind): void {
-  const session = app.store.getState()
-  const { document, scenario } = currentBranch(session)
-  const atMs = Math.floor(session.cursor.at) + 1 // The next whole ms: what was already shown must not change.
-  if (editScenario(app, words, withFramework(document, scenario, kind, atMs))) showOutcome(app, atMs)
+  afterSettling(app, words, (atMs) => {
+    const { document, scenario } = currentBranch(app.store.getState())
+    const isAdded = editScenario(app, words, withFramework(document, scenario, kind, atMs))
+    if (isAdded) showOutcome(app, atMs)
+    return isAdded
+  })
 }
 
 export function addFrameworkMenu(app: App, words: Words): readonly MenuGroup[] {

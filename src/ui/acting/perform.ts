@@ -1,6 +1,6 @@
 /**
- * Performs a user's action: adds it to the scenario one millisecond after the cursor, from where the run is simulated
- * again and played to the action's outcome. A `draft` is an action that has no time yet.
+ * Performs a user's action: adds it to the scenario after the cursor, from where the run is simulated again and played
+ * to the action's outcome. A `draft` is an action that has no time yet.
  */
 import { translatedError } from '#content/locales/errorText.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
@@ -12,6 +12,7 @@ import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
+import { afterSettling } from '#store/playback/settling.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { showColumnTab } from '#store/session/sidePanels.ts'
 import { focusResultAfterDialog } from '../widgets/focus.ts'
@@ -22,9 +23,17 @@ import { branchNameFromAction } from './branchName.ts'
 
 /** Returns the errors if the scenario cannot contain the action. If the cluster refuses it later, a notice says why. */
 export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
-  const atMs = Math.floor(app.store.getState().cursor.at) + 1
-  const errors = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
-  if (errors.length > 0) return errors
+  let errors: readonly ParseIssue[] = []
+  const act = (atMs: number): boolean => {
+    errors = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
+    if (errors.length === 0) followAction(app, words, draft, atMs)
+    return errors.length === 0
+  }
+  afterSettling(app, words, act, draft)
+  return errors
+}
+
+function followAction(app: App, words: Words, draft: ActionDraft, atMs: number): void {
   const { dialog, lesson } = app.panels.getState()
   // The dialog `submit` predicts Marathon's response to an app or pod, and reports a refusal itself.
   const isAppOrPod = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
@@ -33,7 +42,6 @@ export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft
   const setsWeightOrQuota = TRAITS[draft.do].subject === 'role'
   if (setsWeightOrQuota && lesson === null) showOutcomeInShares(app, atMs)
   else showOutcome(app, atMs)
-  return []
 }
 
 /** Returns false if the scenario cannot contain the action; a notice then says why. */

@@ -2,7 +2,7 @@
 export default {
   title: 'All actions',
   what: 'Action',
-  note: 'The action runs one millisecond after the current moment.',
+  note: 'The action runs at once. At a result, the cluster first settles for a few seconds.',
   do: 'Run',
   optional: '{key} (optional)',
   notJson: 'this is not valid JSON',

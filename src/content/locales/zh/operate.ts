@@ -1,7 +1,7 @@
 export default {
   title: '其他操作',
   what: '操作',
-  note: '操作将在当前时刻的 1 毫秒后执行。',
+  note: '操作会立即执行。如果停在某个结果上，会先等几秒，让集群稳定下来。',
   do: '执行',
   optional: '{key}（可选）',
   notJson: '这不是有效的 JSON',

@@ -25,6 +25,7 @@ import { podRequest } from '#model/marathon/podDocument.ts'
 import type { JsonDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import type { RefusedApp, UnknownFile } from '#store/links/importPlan.ts'
+import { afterSettling } from '#store/playback/settling.ts'
 import { withActionAfter } from '#store/session/userEdits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -145,14 +146,13 @@ function groupOutcomes(file: ReadFile, group: JsonDocument, cluster: ClusterView
   return [...refused, ...accepted.map((app) => appSubmission(app, { isUpdate: isValidUpdate(app, cluster) }))]
 }
 
-/** Adds all requests to the scenario, 1 ms after the playback cursor; returns false if the edit is invalid. */
-export function submitAll(
-  page: App,
-  words: Words,
-  framework: string,
-  { accepted, processes }: ValidatedImport,
-): boolean {
-  if (accepted.length + processes.length === 0) return true
+/** Adds all requests to the scenario as the user's next action; returns false if the edit is invalid. */
+export function submitAll(page: App, words: Words, framework: string, validated: ValidatedImport): boolean {
+  if (validated.accepted.length + validated.processes.length === 0) return true
+  return afterSettling(page, words, () => submitAfterCursor(page, words, framework, validated))
+}
+
+function submitAfterCursor(page: App, words: Words, framework: string, { accepted, processes }: ValidatedImport) {
   const { store, intents } = page
   const session = store.getState()
   let { document } = currentBranch(session)

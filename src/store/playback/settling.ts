@@ -1,0 +1,64 @@
+/**
+ * Lets the cluster settle before the user's next action. Playback pauses at a result while its last acknowledgements
+ * are still under way, so an action in the next millisecond would show a rare race instead of the usual case.
+ *
+ *     11.1 s   the result: /web runs
+ *     20 s     the next action: 5 to 10 s later, on a multiple of 5 s. The cursor skips the time between.
+ */
+import type { Words } from '#content/locales/words.ts'
+import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { momentAt } from '#derive/moment/moment.ts'
+import { isPauseAfterChange } from '#derive/moment/result.ts'
+import { actsOn } from '#model/actions/traits.ts'
+import type { App } from '../app.ts'
+import { isLive } from '../live/live.ts'
+import type { ActionDraft } from '../session/possible.ts'
+import { currentBranch, type Session, shownMoment } from '../session/session.ts'
+
+const SETTLE_MS = 5000
+
+/** The task, offer or message that the user has picked may be gone a few seconds later. */
+function hasFleetingTarget(draft: ActionDraft): boolean {
+  return 'task' in draft || actsOn(draft, 'task', 'offer') || draft.do === 'loseMessage' || draft.do === 'deliverAt'
+}
+
+/** A result stays in the caption when the user moves the cursor on. Their action then belongs to the time they chose. */
+function isAtFreshResult(session: Session, words: Words): boolean {
+  const now = shownMoment(session)
+  const { trace, scenario, ordinal, at } = now
+  const { isResult, chapter, row } = momentAt(now, session.view, words)
+  if (!isResult || !chapter || chapter.kind === 'start' || chapter.kind === 'import') return false
+  const overview = pageOverviewOf(trace, scenario, words)
+  const isPause = overview.settledAt(chapter.id) === ordinal || isPauseAfterChange(overview, now)
+  const sinceOrdinal = isPause ? ordinal : (row?.completeOrdinal ?? chapter.firstOrdinal)
+  return at - (trace.at[sinceOrdinal] ?? at) < SETTLE_MS
+}
+
+/** Null if the action happens at once. */
+function settledTimeMs({ store, panels }: App, words: Words, draft?: ActionDraft): number | null {
+  const session = store.getState()
+  const { lesson, editor } = panels.getState()
+  if (session.playing || isLive(session) || lesson !== null || editor !== null) return null
+  if ((draft && hasFleetingTarget(draft)) || !isAtFreshResult(session, words)) return null
+  const { at } = session.cursor
+  const settledMs = Math.ceil(at / SETTLE_MS + 1) * SETTLE_MS
+  const { actions, frameworks } = currentBranch(session).scenario
+  const ownTimes = [...actions.map(({ atMs }) => atMs), ...frameworks.map(({ startAtMs }) => startAtMs)]
+  return ownTimes.some((atMs) => atMs > at && atMs <= settledMs) ? null : settledMs
+}
+
+/**
+ * Calls `change` with the time of the user's next action, and with the cursor 1 ms before that time. If `change`
+ * returns false, because the scenario refuses it, the cursor stays where it was.
+ */
+export function afterSettling(app: App, words: Words, change: (atMs: number) => boolean, draft?: ActionDraft): boolean {
+  const { cursor } = app.store.getState()
+  const atMs = settledTimeMs(app, words, draft)
+  if (atMs === null) return change(Math.floor(cursor.at) + 1)
+  const { id, trace, seen, simulatedUntilMs } = currentBranch(app.store.getState())
+  app.intents.seek({ ordinal: trace.ordinalAt(Math.min(atMs - 1, simulatedUntilMs)), at: atMs - 1 })
+  if (change(atMs)) return true
+  app.intents.seek(cursor)
+  app.opener.writer.setBranch(id, { seen })
+  return false
+}
