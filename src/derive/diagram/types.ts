@@ -58,7 +58,10 @@ export interface Fold {
   readonly isOpen: boolean
 }
 
-export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' | 'isTrouble'> {
+/** What only the Overview's rows know of themselves. */
+type OverviewFacts = Partial<Pick<OverviewRow, 'events' | 'tasks' | 'decision'>>
+
+export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' | 'isTrouble'>, OverviewFacts {
   /** The records that the row stands for; of a message, its `sent` record. */
   readonly records: readonly Ordinal[]
   /** The record at which the row is complete, and the Next button stops. Infinity while its message is in flight. */

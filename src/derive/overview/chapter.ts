@@ -10,6 +10,7 @@
  */
 import type { Decision } from '../drf/decision.ts'
 import type { Owner } from '../trace/owners.ts'
+import type { EventKind } from './scan/eventKinds.ts'
 
 export type Outcome = 'running' | 'waiting' | 'failing' | 'finished' | 'stopped' | 'refused'
 
@@ -66,6 +67,8 @@ export interface OverviewRow {
   readonly endsTasks?: boolean
   /** The ordinals of the row's messages or events, in ascending order. */
   readonly records: readonly number[]
+  /** The kind of the row's events, and their records without those of repetitions. Absent for a note that sums up. */
+  readonly events?: { readonly kind: EventKind; readonly records: readonly number[] }
   /** The record at which the row is complete, where playback stops; Infinity while a message is under way. */
   readonly completeOrdinal: number
   readonly caption: Caption

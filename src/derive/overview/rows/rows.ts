@@ -55,7 +55,8 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
   const arrows = arrowsOf(context)
   const hasLostMessage = arrows.some(({ fate }) => fate === 'lost')
   // The row also stands for the `folded` events, which repeat its own and get no rows.
-  const records = [...plan.events, ...plan.folded].flatMap((event) => ordinalsOfEvent(event, cursor))
+  const ownRecords = plan.events.flatMap((event) => ordinalsOfEvent(event, cursor))
+  const records = ownRecords.concat(plan.folded.flatMap((event) => ordinalsOfEvent(event, cursor)))
   const commonFields = {
     shape: shapeOf(context, arrows),
     hops: arrows,
@@ -63,6 +64,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
     owner: ownerOfRow(context),
     tasks: tasks.map(({ id }) => id),
     records: unique(records).sort((a, b) => a - b),
+    events: { kind: plan.kind, records: ownRecords },
     repeat: loopFrameOf(context, allPlans), // A frame around the row that counts the folded events: "3 more".
   }
   const id = `${chapter.id}/${plan.id}`
