@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test'
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
 import { expect, test } from './test.ts'
@@ -24,8 +24,8 @@ type Scenario = {
 }
 
 for (const lang of ['en', 'zh'] as const) {
-  const word = (key: keyof typeof EDITOR_TEXTS.en, n: number | string = ''): string =>
-    String(EDITOR_TEXTS[lang][key]).replace(/\{\w+\}/, String(n))
+  const word = (key: keyof TextsOf<'editor'>, n: number | string = ''): string =>
+    String(TEXTS[lang].editor[key]).replace(/\{\w+\}/, String(n))
 
   test(`roles are added in the form and run immediately, and the cursor keeps its moment (${lang})`, async ({
     page,
@@ -64,8 +64,8 @@ test('an app in the editor is recognized and converted to a scenario by a button
   const code = editor.getByRole('textbox', { name: mesoscope.word('editor.label') })
   await code.press('ControlOrMeta+a')
   await page.keyboard.insertText('{"id": "/web", "cmd": "sleep 600", }')
-  await editor.getByRole('button', { name: IMPORT_TEXTS.en['mend.clean'] }).click()
-  await expect(editor).toContainText(EDITOR_TEXTS.en.isApps)
-  await editor.getByRole('button', { name: EDITOR_TEXTS.en.makeScenario }).click()
+  await editor.getByRole('button', { name: TEXTS.en.import['mend.clean'] }).click()
+  await expect(editor).toContainText(TEXTS.en.editor.isApps)
+  await editor.getByRole('button', { name: TEXTS.en.editor.makeScenario }).click()
   await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"public_ip"')
 })

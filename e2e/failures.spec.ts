@@ -1,4 +1,4 @@
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -20,7 +20,7 @@ test('an app that outgrows its memory shows its failures, and more memory as the
   await page.keyboard.press('u')
   await expect(mesoscope.dialog.locator('[data-failures=memory]')).toContainText('Memory limit exceeded')
   // The fixes are listed once: in the dialog, or in the caption behind it.
-  await expect(page.getByRole('region', { name: WHY_TEXTS.en.fixes, includeHidden: true })).toContainText('256 MB', {
+  await expect(page.getByRole('region', { name: TEXTS.en.why.fixes, includeHidden: true })).toContainText('256 MB', {
     timeout: 60_000,
   })
 })

@@ -1,6 +1,5 @@
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
-import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
@@ -28,10 +27,10 @@ for (const lang of ['en', 'zh'] as const) {
       const lesson = new LessonPage(mesoscope, SAYING_NO, 2)
       await mesoscope.open('', `?lesson=${SAYING_NO.id}`)
       await expect(lesson.headline(0)).toBeVisible()
-      await lesson.region.getByRole('button', { name: LESSON_TEXTS[lang].menu, exact: true }).click()
+      await lesson.region.getByRole('button', { name: TEXTS[lang].lessons.menu, exact: true }).click()
       await mesoscope.menuItem(mesoscope.word('command.handout')).click()
-      const handout = page.getByRole('dialog', { name: HANDOUT_TEXTS[lang].title })
-      const print = handout.getByRole('button', { name: HANDOUT_TEXTS[lang].print, exact: true })
+      const handout = page.getByRole('dialog', { name: TEXTS[lang].handout.title })
+      const print = handout.getByRole('button', { name: TEXTS[lang].handout.print, exact: true })
       await expect(print).toBeEnabled({ timeout: 60_000 })
       for (const [n, { title, text }] of SAYING_NO.parts.entries()) {
         await expect(handout.getByRole('heading', { name: withValues(`${n + 1}. ${title[lang]}`) })).toBeVisible()
@@ -44,7 +43,7 @@ for (const lang of ['en', 'zh'] as const) {
       const questions = SAYING_NO.review
       for (const { text: ask } of questions) await expect(handout.getByText(ask[lang])).toBeVisible()
       await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toHaveCount(0)
-      await handout.getByRole('checkbox', { name: HANDOUT_TEXTS[lang].answers }).check()
+      await handout.getByRole('checkbox', { name: TEXTS[lang].handout.answers }).check()
       await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toBeVisible()
       await expect(handout.getByRole('link')).toHaveAttribute('href', new RegExp(`\\?lesson=${SAYING_NO.id}$`))
       const { violations } = await axeOn(page).analyze()
@@ -54,7 +53,7 @@ for (const lang of ['en', 'zh'] as const) {
         // Several pages prove that the page's layout does not cut the paper off.
         expect(paper.match(/\/Type ?\/Page\b/g)?.length ?? 0, format).toBeGreaterThan(3)
       }
-      await handout.getByRole('button', { name: HANDOUT_TEXTS[lang].close, exact: true }).click()
+      await handout.getByRole('button', { name: TEXTS[lang].handout.close, exact: true }).click()
       await expect(lesson.headline(0)).toBeVisible()
     })
   })
@@ -63,7 +62,7 @@ for (const lang of ['en', 'zh'] as const) {
 test('a handout is available in the list for a lesson that is not open', async ({ mesoscope }) => {
   await mesoscope.open()
   await mesoscope.button('top.learn').click()
-  const name = `${LESSON_TEXTS.en.handout}: ${mesoscope.word('lesson.name', { n: 2, title: SAYING_NO.title.en })}`
+  const name = `${TEXTS.en.lessons.handout}: ${mesoscope.word('lesson.name', { n: 2, title: SAYING_NO.title.en })}`
   await mesoscope.dialog.getByRole('button', { name, exact: true }).click()
   await expect(mesoscope.dialog.getByRole('heading', { name: withValues(SAYING_NO.parts[0].title.en) })).toBeVisible()
   await mesoscope.page.keyboard.press('Escape')
@@ -76,9 +75,9 @@ test.describe('on a phone', () => {
   test('the handout is as wide as the window', async ({ mesoscope, page }) => {
     await mesoscope.open('', `?lesson=${SAYING_NO.id}`)
     const region = page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
-    await region.getByRole('button', { name: LESSON_TEXTS.en.menu, exact: true }).click()
+    await region.getByRole('button', { name: TEXTS.en.lessons.menu, exact: true }).click()
     await mesoscope.menuItem(mesoscope.word('command.handout')).click()
-    await expect(page.getByRole('button', { name: HANDOUT_TEXTS.en.print })).toBeEnabled({ timeout: 60_000 })
+    await expect(page.getByRole('button', { name: TEXTS.en.handout.print })).toBeEnabled({ timeout: 60_000 })
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
   })
 })

@@ -1,6 +1,6 @@
 /** Import of apps and clusters. */
 import type { Page } from '@playwright/test'
-import { IMPORT_TEXTS } from '../src/content/locales/features/import.ts'
+import { TEXTS } from '../src/content/locales/allLanguages.ts'
 import { STATE_1_11 } from '../src/model/import/dumps.fixture.ts'
 import { FORTY } from '../src/model/import/fortyApps.fixture.ts'
 import { expect, test } from './test.ts'
@@ -15,7 +15,7 @@ async function drop(page: Page, files: Readonly<Record<string, string>>): Promis
   }, files)
 }
 
-const en = IMPORT_TEXTS.en
+const en = TEXTS.en.import
 
 test('forty files dropped together are listed one by one and run in a DC/OS cluster @smoke', async ({
   mesoscope,

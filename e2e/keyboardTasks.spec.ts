@@ -1,5 +1,4 @@
-import { LAB_TEXTS } from '#content/locales/features/lab.ts'
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { Keyboard, type Stop } from './pages/keyboard.ts'
 import { LessonEditor } from './pages/lessonEditor.ts'
 import type { Mesoscope } from './pages/mesoscope.ts'
@@ -41,7 +40,7 @@ test.describe('by keyboard alone', () => {
     const keyboard = await opened(mesoscope)
     await keyboard.press('End')
     await keyboard.press('Shift+ArrowLeft')
-    await keyboard.use(page.getByRole('button', { name: LAB_TEXTS.en.break, exact: true }))
+    await keyboard.use(page.getByRole('button', { name: TEXTS.en.lab.break, exact: true }))
     await keyboard.choose(mesoscope.menuItem(mesoscope.word('act.crash')))
     await keyboard.choose(mesoscope.menuItem(/^Crash agent-1’s process/))
     await expect(mesoscope.notices).toContainText(
@@ -83,7 +82,7 @@ test.describe('by keyboard alone', () => {
     await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
     await keyboard.press('End')
     await keyboard.press('u')
-    await expect(mesoscope.dialog).toContainText(WHY_TEXTS.en.waits.replace('{name}', '/my-app'))
+    await expect(mesoscope.dialog).toContainText(TEXTS.en.why.waits.replace('{name}', '/my-app'))
   })
 
   test('the same run is shown as transcript, state chart and decisions', async ({ mesoscope, page, context }) => {

@@ -1,4 +1,4 @@
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { LOST_AND_FOUND } from '#content/lessons/lost-and-found.ts'
 import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
@@ -21,7 +21,7 @@ test.describe('lesson 1', () => {
       await expect(lesson.headline(step)).toBeVisible()
       if (step === GOAL) {
         await expect(lesson.region).toContainText(TWELVE_STEPS.parts[GOAL]?.task?.hint.en ?? '')
-        await lesson.region.getByRole('button', { name: LESSON_TEXTS.en.form, exact: true }).click()
+        await lesson.region.getByRole('button', { name: TEXTS.en.lessons.form, exact: true }).click()
         await submit.field('submit.cpus').fill('0.5')
         await submit.field('submit.mem').fill('64')
         await submit.send()
@@ -108,13 +108,13 @@ test('a lesson continues where it was left, with the user’s own app', async ({
     await expect(lesson.headline(step)).toBeVisible()
     await lesson.next.click()
   }
-  await lesson.region.getByRole('button', { name: LESSON_TEXTS.en.form, exact: true }).click()
+  await lesson.region.getByRole('button', { name: TEXTS.en.lessons.form, exact: true }).click()
   await submit.send()
   await expect(lesson.headline(GOAL + 1)).toBeVisible()
   await lesson.region.getByRole('button', { name: mesoscope.word('lesson.close') }).click()
   await mesoscope.run('command.learn')
   const title = mesoscope.word('lesson.name', { n: 1, title: TWELVE_STEPS.title.en })
-  await mesoscope.dialog.getByRole('button', { name: `${LESSON_TEXTS.en.goOn}: ${title}`, exact: true }).click()
+  await mesoscope.dialog.getByRole('button', { name: `${TEXTS.en.lessons.goOn}: ${title}`, exact: true }).click()
   await expect(lesson.headline(GOAL + 1)).toBeVisible()
   await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"/hello"')
 })
@@ -135,7 +135,7 @@ test('the user makes a decision at the end, sees its outcome, and tries the othe
     await expect(lesson.region).toContainText(explanation.en)
   }
   const saved = page.waitForEvent('download')
-  await lesson.region.getByRole('button', { name: LESSON_TEXTS.en.menu, exact: true }).click()
-  await mesoscope.menuItem(LESSON_TEXTS.en.keep).click()
+  await lesson.region.getByRole('button', { name: TEXTS.en.lessons.menu, exact: true }).click()
+  await mesoscope.menuItem(TEXTS.en.lessons.keep).click()
   expect((await saved).suggestedFilename()).toMatch(/^lesson-7.*\.png$/)
 })

@@ -1,8 +1,4 @@
-import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
-import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
-import { SHARE_TEXTS } from '#content/locales/features/share.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import { axeOn, violationsOf } from './pages/axe.ts'
 import { LessonEditor } from './pages/lessonEditor.ts'
@@ -65,7 +61,7 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   await editor.subject.selectOption({ label: '/too-big' })
   await editor.button('goal.add').click()
   await editor.region.getByText(editor.word('rules'), { exact: true }).click()
-  await editor.region.getByRole('checkbox', { name: CHALLENGE_TEXTS.en['item.noNewAgents'] }).check()
+  await editor.region.getByRole('checkbox', { name: TEXTS.en.challenge['item.noNewAgents'] }).check()
   return editor
 }
 
@@ -93,7 +89,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
 
   await editor.button('share').click()
   await expect(mesoscope.dialog).toContainText('Other people cannot open this link')
-  await mesoscope.dialog.getByRole('textbox', { name: SHARE_TEXTS.en['address.label'] }).fill('example.org/mesoscope/')
+  await mesoscope.dialog.getByRole('textbox', { name: TEXTS.en.share['address.label'] }).fill('example.org/mesoscope/')
   const link = await editor.link()
   expect(link).toMatch(/^https:\/\/example\.org\/mesoscope\/#\/s\/playground\?/)
   expect(link.length).toBeLessThan(2000)
@@ -112,7 +108,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await lesson.next()
   await expect(subject).toHaveAttribute('data-task', /hello/)
   await lesson.player.getByRole('button', { name: 'The master', exact: true }).click()
-  await expect(lesson.player).toContainText(`${LESSON_TEXTS.en.wrong} The master only offers`)
+  await expect(lesson.player).toContainText(`${TEXTS.en.lessons.wrong} The master only offers`)
   await expect(student.page).toHaveURL(/&p=3&l=/)
   await student.page.reload()
   await expect(lesson.player).toContainText(TEXTS[2])
@@ -121,13 +117,13 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await expect(lesson.player).toContainText(TEXTS[3])
   await lesson.next()
   await expect(subject).toHaveAttribute('data-app', '/too-big')
-  await expect(student.page.getByText(CHALLENGE_TEXTS.en['item.noNewAgents'])).toBeVisible()
-  await expect(student.page.getByText(CHALLENGE_TEXTS.en['goal.open'])).toBeVisible({ timeout: 60_000 })
+  await expect(student.page.getByText(TEXTS.en.challenge['item.noNewAgents'])).toBeVisible()
+  await expect(student.page.getByText(TEXTS.en.challenge['goal.open'])).toBeVisible({ timeout: 60_000 })
 
   await student.run('command.present')
-  const slide = student.page.getByRole('complementary', { name: PRESENTATION_TEXTS.en.name })
+  const slide = student.page.getByRole('complementary', { name: TEXTS.en.presentation.name })
   await expect(slide.getByText(TEXTS[4])).toBeInViewport({ ratio: 0.99 })
-  await expect(slide.getByText(CHALLENGE_TEXTS.en['item.noNewAgents'])).toBeInViewport()
+  await expect(slide.getByText(TEXTS.en.challenge['item.noNewAgents'])).toBeInViewport()
   await student.page.keyboard.press('Escape')
   await expect(slide).toBeHidden()
 
@@ -180,12 +176,12 @@ for (const lang of ['en', 'zh'] as const) {
     const paper = mesoscope.dialog.getByRole('article')
     await expect(paper.getByRole('img')).toHaveCount(2)
     await expect(paper).toContainText(MARKUP)
-    await expect(paper).toContainText(HANDOUT_TEXTS[lang].local)
+    await expect(paper).toContainText(TEXTS[lang].handout.local)
     const sources = await paper.getByRole('img').evaluateAll((all) => all.map((one) => one.getAttribute('src') ?? ''))
     expect(sources.map((source) => source.includes('data-row'))).toEqual([true, true])
     await mesoscope.dialog.getByRole('textbox').fill('https://example.org/')
     await expect(paper.getByRole('link')).toHaveAttribute('href', /^https:\/\/example\.org\/#.*&l=/)
-    await expect(paper).not.toContainText(HANDOUT_TEXTS[lang].local)
+    await expect(paper).not.toContainText(TEXTS[lang].handout.local)
     for (const format of ['A4', 'Letter']) {
       const printed = (await page.pdf({ format })).toString('latin1')
       expect(printed.match(/\/Type ?\/Page\b/g)?.length, `two parts on ${format}`).toBeLessThanOrEqual(2)
@@ -203,7 +199,7 @@ test('a lesson is presented, embedded, saved as a file, and found in the Learn l
   expect(JSON.parse(file)).toMatchObject({ kind: 'lesson', title: 'Mine', scenario: 'first-app' })
 
   await editor.button('share.present').click()
-  const slide = page.getByRole('complementary', { name: PRESENTATION_TEXTS.en.name })
+  const slide = page.getByRole('complementary', { name: TEXTS.en.presentation.name })
   await expect(slide).toContainText(MARKUP)
   await expect.poll(async () => (await mesoscope.state()).record).toBe(120)
   await page.keyboard.press('PageDown')
@@ -264,7 +260,7 @@ test('a damaged link, a damaged file and an incomplete draft get clear errors', 
 test('a built-in lesson opens in the editor, also at a part after its tasks', async ({ mesoscope }) => {
   const editor = new LessonEditor(mesoscope)
   await mesoscope.page.goto(`/?lesson=${SAYING_NO.id}`)
-  await editor.player.getByRole('button', { name: LESSON_TEXTS.en.menu }).click()
+  await editor.player.getByRole('button', { name: TEXTS.en.lessons.menu }).click()
   await mesoscope.menuItem(mesoscope.word('command.editLesson')).click()
   await expect(editor.parts).toHaveCount(SAYING_NO.parts.length)
   const { record } = await mesoscope.state()

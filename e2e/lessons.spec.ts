@@ -1,6 +1,6 @@
 import { INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
 import { loadLessons } from '#content/lessons/index.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { type HasSubjects, subjectsOf } from '#model/lesson/document.ts'
 import type { Page } from '@playwright/test'
 import { LessonPage, withAnyValues } from './pages/lesson.ts'
@@ -58,11 +58,11 @@ for (const lang of ['en', 'zh'] as const) {
         await expect(shown.region).toContainText((answer.explanation ?? explanation)[lang])
         await expectSubjects(page, answer, 'the answer')
         const name =
-          index === lessons.length - 1 ? written(lang, LESSON_TEXTS[lang].real) : mesoscope.word('lesson.following')
+          index === lessons.length - 1 ? written(lang, TEXTS[lang].lessons.real) : mesoscope.word('lesson.following')
         await expect(shown.region.getByRole('button', { name, exact: true })).toBeVisible()
         if (lang === 'zh') return
         // Backwards, since the run is already simulated.
-        await shown.region.getByRole('button', { name: LESSON_TEXTS.en.menu, exact: true }).click()
+        await shown.region.getByRole('button', { name: TEXTS.en.lessons.menu, exact: true }).click()
         await mesoscope.menuItem(mesoscope.word('command.present')).click()
         await expect(page.locator('[data-presenting] aside').getByRole('region').first()).toBeVisible()
         for (let n = last; n >= 0; n -= 1) {

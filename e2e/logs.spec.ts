@@ -1,4 +1,4 @@
-import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { AGENT_LOG, marathon, MASTER_LOG, T } from '#model/logs/logs.fixture.ts'
 import type { Page } from '@playwright/test'
 import { gzipSync } from 'node:zlib'
@@ -57,13 +57,13 @@ test('three pasted lines are placed on the twelve steps, and stay text and priva
   // It also takes zeros after a member for an error.
   const buffer = Buffer.concat(MASTER_LOG.flatMap((line) => [gzipSync(`${line}\n`), Buffer.alloc(512)]))
   const choosing = page.waitForEvent('filechooser')
-  await dialog.getByRole('button', { name: LOGS_TEXTS.en.add }).click()
+  await dialog.getByRole('button', { name: TEXTS.en.logs.add }).click()
   await (await choosing).setFiles({ name: 'master.log.gz', mimeType: 'application/gzip', buffer })
   await dialog.getByRole('button', { name: /accepts · 12:00:00/ }).press('Enter')
   await expect(dialog.locator('[aria-current]')).toContainText('master.log.gz, line 2')
   expect(await violationsOf(axeOn(page).include('[role=dialog]'))).toEqual([])
 
-  await dialog.getByRole('button', { name: LOGS_TEXTS.en.simulate }).click()
+  await dialog.getByRole('button', { name: TEXTS.en.logs.simulate }).click()
   await mesoscope.setSpeed('16×')
   const overview = new Overview(mesoscope)
   await overview.paused()

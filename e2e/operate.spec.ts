@@ -1,4 +1,5 @@
-import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
 import { WHO_IS_NEXT } from '#content/lessons/who-is-next.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { LessonPage } from './pages/lesson.ts'
@@ -11,7 +12,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 const WEIGHT = WHO_IS_NEXT.parts.findIndex(({ task }) => task !== undefined)
 
 for (const lang of ['en', 'zh'] as const) {
-  const say = (key: keyof typeof OPERATE_TEXTS.en): string => String(OPERATE_TEXTS[lang][key])
+  const say = (key: keyof TextsOf<'operate'>): string => String(TEXTS[lang].operate[key])
   test.describe(`operator actions, ${lang}`, () => {
     test.use({ locale: lang === 'zh' ? 'zh-CN' : 'en-US', colorScheme: lang === 'zh' ? 'dark' : 'light' })
 
@@ -59,7 +60,7 @@ test.describe('on a phone', () => {
       .first()
       .selectOption({ label: mesoscope.actionName('addAgent') })
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
-    await mesoscope.dialog.getByRole('button', { name: OPERATE_TEXTS.en.do, exact: true }).tap()
+    await mesoscope.dialog.getByRole('button', { name: TEXTS.en.operate.do, exact: true }).tap()
     await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('addAgent')
   })
 })

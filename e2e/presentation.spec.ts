@@ -2,8 +2,7 @@ import type { Page } from '@playwright/test'
 import { LESSONS } from '#content/lessons/index.ts'
 import { TWO_ACKNOWLEDGEMENTS } from '#content/lessons/two-acknowledgements.ts'
 import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
@@ -22,13 +21,13 @@ function isFullScreen(page: Page): Promise<boolean> {
 async function present(mesoscope: Mesoscope, lesson: LessonPage): Promise<void> {
   await mesoscope.open('', `?lesson=${lesson.lesson.id}`)
   await expect(lesson.headline(0)).toBeVisible()
-  await lesson.region.getByRole('button', { name: LESSON_TEXTS[mesoscope.lang].menu, exact: true }).click()
+  await lesson.region.getByRole('button', { name: TEXTS[mesoscope.lang].lessons.menu, exact: true }).click()
   await mesoscope.menuItem(mesoscope.word('command.present')).click()
   await expect(bar(mesoscope)).toBeVisible()
 }
 
 function bar(mesoscope: Mesoscope) {
-  return mesoscope.page.getByRole('toolbar', { name: PRESENTATION_TEXTS[mesoscope.lang].name, exact: true })
+  return mesoscope.page.getByRole('toolbar', { name: TEXTS[mesoscope.lang].presentation.name, exact: true })
 }
 
 function notes(mesoscope: Mesoscope, page: Page = mesoscope.page) {
@@ -53,10 +52,10 @@ for (const lang of ['en', 'zh'] as const) {
       for (let step = 0; step <= LAST; step += 1) {
         await expect(lesson.headline(step)).toBeVisible()
         await expect(notes(mesoscope)).toContainText(TWELVE_STEPS.parts[step]?.notes?.[lang] ?? '')
-        if (step === GOAL) await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].goal)
+        if (step === GOAL) await expect(notes(mesoscope)).toContainText(TEXTS[lang].presentation.goal)
         if (step < LAST) await page.keyboard.press(step % 2 ? 'ArrowRight' : 'PageDown')
       }
-      await expect(notes(mesoscope)).toContainText(PRESENTATION_TEXTS[lang].last)
+      await expect(notes(mesoscope)).toContainText(TEXTS[lang].presentation.last)
       await page.keyboard.press('PageUp')
       await expect(lesson.headline(LAST - 1)).toBeVisible()
       const { violations } = await axeOn(page).analyze()
@@ -75,7 +74,7 @@ test('B blanks the screen, and the next key press only shows it again', async ({
   await present(mesoscope, lesson)
   await page.keyboard.press('PageDown')
   await expect(lesson.headline(1)).toBeVisible()
-  const blank = page.getByRole('status', { name: PRESENTATION_TEXTS.en.blanked })
+  const blank = page.getByRole('status', { name: TEXTS.en.presentation.blanked })
   await page.keyboard.press('b')
   await expect(blank).toBeVisible()
   await page.keyboard.press('PageDown')
@@ -87,7 +86,7 @@ test('the notes open in a separate window that controls the page @smoke @everywh
   const lesson = new LessonPage(mesoscope, TWELVE_STEPS, 1)
   await present(mesoscope, lesson)
   const opened = page.waitForEvent('popup')
-  await bar(mesoscope).getByRole('button', { name: PRESENTATION_TEXTS.en.window, exact: true }).click()
+  await bar(mesoscope).getByRole('button', { name: TEXTS.en.presentation.window, exact: true }).click()
   const other = await opened
   await expect(notes(mesoscope, other)).toContainText(TWELVE_STEPS.parts[0]?.notes?.en ?? '')
   await other.keyboard.press('PageDown')
@@ -95,7 +94,7 @@ test('the notes open in a separate window that controls the page @smoke @everywh
   await expect(notes(mesoscope, other)).toContainText(TWELVE_STEPS.parts[1]?.notes?.en ?? '')
   const closed = other.waitForEvent('close')
   await page.bringToFront()
-  await bar(mesoscope).getByRole('button', { name: PRESENTATION_TEXTS.en.end, exact: true }).click()
+  await bar(mesoscope).getByRole('button', { name: TEXTS.en.presentation.end, exact: true }).click()
   await closed
   await expect(bar(mesoscope)).toHaveCount(0)
 })

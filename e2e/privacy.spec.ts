@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import path from 'node:path'
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { PRIVACY_TEXTS } from '../src/content/locales/features/privacy.ts'
+import { TEXTS } from '../src/content/locales/allLanguages.ts'
 import { archive } from '../src/model/import/zip.fixture.ts'
 import { MARKER, SECRET_APP, SECRET_DOCKER_APP, SECRET_STATE } from '../src/model/secrets/secrets.fixture.ts'
 import { addresses, recordAddresses, unpacked } from './pages/addresses.ts'
@@ -66,7 +66,7 @@ test('Share replaces the secrets of a bundle in everything made for others', asy
   await mesoscope.goto(900)
   await mesoscope.openExports()
 
-  const privacy = page.getByRole('region', { name: PRIVACY_TEXTS.en.title })
+  const privacy = page.getByRole('region', { name: TEXTS.en.privacy.title })
   await expect(privacy).toContainText('DB_PASSWORD (/billing)')
   await expect(privacy).toContainText('node0.corp.example')
   const field = page.getByRole('textbox', { name: new RegExp(`^${mesoscope.word('share.link')}`) })
@@ -80,7 +80,7 @@ test('Share replaces the secrets of a bundle in everything made for others', asy
   expect(texts.at(-1)).toContain('DB_PASSWORD')
   for (const text of texts) expect(text.includes(MARKER)).toBe(false)
 
-  await expect(mesoscope.dialog).toContainText(PRIVACY_TEXTS.en.fileWarning)
+  await expect(mesoscope.dialog).toContainText(TEXTS.en.privacy.fileWarning)
   expect(await saved(mesoscope, 'share.file')).toContain(`${MARKER}-env`)
   await privacy.getByRole('checkbox').check()
   await expect.poll(async () => unpacked(await field.inputValue())).toContain(`${MARKER}-env`)

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { LessonEditor } from './pages/lessonEditor.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Overview } from './pages/overview.ts'
@@ -99,7 +99,7 @@ test.describe('unsubmitted text', () => {
     ] as const
     const fieldOf = (name: (typeof forms)[number]['field']) =>
       name === null
-        ? mesoscope.dialog.getByRole('textbox', { name: SWEEP_TEXTS.en.to, exact: true }).first()
+        ? mesoscope.dialog.getByRole('textbox', { name: TEXTS.en.sweep.to, exact: true }).first()
         : mesoscope.dialog.getByLabel(mesoscope.word(name))
     for (const { open, field, text } of forms) {
       await open()

@@ -1,4 +1,4 @@
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -47,7 +47,7 @@ test('scaling an app, which then waits with a reason', async ({ mesoscope }) => 
   await mesoscope.page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
   await mesoscope.button('command.toEnd').click()
   await mesoscope.button('apps.whyOf', { name: '/my-app' }).click()
-  await expect(mesoscope.dialog).toContainText(WHY_TEXTS.en.waits.replace('{name}', '/my-app'))
+  await expect(mesoscope.dialog).toContainText(TEXTS.en.why.waits.replace('{name}', '/my-app'))
 })
 
 test('wiping an instance removes its volume and reservation, and both are created again', async ({ mesoscope }) => {

@@ -1,7 +1,6 @@
-import { APP_TEXTS } from '#content/locales/features/apps.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
 import { GALLERY_LINKS } from '#content/gallery/links.fixture.ts'
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
-import whyZh from '#content/locales/zh/why.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
 import { written } from './pages/words.ts'
@@ -55,7 +54,7 @@ for (const [title, later] of [
   })
 
 for (const lang of ['en', 'zh'] as const) {
-  const word = (key: keyof typeof WHY_TEXTS.en): string => String({ en: WHY_TEXTS.en, zh: whyZh }[lang][key])
+  const word = (key: keyof TextsOf<'why'>): string => String(TEXTS[lang].why[key])
   test(`the reason why an app waits is shown, and a fix opens as a branch in which the app runs (${lang}) @smoke`, async ({
     page,
   }) => {
@@ -78,7 +77,7 @@ for (const lang of ['en', 'zh'] as const) {
     await fixes.first().getByRole('button').click()
     await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"cpus":1,"mem":256')
     await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
-    await expect(mesoscope.apps).toContainText(written(lang, APP_TEXTS[lang].running, { running: 1, wanted: 1 }))
+    await expect(mesoscope.apps).toContainText(written(lang, TEXTS[lang].apps.running, { running: 1, wanted: 1 }))
   })
 
   test(`an offer is explained by its allocation run, the choice of the framework and of the agent (${lang})`, async ({

@@ -1,4 +1,4 @@
-import { APP_TEXTS } from '#content/locales/features/apps.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { written } from './pages/words.ts'
 import { expect, test } from './test.ts'
@@ -15,7 +15,7 @@ for (const lang of ['en', 'zh'] as const) {
     test('a process is submitted as prefilled, reloaded and stopped', async ({ page }) => {
       test.setTimeout(120_000)
       const mesoscope = new Mesoscope(page, lang)
-      const texts = APP_TEXTS[lang]
+      const texts = TEXTS[lang].apps
       const toEnd = async (): Promise<void> => {
         await mesoscope.computed()
         await mesoscope.goto((await mesoscope.state()).records - 1)

@@ -1,5 +1,5 @@
-// Writes the files of src/content/locales that import the languages: features/*.ts, index.ts and each translation's
-// diagramFeatures.ts, and updates the documents.ts of each language besides English and Chinese.
+// Writes the files of src/content/locales that list languages and features: dictionaries.ts, storyTexts.ts, the loaders
+// of index.ts and each language's features.ts. Updates the documents.ts of each language besides English and Chinese.
 // Run it after adding a feature, a lesson or a language.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -8,65 +8,50 @@ const root = path.resolve(import.meta.dirname, '..')
 const locales = path.join(root, 'src/content/locales')
 const languages = readdirSync(locales).filter((name) => existsSync(path.join(locales, name, 'index.ts')))
 const shared = readFileSync(path.join(locales, 'en/index.ts'), 'utf8')
-const bindingOf = (file) => path.join(locales, 'features', file)
+const HEAD = '// Written by `npm run texts`.'
+const write = (file, lines) => writeFileSync(path.join(locales, file), [HEAD, ...lines, ''].join('\n'))
 
-/** A feature keeps the name that it is exported under; `runList.ts` starts as `RUN_LIST_TEXTS`. */
-function exportName(file) {
-  const existing = existsSync(bindingOf(file)) && /export const (\w+)/.exec(readFileSync(bindingOf(file), 'utf8'))
-  const stem = path.basename(file, '.ts').replace(/[A-Z]/g, '_$&')
-  return existing ? existing[1] : `${stem.toUpperCase()}_TEXTS`
-}
+/** The story shows these texts in every language, without the lab's dictionaries. */
+const STORY_FEATURES = ['steps', 'story', 'units']
+const features = readdirSync(path.join(locales, 'en'))
+  .map((file) => path.basename(file, '.ts'))
+  .filter((name) => name !== 'index' && name !== 'features')
+  .filter((name) => STORY_FEATURES.includes(name) || !shared.includes(`...${name},`))
 
-/** See `DiagramTexts` in words.ts. */
-const DIAGRAM_FEATURES = [
-  'arrows',
-  'chapterActions',
-  'chapterLines',
-  'chapterRows',
-  'chapters',
-  'contest',
-  'jsonErrors',
-  'lossEffects',
-  'overview',
-  'why',
-]
+/** `import` is a feature, and a reserved word. */
+const variableOf = (name) => (name === 'import' ? 'importing' : name)
 
-function diagramBinding(file, name) {
+function featureList() {
   return [
-    '// Written by `npm run texts`.',
-    `import en from '../en/${file}'`,
-    "import type { DiagramTexts } from '../words.ts'",
-    '',
-    `export const ${exportName(file)}: DiagramTexts<typeof en> = { en, name: '${name}' }`,
-    '',
-  ].join('\n')
-}
-
-function diagramTranslations() {
-  return [
-    '// Written by `npm run texts`.',
-    ...DIAGRAM_FEATURES.map((name) => `import type ${name}En from '../en/${name}.ts'`),
-    "import type { Translation } from '../words.ts'",
-    ...DIAGRAM_FEATURES.map((name) => `import ${name} from './${name}.ts'`),
+    ...features.map((name) => `import ${variableOf(name)} from './${name}.ts'`),
     '',
     'export default {',
-    ...DIAGRAM_FEATURES.map((name) => `  ${name}: ${name} satisfies Translation<typeof ${name}En>,`),
+    ...features.map((name) => (variableOf(name) === name ? `  ${name},` : `  ${name}: ${variableOf(name)},`)),
     '}',
-    '',
-  ].join('\n')
+  ]
 }
 
-function binding(file) {
-  const name = path.basename(file, '.ts')
-  if (DIAGRAM_FEATURES.includes(name)) return diagramBinding(file, name)
+function dictionaryList() {
   return [
-    '// Written by `npm run texts`.',
-    ...languages.map((lang) => `import ${lang} from '../${lang}/${file}'`),
-    "import type { FeatureTexts } from '../words.ts'",
+    ...languages.map((lang) => `import { ${lang} } from './${lang}/index.ts'`),
+    "import type { Dictionary, Lang } from './words.ts'",
     '',
-    `export const ${exportName(file)}: FeatureTexts<typeof en> = { ${languages.join(', ')} }`,
+    `export const DICTIONARIES: Readonly<Record<Lang, Dictionary>> = { ${languages.join(', ')} }`,
+  ]
+}
+
+function storyList() {
+  const variable = (lang, name) => `${lang}${name[0].toUpperCase()}${name.slice(1)}`
+  const entries = (lang) => STORY_FEATURES.map((name) => `${name}: ${variable(lang, name)}`).join(', ')
+  return [
+    ...languages.flatMap((lang) =>
+      STORY_FEATURES.map((name) => `import ${variable(lang, name)} from './${lang}/${name}.ts'`),
+    ),
     '',
-  ].join('\n')
+    'export const STORY_TEXTS = {',
+    ...languages.map((lang) => `  ${lang}: { ${entries(lang)} },`),
+    '}',
+  ]
 }
 
 /** The built-in documents hold these languages themselves. */
@@ -106,16 +91,12 @@ if (others.length > 0) {
   for (const lang of others) await writeDocuments(lang, BUILT_IN_TEXTS)
 }
 
-for (const lang of languages)
-  if (lang !== 'en') writeFileSync(path.join(locales, lang, 'diagramFeatures.ts'), diagramTranslations())
+for (const lang of languages) write(`${lang}/features.ts`, featureList())
+write('dictionaries.ts', dictionaryList())
+write('storyTexts.ts', storyList())
 
 const index = path.join(locales, 'index.ts')
 writeFileSync(
   index,
   readFileSync(index, 'utf8').replace(/^ {2}en: async [^]*?^\}/m, `${languages.map(loader).join('\n')}\n}`),
 )
-
-for (const file of readdirSync(path.join(locales, 'en'))) {
-  const isShared = file === 'index.ts' || shared.includes(`'./${file}'`)
-  if (!isShared || existsSync(bindingOf(file))) writeFileSync(bindingOf(file), binding(file))
-}

@@ -1,14 +1,13 @@
 /** Page object of the cluster and DRF pictures. */
-import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
-import { DRF_TEXTS } from '#content/locales/features/drf.ts'
-import type { Params } from '#content/locales/words.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { Params, TextsOf } from '#content/locales/words.ts'
 import type { ColumnTab } from '#store/session/openPanels.ts'
 import type { Locator } from '@playwright/test'
 import type { Mesoscope } from './mesoscope.ts'
 import { Overview } from './overview.ts'
 import { written } from './words.ts'
 
-type Key = keyof typeof CLUSTER_TEXTS.en | keyof typeof DRF_TEXTS.en
+type Key = keyof TextsOf<'cluster'> | keyof TextsOf<'drf'>
 
 export class Cluster {
   readonly mesoscope: Mesoscope
@@ -19,7 +18,7 @@ export class Cluster {
 
   word(key: Key, params: Params = {}): string {
     const { lang } = this.mesoscope
-    return written(lang, { ...CLUSTER_TEXTS[lang], ...DRF_TEXTS[lang] }[key], params)
+    return written(lang, { ...TEXTS[lang].cluster, ...TEXTS[lang].drf }[key], params)
   }
 
   /** Opens a built-in scenario or a document in the Overview. */

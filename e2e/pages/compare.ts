@@ -1,10 +1,11 @@
 /** Page object of the comparison. Elements are found by role and name, with the page's own texts. */
 import type { Locator } from '@playwright/test'
-import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
 
-type Key = keyof (typeof COMPARE_TEXTS)['en']
+type Key = keyof TextsOf<'compare'>
 
 export class ComparePage {
   readonly mesoscope: Mesoscope
@@ -14,7 +15,7 @@ export class ComparePage {
   }
 
   word(key: Key, params: Readonly<Record<string, string | number>> = {}): string {
-    return written(this.mesoscope.lang, COMPARE_TEXTS[this.mesoscope.lang][key], params)
+    return written(this.mesoscope.lang, TEXTS[this.mesoscope.lang].compare[key], params)
   }
 
   get region(): Locator {

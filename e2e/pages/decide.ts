@@ -1,11 +1,11 @@
 /** Page object of “Now you decide”. Elements are found by role and name. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
-import type { Params } from '#content/locales/words.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { Params, TextsOf } from '#content/locales/words.ts'
 import { Opening } from './opening.ts'
 import { written } from './words.ts'
 
-type Key = keyof typeof DECIDE_TEXTS.en
+type Key = keyof TextsOf<'decide'>
 
 export class Deciding {
   readonly page: Page
@@ -15,7 +15,7 @@ export class Deciding {
   }
 
   word(key: Key, params: Params = {}): string {
-    return written('en', DECIDE_TEXTS.en[key], params)
+    return written('en', TEXTS.en.decide[key], params)
   }
 
   /** Opens it with the button at the end of the story. */

@@ -1,10 +1,11 @@
 /** Page object for changing the arrival of a message. */
 import type { Locator } from '@playwright/test'
-import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
 
-type Key = keyof (typeof DELIVERY_TEXTS)['en']
+type Key = keyof TextsOf<'delivery'>
 
 export class DeliveryPage {
   readonly mesoscope: Mesoscope
@@ -14,7 +15,7 @@ export class DeliveryPage {
   }
 
   word(key: Key, params: Readonly<Record<string, string | number>> = {}): string {
-    return written(this.mesoscope.lang, DELIVERY_TEXTS[this.mesoscope.lang][key], params)
+    return written(this.mesoscope.lang, TEXTS[this.mesoscope.lang].delivery[key], params)
   }
 
   get dialog(): Locator {

@@ -1,11 +1,12 @@
 /** Page object of the lesson editor, and of the card in which a lesson plays. */
-import { LESSON_EDITOR_TEXTS } from '#content/locales/features/lessonEditor.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
 import { expect, type Locator } from '@playwright/test'
 import { readFile } from 'node:fs/promises'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
 
-type Word = keyof typeof LESSON_EDITOR_TEXTS.en
+type Word = keyof TextsOf<'lessonEditor'>
 type Params = Readonly<Record<string, string | number>>
 
 export class LessonEditor {
@@ -16,7 +17,7 @@ export class LessonEditor {
   }
 
   word(key: Word, params: Params = {}): string {
-    return written(this.mesoscope.lang, LESSON_EDITOR_TEXTS[this.mesoscope.lang][key], params)
+    return written(this.mesoscope.lang, TEXTS[this.mesoscope.lang].lessonEditor[key], params)
   }
 
   get region(): Locator {

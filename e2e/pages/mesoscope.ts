@@ -4,9 +4,8 @@
  */
 import { LESSONS } from '#content/lessons/index.ts'
 import { expect, type Locator, type Page } from '@playwright/test'
-import { LAB_TEXTS } from '#content/locales/features/lab.ts'
-import overviewZh from '#content/locales/zh/overview.ts'
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { PageState } from '#store/api/pageApi.ts'
 import type { SidePanel } from '#store/session/sidePanels.ts'
@@ -124,8 +123,8 @@ export class Mesoscope {
   }
 
   /** A text of the lab's menus and panels. */
-  labWord(key: keyof typeof LAB_TEXTS.en): string {
-    return String(LAB_TEXTS[this.lang][key])
+  labWord(key: keyof TextsOf<'lab'>): string {
+    return String(TEXTS[this.lang].lab[key])
   }
 
   /** The menu “View”; in a small window, the menu that includes it. */
@@ -177,7 +176,7 @@ export class Mesoscope {
   }
 
   get caption(): Locator {
-    return this.page.getByRole('region', { name: String({ en: OVERVIEW_TEXTS.en, zh: overviewZh }[this.lang].caption) })
+    return this.page.getByRole('region', { name: String(TEXTS[this.lang].overview.caption) })
   }
 
   /** Moves to the next of the twelve steps and returns its number. */

@@ -1,10 +1,10 @@
 /** Page object of the opening and the story. Elements are found by role and name, in both languages. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { STORY_TEXTS } from '#content/locales/features/story.ts'
-import { type Lang, type Params } from '#content/locales/words.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import { type Lang, type Params, type TextsOf } from '#content/locales/words.ts'
 import { written } from './words.ts'
 
-type Key = keyof typeof STORY_TEXTS.en
+type Key = keyof TextsOf<'story'>
 
 export class Opening {
   readonly page: Page
@@ -16,7 +16,7 @@ export class Opening {
   }
 
   word(key: Key, params: Params = {}): string {
-    return written(this.lang, STORY_TEXTS[this.lang][key], params)
+    return written(this.lang, TEXTS[this.lang].story[key], params)
   }
 
   async open(fragment = ''): Promise<void> {

@@ -1,7 +1,6 @@
 /** Page object of the Overview and the short form. */
-import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
-import overviewZh from '#content/locales/zh/overview.ts'
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
 import { expect, type Locator } from '@playwright/test'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
@@ -13,12 +12,12 @@ export class Overview {
     this.mesoscope = mesoscope
   }
 
-  word(key: keyof typeof OVERVIEW_TEXTS.en): string {
-    return written(this.mesoscope.lang, { en: OVERVIEW_TEXTS.en, zh: overviewZh }[this.mesoscope.lang][key], {})
+  word(key: keyof TextsOf<'overview'>): string {
+    return written(this.mesoscope.lang, TEXTS[this.mesoscope.lang].overview[key], {})
   }
 
-  formWord(key: keyof typeof NEW_APP_TEXTS.en): string {
-    return written(this.mesoscope.lang, NEW_APP_TEXTS[this.mesoscope.lang][key], {})
+  formWord(key: keyof TextsOf<'newApp'>): string {
+    return written(this.mesoscope.lang, TEXTS[this.mesoscope.lang].newApp[key], {})
   }
 
   /** Opens an address in a browser that has never chosen a view. */
@@ -53,7 +52,7 @@ export class Overview {
     return this.form.getByRole('textbox', { name: this.formWord(name) })
   }
 
-  formButton(key: keyof typeof NEW_APP_TEXTS.en): Locator {
+  formButton(key: keyof TextsOf<'newApp'>): Locator {
     return this.form.getByRole('button', { name: this.formWord(key), exact: true })
   }
 

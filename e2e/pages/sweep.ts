@@ -1,10 +1,11 @@
 /** Page object of “Find me a run where…”. */
 import type { Locator } from '@playwright/test'
-import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { TextsOf } from '#content/locales/words.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
 
-type Key = keyof typeof SWEEP_TEXTS.en
+type Key = keyof TextsOf<'sweep'>
 
 export class SweepDialog {
   private readonly mesoscope: Mesoscope
@@ -14,7 +15,7 @@ export class SweepDialog {
   }
 
   say(key: Key, params: Readonly<Record<string, string | number>> = {}): string {
-    return written(this.mesoscope.lang, SWEEP_TEXTS[this.mesoscope.lang][key], params)
+    return written(this.mesoscope.lang, TEXTS[this.mesoscope.lang].sweep[key], params)
   }
 
   get dialog(): Locator {

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { loadLessons } from '#content/lessons/index.ts'
-import { STORY_TEXTS } from '#content/locales/features/story.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { type Key, sentenceOf } from '../pages/dictionary.ts'
 import { serveFiles } from '#cli/serve/files.ts'
 import { listen, type Listening } from '#cli/serve/listen.ts'
@@ -61,8 +61,8 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
 
   it('plays the story to its end', async () => {
     await browser.open(server.url)
-    await browser.click(STORY_TEXTS.en.follow)
-    const steps = Array.from({ length: 12 }, (_, k) => written('en', STORY_TEXTS.en.step, { n: k + 1, count: 12 }))
+    await browser.click(TEXTS.en.story.follow)
+    const steps = Array.from({ length: 12 }, (_, k) => written('en', TEXTS.en.story.step, { n: k + 1, count: 12 }))
     const result = new Set<string>()
     // Each press finishes a message in flight, or continues to the next one.
     for (let presses = 0; presses < 40 && result.size < steps.length; presses += 1) {
@@ -72,7 +72,7 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
     }
     expect([...result]).toEqual(steps)
     await browser.press('End')
-    await browser.says(STORY_TEXTS.en['door.decide'])
+    await browser.says(TEXTS.en.story['door.decide'])
   })
 
   it('submits an app from a dialog that shows its content', async () => {

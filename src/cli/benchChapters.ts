@@ -3,8 +3,7 @@
  * events grouped and worded for the Overview). Their CPU time is compared with that of the simulation.
  */
 import { median } from '#base/collections.ts'
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { dataCentre } from '#content/scenarios/large.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -50,7 +49,7 @@ function measureScenario(document: ScenarioDocument) {
   const scenario = parseScenarioOrFail(document)
   const [simulation, { trace }] = cpuMs(() => simulate(scenario))
   const [history] = cpuMs(() => historyOf({ trace, scenario }))
-  const overview = overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS))
+  const overview = overviewOf(trace, scenario, wordsFor('en', 'chapters'))
   const titlesAt = (cursor: number, newestCount: number) =>
     overview
       .chaptersAt(cursor)

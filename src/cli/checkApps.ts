@@ -5,8 +5,7 @@
  */
 import { escapeControls } from '#base/controls.ts'
 import { parseOrUndefined } from '#base/json.ts'
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import { parseProcess } from '#model/bcs/process.ts'
 import type { Advice } from '#model/import/advice.ts'
@@ -37,7 +36,7 @@ import { printImportNotes } from './scenarioFromFiles.ts'
 import { printNote } from './cliError.ts'
 import { print, type CliContext } from './io.ts'
 
-const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
+const { t: say, maybe: sayOrFallback } = wordsFor('en', 'import')
 
 /** Files that we can open, but that are no app definitions: a scenario, a cluster's saved state, a recorded run. */
 const UNCHECKED_KINDS = ['scenario', 'cluster', 'run']
@@ -115,7 +114,9 @@ function warningPrinter({ name, text, sourceLineAt }: ReadFile): (warning: Warni
     const pathInFile = (app?.definition.path ?? '') + warning.path
     const offset = servicePortOffset(text, warning) ?? offsetOfPath(pointerParts(pathInFile) ?? [])
     const line = sourceLineAt?.(offset) ?? lineNumberAt(text, offset)
-    printNote(`${name}:${line}: warning: ${warning.path || (app?.id ?? '')}: ${warningText('en')(warning)}`)
+    printNote(
+      `${name}:${line}: warning: ${warning.path || (app?.id ?? '')}: ${warningText(wordsFor('en', 'warnings'))(warning)}`,
+    )
   }
 }
 

@@ -1,5 +1,6 @@
 /** The package as a library: `import { simulate } from 'mesoscope'`. Its exports are stable (docs/library.md). */
 import { escapeControls } from '#base/controls.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import { mergeWarnings, RunWarnings } from '#model/warnings/run.ts'
@@ -93,7 +94,7 @@ export class Simulation {
   get warnings(): readonly ScenarioWarning[] {
     const { scenario, trace } = this
     const ofScenario = scenarioWarnings(scenario, parseOrThrow(scenario), scenario.untilMs ?? DEFAULT_END_MS)
-    const text = warningText('en')
+    const text = warningText(wordsFor('en', 'warnings'))
     const all = mergeWarnings(ofScenario, new RunWarnings(scenario).addRecords(trace, 0, trace.count).found)
     return all.map((warning) => ({ code: warning.code, path: warning.path, message: escapeControls(text(warning)) }))
   }

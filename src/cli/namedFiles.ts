@@ -1,6 +1,5 @@
 /** Reads the files, folders and archives that a command names. */
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { readFiles, type ReadFilesResult, type FileFailure } from '#model/import/files.ts'
 import { type Input, isHiddenPath } from '#model/import/input.ts'
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
@@ -8,7 +7,7 @@ import path from 'node:path'
 import { CliError } from './cliError.ts'
 import { filesBelow, isFile, isFolder, type CliContext, readBytes, encodingErrorText, MAX_MIB } from './io.ts'
 
-const { maybe: textOrFallback } = wordsFor('en', IMPORT_TEXTS)
+const { maybe: textOrFallback } = wordsFor('en', 'import')
 
 function readRange(file: string, name: string, from: number, to: number): Uint8Array {
   const bytes = new Uint8Array(Math.max(0, to - from))

@@ -1,14 +1,13 @@
 /** Formats a run's summary for the `run` command. Each chapter covers one cause, such as a crash, and its outcome. */
 import { escapeControls } from '#base/controls.ts'
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { type Lang, wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
+import type { Lang } from '#content/locales/words.ts'
 import { overviewDiagram } from '#derive/overview/diagramText.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { type ChapterRecord, chapterRecords, summaryLines } from '#derive/overview/summary.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { timelineOf } from '#derive/history/timeline.ts'
-import { loadChapterWords } from './chapterWords.ts'
 
 export type OverviewFormat = 'summary' | 'chapters' | 'timeline' | 'mermaid' | 'plantuml'
 
@@ -18,7 +17,7 @@ export function plainLines(lines: readonly string[]): string {
 }
 
 export function chaptersOf(trace: TraceStore, scenario: Scenario): readonly ChapterRecord[] {
-  return chapterRecords(overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS)), trace.count - 1)
+  return chapterRecords(overviewOf(trace, scenario, wordsFor('en', 'chapters')), trace.count - 1)
 }
 
 export async function overviewText(
@@ -28,7 +27,7 @@ export async function overviewText(
   lang: Lang,
 ): Promise<string> {
   if (format === 'timeline') return `${JSON.stringify(timelineOf({ trace, scenario }))}\n`
-  const words = await loadChapterWords(lang)
+  const words = wordsFor(lang, 'chapters')
   const overview = overviewOf(trace, scenario, words)
   const end = trace.count - 1
   if (format === 'summary') return plainLines(summaryLines(overview, end, words.gap))

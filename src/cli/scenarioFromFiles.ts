@@ -2,10 +2,8 @@
  * Builds a scenario from files that are not scenarios: dumps of a real cluster's state, and Marathon app definitions.
  * Apps without a dump are submitted to a default DC/OS cluster.
  */
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { warningText } from '#content/locales/warningText.ts'
-import { wordsFor } from '#content/locales/words.ts'
 import { logChapters, mainChapter } from '#derive/logs/cases.ts'
 import { adviceForDeviations } from '#model/import/advice.ts'
 import { lineNumberAt } from '#model/import/places.ts'
@@ -19,7 +17,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { unreadFileError } from './namedFiles.ts'
 import { printNote, CliError } from './cliError.ts'
 
-const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
+const { t: say, maybe: sayOrFallback } = wordsFor('en', 'import')
 
 const MAX_HINTS = 20
 
@@ -35,7 +33,9 @@ export function syntaxHints({ name, text, found, sourceLineAt }: ReadFile): read
 export function printRepeatedKeys(files: readonly ReadFile[]): void {
   for (const file of files)
     for (const warning of repeatedKeysIn(file))
-      printNote(`${file.name}:${warning.params['line']}: warning: ${warning.path}: ${warningText('en')(warning)}`)
+      printNote(
+        `${file.name}:${warning.params['line']}: warning: ${warning.path}: ${warningText(wordsFor('en', 'warnings'))(warning)}`,
+      )
 }
 
 /** Error text for a file that contains no scenario, app or cluster. */
@@ -62,7 +62,7 @@ function printPostedLog({ name, post }: ReadFile): void {
   if (!post?.log) return
   const collector = new LogCollector()
   collector.addFile(name).end(post.log)
-  const sayLogs = wordsFor('en', LOGS_TEXTS).t
+  const sayLogs = wordsFor('en', 'logs').t
   const title = mainChapter(logChapters(sayLogs, collector.report()))?.title
   printNote(`${name} also has a log${title ? ` (${title})` : ''}. \`mesoscope logs ${name}\` tells more.`)
 }

@@ -1,4 +1,5 @@
 /** Prints the warnings about a scenario and its run on standard error. */
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
@@ -17,7 +18,7 @@ const MAX_PRINTED = 20
  */
 export function printWarnings(document: ScenarioDocument, scenario: Scenario, ofRun: readonly Warning[] = []): void {
   const endMs = Math.max(document.untilMs ?? DEFAULT_END_MS, scenario.untilMs ?? 0)
-  const text = warningText('en')
+  const text = warningText(wordsFor('en', 'warnings'))
   const counts = new Map<string, number>()
   let omitted = 0
   for (const warning of mergeWarnings(scenarioWarnings(document, scenario, endMs), ofRun)) {

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 
 const src = path.resolve(import.meta.dirname, '..')
 /** The story is left out: its keys also stand in story.html, and are made from two variable parts. */
-const FILES = import.meta.glob<object>(['../content/locales/en/*.ts', '!**/index.ts', '!**/story.ts'], {
+const FILES = import.meta.glob<object>(['../content/locales/en/*.ts', '!**/{index,features}.ts', '!**/story.ts'], {
   eager: true,
   import: 'default',
 })

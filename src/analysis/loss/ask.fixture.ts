@@ -1,6 +1,5 @@
 /** Asks about the messages of the launch at 10 s, as the page does. */
-import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import { answerText } from '#derive/loss/answerText.ts'
 import { launchChapterOf } from '#derive/loss/launches.ts'
@@ -33,7 +32,7 @@ export function launchIn(document: ScenarioDocument, instance = 0) {
       actions: actionsWithLoss(document.actions ?? [], loss),
       untilMs: answer.resultAtMs + 1000,
     }
-    return { ...answer, ...answerText(wordsFor('en', LOSS_TEXTS), map.launch, answer), loss, branch }
+    return { ...answer, ...answerText(wordsFor('en', 'loss'), map.launch, answer), loss, branch }
   }
   return { trace, map, messages, nameOf, ask }
 }

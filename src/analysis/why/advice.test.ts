@@ -1,6 +1,5 @@
 // @module-tag long
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceOutagesOf } from '#derive/history/service.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
@@ -30,7 +29,7 @@ function answerAt(seconds: number, actions: readonly object[], more = {}, budget
   const document = cluster([agents(3, 'cpus:4;mem:4096;disk:9000')], actions, { untilMs: seconds * 1000, ...more })
   const [moment, subject] = [momentOf(document, seconds * 1000), { app: '/web' }]
   const answer = explainWithFixes(document, moment, subject, budget)
-  const text = explanationLines(wordsFor('en', CHAPTERS_TEXTS), moment.scenario, subject, answer).join('\n')
+  const text = explanationLines(wordsFor('en', 'chapters'), moment.scenario, subject, answer).join('\n')
   return { ...answer, text, kinds: answer.fixes.map(({ does }) => does) }
 }
 

@@ -1,6 +1,5 @@
 /** Asks as the command `explain` does, and gives the answer in both languages. */
 import { en } from '#content/locales/en/index.ts'
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { type Lang, makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
@@ -16,7 +15,7 @@ export function answerAt(document: ScenarioDocument, seconds: number, subject: S
   const moment = momentOf({ ...document, untilMs: seconds * 1000 }, seconds * 1000)
   const answer = explainWithFixes(document, moment, subject, budget)
   const text = (lang: Lang): string => {
-    const words = makeWords(lang, lang === 'zh' ? zh : en).with(CHAPTERS_TEXTS)
+    const words = makeWords(lang, lang === 'zh' ? zh : en).with('chapters')
     return explanationLines(words, moment.scenario, subject, answer).join('\n')
   }
   return { ...answer, en: text('en'), zh: text('zh') }

@@ -1,7 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
@@ -19,7 +18,7 @@ function ask(document: ScenarioDocument, subject: Subject, atMs = 60_000) {
   const answer = explainWithFixes(document, moment, subject)
   return {
     ...answer,
-    text: explanationLines(wordsFor('en', CHAPTERS_TEXTS), moment.scenario, subject, answer).join('\n'),
+    text: explanationLines(wordsFor('en', 'chapters'), moment.scenario, subject, answer).join('\n'),
   }
 }
 

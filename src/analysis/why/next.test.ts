@@ -1,6 +1,5 @@
 // @module-tag long
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { describe, expect, it } from 'vitest'
@@ -30,7 +29,7 @@ function answerAt(document: ScenarioDocument, seconds: number, id = '/web', budg
   const answer = explainWithFixes(ending, moment, subject, budget)
   return {
     ...answer,
-    text: explanationLines(wordsFor('en', CHAPTERS_TEXTS), moment.scenario, subject, answer).join('\n'),
+    text: explanationLines(wordsFor('en', 'chapters'), moment.scenario, subject, answer).join('\n'),
   }
 }
 

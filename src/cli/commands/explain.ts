@@ -1,4 +1,5 @@
 /** `explain`: prints why an app or a framework waits at a moment, and changes that would help. */
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { runToCompletion } from '#base/steps.ts'
 import { LANGS } from '#content/locales/words.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
@@ -19,7 +20,6 @@ import { CliError } from '../cliError.ts'
 import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
-import { loadChapterWords } from '../chapterWords.ts'
 
 function subjectOf(args: Args, document: ScenarioDocument): Subject {
   const app = args.options.get('app')
@@ -61,7 +61,7 @@ async function computeExplanation(args: Args, document: ScenarioDocument, subjec
 async function explain(args: Args, context: CliContext): Promise<number> {
   const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
-  const words = await loadChapterWords(choiceOption(args, 'lang', LANGS, 'en'))
+  const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), 'chapters')
   const subject = subjectOf(args, given.document)
   const answer = await computeExplanation(args, withDefaultEnd(given.document), subject)
   if (format === 'json') await print(`${JSON.stringify(answer, null, 2)}\n`)

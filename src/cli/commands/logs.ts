@@ -1,7 +1,7 @@
 /** `logs`: tells how far each launch in real logs got, and why it stopped. */
 import { escapeControls } from '#base/controls.ts'
-import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
-import { LANGS, wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
+import { LANGS } from '#content/locales/words.ts'
 import { buildLogCaption, type LogChapter, logChapters, mainChapter, type SayLogs } from '#derive/logs/cases.ts'
 import { describePostedDocuments, readingSummary, logSideNotes, unexplainedSummary } from '#derive/logs/summary.ts'
 import { type ReadLogsResult, readLogs } from '#model/logs/readLogs.ts'
@@ -79,7 +79,7 @@ function notALogError(say: SayLogs, result: ReadLogsResult, name: string): reado
 async function printLogs(args: Args, context: CliContext): Promise<number> {
   if (args.values.length === 0) throw new CliError('FILE: it is missing')
   const format = choiceOption(args, 'format', ['text', 'json'], 'text')
-  const say = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), LOGS_TEXTS).t
+  const say = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), 'logs').t
   const progress = new Progress()
   const onProgress = (part: number): void => progress.show(() => `reading: ${Math.floor(part * 100)} %`)
   const result = await readLogs([...openInputFiles(args.values, context)], onProgress).finally(() => progress.clear())

@@ -1,12 +1,12 @@
-/** The terms of the glossary, each in all languages. Their texts are in `locales/<lang>/glossary.ts`. */
-import { GLOSSARY_TEXTS } from '../locales/features/glossary.ts'
-import { type Lang, LANGS } from '../locales/languages.ts'
+/** The terms of the glossary in English and Chinese, which lessons use. Their texts are in `locales/<lang>/glossary.ts`. */
+import en from '../locales/en/glossary.ts'
+import type { DocumentLang } from '../locales/languages.ts'
+import zh from '../locales/zh/glossary.ts'
 
-type Translated = Readonly<Record<Lang, string>>
+type Translated = Readonly<Record<DocumentLang, string>>
 
 export interface Term extends Translated {
   readonly id: string
-  readonly meaning: Translated
   /** The nearest term of Kubernetes, if it has one. */
   readonly kubernetes: string | undefined
 }
@@ -45,23 +45,9 @@ const KUBERNETES: Readonly<Record<string, string>> = {
   group: 'Pod',
 }
 
-function translated(key: string): Translated {
-  const textIn = (lang: Lang): string => GLOSSARY_TEXTS[lang][key as keyof typeof GLOSSARY_TEXTS.en]
-  return Object.fromEntries(LANGS.map((lang) => [lang, textIn(lang)])) as Translated
-}
-
-function idsAfter(prefix: string): readonly string[] {
-  return Object.keys(GLOSSARY_TEXTS.en).flatMap((key) => (key.startsWith(prefix) ? [key.slice(prefix.length)] : []))
-}
-
-export const TERMS: readonly Term[] = idsAfter('term.').map((id) => ({
-  id,
-  ...translated(`term.${id}`),
-  meaning: translated(`meaning.${id}`),
-  kubernetes: KUBERNETES[id],
-}))
-
-/** The terms that captions explain, with the words by which they appear in the sentences of a language. */
-export function termPatterns(lang: Lang): readonly (readonly [id: string, words: RegExp])[] {
-  return idsAfter('pattern.').map((id) => [id, new RegExp(translated(`pattern.${id}`)[lang])])
-}
+export const TERMS: readonly Term[] = (Object.keys(en) as (keyof typeof en)[])
+  .filter((key) => key.startsWith('term.'))
+  .map((key) => {
+    const id = key.slice('term.'.length)
+    return { id, en: en[key], zh: zh[key], kubernetes: KUBERNETES[id] }
+  })

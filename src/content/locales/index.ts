@@ -1,4 +1,4 @@
-/** Loads the shared texts of a language. English is part of the lab's first script; the others are loaded on demand. */
+/** Loads the dictionary of a language. English is part of the lab's script; the others are loaded on demand. */
 import { addDocumentTexts, type DocumentTexts } from './documentText.ts'
 import { en } from './en/index.ts'
 import type { Dictionary, Lang } from './words.ts'

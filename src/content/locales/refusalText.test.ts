@@ -5,9 +5,8 @@ import { jsonLine } from '#model/trace/decode.ts'
 import { RunWarnings } from '#model/warnings/run.ts'
 import { simulate } from '#sim/simulate.ts'
 import { warningText } from './warningText.ts'
-import { REFUSALS_TEXTS } from './features/refusals.ts'
+import { wordsFor } from './allLanguages.ts'
 import { translatedRefusal } from './refusalText.ts'
-import { wordsFor } from './words.ts'
 
 const DOCUMENT = {
   version: 1,
@@ -37,13 +36,15 @@ describe('the refusal of an action', () => {
   it('is translated in a warning', () => {
     const { trace } = run()
     const { found } = new RunWarnings(DOCUMENT).addRecords(trace, 0, trace.count)
-    expect(found.map(warningText('en'))).toEqual(['crashAgent at 2 s did nothing: a1 does not run'])
-    expect(found.map(warningText('zh'))).toEqual(['2 秒时的 crashAgent 没有作用：a1 没有运行'])
+    expect(found.map(warningText(wordsFor('en', 'warnings')))).toEqual([
+      'crashAgent at 2 s did nothing: a1 does not run',
+    ])
+    expect(found.map(warningText(wordsFor('zh', 'warnings')))).toEqual(['2 秒时的 crashAgent 没有作用：a1 没有运行'])
   })
 
   it('keeps names that look like a part of the sentence', () => {
     const refusal = refuse('noTask', { framework: 'a has no task {task}', task: '$&' })
     expect(englishRefusal(refusal)).toBe('a has no task {task} has no task $&')
-    expect(translatedRefusal(wordsFor('zh', REFUSALS_TEXTS), refusal)).toBe('a has no task {task} 没有任务 $&')
+    expect(translatedRefusal(wordsFor('zh', 'refusals'), refusal)).toBe('a has no task {task} 没有任务 $&')
   })
 })

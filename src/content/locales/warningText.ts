@@ -1,12 +1,14 @@
 /** The sentence of a warning about a scenario, for the page, the command and the library. */
 import type { Warning } from '#model/warnings/warning.ts'
-import { WARNINGS_TEXTS } from './features/warnings.ts'
 import { translatedRefusal } from './refusalText.ts'
-import { type Lang, wordsFor } from './words.ts'
+import type { Params, Sentence, Words } from './words.ts'
 
-export function warningText(lang: Lang): (warning: Warning) => string {
-  const words = wordsFor(lang, WARNINGS_TEXTS)
-  const { maybe } = words
+type WarningWords = Pick<Words, 'sentencesOf' | 'say'>
+
+export function warningText(words: WarningWords): (warning: Warning) => string {
+  const sentences: Readonly<Record<string, Sentence | undefined>> = words.sentencesOf('warnings')
+  const maybe = (key: string, params: Params, fallback: string): string =>
+    sentences[key] === undefined ? fallback : words.say(sentences[key], params)
   return ({ code, params, refusal }) => {
     const text = maybe(
       `warning.${code}`,
@@ -20,6 +22,6 @@ export function warningText(lang: Lang): (warning: Warning) => string {
 }
 
 /** A warning as a sentence of its own, beside the explanation of an app. */
-export function warningSentence(lang: Lang, warning: Warning): string {
-  return wordsFor(lang, WARNINGS_TEXTS).t('sentence', { path: warning.path, text: warningText(lang)(warning) })
+export function warningSentence(words: WarningWords, warning: Warning): string {
+  return words.say(words.sentencesOf('warnings').sentence, { path: warning.path, text: warningText(words)(warning) })
 }

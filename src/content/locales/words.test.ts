@@ -2,18 +2,15 @@ import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { en } from './en/index.ts'
-import { SHARE_TEXTS } from './features/share.ts'
-import { LANGS, makeWords, wordsFor, type Sentence, type Texts, filledChinese } from './words.ts'
+import { TEXTS, wordsFor } from './allLanguages.ts'
+import { LANGS, makeWords, type Sentence, type Texts, filledChinese } from './words.ts'
 import { zh } from './zh/index.ts'
 
 const IDENTIFIERS = import.meta.glob<Texts>('./*/identifiers.ts', { eager: true, import: 'default' })
-const FILES = import.meta.glob<Texts>(
-  ['./*/*.ts', '!./features/*', '!./*/{index,documents,identifiers,diagramFeatures}.ts'],
-  {
-    eager: true,
-    import: 'default',
-  },
-)
+const FILES = import.meta.glob<Texts>(['./*/*.ts', '!./*/{index,documents,identifiers,features}.ts'], {
+  eager: true,
+  import: 'default',
+})
 const featuresOf = (lang: string): string[] =>
   Object.keys(FILES)
     .filter((file) => file.startsWith(`./${lang}/`))
@@ -50,13 +47,13 @@ describe('the translations', () => {
 
   it('of a feature are found next to the shared ones, and on their own', () => {
     const words = makeWords('zh', zh)
-    const [key, text] = Object.entries(SHARE_TEXTS.zh).find(([, one]) => places(one).length === 0) ?? []
+    const [key, text] = Object.entries(TEXTS.zh.share).find(([, one]) => places(one).length === 0) ?? []
     expect(words.maybe(key, {}, 'missing')).toBe('missing')
-    expect(words.with(SHARE_TEXTS).maybe(key, {}, 'missing')).toBe(text)
-    expect(words.with(SHARE_TEXTS).t('transport.play')).toBe(zh['transport.play'])
-    expect(words.with(SHARE_TEXTS)).toBe(words.with(SHARE_TEXTS))
-    expect(wordsFor('zh', SHARE_TEXTS).t(key)).toBe(text)
-    expect(wordsFor('zh', SHARE_TEXTS).duration(5)).toBe('5 毫秒')
+    expect(words.with('share').maybe(key, {}, 'missing')).toBe(text)
+    expect(words.with('share').t('transport.play')).toBe(zh['transport.play'])
+    expect(words.with('share')).toBe(words.with('share'))
+    expect(wordsFor('zh', 'share').t(key)).toBe(text)
+    expect(wordsFor('zh', 'share').duration(5)).toBe('5 毫秒')
   })
 
   it('exist for every message of the twelve steps', () => {

@@ -3,11 +3,10 @@
  * times as `Intl` formats them. Each language is a folder; the English files define the keys and the
  * placeholders of each sentence.
  */
-import { must } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import type { ParamsOf } from '#model/errors/coded.ts'
-import type { en } from './en/index.ts'
-import { UNIT_TEXTS } from './features/units.ts'
+import type { shared } from './en/index.ts'
+import type enFeatures from './en/features.ts'
 import { type DocumentLang, documentLang, type Lang, LANGUAGES } from './languages.ts'
 import { filled, filledChinese, joinedChinese, type Params, type Value } from './placeholders.ts'
 
@@ -19,35 +18,28 @@ export { filled, filledChinese, type Params, type Value }
 export type Sentence = string | { readonly one?: string; readonly other: string }
 
 /** Keys of the shared texts. */
-export type Key = keyof typeof en
-/** The key under which a dictionary has the translations of all `DiagramTexts`, by their names. */
-export const DIAGRAM_TRANSLATIONS = Symbol('diagram translations')
-/** The shared texts of a language. */
-export type Dictionary = Translation<typeof en> & { readonly [DIAGRAM_TRANSLATIONS]?: Readonly<Record<string, Texts>> }
+export type Key = keyof typeof shared
+/** The name of a file of texts that is not shared, such as `share` for `en/share.ts`. */
+export type Feature = keyof typeof enFeatures
+/** The English texts of a feature. */
+export type TextsOf<F extends Feature> = (typeof enFeatures)[F]
+/** The texts of all features in one language. */
+export type Features = { readonly [F in Feature]: Translation<TextsOf<F>> }
+/** The key under which a dictionary has the texts of the features. */
+export const FEATURES = Symbol('features')
+/** All texts of a language: the shared ones by their keys, and those of the features. */
+export type Dictionary = Translation<typeof shared> & { readonly [FEATURES]: Features }
 
 /** The text of a sentence, or those of its singular and plural. */
 type TextOf<S> = S extends string ? S : S[keyof S]
 /** The arguments that follow the key of the sentence `S`: none, or a value for each placeholder. */
 type ArgumentsOf<S> = ParamsOf<TextOf<S>, Value>
 /** Keys of sentences without placeholders. */
-export type PlainKey = { [K in Key]: ArgumentsOf<(typeof en)[K]> extends readonly [] ? K : never }[Key]
+export type PlainKey = { [K in Key]: ArgumentsOf<(typeof shared)[K]> extends readonly [] ? K : never }[Key]
 
 export type Texts = Readonly<Record<string, Sentence>>
 /** The English texts `D` in another language: a missing key is a type error. */
 export type Translation<D> = { readonly [K in keyof D]: D[K] extends string ? string : Sentence }
-/** The texts of one feature in all languages. */
-export type FeatureTexts<D extends Texts> = { readonly en: D } & {
-  readonly [L in Exclude<Lang, 'en'>]: Translation<D>
-}
-/**
- * The texts of a feature that the first diagram needs. Their translations load with each language's dictionary,
- * so that a link does not wait for the languages that it does not show.
- */
-export interface DiagramTexts<D extends Texts> {
-  readonly en: D
-  readonly name: string
-}
-export type AnyTexts<D extends Texts> = FeatureTexts<D> | DiagramTexts<D>
 /** Fills in one of the texts `D`. */
 export type Say<D extends Texts> = <K extends keyof D>(key: K, ...params: ArgumentsOf<D[K]>) => string
 
@@ -57,13 +49,13 @@ export interface Words {
   readonly documentLang: DocumentLang
   /** BCP 47 tag of the language. */
   readonly locale: string
-  readonly t: Say<typeof en>
+  readonly t: Say<typeof shared>
   /** For keys that are made from data; returns the fallback if there is no such key. */
   readonly maybe: (key: string, params: Params, fallback: string) => string
   /** The same words, with the texts of a feature too. */
-  readonly with: <D extends Texts>(texts: AnyTexts<D>) => FeatureWords<D>
+  readonly with: <F extends Feature>(feature: F) => FeatureWords<F>
   /** The sentences of a feature in this language. */
-  readonly sentencesOf: <D extends Texts>(texts: AnyTexts<D>) => Translation<D>
+  readonly sentencesOf: <F extends Feature>(feature: F) => Features[F]
   /** Fills in a sentence that is not looked up by key. */
   readonly say: (sentence: Sentence, params: Params) => string
   readonly number: (value: number, digits?: number) => string
@@ -81,9 +73,9 @@ export interface Words {
   readonly colon: '：' | ': '
 }
 
-/** Words whose `t` and `maybe` look in the texts `D` of a feature before the shared ones. */
-export interface FeatureWords<D extends Texts> extends Omit<Words, 't'> {
-  readonly t: Words['t'] & Say<D>
+/** Words whose `t` and `maybe` look in the texts of a feature before the shared ones. */
+export interface FeatureWords<F extends Feature> extends Omit<Words, 't'> {
+  readonly t: Words['t'] & Say<TextsOf<F>>
 }
 
 /**
@@ -99,14 +91,6 @@ function withThousandsSeparators(value: number): string {
 /** Equals `Intl.ListFormat` in English, without its delay at the first use. */
 function englishList(items: readonly string[]): string {
   return items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')}, and ${items.at(-1)}`
-}
-
-/** The texts of one feature, for code outside the page's components. It has no shared texts. */
-export function wordsFor<D extends Texts, L extends Lang>(
-  lang: L,
-  texts: [L] extends ['en'] ? AnyTexts<D> : FeatureTexts<D>,
-): Omit<Words, 't' | 'with'> & { readonly t: Say<D> } {
-  return makeWords(lang, UNIT_TEXTS[lang] as Dictionary).with<D>(texts)
 }
 
 export function makeWords(lang: Lang, dictionary: Dictionary): Words {
@@ -126,22 +110,16 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
     const isOne = Number(params['count'] ?? 0) === 1
     return fill((isOne ? sentence.one : undefined) ?? sentence.other, formatNumbers(params))
   }
-  const sentencesOf = <D extends Texts>(texts: AnyTexts<D>): Translation<D> => {
-    if (lang === 'en') return texts.en as Translation<D>
-    if (!('name' in texts)) return texts[lang]
-    return must(
-      dictionary[DIAGRAM_TRANSLATIONS]?.[texts.name],
-      'the dictionary has the diagram texts',
-    ) as Translation<D>
-  }
-  const features = new WeakMap<object, Words>()
+  const withFeature = new Map<Feature, Words>()
   return {
     lang,
     documentLang: documentLang(lang),
     locale,
-    sentencesOf,
-    with: <D extends Texts>(texts: AnyTexts<D>) =>
-      getOrAdd(features, texts, () => makeWords(lang, { ...dictionary, ...sentencesOf(texts) })) as FeatureWords<D>,
+    sentencesOf: (feature) => dictionary[FEATURES][feature],
+    with: <F extends Feature>(feature: F) =>
+      getOrAdd(withFeature, feature, () =>
+        makeWords(lang, { ...dictionary, ...dictionary[FEATURES][feature] }),
+      ) as FeatureWords<F>,
     t: (key, ...[params]) => say(dictionary[key], params ?? {}),
     maybe: (key, params, fallback) => {
       const sentence = (dictionary as Readonly<Record<string, Sentence | undefined>>)[key]

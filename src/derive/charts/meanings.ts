@@ -1,5 +1,4 @@
 /** Says in one sentence what a state of a machine means. */
-import { STATE_MEANINGS_TEXTS } from '#content/locales/features/stateMeanings.ts'
 import type { Words } from '#content/locales/words.ts'
 
 /** A kind of machine takes the sentences that it lacks from a similar kind. */
@@ -24,7 +23,7 @@ const SIMILAR_KINDS: Readonly<Record<string, string>> = {
 
 /** `kind` is that of the machine's chart, and `state` a dotted path. Empty if the machine has no such state. */
 export function stateMeaning(words: Words, kind: string, state: string): string {
-  const { maybe } = words.with(STATE_MEANINGS_TEXTS)
+  const { maybe } = words.with('stateMeanings')
   const byLastNames = (count: number): string => maybe([kind, ...state.split('.').slice(-count)].join(' '), {}, '')
   const similar = SIMILAR_KINDS[kind]
   return byLastNames(2) || byLastNames(1) || (similar ? stateMeaning(words, similar, state) : '')

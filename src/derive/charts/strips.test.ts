@@ -1,6 +1,6 @@
 // @module-tag long
 import { en } from '#content/locales/en/index.ts'
-import { STATE_MEANINGS_TEXTS } from '#content/locales/features/stateMeanings.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { SCENARIOS } from '#content/scenarios/index.ts'
@@ -66,7 +66,7 @@ describe('the definitions', () => {
     const states = [...CHARTS].flatMap(([kind, { next }]) => Object.keys(next).map((state) => [kind, state] as const))
     expect(states.filter(([kind, state]) => stateMeaning(words, kind, state) === '')).toEqual([])
     const used = new Set(states.map(([kind, state]) => stateMeaning(WORDS, kind, state)))
-    expect(Object.values(STATE_MEANINGS_TEXTS.en).filter((text) => !used.has(text))).toEqual([])
+    expect(Object.values(TEXTS.en.stateMeanings).filter((text) => !used.has(text))).toEqual([])
   })
 
   it.each(Object.entries(USUAL_WAYS))('have each step of the usual ways of %s', (kind, ways) => {

@@ -11,7 +11,6 @@
  * A `record` is an index into the run's trace, which fields call an ordinal. `cursor` is the record at the playback
  * position, and a stop is a record at which the Next and Back buttons halt.
  */
-import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -148,6 +147,6 @@ function overviewChapterOf(overview: Overview, record: number, cursor: number): 
 }
 
 function contextAt(trace: TraceStore, scenario: Scenario, words: ModelWords, cursor: number) {
-  const rowWords = { ...words.with(ARROW_TEXTS), hidesCauses: words.hidesCauses ?? false }
+  const rowWords = { ...words.with('arrows'), hidesCauses: words.hidesCauses ?? false }
   return { run: runIndex(trace, scenario), words: rowWords, cursor: Math.min(cursor, trace.count - 1) }
 }

@@ -7,7 +7,6 @@
  * - `figure`, the default: as in the trace, with plain words for the steps in the DC/OS docs' figure of a task launch
  */
 import { fieldOf } from '#base/json.ts'
-import type { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { reportedState, textsIn } from '#model/trace/messageParts.ts'
@@ -18,7 +17,7 @@ import { newsOfPoll } from './routine.ts'
 import { bcsMethodNameOf } from './sourceNames.ts'
 
 /** The translations. `hidesCauses` is set while an exercise asks the learner to find out why something failed. */
-export type RowWords = FeatureWords<typeof ARROW_TEXTS.en> & { readonly hidesCauses: boolean }
+export type RowWords = FeatureWords<'arrows'> & { readonly hidesCauses: boolean }
 
 export interface LabelContext {
   readonly run: RunIndex

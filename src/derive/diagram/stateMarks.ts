@@ -10,7 +10,6 @@
  *
  * A state is a dotted path, such as `live.staging`. It is empty before its machine starts and after it ends.
  */
-import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateText } from '../text/names.ts'
 import type { TraceParticipant } from './participants.ts'
@@ -72,13 +71,13 @@ export function stateChangeRank(run: RunIndex, ordinal: number): number {
 }
 
 /** The translated name of a kind of machine, or the kind itself if there is no translation. */
-const kindName = (words: Words, kind: string): string => words.with(ARROW_TEXTS).maybe(`of.${kind}`, {}, kind)
+const kindName = (words: Words, kind: string): string => words.with('arrows').maybe(`of.${kind}`, {}, kind)
 
 export function buildStateMark(run: RunIndex, words: Words, ordinal: number, lane: string): StateMark {
   const { kind, key, role } = run.from(ordinal)
   // BCS' daemon may share its lane with the process, and lags behind it.
   const isDaemonsView = role === 'daemon' && kind === 'process'
-  const { t } = words.with(ARROW_TEXTS)
+  const { t } = words.with('arrows')
   const state = run.trace.newStateAt(ordinal)
   // An executor's substate keeps the name that it has on its strip.
   const path = kind === 'executor' ? state : shownStatePath(state)

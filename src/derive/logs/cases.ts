@@ -11,8 +11,7 @@
  * Each task has its own `finding` and `steps`. `report.findings` and `report.steps` are from lines that name no task.
  */
 import { pushTo } from '#base/collections.ts'
-import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
-import type { Say } from '#content/locales/words.ts'
+import type { Say, TextsOf } from '#content/locales/words.ts'
 import { adviceFor, nextLogFor } from '#model/logs/patterns/advice.ts'
 import { findOfferShortage } from '#model/logs/quotedOffer.ts'
 import { CAUSES, STEP, type Step, byPriority } from '#model/logs/causes.ts'
@@ -20,7 +19,7 @@ import type { Finding, LoggedTask, LogLine, LogReport, StepLines } from '#model/
 import type { Caption, Chapter } from '../overview/chapter.ts'
 import { quoteLogLine } from './quotes.ts'
 
-export type SayLogs = Say<typeof LOGS_TEXTS.en>
+export type SayLogs = Say<TextsOf<'logs'>>
 
 /** What one diagram shows: a task, or a finding that belongs to no known task. */
 export interface LogCase {

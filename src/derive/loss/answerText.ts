@@ -1,5 +1,4 @@
 /** Puts the answer to "what if it were lost?" into words. */
-import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
 import type { Words } from '#content/locales/words.ts'
 import { JITTER_MS, type Launch, type LossAnswer } from '#model/loss.ts'
 import { Phrases } from '../overview/phrases.ts'
@@ -15,7 +14,7 @@ export interface AnswerText {
 }
 
 export function answerText(words: Words, launch: Launch, { delayMs, runsOnTime, effects }: LossAnswer): AnswerText {
-  const { t, gap } = words.with(LOSS_TEXTS)
+  const { t, gap } = words.with('loss')
   if (delayMs === null) return { verdict: 'unknown', brief: t('unknown'), headline: '', reason: t('unknown.why') }
   const phrases = new Phrases(words)
   const never = effects.stall?.kind === 'request' ? 'notAtAll' : 'never'

@@ -1,13 +1,12 @@
 /** Puts the effects of a lost message into sentences, for chapters, the summary, the caption and the map. */
-import { LOSS_EFFECTS_TEXTS } from '#content/locales/features/lossEffects.ts'
-import type { Params } from '#content/locales/words.ts'
+import type { Params, TextsOf } from '#content/locales/words.ts'
 import type { Launch, LossEffects, Repair, Stall } from '#model/loss.ts'
 import { agentOf } from '#model/roles.ts'
 import { shortCauseText } from '../overview/lines/why.ts'
 import { nonEmptyTexts, type OptionalTexts, type Phrases } from '../overview/phrases.ts'
 
-export function lossText({ words }: Phrases, key: keyof typeof LOSS_EFFECTS_TEXTS.en, params: Params = {}): string {
-  return words.say(words.sentencesOf(LOSS_EFFECTS_TEXTS)[key], params)
+export function lossText({ words }: Phrases, key: keyof TextsOf<'lossEffects'>, params: Params = {}): string {
+  return words.say(words.sentencesOf('lossEffects')[key], params)
 }
 
 /** The most important sentence comes first. Empty if nothing is known. */

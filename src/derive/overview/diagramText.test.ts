@@ -1,8 +1,7 @@
 // @module-tag long
 import reader from 'mermaid'
 import { expect, it } from 'vitest'
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { overviewDiagram } from './diagramText.ts'
 import { overviewOfRun } from './overview.fixture.ts'
 
@@ -18,7 +17,7 @@ it.each(['docker-app', 'two-frameworks', 'idea-8-lost-messages', HOSTILE])(
   'Mermaid itself parses the Overview: %#',
   async (document) => {
     const { overview, end } = overviewOfRun(document)
-    const text = overviewDiagram('mermaid', overview, end, wordsFor('en', CHAPTERS_TEXTS))
+    const text = overviewDiagram('mermaid', overview, end, wordsFor('en', 'chapters'))
     expect(await reader.parse(text)).toMatchObject({ diagramType: 'sequence' })
     expect(text).not.toMatch(/<br>|\$\$|\nloop/)
   },

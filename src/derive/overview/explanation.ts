@@ -9,10 +9,8 @@
  * `Findings` describe the wait at the time `at`: `since` is its start, `why` the code of its cause, and `facts` are the
  * details. `Remedies` are the results of simulating the future, with and without changes to the scenario.
  */
-import { EXPLAIN_TEXTS } from '#content/locales/features/explain.ts'
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
-import type { Params } from '#content/locales/words.ts'
+import type { Params, TextsOf } from '#content/locales/words.ts'
 import type { Findings, Subject } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -45,14 +43,14 @@ export function explanationLines(
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
     // Warnings about the app's constraints.
-    ...hostWarningsAt(scenario, name, findings.at).map((warning) => warningSentence(words.lang, warning)),
+    ...hostWarningsAt(scenario, name, findings.at).map((warning) => warningSentence(words, warning)),
   ])
 }
 
 function statusText(words: Formats, subject: Subject, name: string, findings: Findings): string {
   const { waiting, since, instances, at, why, facts } = findings
   const { running, wanted, unready, old: oldVersionCount } = instances
-  if (hasNoTasksLeft(findings)) return words.say(words.sentencesOf(WHY_TEXTS).noTasksLeft, { name })
+  if (hasNoTasksLeft(findings)) return words.say(words.sentencesOf('why').noTasksLeft, { name })
   const params = { name, running, wanted, at: timeText(words, at) }
   if (!waiting) return translate(words, 'running', params)
   if (facts.deleting && 'app' in subject) return translate(words, 'deleting', params)
@@ -69,8 +67,8 @@ function timeText(words: Formats, ms: number): string {
   return new Phrases(words).timestamp(ms)
 }
 
-function translate(words: Formats, key: keyof typeof EXPLAIN_TEXTS.en, params: Params): string {
-  return maskCredentials(words.say(EXPLAIN_TEXTS[words.lang][key], params))
+function translate(words: Formats, key: keyof TextsOf<'explain'>, params: Params): string {
+  return maskCredentials(words.say(words.sentencesOf('explain')[key], params))
 }
 
 /** Says when the app launches without a fix. Null if it never does, or if `nextText` has already named that time. */

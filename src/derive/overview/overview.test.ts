@@ -1,4 +1,4 @@
-import { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { describe, expect, it } from 'vitest'
 import { INCIDENTS } from '#content/gallery/index.ts'
 import { ACTION_NAMES } from '#model/actions/actions.ts'
@@ -265,7 +265,7 @@ it.each([
 })
 
 it('has words for every action and every cause of waiting', () => {
-  expect(ACTION_NAMES.filter((name) => !(`do.${name}` in CHAPTER_ACTIONS_TEXTS.en))).toEqual([])
+  expect(ACTION_NAMES.filter((name) => !(`do.${name}` in TEXTS.en.chapterActions))).toEqual([])
   const causes = [...WAIT_CAUSES, ...NO_MATCH_REASONS].filter((why) => !/^(Insufficient|ClusterFull)/.test(why))
   expect(causes.filter((why) => !(`why.${why}` in en))).toEqual([])
 })

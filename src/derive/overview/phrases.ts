@@ -4,13 +4,10 @@
  * "a, b, c", `list` joins them as "a, b and c", and `gap` separates sentences.
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
-import { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.ts'
-import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
-import { CHAPTER_ROWS_TEXTS } from '#content/locales/features/chapterRows.ts'
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { CONTEST_TEXTS } from '#content/locales/features/contest.ts'
+import chapterRows from '#content/locales/en/chapterRows.ts'
+import chapters from '#content/locales/en/chapters.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
-import type { Params, PlaceholderNames, Say, Sentence as Template, Value } from '#content/locales/words.ts'
+import type { Params, PlaceholderNames, Say, Sentence as Template, Value, TextsOf } from '#content/locales/words.ts'
 import type { ActionRefusal } from '#model/errors/refusal.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -23,11 +20,11 @@ import { groupBy, unique } from './context.ts'
 import { oneTaskPerInstance } from './facts.ts'
 import type { WorkloadLog } from './scan/types.ts'
 
-type Texts = typeof CHAPTERS_TEXTS.en &
-  typeof CHAPTER_ACTIONS_TEXTS.en &
-  typeof CHAPTER_LINES_TEXTS.en &
-  typeof CONTEST_TEXTS.en &
-  typeof CHAPTER_ROWS_TEXTS.en
+type Texts = TextsOf<'chapters'> &
+  TextsOf<'chapterActions'> &
+  TextsOf<'chapterLines'> &
+  TextsOf<'contest'> &
+  TextsOf<'chapterRows'>
 
 export type TextKey = keyof Texts
 
@@ -51,7 +48,7 @@ const MAX_SENTENCES = 3
 
 /** The ordinary words with which our lower-case English labels begin. */
 const COMMON_FIRST_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
-const LABEL_TEMPLATES = Object.values<Template>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
+const LABEL_TEMPLATES = Object.values<Template>({ ...chapters, ...chapterRows })
 /** The labels that begin with such a word, up to their first placeholder: `no agent has `. */
 const COMMON_BEGINNINGS = LABEL_TEMPLATES.flatMap((template) =>
   typeof template === 'string' ? [template] : Object.values(template),
@@ -105,8 +102,8 @@ export class Phrases {
 
   constructor(words: Formats) {
     this.words = words
-    this.tables = [CHAPTERS_TEXTS, CHAPTER_ACTIONS_TEXTS, CHAPTER_LINES_TEXTS, CHAPTER_ROWS_TEXTS, CONTEST_TEXTS].map(
-      (texts) => words.sentencesOf<Readonly<Record<string, Template>>>(texts),
+    this.tables = (['chapters', 'chapterActions', 'chapterLines', 'chapterRows', 'contest'] as const).map(
+      words.sentencesOf,
     )
     this.t = (key, ...[params]) => this.tOrEmpty(key, params ?? {})
   }

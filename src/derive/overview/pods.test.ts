@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { newestLaunch } from '../cluster/launch.ts'
@@ -24,7 +23,7 @@ describe('a pod', () => {
       untilMs: 90_000,
     })
     const { trace } = simulate(scenario)
-    const overview = overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS))
+    const overview = overviewOf(trace, scenario, wordsFor('en', 'chapters'))
     const chapters = overview.chaptersAt(trace.count - 1)
     const own = chapters.filter(({ title }) => title.includes('/pair'))
     expect(own.map(({ outcome }) => outcome)).toEqual(['running', 'running', 'stopped'])
@@ -46,7 +45,7 @@ describe('a pod with an image', () => {
     })
     const { trace } = simulate(scenario)
     const ordinal = trace.count - 1
-    const overview = overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS))
+    const overview = overviewOf(trace, scenario, wordsFor('en', 'chapters'))
     const chapter = overview.chaptersAt(ordinal).find(({ title }) => title.includes('/pair'))
     const { phases, progress } = newestLaunch({ trace, scenario, ordinal, at: untilMs }, () => true)
     const longest = phases

@@ -1,15 +1,13 @@
 /** What a user's action means for the protocol. */
-import type { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.ts'
-import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
-import type { Words } from '#content/locales/words.ts'
+import type { Words, TextsOf } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { whyImpossibleAt } from '#model/errors/refusal.ts'
 import { Phrases } from '../overview/phrases.ts'
 
-type Described<Key = keyof typeof CHAPTER_ACTIONS_TEXTS.en> = Key extends `about.${infer Name}` ? Name : never
+type Described<Key = keyof TextsOf<'chapterActions'>> = Key extends `about.${infer Name}` ? Name : never
 type Undescribed = Exclude<ActionName, Described>
-type EffectKey = Extract<keyof typeof STEP_CAPTION_TEXTS.en, `effect.${string}` | 'start.why'>
+type EffectKey = Extract<keyof TextsOf<'stepCaption'>, `effect.${string}` | 'start.why'>
 
 /** For the actions that have no sentence of their own in the Overview. */
 const EFFECTS: Readonly<Record<Undescribed, EffectKey>> = {
@@ -64,5 +62,5 @@ export function actionEffect(trace: TraceStore, words: Words, record: number): s
   if (refusal) return phrases.sentence(phrases.refusal(refusal))
   const action = trace.body(record) as { readonly do: ActionName; readonly framework?: string }
   const own = phrases.tOrEmpty(`about.${action.do}`, { scheduler: phrases.framework(action.framework ?? '') })
-  return own || words.with(STEP_CAPTION_TEXTS).t(EFFECTS[action.do as Undescribed])
+  return own || words.with('stepCaption').t(EFFECTS[action.do as Undescribed])
 }

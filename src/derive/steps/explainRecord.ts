@@ -1,5 +1,4 @@
 /** Explains one message, timer or broken connection. */
-import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { RunIndex } from '../diagram/runIndex.ts'
 import { timerName } from '../text/names.ts'
@@ -34,14 +33,14 @@ function unfiredTimer(words: Words, facts: Facts): Partial<Explanation> {
   if (event === 'fired') return {}
   const timer = timerName(words, trace.nameAt(facts.record).replace(/[ /].*/, ''))
   const params = { timer, span: words.duration(timerSpanMs(facts)) }
-  return { headline: words.with(STEP_CAPTION_TEXTS).t(`wait.${event}`, params) }
+  return { headline: words.with('stepCaption').t(`wait.${event}`, params) }
 }
 
 /** `shown`: the message's `sent` record, or one of its arrivals. */
 function lossOrCopy(words: Words, facts: Facts, shown: number, cursor: number, purpose: string): Partial<Explanation> {
   const { run, record: sent } = facts
   if (!run.hasEndedBy(sent, cursor)) return {}
-  const { t } = words.with(STEP_CAPTION_TEXTS)
+  const { t } = words.with('stepCaption')
   const end = shown === sent ? run.arrivalOrLossOf(sent) : shown
   const { name, isStatusUpdate } = run.messageTypeOf(sent)
   const params = {
@@ -66,7 +65,7 @@ const BROKEN_CONNECTIONS = new Map<string, 'agent' | 'scheduler' | 'master' | 'e
 ])
 
 function brokenConnection(run: RunIndex, words: Words, record: number): Explanation {
-  const { t } = words.with(STEP_CAPTION_TEXTS)
+  const { t } = words.with('stepCaption')
   const [from, to] = [run.from(record), run.to(record)]
   const kind = BROKEN_CONNECTIONS.get(`${from.role} ${to.role}`) ?? 'why'
   const headline = t('broken.headline', { from: programName(words, from), to: programName(words, to) })

@@ -1,5 +1,4 @@
 /** Explains a row of the detailed diagram. */
-import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { RunIndex } from '../diagram/runIndex.ts'
 import type { DiagramRow } from '../diagram/types.ts'
@@ -28,7 +27,7 @@ export function explainRow(context: StepContext, row: DiagramRow): RecordExplana
 /** `label` is the headline of an action. */
 export function explainEvent(context: StepContext, record: number, label: string): RecordExplanation | null {
   const { run, words, cursor } = context
-  const { t } = words.with(STEP_CAPTION_TEXTS)
+  const { t } = words.with('stepCaption')
   const type = run.trace.typeOf(record)
   if (type === 'action') return { headline: label, why: actionEffect(run.trace, words, record) }
   if (type !== 'state') return explainRecord(run, words, record, cursor)
@@ -43,7 +42,7 @@ export function explainEvent(context: StepContext, record: number, label: string
 
 /** A wait is explained by the timer that ends it, which may have no row itself. */
 function explainPause({ run, words }: StepContext, row: DiagramRow): Explanation {
-  const { t } = words.with(STEP_CAPTION_TEXTS)
+  const { t } = words.with('stepCaption')
   const headline = t('wait.headline', { span: row.shortLabel })
   let event = row.completeOrdinal
   while (event >= 0 && event < run.trace.count && !['timer', 'action'].includes(run.trace.typeOf(event))) {
@@ -63,7 +62,7 @@ function explainRelay({ run, words, cursor }: StepContext, records: readonly num
   const telling = hops.find((hop) => hop?.id === 'updateWithLatest')
   const { why } = telling ?? (run.from(first).role === 'execdriver' ? report : (hops[0] ?? report))
   const ends = { from: programName(words, run.from(first)), to: programName(words, run.to(last)) }
-  const headline = words.with(STEP_CAPTION_TEXTS).t('relay.headline', { state: facts.text('state'), ...ends })
+  const headline = words.with('stepCaption').t('relay.headline', { state: facts.text('state'), ...ends })
   return { headline, why, fields: hops[0]?.fields ?? [] }
 }
 
@@ -98,5 +97,5 @@ function explainFold({ run, words, cursor }: StepContext, records: readonly numb
   const isRepeat = messages.every((sent) =>
     [name, from, to].every((column) => column[sent] === column[example ?? first]),
   )
-  return { headline: words.with(STEP_CAPTION_TEXTS).t(isRepeat ? 'fold.again' : 'fold.more', { headline }), why }
+  return { headline: words.with('stepCaption').t(isRepeat ? 'fold.again' : 'fold.more', { headline }), why }
 }

@@ -1,5 +1,4 @@
 /** The few fields of a message that its caption shows, with short values. The inspector has the exact ones. */
-import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
 import type { Words } from '#content/locales/words.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { toInstanceId } from '../diagram/participants.ts'
@@ -49,6 +48,6 @@ export function fieldsOf(words: Words, facts: Facts, keys: readonly string[]): r
     if (key === 'resources' && values.length > 1) return []
     const texts = distinct.slice(0, MAX_VALUES).map((value) => valueText(words, facts, key, String(value)))
     const value = words.series(distinct.length > MAX_VALUES ? [...texts, '…'] : texts)
-    return { key, value: value || words.with(STEP_CAPTION_TEXTS).t('field.none') }
+    return { key, value: value || words.with('stepCaption').t('field.none') }
   })
 }

@@ -1,6 +1,5 @@
 /** This run's names for the placeholders of an explanation, and for the ids that Mesos assigns. */
 import { asText, memberAt } from '#base/json.ts'
-import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import { agentOf, baseComponentOf } from '#model/roles.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -32,7 +31,7 @@ export function nameOfId(trace: TraceStore, id: string): string | undefined {
 
 /** The program that a component is part of, as it is called within a sentence. */
 export function programName(words: Words, { program, role, framework }: TraceParticipant): string {
-  const { t } = words.with(STEP_CAPTION_TEXTS)
+  const { t } = words.with('stepCaption')
   if (framework !== null) return frameworkName(framework)
   if (role === 'agent' || role === 'updates') return program
   if (role === 'task' || role === 'process') return t('some.task')
@@ -88,7 +87,7 @@ export function timerSpanMs({ run, record }: Facts): number {
 
 /** A message may name something that does not exist, such as an unknown offer. It is then called by its kind. */
 export function placeholdersOf(words: Words, facts: Facts): Params {
-  const { t } = words.with(STEP_CAPTION_TEXTS)
+  const { t } = words.with('stepCaption')
   const { run, record, text } = facts
   const agents = [...new Set(agentNames(facts))].map(String)
   const tasks = taskIds(facts).map(String)

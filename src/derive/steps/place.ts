@@ -1,5 +1,4 @@
 /** Says where a row stands among the twelve steps of a launch. */
-import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
 import type { RunIndex } from '../diagram/runIndex.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
@@ -35,7 +34,7 @@ function precedingStep(run: RunIndex, chapter: Chapter, record: number): number 
 
 /** Empty for a row that is no part of a launch. */
 export function placeInLaunch({ run, words }: StepContext, chapter: Chapter, row: DiagramRow): string {
-  const { t } = words.with(STEP_CAPTION_TEXTS)
+  const { t } = words.with('stepCaption')
   const [n, ...later] = row.hops.flatMap(({ step }) => step ?? [])
   if (n !== undefined)
     return later.length > 0 ? t('place.steps', { n, last: Math.max(...later) }) : t('place.step', { n })

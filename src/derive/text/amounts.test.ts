@@ -1,9 +1,8 @@
-import { UNIT_TEXTS } from '#content/locales/features/units.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { expect, test } from 'vitest'
 import { amountText, partOfTotalText, resourcesText } from './amounts.ts'
 
-const english = wordsFor('en', UNIT_TEXTS)
+const english = wordsFor('en', 'units')
 
 test.each([
   ['cpus', 1, '1 CPU'],

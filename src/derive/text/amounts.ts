@@ -1,8 +1,7 @@
 /** Formats amounts of resources in the user's language (`words`), in the same way for all views and the CLI. */
-import { UNIT_TEXTS } from '#content/locales/features/units.ts'
 import type { Words } from '#content/locales/words.ts'
 
-export type AmountWords = Pick<Words, 'lang' | 'say' | 'number' | 'series'>
+export type AmountWords = Pick<Words, 'sentencesOf' | 'say' | 'number' | 'series'>
 
 export const MB_PER_GB = 1024
 /** From this size on, GB are used even if the number has to be rounded. */
@@ -21,7 +20,7 @@ function isInGb(mb: number, { exact = false }: Options = {}): boolean {
 
 /** `512 MB`, `1.25 GB` */
 export function sizeText(words: AmountWords, mb: number, options?: Options): string {
-  const texts = UNIT_TEXTS[words.lang]
+  const texts = words.sentencesOf('units')
   return isInGb(mb, options)
     ? words.say(texts['unit.gb'], { n: words.number(mb / MB_PER_GB, 2) })
     : words.say(texts['unit.mb'], { n: mb })
@@ -29,7 +28,7 @@ export function sizeText(words: AmountWords, mb: number, options?: Options): str
 
 /** `2 CPUs`, `512 MB`, `1 GB of disk`, `3 ports`; a custom resource with its name. Sizes are given in MB. */
 export function amountText(words: AmountWords, resource: string, amount: number, options?: Options): string {
-  const texts = UNIT_TEXTS[words.lang]
+  const texts = words.sentencesOf('units')
   switch (resource) {
     case 'mem':
       return sizeText(words, amount, options)
@@ -52,7 +51,7 @@ export function cpusAndMemoryText(words: AmountWords, cpus: number, memMb: numbe
 /** `3 of 9`, `8.5 of 18 GB`: both numbers in the unit of the total, and rounded alike. */
 export function partOfTotalText(words: AmountWords, resource: string, part: number, total: number): string {
   const isSize = resource === 'mem' || resource === 'disk'
-  return words.say(UNIT_TEXTS[words.lang]['unit.part'], {
+  return words.say(words.sentencesOf('units')['unit.part'], {
     part: isSize && isInGb(total) ? words.number(part / MB_PER_GB, 2) : part,
     total: isSize ? sizeText(words, total) : total,
   })
@@ -71,7 +70,7 @@ export function resourcesText(words: AmountWords, resources: string): string {
       if (name !== 'ports') return /^[\d.]+$/.test(value) ? amountText(words, name, Number(value)) : part
       // A range of one port, `80-80`, becomes `80`.
       const ranges = value.replace(/[[\]]/g, '').replace(/(\d+)-\1(?!\d)/g, '$1')
-      return words.say(UNIT_TEXTS[words.lang]['unit.portRanges'], { ranges })
+      return words.say(words.sentencesOf('units')['unit.portRanges'], { ranges })
     })
   return words.series(parts)
 }

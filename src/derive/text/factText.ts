@@ -1,5 +1,4 @@
 /** Formats facts, the details of why a task waits or of a suggested remedy, for the placeholders of sentences. */
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import type { FixFacts } from '#model/fixes.ts'
 import { SCALARS } from '#model/shortages.ts'
@@ -81,6 +80,6 @@ export function exactSizeText(formats: NamingFormats, mb: unknown): string {
 
 /** Returns a function that fills in the sentence with a given key, from the texts that explain waits. */
 export function whyTranslator({ sentencesOf, say }: Formats): (key: string, params?: Params) => string {
-  const texts = sentencesOf(WHY_TEXTS) as Readonly<Record<string, Sentence>>
+  const texts = sentencesOf('why') as Readonly<Record<string, Sentence>>
   return (key, params = {}) => say(texts[key] ?? key, params)
 }

@@ -1,16 +1,15 @@
 /** Sentences about the failures of an app: how often and how it failed, and what that means. */
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
-import type { Params } from '#content/locales/words.ts'
+import type { Params, TextsOf } from '#content/locales/words.ts'
 import type { Failures, Findings } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Formats } from './whyText.ts'
 
-type Key = keyof (typeof WHY_TEXTS)['en']
+type Key = keyof TextsOf<'why'>
 
 /** The conclusion for an app that no setting can cure. */
 export function brokenText(words: Formats, { kind }: Failures): string {
   const hasOwnText = kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished'
-  return words.say(words.sentencesOf(WHY_TEXTS)[hasOwnText ? (`broken.${kind}` as const) : 'broken'], {})
+  return words.say(words.sentencesOf('why')[hasOwnText ? (`broken.${kind}` as const) : 'broken'], {})
 }
 
 function failureCountKey({ reported, launched, count }: Failures): Key {
@@ -27,7 +26,7 @@ export function hasNoTasksLeft({ waiting, instances, failures }: Findings): bool
 
 /** "It failed once: its task was lost.", Mesos' message, and a conclusion if no setting can cure the app (`broken`). */
 export function failureSentences(words: Formats, failures: Failures, facts: WhyFacts): readonly string[] {
-  const say = (key: Key, params: Params = {}): string => words.say(words.sentencesOf(WHY_TEXTS)[key], params)
+  const say = (key: Key, params: Params = {}): string => words.say(words.sentencesOf('why')[key], params)
   const { count, kind, state, message, broken } = failures
   const timeoutSeconds = Number(facts['timeoutMs'] ?? 0) / 1000 // Only the texts about a time limit use it.
   const how = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, { s: timeoutSeconds })

@@ -5,13 +5,12 @@
  *
  *     { does: 'raiseAndAdd', facts: { role: 'dev', … }, also: [{ does: 'addAgent', facts: { … } }] }
  */
-import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
-import type { Params, Sentence } from '#content/locales/words.ts'
+import type { Params, Sentence, TextsOf } from '#content/locales/words.ts'
 import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
 import type { NamingFormats } from './whyText.ts'
 import { factsToParams, capacityText, exactSizeText } from './factText.ts'
 
-type Key = keyof (typeof FIXES_TEXTS)['en']
+type Key = keyof TextsOf<'fixes'>
 
 export function fixText(words: NamingFormats, fix: FixLabel): string {
   const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)
@@ -28,7 +27,7 @@ function partTexts(words: NamingFormats, { does, facts, also }: FixLabel): strin
 }
 
 function say(words: NamingFormats, key: Key, params: Params = {}): string {
-  return words.say(FIXES_TEXTS[words.lang][key], params)
+  return words.say(words.sentencesOf('fixes')[key], params)
 }
 
 /** The text of a fix that adds agents: their number, name, role and resources. */
@@ -53,7 +52,7 @@ function addedAgentText(words: NamingFormats, facts: FixFacts): string {
 function partText(words: NamingFormats, { does, facts }: FixLabel): string {
   // "Add an empty agent like agent-1" is an ordinary text. Any other new agent is described by a list of features.
   if (does.startsWith('addAgent') && does !== 'addAgentLike') return addedAgentText(words, facts)
-  const texts: Readonly<Record<string, Sentence>> = FIXES_TEXTS[words.lang]
+  const texts: Readonly<Record<string, Sentence>> = words.sentencesOf('fixes')
   const variant = facts['how']
   const template = texts[`fix.${does}.${variant}`] ?? texts[`fix.${does}`] ?? does
   return words.say(template, factsToParams(words, facts))

@@ -1,5 +1,4 @@
 /** Describes what will happen to a waiting app if nobody acts. `Next` is found by running the simulation further. */
-import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Remedies } from '#model/fixes.ts'
 import { type NamingFormats, whyText } from './whyText.ts'
@@ -17,7 +16,7 @@ export function isPassingPhase({ loop, outcome, wanted }: Next): boolean {
 }
 
 export function nextText(words: NamingFormats, { next, endlessLoop }: Pick<Remedies, 'next' | 'endlessLoop'>): string {
-  const texts = FIXES_TEXTS[words.lang]
+  const texts = words.sentencesOf('fixes')
   const loop = next?.loop ?? endlessLoop
   if (!loop) return next ? changeText(words, next) : words.say(texts['next.nothing'], {})
   const ending = ['health', 'memory', 'overdue'].includes(loop.kind) ? 'killed' : 'fails'
@@ -29,11 +28,11 @@ export function nextText(words: NamingFormats, { next, endlessLoop }: Pick<Remed
 export function scaledDownText(words: NamingFormats, { scaledDown }: Remedies): string | null {
   if (!scaledDown) return null
   const { wanted, waitEndsAtMs } = scaledDown
-  return words.say(FIXES_TEXTS[words.lang].scaledDown, { wanted, at: words.number(waitEndsAtMs / 1000, 1) })
+  return words.say(words.sentencesOf('fixes').scaledDown, { wanted, at: words.number(waitEndsAtMs / 1000, 1) })
 }
 
 function changeText(words: NamingFormats, next: Next): string {
-  const texts = FIXES_TEXTS[words.lang]
+  const texts = words.sentencesOf('fixes')
   const { why, facts, event, outcome, scheduler, running, wanted } = next
   const framework = scheduler ?? ''
   const params = {

@@ -7,14 +7,14 @@
  *     variant     why.Backoff.message   It failed: “Command exited”. The next launch is delayed until 5 s.
  *     side fact   why.factor            Each failure multiplies the delay by 1.15.
  */
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import whyTexts from '#content/locales/en/why.ts'
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 
 /** `why.CAUSE.VARIANT` for the best variant that has a text, or else `why.CAUSE`. */
 export function causeTextKey(why: Why, facts: WhyFacts): string {
   const keys = variantsOf(why, facts).flatMap((variant) => (variant ? `why.${why}.${variant}` : []))
-  return keys.find((key) => key in WHY_TEXTS.en) ?? `why.${why}`
+  return keys.find((key) => key in whyTexts) ?? `why.${why}`
 }
 
 /** The variants that fit the facts, the best first. An entry is undefined if its fact is missing. */

@@ -1,5 +1,4 @@
 import { en } from '#content/locales/en/index.ts'
-import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { makeWords } from '#content/locales/words.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
@@ -26,7 +25,7 @@ export function seenRun(document: ScenarioDocument): SeenRun {
     history: historyOf({ trace, scenario }),
     markers: [],
     hasShares: scenario.frameworks.length > 1,
-    words: makeWords('en', en).with(TIMELINE_TEXTS),
+    words: makeWords('en', en).with('timeline'),
     names: NAMES,
   }
 }

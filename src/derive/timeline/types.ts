@@ -2,14 +2,13 @@
  * The content of the timeline, a Gantt chart of the run: rows of bars (periods) and marks (instants) in simulated time.
  * `scene.ts` turns it into pixels. A component is the master, an agent or a scheduler, and a workload is an app or job.
  */
-import type { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { History, Task, Wait, Workload } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
-export type TimelineWords = FeatureWords<typeof TIMELINE_TEXTS.en>
+export type TimelineWords = FeatureWords<'timeline'>
 
 /** Patterns of bars, from the best to the worst. Where bars share a pixel, the later one of this list is on top. */
 export const BAR_VARIANTS = [

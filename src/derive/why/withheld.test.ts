@@ -1,5 +1,4 @@
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { whyText } from '../text/whyText.ts'
@@ -64,7 +63,7 @@ describe('the cause of a wait', () => {
   ])('is $why: $text', ({ count = 1, actions, atMs = 40_000, why, text }) => {
     const found = explain(momentOf(cluster(agents(count), actions, { untilMs: atMs }), atMs), { app: '/web' })
     expect(found.why).toBe(why)
-    expect(whyText(wordsFor('en', WHY_TEXTS), found.why, found.facts, framework)).toContain(text)
+    expect(whyText(wordsFor('en', 'why'), found.why, found.facts, framework)).toContain(text)
   })
 })
 

@@ -1,5 +1,4 @@
-import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { buildLogCaption, logChapters } from '#derive/logs/cases.ts'
 import { logRows } from '#derive/logs/rows.ts'
 import fc from 'fast-check'
@@ -10,7 +9,7 @@ import { AGENT_LOG, F, marathon, MASTER_LOG, report, status, T } from './logs.fi
 import { looksLikeLog } from './looksLikeLog.ts'
 import { readLogs } from './readLogs.ts'
 
-const say = wordsFor('en', LOGS_TEXTS).t
+const say = wordsFor('en', 'logs').t
 
 const essence = ({ tasks, cause }) => [
   cause,

@@ -1,6 +1,5 @@
 /** Logs in `samples/`, written from the programs' log statements, that were once read wrongly. */
-import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { buildLogCaption, logChapters, mainChapter } from '#derive/logs/cases.ts'
 import { logRows } from '#derive/logs/rows.ts'
 import { readdirSync, readFileSync } from 'node:fs'
@@ -10,7 +9,7 @@ import { looksLikeLog } from './looksLikeLog.ts'
 import { adviceFor } from './patterns/advice.ts'
 import { findOfferShortage } from './quotedOffer.ts'
 
-const say = wordsFor('en', LOGS_TEXTS).t
+const say = wordsFor('en', 'logs').t
 const FOLDER = new URL('samples/', import.meta.url)
 const sample = (name) => readFileSync(new URL(name, FOLDER), 'utf8')
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import { parseScenario } from '../scenario/parse.ts'
 import { hostWarningsAt } from './hosts.ts'
@@ -16,7 +17,9 @@ function scenarioOf(...actions) {
 function warningsOf(...actions) {
   const document = scenarioOf(...actions)
   const warnings = scenarioWarnings(document, parseScenario(document).value, 60_000)
-  return warnings.map((one) => `${one.path.replace(/^\/actions\/\d\/\w+/, '')}: ${warningText('en')(one)}`)
+  return warnings.map(
+    (one) => `${one.path.replace(/^\/actions\/\d\/\w+/, '')}: ${warningText(wordsFor('en', 'warnings'))(one)}`,
+  )
 }
 
 const app = (keys) => ({ id: 'web', cmd: 'sleep 9', ...keys })

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { BUILT_IN } from '#content/scenarios/index.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import { ABOUT } from '../scenario/about.ts'
 import { parseScenario } from '../scenario/parse.ts'
@@ -68,7 +69,9 @@ describe('a warning', () => {
       '/exitCode: has no effect without runMs',
     ],
   ])('names the path and the cause: %#', (parts, line) => {
-    const lines = warningsOf(parts).map((warning) => `${warning.path}: ${warningText('en')(warning)}`)
+    const lines = warningsOf(parts).map(
+      (warning) => `${warning.path}: ${warningText(wordsFor('en', 'warnings'))(warning)}`,
+    )
     expect(lines).toEqual([expect.stringContaining(line)])
   })
 

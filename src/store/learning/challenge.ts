@@ -6,7 +6,7 @@
  * scenario. The cursor is the playback position: the index of a trace record (`ordinal`) and a time in ms (`at`).
  */
 import { sameJson } from '#base/json.ts'
-import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
+import { documentLang } from '#content/locales/languages.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { GoalSolution } from '#model/lesson/goal.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -53,7 +53,7 @@ export function openSampleSolution(app: App, { scenario }: Lesson, solution: Goa
   const changeAtMs = identicalUntilMs(scenario, solved)
   // If the cursor is past the solution's first change, it goes back to 1 ms before, so that the learner sees it.
   const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
-  const name = { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_NAME_TEMPLATE }
+  const name = { text: SAMPLE_NAME_TEMPLATE[documentLang(lang)], lang, from: SAMPLE_NAME_TEMPLATE }
   openBranch(app, solved, name, { atMs })
   return true
 }

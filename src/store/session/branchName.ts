@@ -4,23 +4,28 @@
  */
 import type { DocumentLang } from '#content/locales/languages.ts'
 import { asObject, isPlainObject } from '#base/json.ts'
-import { LANGS, type Lang, type Params, type Sentence, type Value } from '#content/locales/words.ts'
+import { type Feature, LANGS, type Lang, type Params, type Sentence, type Value } from '#content/locales/words.ts'
 import type { FixLabel } from '#model/fixes.ts'
 import type { Action } from '#model/scenario/types.ts'
 
 /** A value of a placeholder: text, a list of names, or the key of a sentence. */
 export type BranchNameParam = Value | readonly string[] | { readonly key: string }
+export type BranchNameParts = Readonly<Record<string, BranchNameParam>>
 
-/** What a name is generated from: an action, a proposed fix, a translation key, or a template in each language. */
+/**
+ * What a name is generated from: an action, a proposed fix, the key of a shared text or of a feature's text, or a
+ * template in each language.
+ */
 export type BranchNameOrigin =
   | { readonly is: 'action'; readonly action: Omit<Action, 'atMs'> }
   | ({ readonly is: 'fix' } & FixLabel)
   | { readonly is: 'key'; readonly key: string; readonly params: Params }
+  | { readonly is: 'text'; readonly feature: Feature; readonly key: string; readonly parts: BranchNameParts }
   | SentenceOrigin
 
 export interface SentenceOrigin extends Readonly<Record<DocumentLang, Sentence>> {
   readonly is: 'sentence'
-  readonly parts?: Readonly<Record<string, BranchNameParam>>
+  readonly parts?: BranchNameParts
 }
 
 export interface GeneratedName {
@@ -36,7 +41,13 @@ export function branchNameFields(name: BranchName): { readonly name: string; rea
   return typeof name === 'string' ? { name } : { name: name.text, made: { lang: name.lang, from: name.from } }
 }
 
-const KINDS: readonly unknown[] = ['action', 'fix', 'key', 'sentence'] satisfies readonly BranchNameOrigin['is'][]
+const KINDS: readonly unknown[] = [
+  'action',
+  'fix',
+  'key',
+  'text',
+  'sentence',
+] satisfies readonly BranchNameOrigin['is'][]
 
 /** Parses `made`, in which a stored branch says how its name was made. Undefined if that is invalid. */
 export function parseGeneratedName(value: unknown): GeneratedName | undefined {

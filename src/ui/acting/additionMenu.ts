@@ -1,6 +1,4 @@
 /** Menu entries that add an agent or a competing framework at the cursor, the simulated time that is shown. */
-import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
-import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { Words } from '#content/locales/words.ts'
 import { ADDED_KINDS, type AddedKind, nextAgent, withFramework } from '#derive/cluster/additions.ts'
 import { withTeams } from '#derive/contest/teams.ts'
@@ -15,7 +13,7 @@ import { performUserAction, showOutcome } from './perform.ts'
 export function addAgentEntry(app: App, words: Words): MenuAction {
   const newAgent = () => nextAgent(currentBranch(app.store.getState()).scenario)
   const run = (): void => void performUserAction(app, words, { do: 'addAgent', agent: newAgent() })
-  return { label: words.with(CLUSTER_TEXTS).t('do.addAgent'), run }
+  return { label: words.with('cluster').t('do.addAgent'), run }
 }
 
 export function addTeams(app: App, words: Words): void {
@@ -39,7 +37,7 @@ function addFramework(app: App, words: Words, kind: AddedKind): void {
 }
 
 export function addFrameworkMenu(app: App, words: Words): readonly MenuGroup[] {
-  const { t } = words.with(DRF_TEXTS)
+  const { t } = words.with('drf')
   const items = ADDED_KINDS.map((kind) => ({
     label: t(`add.${kind}`),
     note: t(`add.${kind}.note`),

@@ -1,7 +1,7 @@
 /** Builds names of branches (forks of a run). Each keeps its origin in `from`, so that it can be translated later. */
-import type { Key, FeatureTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
+import type { Feature, Key, Sentence, Texts, TextsOf, Words } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/types.ts'
-import type { BranchName, BranchNameParam, SentenceOrigin } from '#store/session/branchName.ts'
+import type { BranchName, BranchNameParam, BranchNameParts } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from './actionLabel.ts'
 
@@ -16,19 +16,25 @@ export function branchNameFromKey(words: Words, key: Key): BranchName {
 }
 
 /** Names a branch by a key of one feature's translations. `parts`: the values of its placeholders. */
-export function branchNameFromFeatureText<D extends Texts>(
+export function branchNameFromFeatureText<F extends Feature>(
   words: Words,
-  texts: FeatureTexts<D>,
-  key: keyof D,
-  parts: Readonly<Record<string, BranchNameParam>> = {},
+  feature: F,
+  key: keyof TextsOf<F> & string,
+  parts: BranchNameParts = {},
 ): BranchName {
-  const from: SentenceOrigin = { is: 'sentence', en: texts.en[key] as Sentence, zh: texts.zh[key], parts }
-  return { text: formatBranchTemplate(words, from), lang: words.lang, from }
+  const text = formatBranchTemplate(words, featureSentence(words, feature, key), parts)
+  return { text, lang: words.lang, from: { is: 'text', feature, key, parts } }
 }
 
-export function formatBranchTemplate(words: Words, from: SentenceOrigin): string {
-  const parts = Object.entries(from.parts ?? {}).map(([name, part]) => [name, valueOf(words, part)] as const)
-  return words.say(from[words.documentLang], Object.fromEntries(parts))
+/** Empty if a stored name refers to a text that no longer exists. */
+export function featureSentence(words: Words, feature: Feature, key: string): Sentence {
+  const texts: Texts = words.sentencesOf(feature)
+  return texts[key] ?? ''
+}
+
+export function formatBranchTemplate(words: Words, template: Sentence, parts: BranchNameParts = {}): string {
+  const values = Object.entries(parts).map(([name, part]) => [name, valueOf(words, part)] as const)
+  return words.say(template, Object.fromEntries(values))
 }
 
 /** The value of a placeholder, which is given as a literal, as a key to translate or as a list. */

@@ -1,6 +1,5 @@
 /** The menu “Break it”: repairs of faults, then crashes, cut links, lost messages, drains and failing launches. */
 import type { Words } from '#content/locales/words.ts'
-import { LAUNCH_FAULTS_TEXTS } from '#content/locales/features/launchFaults.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { LAUNCH_STEPS, type LaunchStep } from '#model/launchFailures.ts'
 import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
@@ -33,7 +32,7 @@ function whyStepCannotFail(step: LaunchStep, definition: AppDefinition | null): 
 }
 
 function stepGroups(app: App, words: Words, scope: Scope, definition: AppDefinition | null): readonly MenuGroup[] {
-  const { t } = words.with(LAUNCH_FAULTS_TEXTS)
+  const { t } = words.with('launchFaults')
   const session = app.store.getState()
   const { actions } = currentBranch(session).scenario
   const faults = launchFaultsAt(actions, session.cursor.at).filter((fault) => scopeIncludes(scope, fault))
@@ -47,7 +46,7 @@ function stepGroups(app: App, words: Words, scope: Scope, definition: AppDefinit
 
 /** For each app and agent, the steps of a launch that can fail. */
 function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
-  const { t } = words.with(LAUNCH_FAULTS_TEXTS)
+  const { t } = words.with('launchFaults')
   const session = app.store.getState()
   const { trace, scenario } = currentBranch(session)
   const submenuEntry = (label: string, scope: Scope, definition: AppDefinition | null): MenuAction => ({

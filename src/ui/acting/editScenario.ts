@@ -1,5 +1,4 @@
 /** Applies an edit from the DRF panel to the open scenario. The edited run becomes a branch (a fork of the run). */
-import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
@@ -12,7 +11,7 @@ let lastEdited: ScenarioDocument | null = null
 
 /** Returns false if the scenario refuses the edit; a notice then shows the reason. */
 export function editScenario({ store, intents }: App, words: Words, document: ScenarioDocument): boolean {
-  const name = branchNameFromFeatureText(words, DRF_TEXTS, 'branch')
+  const name = branchNameFromFeatureText(words, 'drf', 'branch')
   // The frameworks of a live cluster (`mesoscope serve`) are fixed, so the edit continues in a copy.
   if (isLive(store.getState())) intents.branchHere(name)
   const branch = currentBranch(store.getState())

@@ -1,5 +1,4 @@
 /** Buttons for experiments: suggested next actions, such as crashing an agent. A branch is a fork of the run. */
-import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
 import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { type Experiment, MAX_EXPERIMENTS } from '#derive/experiments.ts'
@@ -19,7 +18,7 @@ import { actionMenuEntry } from './perform.ts'
 import { repairEntry } from './repairMenu.ts'
 
 function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experiment): MenuAction {
-  const { t } = words.with(CAPTION_TEXTS)
+  const { t } = words.with('caption')
   switch (experiment.kind) {
     case 'repair':
       return repairEntry(app, words, experiment.action)
@@ -45,7 +44,7 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
 
 /** Compares with the branch that this one came from, or else with the run without the faults and their repairs. */
 function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonly MenuAction[] {
-  const { t } = words.with(CAPTION_TEXTS)
+  const { t } = words.with('caption')
   const session = app.store.getState()
   if (lossBranchOf(session)) return [] // The caption offers the comparison beside the way back.
   const { parent, document } = currentBranch(session)

@@ -2,7 +2,6 @@
  * Menu entries for a Marathon app and for a task: only the actions that fit its framework and its state. `page` is this
  * web application, with its stores. A draft is a scenario action that has no time yet.
  */
-import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
@@ -25,7 +24,7 @@ function frameworkKind(page: App, framework: string): FrameworkKind | undefined 
 export function appMenuEntries(page: App, words: Words, { framework, point }: AppSnapshot): readonly MenuAction[] {
   // The app list also has the processes of the BCS framework. They need no menu, because their rows have buttons.
   if (frameworkKind(page, framework) === 'bcs') return []
-  const { t } = words.with(APP_TEXTS)
+  const { t } = words.with('apps')
   const { id, app: definition, queued, delayUntilMs, deployments } = point
   const isInBackoff = queued > 0 && delayUntilMs !== null
   const entryFor = (action: 'restartApp' | 'resetDelay' | 'destroyApp'): MenuAction =>

@@ -2,7 +2,6 @@
  * The caption: a headline and a few sentences that explain the diagram's current row, or else its whole open chapter
  * (an episode of the run). While playback rests, it suggests experiments, such as "crash an agent".
  */
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground.ts'
 import { initialCursorOf, PLAYGROUND } from '#store/links/builtIn.ts'
 import { sameDocument } from '#store/links/opening.ts'
@@ -36,7 +35,7 @@ function isAtPlaygroundStart(session: Session): boolean {
 }
 
 function Text(): ReactNode {
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   const moment = useMoment()
   const { chapter, row, isSummary, isResult, isArriving } = moment
   const isTrouble = (isSummary ? chapter : row)?.isTrouble
@@ -59,7 +58,7 @@ function Text(): ReactNode {
 }
 
 export function Caption(): ReactNode {
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   const lossMap = useSession(({ selection }) => (selection?.kind === 'losses' ? selection : null))
   const hasPremise = useSession(({ base, cursor }) => base !== null && cursor.ordinal < 0 && cursor.at === 0)
   const isRunLoading = useSession((session) => session.opening || isAwaitingLink(session))

@@ -1,10 +1,10 @@
-import { TERMS } from '#content/glossary/terms.ts'
+import { termText } from '#content/glossary/termText.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
 
 /** A term of the glossary with its meaning. */
 export function Definition({ id }: { readonly id: string }): ReactNode {
-  const { lang, colon } = useWords()
-  const term = TERMS.find((one) => one.id === id)
-  return term && `${term[lang]}${colon}${term.meaning[lang]}`
+  const words = useWords()
+  const { name, meaning } = termText(words, id)
+  return `${name}${words.colon}${meaning}`
 }

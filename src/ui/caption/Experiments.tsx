@@ -5,8 +5,6 @@
  * - Fixes are edits of the scenario that let a waiting app or framework launch. A worker finds them by simulation.
  */
 import { asObject, sameJson } from '#base/json.ts'
-import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { type Experiment, experimentsAt, subjectToFix } from '#derive/experiments.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { UntimedAction } from '#derive/repairs.ts'
@@ -41,7 +39,7 @@ function duplicatesRepair({ change: patch }: Fix, repair: UntimedAction): boolea
 /** Lists the fixes for a waiting app or framework, except those that a repair button already offers. */
 function TestedFixes({ subject, shown }: { readonly subject: Subject; readonly shown: readonly Experiment[] }) {
   const { panels } = useApp()
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   const cursor = useSession((session) => session.cursor)
   const document = useBranch((branch) => branch.document)
   const name = 'app' in subject ? subject.app : subject.framework
@@ -88,7 +86,7 @@ interface ExperimentsProps {
 
 export function Experiments(props: ExperimentsProps): ReactNode {
   const app = useApp()
-  const words = useWords(CAPTION_TEXTS)
+  const words = useWords('caption')
   const moment = useShownMoment()
   const controls = useRef<HTMLDivElement>(null)
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.

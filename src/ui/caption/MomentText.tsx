@@ -1,5 +1,4 @@
 /** The words of the caption: the marked row's explanation, or else the summary of its chapter. */
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import { msPerRow } from '#store/playback/rowPlayer.ts'
 import type { Session } from '#store/session/session.ts'
@@ -23,7 +22,7 @@ function isBareLoss({ isResult, row, caption }: Moment): boolean {
 }
 
 function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
-  const { t, gap } = useWords(OVERVIEW_TEXTS)
+  const { t, gap } = useWords('overview')
   const { headline, sentences } = moment.caption ?? { headline: t('before'), sentences: [t('before.how')] }
   return <CaptionText headline={headline} text={sentences.join(gap)} />
 }

@@ -1,5 +1,4 @@
 /** What the open built-in scenario is, and what to watch: in the caption at its start, and in a dialog at any time. */
-import { PREMISES_TEXTS } from '#content/locales/features/premises.ts'
 import { builtIn, titleOf } from '#store/links/builtIn.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import type { ReactNode } from 'react'
@@ -8,7 +7,7 @@ import styles from './caption.module.css'
 import { WithTerms } from './WithTerms.tsx'
 
 export function PremiseText(): ReactNode {
-  const { t, maybe } = useWords(PREMISES_TEXTS)
+  const { t, maybe } = useWords('premises')
   const id = useSession(({ base }) => base)
   const document = useBranch((branch) => branch.document)
   return (
@@ -22,7 +21,7 @@ export function PremiseText(): ReactNode {
 }
 
 export function Premise(): ReactNode {
-  const { t, lang } = useWords(PREMISES_TEXTS)
+  const { t, lang } = useWords('premises')
   const title = useBranch(({ document }) => titleOf(document, lang))
   return (
     <div className={styles.text}>

@@ -1,5 +1,4 @@
 /** The caption in large type, for a presentation. */
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { useMoment } from '../widgets/useMoment.ts'
@@ -7,7 +6,7 @@ import styles from './caption.module.css'
 import { MomentText } from './MomentText.tsx'
 
 export function PresentedCaption(): ReactNode {
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   const moment = useMoment()
   return (
     <section className={styles.presented} aria-label={t('caption')} aria-live="polite">

@@ -1,6 +1,5 @@
 /** The caption of one row. It is loaded on demand, with the explanations of all messages and timers. */
 import { getOrAdd } from '#base/collections.ts'
-import { STEP_CAPTION_TEXTS } from '#content/locales/features/stepCaption.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import { type Step, stepAt } from '#derive/steps/step.ts'
 import { isPanelOpen, togglePanel } from '#store/session/sidePanels.ts'
@@ -44,7 +43,7 @@ export function StepText({ moment, fallback }: StepProps): ReactNode {
 /** The fields that matter, and the way to all the others. */
 export function StepFields({ moment }: StepProps): ReactNode {
   const app = useApp()
-  const { t } = useWords(STEP_CAPTION_TEXTS)
+  const { t } = useWords('stepCaption')
   const step = useStep(moment)
   if (!step || step.record === null) return null
   const { fields, record } = step

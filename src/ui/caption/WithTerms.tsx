@@ -1,4 +1,4 @@
-import { termPatterns } from '#content/glossary/terms.ts'
+import { termPatterns } from '#content/glossary/termText.ts'
 import { Fragment, type ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
@@ -6,7 +6,7 @@ import { Term } from './Term.tsx'
 
 /** Renders a text in which the first use of each glossary term offers its definition. */
 export function WithTerms({ text }: { readonly text: string }): ReactNode {
-  const found = termPatterns(useWords().lang)
+  const found = termPatterns(useWords())
     .flatMap(([id, pattern]) => {
       const match = pattern.exec(text)
       if (!match) return []

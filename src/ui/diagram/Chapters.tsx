@@ -1,5 +1,4 @@
 /** An accordion of the run's chapters (episodes, such as a launch). The open one holds the sequence diagram's rows. */
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { memo, type ReactNode, useEffect, useState } from 'react'
@@ -39,7 +38,7 @@ interface ListProps<C> extends ChaptersProps<C> {
 
 export function Chapters<C extends Chapter>(props: ListProps<C>): ReactNode {
   const { chapters, open, linesInView, children } = props
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   const [countPerSide, setCountPerSide] = useState(INITIAL_PER_SIDE)
   const openIndex = chapters.findIndex(({ id }) => id === open)
   const middle = openIndex < 0 ? chapters.length : openIndex
@@ -94,7 +93,7 @@ const Deferrable = memo(
 
 function Line<C extends Chapter>({ list, chapter }: { readonly list: ChaptersProps<C>; readonly chapter: C }) {
   const { colorOf, isDimmed, isContinued, onOpenChapter, onToggleChapter = onOpenChapter, timeOf, remarkOf } = list
-  const { t, number } = useWords(OVERVIEW_TEXTS)
+  const { t, number } = useWords('overview')
   const { label, kind, owner } = chapter
   const isOpen = chapter.id === list.open
   return (

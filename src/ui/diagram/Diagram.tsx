@@ -8,7 +8,6 @@
  * - `subjects`: the records, lanes and state changes that a lesson points at;
  * - `image`: set for a static picture, which has only the open chapter and no controls.
  */
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { DiagramRow, Fold, Lane, StateMark } from '#derive/diagram/types.ts'
 import { withChapterBelow } from '#derive/moment/chapterPlaces.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
@@ -62,7 +61,7 @@ export interface DiagramProps extends ContentRequest, Highlights, Pick<RowsProps
 
 export function Diagram(props: DiagramProps): ReactNode {
   const { scenario, ordinal, view, image, subjects, flight, transition, onLane, onView } = props
-  const words = useWords(OVERVIEW_TEXTS)
+  const words = useWords('overview')
   const { model, chapters, openId: openChapterId, body, lanes } = diagramContent(props, words)
   const isOverview = view.figure === 'overview'
   const isSelectionNew = useIsSelectionNew(props.selection ?? null, ordinal)

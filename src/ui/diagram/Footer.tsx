@@ -1,5 +1,4 @@
 /** The diagram's footer: the menu that chooses the instance or app to follow, and the legend. */
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { DiagramBody } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { ReactNode } from 'react'
@@ -16,7 +15,7 @@ interface FooterProps {
 }
 
 function Follow({ body, view, onView }: FooterProps): ReactNode {
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   if (!body?.follow) return null
   const { current, choices } = body.follow
   const groups = (): readonly MenuGroup[] => {
@@ -44,7 +43,7 @@ function Follow({ body, view, onView }: FooterProps): ReactNode {
 }
 
 export function Footer(props: FooterProps): ReactNode {
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   return (
     <div className={styles.footer}>
       <Follow {...props} />

@@ -7,7 +7,6 @@
  *     columns  | scheduler | driver | 3 parts ▸ | choose ▾ | running
  *     kind       unfolded             folded      shared     single
  */
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Lane, StateMark } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { Fragment, type MouseEvent, type ReactNode } from 'react'
@@ -42,7 +41,7 @@ export interface LaneHeadersProps {
 }
 
 export function LaneHeaders(props: LaneHeadersProps): ReactNode {
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   const { heads, gutter: timeColumnPx, columnWidth } = props.columns
   return (
     <ul
@@ -63,7 +62,7 @@ type ColumnProps = HeadProps & { readonly column: Column; readonly statusText: s
 
 /** From top to bottom: a coloured bar, the program's name, and a label for each of its columns. */
 function ProgramHead(props: HeadProps): ReactNode {
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   const { head, columns, statusOf, colorOf, subjects: lessonLanes, onLane } = props
   const { kind, lane } = head
   const { role, framework } = lane // `role` is the kind of program, not a Mesos role.
@@ -128,7 +127,7 @@ function lessonStatesIn(column: Column, { states = [], columns }: LaneHeadersPro
 
 /** A menu if programs share the column, an unfold button if components do, else the lane's name or status. */
 function ColumnLabel({ head, column, statusText, onLaneMenu, onUnfold }: ColumnProps): ReactNode {
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   const lane = column.lanes[0] as Lane
   if (head.kind === 'shared' && onUnfold) {
     const items = head.programs.map(({ id, name }) => ({ label: name, run: () => onUnfold(id) }))

@@ -3,7 +3,6 @@
  * chapter may have thousands of rows, so only a window of them is drawn, and margins stand in for the others.
  * React owns the `<svg>`, and D3 everything inside it (ADR 0004).
  */
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { useWords } from '../widgets/context.ts'
@@ -53,7 +52,7 @@ export function Rows(props: RowsProps): ReactNode {
 function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): ReactNode {
   const { title, body, columns, target, markers = [], area, rowWindow, times, fromMs } = props
   const svg = useRef<SVGSVGElement>(null)
-  const words = useWords(OVERVIEW_TEXTS)
+  const words = useWords('overview')
   const { first, end, above: marginTop, below: marginBottom } = rowWindow
   const drawnRows = body.slice(first, end)
   const hasRowsBelow = end < body.count

@@ -5,7 +5,6 @@
  * A program (the master, an agent, a scheduler) has one lane for each of its components. A column is a lifeline on the
  * screen; where the width is short, several lanes or even several programs share one.
  */
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Lane } from '#derive/diagram/types.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { type ReactNode, useMemo, useRef } from 'react'
@@ -46,7 +45,7 @@ interface SequenceProps<C> extends ChaptersProps<C> {
 
 export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode {
   const { name, lanes, folded = NOT_FOLDED, headers, rows, isDetailed = false, fixedWidth, isBusy, children } = props
-  const { t } = useWords(OVERVIEW_TEXTS)
+  const { t } = useWords('overview')
   const area = useRef<HTMLDivElement>(null)
   const size = useSize(area)
   const width = fixedWidth ?? Math.max(0, size.width - (props.asidePx ?? 0))

@@ -2,7 +2,6 @@
  * Builds the lanes (lifelines) of the Overview, the coarsest sequence diagram, and merges the lanes of two diagrams.
  * A lane's `role` is its kind of component, not a Mesos role, and `rows` counts the rows that touch it.
  */
-import type { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { DiagramRow, Lane, LaneGroup } from '#derive/diagram/types.ts'
 import type { LaneId } from '#derive/overview/chapter.ts'
@@ -10,7 +9,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { frameworkName } from '../widgets/names.ts'
 
-export type DiagramWords = FeatureWords<typeof OVERVIEW_TEXTS.en>
+export type DiagramWords = FeatureWords<'overview'>
 
 export interface Run {
   readonly trace: TraceStore

@@ -1,6 +1,4 @@
 // @module-tag long
-import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
-import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
 import { drfOrderAfter, drfOrderForGrant } from '#derive/drf/order.ts'
@@ -11,7 +9,7 @@ import { frameworkName } from '#derive/text/names.ts'
 import { expect, it } from 'vitest'
 import { decidingShareText, type DrfWords, explainGrant } from '../panels/inspect/drf/drfText.ts'
 
-const DRF_WORDS = WORDS.with(CLUSTER_TEXTS).with(DRF_TEXTS) as DrfWords
+const DRF_WORDS = WORDS.with('cluster').with('drf') as DrfWords
 const VERDICT = /(\S+) (?:has the lower share|wins a tie) \((.+?) ([<=]) (.+?)\)/
 
 /** Joins texts, and replaces their non-breaking spaces. */

@@ -1,5 +1,4 @@
 /** The card of an action in the timeline: it moves the action, opens its form, or deletes it. */
-import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import type { Names } from '#derive/timeline/types.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
 import { type TimedEntry, timeOfEntry, withEntryMoved } from '#model/scenario/timedEntries.ts'
@@ -30,7 +29,7 @@ export interface PointedEntries {
 
 function TimeField({ entry }: { readonly entry: TimedEntry }): ReactNode {
   const app = useApp()
-  const words = useWords(EDITING_TEXTS)
+  const words = useWords('editing')
   const { t } = words
   const document = useDocument()
   const seconds = timeOfEntry(document, entry) / 1000
@@ -69,7 +68,7 @@ interface ActionCardProps extends PointedEntries {
 
 export function ActionCard({ entries, x, y, names, onClose }: ActionCardProps): ReactNode {
   const app = useApp()
-  const words = useWords(EDITING_TEXTS)
+  const words = useWords('editing')
   const { t } = words
   const card = useRef<HTMLDivElement>(null)
   const document = useDocument()

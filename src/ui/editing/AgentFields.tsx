@@ -1,5 +1,4 @@
 /** The fields of an agent: its resources and attributes. Each change replays the run. */
-import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { attributesText, resourceValues, withAgent, withAttributes, withResource } from '#model/scenario/agentEdits.ts'
 import type { AgentDocument } from '#model/scenario/document.ts'
@@ -36,7 +35,7 @@ function useSaveAgent() {
 }
 
 function AmountField({ agent, resource }: ResourceProps): ReactNode {
-  const { t, maybe } = useWords(EDITING_TEXTS)
+  const { t, maybe } = useWords('editing')
   const save = useSaveAgent()
   const values = resourceValues(agent)
   const value = values.get(resource) ?? '0'
@@ -58,7 +57,7 @@ function AmountField({ agent, resource }: ResourceProps): ReactNode {
 }
 
 function RangesField({ agent, resource }: ResourceProps): ReactNode {
-  const { t, maybe } = useWords(EDITING_TEXTS)
+  const { t, maybe } = useWords('editing')
   const save = useSaveAgent()
   const apply = (text: string): string | null => {
     const parts =
@@ -84,7 +83,7 @@ export function AgentFields({
   readonly agent: AgentDocument
   readonly children?: ReactNode
 }): ReactNode {
-  const { t } = useWords(EDITING_TEXTS)
+  const { t } = useWords('editing')
   const save = useSaveAgent()
   const values = resourceValues(agent)
   const others = [...new Set([...OTHER_RESOURCES, ...values.keys()])].filter((key) => !MAIN_RESOURCES.includes(key))

@@ -1,5 +1,4 @@
 /** Opens an earlier action in the form that makes such actions. */
-import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type TimedEntry, timeOfEntry, withActionAt } from '#model/scenario/timedEntries.ts'
@@ -60,7 +59,7 @@ function formOf({ draft, session, title }: EditedAction, mayBeShort: boolean): R
 /** `about`: the entry, such as `actions/2`. */
 export function EditActionDialog({ about }: { readonly about: string | null }): ReactNode {
   const app = useApp()
-  const words = useWords(EDITING_TEXTS)
+  const words = useWords('editing')
   const [list, index] = (about ?? '').split('/')
   const entry: TimedEntry = { list: list === 'frameworks' ? list : 'actions', index: Number(index) }
   const document = useDocument()

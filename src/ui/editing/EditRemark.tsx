@@ -1,5 +1,4 @@
 /** Says what the last edit changed, and what difference that makes at the time at which it was made. */
-import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import { timedEntries, timeOfEntry } from '#model/scenario/timedEntries.ts'
 import { compareWithDocument } from '#store/compare/without.ts'
 import { type Branch, currentBranch } from '#store/session/session.ts'
@@ -41,7 +40,7 @@ function effectOf(
 
 export function EditRemark({ edit: { before, describe } }: { readonly edit: LastEdit }): ReactNode {
   const app = useApp()
-  const words = useWords(EDITING_TEXTS)
+  const words = useWords('editing')
   const branch = useStore(app.store, currentBranch)
   const { text, isReplaying, isAhead } = effectOf(words, before, branch)
   const watch = (): void => {

@@ -1,7 +1,6 @@
 /** Applies an edit of the run's past, remembers it for `EditRemark`, and names the actions that suffer from it. */
 import { sameJson } from '#base/json.ts'
 import { translatedError } from '#content/locales/errorText.ts'
-import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import type { FeatureWords, Words } from '#content/locales/words.ts'
 import { refusalOfAction, RESPONDS_WITHIN_MS } from '#derive/actionRefusal.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
@@ -16,7 +15,7 @@ import { actionLabel } from '../acting/actionLabel.ts'
 import { type Baseline, lastEditStore } from './lastEdit.ts'
 import { servingAt, SOON_MS } from './serving.ts'
 
-export type EditingWords = FeatureWords<typeof EDITING_TEXTS.en>
+export type EditingWords = FeatureWords<'editing'>
 
 export interface Edit {
   readonly change: (document: ScenarioDocument) => ScenarioDocument
@@ -47,7 +46,7 @@ function baselineOf(branch: Branch, atMs: number): Baseline {
 }
 
 function actionAndTime(words: Words, action: Action): string {
-  return words.with(EDITING_TEXTS).t('actionAt', { action: actionLabel(words, action), s: (action.atMs ?? 0) / 1000 })
+  return words.with('editing').t('actionAt', { action: actionLabel(words, action), s: (action.atMs ?? 0) / 1000 })
 }
 
 function report(
@@ -59,8 +58,7 @@ function report(
   const key = `notice.edit.${kind}` as const
   for (const notice of store.getState().notices) if (notice.key === key) intents.dismiss(notice.n)
   if (names.length === 0) return
-  const rest =
-    names.length > MAX_NAMED ? [words.with(EDITING_TEXTS).t('more', { count: names.length - MAX_NAMED })] : []
+  const rest = names.length > MAX_NAMED ? [words.with('editing').t('more', { count: names.length - MAX_NAMED })] : []
   intents.notify({ key, params: { list: words.list([...names.slice(0, MAX_NAMED), ...rest]) }, tone: 'warning' })
 }
 
@@ -84,7 +82,7 @@ async function reportRefusals(app: App, words: Words, before: Baseline, named: r
 /** Returns the errors of an edit that is refused; it then changes nothing. */
 export function applyEdit(app: App, words: Words, { change, describe, series, removes }: Edit): readonly ParseIssue[] {
   const session = app.store.getState()
-  if (isLive(session)) return [{ path: '', message: words.with(EDITING_TEXTS).t('live') }]
+  if (isLive(session)) return [{ path: '', message: words.with('editing').t('live') }]
   const branch = currentBranch(session)
   const changed = change(branch.document)
   const { document, actions, others } = removes
@@ -116,5 +114,5 @@ export function applyEdit(app: App, words: Words, { change, describe, series, re
 
 /** The first of the issues as a sentence for a field; null if there is none. */
 export function refusalSentence(words: Words, [issue]: readonly ParseIssue[]): string | null {
-  return issue ? words.with(EDITING_TEXTS).t('error.refused', { why: translatedError(words, issue) }) : null
+  return issue ? words.with('editing').t('error.refused', { why: translatedError(words, issue) }) : null
 }

@@ -1,5 +1,4 @@
 /** How the timeline and the forms see a timed entry of the document. */
-import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import type { TimedEntry } from '#model/scenario/timedEntries.ts'
@@ -15,7 +14,7 @@ export function entryLabel(
 ): string {
   const action = list === 'actions' && document.actions?.[index]
   if (action) return nameOf(action)
-  return words.with(TIMELINE_TEXTS).t('mark.framework', { name: frameworkName(document.frameworks[index]?.id ?? '') })
+  return words.with('timeline').t('mark.framework', { name: frameworkName(document.frameworks[index]?.id ?? '') })
 }
 
 /** The values that a form can edit. Those of a batch framework are its tasks; other frameworks have none. */

@@ -1,5 +1,4 @@
 /** The user's last edit of the run's past. It counts only while `document` is that of the current branch. */
-import type { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { createStore } from 'zustand/vanilla'
@@ -19,7 +18,7 @@ export interface Baseline {
 export interface LastEdit {
   readonly document: ScenarioDocument
   readonly before: Baseline
-  readonly describe: (words: FeatureWords<typeof EDITING_TEXTS.en>) => string
+  readonly describe: (words: FeatureWords<'editing'>) => string
   readonly series: object | undefined
 }
 

@@ -1,5 +1,4 @@
 /** Removes an agent, a framework or an action from the run, as if it had never been there. */
-import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import type { Words } from '#content/locales/words.ts'
 import { withAgent } from '#model/scenario/agentEdits.ts'
 import { type TimedEntry, withoutEntry } from '#model/scenario/timedEntries.ts'
@@ -38,7 +37,7 @@ export function removeEntry(app: App, words: Words, entry: TimedEntry): void {
 
 /** The menu entry that removes an agent or a framework. */
 export function removalMenuEntry(app: App, words: Words, id: string): MenuAction {
-  const { t } = words.with(EDITING_TEXTS)
+  const { t } = words.with('editing')
   const session = app.store.getState()
   const index = currentBranch(session).document.frameworks.findIndex((framework) => framework.id === id)
   return {

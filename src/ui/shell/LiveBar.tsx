@@ -2,7 +2,6 @@
  * Bar below the diagram for a live cluster: the last program that sent a request, the delay of playback, and a button back
  * to the present.
  */
-import { LIVE_TEXTS } from '#content/locales/features/live.ts'
 import { playbackLagMs } from '#store/live/delay.ts'
 import { liveStore } from '#store/live/live.ts'
 import type { ReactNode } from 'react'
@@ -17,7 +16,7 @@ import styles from './liveBar.module.css'
 const BEHIND_S = 5
 
 export function LiveBar(): ReactNode {
-  const { t } = useWords(LIVE_TEXTS)
+  const { t } = useWords('live')
   // `watch` returns to the present.
   const { followsPresent, requests, watch, now, full } = useStore(liveStore)
   const behind = useSession((session) => (followsPresent ? Math.floor(playbackLagMs(session, now) / 1000) : 0))

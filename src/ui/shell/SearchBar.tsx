@@ -1,5 +1,4 @@
 /** Search field for messages. A match is the index (ordinal) of a trace record. The diagram highlights them. */
-import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { useEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
 import { currentBranch, cursorAtRecord } from '#store/session/session.ts'
 import { IconButton } from '../widgets/Button.tsx'
@@ -31,7 +30,7 @@ function useDeferredStep(text: string, canStep: boolean, step: Step): Step {
 
 export function SearchBar(): ReactNode {
   const { panels, intents, store, playback } = useApp()
-  const { t } = useWords(SEARCH_TEXTS)
+  const { t } = useWords('search')
   const input = useRef<HTMLInputElement>(null)
   const text = useOpenPanels((s) => s.find.text)
   useSearching() // Fills `searchResultsStore`.

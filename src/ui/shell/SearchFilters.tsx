@@ -1,5 +1,4 @@
 /** Menu of search filters: each adds its keyword to the search field or removes it. */
-import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { PRESETS, toggleSearchFilter } from '#derive/search/query.ts'
 import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
@@ -14,7 +13,7 @@ const MAX_MENU_ITEMS = 12
 
 export function SearchFilters(): ReactNode {
   const { panels, store } = useApp()
-  const words = useWords(SEARCH_TEXTS)
+  const words = useWords('search')
   const { t } = words
   const entry = (label: string, filter: string): MenuAction => ({
     label,

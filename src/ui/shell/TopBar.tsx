@@ -1,5 +1,4 @@
 /** The top bar: scenario, its branches (variants), level of detail (“depth”), search, menus and settings. */
-import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { DOCK_TABS, dockStore } from '#store/session/dock.ts'
@@ -21,7 +20,7 @@ import styles from './topbar.module.css'
 
 /** The menu “View”: all panels and views of the run, with check marks for the open ones. */
 function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
-  const { t } = words.with(LAB_TEXTS)
+  const { t } = words.with('lab')
   const entry = (id: string, checked?: boolean) => commandEntry(app, words, id, checked)
   const session = app.store.getState()
   const { tab } = dockStore.getState()
@@ -74,7 +73,7 @@ function DepthSwitch(): ReactNode {
 function WideControls(): ReactNode {
   const app = useApp()
   const words = useWords()
-  const { t } = words.with(LAB_TEXTS)
+  const { t } = words.with('lab')
   return (
     <>
       <DepthSwitch />

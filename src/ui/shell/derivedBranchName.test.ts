@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { en } from '#content/locales/en/index.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { type BranchName, parseGeneratedName } from '#store/session/branchName.ts'
@@ -23,7 +22,7 @@ describe('the name of a branch that the page made', () => {
       'Crash agent-1’s process',
       '让 agent-1 的代理进程崩溃',
     ],
-    [branchNameFromFeatureText(english, LESSON_TEXTS, 'back'), 'back to the lesson', '回到课程'],
+    [branchNameFromFeatureText(english, 'lessons', 'back'), 'back to the lesson', '回到课程'],
     [
       branchNameFromFeatureText(
         english,

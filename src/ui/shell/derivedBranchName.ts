@@ -3,7 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import type { BranchNameOrigin } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from '../acting/actionLabel.ts'
-import { formatBranchTemplate } from '../acting/branchName.ts'
+import { featureSentence, formatBranchTemplate } from '../acting/branchName.ts'
 import { fixText } from '../panels/explain/why/displayText.ts'
 
 /** Returns an empty text if a stored cause is damaged; the branch then keeps its name. */
@@ -23,7 +23,9 @@ function nameOf(words: Words, from: BranchNameOrigin): string {
       return fixText(words, from)
     case 'key':
       return words.maybe(from.key, from.params, '')
+    case 'text':
+      return formatBranchTemplate(words, featureSentence(words, from.feature, from.key), from.parts)
     case 'sentence':
-      return formatBranchTemplate(words, from)
+      return formatBranchTemplate(words, from[words.documentLang], from.parts)
   }
 }

@@ -3,9 +3,8 @@
  * so that it is visible before any script runs. Also returns the translations that the inline scripts there need.
  */
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import { STORY_TEXTS } from '#content/locales/features/story.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { parseCpusAndMemory } from '#derive/story/amount.ts'
-import { LOAD_ERRORS_TEXTS } from '#content/locales/features/loadErrors.ts'
 import { type Lang, LANGS, LANGUAGES } from '#content/locales/languages.ts'
 import template from './story.html?raw'
 import { type StoryKey, storyWords } from './storyWords.ts'
@@ -16,7 +15,7 @@ function textOf(lang: Lang): (key: string) => string {
   const params = { app: 'my-app', amount: amount(parseCpusAndMemory(agent?.resources ?? '')) }
   return (key) => {
     // `say` knows `language`, the label of the language switch, without an entry in the texts.
-    if (key !== 'language' && !(key in STORY_TEXTS.en))
+    if (key !== 'language' && !(key in TEXTS.en.story))
       throw new Error(`story.html has a word that nobody wrote: ${key}`)
     return say(key as StoryKey, params)
   }
@@ -36,7 +35,7 @@ export function firstPicture() {
   return {
     html: template.replace(PLACEHOLDER, (_, key: string) => en(key)).replace(/>\s+</g, '><'),
     translations: byTag(others, (lang) => Object.fromEntries(keys.map((key) => [key, textOf(lang)(key)]))),
-    loadErrors: byTag(LANGS, (lang) => LOAD_ERRORS_TEXTS[lang]),
+    loadErrors: byTag(LANGS, (lang) => TEXTS[lang].loadErrors),
     tags: Object.fromEntries(LANGS.map((lang) => [lang, LANGUAGES[lang].tag])),
   }
 }

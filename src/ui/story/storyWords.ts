@@ -8,17 +8,15 @@
  *     brief.offers   a shorter label           “offers”
  *     term.offers    the name in DC/OS' docs   “resource offer”
  */
-import { STEP_TEXTS } from '#content/locales/features/steps.ts'
-import { STORY_TEXTS } from '#content/locales/features/story.ts'
-import { UNIT_TEXTS } from '#content/locales/features/units.ts'
+import { STORY_TEXTS } from '#content/locales/storyTexts.ts'
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
-import { type Lang, type Params, wordsFor } from '#content/locales/words.ts'
+import { type Dictionary, FEATURES, type Lang, makeWords, type Params, type TextsOf } from '#content/locales/words.ts'
 import type { CpusAndMemory } from '#derive/story/amount.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { amountText, cpusAndMemoryText } from '#derive/text/amounts.ts'
 
 /** `language` is not in the locale files. It labels the language button with the name of the next language. */
-export type StoryKey = keyof typeof STORY_TEXTS.en | 'language'
+export type StoryKey = keyof TextsOf<'story'> | 'language'
 
 export type StoryWords = ReturnType<typeof storyWords>
 
@@ -44,12 +42,13 @@ function sentenceKey({ meaning, from, step }: StoryMessage): StoryKey {
 }
 
 export function storyWords(lang: Lang) {
-  const texts = wordsFor(lang, STORY_TEXTS)
+  const features = STORY_TEXTS[lang]
+  // The lab's dictionary is far too large for the story, which reads only these texts.
+  const words = makeWords(lang, { ...features.story, [FEATURES]: features } as unknown as Dictionary)
   const say = (key: StoryKey, params: Params = {}): string =>
-    key === 'language' ? LANGUAGES[nextLang(lang)].name : texts.maybe(key, params, /* fallback */ key)
-  const units = wordsFor(lang, UNIT_TEXTS)
-  const cpus = (count: number): string => amountText(units, 'cpus', count)
-  const amount = (size: CpusAndMemory): string => cpusAndMemoryText(units, size.cpus, size.memMb)
+    key === 'language' ? LANGUAGES[nextLang(lang)].name : words.maybe(key, params, /* fallback */ key)
+  const cpus = (count: number): string => amountText(words, 'cpus', count)
+  const amount = (size: CpusAndMemory): string => cpusAndMemoryText(words, size.cpus, size.memMb)
   const paramsOf = (message: StoryMessage): Params => ({
     ...(message.app && { app: message.app }),
     ...(message.state && { state: say(`state.${taskStateKey(message)}`) }),
@@ -67,7 +66,7 @@ export function storyWords(lang: Lang) {
     term: ({ meaning }: StoryMessage) => say(`term.${meaning}`),
     sentenceFor: (message: StoryMessage) => say(sentenceKey(message), paramsOf(message)),
     /** Shown by “Tell me more”: the explanation of the message's step. */
-    explain: ({ step }: StoryMessage) => STEP_TEXTS[lang][`step.${step}.text`],
+    explain: ({ step }: StoryMessage) => features.steps[`step.${step}.text`],
     quoteFor: (message: StoryMessage, isLastQuote = false) => {
       if (isLastQuote) return say('said.last') // It sums up the status reports: “Starting, then running.”
       if (!message.offered) return say(quoteOrLabelKey('said', message), paramsOf(message))

@@ -1,5 +1,4 @@
 /** The buttons beside the timeline's ruler (its time axis), and the top edge by which the timeline is resized. */
-import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type ReactNode, useRef } from 'react'
@@ -16,7 +15,7 @@ const MAX_WINDOW_FRACTION = 0.6
 /** A narrow timeline has room only for `children` beside its ruler. The button that ends a zoom goes above it. */
 export function Tools({ isNarrow, children }: { readonly isNarrow: boolean; readonly children: ReactNode }): ReactNode {
   const { panels } = useApp()
-  const { t } = useWords(TIMELINE_TEXTS)
+  const { t } = useWords('timeline')
   const isFolded = useStore(timelineView, (view) => view.isFolded)
   const isZoomed = useStore(timelineView, (view) => view.zoom !== null)
   const wholeRunButton = (
@@ -66,7 +65,7 @@ function resize(px: number): void {
 
 /** Says how many rows are below the view, and scrolls to them. */
 export function MoreRows({ count, onClick }: { readonly count: number; readonly onClick: () => void }): ReactNode {
-  const label = useWords(TIMELINE_TEXTS).t('moreRows', { count })
+  const label = useWords('timeline').t('moreRows', { count })
   if (count === 0) return null
   return (
     <Button className={styles.moreRows} aria-label={label} data-tip={label} data-not-exported onClick={onClick}>
@@ -77,7 +76,7 @@ export function MoreRows({ count, onClick }: { readonly count: number; readonly 
 
 /** A double click or Enter returns to the usual height. */
 export function ResizeEdge({ height }: { readonly height: number }): ReactNode {
-  const { t } = useWords(TIMELINE_TEXTS)
+  const { t } = useWords('timeline')
   const bottomEdgeY = useRef(0)
   const reset = (): void => timelineView.setState({ isFolded: false, heightPx: null })
   return (

@@ -4,7 +4,6 @@
  * plot, with a row of bars (track) for each name. `axis` maps times to an x within the plot.
  */
 import { clamp } from '#base/clamp.ts'
-import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { type TimeAxis, windowBetween } from '#derive/timeline/axis.ts'
 import { momentText as timeText } from '#derive/timeline/times.ts'
 import { timelineView } from '#store/session/timelineView.ts'
@@ -40,7 +39,7 @@ interface CursorProps extends Plot {
 
 /** The cursor's line and time label, with an overlay that dims what the user has seen after the cursor. */
 export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps & { readonly at: number }): ReactNode {
-  const words = useWords(TIMELINE_TEXTS)
+  const words = useWords('timeline')
   const x = axis.x(at)
   const msPerPx = (axis.timeAt(x + 1) - axis.timeAt(x - 1)) / 2
   const text = timeText(words, at, /* maxDecimals */ msPerPx < FINE_MS_PER_PX ? 3 : 1)

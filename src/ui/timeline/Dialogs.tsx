@@ -1,5 +1,4 @@
 /** The timeline's dialogs: its bars and marks as a table, and its complete legend (“key”). */
-import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { timelineTableRows } from '#derive/timeline/table.ts'
 import { BAR_VARIANTS, MARK_VARIANTS } from '#derive/timeline/types.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -16,7 +15,7 @@ const PAGE_ROWS = 200
 const ALL_VARIANTS: readonly LegendVariant[] = ['versions', ...BAR_VARIANTS, ...MARK_VARIANTS, 'fold']
 
 export function KeyDialog(): ReactNode {
-  const { t } = useWords(TIMELINE_TEXTS)
+  const { t } = useWords('timeline')
   return (
     <DialogFrame title={t('timeline.key')}>
       <ul className={styles.key}>

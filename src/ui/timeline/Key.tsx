@@ -2,7 +2,6 @@
  * The timeline's legend, which texts and styles call its key. Each entry explains one style (variant) of bar or mark.
  * The play bar shows the entries for what is in view, and a button that opens a dialog with all of them.
  */
-import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { type BarVariant, MARK_VARIANTS, type MarkVariant } from '#derive/timeline/types.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { timelineView } from '#store/session/timelineView.ts'
@@ -53,7 +52,7 @@ function swatchRectangles(variant: Exclude<LegendVariant, MarkVariant>, patternI
 }
 
 export function LegendEntry({ variant }: { readonly variant: LegendVariant }): ReactNode {
-  const { t } = useWords(TIMELINE_TEXTS)
+  const { t } = useWords('timeline')
   const patternIdPrefix = useId()
   return (
     <li>
@@ -84,7 +83,7 @@ export function LegendEntry({ variant }: { readonly variant: LegendVariant }): R
 
 /** As many of the variants as fit into two lines. */
 export function Legend({ variants, width }: Readonly<{ variants: readonly string[]; width: number }>): ReactNode {
-  const { t } = useWords(TIMELINE_TEXTS)
+  const { t } = useWords('timeline')
   const entryPx = (variant: LegendVariant): number => SWATCH_WITH_GAPS_PX + textWidth(t(`look.${variant}`))
   const countInLine = (entries: readonly LegendVariant[]) => cumsum(entries, entryPx).filter((px) => px <= width).length
   const wanted = PLAY_BAR_VARIANTS.filter((variant) => variants.includes(variant))

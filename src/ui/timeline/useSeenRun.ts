@@ -5,7 +5,6 @@
  * A branch is one variant of the scenario, with its event log (`trace`). A position (`Cursor`) has the index of a trace
  * record (`ordinal`) and a time (`at`). An edit cuts the trace back in place, and increments its `truncationCount`.
  */
-import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { shortCauseText } from '#derive/overview/lines/why.ts'
 import { Phrases } from '#derive/overview/phrases.ts'
@@ -60,7 +59,7 @@ export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBran
  * nothing in another branch's trace, so a compared branch is read up to the same time instead.
  */
 export function useSeenRun(branchId: string, furthest: Cursor): SeenRun {
-  const words = useWords(TIMELINE_TEXTS)
+  const words = useWords('timeline')
   const names = useNames(words)
   const snapshot = useSessionShallow((session) => {
     const { trace, scenario, markers, simulatedUntilMs } = session.branches[branchId] ?? currentBranch(session)

@@ -1,5 +1,6 @@
 /** Terms of the glossary with their meanings. */
 import type { Term } from '#content/glossary/terms.ts'
+import { termText } from '#content/glossary/termText.ts'
 import { LANGUAGES } from '#content/locales/languages.ts'
 import type { ReactNode } from 'react'
 import { useWords } from './context.ts'
@@ -12,17 +13,19 @@ interface TermListProps {
 }
 
 export function TermList({ terms, isBilingual = false, className }: TermListProps): ReactNode {
-  const { lang, colon } = useWords()
+  const words = useWords()
+  const { lang, colon } = words
   const other = lang === 'en' ? 'zh' : 'en'
   return (
     <dl className={className}>
       {terms.map((term) => (
         <div key={term.id}>
           <dt>
-            {term[lang]} {isBilingual ? <span lang={LANGUAGES[other].tag}>{term[other]}</span> : null}
+            {termText(words, term.id).name}{' '}
+            {isBilingual ? <span lang={LANGUAGES[other].tag}>{term[other]}</span> : null}
           </dt>
           <dd>
-            {term.meaning[lang]}
+            {termText(words, term.id).meaning}
             {term.kubernetes ? <i>{` (Kubernetes${colon}${term.kubernetes})`}</i> : null}
           </dd>
         </div>

@@ -3,7 +3,7 @@
  * session holds the branches (forks of the simulated run) and the playback cursor. `Words` are the translations.
  */
 import { must } from '#base/assert.ts'
-import type { AnyTexts, FeatureWords, Texts, Words } from '#content/locales/words.ts'
+import type { Feature, FeatureWords, Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { currentBranch, type Branch, type Session, type SessionStore } from '#store/session/session.ts'
 import type { OpenPanels } from '#store/session/openPanels.ts'
@@ -21,12 +21,12 @@ export function useApp(): App {
   return must(useContext(AppContext), 'the component stands inside the page')
 }
 
-/** The shared texts and the formats of the page's language; with `texts`, those of a feature too. */
+/** The shared texts and the formats of the page's language; with a feature, its texts too. */
 export function useWords(): Words
-export function useWords<D extends Texts>(texts: AnyTexts<D>): FeatureWords<D>
-export function useWords(texts?: AnyTexts<Texts>): Words {
+export function useWords<F extends Feature>(feature: F): FeatureWords<F>
+export function useWords(feature?: Feature): Words {
   const words = must(useContext(WordsContext), 'the component stands inside the page')
-  return texts ? words.with(texts) : words
+  return feature ? words.with(feature) : words
 }
 
 export function useSessionStore(): SessionStore {

@@ -1,9 +1,11 @@
-/** The texts that the whole lab shares. */
+/** The English dictionary. The files listed here have the texts that the whole lab shares; all others are features. */
+import { type Dictionary, FEATURES } from '../words.ts'
 import actions from './actions.ts'
 import actMenus from './actMenus.ts'
 import commands from './commands.ts'
 import diagram from './diagram.ts'
 import errors from './errors.ts'
+import features from './features.ts'
 import notices from './notices.ts'
 import sentences from './sentences.ts'
 import shell from './shell.ts'
@@ -11,7 +13,7 @@ import states from './states.ts'
 import steps from './steps.ts'
 import units from './units.ts'
 
-export const en = {
+export const shared = {
   ...actions,
   ...actMenus,
   ...commands,
@@ -24,3 +26,5 @@ export const en = {
   ...steps,
   ...units,
 } as const
+
+export const en: Dictionary = { ...shared, [FEATURES]: features }

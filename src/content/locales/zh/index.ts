@@ -1,10 +1,10 @@
-import { DIAGRAM_TRANSLATIONS, type Dictionary } from '../words.ts'
+import { type Dictionary, FEATURES } from '../words.ts'
 import actions from './actions.ts'
 import actMenus from './actMenus.ts'
 import commands from './commands.ts'
 import diagram from './diagram.ts'
-import diagramFeatures from './diagramFeatures.ts'
 import errors from './errors.ts'
+import features from './features.ts'
 import identifiers from './identifiers.ts'
 import notices from './notices.ts'
 import sentences from './sentences.ts'
@@ -14,7 +14,7 @@ import steps from './steps.ts'
 import units from './units.ts'
 
 export const zh: Dictionary = {
-  [DIAGRAM_TRANSLATIONS]: diagramFeatures,
+  [FEATURES]: features,
   ...actions,
   ...actMenus,
   ...commands,

@@ -11,7 +11,6 @@
  * index of a trace record. `hidesCauses` is set in an exercise in which the user must find the reason.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
@@ -120,7 +119,7 @@ function describeReasons(context: RowContext, reasons: readonly (DeclineReason |
   if (first.kind === 'backoff')
     return { brief: phrases.t('lack.backoff'), full: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
-  const brief = phrases.words.sentencesOf(ARROW_TEXTS)[first.reason]
+  const brief = phrases.words.sentencesOf('arrows')[first.reason]
   const misfits = reasons.filter((reason) => reason?.kind === 'misfit')
   return { brief, full: misfitText(context, name, misfits) || brief }
 }

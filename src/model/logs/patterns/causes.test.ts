@@ -1,5 +1,4 @@
-import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
-import { wordsFor } from '#content/locales/words.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
 import { buildLogCaption, logChapters } from '#derive/logs/cases.ts'
 import { expect, it } from 'vitest'
 import { glog, report } from '../logs.fixture.ts'
@@ -11,7 +10,7 @@ import { literalPrefixes } from './literalPrefixes.ts'
 import { STEP_PATTERNS } from './steps.ts'
 import { CAUSE_PATTERNS } from './causes.ts'
 
-const say = wordsFor('en', LOGS_TEXTS).t
+const say = wordsFor('en', 'logs').t
 
 it('begins every pattern with four fixed characters', () => {
   const all = [...STEP_PATTERNS, ...CAUSE_PATTERNS, ...ERROR_PATTERNS]

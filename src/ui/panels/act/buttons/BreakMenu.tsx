@@ -1,4 +1,3 @@
-import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import type { ReactNode } from 'react'
 import { breakItMenu } from '../../../acting/breakMenu.ts'
 import { Button } from '../../../widgets/Button.tsx'
@@ -11,7 +10,7 @@ export function BreakMenu(): ReactNode {
   const words = useWords()
   const trigger = (
     <Button data-command="break">
-      {useWords(LAB_TEXTS).t('break')}
+      {useWords('lab').t('break')}
       <Icon name="down" />
     </Button>
   )

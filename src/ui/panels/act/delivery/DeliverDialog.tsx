@@ -1,5 +1,4 @@
 /** Dialog in which the user changes when a message arrives, as a time or as a delay. Both fields stay in sync. */
-import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
 import type { Words } from '#content/locales/words.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -34,7 +33,7 @@ function changeArrivalTime(app: App, words: Words, delivery: Delivery, newArriva
   const { trace, scenario, document } = currentBranch(session)
   const messageLabel = { key: `message.${runIndex(trace, scenario).messageTypeOf(delivery.sent).figure}` }
   const nameParams = { name: messageLabel, s: words.seconds(newArrivalMs) }
-  const branchName = branchNameFromFeatureText(words, DELIVERY_TEXTS, 'branch', nameParams)
+  const branchName = branchNameFromFeatureText(words, 'delivery', 'branch', nameParams)
   const issues = app.intents.editFrom(withDelivery(document, action), action.atMs ?? 0, branchName)
   if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
   return issues.length === 0
@@ -48,7 +47,7 @@ function parseSeconds(text: string): number | null {
 
 function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly arrivesAt: number }): ReactNode {
   const app = useApp()
-  const words = useWords(DELIVERY_TEXTS)
+  const words = useWords('delivery')
   const { seconds, duration } = words
   const { sentAt, sent: sentOrdinal } = delivery
   // `at`, the arrival time, is typed in seconds; `delay`, the time since sending, in milliseconds.
@@ -98,7 +97,7 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
 /** `about`: the ordinal (index) of one of the message's trace records, as text. */
 export function DeliverDialog({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
-  const { t } = useWords(DELIVERY_TEXTS)
+  const { t } = useWords('delivery')
   // Read once when the dialog opens, as the typed values refer to this message.
   const [delivery] = useState(() => deliveryOf(currentBranch(store.getState()).trace, Number(about ?? -1)))
   if (delivery && delivery.arrivesAt !== null) return <ArrivalForm delivery={delivery} arrivesAt={delivery.arrivesAt} />

@@ -1,6 +1,5 @@
 /** The agent of the action `addAgent`: fields for its name and size, over the JSON that has all its keys. */
 import { asObject } from '#base/json.ts'
-import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { ErrorList, TextField } from '../../../widgets/Field.tsx'
@@ -21,7 +20,7 @@ function parseAgent(json: string) {
 }
 
 export function NewAgentInput({ label, value, error, onChange }: NewAgentProps): ReactNode {
-  const { t } = useWords(OPERATE_TEXTS)
+  const { t } = useWords('operate')
   const agent = parseAgent(value)
   const set = (key: string, text: string): void => onChange(JSON.stringify({ ...agent, [key]: text }, null, 2))
   const resources = typeof agent?.['resources'] === 'string' ? agent['resources'].split(';') : []

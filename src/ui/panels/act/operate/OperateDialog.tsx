@@ -1,6 +1,5 @@
 /** Dialog that performs any action (reserve resources, add an agent, kill a task), with a field for each parameter. */
 import { translatedError } from '#content/locales/errorText.ts'
-import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { parseProcess } from '#model/bcs/process.ts'
@@ -30,7 +29,7 @@ import { NewAgentInput } from './NewAgentInput.tsx'
 import { WorkDialog } from './WorkDialog.tsx'
 
 function fieldName(words: Words, key: string): string {
-  return words.with(OPERATE_TEXTS).maybe(`key.${key}`, {}, key)
+  return words.with('operate').maybe(`key.${key}`, {}, key)
 }
 
 type InputProps = Readonly<{
@@ -42,7 +41,7 @@ type InputProps = Readonly<{
 
 function ParameterInput({ field, text, error, onText }: InputProps): ReactNode {
   const { key, type, isRequired, choices } = field
-  const words = useWords(OPERATE_TEXTS)
+  const words = useWords('operate')
   const label = fieldName(words, key)
   const onChange = (next: string): void => onText(key, next)
   const common = { label: isRequired ? label : words.t('optional', { key: label }), value: text, error, onChange }
@@ -60,7 +59,7 @@ function ParameterInput({ field, text, error, onText }: InputProps): ReactNode {
 
 /** An error as a sentence that names its field (`key`), and the place within the field's JSON. */
 function describeError(words: Words, { path, message, cause }: ParseIssue) {
-  const { t } = words.with(OPERATE_TEXTS)
+  const { t } = words.with('operate')
   // `/actions/3/app/cpus` is an error in the field `app`, at its property `cpus`.
   const [key = '', ...inside] = path.replace(/^\/(?:actions|frameworks)\/\d+\/?/, '').split('/')
   const field = [key === '' ? t('what') : fieldName(words, key), ...inside].join(' › ')
@@ -110,7 +109,7 @@ function parseDraft(draft: string): Readonly<Record<string, string>> {
 /** State of the form. Each action has its own draft, which keeps the entered texts when the dialog closes. */
 function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const app = useApp()
-  const words = useWords(OPERATE_TEXTS)
+  const words = useWords('operate')
   const { document } = currentBranch(app.store.getState())
   const edited = useEditedAction()
   const [name, setName] = useState<ActionName>(initialAction)
@@ -172,7 +171,7 @@ function EarlierActionDialog({
 function AnyActionDialog({ preselected }: { readonly preselected: string | null }): ReactNode {
   const { store } = useApp()
   const words = useWords()
-  const { t } = useWords(OPERATE_TEXTS)
+  const { t } = useWords('operate')
   // Read once, so that the choices stay the same while the dialog is open.
   const [cluster] = useState(() => actionContextAt({ ...currentBranch(store.getState()), ...store.getState().cursor }))
   const groups = supportedActionGroups(cluster.scenario)

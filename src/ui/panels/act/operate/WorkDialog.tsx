@@ -1,5 +1,4 @@
 /** The short form that submits a job to a batch framework, or a process to BCS. */
-import { WORK_TEXTS } from '#content/locales/features/work.ts'
 import type { Words } from '#content/locales/words.ts'
 import { withLateFramework } from '#derive/cluster/additions.ts'
 import type { App } from '#store/app.ts'
@@ -38,7 +37,7 @@ function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { read
 
 export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
   const app = useApp()
-  const words = useWords(WORK_TEXTS)
+  const words = useWords('work')
   const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
   const edited = useEditedAction()

@@ -1,5 +1,4 @@
 /** Dialog that scales a Marathon app. An app's `point` is its recorded state at the simulated time that is shown. */
-import { SCALE_TEXTS } from '#content/locales/features/scale.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -18,7 +17,7 @@ const MAX_INSTANCES = 10_000
 /** `about`: id of the app to scale, or null for the first app. */
 export function ScaleDialog({ about }: { readonly about: string | null }): ReactNode {
   const app = useApp()
-  const words = useWords(SCALE_TEXTS)
+  const words = useWords('scale')
   const { t } = words
   const edited = useEditedAction()
   const earlier = edited?.draft.do === 'scaleApp' ? edited.draft : null

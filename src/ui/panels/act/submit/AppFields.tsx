@@ -1,5 +1,4 @@
 /** The fields of an app's form, in sections, each with Marathon's original error message. */
-import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
@@ -41,7 +40,7 @@ function useFieldText(field: AppFormField, { doc, onChange }: AppFieldsProps) {
 
 function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFormField }): ReactNode {
   const { id, kind, choices = [] } = field
-  const words = useWords(SUBMIT_TEXTS)
+  const words = useWords('submit')
   const { t, maybe } = words
   const errors = (form.errors.get(id) ?? []).map((text) => t('marathonSays', { error: explainErrorKeys(words, text) }))
   const control = {
@@ -67,7 +66,7 @@ function FormField({ field, ...form }: AppFieldsProps & { readonly field: AppFor
 
 /** A section of the form. It opens when one of its fields gets an error or a value, and only the user closes it. */
 function FormSection({ section, ...rest }: AppFieldsProps & { readonly section: Section }): ReactNode {
-  const { t } = useWords(SUBMIT_TEXTS)
+  const { t } = useWords('submit')
   const fields = (
     <div className={styles.fields}>
       {section.fields.map((field) => (

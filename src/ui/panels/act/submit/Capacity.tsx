@@ -1,5 +1,4 @@
 /** Forecasts how many instances of an unsubmitted app would fit. If not all, says why and offers to add an agent. */
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { type Forecast, forecast, forecastCandidates } from '#derive/why/forecast.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { appJson } from '#model/marathon/write.ts'
@@ -35,7 +34,7 @@ export function useForecast(app: App | null, framework: string): Forecast | null
 /** Note that the app would wait, with the reason and a solution. */
 export function NoCapacity({ prediction, framework }: { prediction: Forecast; framework: string }): ReactNode {
   const page = useApp()
-  const words = useWords(WHY_TEXTS)
+  const words = useWords('why')
   const { fit, fitAtBest, wanted, cause: whyNothingFits, causeOfRest: unplacedReason, newAgent } = prediction
   const isEditing = useEditedAction() !== null // An agent that is added now would come too late.
   if (fit >= wanted) return null

@@ -1,5 +1,4 @@
 /** The short form for a new app: four fields, a forecast of whether it fits, and one-click examples. */
-import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { useEditedAction } from '../../../editing/editedAction.ts'
@@ -19,7 +18,7 @@ import { type NewAppForm, useNewApp } from './useNewApp.ts'
 /** Says how many of the instances fit in the cluster, or why they would wait. */
 function forecastText(words: Words, { forecast, framework }: NewAppForm): string {
   if (!forecast) return ''
-  const { t, list } = words.with(NEW_APP_TEXTS)
+  const { t, list } = words.with('newApp')
   // `fit`: how many instances fit. `hoarders`: frameworks that may hold on to the offers that the app needs.
   const { fit, wanted, cause, hoarders } = forecast
   if (wanted === 0) return t('nothing')
@@ -30,7 +29,7 @@ function forecastText(words: Words, { forecast, framework }: NewAppForm): string
 }
 
 function ForecastOrError({ form, id }: { form: NewAppForm; id: string }): ReactNode {
-  const words = useWords(NEW_APP_TEXTS)
+  const words = useWords('newApp')
   const { error, forecast } = form
   const text = error?.text ?? forecastText(words, form)
   const isValidAndFits = !error && (!forecast || forecast.fit >= forecast.wanted)
@@ -49,7 +48,7 @@ function ignoreSecondClick(event: MouseEvent): boolean {
 }
 
 function Form(): ReactNode {
-  const { t } = useWords(NEW_APP_TEXTS)
+  const { t } = useWords('newApp')
   const form = useNewApp()
   const edited = useEditedAction()
   const messageId = useId()
@@ -106,7 +105,7 @@ function Form(): ReactNode {
 
 /** The form as a panel of the left column, shown until the first app is submitted. */
 export function NewApp(): ReactNode {
-  const { t } = useWords(NEW_APP_TEXTS)
+  const { t } = useWords('newApp')
   const { panels } = useApp()
   const shouldFocus = useOpenPanels(({ isFormFocusRequested }) => isFormFocusRequested)
   const section = useRef<HTMLElement>(null)
@@ -125,7 +124,7 @@ export function NewApp(): ReactNode {
 }
 
 export function NewAppDialog(): ReactNode {
-  const { t } = useWords(NEW_APP_TEXTS)
+  const { t } = useWords('newApp')
   const title = useEditedAction()?.title ?? t('title')
   return (
     <DialogFrame title={title} size="small">

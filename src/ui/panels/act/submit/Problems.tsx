@@ -1,5 +1,4 @@
 /** The problems of an app document in the submit dialog: errors by line with their corrections, and warnings. */
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import { settingsToAccept } from '#model/import/neededSettings.ts'
 import { isRepairable, validateAppsText, type AppError } from '#model/import/validateApps.ts'
@@ -24,7 +23,7 @@ import type { AppDraft } from './useAppDraft.ts'
 const MAX_LISTED_ERRORS = 12
 
 function ErrorLine({ error: { line, path, message, advice } }: { readonly error: AppError }): ReactNode {
-  const { t } = useWords(IMPORT_TEXTS)
+  const { t } = useWords('import')
   const translateAnyKey = t as (key: string, params: object) => string
   return (
     <>
@@ -37,7 +36,7 @@ function ErrorLine({ error: { line, path, message, advice } }: { readonly error:
 
 /** Input fields for the placeholders, such as `${IMAGE}`, in a pasted template. */
 function Placeholders({ text, setText }: { text: string; setText: (text: string) => void }): ReactNode {
-  const { t } = useWords(IMPORT_TEXTS)
+  const { t } = useWords('import')
   const names = placeholderNames(findJsonDeviations(text))
   const [values, setValues] = useState<Readonly<Record<string, string>>>({})
   const filledIn = Object.fromEntries(names.flatMap((name) => (values[name] ? [[name, values[name]]] : [])))
@@ -62,7 +61,7 @@ function Placeholders({ text, setText }: { text: string; setText: (text: string)
 export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErrors: boolean }): ReactNode {
   const { text, setText, cluster, framework } = draft
   const { store, intents } = useApp()
-  const words = useWords(IMPORT_TEXTS)
+  const words = useWords('import')
   const { doc } = draft.parsed
   const validated = validateAppsText(text, cluster)
   // The errors of the text as a whole, then those of each app in it.
@@ -74,7 +73,7 @@ export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErro
   const applySettings = (): void => {
     if (acceptingSettings === null) return
     const document = withMarathonSettings(currentBranch(store.getState()).document, framework, acceptingSettings)
-    intents.editFrom(document, /* atMs */ 0, branchNameFromFeatureText(words, IMPORT_TEXTS, 'mend.settings'))
+    intents.editFrom(document, /* atMs */ 0, branchNameFromFeatureText(words, 'import', 'mend.settings'))
   }
   const errorLines = errors.slice(0, MAX_LISTED_ERRORS).map((error, i) => <ErrorLine key={i} error={error} />)
   return (
@@ -93,7 +92,8 @@ export function Warnings({
 }: {
   readonly draft: AppDraft
 }): ReactNode {
-  const { t, lang } = useWords(IMPORT_TEXTS)
+  const words = useWords('import')
+  const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
   // `doc` is the app as typed; `app` is what Marathon would store.
   const [doc, app] = [parsed.doc, response.app]
@@ -107,7 +107,7 @@ export function Warnings({
     ...keyWarnings(doc, app.pod ? 'pod' : 'app'),
   ]
   const texts = [
-    ...warnings.map((warning) => `${warning.path || app.id}: ${warningText(lang)(warning)}`),
+    ...warnings.map((warning) => `${warning.path || app.id}: ${warningText(words)(warning)}`),
     ...releaseBugs(app).map((bug) => t(`release.${bug}`)),
   ]
   if (texts.length === 0) return null

@@ -1,6 +1,4 @@
 /** Dialog to submit or update an app or pod. A form and a JSON tab edit one text, which is validated as it is typed. */
-import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
-import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { isPodDocument } from '#model/marathon/podDocument.ts'
 import { importPlanStore } from '#store/links/importPlan.ts'
@@ -29,7 +27,7 @@ import styles from './submit.module.css'
 
 /** Says whether Marathon would accept the app, going by its predicted `response`. */
 function Verdict({ draft: { response, isAccepted } }: { readonly draft: AppDraft }): ReactNode {
-  const words = useWords(SUBMIT_TEXTS)
+  const words = useWords('submit')
   const { t } = words
   const appErrors = (response.errors.get(WHOLE_APP) ?? []).map((error) => explainErrorKeys(words, error))
   return (
@@ -63,7 +61,7 @@ interface TabProps {
 }
 
 function FormTab({ draft: { parsed, setText, response }, showJson }: TabProps): ReactNode {
-  const { t, list } = useWords(SUBMIT_TEXTS)
+  const { t, list } = useWords('submit')
   if (parsed.doc === null || isPodDocument(parsed.doc)) {
     return (
       <div className="stack boxed">
@@ -87,8 +85,8 @@ function FormTab({ draft: { parsed, setText, response }, showJson }: TabProps): 
 }
 
 function Examples({ onChoose }: { readonly onChoose: (text: string) => void }): ReactNode {
-  const { t } = useWords(SUBMIT_TEXTS)
-  const exampleName = useWords(NEW_APP_TEXTS).t
+  const { t } = useWords('submit')
+  const exampleName = useWords('newApp').t
   const scenario = useBranch((branch) => branch.scenario)
   return (
     <p className="flex-wrap secondary">
@@ -105,14 +103,14 @@ function Examples({ onChoose }: { readonly onChoose: (text: string) => void }): 
 function MarathonSelect({ draft: { framework, setFramework } }: { readonly draft: AppDraft }): ReactNode {
   const scenario = useBranch((branch) => branch.scenario)
   const marathons = frameworksOf(scenario, 'marathon')
-  const label = useWords(SUBMIT_TEXTS).t('submit.framework')
+  const label = useWords('submit').t('submit.framework')
   if (marathons.length < 2) return null
   return <SelectField label={label} hidesLabel value={framework} options={marathons} onChange={setFramework} />
 }
 
 function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' | 'json' }): ReactNode {
   const { text, setText, response, isNew } = draft
-  const words = useWords(SUBMIT_TEXTS)
+  const words = useWords('submit')
   const { t } = words
   const listsErrors = tab === 'json' || needsJsonTab(text) // Otherwise each form field shows its own errors.
   const onChoose = (example: string): void => {
@@ -143,7 +141,7 @@ function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' 
 /** `about`: id of the app to update, or null for a new one. */
 export function SubmitDialog({ about }: { readonly about: string | null }): ReactNode {
   const { panels } = useApp()
-  const { t } = useWords(SUBMIT_TEXTS)
+  const { t } = useWords('submit')
   const draft = useAppDraft(about)
   const edited = useEditedAction()
   const { text, parsed, response, force, setForce, framework, isNew } = draft

@@ -1,5 +1,4 @@
 /** State of the short form for a new Marathon app: its fields and errors, how many instances would fit, submitting. */
-import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
@@ -41,7 +40,7 @@ function takenNames(session: Session, { countsLater = true } = {}): ReadonlySet<
 
 /** The first of these errors: an amount that is no number, a name that is taken, a refusal by Marathon. */
 function firstError(words: Words, fields: ShortFields, taken: ReadonlySet<string>, response: PredictedResponse) {
-  const { t } = words.with(NEW_APP_TEXTS)
+  const { t } = words.with('newApp')
   const malformedField = AMOUNTS.find((field) => parseAmountField(field, fields[field]) === null)
   if (malformedField) return { field: malformedField, text: t(`error.${malformedField}`) }
   const name = String(appFromShortForm(fields, fields.name)['id'])
@@ -61,7 +60,7 @@ export type NewAppForm = ReturnType<typeof useNewApp>
 
 export function useNewApp() {
   const page = useApp()
-  const words = useWords(NEW_APP_TEXTS)
+  const words = useWords('newApp')
   const edited = useEditedAction()
   const earlier = edited?.draft.do === 'submitApp' ? edited.draft : null
   const { fields: typed, change } = useFieldsDraft(

@@ -1,5 +1,4 @@
 /** Dialog with the first steps, and the keyboard shortcuts, which can be switched off, changed and reset here. */
-import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import type { Command } from '#store/commands/command.ts'
 import { COMMAND_GROUPS } from '#store/commands/command.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
@@ -17,7 +16,7 @@ const IGNORED_KEYS = new Set(['Shift', 'Control', 'Alt', 'Meta', 'Tab'])
 /** Shows a command's keys. After a click, the next key combination (chord) becomes its shortcut. */
 function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
   const { intents, store } = useApp()
-  const { t } = useWords(DIALOGS_TEXTS)
+  const { t } = useWords('dialogs')
   const settings = useSession((session) => session.settings)
   const [isRecording, setRecording] = useState(false)
   const keys = keysOf(command, settings)
@@ -46,7 +45,7 @@ function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
 }
 
 function ShortcutGroups(): ReactNode {
-  const { t } = useWords(DIALOGS_TEXTS)
+  const { t } = useWords('dialogs')
   const reboundKeys = useSession((session) => session.settings.keys)
   // Some commands exist for each of the diagram's lanes (columns) 1 to 9. List lane 1, and others only if rebound.
   const isListed = ({ id, lane = 1 }: Command): boolean => lane === 1 || reboundKeys[id] !== undefined
@@ -69,7 +68,7 @@ function ShortcutGroups(): ReactNode {
 
 function Shortcuts(): ReactNode {
   const { intents } = useApp()
-  const { t } = useWords(DIALOGS_TEXTS)
+  const { t } = useWords('dialogs')
   const { shortcuts: areShortcutsOn, keys: reboundKeys } = useSession((session) => session.settings)
   return (
     <>
@@ -94,7 +93,7 @@ function Shortcuts(): ReactNode {
 }
 
 function GettingStarted(): ReactNode {
-  const { t } = useWords(DIALOGS_TEXTS)
+  const { t } = useWords('dialogs')
   return (
     <>
       <ol className={styles.steps}>
@@ -120,7 +119,7 @@ function GettingStarted(): ReactNode {
 }
 
 export function Help(): ReactNode {
-  const { t } = useWords(DIALOGS_TEXTS)
+  const { t } = useWords('dialogs')
   const [tab, setTab] = useState<'start' | 'keys'>('start')
   return (
     <DialogFrame title={t('command.help')} size="wide">

@@ -1,6 +1,5 @@
 /** Dialog for the page's settings, which are stored in this browser. */
 import { LANGS, LANGUAGES } from '#content/locales/languages.ts'
-import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { DIALECTS } from '#derive/view.ts'
 import { chooseDialect, THEMES } from '#store/commands/viewCommands.ts'
 import type { ComponentProps, ReactNode } from 'react'
@@ -23,7 +22,7 @@ const MOTIONS = ['system', 'on', 'off'] as const
 export function SettingsDialog(): ReactNode {
   const app = useApp()
   const { intents } = app
-  const { t } = useWords(DIALOGS_TEXTS)
+  const { t } = useWords('dialogs')
   const { theme, reducedMotion } = useSession((session) => session.settings)
   const lang = useSession((session) => session.lang)
   const chosenMotion = reducedMotion ? 'off' : 'on'

@@ -1,6 +1,5 @@
 /** Editor of the scenario as JSON and as a form, next to the resulting diagram. Changes run immediately. */
 import { translatedError } from '#content/locales/errorText.ts'
-import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
@@ -17,7 +16,7 @@ import { Status } from './Status.tsx'
 import { type Editing, useEditing } from './useEditing.ts'
 
 function JsonEditor({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
-  const words = useWords(EDITOR_TEXTS)
+  const words = useWords('editor')
   const container = useRef<HTMLDivElement>(null)
   const codeViewRef = useRef<CodeView>(null)
   const onText = useEffectEvent(write)
@@ -67,7 +66,7 @@ function useFooterHeight(): number {
 
 export function Editor(): ReactNode {
   const { panels } = useApp()
-  const { t } = useWords(EDITOR_TEXTS)
+  const { t } = useWords('editor')
   const editing = useEditing()
   const bottom = useFooterHeight()
   const [mode, setMode] = useState<'json' | 'form'>(panels.getState().lesson ? 'form' : 'json')

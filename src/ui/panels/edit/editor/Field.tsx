@@ -4,7 +4,6 @@
  */
 import { must } from '#base/assert.ts'
 import { memberAt } from '#base/json.ts'
-import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, useState } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
@@ -19,7 +18,7 @@ export const FormContext = createContext<{ document: ScenarioDocument; change: E
 export function useForm() {
   const { document, change } = must(useContext(FormContext), 'the field stands inside the form')
   const set = (path: Path, value: unknown): string | null => change(withValue(document, path, value))
-  return { t: useWords(EDITOR_TEXTS).t, document, change, set }
+  return { t: useWords('editor').t, document, change, set }
 }
 
 interface FieldProps<T> {

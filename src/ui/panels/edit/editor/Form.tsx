@@ -1,6 +1,5 @@
 /** Form for a scenario's most used settings. `TextAt`, `NumberAt` and `RemoveAt` edit its JSON document at a path. */
 import { memberAt } from '#base/json.ts'
-import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import { attributesText, withAttributes } from '#model/scenario/agentEdits.ts'
 import type { AgentDocument, FrameworkDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
@@ -27,7 +26,7 @@ const DEFAULT_LATENCY_MS = [1, 5]
 function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly index: number }): ReactNode {
   const { t, set } = useForm()
   const path = ['agents', index]
-  const malformed = useWords(EDITING_TEXTS).t('error.attributes')
+  const malformed = useWords('editing').t('error.attributes')
   const setAttributes = (text: string): string | null => {
     const changed = withAttributes(agent, text)
     return changed ? set(path, changed) : malformed

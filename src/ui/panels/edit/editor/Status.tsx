@@ -1,7 +1,5 @@
 /** The editor's footer: whether the text is valid, its errors or warnings, and buttons that fix or discard it. */
 import { translatedError } from '#content/locales/errorText.ts'
-import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import { repairJson } from '#model/import/jsonDeviations.ts'
 import { isRepairable } from '#model/import/validateApps.ts'
@@ -36,8 +34,8 @@ function IssueList({ issues }: { readonly issues: readonly ParseIssue[] }): Reac
 
 /** The keys of a valid scenario that have no effect. */
 function Warnings({ document, text }: { readonly document: ScenarioDocument; readonly text: string }): ReactNode {
-  const { lang } = useWords()
-  const { heading, details } = useMemo(() => warningsIn(document, lang, text), [document, lang, text])
+  const words = useWords()
+  const { heading, details } = useMemo(() => warningsIn(document, words, text), [document, words, text])
   if (details.length === 0) return null
   return (
     <>
@@ -51,8 +49,8 @@ type StatusProps = Editing & { readonly isCodeEditor: boolean }
 
 export function Status({ text, document, issues, write, discard, isCodeEditor }: StatusProps): ReactNode {
   const { opener } = useApp()
-  const { t } = useWords(EDITOR_TEXTS)
-  const tImport = useWords(IMPORT_TEXTS).t
+  const { t } = useWords('editor')
+  const tImport = useWords('import').t
   const recognised = issues.length > 0 ? recogniseText(text) : null
   const importCandidate = recognised && IMPORT_KINDS.includes(recognised.kind) ? recognised : null
   // Of the foreign formats, only a file of Marathon pods can be run.

@@ -2,7 +2,6 @@
  * Submits the Marathon apps, groups and pods of imported files, to the open cluster or a new DC/OS cluster, and shows
  * the result in a notice (a toast) or a dialog. The type `App` is the page's context, not a Marathon app.
  */
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import type { Words } from '#content/locales/words.ts'
 import { withSubmits } from '#model/import/submits.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
@@ -28,8 +27,7 @@ export function showNotice(page: App, text: string, tone: Notice['tone'], button
 
 /** Says what was `found` in a file instead of apps: a `foreign` format such as Docker Compose, or a recorded `run`. */
 function reportUnknownFile(page: App, words: Words, { name, found }: ReadFile): void {
-  if (found.kind === 'foreign')
-    showNotice(page, `${name}: ${words.with(IMPORT_TEXTS).t(`foreign.${found.what}`)}`, 'error')
+  if (found.kind === 'foreign') showNotice(page, `${name}: ${words.with('import').t(`foreign.${found.what}`)}`, 'error')
   else if (found.kind === 'run') page.intents.notify({ key: 'notice.import.trace', params: { name }, tone: 'error' })
   else page.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
 }
@@ -38,7 +36,8 @@ function reportUnknownFile(page: App, words: Words, { name, found }: ReadFile): 
 export function openApps(page: App, words: Words, files: readonly ReadFile[], notes: Notes, inNewCluster: boolean) {
   const emptyAppLists = files.filter(({ found }) => found.kind === 'apps' && found.apps.length === 0)
   for (const { name } of emptyAppLists) notes.add('noApps', name)
-  if (files.some(mayHaveApps)) return inNewCluster ? openInDcos(page, files) : submitToOpenCluster(page, words, files)
+  if (files.some(mayHaveApps))
+    return inNewCluster ? openInDcos(page, words, files) : submitToOpenCluster(page, words, files)
   for (const file of files) {
     if (files.length <= MAX_SEPARATE_NOTICES) reportUnknownFile(page, words, file)
     else notes.add('foreign', file.name)
@@ -52,9 +51,10 @@ const needsMarathon = (file: ReadFile): boolean => mayHaveApps(file) && file.fou
 
 function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]): void {
   const { frameworks } = currentBranch(page.store.getState()).scenario
-  if (processesIn(files).length > 0 && !frameworks.some(({ kind }) => kind === 'bcs')) return openInDcos(page, files)
+  if (processesIn(files).length > 0 && !frameworks.some(({ kind }) => kind === 'bcs'))
+    return openInDcos(page, words, files)
   const marathon = frameworks.find(({ kind }) => kind === 'marathon')
-  const openInNewCluster = (): void => openInDcos(page, files)
+  const openInNewCluster = (): void => openInDcos(page, words, files)
   const button = dcosButton(openInNewCluster)
   if (!marathon && files.some(needsMarathon))
     return page.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button })
@@ -62,14 +62,14 @@ function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]
   const { at } = page.store.getState().cursor
   markImported(page.opener.writer) // Imported apps may be private, and this mark keeps them out of the URL.
   if (!submitAll(page, words, marathon?.id ?? '', submissions)) return
-  notifyOfWarnings(page)
+  notifyOfWarnings(page, words)
   showImportResult(page, submissions, { openInNewCluster, changedAtMs: at })
 }
 
 const NOTICES_WITH_DCOS_BUTTON: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
 
 /** Opens a standard DC/OS cluster and submits the apps one after the other. */
-function openInDcos(page: App, files: readonly ReadFile[]): void {
+function openInDcos(page: App, words: Words, files: readonly ReadFile[]): void {
   // Apps are validated against the open cluster, so it is opened empty first, and then again with the valid apps.
   const issues = openScenarioInput(page.opener, DCOS_CLUSTER)
   if (issues.length > 0) return
@@ -83,7 +83,7 @@ function openInDcos(page: App, files: readonly ReadFile[]): void {
   // Notices that offer to open a DC/OS cluster are now out of date.
   for (const { n: noticeId, key } of page.store.getState().notices)
     if (NOTICES_WITH_DCOS_BUTTON.has(key)) page.intents.dismiss(noticeId)
-  notifyOfWarnings(page)
+  notifyOfWarnings(page, words)
   showImportResult(page, submissions, { openInNewCluster: null, changedAtMs: 0 })
 }
 

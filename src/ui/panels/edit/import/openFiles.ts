@@ -4,8 +4,6 @@
  * 2. `routeLogs` sends logs to the log viewer. A `post` is a mail or an issue that quotes an app and perhaps a log.
  * 3. `openFiles` opens the rest as a link, lesson, scenario, cluster dump or apps, and reports what it skipped.
  */
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type ReadFile, type ReadFilesResult, readFiles, readPasted } from '#model/import/files.ts'
 import { abbreviateNames, Notes, notePosts } from '#model/import/note.ts'
@@ -63,7 +61,7 @@ function routeLogs(app: App, words: Words, input: ReadFilesResult, logs: readonl
   openFiles(app, words, { ...input, files: otherFiles }, newCluster)
   if (input.files.some(({ post }) => post?.log)) return showLogOfPost(app, words, logs)
   const button = { label: 'notice.import.logs', run: () => openLogs(app, logs) } as const
-  showNotice(app, words.with(LOGS_TEXTS).t('offer'), 'info', button)
+  showNotice(app, words.with('logs').t('offer'), 'info', button)
 }
 
 /** The log tells what really happened, so it replaces the dialog about the post's app. A notice offers the way back. */
@@ -72,7 +70,7 @@ function showLogOfPost(app: App, words: Words, logs: readonly LogFileRef[]): voi
   openLogs(app, logs)
   if (!dialog || dialog.name === 'logs') return
   const reopenDialog = (): void => openDialog(app.panels, dialog.name)
-  showNotice(app, words.with(LOGS_TEXTS).t('postedApp'), 'warning', { label: 'notice.import.show', run: reopenDialog })
+  showNotice(app, words.with('logs').t('postedApp'), 'warning', { label: 'notice.import.show', run: reopenDialog })
 }
 
 function openFiles(app: App, words: Words, input: ReadFilesResult, newCluster: boolean): void {
@@ -88,8 +86,8 @@ function openFiles(app: App, words: Words, input: ReadFilesResult, newCluster: b
   const standalone = link ?? lesson ?? scenario
   if (link) void openLink(app.opener, fragmentOfBareLink(link.text) ?? '', { restore: false })
   else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
-  else if (scenario) openDocument(app, scenario.name, scenario.text)
-  else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
+  else if (scenario) openDocument(app, words, scenario.name, scenario.text)
+  else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, words, files, notes)
   else if (files.length > 0) openApps(app, words, files, notes, newCluster)
   for (const file of files) if (standalone && file !== standalone) notes.add('besideScenario', file.name)
   reportImport(app, words, input, notes)
@@ -99,8 +97,8 @@ function openFiles(app: App, words: Words, input: ReadFilesResult, newCluster: b
 function reportImport(app: App, words: Words, { files, unreadable, unneeded }: ReadFilesResult, notes: Notes): void {
   for (const name of unneeded) notes.add('unneeded', name)
   notePosts(files, notes)
-  notifyOfRepeatedKeys(app, files)
-  const { maybe: translateOr, gap } = words.with(IMPORT_TEXTS)
+  notifyOfRepeatedKeys(app, words, files)
+  const { maybe: translateOr, gap } = words.with('import')
   const allNotes = notes.all(MAX_NAMES)
   const isHarmless = files.length > 0 && allNotes.every(({ key }) => key === 'unneeded' || key === 'posted')
   const noteTexts = allNotes.map(({ key, params }) => translateOr(`note.${key}`, params, key))

@@ -1,4 +1,5 @@
 /** Opens an imported scenario file, or the dump of a real cluster as a scenario. */
+import type { Words } from '#content/locales/words.ts'
 import type { Notes } from '#model/import/note.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import type { RecognisedFile } from '#model/import/recognise.ts'
@@ -12,7 +13,7 @@ import { notifyOfWarnings } from './warnings.ts'
 import { waitForRecords } from '#store/session/waitForRecords.ts'
 
 /** Opens the scenario of a file, and reports it or its errors. Returns whether it is valid. */
-export function openDocument(app: App, name: string, source: string | ScenarioDocument): boolean {
+export function openDocument(app: App, words: Words, name: string, source: string | ScenarioDocument): boolean {
   const errors = openScenarioInput(app.opener, source)
   if (errors.length > 0) {
     app.intents.notify({ key: 'notice.import.errors', params: { name }, tone: 'error', details: errors })
@@ -22,7 +23,7 @@ export function openDocument(app: App, name: string, source: string | ScenarioDo
   const { document } = currentBranch(app.store.getState())
   const title = titleOf(document, app.store.getState().lang) || name
   app.intents.notify({ key: 'notice.import.opened', params: { name: title }, tone: 'info' })
-  notifyOfWarnings(app)
+  notifyOfWarnings(app, words)
   return true
 }
 
@@ -35,7 +36,7 @@ async function seekOnceSimulated({ opener, intents }: App, atMs: number): Promis
   if (branch) intents.seek({ ordinal: branch.trace.ordinalAt(atMs), at: atMs })
 }
 
-export function openCluster(app: App, files: readonly RecognisedFile[], notes: Notes): void {
+export function openCluster(app: App, words: Words, files: readonly RecognisedFile[], notes: Notes): void {
   const merged = scenarioFromFiles(files, notes)
-  if (merged && openDocument(app, files[0]?.name ?? '', merged.document)) void seekOnceSimulated(app, SETTLED_MS)
+  if (merged && openDocument(app, words, files[0]?.name ?? '', merged.document)) void seekOnceSimulated(app, SETTLED_MS)
 }

@@ -1,6 +1,5 @@
 /** Warnings about a scenario, in the user's language. */
-import { WARNINGS_TEXTS } from '#content/locales/features/warnings.ts'
-import { type Lang, wordsFor } from '#content/locales/words.ts'
+import type { Words } from '#content/locales/words.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -12,32 +11,31 @@ import type { App } from '#store/app.ts'
 import { currentBranch } from '#store/session/session.ts'
 
 /** `source`: the document as it is typed. */
-export function warningsIn(document: ScenarioDocument, lang: Lang, source = '') {
+export function warningsIn(document: ScenarioDocument, words: Words, source = '') {
   const parsed = parseScenario(document)
   // Without `untilMs`, a run in the page has no end, so no action is too late.
   const warnings = parsed.ok ? scenarioWarnings(document, parsed.value, document.untilMs ?? Infinity) : []
-  return describe([...repeatedKeyWarnings(source), ...warnings], lang)
+  return describe([...repeatedKeyWarnings(source), ...warnings], words)
 }
 
-function describe(warnings: readonly Warning[], lang: Lang) {
-  const text = warningText(lang)
+function describe(warnings: readonly Warning[], words: Words) {
+  const text = warningText(words)
   return {
-    heading: wordsFor(lang, WARNINGS_TEXTS).t('count', { count: warnings.length }),
+    heading: words.with('warnings').t('count', { count: warnings.length }),
     details: warnings.map((warning) => ({ path: warning.path, message: text(warning) })),
   }
 }
 
 /** Shows the warnings about the open scenario in a notice. */
-export function notifyOfWarnings(app: App): void {
-  const session = app.store.getState()
-  notify(app, warningsIn(currentBranch(session).document, session.lang))
+export function notifyOfWarnings(app: App, words: Words): void {
+  notify(app, warningsIn(currentBranch(app.store.getState()).document, words))
 }
 
-export function notifyOfRepeatedKeys(app: App, files: readonly ReadFile[]): void {
+export function notifyOfRepeatedKeys(app: App, words: Words, files: readonly ReadFile[]): void {
   const warnings = files.flatMap((file) =>
     repeatedKeysIn(file).map((one) => ({ ...one, path: `${file.name}: ${one.path}` })),
   )
-  notify(app, describe(warnings, app.store.getState().lang))
+  notify(app, describe(warnings, words))
 }
 
 function notify({ intents }: App, { heading, details }: ReturnType<typeof describe>): void {

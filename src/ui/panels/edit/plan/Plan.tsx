@@ -1,5 +1,4 @@
 /** The dialog shown after an import. It simulates ahead and says for each app where it runs, or why it does not. */
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { importPlanStore, type RefusedApp } from '#store/links/importPlan.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
@@ -16,7 +15,7 @@ const MAX_LISTED_AGENTS = 4
 /** `cause`: why the app waits, as text. `settled`: the simulation ahead has finished, so the outcome is final. */
 function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { settled: boolean }): ReactNode {
   const { panels } = useApp()
-  const words = useWords(IMPORT_TEXTS)
+  const words = useWords('import')
   const { running = 0, wanted = 0 } = app?.counts ?? {}
   const state = isDeployed({ app }) ? 'runs' : settled ? 'waits' : 'busy'
   const statusText = (): string => {
@@ -48,7 +47,7 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: AppOutcome & { set
 
 function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedApp }): ReactNode {
   const { panels, intents } = useApp()
-  const { t, maybe } = useWords(IMPORT_TEXTS)
+  const { t, maybe } = useWords('import')
   const openInSubmitDialog = (): void => {
     intents.setDraft('submit', text)
     openDialog(panels, 'submit')
@@ -70,7 +69,7 @@ function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedA
 }
 
 export function Plan(): ReactNode {
-  const { t, maybe } = useWords(IMPORT_TEXTS)
+  const { t, maybe } = useWords('import')
   const plan = useStore(importPlanStore)
   const { refused, unknownFiles, openInNewCluster } = plan
   const { outcomes, settled } = useOutcomes(plan)

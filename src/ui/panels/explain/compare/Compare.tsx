@@ -5,7 +5,6 @@
  * Panels find their branch through the page's context (`App`), so each side gets a context of its own.
  */
 import { combineCallbacks } from '#base/collections.ts'
-import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
 import type { App } from '#store/app.ts'
 import { simulateComparedBranch } from '#store/compare/comparedRun.ts'
@@ -39,7 +38,7 @@ export function Compare({ other }: { readonly other: string }): ReactNode {
 
 /** Shows a placeholder until both branches are simulated. */
 function ComparisonLoader({ left, right }: Both<string>): ReactNode {
-  const { t } = useWords(COMPARE_TEXTS)
+  const { t } = useWords('compare')
   const ids = useMemo(() => ({ left, right }), [left, right])
   const contexts = useContextOfEachSide(right)
   const comparison = useComparison(ids)
@@ -101,7 +100,7 @@ function Columns({ contexts, comparison }: Readonly<{ contexts: Both<App>; compa
 }
 
 function SideButtons({ side, isPhone, onSwap }: { side: SideName; isPhone: boolean; onSwap: () => void }): ReactNode {
-  const { t } = useWords(COMPARE_TEXTS)
+  const { t } = useWords('compare')
   const app = useApp()
   const closeShortcut = useShortcut('compare')
   const activate = (chosen: SideName): void => comparisonStore.setState({ side: chosen })
@@ -123,7 +122,7 @@ function SideButtons({ side, isPhone, onSwap }: { side: SideName; isPhone: boole
 }
 
 function ChartColumn({ side }: { readonly side: SideName }): ReactNode {
-  const { t } = useWords(COMPARE_TEXTS)
+  const { t } = useWords('compare')
   const title = t('chart', { side: t(side) })
   return (
     <section className={styles.side} aria-label={title}>
@@ -140,7 +139,7 @@ function ChartColumn({ side }: { readonly side: SideName }): ReactNode {
 
 /** Shows the summary, unless the user has selected a record or asked for the cluster of one run. */
 function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>; navigation: Navigation }>): ReactNode {
-  const { t } = useWords(COMPARE_TEXTS)
+  const { t } = useWords('compare')
   const [clusterSide, setClusterSide] = useState<SideName | null>(null)
   const hasLeftSelection = useSession(({ selection }) => selection !== null)
   const hasRightSelection = useStore(comparisonStore, ({ selection }) => selection !== null)

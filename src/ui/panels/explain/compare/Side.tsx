@@ -3,7 +3,6 @@
  * `useApp` and `useSession` refer to that run. A diagram is a list of chapters (episodes, such as a deployment), of
  * which one is open. A `ChapterPair` is the same chapter in both runs, with null for a run that lacks it.
  */
-import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { eitherChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
@@ -30,7 +29,7 @@ interface SideProps {
 }
 
 function BranchPicker({ ids }: { readonly ids: Both<string> }): ReactNode {
-  const { t } = useWords(COMPARE_TEXTS)
+  const { t } = useWords('compare')
   const { compareWith } = useApp().intents
   const nameOf = useBranchName()
   const options = useSessionShallow(({ branchIds }) => branchIds.filter((id) => id !== ids.left))
@@ -54,7 +53,7 @@ function differenceProps(difference: Navigation['marked'], side: SideName) {
 
 /** The diagram's props for its chapters. Opening a chapter also opens its counterpart in the other run. */
 function useChapterProps(side: SideName, { comparison: { pairs }, openChapterIds, openChapter }: Navigation) {
-  const { t } = useWords(COMPARE_TEXTS)
+  const { t } = useWords('compare')
   // Like a real chapter, a placeholder appears only once the playback cursor has reached its start.
   const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => eitherChapter(pair).fromMs <= cursor.at))
   const onlyInOtherRun = pairs.slice(0, lastBegun + 1).filter((pair) => pair[side] === null)
@@ -78,7 +77,7 @@ function useChapterProps(side: SideName, { comparison: { pairs }, openChapterIds
 
 export function Side({ side, navigation, children }: SideProps): ReactNode {
   const { intents, panels } = useApp()
-  const { t } = useWords(COMPARE_TEXTS)
+  const { t } = useWords('compare')
   const { ids, runs, view } = navigation.comparison
   const name = useBranchName()(ids[side])
   const { trace, scenario } = runs[side]

@@ -1,5 +1,4 @@
 /** The text beside two compared runs: their outcomes, the edit between them, their differences, the apps. */
-import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { forBothSides } from '#derive/compare/chapters.ts'
 import type { WorkloadComparison } from '#derive/compare/outcomes.ts'
 import { workloadOwner } from '#derive/history/steps.ts'
@@ -15,7 +14,7 @@ import type { Navigation } from './useNavigation.ts'
 const MAX_APPS = 20
 
 export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly comparison: Comparison }): ReactNode {
-  const words = useWords(COMPARE_TEXTS)
+  const words = useWords('compare')
   const { headline, paragraphs } = useMemo(() => summaryOf(words, runs, outcomes), [words, runs, outcomes])
   return (
     <div data-caption>
@@ -32,7 +31,7 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
 
 /** Steps through differences. `marked` is the one that the user went to (`isChosen`), or else the chapter's first. */
 export function DifferenceSteps({ comparison, marked, isChosen, step, goTo }: Navigation): ReactNode {
-  const words = useWords(COMPARE_TEXTS)
+  const words = useWords('compare')
   const { t } = words
   const { list, isComplete } = comparison.differences
   const [next, previous] = [useShortcut('nextDifference'), useShortcut('previousDifference')]
@@ -53,7 +52,7 @@ export function DifferenceSteps({ comparison, marked, isChosen, step, goTo }: Na
 }
 
 function AppLine(comparison: WorkloadComparison): ReactNode {
-  const { t } = useWords(COMPARE_TEXTS)
+  const { t } = useWords('compare')
   const colorOf = useOwnerColor()
   const { left, right } = forBothSides((side) => {
     const counts = comparison[side]?.counts
@@ -69,7 +68,7 @@ function AppLine(comparison: WorkloadComparison): ReactNode {
 }
 
 export function Totals({ comparison: { outcomes, runs, untilMs } }: { readonly comparison: Comparison }): ReactNode {
-  const { t, seconds, number } = useWords(COMPARE_TEXTS)
+  const { t, seconds, number } = useWords('compare')
   const recordCounts = forBothSides((side) => number(runs[side].ordinal + 1))
   return (
     <>

@@ -1,5 +1,4 @@
 import { en } from '#content/locales/en/index.ts'
-import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { agents, LOSE_UPDATE, marathonRun, submit } from '#derive/compare/compare.fixture.ts'
@@ -11,7 +10,7 @@ import { editText, summaryOf } from './sentences.ts'
 
 type Run = ReturnType<typeof marathonRun>
 
-function told(left: Run, right: Run, words = makeWords('en', en).with(COMPARE_TEXTS)): readonly string[] {
+function told(left: Run, right: Run, words = makeWords('en', en).with('compare')): readonly string[] {
   const { headline, paragraphs } = summaryOf(
     words,
     { left, right },
@@ -34,7 +33,7 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
     '/web is the same in both.',
     'The scenarios differ from the start: agents.',
   ])
-  expect(told(...runs, makeWords('zh', zh).with(COMPARE_TEXTS))[0]).toBe('/big 只在 A 中运行')
+  expect(told(...runs, makeWords('zh', zh).with('compare'))[0]).toBe('/big 只在 A 中运行')
 })
 
 it('says by how much a lost update delays an app', () => {

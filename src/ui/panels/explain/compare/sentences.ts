@@ -4,7 +4,6 @@
  * `unconfirmed` if the master counts it as running although it is dead or cut off. In texts, left is A, right is B.
  */
 import { sameJson } from '#base/json.ts'
-import type { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
 import type { Difference } from '#derive/compare/differences.ts'
@@ -18,7 +17,7 @@ import { actionLabel } from '../../../acting/actionLabel.ts'
 import { componentName, frameworkName } from '../../../widgets/names.ts'
 import { causeText } from '../../inspect/apps/causeText.ts'
 
-export type CompareWords = FeatureWords<typeof COMPARE_TEXTS.en>
+export type CompareWords = FeatureWords<'compare'>
 type Outcome = NonNullable<WorkloadComparison[SideName]>
 type NameAndSide = { readonly name: string; readonly side: string }
 

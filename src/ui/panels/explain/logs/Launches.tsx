@@ -1,6 +1,4 @@
 /** Draws real logs as a sequence diagram. A case is one launch found in them; a chapter groups similar cases. */
-import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { simulatedFailure } from '#content/scenarios/simulatedFailures.ts'
 import {
   buildLogCaption,
@@ -39,7 +37,7 @@ const PROGRAM_BY_LANE: Readonly<Record<string, Program>> = {
 /** Says how a launch ended. Its `finding` is the cause of failure that the logs show, if any. */
 function Verdict({ report, logCase }: { readonly report: LogReport; readonly logCase: LogCase }): ReactNode {
   const app = useApp()
-  const { t } = useWords(LOGS_TEXTS)
+  const { t } = useWords('logs')
   const { headline, sentences } = buildLogCaption(t, report, logCase)
   const similarScenario = logCase.finding && simulatedFailure(logCase.finding.cause)
   /** Leaves the logs, and opens and plays a scenario that fails in the same way. */
@@ -82,7 +80,7 @@ interface LogLinesProps {
 
 /** The original log lines about one task. Marks those behind the row that is selected in the diagram. */
 function LogLines({ report, rows, selectedRowId, cases, caseIndex, onChooseCase }: LogLinesProps): ReactNode {
-  const { t } = useWords(LOGS_TEXTS)
+  const { t } = useWords('logs')
   const listRef = useRef<HTMLElement>(null)
   const linesByKey = new Map(rows.flatMap((row) => row.lines).map((line) => [`${line.file} ${line.line}`, line]))
   const marked = new Set(rows.find(({ id }) => id === selectedRowId)?.lines.map(({ file, line }) => `${file} ${line}`))
@@ -118,7 +116,7 @@ function LogLines({ report, rows, selectedRowId, cases, caseIndex, onChooseCase 
 
 /** Reuses the simulator's `Sequence` diagram: it lists the chapters, and draws the chosen case of the open one. */
 function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: readonly LogChapter[] }): ReactNode {
-  const { t } = useWords(LOGS_TEXTS)
+  const { t } = useWords('logs')
   const [chapterId, setChapterId] = useState(mainChapter(chapters)?.id)
   const [caseIndex, setCaseIndex] = useState(0)
   const [selectedRowId, setSelectedRowId] = useState(CAUSE_ROW_ID)
@@ -130,7 +128,7 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
   const chapter = chapters.find(({ id }) => id === chapterId) as LogChapter
   const logCase = chapter.cases[caseIndex] ?? chapter.cases[0]
   const rows = logRows(t, logCase)
-  const lanes = overviewLanes(useWords(OVERVIEW_TEXTS), ONE_SCHEDULER, rows)
+  const lanes = overviewLanes(useWords('overview'), ONE_SCHEDULER, rows)
   // The constant `key` makes the diagram scroll to the last row only once.
   const lastRowTarget = { key: '', from: rows.length - 1, to: rows.length - 1, align: 'bottom' } as const
   const logFileOfLane = (lane: string): string => {
@@ -180,7 +178,7 @@ function UnexplainedErrors({ errors }: { readonly errors: UnexplainedSummary }):
 
 /** Errors that match no known cause come before the diagram (`isFirst`) if no cause is proven, else after it. */
 export function Launches({ report }: { readonly report: LogReport }): ReactNode {
-  const { t } = useWords(LOGS_TEXTS)
+  const { t } = useWords('logs')
   const chapters = useMemo(() => logChapters(t, report), [t, report])
   const errors = unexplainedSummary(t, report)
   if (chapters.length === 0 && !errors) return <p>{t('nothing')}</p>

@@ -1,6 +1,4 @@
 /** Dialog that parses the user's real Mesos and Marathon logs in a worker, and draws the task launches found there. */
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { SAMPLE_LOGS } from '#content/sampleLogs.ts'
 import { logChapters } from '#derive/logs/cases.ts'
 import { readingSummary, logSideNotes } from '#derive/logs/summary.ts'
@@ -39,7 +37,7 @@ const sampleFiles = () => Object.entries(SAMPLE_LOGS).map(([name, text]) => chos
 
 function AddLog(): ReactNode {
   const app = useApp()
-  const { t } = useWords(LOGS_TEXTS)
+  const { t } = useWords('logs')
   const add = (...files: File[]): void => {
     const logs = files.map((file) => chosenFile(file.name, file))
     openLogs(app, logs)
@@ -54,7 +52,7 @@ function AddLog(): ReactNode {
 /** A field to paste into: phones cannot paste on the page itself. */
 function PasteLog(): ReactNode {
   const app = useApp()
-  const words = useWords(LOGS_TEXTS)
+  const words = useWords('logs')
   const { t } = words
   const [text, setText] = useState('')
   const openPasted = (): void => {
@@ -78,9 +76,9 @@ function PasteLog(): ReactNode {
 }
 
 export function Logs(): ReactNode {
-  const words = useWords(LOGS_TEXTS)
+  const words = useWords('logs')
   const { t } = words
-  const { maybe: translateOr } = words.with(IMPORT_TEXTS)
+  const { maybe: translateOr } = words.with('import')
   const files = useStore(openedLogs, (opened) => opened.files)
   const answer = useParsedLogs(files)
   const isReading = answer.state === 'reading' && files.length > 0

@@ -1,5 +1,4 @@
 /** The caption's part about lost messages. It is rendered only at rest, so nothing is computed while playing. */
-import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
 import { instancesInMessage } from '#derive/diagram/instances.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import { answerText } from '#derive/loss/answerText.ts'
@@ -24,7 +23,7 @@ import { WayBack } from './WayBack.tsx'
 
 export function IfLost({ moment }: { readonly moment: Moment }): ReactNode {
   const app = useApp()
-  const words = useWords(LOSS_TEXTS)
+  const words = useWords('loss')
   const controls = useRef<HTMLDivElement>(null)
   useRefocusOnRemoval(controls)
   const search = useStore(lossStore, (state) => state.search)
@@ -47,7 +46,7 @@ export function IfLost({ moment }: { readonly moment: Moment }): ReactNode {
 }
 
 function Answer({ launch, loss }: { readonly launch: Launch; readonly loss: Loss }): ReactNode {
-  const words = useWords(LOSS_TEXTS)
+  const words = useWords('loss')
   const asking = useLossAnswers(launch, [loss])
   const [answer] = asking.answers
   if (answer?.delayMs === null) return null
@@ -73,7 +72,7 @@ function MessageName({
   readonly now: TraceMoment
   readonly sent: number
 }): ReactNode {
-  const words = useWords(LOSS_TEXTS)
+  const words = useWords('loss')
   const run = runIndex(trace, scenario)
   const nameOf = (id: string): string => componentName(words, run.shownAs(id, 1))
   const params = { name: trace.nameAt(sent), from: nameOf(trace.fromAt(sent)), to: nameOf(trace.toAt(sent)) }

@@ -1,7 +1,4 @@
 /** The map of losses: the hops of one launch as a sequence diagram, each with its answer beside or below it. */
-import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
-import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
-import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Words } from '#content/locales/words.ts'
 import { extraRow } from '#derive/diagram/overviewBody.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
@@ -48,7 +45,7 @@ const TOP = { key: 'top', from: 0, to: 0, align: 'nearest' } as const
 const isLoading = (session: Session): boolean => session.opening || isAwaitingLink(session)
 
 export function LossMap({ selection }: { readonly selection: LossesSelection }): ReactNode {
-  const { t } = useWords(LOSS_TEXTS)
+  const { t } = useWords('loss')
   const element = useRef<HTMLDivElement>(null)
   const { width } = useSize(element)
   const map = useLossMap(selection)
@@ -76,7 +73,7 @@ function useCloseOnLeaving(isBusy: boolean): void {
 }
 
 function rowsOf({ trace, scenario }: TraceMoment, words: Words, messages: readonly number[]): readonly DiagramRow[] {
-  const rowWords = { ...words.with(ARROW_TEXTS), hidesCauses: false }
+  const rowWords = { ...words.with('arrows'), hidesCauses: false }
   const context = { run: runIndex(trace, scenario), words: rowWords, cursor: trace.count - 1, revealed: [] }
   return messages.map((sent) => ({ ...extraRow(context, DEFAULT_VIEW, sent), marks: [] }))
 }
@@ -89,8 +86,8 @@ interface DrawingProps {
 
 function Drawing({ map: { launch, messages }, chapterId, width }: DrawingProps): ReactNode {
   const app = useApp()
-  const words = useWords(OVERVIEW_TEXTS)
-  const { t } = useWords(LOSS_TEXTS)
+  const words = useWords('overview')
+  const { t } = useWords('loss')
   const now = useShownMoment()
   const { trace, scenario, ordinal } = now
   const losses = messages.map((sent) => lossOf(trace, sent))

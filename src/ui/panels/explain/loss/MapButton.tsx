@@ -1,5 +1,4 @@
 /** The buttons that open the map of a complete launch. */
-import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
 import { toInstanceId } from '#derive/diagram/participants.ts'
 import { completionOf } from '#derive/loss/completion.ts'
 import { launchOfChapter } from '#derive/loss/launches.ts'
@@ -24,7 +23,7 @@ export function MapButton({
   beforeOpen,
 }: MapButtonProps): ReactNode {
   const { store, intents } = useApp()
-  const { t } = useWords(LOSS_TEXTS)
+  const { t } = useWords('loss')
   const scan = scanOf(trace, scenario)
   const chapter = scan.chaptersById.get(chapterId)
   const launch = chapter && launchOfChapter(scan, chapter)

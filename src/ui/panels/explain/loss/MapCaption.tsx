@@ -1,5 +1,4 @@
 /** The caption while the map of losses is open. */
-import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
 import { shortTaskId } from '#derive/text/names.ts'
 import { lossStore } from '#store/loss/playLoss.ts'
 import type { LossesSelection } from '#store/session/session.ts'
@@ -15,7 +14,7 @@ import { useLossMap } from './useLossMap.ts'
 
 export function MapCaption({ selection }: { readonly selection: LossesSelection }): ReactNode {
   const { intents } = useApp()
-  const { t, gap } = useWords(LOSS_TEXTS)
+  const { t, gap } = useWords('loss')
   const controls = useRef<HTMLDivElement>(null)
   useRefocusOnRemoval(controls)
   const search = useStore(lossStore, (state) => state.search)

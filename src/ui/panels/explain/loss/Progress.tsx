@@ -1,5 +1,4 @@
 /** How far a question about losses has come. */
-import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
@@ -13,7 +12,7 @@ export function Progress({
   readonly simulatedMs: number
   readonly cancel: () => void
 }): ReactNode {
-  const { t, number } = useWords(LOSS_TEXTS)
+  const { t, number } = useWords('loss')
   return (
     <p className={styles.progress} data-not-exported>
       <progress aria-label={t('asking')} />
@@ -27,7 +26,7 @@ export function Progress({
 
 /** A failure or, in a large cluster, the request and its progress. */
 export function AskingStatus({ asking }: { readonly asking: Asking }): ReactNode {
-  const { t } = useWords(LOSS_TEXTS)
+  const { t } = useWords('loss')
   const { state, isLarge, failure, simulatedMs, setRequested } = asking
   if (failure !== null) return <p role="alert">{t('failed', { why: failure })}</p>
   if (state === 'done' || !isLarge) return null

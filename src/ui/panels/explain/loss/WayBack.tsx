@@ -1,5 +1,4 @@
 /** In the branch of a lost message: says what the branch is, and offers the way back and the comparison. */
-import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
 import { startComparison } from '#store/compare/comparing.ts'
 import { lossBranchOf } from '#store/loss/lossBranch.ts'
 import { lossStore } from '#store/loss/playLoss.ts'
@@ -10,7 +9,7 @@ import styles from './loss.module.css'
 
 export function WayBack({ atMs }: { readonly atMs: number }): ReactNode {
   const app = useApp()
-  const { t } = useWords(LOSS_TEXTS)
+  const { t } = useWords('loss')
   const { loss, parent } = lossBranchOf(app.store.getState()) ?? {}
   if (!loss || !parent || atMs < loss.atMs) return null
   const count = parent.scenario.actions.filter((action) => action.atMs > loss.atMs).length

@@ -1,5 +1,4 @@
 /** Which message the user means, and the action behind every "Lose this message". */
-import { LOSS_TEXTS } from '#content/locales/features/loss.ts'
 import type { Words } from '#content/locales/words.ts'
 import { hasLongQueue } from '#derive/contest/contest.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
@@ -31,11 +30,11 @@ export function markedMessage({ now: { trace, scenario }, row, chapter }: Moment
 }
 
 export function loseMessage(app: App, words: Words, loss: Loss, launch: Launch | null): void {
-  void playLoss(app, words, loss, launch, branchNameFromFeatureText(words, LOSS_TEXTS, 'branch', { name: loss.name }))
+  void playLoss(app, words, loss, launch, branchNameFromFeatureText(words, 'loss', 'branch', { name: loss.name }))
 }
 
 export function loseMessageEntry(app: App, words: Words): MenuAction {
-  const { t } = words.with(LOSS_TEXTS)
+  const { t } = words.with('loss')
   const session = app.store.getState()
   const message = markedMessage(momentOf(session, words), session)
   return {

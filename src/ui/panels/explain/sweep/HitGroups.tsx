@@ -2,7 +2,6 @@
  * Lists the results of a search over many seeds. A hit is a run that meets the condition; similar hits form a group,
  * which is listed once. Shrinking reduces a hit's scenario to a smaller one that still meets the condition.
  */
-import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import type { Words } from '#content/locales/words.ts'
 import { encodeLink } from '#model/link/encode.ts'
@@ -27,7 +26,7 @@ const MAX_SHOWN_GROUPS = 40
 
 /** Button that creates and copies the link of a run. */
 function CopyLink({ run, seed }: { readonly run: ShownRun; readonly seed: number }): ReactNode {
-  const { t } = useWords(SWEEP_TEXTS)
+  const { t } = useWords('sweep')
   const { storage } = useApp().opener
   const [isTooLarge, setTooLarge] = useState(false)
   const createLink = async (): Promise<string | null> => {
@@ -45,7 +44,7 @@ function CopyLink({ run, seed }: { readonly run: ShownRun; readonly seed: number
 }
 
 function shrinkStatusText(words: Words, shrinkState: ShrinkState): string {
-  const { t, seconds } = words.with(SWEEP_TEXTS)
+  const { t, seconds } = words.with('sweep')
   if (shrinkState.state === 'working') return t('shrinking')
   if (shrinkState.state === 'failed') return t('shrinkFailed', { why: shrinkState.why })
   const { agents, frameworks, actions = [], untilMs } = shrinkState.document
@@ -55,7 +54,7 @@ function shrinkStatusText(words: Words, shrinkState: ShrinkState): string {
 
 function HitDetails({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly run: ShownRun }): ReactNode {
   const app = useApp()
-  const words = useWords(SWEEP_TEXTS)
+  const words = useWords('sweep')
   const shrinkState = useStore(searchStore, (search) => search.shrinkBySeed.get(hitGroup.hit.seed))
   const condition = useStore(searchStore, (search) => search.sweep?.find ?? '')
   const { seed } = hitGroup.hit
@@ -64,7 +63,7 @@ function HitDetails({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly r
   const canShrink = !shrinkState || shrinkState.state === 'failed'
   const open = (): void => {
     closeDialog(app.panels)
-    const name = branchNameFromFeatureText(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find: condition })
+    const name = branchNameFromFeatureText(words, 'sweep', 'branch', { seed: String(seed), find: condition })
     openBranch(app, run.document, name, { position })
   }
   return (
@@ -92,7 +91,7 @@ function HitDetails({ hitGroup, run }: { readonly hitGroup: HitGroup; readonly r
 }
 
 export function HitGroups(): ReactNode {
-  const { t } = useWords(SWEEP_TEXTS)
+  const { t } = useWords('sweep')
   const search = useStore(searchStore)
   const hitGroups = search.found?.hitGroups ?? []
   const shown = hitGroups.slice(0, MAX_SHOWN_GROUPS).flatMap((hitGroup) => {

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { act, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { fill, renderInApp } from '../../../render.fixture.tsx'
@@ -9,7 +9,7 @@ import { useThumbnails } from './Picture.tsx'
 import { searchStore } from './sweepSearch.ts'
 import { SweepDialog } from './SweepDialog.tsx'
 
-const { en } = SWEEP_TEXTS
+const en = TEXTS.en.sweep
 const field = (name: string) => screen.getByRole('textbox', { name })
 const start = () => screen.getByRole<HTMLButtonElement>('button', { name: en.start })
 

@@ -1,5 +1,4 @@
 /** “Find me a run where…”: a sweep searches many seeds in workers and lists matching runs to open, shrink or share. */
-import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { poolSize } from '#store/simulator/workerPool.ts'
 import { type FormEvent, type ReactNode, useEffect } from 'react'
@@ -24,7 +23,7 @@ import { HitGroups } from './HitGroups.tsx'
 import { SweepConditionFields, SearchSpaceFields } from './SweepFields.tsx'
 
 function Progress(): ReactNode {
-  const { t, number } = useWords(SWEEP_TEXTS)
+  const { t, number } = useWords('sweep')
   const { found, running, stopped } = useStore(searchStore)
   const container = useScrollIntoView<HTMLDivElement>(running)
   if (!found) return null
@@ -72,7 +71,7 @@ function useSweepDraft(): DraftForm {
 
 export function SweepDialog(): ReactNode {
   const app = useApp()
-  const { t } = useWords(SWEEP_TEXTS)
+  const { t } = useWords('sweep')
   const running = useStore(searchStore, (search) => search.running)
   const form = useSweepDraft()
   const { draft } = form

@@ -1,6 +1,5 @@
 /** The form of a search over many seeds: the condition to find, the seeds, and the scenario parameters to vary. */
-import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
-import type { Say } from '#content/locales/words.ts'
+import type { Say, TextsOf } from '#content/locales/words.ts'
 import { MEASURE_SHAPES } from '#model/sweep/measures.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import { MAX_PARAMETERS } from '#model/sweep/parameters.ts'
@@ -33,7 +32,7 @@ const CONTEXT_CHARS = 24
 
 /** A syntax error in a field, with a translated message and a marker at its position. */
 function FieldError({ text, issue }: { readonly text: string; readonly issue: SyntaxIssue }): ReactNode {
-  const { t } = useWords(SWEEP_TEXTS)
+  const { t } = useWords('sweep')
   const { at, code, about } = issue
   const what = code === 'missing' && about === '' ? t('error.missingValue') : t(`error.${code}`, { about })
   const before = text.slice(Math.max(0, at - CONTEXT_CHARS), at)
@@ -51,7 +50,7 @@ function FieldError({ text, issue }: { readonly text: string; readonly issue: Sy
 }
 
 function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
-  const { t } = useWords(SWEEP_TEXTS)
+  const { t } = useWords('sweep')
   const fieldProps = fieldPropsFactory(draft, change)
   switch (draft.kind) {
     case 'waits':
@@ -84,7 +83,7 @@ function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
 
 /** A preset condition, or the user's `own` expression. */
 export function SweepConditionFields({ draft, choices, errors, change }: FieldsProps): ReactNode {
-  const { t } = useWords(SWEEP_TEXTS)
+  const { t } = useWords('sweep')
   const expression = conditionExpression(draft)
   const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)
   return (
@@ -130,7 +129,7 @@ export function SweepConditionFields({ draft, choices, errors, change }: FieldsP
 }
 
 /** Translates the name of a parameter such as `refuseMs(marathon)`. */
-function parameterText(t: Say<typeof SWEEP_TEXTS.en>, parameter: string): string {
+function parameterText(t: Say<TextsOf<'sweep'>>, parameter: string): string {
   const [, setting, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(parameter) ?? []
   if (setting === 'latencyMs' || setting === 'losses' || setting === 'agents') return t(`parameter.${setting}`)
   if (setting === 'refuseMs') return name === undefined ? t('parameter.refuseMs') : t('parameter.refuseMsOf', { name })
@@ -150,7 +149,7 @@ const EXAMPLE_PATH = { path: true, name: '/master/allocationIntervalMs' }
 
 /** If `parameter.path` is true, `parameter.name` is a JSON pointer into the scenario. */
 function ParameterRow({ parameter, names, change }: RowProps): ReactNode {
-  const { t } = useWords(SWEEP_TEXTS)
+  const { t } = useWords('sweep')
   const fieldProps = fieldPropsFactory(parameter, (part) => change({ ...parameter, ...part }))
   const displayName = parameter.path ? parameter.name || t('parameter.path') : parameterText(t, parameter.name)
   return (
@@ -174,7 +173,7 @@ function ParameterRow({ parameter, names, change }: RowProps): ReactNode {
 }
 
 export function SearchSpaceFields({ draft, choices, errors, change }: FieldsProps): ReactNode {
-  const { t } = useWords(SWEEP_TEXTS)
+  const { t } = useWords('sweep')
   const { parameters } = draft
   const add = (): void => change({ parameters: [...parameters, nextParameter(choices.parameters, parameters)] })
   const setParameter = (i: number, parameter: ParameterDraft | null): void =>

@@ -5,7 +5,6 @@
  * - `refusals`: why Mesos' allocator did not offer an agent in the first place;
  * - `filters`: the decline filters that are still in effect.
  */
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Explanation } from '#model/explanation.ts'
 import type { FunnelStep } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
@@ -15,7 +14,7 @@ import styles from './why.module.css'
 
 /** How many offers each of Marathon's checks has examined and declined. */
 export function Funnel({ steps }: { readonly steps: readonly FunnelStep[] }): ReactNode {
-  const { t, number } = useWords(WHY_TEXTS)
+  const { t, number } = useWords('why')
   return (
     <Table
       className={styles.table}
@@ -37,7 +36,7 @@ const MAX_ROWS = 60
 
 /** The first rows of a list, and how many more there are. */
 export function CappedList({ rows }: { readonly rows: readonly ReactNode[] }): ReactNode {
-  const { t } = useWords(WHY_TEXTS)
+  const { t } = useWords('why')
   return (
     <ul className="bullets">
       {rows.slice(0, MAX_ROWS).map((row, index) => (
@@ -65,7 +64,7 @@ export function Checks({
   readonly explanation: Explanation
   readonly isOpen: boolean
 }): ReactNode {
-  const words = useWords(WHY_TEXTS)
+  const words = useWords('why')
   const { t, colon, seconds, duration } = words
   const { funnel, offers, refusals, filters, at: nowMs } = explanation
   const offerCount = funnel[0]?.processed ?? 0 // The first check sees every offer.

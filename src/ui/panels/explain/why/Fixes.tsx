@@ -5,9 +5,7 @@
  * A worker finds the fixes by simulating one change after another. Its result (`Remedies`) also says what happens
  * `next` if nothing is changed, which we show above the list.
  */
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Words } from '#content/locales/words.ts'
-import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import { joinClauses, priceText, launchText, timingText } from '#derive/text/fixText.ts'
 import { isPassingPhase, nextText, scaledDownText, unmentionedLaunchMs } from '#derive/text/nextText.ts'
 import { diagnose } from '#derive/why/explain.ts'
@@ -43,7 +41,7 @@ interface FixesProps {
 }
 
 export function Fixes(props: FixesProps): ReactNode {
-  const { t } = useWords(WHY_TEXTS)
+  const { t } = useWords('why')
   const isLessonChallenge = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
   return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <FixSearch {...props} />
 }
@@ -66,7 +64,7 @@ function useFixSearch({ subject, cursor, document }: FixesProps) {
 
 function FixSearch(props: FixesProps): ReactNode {
   const { subject, cursor } = props
-  const words = useWords(WHY_TEXTS)
+  const words = useWords('why')
   const { trace, scenario } = currentBranch(useApp().store.getState())
   const { request, remedies, fixes, isStopped, stop } = useFixSearch(props)
   if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
@@ -92,7 +90,7 @@ function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): Sce
 
 function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }): ReactNode {
   const app = useApp()
-  const words = useWords(WHY_TEXTS)
+  const words = useWords('why')
   const text = fixText(words, fix)
   const timingSentence = joinClauses(words, [timingText(words, fix, cursor.at), launchText(words, fix, cursor.at)])
   const price = priceText(words, fix)
@@ -126,7 +124,7 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
 }
 
 function FixList({ found, ...props }: FixesProps & { readonly found: readonly Fix[] }): ReactNode {
-  const { t } = useWords(WHY_TEXTS)
+  const { t } = useWords('why')
   const fixes = found.filter((fix) => !props.isShownElsewhere?.(fix))
   if (fixes.length === 0) return null
   return (
@@ -147,12 +145,12 @@ function FixList({ found, ...props }: FixesProps & { readonly found: readonly Fi
 function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly atMs: number }): ReactNode {
   const { next } = remedies
   const app = useApp()
-  const words = useWords(FIXES_TEXTS)
+  const words = useWords('fixes')
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
   const goTo = (toMs: number): void => {
     closeDialog(app.panels)
     // If the scenario has actions before `toMs`, the jump happens in a new branch without them.
-    const branchName = branchNameFromFeatureText(words, FIXES_TEXTS, 'next.branch', { at: seconds(atMs) })
+    const branchName = branchNameFromFeatureText(words, 'fixes', 'next.branch', { at: seconds(atMs) })
     waitUntil(app, atMs, toMs, branchName)
   }
   return (
@@ -169,7 +167,7 @@ function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly a
 
 /** Says that the wait ends by itself, or that no change helped. */
 function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: boolean): string {
-  const { t, number, gap } = words.with(WHY_TEXTS)
+  const { t, number, gap } = words.with('why')
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
   if (launchesAnywayAtMs !== null) {
     const isShownAsNextEvent = unmentionedLaunchMs(remedies) === null
@@ -188,7 +186,7 @@ function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: bool
 function Progress(props: Partial<Remedies> & { readonly onStop: () => void }): ReactNode {
   const { changesTried = 0, changesPlanned = 0, onStop } = props
   const hasMore = changesTried < changesPlanned
-  const { t } = useWords(WHY_TEXTS)
+  const { t } = useWords('why')
   return (
     <p className="muted">
       <output>{hasMore ? t('searchingOn', { n: changesTried + 1, count: changesPlanned }) : t('searching')}</output>{' '}

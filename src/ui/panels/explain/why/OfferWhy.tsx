@@ -1,6 +1,5 @@
 /** Explains an offer: the allocation run that granted it, and the choice of the framework and the agent. */
 import { memberAt } from '#base/json.ts'
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { seriesIndex } from '#derive/trace/seriesIndex.ts'
 import { resourcesText } from '#derive/text/amounts.ts'
 import type { WhyAgent, WhyFramework } from '#model/offerExplanations.ts'
@@ -21,7 +20,7 @@ const MAX_LISTED_OFFERS = 60
 
 export function OfferWhy(): ReactNode {
   const { store } = useApp()
-  const { t } = useWords(WHY_TEXTS)
+  const { t } = useWords('why')
   const { offers, selected, omitted } = listOffers(store.getState())
   const [offer, setOffer] = useState((selected ?? offers[0])?.offer ?? '')
   if (offers.length === 0) return <p>{t('noOffer')}</p>
@@ -68,7 +67,7 @@ function listOffers(session: Session) {
 
 /** The frameworks in the allocator's order, and why each did or did not get the agent. */
 function FrameworkOrder({ why }: { readonly why: WhyFramework }): ReactNode {
-  const words = useWords(WHY_TEXTS)
+  const words = useWords('why')
   const { number, maybe } = words
   const { order, passedOver, framework, role, agent } = why
   const isRecipient = (entry: { framework: string; role: string }): boolean =>
@@ -100,7 +99,7 @@ function FrameworkOrder({ why }: { readonly why: WhyFramework }): ReactNode {
 }
 
 function OtherAgents({ why }: { readonly why: WhyAgent }): ReactNode {
-  const words = useWords(WHY_TEXTS)
+  const words = useWords('why')
   const { others, framework } = why
   const refusalText = (reason: string | null) =>
     reason === null ? words.t('notVisited') : words.maybe(`check.${reason}`, {}, reason)
@@ -121,7 +120,7 @@ function OtherAgents({ why }: { readonly why: WhyAgent }): ReactNode {
 }
 
 function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
-  const words = useWords(WHY_TEXTS)
+  const words = useWords('why')
   const session = useApp().store.getState()
   // A worker replays the scenario (`text`) up to the time `at`. Both are fixed when the tab opens.
   const [text] = useState(() => printScenario(currentBranch(session).document))

@@ -1,5 +1,4 @@
 /** A role's quota limit as a bar: the used and free parts, and by how much one more instance would exceed it. */
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { capacityText } from '#derive/text/factText.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { ReactNode } from 'react'
@@ -11,7 +10,7 @@ import { SceneView } from '../../inspect/cluster/SceneView.tsx'
 const BAR_HEIGHT = 28
 
 export function QuotaLimitBar({ facts }: { readonly facts: WhyFacts }): ReactNode {
-  const words = useWords(WHY_TEXTS)
+  const words = useWords('why')
   const { role = '', resource = 'cpus' } = facts
   const [limit, used, needed] = [Number(facts['limit']), Number(facts['used']), Number(facts['needed'])]
   const reserved = Number(facts.reserved ?? 0)

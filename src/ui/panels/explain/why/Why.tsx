@@ -3,7 +3,6 @@
  * or how an offer was allocated. An `Owner` of tasks is an app, or a framework if its `app` is null.
  * What the caption already says about the same owner is left out.
  */
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
@@ -36,7 +35,7 @@ type Tab = (typeof TABS)[number]
 /** `about`: the id of an app or of a framework. */
 export function Why({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
-  const { t } = useWords(WHY_TEXTS)
+  const { t } = useWords('why')
   const moment = useMomentAtOpening()
   const tabs = TABS.filter((option) => option === 'offer' || ownersInTab(moment, option).length > 0)
   const [wantedTab, setTab] = useState(() => initialTab(store.getState(), about))
@@ -67,7 +66,7 @@ interface OwnerTabProps {
 }
 
 function OwnerTab({ requestedId, tab, moment }: OwnerTabProps): ReactNode {
-  const { t } = useWords(WHY_TEXTS)
+  const { t } = useWords('why')
   const owners = ownersInTab(moment, tab)
   const [chosenName, setChosenName] = useState<string | null>(null)
   const names = owners.map(ownerName)
@@ -111,7 +110,7 @@ const useIsInCaption = ({ framework, app }: Owner): boolean => useCaptionSubject
 
 function WaitSummary({ explanation, owner }: { readonly explanation: Explanation; readonly owner: Owner }): ReactNode {
   const name = ownerName(owner)
-  const words = useWords(WHY_TEXTS)
+  const words = useWords('why')
   const { wanted, running, unready = 0, old = 0 } = explanation.instances // `old`: of a previous version
   const counts = { running, wanted, old, all: running + unready }
   const isFailing = explanation.failures?.looping === true
@@ -163,7 +162,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
   const { document } = currentBranch(useApp().store.getState())
   const subject = subjectOf(owner)
   const explanation = explain(moment, subject)
-  const { lang } = useWords()
+  const words = useWords()
   const isInCaption = useIsInCaption(owner)
   const showsFixes = !isInCaption && mayHaveFixes(explanation)
   const cursor = { ordinal: moment.ordinal, at: moment.at }
@@ -174,7 +173,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
           <WaitSummary explanation={explanation} owner={owner} />
           <Failures explanation={explanation} />
           {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((warning, i) => (
-            <p key={i}>{warningSentence(lang, warning)}</p>
+            <p key={i}>{warningSentence(words, warning)}</p>
           ))}
           {showsFixes ? <Fixes key={ownerName(owner)} {...{ subject, cursor, document }} /> : null}
         </div>

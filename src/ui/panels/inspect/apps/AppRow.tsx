@@ -1,6 +1,5 @@
 /** A row of the app list: name, state, menu, and “Why?” while the app waits. A selected row lists the app's tasks. */
 import { asTexts, fieldOf, memberAt } from '#base/json.ts'
-import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
@@ -31,7 +30,7 @@ const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as co
 /** Reload, Restart and Stop on the row of a process, which is the BCS scheduler's equivalent of an app. */
 function ProcessButtons({ framework, process }: Readonly<{ framework: string; process: string }>): ReactNode {
   const page = useApp() // The web application, not a Marathon app.
-  const words = useWords(APP_TEXTS)
+  const words = useWords('apps')
   return (
     <div className={styles.buttons}>
       {PROCESS_ACTIONS.map((name) => {
@@ -66,7 +65,7 @@ function TaskName({ id }: { readonly id: string }): ReactNode {
 /** A task of the selected app: its state, its agent, and a menu. `keptMb` is the size of its persistent volume. */
 function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readonly framework: string }): ReactNode {
   const page = useApp()
-  const words = useWords(APP_TEXTS)
+  const words = useWords('apps')
   const { t, maybe: textOr } = words
   const moment = useShownMoment()
   const latestChange = stepAt(historyOf(moment).task(id, framework)?.steps ?? [], moment.ordinal)
@@ -123,7 +122,7 @@ export interface AppRowProps {
 
 export function AppRow({ snapshot, state, cause }: AppRowProps): ReactNode {
   const page = useApp()
-  const words = useWords(APP_TEXTS)
+  const words = useWords('apps')
   const { t } = words
   const { id, tasks, app: definition } = snapshot.point
   const { framework } = snapshot

@@ -1,5 +1,4 @@
 /** List of Marathon's apps and of other frameworks' tasks at the cursor: waiting apps first, then apps in trouble. */
-import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
@@ -50,7 +49,7 @@ function hasRecentSubmit(moment: TraceMoment): boolean {
 
 /** `only`: id of the one app to show, in a compact row, if it exists. */
 export function Apps({ only }: { readonly only?: string | undefined }): ReactNode {
-  const words = useWords(APP_TEXTS)
+  const words = useWords('apps')
   const { t } = words
   const moment = useShownMoment()
   const hasMarathon = moment.scenario.frameworks.some(({ kind }) => kind === 'marathon')

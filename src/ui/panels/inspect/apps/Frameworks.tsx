@@ -2,9 +2,7 @@
  * The app list's rows for frameworks that have no apps, with their tasks as the master counts them. A workload is an
  * app, a batch job or an external scheduler's tasks. `moment` is the playback position in the simulated run.
  */
-import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
-import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import { type AppStatus, schedulerOutageAt } from '#derive/history/appState.ts'
 import { historyOf } from '#derive/history/history.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -39,7 +37,7 @@ function frameworkStatus(
   { spec, workloads, moment }: FrameworkRowProps,
   showsCause: boolean,
 ): { status: AppStatus; text: string } {
-  const { t } = words.with(APP_TEXTS)
+  const { t } = words.with('apps')
   // `counts` is a history, and `stepAt` picks its entry for the moment. We show serving tasks as "running".
   const countOf = ({ counts }: Workload, name: 'serving' | 'wanted'): number =>
     stepAt(counts, moment.ordinal)?.[name] ?? 0
@@ -64,10 +62,10 @@ function frameworkStatus(
 function FrameworkRow(props: FrameworkRowProps): ReactNode {
   const { spec, moment } = props
   const app = useApp()
-  const words = useWords(APP_TEXTS)
+  const words = useWords('apps')
   const hasOtherFrameworks = moment.scenario.frameworks.length > 1
   const roleRepeatsName = spec.roles.join() === spec.id
-  const drfWords = useWords(DRF_TEXTS)
+  const drfWords = useWords('drf')
   const owner = { framework: spec.id, app: null }
   const { status, text } = frameworkStatus(words, props, useShowsCause(owner))
   const framework = frameworkName(spec.id)
@@ -92,7 +90,7 @@ function FrameworkRow(props: FrameworkRowProps): ReactNode {
 }
 
 export function Frameworks({ moment }: { readonly moment: TraceMoment }): ReactNode {
-  const { t } = useWords(APP_TEXTS)
+  const { t } = useWords('apps')
   const { frameworks } = moment.scenario
   const byFramework = group(workloadsUntil(historyOf(moment), moment.ordinal), ({ framework }) => framework)
   // A framework without workloads is listed only if the cluster has several frameworks.

@@ -10,7 +10,6 @@
  *
  * A serving instance that will not stay is called outgoing.
  */
-import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type AppState, countInstancesInState, type LiveTask } from '#derive/history/appState.ts'
 
@@ -22,7 +21,7 @@ interface StatusTexts {
 }
 
 export function appStatusLine(words: Words, app: AppState, texts: StatusTexts): string {
-  const { t } = words.with(APP_TEXTS)
+  const { t } = words.with('apps')
   const { wanted, running } = app.counts
   if (wanted === 0 && app.isHanging) return t('stopHangs')
   if (wanted === 0) return t(app.tasks.length > 0 ? 'stopping' : 'stopped')
@@ -41,7 +40,7 @@ const outgoingCount = ({ counts }: AppState): number => counts.serving - counts.
 
 /** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
 function countText(words: Words, app: AppState): string {
-  const { t } = words.with(APP_TEXTS)
+  const { t } = words.with('apps')
   const { wanted, running } = app.counts
   if (isUpgrading(app) && outgoingCount(app) > 0) return t('newReady', { running, wanted })
   const notReady = countInstancesInState(app, 'checking') + countInstancesInState(app, 'unhealthy')
@@ -51,12 +50,12 @@ function countText(words: Words, app: AppState): string {
 /** “2 old instances are serving” in an upgrade, else “2 more about to be stopped”. */
 function outgoingText(words: Words, app: AppState): string | null {
   const count = outgoingCount(app)
-  return count > 0 ? words.with(APP_TEXTS).t(isUpgrading(app) ? 'old' : 'leaving', { count }) : null
+  return count > 0 ? words.with('apps').t(isUpgrading(app) ? 'old' : 'leaving', { count }) : null
 }
 
 /** The app's most serious problem, or null. */
 function problemText(words: Words, app: AppState, { framework, cause }: StatusTexts): string | null {
-  const { t } = words.with(APP_TEXTS)
+  const { t } = words.with('apps')
   const { running, wanted, unconfirmed } = app.counts
   if (app.schedulerOutage !== null) return t(`scheduler.${app.schedulerOutage}`, { framework })
   if (app.isCrashLooping) return t('failing')
@@ -76,7 +75,7 @@ function problemText(words: Words, app: AppState, { framework, cause }: StatusTe
 
 /** Why instances are missing: “1 fails its health check”, “starting on agent-1”, “waiting: …”. */
 function missingText(words: Words, app: AppState, cause: string | null): string {
-  const { t } = words.with(APP_TEXTS)
+  const { t } = words.with('apps')
   for (const state of ['unhealthy', 'checking'] as const) {
     const count = countInstancesInState(app, state)
     if (count > 0) return t(state, { count })

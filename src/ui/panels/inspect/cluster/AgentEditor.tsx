@@ -1,5 +1,4 @@
 /** The open card of an agent: what it has from its start, and what can be done to it now. */
-import { EDITING_TEXTS } from '#content/locales/features/editing.ts'
 import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { findAgent } from '#model/scenario/agentEdits.ts'
@@ -44,7 +43,7 @@ function AgentNow({ id }: { readonly id: string }): ReactNode {
   ]
   return (
     <>
-      <h3 data-now>{words.with(EDITING_TEXTS).t('now', { s: words.number(moment.at / 1000, 1) })}</h3>
+      <h3 data-now>{words.with('editing').t('now', { s: words.number(moment.at / 1000, 1) })}</h3>
       <Actions
         actions={actions.filter((action) => noEffectReason(action, status) === null)}
         menu={() => componentActionMenu(app, words, id)}
@@ -68,7 +67,7 @@ function AgentNow({ id }: { readonly id: string }): ReactNode {
 
 export function AgentEditor({ id }: { readonly id: string }): ReactNode {
   const app = useApp()
-  const words = useWords(EDITING_TEXTS)
+  const words = useWords('editing')
   const clusterWords = useSceneContext().words
   const element = useRef<HTMLElement>(null)
   const isLiveRun = useIsLive()

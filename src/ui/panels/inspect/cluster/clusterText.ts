@@ -1,5 +1,4 @@
 /** Texts for resource amounts, tasks and their owners (apps or frameworks) in the drawing of the cluster. */
-import type { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { type Amounts, type Measure, MEASURES } from '#derive/cluster/amounts.ts'
 import type { TaskMarks } from '#derive/cluster/tasks.ts'
@@ -7,7 +6,7 @@ import type { Owner } from '#derive/trace/owners.ts'
 import { amountText, type AmountWords } from '#derive/text/amounts.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 
-export type ClusterWords = FeatureWords<typeof CLUSTER_TEXTS.en>
+export type ClusterWords = FeatureWords<'cluster'>
 
 export const CPUS_AND_MEM = ['cpus', 'mem'] as const
 

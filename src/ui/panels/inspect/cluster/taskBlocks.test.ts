@@ -1,5 +1,4 @@
 import { en } from '#content/locales/en/index.ts'
-import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
@@ -22,7 +21,7 @@ function clusterAfter(...actions) {
 }
 
 function mergedBlock(model, selectedTask = null) {
-  const words = makeWords('en', en).with(CLUSTER_TEXTS)
+  const words = makeWords('en', en).with('cluster')
   const view = { ...model, words, color: () => '', highlight: { owner: null, task: selectedTask } }
   const narrowBar = { key: 'bar', measure: 'cpus', scale: (cpus) => cpus, y: 0, height: 28 }
   return agentBar(view, narrowBar, model.agents[0]).find(({ tip }) => tip === '/web × 2')

@@ -1,5 +1,4 @@
 /** Hooks of the cluster picture: its style, and what a click selects. */
-import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import type { HighlightStore } from '#store/session/highlight.ts'
 import { useWords } from '../../../widgets/context.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
@@ -8,7 +7,7 @@ import type { SceneLayoutContext } from './model.ts'
 import type { Target } from './scene.ts'
 
 export function useSceneContext(): Omit<SceneLayoutContext, 'width'> {
-  return { words: useWords(CLUSTER_TEXTS), color: useOwnerColor(), highlight: useHighlight() }
+  return { words: useWords('cluster'), color: useOwnerColor(), highlight: useHighlight() }
 }
 
 export function selectTarget(highlight: HighlightStore, target: Target): void {

@@ -3,7 +3,6 @@
  * React renders the layers, boxes and lines; `useMessageAnimation` draws the moving messages (ADR 0004).
  * A branch is the open variant of the scenario, and an ordinal is the index of a record in its trace.
  */
-import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { ConceptComponents } from '#derive/concept/components.ts'
 import { columnsThatFit, conceptLayout, wireLabelPosition, type ConceptLayout } from '#derive/concept/layout.ts'
 import { boxStates } from '#derive/concept/boxStates.ts'
@@ -27,7 +26,7 @@ type BoxGroup = 'schedulers' | 'agents'
 
 export function Concept(): ReactNode {
   const app = useApp()
-  const words = useWords(INSPECTOR_TEXTS)
+  const words = useWords('inspector')
   const { t } = words
   const scrollArea = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(scrollArea)
@@ -87,7 +86,7 @@ export function Concept(): ReactNode {
 
 /** A band for each layer, and the labelled lines (wires) between boxes. `arrowLayer` is for the moving messages. */
 function Background({ layout, arrowLayer }: { layout: ConceptLayout; arrowLayer: Ref<SVGGElement> }): ReactNode {
-  const { t } = useWords(INSPECTOR_TEXTS)
+  const { t } = useWords('inspector')
   const { width, height, bands, wires, nameWidth, narrow } = layout
   return (
     <>

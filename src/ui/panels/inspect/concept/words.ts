@@ -4,7 +4,6 @@
  * latest one's id. Agents or schedulers for which there is no room are collapsed into one box; `members` counts them.
  */
 import { memberAt } from '#base/json.ts'
-import type { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { Box } from '#derive/concept/components.ts'
 import type { BoxState } from '#derive/concept/boxStates.ts'
@@ -22,7 +21,7 @@ export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<str
 }
 
 export interface BoxTextContext {
-  readonly words: FeatureWords<typeof INSPECTOR_TEXTS.en>
+  readonly words: FeatureWords<'inspector'>
   readonly scenario: Scenario
   /** Ids of the tasks that run in Docker. */
   readonly docker: ReadonlySet<string>

@@ -1,5 +1,4 @@
 /** Panel beside the diagram, or in its place on a small screen: the same run as a transcript or a state chart. */
-import { BESIDE_TEXTS } from '#content/locales/features/beside.ts'
 import { DOCK_TABS, type DockTab, openDockTab } from '#store/session/dock.ts'
 import { type ReactNode, useRef } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
@@ -15,7 +14,7 @@ const CONTENTS: Readonly<Record<DockTab, Lazy<object>>> = {
 }
 
 export function DockedPanel({ tab }: { readonly tab: DockTab }): ReactNode {
-  const { t, maybe } = useWords(BESIDE_TEXTS)
+  const { t, maybe } = useWords('beside')
   const part = useRef<HTMLElement>(null)
   useRefocusOnRemoval(part)
   const Shown = CONTENTS[tab]

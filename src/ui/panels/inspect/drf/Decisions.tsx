@@ -3,7 +3,6 @@
  * refusal gives the `reason` for which the allocator skipped that agent for a framework.
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
-import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { countStepsUntil } from '#derive/history/steps.ts'
@@ -24,7 +23,7 @@ import styles from './drf.module.css'
 const MAX_ROWS = 60
 
 export function DecisionList({ record }: { readonly record: AllocationRecord }): ReactNode {
-  const words = useWords(ALLOCATION_TEXTS)
+  const words = useWords('allocation')
   const { t, maybe: translateOrFallback } = words
   const rows = [...record.refusals, ...record.grants].sort((a, b) => naturalOrder(a.agent, b.agent))
   // The record itself keeps only the first refusals, and counts the others.
@@ -55,7 +54,7 @@ export function DecisionList({ record }: { readonly record: AllocationRecord }):
 
 /** Shows the last allocation run up to index `ordinal` of the event log (`trace`), with buttons for earlier ones. */
 function AllocationRunBrowser({ trace, scenario, ordinal }: TraceMoment): ReactNode {
-  const { t, seconds } = useWords(ALLOCATION_TEXTS)
+  const { t, seconds } = useWords('allocation')
   const [runsBack = 0, setRunsBack] = useKeyedState<number>(ordinal) // Resets when `ordinal` changes.
   const { allocations } = historyOf({ trace, scenario })
   const runsSoFar = countStepsUntil(allocations, ordinal)

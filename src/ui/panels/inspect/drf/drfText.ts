@@ -2,8 +2,6 @@
  * Sentences that explain the allocator's DRF order. `entries` are the frameworks in sorted order, `winner` is the index
  * of the one that gets the offer, and an entry's `sorterPath` lists its roles, then itself.
  */
-import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
-import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { isStandardResource, parseAmounts } from '#derive/cluster/amounts.ts'
 import {
@@ -17,11 +15,11 @@ import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { offerText } from '../cluster/clusterText.ts'
 
-export type DrfWords = FeatureWords<typeof CLUSTER_TEXTS.en> & FeatureWords<typeof DRF_TEXTS.en>
+export type DrfWords = FeatureWords<'cluster'> & FeatureWords<'drf'>
 
 /** The texts of the DRF picture, and those of the cluster picture for amounts. */
 export function useDrfWords(): DrfWords {
-  return useWords(CLUSTER_TEXTS).with(DRF_TEXTS) as DrfWords // `with` adds to the existing texts
+  return useWords('cluster').with('drf') as DrfWords // `with` adds to the existing texts
 }
 
 export function percent({ t, number }: DrfWords, share: number, digits = share < 0.1 ? 1 : 0): string {

@@ -1,5 +1,4 @@
 /** Two sections of the inspector: the main fields of a message's body, and the whole trace record as JSON. */
-import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import { Fragment, type ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
@@ -49,7 +48,7 @@ function shortIds(value: string): string {
 }
 
 export function Fields({ body }: { readonly body: unknown }): ReactNode {
-  const { t } = useWords(INSPECTOR_TEXTS)
+  const { t } = useWords('inspector')
   const fields = fieldsOf(body).slice(0, MAX_FIELDS)
   if (fields.length === 0) return null
   return (
@@ -70,7 +69,7 @@ export function Fields({ body }: { readonly body: unknown }): ReactNode {
 }
 
 export function RecordJson({ record }: { readonly record: TraceRecord }): ReactNode {
-  const { t } = useWords(INSPECTOR_TEXTS)
+  const { t } = useWords('inspector')
   const text = JSON.stringify(record, null, 2)
   return (
     <section className={styles.section}>

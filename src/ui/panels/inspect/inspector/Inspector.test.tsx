@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { SIMPLIFICATIONS_TEXTS } from '#content/locales/features/simplifications.ts'
+import { TEXTS } from '#content/locales/allLanguages.ts'
 import { bcsCluster, gameProcess } from '#content/scenarios/bcs.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
@@ -17,7 +17,7 @@ it('explains in Chinese where the simulation is simpler than Mesos', async () =>
   const { receipt } = MESSAGE_ENTRIES.find((entry) => entry.receipt.simplified !== undefined)
   await renderInApp(<Receipt receipt={receipt} />, { lang: 'zh' })
   const text = screen.getByRole('region').textContent
-  const { en, zh } = SIMPLIFICATIONS_TEXTS
+  const [en, zh] = [TEXTS.en.simplifications, TEXTS.zh.simplifications]
   expect(text).toContain(zh[Object.keys(en).find((key) => en[key] === receipt.simplified)])
   expect(text).not.toContain(receipt.simplified)
 })

@@ -2,8 +2,6 @@
  * The inspector panel: details of the selected trace record or component, or else of the diagram row at the playback
  * cursor. A record's `i` is its index in the trace, elsewhere called its ordinal, and `at` is its time in ms.
  */
-import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
-import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { type StateChange, stateIndex } from '#derive/trace/stateIndex.ts'
 import { togglePanel } from '#store/session/sidePanels.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
@@ -23,7 +21,7 @@ import { Receipt } from './Receipt.tsx'
 
 /** When a message arrived or was lost; nothing while it is in flight. `droppedAtMs`: when the user dropped it. */
 function ArrivalOrLoss({ record, endedAt, lost, droppedAtMs }: InspectedRecord): ReactNode {
-  const { t, seconds, duration } = useWords(INSPECTOR_TEXTS)
+  const { t, seconds, duration } = useWords('inspector')
   if (endedAt === null) return null
   if (lost === null)
     return <span>{t('inspector.arrived', { s: seconds(endedAt), span: duration(endedAt - record.at) })}</span>
@@ -32,7 +30,7 @@ function ArrivalOrLoss({ record, endedAt, lost, droppedAtMs }: InspectedRecord):
 }
 
 function TimeAndRoute({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
-  const words = useWords(INSPECTOR_TEXTS)
+  const words = useWords('inspector')
   const { t, seconds } = words
   const { record, standsFor: diagramComponentOf } = inspected
   const nameOf = (id: string): string => componentName(words, diagramComponentOf(id))
@@ -53,7 +51,7 @@ function TimeAndRoute({ inspected }: { readonly inspected: InspectedRecord }): R
 
 /** Buttons that select related records: the cause, or the messages of the same row. */
 function Related({ inspected, relation }: { inspected: InspectedRecord; relation: 'cause' | 'row' }): ReactNode {
-  const words = useWords(INSPECTOR_TEXTS)
+  const words = useWords('inspector')
   const { intents } = useApp()
   const records = relation === 'row' ? inspected.siblings : [inspected.cause].filter((cause) => cause !== null)
   if (records.length === 0) return null
@@ -83,7 +81,7 @@ function Related({ inspected, relation }: { inspected: InspectedRecord; relation
 
 /** Transitions of state machines, linked to their charts. `of` is a machine's id; in the state '' it does not exist. */
 function StateChanges({ states, title }: Readonly<{ states: readonly StateChange[]; title?: string }>): ReactNode {
-  const words = useWords(INSPECTOR_TEXTS)
+  const words = useWords('inspector')
   const { t } = words
   if (states.length === 0) return null
   return (
@@ -116,7 +114,7 @@ function StateChanges({ states, title }: Readonly<{ states: readonly StateChange
 
 /** All sections about one record. Its `receipts` are links to the real source code behind the simulated event. */
 function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
-  const words = useWords(INSPECTOR_TEXTS)
+  const words = useWords('inspector')
   const { explanation, record } = inspected
   // A record that is not a message has no body, and shows its own fields.
   const { i: _i, at: _at, type: _type, cause: _cause, ...ownFields } = inspected.record
@@ -145,7 +143,7 @@ const MAX_MACHINES = 12
 
 /** A component at the cursor: its state, its history, and the state machines of the objects that it keeps. */
 function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordinal: number }): ReactNode {
-  const words = useWords(INSPECTOR_TEXTS)
+  const words = useWords('inspector')
   const { intents, store } = useApp()
   const { t, seconds } = words
   const { trace } = currentBranch(store.getState())
@@ -179,9 +177,9 @@ function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordin
 /** On a phone the panel is a tab of the bottom sheet, and has no close button. */
 export function Inspector({ closes: hasCloseButton = false }: { readonly closes?: boolean }): ReactNode {
   const app = useApp()
-  const words = useWords(INSPECTOR_TEXTS)
+  const words = useWords('inspector')
   const { t } = words
-  const closeLabel = useWords(LAB_TEXTS).t('close', { name: t('command.inspector') })
+  const closeLabel = useWords('lab').t('close', { name: t('command.inspector') })
   const ordinal = Math.min(useThrottledCursor().ordinal, useGrowingBranch().trace.count - 1)
   const selection = useSession((session) => session.selection)
   useSession((session) => session.view) // Subscribes to the view's options, because `inspectRecord` reads them.

@@ -1,6 +1,5 @@
 /** Shows a receipt: a link to the real source code behind a simulated event, and whether we simplify it. */
-import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
-import { SIMPLIFICATIONS_TEXTS } from '#content/locales/features/simplifications.ts'
+import simplifications from '#content/locales/en/simplifications.ts'
 import type { Receipt as ReceiptOf } from '#model/messages/catalogue.ts'
 import { sourceOf } from '#model/sources.ts'
 import type { ReactNode } from 'react'
@@ -9,11 +8,11 @@ import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './inspector.module.css'
 
 /** A receipt describes its simplification in English, for the command line; this finds the key of the translation. */
-const KEYS = new Map<string, string>(Object.entries(SIMPLIFICATIONS_TEXTS.en).map(([key, text]) => [text, key]))
+const KEYS = new Map<string, string>(Object.entries(simplifications).map(([key, text]) => [text, key]))
 
 export function Receipt({ receipt }: { readonly receipt: ReceiptOf }): ReactNode {
-  const { t } = useWords(INSPECTOR_TEXTS)
-  const { maybe } = useWords(SIMPLIFICATIONS_TEXTS)
+  const { t } = useWords('inspector')
+  const { maybe } = useWords('simplifications')
   const { source, simplified } = receipt
   const { file, place, url } = sourceOf(source)
   return (

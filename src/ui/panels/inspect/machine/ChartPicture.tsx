@@ -5,7 +5,6 @@
  * A box is one `state` or a group of states, and a frame is a titled border around related boxes. A group of the kind
  * `fold` opens on a click. The frames near it then collapse into groups, and a click on those shows the whole chart.
  */
-import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { type Arrow, type Box, type Drawing, allLeafStates } from '#derive/charts/drawing.ts'
 import type { Rect, Size } from '#derive/charts/geometry.ts'
 import { type ChartTexts, type Layout, layOutChart } from '#derive/charts/layout.ts'
@@ -61,7 +60,7 @@ interface BoxProps extends Pick<PictureProps, 'chart' | 'steps' | 'onOpen'> {
  * state (`restores`).
  */
 function Footnote({ box: { states, note }, chart, steps }: BoxProps): ReactNode {
-  const { t, seconds, number } = useWords(MACHINE_TEXTS)
+  const { t, seconds, number } = useWords('machine')
   const lastVisit = steps.findLast(({ state }) => states.includes(state))
   if (!lastVisit && note) return t(note === 'restores' ? 'machine.restores' : 'machine.fromAny')
   if (!lastVisit) return states.includes(initialLeafState(chart, ROOT_STATE)) ? t('machine.start') : null
@@ -73,7 +72,7 @@ function Footnote({ box: { states, note }, chart, steps }: BoxProps): ReactNode 
 
 function StateBox(props: BoxProps): ReactNode {
   const { box, chart, steps, layout, texts, onOpen } = props
-  const words = useWords(MACHINE_TEXTS)
+  const words = useWords('machine')
   const { kind, states } = box
   const lastVisit = steps.findLast(({ state }) => states.includes(state))
   const isStart = states.includes(initialLeafState(chart, ROOT_STATE))
@@ -179,7 +178,7 @@ function SizedChart({ width, height, ...props }: PictureProps & Size) {
 }
 
 export function ChartPicture(props: PictureProps): ReactNode {
-  const words = useWords(MACHINE_TEXTS)
+  const words = useWords('machine')
   const area = useRef<HTMLElement>(null)
   const size = useSize(area)
   const state = props.steps.at(-1)?.state

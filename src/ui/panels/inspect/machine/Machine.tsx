@@ -3,7 +3,6 @@
  * the machine's definition, a `drawing` is its layout, and its `steps` are the transitions that it has taken so far.
  * A branch is the variant of the scenario that is open, with its trace.
  */
-import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { endOfEvent } from '#derive/charts/changedMachine.ts'
 import { buildDrawing, allLeafStates } from '#derive/charts/drawing.ts'
 import { machineSteps } from '#derive/charts/transitions.ts'
@@ -30,7 +29,7 @@ import { FOLLOW, type ShownMachine, useShownMachine } from './useShownMachine.ts
 /** Chooses the machine. The option `FOLLOW` shows whichever machine changed last. */
 function Picker({ machineId, ordinal }: ShownMachine): ReactNode {
   const isFollowing = useStore(machineChoice, ({ id }) => id === FOLLOW)
-  const words = useWords(MACHINE_TEXTS)
+  const words = useWords('machine')
   const { t } = words
   const trace = useBranch((branch) => branch.trace)
   const scenario = useBranch((branch) => branch.scenario)
@@ -66,7 +65,7 @@ function Picker({ machineId, ordinal }: ShownMachine): ReactNode {
 }
 
 function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { chart: Chart; isTable: boolean }) {
-  const words = useWords(MACHINE_TEXTS)
+  const words = useWords('machine')
   const trace = useBranch((branch) => branch.trace)
   // The collapsed group of states that the user has expanded, if any.
   const [openGroup, setOpenGroup] = useState<string | null>(null)
@@ -99,7 +98,7 @@ function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { c
 
 /** Says that the chart shows an earlier moment than the sequence diagram, and offers to move playback there. */
 function GoToShownMomentButton({ ordinal }: Pick<ShownMachine, 'ordinal'>): ReactNode {
-  const { t, seconds } = useWords(MACHINE_TEXTS)
+  const { t, seconds } = useWords('machine')
   const { intents } = useApp()
   const trace = useBranch((branch) => branch.trace)
   const at = trace.at[ordinal] as number
@@ -111,7 +110,7 @@ function GoToShownMomentButton({ ordinal }: Pick<ShownMachine, 'ordinal'>): Reac
 }
 
 export function Machine(): ReactNode {
-  const { t } = useWords(MACHINE_TEXTS)
+  const { t } = useWords('machine')
   const shownMachine = useShownMachine()
   const chart = useChart(shownMachine.machineId) // Undefined while it loads, and null if the machine has none.
   const [isTable, setTable] = useState(false)

@@ -1,5 +1,4 @@
 /** The machines that exist at the cursor with their states, grouped by component. */
-import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
@@ -9,7 +8,7 @@ import { stateText } from '../../../widgets/names.ts'
 import { allMachineChoices, MAX_COMPONENTS, MAX_MACHINES_PER_COMPONENT } from './choices.ts'
 
 export function MachineList({ now: { trace, ordinal } }: { readonly now: TraceMoment }): ReactNode {
-  const words = useWords(MACHINE_TEXTS)
+  const words = useWords('machine')
   const states = stateIndex(trace)
   const groups = allMachineChoices(words, trace, ordinal)
   const mayBeCut =

@@ -1,5 +1,4 @@
 /** The tab "State machines": a strip for each machine that one instance passes through. */
-import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { type Chain, chainAt, chainOfTask } from '#derive/charts/chain.ts'
 import { isChangedBy, stripAt } from '#derive/charts/strips.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -45,7 +44,7 @@ export function TaskStrips({ framework, id }: { readonly framework: string; read
 }
 
 export function Strips(): ReactNode {
-  const { t } = useWords(MACHINE_TEXTS)
+  const { t } = useWords('machine')
   const moment = useMoment()
   const view = useSession((session) => session.view)
   const [isListOpen, setListOpen] = useState(false)

@@ -5,7 +5,6 @@
  * `drawing` is the simplified picture of the chart: a box is a state or a group of states, and an arrow stands for all
  * moves between two boxes. We reuse the texts of boxes and arrows where they fit, so that words and picture agree.
  */
-import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import { boxWithState, type Drawing, allLeafStates } from '#derive/charts/drawing.ts'
 import { type Move, movesFrom, type MachineStep } from '#derive/charts/transitions.ts'
@@ -62,13 +61,13 @@ function exitsOf(words: Words, machine: MachineProps, state: string, groupBy: Gr
     target,
   }))
   if (ordinary.length === allMoves.length) return exits
-  const { t } = words.with(MACHINE_TEXTS)
+  const { t } = words.with('machine')
   return [...exits, { events: t('machine.saved'), target: t('machine.savedState') }]
 }
 
 /** Lists exits as "events → target", or only as the target if both read the same. */
 function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
-  const { t } = useWords(MACHINE_TEXTS)
+  const { t } = useWords('machine')
   if (exits.length === 0) return t('machine.nothing')
   return (
     <ul className={styles.exits}>
@@ -84,7 +83,7 @@ function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
 
 /** The state '' means that the machine has not begun or has ended. */
 function stepText(words: Words, { before, state, event, atMs }: MachineStep): string {
-  const { t } = words.with(MACHINE_TEXTS)
+  const { t } = words.with('machine')
   const params = { from: stateText(words, before), to: stateText(words, state), s: words.seconds(atMs) }
   if (before === '') return t('machine.began', params)
   if (state === '') return t('machine.ended', params)
@@ -95,7 +94,7 @@ function stepText(words: Words, { before, state, event, atMs }: MachineStep): st
 }
 
 export function LastAndNext(machine: MachineProps): ReactNode {
-  const words = useWords(MACHINE_TEXTS)
+  const words = useWords('machine')
   if (!machine.last) return <p className={styles.below}>{words.t('machine.gone')}</p>
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
@@ -115,7 +114,7 @@ export function LastAndNext(machine: MachineProps): ReactNode {
 }
 
 export function AllStates(machine: MachineProps): ReactNode {
-  const words = useWords(MACHINE_TEXTS)
+  const words = useWords('machine')
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <div className="scrolling" tabIndex={0}>

@@ -3,8 +3,6 @@
  * states, and is one move from each. An arrow draws one or more moves. A box draws a state or a group of states; a
  * `fold` is a group that a click expands. `words` holds the translations.
  */
-import { CHART_WORDS_TEXTS } from '#content/locales/features/chartWords.ts'
-import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Arrow, Box } from '#derive/charts/drawing.ts'
 import type { ChartTexts } from '#derive/charts/layout.ts'
@@ -19,11 +17,11 @@ const MAX_LABEL_CHARS = 28
 const EVENTLESS = ''
 
 const translateOr = (words: Words, key: string, fallback: string): string =>
-  words.with(CHART_WORDS_TEXTS).maybe(key, {}, fallback)
+  words.with('chartWords').maybe(key, {}, fallback)
 
 /** Label of an event. Task states and HTTP statuses keep their original names. */
 export function eventText(words: Words, event: string): string {
-  const { t } = words.with(MACHINE_TEXTS)
+  const { t } = words.with('machine')
   if (event === EVENTLESS) return t('machine.always')
   // An event `was STATE` restores a saved state.
   if (event.startsWith('was ')) return t('machine.saved')
@@ -36,7 +34,7 @@ export function guardText(words: Words, guard: string): string {
   const terms = (/^and\((.*)\)$/.exec(guard)?.[1] ?? guard).split(', ')
   const keyOf = (term: string): string => `chartGuard.${term.replace(/^not\((.*)\)$/, 'not.$1')}`
   const texts = terms.map((term) => translateOr(words, keyOf(term), term))
-  return texts.reduce((a, b) => words.with(MACHINE_TEXTS).t('machine.and', { a, b }))
+  return texts.reduce((a, b) => words.with('machine').t('machine.and', { a, b }))
 }
 
 export function groupText(words: Words, name: string): string {
@@ -49,7 +47,7 @@ export function boxName(words: Words, { id, kind, states }: Box): string {
 
 /** The full description of moves, with each guard once: `TASK_LOST / TASK_UNREACHABLE, if it is away too long`. */
 export function movesText(words: Words, moves: readonly Move[]): string {
-  const { t } = words.with(MACHINE_TEXTS)
+  const { t } = words.with('machine')
   const nameOf = ({ transition }: Move): string => eventText(words, eventOf(transition))
   const unguardedNames = new Set(moves.filter(({ transition }) => transition.guard === null).map(nameOf))
   // A guard is not worth naming if the same event also makes a move without it.
@@ -64,7 +62,7 @@ export function movesText(words: Words, moves: readonly Move[]): string {
 
 /** A move's name on an arrow: its event, or "if GUARD" where the event is absent or can also lead to another state. */
 function moveLabel(words: Words, chart: Chart, move: Move): string {
-  const { t } = words.with(MACHINE_TEXTS)
+  const { t } = words.with('machine')
   const event = eventOf(move.transition)
   const { guard } = move.transition
   const toOtherStates = movesFrom(chart, move.from).filter(({ to }) => to !== move.to)
@@ -84,7 +82,7 @@ function movesToName(moves: readonly Move[]): readonly Move[] {
 /** An arrow's hand-written name, if any. Otherwise names its moves, or only the first if they are too long or many. */
 export function arrowText(words: Words, chart: Chart, { name, moves }: Arrow): string {
   if (name !== null) return eventText(words, name)
-  const { t } = words.with(MACHINE_TEXTS)
+  const { t } = words.with('machine')
   const labels = new Set(movesToName(moves).map((move) => moveLabel(words, chart, move)))
   const [first = '', second] = labels
   if (second === undefined) return first
@@ -96,7 +94,7 @@ export function arrowText(words: Words, chart: Chart, { name, moves }: Arrow): s
 export const STATE_SEPARATOR = '\u00a0· '
 
 export function chartTexts(words: Words, chart: Chart): ChartTexts {
-  const { t } = words.with(MACHINE_TEXTS)
+  const { t } = words.with('machine')
   return {
     name: (box) => (box.kind === 'fold' ? t('machine.fold', { name: boxName(words, box) }) : boxName(words, box)),
     members: ({ states }) => states.map((state) => stateText(words, state)).join(STATE_SEPARATOR),

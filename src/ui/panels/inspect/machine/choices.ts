@@ -7,7 +7,6 @@
  * `shown` is the id of the machine whose chart is open. `ordinal` is the playback position, as the index of a record in
  * the run's trace.
  */
-import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import { agentOf, ownerOf } from '#model/roles.ts'
@@ -38,7 +37,7 @@ export function machineName(words: Words, id: string): string {
   const name = componentName(words, id)
   if (id.startsWith('execdriver:')) return words.t('name.driverOf', { name })
   if (owner === null) return name
-  return words.with(MACHINE_TEXTS).t('machine.keptBy', { name, owner: componentName(words, owner) })
+  return words.with('machine').t('machine.keptBy', { name, owner: componentName(words, owner) })
 }
 
 /** An id without its names: `agent-2/executor:web.1` and `agent-1/executor:db.7` both give `agent/executor`. */
@@ -102,7 +101,7 @@ export function groupMachineChoices(words: Words, ids: readonly string[]) {
     const name = machineName(words, id)
     const n = (countByName.get(name) ?? 0) + 1
     countByName.set(name, n)
-    named.push({ id, name: n === 1 ? name : words.with(MACHINE_TEXTS).t('machine.numbered', { name, n }) })
+    named.push({ id, name: n === 1 ? name : words.with('machine').t('machine.numbered', { name, n }) })
   }
   return groups(named, ({ id }) => groupOf(id)).map(([group, members]) => {
     const byName = members.toSorted((a, b) => a.name.localeCompare(b.name, words.locale, { numeric: true }))

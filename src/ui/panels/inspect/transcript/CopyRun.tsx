@@ -1,6 +1,4 @@
 /** Copies the run as shown in the view: as a Markdown table, text, or a Mermaid diagram. */
-import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
-import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/diagramSyntax.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { traceText } from '#derive/text/text.ts'
@@ -38,15 +36,15 @@ function textOf(format: Format, words: Words, session: Session, table: Transcrip
     const row = cellsOf(words, table, k)
     return COLUMNS.map((column) => row[column])
   })
-  const headings = COLUMNS.map((column) => words.with(INSPECTOR_TEXTS).t(`transcript.${column}`))
+  const headings = COLUMNS.map((column) => words.with('inspector').t(`transcript.${column}`))
   return markdownTable(headings, cells)
 }
 
 export function CopyRun({ table }: { readonly table: Transcript }): ReactNode {
   const { store } = useApp()
-  const words = useWords(INSPECTOR_TEXTS)
+  const words = useWords('inspector')
   const { t } = words
-  const shareText = useWords(SHARE_TEXTS).t
+  const shareText = useWords('share').t
   const [mermaidLength, setMermaidLength] = useState(0)
   const textToCopy = (format: Format): string => {
     const text = textOf(format, words, store.getState(), table)

@@ -3,7 +3,6 @@
  * The selected row and the row at the playback cursor are highlighted. Only the rows in view are rendered.
  */
 import { clamp } from '#base/clamp.ts'
-import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
 import { visibleRowWindow, scrollPositionForRow } from '#derive/panels/virtualScroll.ts'
 import { range } from 'd3'
@@ -108,7 +107,7 @@ function useKeyboardNavigation(list: RefObject<HTMLDivElement | null>, table: Ta
 }
 
 export function Transcript(): ReactNode {
-  const { t } = useWords(INSPECTOR_TEXTS)
+  const { t } = useWords('inspector')
   const list = useRef<HTMLDivElement>(null)
   const { trace, scenario } = useGrowingBranch()
   const view = useSession((session) => session.view)

@@ -1,5 +1,4 @@
 /** Texts of the cells in a row of the transcript, the table of a run's messages and other events. */
-import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Transcript } from '#derive/panels/transcript.ts'
 import { explainRecord } from '#derive/steps/explainRecord.ts'
@@ -39,7 +38,7 @@ export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript
     from,
     to,
     message: sent && shownStepOf(trace, sent.i) > 0 ? `${sent.step} ${title}` : title,
-    arrives: isLost ? words.with(INSPECTOR_TEXTS).t('transcript.lost', { when: endTime }) : endTime,
+    arrives: isLost ? words.with('inspector').t('transcript.lost', { when: endTime }) : endTime,
     sentence: explanation?.headline ?? recordSentence(words, record),
     why: explanation?.why ?? '',
     isLost,

@@ -1,5 +1,4 @@
 /** A challenge's checklist: the conditions to reach and the rules to keep, each marked as met or not. */
-import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import { type Goal, type GoalItem, goalItems, type ItemVerdict, type Verdict } from '#model/lesson/goal.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
@@ -14,7 +13,7 @@ interface LineProps {
 }
 
 function Line({ item, isRule, verdict }: LineProps): ReactNode {
-  const words = useWords(CHALLENGE_TEXTS)
+  const words = useWords('challenge')
   const [yes, no] = isRule ? (['goal.kept', 'goal.broken'] as const) : (['goal.met', 'goal.unmet'] as const)
   const state = verdict ? words.t(verdict.met ? yes : no) : words.t('goal.checking')
   return (
@@ -37,7 +36,7 @@ interface ChecklistProps {
 
 /** Renders every item. On a phone, the style sheet hides the unbroken rules until the button is `aria-expanded`. */
 export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
-  const { t } = useWords(CHALLENGE_TEXTS)
+  const { t } = useWords('challenge')
   const [isOpen, setOpen] = useState(false)
   const ruleCount = goalItems(goal).length - goal.conditions.length
   return (

@@ -1,5 +1,4 @@
 /** Explains a near miss in a challenge: the learner's change came too late, or the goal held only briefly. */
-import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { appliedFromStart } from '#model/lesson/fromStart.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
@@ -20,7 +19,7 @@ export interface GoalProps {
 /** Shown only if `early`, the scenario with the learner's changes applied from the start, meets the goal. */
 function TooLate({ lesson, goal, early }: GoalProps & { readonly early: ScenarioDocument }): ReactNode {
   const app = useApp()
-  const { t } = useWords(CHALLENGE_TEXTS)
+  const { t } = useWords('challenge')
   if (!useIsSolved(goal, lesson.scenario, early)) return null
   const open = () => openBranch(app, early, t('goal.fromStart'), { atMs: app.store.getState().cursor.at })
   return (
@@ -31,7 +30,7 @@ function TooLate({ lesson, goal, early }: GoalProps & { readonly early: Scenario
 }
 
 export function Diagnosis({ lesson, goal, verdict }: GoalProps & { readonly verdict: Verdict }): ReactNode {
-  const { t } = useWords(CHALLENGE_TEXTS)
+  const { t } = useWords('challenge')
   const document = useBranch((branch) => branch.document)
   const early = useMemo(() => appliedFromStart(document, lesson.scenario), [document, lesson])
   const isUnedited = sameJson({ ...document, untilMs: null }, { ...lesson.scenario, untilMs: null })

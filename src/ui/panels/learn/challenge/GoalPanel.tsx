@@ -3,7 +3,6 @@
  * `verdict` on each condition, the overall `outcome` (`watched`: solved by the sample solution), and help on request.
  */
 import { documentText } from '#content/locales/documentText.ts'
-import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
 import type { LessonText } from '#model/lesson/text.ts'
@@ -43,7 +42,7 @@ function resultVisibleAtMs({ scenario }: Lesson, { items }: Verdict): number {
 }
 
 function Status({ outcome, why }: Attempt): ReactNode {
-  const { t, duration } = useWords(CHALLENGE_TEXTS)
+  const { t, duration } = useWords('challenge')
   return (
     <p className={styles.status} data-outcome={outcome}>
       <output>{outcome === 'error' ? t('goal.error', { why }) : t(`goal.${outcome}`)}</output>
@@ -54,7 +53,7 @@ function Status({ outcome, why }: Attempt): ReactNode {
 
 /** The newest help is at the end, and is scrolled into view. */
 function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
-  const { t, colon, lang } = useWords(CHALLENGE_TEXTS)
+  const { t, colon, lang } = useWords('challenge')
   const count = shown.length
   const last = useScrollIntoView<HTMLParagraphElement>(count > 0, count)
   return shown.map(({ kind, text }, i) => (
@@ -67,7 +66,7 @@ function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
 
 function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atMs: number }): ReactNode {
   const app = useApp()
-  const { t } = useWords(CHALLENGE_TEXTS)
+  const { t } = useWords('challenge')
   const isResultAhead = useSession(({ cursor, playing }) => !playing && cursor.at < atMs)
   const { id, difficulty } = lesson
   const isBuiltInChallenge = id !== undefined && Boolean(difficulty)
@@ -114,7 +113,7 @@ function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
 
 /** Reveals the help piece by piece. `shown` is what was revealed, or only the cause once the goal is reached. */
 function useHelp(goal: Goal, isSolved: boolean, openSolution: () => boolean) {
-  const { t } = useWords(CHALLENGE_TEXTS)
+  const { t } = useWords('challenge')
   const [revealedCount, setRevealedCount] = useState(() => revealedHelp(goal))
   const [isSolutionInvalid, setSolutionInvalid] = useState(false)
   const allHelp = helpOf(goal)
@@ -137,7 +136,7 @@ function useHelp(goal: Goal, isSolved: boolean, openSolution: () => boolean) {
 
 /** `children`: the text of the lesson page that sets the goal. */
 export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
-  const { t } = useWords(CHALLENGE_TEXTS)
+  const { t } = useWords('challenge')
   const attempt = useAttempt(lesson, goal)
   const openSolution = useSampleSolution({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)

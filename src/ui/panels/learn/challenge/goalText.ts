@@ -1,5 +1,4 @@
 /** Texts of a challenge's checklist. An item is a condition or rule; a finding tells when or why it was (not) met. */
-import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Finding, GoalItem } from '#model/lesson/goal.ts'
 
@@ -9,7 +8,7 @@ function timeText(ms: number, words: Words): string {
 }
 
 function untimedText(item: GoalItem, words: Words): string {
-  const { t } = words.with(CHALLENGE_TEXTS)
+  const { t } = words.with('challenge')
   switch (item.kind) {
     case 'instances':
     case 'available':
@@ -39,7 +38,7 @@ function untimedText(item: GoalItem, words: Words): string {
 }
 
 export function itemText(item: GoalItem, words: Words): string {
-  const { t } = words.with(CHALLENGE_TEXTS)
+  const { t } = words.with('challenge')
   const text = untimedText(item, words)
   if ('byMs' in item && item.byMs !== undefined) return t('item.by', { item: text, time: timeText(item.byMs, words) })
   if ('fromMs' in item && item.fromMs) return t('item.from', { item: text, time: timeText(item.fromMs, words) })
@@ -48,7 +47,7 @@ export function itemText(item: GoalItem, words: Words): string {
 
 /** `finding.is` selects the text, which takes a name ("/web was removed"), a count ("ends with 2") or a time. */
 export function findingText(item: GoalItem, finding: Finding, words: Words): string {
-  const { t } = words.with(CHALLENGE_TEXTS)
+  const { t } = words.with('challenge')
   if ('name' in finding) return t(`found.${finding.is}`, { name: finding.name })
   if (!('atMs' in finding))
     return item.kind === 'deployed' ? t('found.deploying') : t(`found.${finding.is}`, { count: finding.count })

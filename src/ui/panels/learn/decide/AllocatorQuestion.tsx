@@ -2,7 +2,6 @@
  * The second question of the page “Now you decide”: an agent joins, and the user guesses which framework the allocator
  * offers it to. After a wrong guess, the user can set a role weight that makes the guess come true.
  */
-import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
 import {
   type Contenders,
   contendersAt,
@@ -77,7 +76,7 @@ function WeightButton({ contenders, atMs, guessed }: Allocation & { readonly gue
   const textParams = { framework: frameworkName(guessed), weight }
   const applyWeight = (): void => {
     const action = { atMs: Math.floor(atMs) - WEIGHT_AHEAD_MS, do: 'setWeight', role, weight } as const
-    if (branchWithDecision(app, action, branchNameFromFeatureText(words, DECIDE_TEXTS, 'weight.branch', textParams)))
+    if (branchWithDecision(app, action, branchNameFromFeatureText(words, 'decide', 'weight.branch', textParams)))
       setAppliedWeight(weight)
   }
   return (

@@ -3,7 +3,6 @@
  * the allocator. It runs the scenario `you-decide`, and is drawn in three layers: application (the apps), service (the
  * scheduler) and core (the master).
  */
-import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
 import {
   findSchedulerAnswer,
   appStatesAt,
@@ -71,8 +70,8 @@ function SchedulerQuestion({ onAnswered }: { readonly onAnswered: (answered: Ans
     const { framework, agent } = choice
     const name =
       launch.length > 0
-        ? branchNameFromFeatureText(words, DECIDE_TEXTS, 'branch', { apps: launch })
-        : branchNameFromFeatureText(words, DECIDE_TEXTS, 'branch.declined')
+        ? branchNameFromFeatureText(words, 'decide', 'branch', { apps: launch })
+        : branchNameFromFeatureText(words, 'decide', 'branch.declined')
     const filter = refuseMs === undefined ? {} : { refuseMs }
     if (branchWithDecision(app, { atMs, do: 'answerOffer', framework, agent, launch, ...filter }, name))
       onAnswered({ choice, userLaunch: launch, schedulerLaunch, atMs, document })

@@ -1,5 +1,4 @@
 /** Texts of “Now you decide”, filled with amounts and names. */
-import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
 import type { CpusAndMemory } from '#derive/story/amount.ts'
 import { cpusAndMemoryText } from '#derive/text/amounts.ts'
 import { useWords } from '../../../widgets/context.ts'
@@ -7,7 +6,7 @@ import { useWords } from '../../../widgets/context.ts'
 export type DecideWords = ReturnType<typeof useDecideWords>
 
 export function useDecideWords() {
-  const words = useWords(DECIDE_TEXTS)
+  const words = useWords('decide')
   return {
     ...words,
     /** `2 CPUs, 5 GB` */

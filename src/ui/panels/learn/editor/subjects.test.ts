@@ -1,5 +1,4 @@
 import { STATE_MACHINES } from '#content/lessons/state-machines.ts'
-import { LESSON_EDITOR_TEXTS } from '#content/locales/features/lessonEditor.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { machineOfSubject, timelineTargets } from '#derive/lessons/lessonSubject.ts'
@@ -14,7 +13,7 @@ it('offers tracks, bars and charts that a lesson can hold and the player finds',
   if (!parsed.ok) throw new Error('the scenario is invalid')
   const { trace } = simulate(parsed.value)
   const moment = { trace, scenario: parsed.value, ordinal: trace.count - 1, at: 15_000 }
-  const options = subjectOptions(makeWords('en', en).with(LESSON_EDITOR_TEXTS), moment).filter(({ subject }) =>
+  const options = subjectOptions(makeWords('en', en).with('lessonEditor'), moment).filter(({ subject }) =>
     ['track', 'bar', 'chart'].includes(subject.kind),
   )
   expect(options.map(({ label }) => label)).toEqual(

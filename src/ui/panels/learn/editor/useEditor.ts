@@ -1,5 +1,4 @@
 /** Hooks of the lesson editor's components. */
-import { LESSON_EDITOR_TEXTS } from '#content/locales/features/lessonEditor.ts'
 import type { Part } from '#model/lesson/document.ts'
 import { changeLesson, lessonEditorStore, type EditorState } from '#store/authoring/editorState.ts'
 import { type Changes, withPart } from '#store/authoring/lessonEdits.ts'
@@ -7,7 +6,7 @@ import { useStore } from 'zustand'
 import { useApp, useWords } from '../../../widgets/context.ts'
 
 export function useEditorWords() {
-  return useWords(LESSON_EDITOR_TEXTS)
+  return useWords('lessonEditor')
 }
 
 export type EditorWords = ReturnType<typeof useEditorWords>

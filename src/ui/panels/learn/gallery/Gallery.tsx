@@ -2,7 +2,6 @@
 import { type IncidentLesson, incidentOf } from '#content/gallery/challenges/challenge.ts'
 import { CHALLENGES, INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
 import { documentText } from '#content/locales/documentText.ts'
-import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
 import { learnerProgressStore } from '#store/learning/learning.ts'
 import { beginLesson } from '#store/learning/lessonOpening.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -16,7 +15,7 @@ const GROUPS = ['easy', 'medium', 'hard', 'explained'] as const
 
 function Card({ lesson, isSolved }: { readonly lesson: IncidentLesson; readonly isSolved: boolean }): ReactNode {
   const app = useApp()
-  const { t, colon, lang } = useWords(GALLERY_TEXTS)
+  const { t, colon, lang } = useWords('gallery')
   const open = (): void => {
     closeDialog(app.panels)
     beginLesson(app, lesson)
@@ -44,7 +43,7 @@ function Card({ lesson, isSolved }: { readonly lesson: IncidentLesson; readonly 
 }
 
 export function Gallery(): ReactNode {
-  const { t, gap } = useWords(GALLERY_TEXTS)
+  const { t, gap } = useWords('gallery')
   const progress = useStore(learnerProgressStore(useApp()), ({ lessons }) => lessons)
   const solved = CHALLENGES.filter(({ id }) => progress[id]?.done)
   return (

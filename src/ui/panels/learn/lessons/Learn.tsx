@@ -1,5 +1,5 @@
 /** Dialog with lessons, challenges, the twelve steps of a task launch with links into the run, and the glossary. */
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import { termText } from '#content/glossary/termText.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { launchStepsIn, LAUNCH_STEP_NUMBERS } from '#store/playback/launchSteps.ts'
@@ -17,7 +17,7 @@ import { Lessons } from './Lessons.tsx'
 
 function Steps(): ReactNode {
   const { playback, panels, store } = useApp()
-  const { t } = useWords(LESSON_TEXTS)
+  const { t } = useWords('lessons')
   const launchSteps = launchStepsIn(currentBranch(store.getState()).trace)
   const jumpTo = (ordinal: number): void => {
     closeDialog(panels)
@@ -44,13 +44,14 @@ function Steps(): ReactNode {
 }
 
 function Glossary(): ReactNode {
-  const { t, lang } = useWords(LESSON_TEXTS)
+  const words = useWords('lessons')
+  const { t } = words
   const [query, setQuery] = useState('')
   const wanted = query.trim().toLowerCase()
-  const otherLang = lang === 'en' ? 'zh' : 'en'
-  const found = TERMS.filter((term) =>
-    `${term[lang]} ${term[otherLang]} ${term.meaning[lang]} ${term.kubernetes ?? ''}`.toLowerCase().includes(wanted),
-  )
+  const found = TERMS.filter(({ id, en, zh, kubernetes = '' }) => {
+    const { name, meaning } = termText(words, id)
+    return `${name} ${en} ${zh} ${meaning} ${kubernetes}`.toLowerCase().includes(wanted)
+  })
   return (
     <>
       <TextField
@@ -72,7 +73,7 @@ const TABS = { lessons: Lessons, challenges: Gallery, steps: Steps, glossary: Gl
 
 /** `about`: `challenges` opens that tab. */
 export function Learn({ about }: { readonly about: string | null }): ReactNode {
-  const { t } = useWords(LESSON_TEXTS)
+  const { t } = useWords('lessons')
   const [tab, setTab] = useState<keyof typeof TABS>(about === 'challenges' ? about : 'lessons')
   const Shown = TABS[tab]
   return (

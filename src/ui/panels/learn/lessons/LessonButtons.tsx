@@ -1,6 +1,5 @@
 /** A lesson's Back and Next. At an exercise (`task`), Next solves it; at the end it opens the next built-in lesson. */
 import { LESSONS } from '#content/lessons/index.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { beginLesson, endLesson, loadBuiltInLesson } from '#store/learning/lessonOpening.ts'
@@ -34,7 +33,7 @@ function usePageKeys(): void {
 /** What Next does at the end: closes a user's lesson, or opens the next built-in one, or the gallery of incidents. */
 function useExit(lesson: Lesson): { label: string; run: () => void } {
   const app = useApp()
-  const { t } = useWords(LESSON_TEXTS)
+  const { t } = useWords('lessons')
   const builtInIndex = LESSONS.findIndex(({ id }) => id === lesson.id)
   if (builtInIndex < 0) return { label: t('finish'), run: () => endLesson(app) }
   const nextLesson = LESSONS[builtInIndex + 1]
@@ -53,7 +52,7 @@ interface ButtonsProps {
 
 export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps): ReactNode {
   const app = useApp()
-  const { t } = useWords(LESSON_TEXTS)
+  const { t } = useWords('lessons')
   usePageKeys()
   const nextButton = useRef<HTMLButtonElement>(null)
   useEffect(() => {

@@ -1,7 +1,6 @@
 /** The head of a lesson's card: title, progress, menu. */
 import { LESSONS } from '#content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { commandById, runCommand } from '#store/commands/commands.ts'
 import { beginLesson, endLesson } from '#store/learning/lessonOpening.ts'
@@ -14,7 +13,7 @@ import styles from './lesson.module.css'
 
 export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly part: number }): ReactNode {
   const app = useApp()
-  const { t, lang } = useWords(LESSON_TEXTS)
+  const { t, lang } = useWords('lessons')
   const entry = (id: string): MenuAction => ({ label: t(commandById(id).name), run: () => runCommand(app, id) })
   const save = (): void => void import('../../share/dialog/savePicture.ts').then((it) => it.saveDiagram(app))
   const menuGroups = (): readonly MenuGroup[] => [

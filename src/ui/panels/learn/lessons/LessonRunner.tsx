@@ -5,7 +5,6 @@
  */
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { learnerProgressStore } from '#store/learning/learning.ts'
@@ -31,7 +30,7 @@ import { usePartTexts, usePlayedAnswer, useProgress } from './useLesson.ts'
 const GoalPanel = lazily(async () => (await import('../challenge/GoalPanel.tsx')).GoalPanel)
 
 const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; readonly part: number }): ReactNode {
-  const { t, lang, documentLang, series, colon } = useWords(LESSON_TEXTS)
+  const { t, lang, documentLang, series, colon } = useWords('lessons')
   const terms = termsOfParts(lesson, TERMS, documentLang)[part] ?? []
   if (terms.length === 0) return null
   return (
@@ -72,7 +71,7 @@ function useLessonPlayback(lesson: Lesson) {
 
 export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
-  const { t } = useWords(LESSON_TEXTS)
+  const { t } = useWords('lessons')
   const progress = useProgress(lesson)
   const partIndex = progress.part
   const part = lesson.parts[partIndex] as Part

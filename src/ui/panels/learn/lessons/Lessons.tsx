@@ -3,7 +3,6 @@ import { type BuiltInLesson, loadLessons } from '#content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { lessonMinutes } from '#derive/lessons/lessonMinutes.ts'
 import { withProgress } from '#store/learning/learningMerge.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { learnerProgressStore, type LessonRecord, parseLearning, printLearning } from '#store/learning/learning.ts'
 import { clearLearning } from '#store/learning/saveProgress.ts'
 import { beginLesson, continueLesson } from '#store/learning/lessonOpening.ts'
@@ -27,7 +26,7 @@ const MAX_FILE_BYTES = 200_000
 
 function ProgressButtons(): ReactNode {
   const progressStore = learnerProgressStore(useApp())
-  const { t } = useWords(LESSON_TEXTS)
+  const { t } = useWords('lessons')
   const [isFileInvalid, setFileInvalid] = useState(false)
   const exportFile = (): void =>
     saveText('mesoscope-progress.json', 'application/json', printLearning(progressStore.getState()))
@@ -58,7 +57,7 @@ interface LessonItemProps {
 /** A lesson in the list: its question, length, progress, and a button to start it. */
 function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode {
   const app = useApp()
-  const { t, lang, colon } = useWords(LESSON_TEXTS)
+  const { t, lang, colon } = useWords('lessons')
   const title = t('lesson.name', { n, title: documentText(lesson.title, lang) })
   const isBegun = progress !== undefined && !progress.done
   const actions = [

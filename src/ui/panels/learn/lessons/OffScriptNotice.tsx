@@ -1,5 +1,4 @@
 /** Shown when the user's own actions have changed the lesson's run: lists them and offers the way back. */
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { isFreePlay, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -24,7 +23,7 @@ interface NoticeProps {
 
 export function OffScriptNotice({ lesson, progress, isNextPartMissing }: NoticeProps): ReactNode {
   const app = useApp()
-  const words = useWords(LESSON_TEXTS)
+  const words = useWords('lessons')
   const document = useBranch((branch) => branch.document)
   // `strayActions`: trace indexes of the user's actions that the lesson did not ask for.
   const { part, strayActions } = progress
@@ -48,7 +47,7 @@ export function OffScriptNotice({ lesson, progress, isNextPartMissing }: NoticeP
   return (
     <output ref={box} className={styles.apart}>
       {isOtherScenario ? <p>{words.t('otherCluster')}</p> : deviations}
-      <Button onClick={() => returnToLesson(app, lesson, branchNameFromFeatureText(words, LESSON_TEXTS, 'back'))}>
+      <Button onClick={() => returnToLesson(app, lesson, branchNameFromFeatureText(words, 'lessons', 'back'))}>
         {words.t(isOtherScenario ? 'toLesson' : 'takeBack')}
       </Button>
     </output>

@@ -1,5 +1,4 @@
 /** A lesson's quiz question. A chosen answer is judged at once, unless the question marks no answer as correct. */
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Question } from '#model/lesson/document.ts'
 import type { LessonTextFormatter } from '#derive/lessons/placeholders.ts'
 import { chooseAnswer } from '#store/learning/lessonAnswer.ts'
@@ -16,7 +15,7 @@ interface QuestionProps {
 
 export function QuestionBox({ question: { text, answers = [], explanation }, formatText }: QuestionProps): ReactNode {
   const app = useApp()
-  const { t, gap } = useWords(LESSON_TEXTS)
+  const { t, gap } = useWords('lessons')
   const chosenIndex = useOpenPanels(({ answer }) => answer?.index ?? -1)
   const [isRevealed, setRevealed] = useState(false)
   const chosen = answers[chosenIndex]

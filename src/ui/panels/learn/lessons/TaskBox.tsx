@@ -1,5 +1,4 @@
 /** The learner's exercise (`task`, not a Mesos task) in a lesson, with a button that opens the required form. */
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { LessonAction, Task } from '#model/lesson/document.ts'
 import type { LessonTextFormatter } from '#derive/lessons/placeholders.ts'
@@ -44,7 +43,7 @@ interface TaskProps {
 
 export function TaskBox({ task, state, isPlayBlocked, formatText }: TaskProps): ReactNode {
   const { panels, intents } = useApp()
-  const words = useWords(LESSON_TEXTS)
+  const words = useWords('lessons')
   const { t } = words
   const isOpen = state === 'open'
   const box = useScrollIntoView<HTMLDivElement>(isPlayBlocked)

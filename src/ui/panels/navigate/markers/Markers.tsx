@@ -1,5 +1,4 @@
 /** List of the run's markers (named bookmarks in time): go to one, rename or remove it, add one at the cursor. */
-import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { goToMarker } from '#store/commands/inspectCommands.ts'
 import { markerAtCursor, cursorOfMarker, withoutMarker, withMarker, withMarkerRenamed } from '#store/session/markers.ts'
 import { currentBranch, type Marker } from '#store/session/session.ts'
@@ -15,7 +14,7 @@ import styles from './markers.module.css'
 
 export function Markers(): ReactNode {
   const { intents, store } = useApp()
-  const { t, seconds } = useWords(DIALOGS_TEXTS)
+  const { t, seconds } = useWords('dialogs')
   const markers = useBranch((branch) => branch.markers)
   const cursor = useSession((session) => session.cursor)
   const hasMarkerAtCursor = useSession((session) => markerAtCursor(session) !== null)
@@ -39,7 +38,7 @@ export function Markers(): ReactNode {
 
 function Row({ marker, n }: { readonly marker: Marker; readonly n: number }): ReactNode {
   const app = useApp()
-  const words = useWords(DIALOGS_TEXTS)
+  const words = useWords('dialogs')
   const { t, seconds } = words
   const branch = useBranch((b) => b)
   const name = markerName(words, marker, n)

@@ -1,5 +1,4 @@
 /** The command palette: searches the commands and the menus' entries by name. */
-import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Kbd } from '../../../widgets/Button.tsx'
@@ -24,7 +23,7 @@ function moveFocus(event: KeyboardEvent): void {
 /** `about`: text that was typed before the palette was loaded; Enter is stored as a line break. */
 export function Palette({ about }: { readonly about: string | null }): ReactNode {
   const app = useApp()
-  const words = useWords(DIALOGS_TEXTS)
+  const words = useWords('dialogs')
   const { t } = words
   const [query, setQuery] = useState(about?.replaceAll('\n', '') ?? '')
   const [commands] = useState(() => commandEntries(app, words))

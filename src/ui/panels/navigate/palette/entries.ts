@@ -1,6 +1,4 @@
 /** What the palette lists: the commands, and the entries of the menus that act on the cluster and its apps. */
-import { DRF_TEXTS } from '#content/locales/features/drf.ts'
-import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import type { App } from '#store/app.ts'
@@ -57,13 +55,13 @@ export function menuEntries(app: App, words: Words): readonly Entry[] {
   const { trace } = currentBranch(session)
   const apps = existingApps(trace, Math.min(session.cursor.ordinal, trace.count - 1)).slice(0, MAX_APPS)
   return [
-    ...flattenMenu(itemsOf(breakItMenu(app, words)), words.with(LAB_TEXTS).t('break')),
+    ...flattenMenu(itemsOf(breakItMenu(app, words)), words.with('lab').t('break')),
     ...apps.flatMap((snapshot) => flattenMenu(appMenuEntries(app, words, snapshot), snapshot.point.id)),
     ...flattenMenu([addAgentEntry(app, words)], t('command.capacity')),
-    ...flattenMenu(itemsOf(addFrameworkMenu(app, words)), words.with(DRF_TEXTS).t('add')),
+    ...flattenMenu(itemsOf(addFrameworkMenu(app, words)), words.with('drf').t('add')),
     ...(['setWeight', 'setQuota'] as const).map((name) => ({
-      label: words.with(DRF_TEXTS).t(name),
-      place: words.with(DRF_TEXTS).t('order.title'),
+      label: words.with('drf').t(name),
+      place: words.with('drf').t('order.title'),
       run: () => openDialog(app.panels, 'operate', name),
     })),
     ...LEVELS.map((level) => ({

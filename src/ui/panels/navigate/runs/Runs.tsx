@@ -1,5 +1,4 @@
 /** List of the runs stored in this browser, the newest first; each can be opened or deleted. */
-import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
 import { openStoredWorkspace } from '#store/links/opening.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -12,7 +11,7 @@ import styles from './runs.module.css'
 
 function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget: (id: string) => void }): ReactNode {
   const { opener, panels } = useApp()
-  const words = useWords(RUNS_TEXTS)
+  const words = useWords('runs')
   const isOpen = useSession((session) => session.workspace === run.id)
   const name = runTitle(words, run)
   const open = (): void => {
@@ -33,7 +32,7 @@ function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget:
 }
 
 export function Runs(): ReactNode {
-  const { t } = useWords(RUNS_TEXTS)
+  const { t } = useWords('runs')
   const { opener } = useApp()
   const [runs, setRuns] = useState<readonly WorkspaceSummary[] | null>(null) // Null until they are loaded.
   useEffect(() => {

@@ -1,6 +1,5 @@
 /** Title and description of a stored run in a list. */
 import { translatedText } from '#content/locales/documentText.ts'
-import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 
@@ -10,7 +9,7 @@ export function runTitle({ t, lang }: Words, { title }: WorkspaceSummary): strin
 
 /** Size of a run and the time of its last change. */
 export function runNote(words: Words, { branches, markers, savedAtMs }: WorkspaceSummary, isOpen: boolean): string {
-  const { t, locale } = words.with(RUNS_TEXTS)
+  const { t, locale } = words.with('runs')
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
   const sizes = [
     branches > 1 ? t('runs.size', { count: branches }) : '',

@@ -1,5 +1,4 @@
 /** The “Run until” dialog: a condition, the progress of the search for it, and options if it is never met. */
-import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { CONDITIONS, type Condition } from '#derive/search/until.ts'
 import { MESSAGE_KINDS, type MessageKind } from '#model/messages/catalogue.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -56,7 +55,7 @@ function idsFor(kind: Condition['kind'], { actions, frameworks }: Scenario): rea
 }
 
 export function UntilDialog(): ReactNode {
-  const { t } = useWords(DIALOGS_TEXTS)
+  const { t } = useWords('dialogs')
   const scenario = useBranch((branch) => branch.scenario)
   const draft = useFieldsDraft('until', () => DEFAULT_FORM)
   const conditionForm = adaptToScenario(draft.fields, scenario)
@@ -108,7 +107,7 @@ interface FieldsProps {
 }
 
 function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
-  const { t } = useWords(DIALOGS_TEXTS)
+  const { t } = useWords('dialogs')
   const { kind } = conditionForm
   const field = fieldPropsFactory(conditionForm, change)
   if (kind === 'broken') return <p className="muted">{t('until.brokenHint')}</p>
@@ -149,7 +148,7 @@ function outcomeKey(result: SearchOutcome) {
 }
 
 function Outcome({ search, condition }: Readonly<{ search: UntilSearch; condition: Condition | null }>): ReactNode {
-  const { t, number, seconds } = useWords(DIALOGS_TEXTS)
+  const { t, number, seconds } = useWords('dialogs')
   const { progress, lastResult } = search
   const params = ({ records, at }: SearchProgress) => ({ n: number(records), s: seconds(at) })
   const outcome = lastResult && outcomeKey(lastResult)

@@ -1,5 +1,4 @@
 /** Runs the search of the "Run until" dialog, reports its progress, and moves the playback cursor to the result. */
-import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import type { Condition } from '#derive/search/until.ts'
 import { searchAhead, type SearchOutcome, type SearchProgress } from '#store/playback/until.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -10,7 +9,7 @@ export type UntilSearch = ReturnType<typeof useUntil>
 
 export function useUntil() {
   const app = useApp()
-  const { t, seconds } = useWords(DIALOGS_TEXTS)
+  const { t, seconds } = useWords('dialogs')
   const activeSearch = useRef<AbortController | null>(null)
   // The number of records and the virtual time that the search has reached; null while none runs.
   const [progress, setProgress] = useState<SearchProgress | null>(null)

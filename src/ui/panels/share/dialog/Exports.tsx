@@ -1,12 +1,10 @@
 /** Exports of the current moment: pictures, files and commands. */
 import type { Words } from '#content/locales/words.ts'
-import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/diagramSyntax.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import type { App } from '#store/app.ts'
-import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { overviewDiagram } from '#derive/overview/diagramText.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { printScenario } from '#model/scenario/print.ts'
@@ -49,8 +47,8 @@ async function runAsJsonLines({ store, makeWorker }: App, includesSecrets: boole
 export function Downloads({ includesSecrets }: ExportProps): ReactNode {
   const app = useApp()
   const { store } = app
-  const privacyText = useWords(PRIVACY_TEXTS).t
-  const { t } = useWords(SHARE_TEXTS)
+  const privacyText = useWords('privacy').t
+  const { t } = useWords('share')
   const words = useWords()
   const [mermaidLength, setMermaidLength] = useState(0)
   const tooLongNote = t('long', { length: mermaidLength, most: MERMAID_MAX_TEXT_SIZE })
@@ -95,7 +93,7 @@ export function Downloads({ includesSecrets }: ExportProps): ReactNode {
 
 export function Curl({ includesSecrets }: ExportProps): ReactNode {
   const { store } = useApp()
-  const { t } = useWords(SHARE_TEXTS)
+  const { t } = useWords('share')
   const { document } = currentBranch(store.getState())
   const apps = sharedApps(includesSecrets ? document : redactForSharing(document).document)
   const [appIndex, setAppIndex] = useState(0)

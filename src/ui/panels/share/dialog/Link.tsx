@@ -1,5 +1,4 @@
 /** A link to copy, with its QR code and its code for embedding. */
-import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { type FocusEvent, type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { MAX_QR_LENGTH, Qr } from '../../../widgets/Qr.tsx'
@@ -19,7 +18,7 @@ interface LinkProps {
 }
 
 export function Link({ label, fragment, note, children }: LinkProps): ReactNode {
-  const { t } = useWords(SHARE_TEXTS)
+  const { t } = useWords('share')
   const address = useAddress()
   const [isBare, setBare] = useState(false)
   const embedUrl = `${address.pageUrl}?embed=1${fragment}`

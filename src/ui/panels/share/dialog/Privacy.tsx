@@ -1,5 +1,4 @@
 /** Lists what sharing replaces and what remains, and offers the original values. */
-import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { abbreviateNames } from '#model/import/note.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -44,7 +43,7 @@ function placeName({ owner, name }: Replacement): string {
 }
 
 export function Privacy({ redacted, includesSecrets, setIncludesSecrets }: ReturnType<typeof useSharing>): ReactNode {
-  const { t } = useWords(PRIVACY_TEXTS)
+  const { t } = useWords('privacy')
   const replaced = redacted.flatMap((one) => one.replaced)
   const count = new Set(replaced.map(({ path, owner, name }) => `${path} ${owner} ${name}`)).size
   const namesOf = (kind: string): readonly string[] => replaced.filter((one) => one.kind === kind).map(placeName)

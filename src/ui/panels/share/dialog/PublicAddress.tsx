@@ -1,5 +1,4 @@
 /** Says that others cannot open a link to localhost, and takes the page's public address. */
-import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import {
   isLocalAddress,
   parseAddress,
@@ -24,7 +23,7 @@ export function useAddress() {
 }
 
 export function PublicAddress({ pageUrl, typed, onType }: ReturnType<typeof useAddress>): ReactNode {
-  const { t } = useWords(SHARE_TEXTS)
+  const { t } = useWords('share')
   const id = useId()
   if (!isLocalAddress(location.href)) return null
   const isInvalid = typed.trim() !== '' && parseAddress(typed) === null

@@ -1,5 +1,4 @@
 /** Dialog for sharing the current moment: a link, a QR code, an embed, pictures, files, and an app as a command. */
-import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { lessonForSharedLink } from '#store/links/playingLesson.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
@@ -14,7 +13,7 @@ import { Privacy, useSharing } from './Privacy.tsx'
 
 export function Share(): ReactNode {
   const { store, panels } = useApp()
-  const { t } = useWords(SHARE_TEXTS)
+  const { t } = useWords('share')
   // The moment at which the dialog was opened, even if the run continues playing.
   const [session] = useState(() => store.getState())
   const [lesson] = useState(() => lessonForSharedLink(panels.getState()))

@@ -1,5 +1,4 @@
 /** Print preview of a lesson, for A4 and Letter. */
-import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { lessonEditorStore } from '#store/authoring/editorState.ts'
@@ -51,7 +50,7 @@ function lessonFromRun(app: App, words: EditorWords): Lesson {
 
 function PrintPreview({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { panels } = useApp()
-  const { t } = useWords(HANDOUT_TEXTS)
+  const { t } = useWords('handout')
   const [printsAnswers, setPrintsAnswers] = useState(false)
   const isUserMade = lesson.id === undefined // Only built-in lessons have an id.
   const [hasWritingLines, setWritingLines] = useState(isUserMade)

@@ -1,8 +1,6 @@
 /** The head of a handout: title, summary, lines for name and date, and the link to the lesson. */
 import { LESSONS } from '#content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
-import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { isLocalAddress } from '#store/links/publicAddress.ts'
 import { withoutNotes } from '#model/lesson/notes.ts'
@@ -23,7 +21,7 @@ export interface HeadProps {
 
 /** Link and QR code. Only URLs short enough to type are printed: that of a built-in lesson or a built-in scenario. */
 function Link({ lesson, pageUrl, includesSecrets }: HeadProps): ReactNode {
-  const { t, colon } = useWords(HANDOUT_TEXTS)
+  const { t, colon } = useWords('handout')
   const { id } = lesson
   const createLinkSuffix = useCallback(
     async () =>
@@ -52,8 +50,8 @@ function Link({ lesson, pageUrl, includesSecrets }: HeadProps): ReactNode {
 }
 
 export function Head(props: HeadProps): ReactNode {
-  const { t, lang } = useWords(HANDOUT_TEXTS)
-  const lessonWords = useWords(LESSON_TEXTS)
+  const { t, lang } = useWords('handout')
+  const lessonWords = useWords('lessons')
   const { id, summary, subtitle } = props.lesson
   const n = LESSONS.findIndex((entry) => entry.id === id) + 1
   const title = documentText(props.lesson.title, lang)

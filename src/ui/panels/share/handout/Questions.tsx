@@ -1,5 +1,4 @@
 /** Prints a lesson's questions on its handout, and the sheet of answers. */
-import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import type { Lesson, Question } from '#model/lesson/document.ts'
 import type { LessonTextFormatter } from '#derive/lessons/placeholders.ts'
 import type { ReactNode } from 'react'
@@ -54,7 +53,7 @@ interface AnswersProps {
 }
 
 export function Answers({ lesson, formatOf }: AnswersProps): ReactNode {
-  const { t } = useWords(HANDOUT_TEXTS)
+  const { t } = useWords('handout')
   const ofParts = lesson.parts.map(({ question, goal }, n) => {
     const format = formatOf(n)
     const lines = [...(question ? solutionOf(question, format) : []), format(goal?.cause), format(goal?.solution?.text)]

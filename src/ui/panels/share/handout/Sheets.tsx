@@ -1,6 +1,5 @@
 /** Content of a handout: head with link, parts with pictures, questions with room for answers, glossary, answers. */
 import { TERMS } from '#content/glossary/terms.ts'
-import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { partTextFormatter, type LessonTextFormatter } from '#derive/lessons/placeholders.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
@@ -19,7 +18,7 @@ import { imageUrl } from './sheetPicture.ts'
 import type { usePictures } from './usePictures.tsx'
 
 function Exercise({ part: { task, goal, question }, format }: Pick<PartProps, 'part' | 'format'>): ReactNode {
-  const words = useWords(HANDOUT_TEXTS)
+  const words = useWords('handout')
   const { t } = words
   if (!task && !goal && !question) return null
   return (
@@ -55,7 +54,7 @@ interface PartProps {
 }
 
 function PartSheet({ part, index, picture, stop, format, hasWritingLines }: PartProps): ReactNode {
-  const { t, seconds } = useWords(HANDOUT_TEXTS)
+  const { t, seconds } = useWords('handout')
   const title = format(part.title)
   const name = t('part', { n: index + 1 })
   return (
@@ -77,7 +76,7 @@ function PartSheet({ part, index, picture, stop, format, hasWritingLines }: Part
 }
 
 function Glossary({ lesson }: { readonly lesson: Lesson }): ReactNode {
-  const { t, documentLang } = useWords(HANDOUT_TEXTS)
+  const { t, documentLang } = useWords('handout')
   const terms = useMemo(() => termsOfParts(lesson, TERMS, documentLang).flat(), [lesson, documentLang])
   if (terms.length === 0) return null
   return (
@@ -94,7 +93,7 @@ interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 't
 }
 
 export function Sheets({ trace, pictures, printsAnswers, hasWritingLines, ...head }: SheetsProps): ReactNode {
-  const words = useWords(HANDOUT_TEXTS)
+  const words = useWords('handout')
   const { lesson } = head
   const formatOf = (index: number): LessonTextFormatter => partTextFormatter(words, lesson, trace, index)
   return (

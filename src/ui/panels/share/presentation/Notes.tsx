@@ -1,6 +1,4 @@
 /** The presenter's notes: text for the current step, the next headline, a clock. */
-import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
-import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { launchStepsIn, type LaunchStepNumber } from '#store/playback/launchSteps.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -20,7 +18,7 @@ export function elapsedText(ms: number): string {
 }
 
 function Clock({ startedAtMs }: { readonly startedAtMs: number }): ReactNode {
-  const { t } = useWords(PRESENTATION_TEXTS)
+  const { t } = useWords('presentation')
   const [now, setNow] = useState(() => Date.now())
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), 1000)
@@ -49,7 +47,7 @@ interface SlideTexts {
 }
 
 function SlideNotes({ headline, note, next, nextPerformsAction }: SlideTexts): ReactNode {
-  const { t, colon } = useWords(PRESENTATION_TEXTS)
+  const { t, colon } = useWords('presentation')
   return (
     <>
       <h2>{headline}</h2>
@@ -97,7 +95,7 @@ interface NotesProps {
 }
 
 export function Notes({ lesson, startedAtMs }: NotesProps): ReactNode {
-  const { t } = useWords(LESSON_TEXTS)
+  const { t } = useWords('lessons')
   return (
     <section className={styles.notes} aria-label={t('lesson.notes')}>
       {lesson ? <LessonNotes lesson={lesson} /> : <LaunchStepNotes />}

@@ -2,7 +2,6 @@
  * Presentation mode: the diagram and its explanation in large type; each key press plays one step. Notes are shown on
  * the page or in a separate window; B blanks the screen; Esc ends the presentation and restores the page.
  */
-import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { hasSubjectKind } from '#model/lesson/document.ts'
 import { pressNext } from '#store/learning/lessonNext.ts'
 import { pressBack } from '#store/learning/lessonPlay.ts'
@@ -32,7 +31,7 @@ interface ToolbarProps {
 }
 
 function Toolbar({ notesWindow, showsNotesOverlay, onPress, openNotesWindow }: ToolbarProps): ReactNode {
-  const { t } = useWords(PRESENTATION_TEXTS)
+  const { t } = useWords('presentation')
   const app = useApp()
   const playing = useSession((session) => session.playing)
   return (
@@ -61,7 +60,7 @@ function Toolbar({ notesWindow, showsNotesOverlay, onPress, openNotesWindow }: T
 
 export function Presentation(): ReactNode {
   const app = useApp()
-  const { t } = useWords(PRESENTATION_TEXTS)
+  const { t } = useWords('presentation')
   const lesson = useOpenPanels((panels) => panels.lesson)
   const hasTimeline = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === true)
   const screenSize = useScreenSize()
