@@ -1,7 +1,6 @@
 /** What a fix costs the app that it helps: an outage, a safeguard, or instances that are still missing. */
 import { historyOf } from '#derive/history/history.ts'
-import { isPlannedOutage, serviceOutagesOf } from '#derive/history/service.ts'
-import { stepAt } from '#derive/history/steps.ts'
+import { isPlannedOutage, serviceAt, serviceOutagesOf } from '#derive/history/service.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
@@ -63,13 +62,13 @@ function* instancesStillMissing({ goal }: Plan, changed: Trial): Generator<void,
 function addedOutageMs(changed: TraceMoment, unchanged: TraceMoment, framework: string, app: string): number {
   const workload = historyOf(changed).workload(app, framework)
   if (!workload) return 0
-  const outages = serviceOutagesOf(workload, changed).filter((one) => !one.open && isPlannedOutage(workload, one))
+  const outages = serviceOutagesOf(workload, changed).filter((one) => !one.open && isPlannedOutage(one))
   const original = outages.length > 0 && historyOf(unchanged).workload(app, framework)
   if (!original) return 0
   const known = serviceOutagesOf(original, unchanged)
   const added = outages.filter(({ fromMs, toMs }) => {
-    const { available = 0 } = stepAt(original.counts, unchanged.trace.ordinalAt(fromMs)) ?? {}
-    return available > 0 && !known.some((other) => other.fromMs <= toMs && other.toMs >= fromMs)
+    const wouldServe = serviceAt(original, unchanged.trace.ordinalAt(fromMs)) > 0
+    return wouldServe && !known.some((other) => other.fromMs <= toMs && other.toMs >= fromMs)
   })
   return Math.max(0, ...added.map(({ fromMs, toMs }) => toMs - fromMs))
 }

@@ -85,7 +85,7 @@ class FrameworkWriter {
 
     const tracked = { task, workloadWriter, instance, known, masterCrashesAtLastStatus: 0 }
     this.tasks.set(id, tracked)
-    workloadWriter.addTask(task, instance)
+    workloadWriter.addTask(task, known, instance)
     this.log.tasks.push(task)
     pushTo(this.log.tasksByAgent, task.agent, task)
     return tracked

@@ -79,8 +79,8 @@ class HistoryReader extends HistoryLog {
     this.trace = trace
     this.componentWriter = components
     this.taskWriter = new TaskWriter(this, components, frameworks)
-    const { processes } = this.taskWriter
-    this.stateChangeReader = new StateChangeReader(trace, this, { components, frameworks, processes })
+    const { processes, programs } = this.taskWriter
+    this.stateChangeReader = new StateChangeReader(trace, this, { components, frameworks, processes, programs })
   }
 
   private newView(): History {

@@ -16,6 +16,7 @@ import { componentOfRegistration, type ComponentWriter } from './components.ts'
 import type { Frameworks } from './frameworks.ts'
 import type { HistoryLog } from './log.ts'
 import type { ProcessId, ProcessTracker } from './processes.ts'
+import type { ProgramTracker } from './programs.ts'
 import { NOT_RUNNING, type StateChange, stateChangeAt } from './records.ts'
 
 /** Numbered from 1, so that a typed array can cache them and 0 means "not classified yet". */
@@ -26,11 +27,15 @@ const FRAMEWORK_VIEW_PREFIX = 'master/framework:'
 /** The states in which the process of a task lives. Only BCS has the last two. */
 const ALIVE_STATES: ReadonlySet<string> = new Set(['running', 'launching', 'foreground'])
 
+/** While BCS' process is `launching`, only its start script runs. */
+const isProgramUp = (state: string): boolean => state === 'running' || state === 'foreground'
+
 /** The objects that add what we find to the history. */
 interface Writers {
   readonly components: ComponentWriter
   readonly frameworks: Frameworks
   readonly processes: ProcessTracker
+  readonly programs: ProgramTracker
 }
 
 export class StateChangeReader {
@@ -92,8 +97,13 @@ export class StateChangeReader {
   private readTaskProcess({ machine, oldState, newState }: StateChange): void {
     const wasAlive = ALIVE_STATES.has(oldState)
     const isAlive = ALIVE_STATES.has(newState)
-    if (isAlive && !wasAlive) this.writers.processes.onStart(this.parseProcessId(machine))
-    if (wasAlive && !isAlive) this.writers.processes.onExit(this.parseProcessId(machine))
+    if (!wasAlive && !isAlive) return
+    const { processes, programs } = this.writers
+    const id = this.parseProcessId(machine)
+    if (!wasAlive) processes.onStart(id)
+    if (!isAlive) processes.onExit(id)
+    if (isProgramUp(newState) && !isProgramUp(oldState)) programs.onStart(machine, id)
+    if (isProgramUp(oldState) && !isProgramUp(newState)) programs.onExit(machine, id)
   }
 
   /** The machine is `task:ID`, or `task:ID~FRAMEWORK` if two frameworks use the id. The id itself may contain a `~`. */

@@ -15,9 +15,9 @@ function outagesOf(app: object, actions: readonly object[]) {
   return serviceOutagesOf(historyOf(moment).workload('/web'), moment)
 }
 
-it('an unhealthy instance does not return to service by becoming unreachable', () => {
+it('an instance serves while its probes are lost', () => {
   const healthChecks = [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 10, timeoutSeconds: 2 }]
-  expect(outagesOf({ healthChecks }, [cut('master'), cut('marathon')])).toMatchObject([{ open: true }])
+  expect(outagesOf({ healthChecks }, [cut('master'), cut('marathon')])).toEqual([])
 })
 
 it('a kill that cannot reach the agent begins no outage', () => {

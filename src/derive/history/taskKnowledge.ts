@@ -3,7 +3,7 @@
  * process, and notes. A note is an entry in the trace in which a component records what no Mesos message tells, such as
  * a scheduler's reason for a kill.
  */
-import type { CheckResult, EndNote, Note } from '#model/trace/causes.ts'
+import type { Checker, CheckResult, EndNote, Note } from '#model/trace/causes.ts'
 import { isEndStatus } from './records.ts'
 import type { EndCause } from './types.ts'
 
@@ -27,6 +27,12 @@ export interface TaskKnowledge {
   hasIgnoredDrain: boolean
   /** The results of health and readiness checks, by who runs them; `passed` if there is no check. */
   readonly checks: Record<'executor' | 'scheduler', CheckResult>
+  /** Whether the user's program runs. It may outlive the end that the master reports, and excludes a start script. */
+  isUp: boolean
+  /** Whether it is a container of a pod that has exited with 0. */
+  hasFinished: boolean
+  /** Those whose checks have not really passed yet, or failed the last time. `checks` has what they have reported. */
+  unconvinced: readonly Checker[]
   /** Why somebody decided to kill the task; the first decision counts. */
   killCause: EndCause | null
   /** Whether the master has received a KILL for the task. Draining the task's agent counts as one. */
@@ -37,6 +43,8 @@ export interface TaskKnowledge {
   endNote: EndNote | null
 }
 
+const NOBODY: readonly Checker[] = []
+
 export function initialKnowledge(process: TaskProcess): TaskKnowledge {
   return {
     status: '',
@@ -44,6 +52,9 @@ export function initialKnowledge(process: TaskProcess): TaskKnowledge {
     process,
     hasIgnoredDrain: false,
     checks: { executor: 'passed', scheduler: 'passed' },
+    isUp: false,
+    hasFinished: false,
+    unconvinced: NOBODY,
     killCause: null,
     isKillReceived: false,
     wasKillBeforeExit: false,
@@ -53,6 +64,12 @@ export function initialKnowledge(process: TaskProcess): TaskKnowledge {
 
 export function applyNote(known: TaskKnowledge, note: Note): void {
   if (note.note === 'launch') for (const checker of note.checkers) known.checks[checker] = 'pending'
+  if (note.note === 'launch' && note.checkers.length > 0) known.unconvinced = note.checkers
+  if (note.note === 'probe') {
+    const others = known.unconvinced.filter((checker) => checker !== note.by)
+    known.unconvinced = note.result === 'passed' ? others : [...others, note.by]
+  }
+  if (note.note === 'finished') known.hasFinished = true
   if (note.note === 'check') known.checks[note.by] = note.result
   if (note.note === 'kill') known.killCause ??= note.reason
   if (note.note === 'killAbandoned' && known.process.state !== 'dead') known.killCause = null
@@ -63,6 +80,13 @@ export function applyNote(known: TaskKnowledge, note: Note): void {
   }
   // 'dropped': the master forgets an unreachable task without a status update, so we set the status ourselves.
   if (note.note === 'dropped' && known.status === 'TASK_UNREACHABLE') known.status = 'TASK_UNKNOWN'
+}
+
+const doesTaskServe = ({ isUp, unconvinced }: TaskKnowledge): boolean => isUp && unconvinced.length === 0
+
+/** A pod goes on without a container that has finished, but needs all others. */
+export function doesInstanceServe(tasks: readonly TaskKnowledge[]): boolean {
+  return tasks.some(doesTaskServe) && tasks.every((known) => known.hasFinished || doesTaskServe(known))
 }
 
 /** Whether the master has only lost track of the task: its process may live on, and the task may return. */

@@ -9,6 +9,7 @@ import type { ComponentWriter } from './components.ts'
 import type { Frameworks, TrackedTask } from './frameworks.ts'
 import type { HistoryLog } from './log.ts'
 import { ProcessTracker } from './processes.ts'
+import { ProgramTracker, reviewService } from './programs.ts'
 import { isEndStatus, type TaskStatusRecord } from './records.ts'
 import { applyNote, hasEndedForGood, mayReturn } from './taskKnowledge.ts'
 import { nextTaskStep } from './taskStep.ts'
@@ -26,6 +27,7 @@ function isIdReused({ task, known }: TrackedTask, { status, agent }: TaskStatusR
 
 export class TaskWriter {
   readonly processes: ProcessTracker
+  readonly programs: ProgramTracker
   private readonly log: HistoryLog
   private readonly components: ComponentWriter
   private readonly frameworks: Frameworks
@@ -38,6 +40,7 @@ export class TaskWriter {
     this.log = log
     this.components = components
     this.frameworks = frameworks
+    this.programs = new ProgramTracker(frameworks)
     this.processes = new ProcessTracker(log, components, frameworks, (tracked) => this.recordStep(tracked))
   }
 
@@ -72,7 +75,8 @@ export class TaskWriter {
     const tracked = framework.tasks.get(note.task)
     if (!tracked) return pushTo(framework.notesOfUntrackedTasks, note.task, note)
     applyNote(tracked.known, note)
-    this.recordStep(tracked)
+    if (note.note === 'probe' || note.note === 'finished') reviewService(tracked)
+    else this.recordStep(tracked)
   }
 
   /** An outage of an agent or of the master changes what the master can know, so we review the affected tasks. */
@@ -84,6 +88,7 @@ export class TaskWriter {
   }
 
   private onAgentChange(agent: string, states: readonly ComponentState[]): void {
+    if (this.components.isPoweredOff(agent)) this.programs.onPowerOff(agent)
     for (const tracked of this.liveTasksByAgent.get(agent) ?? []) {
       // The master reports nothing about a task that it has forgotten, so the status is inferred from the agent's.
       if (this.isForgottenByMaster(tracked)) {
@@ -101,7 +106,9 @@ export class TaskWriter {
 
   private trackNewTask({ framework, taskId, agent }: TaskStatusRecord): TrackedTask {
     const process = this.processes.claim(taskId) // It may have started before the master heard of the task.
-    return this.frameworks.ensure(framework).trackNewTask(taskId, agent, process)
+    const tracked = this.frameworks.ensure(framework).trackNewTask(taskId, agent, process)
+    this.programs.claim(tracked)
+    return tracked
   }
 
   private setStatus(tracked: TrackedTask, { status, reason }: TaskStatusRecord): void {

@@ -43,6 +43,8 @@ export interface TimelineWorkload {
   readonly framework: string
   readonly kind: WorkloadKind
   readonly wanted: readonly { readonly fromMs: number; readonly instances: number }[]
+  /** The instances of any version that really serve, whatever the master believes. Only for an app, pod or process. */
+  readonly service?: readonly { readonly fromMs: number; readonly instances: number }[]
   /** `changed` lists the paths of the changed fields, but not their values, which may be passwords. */
   readonly versions: readonly {
     readonly fromMs: number
@@ -107,21 +109,25 @@ function taskJson({ id, agent, version, steps }: Task, runEnd: TraceMoment): Tim
   }
 }
 
-/** The changes of the wanted count: takes the last step of each millisecond, then drops those that repeat the count. */
-function wantedCountChanges({ counts }: Workload): TimelineWorkload['wanted'] {
-  return counts
-    .filter(({ atMs }, index) => counts[index + 1]?.atMs !== atMs)
-    .filter(({ wanted }, index, all) => all[index - 1]?.wanted !== wanted)
-    .map(({ atMs, wanted }) => ({ fromMs: atMs, instances: wanted }))
+/** The changes of a count: takes the last step of each millisecond, then drops those that repeat the count. */
+function countChanges<Step extends RecordStamp>(
+  steps: readonly Step[],
+  countOf: (step: Step) => number,
+): TimelineWorkload['wanted'] {
+  return steps
+    .filter(({ atMs }, index) => steps[index + 1]?.atMs !== atMs)
+    .map((step) => ({ fromMs: step.atMs, instances: countOf(step) }))
+    .filter(({ instances }, index, all) => all[index - 1]?.instances !== instances)
 }
 
 function workloadJson(workload: Workload, runEnd: TraceMoment): TimelineWorkload {
-  const { id, framework, kind, versions, tasks } = workload
+  const { id, framework, kind, counts, service, versions, tasks } = workload
   return {
     id,
     framework,
     kind,
-    wanted: wantedCountChanges(workload),
+    wanted: countChanges(counts, ({ wanted }) => wanted),
+    ...(kind !== 'job' && kind !== 'tasks' && { service: countChanges(service, ({ instances }) => instances) }),
     versions: versions.map(({ atMs, number, cause, changes }) => ({
       fromMs: atMs,
       version: number,

@@ -26,8 +26,27 @@ export interface Workload {
   readonly versions: readonly Version[]
   /** Never empty: it begins at the workload's first record. */
   readonly counts: readonly InstanceCounts[]
+  /** How many instances really serve. Never empty: it begins with 0. */
+  readonly service: readonly ServiceStep[]
   /** In order of launch. */
   readonly tasks: readonly Task[]
+}
+
+/**
+ * An instance serves from the start of its process, or from its first passed checks if it has some, until the process
+ * ends or while it fails a check. A pod needs all containers that have not finished. What the master believes plays no
+ * part: an instance serves behind a cut link, and does not on a dead host.
+ */
+export interface ServiceStep extends RecordStamp {
+  /** Of any version. */
+  readonly instances: number
+  /**
+   * The most instances that have served together, but no more than are wanted. Fewer than these are a shortfall, so a
+   * first launch and scaling are none. Always 0 for a job, whose tasks are meant to end.
+   */
+  readonly expected: number
+  /** The task whose instance has begun or ceased to serve; null if only `expected` has changed. */
+  readonly task: Task | null
 }
 
 /** A definition of a workload. A rollback or a restart creates a version; scaling does not. */
@@ -45,12 +64,10 @@ export interface Version extends RecordStamp {
 export interface InstanceCounts extends RecordStamp {
   /** For a job: its tasks that are due and have not ended. */
   readonly wanted: number
-  /** Instances of any version that run and have passed their checks, as far as the master knows. */
+  /** Instances of any version that run and have passed their checks, as the master believes. `service` has the fact. */
   readonly serving: number
   /** The serving instances that are in fact cut off or dead (`TaskStep.discrepancy`). */
   readonly unconfirmed: number
-  /** Instances of any version that may in fact serve: with those that run out of contact, without the dead ones. */
-  readonly available: number
   /** The serving instances of the newest version that are not about to be killed: the 2 in "2 of 3 running". */
   readonly running: number
   /** The instances counted in the field `running` that are neither cut off nor dead. */

@@ -1,17 +1,6 @@
 /** Measures an app's upgrade from its `counts`: an entry per change, with its time and trace index (`ordinal`). */
-import { countStepsUntil } from './steps.ts'
+import { serviceDuring } from './service.ts'
 import type { InstanceCounts, Workload } from './types.ts'
-
-/** Instances of any version that run and pass their checks, without those that are in fact cut off or dead. */
-export function confirmedServingCount({ serving, unconfirmed }: InstanceCounts): number {
-  return serving - unconfirmed
-}
-
-/** The counts that held just before the record `from`, and their changes up to the record `to`. */
-export function countsDuring({ counts }: Workload, from: number, to: number): readonly InstanceCounts[] {
-  const entriesBefore = countStepsUntil(counts, from - 1)
-  return counts.slice(Math.max(0, entriesBefore - 1), countStepsUntil(counts, to))
-}
 
 export interface Upgrade {
   /** Time from the change to the end of its deployment; null if it has not ended. */
@@ -34,7 +23,7 @@ export function measureUpgrade(workload: Workload, sinceMs: number): Upgrade | n
   const start = counts.find(startsDeployment)
   if (!start) return null
   const end = counts.find(({ ordinal, deploying }) => ordinal > start.ordinal && !deploying)
-  const served = countsDuring(workload, start.ordinal, end?.ordinal ?? Infinity).map(confirmedServingCount)
+  const served = serviceDuring(workload, start.ordinal, end?.ordinal ?? Infinity)
   return {
     tookMs: end ? end.atMs - sinceMs : null,
     least: served.reduce((least, count) => Math.min(least, count)),

@@ -10,7 +10,8 @@
  */
 import type { DefinitionNote, WorkloadNote } from '#model/trace/causes.ts'
 import type { Appendable, HistoryLog } from './log.ts'
-import type { InstanceCounts, Task, TaskStep, Workload, WorkloadKind } from './types.ts'
+import { doesInstanceServe, type TaskKnowledge } from './taskKnowledge.ts'
+import type { InstanceCounts, ServiceStep, Task, Workload, WorkloadKind } from './types.ts'
 
 /** What one instance adds to the counts of its workload. */
 interface Tally {
@@ -25,7 +26,6 @@ interface Tally {
   /** Whether a kill or a drain has been decided. The instance may go on serving until the kill is delivered. */
   readonly leaving: boolean
   readonly draining: boolean
-  readonly available: boolean
 }
 
 const NO_TALLY: Tally = {
@@ -35,29 +35,20 @@ const NO_TALLY: Tally = {
   unconfirmed: false,
   leaving: false,
   draining: false,
-  available: false,
 }
 
 /** The tasks of one launch of an instance: one task, the containers of a pod, or a taskgroup of Tencent's BCS. */
 export interface Instance {
   readonly tasks: Task[]
+  /** What is known about each of `tasks`. */
+  readonly knowledge: TaskKnowledge[]
   tally: Tally
+  /** Whether it really serves; the tally has the master's belief. */
+  serves: boolean
 }
 
 export function newInstance(): Instance {
-  return { tasks: [], tally: NO_TALLY }
-}
-
-/** Whether a step changes only the master's view: it gives up on a task that runs, or cannot deliver its kill. */
-function isOutOfContact({ state, discrepancy }: TaskStep): boolean {
-  return discrepancy === 'stillRunning' || (state === 'stopping' && discrepancy === 'cutOff')
-}
-
-/** A task out of contact is taken to do what it did before, or to have started if it was being launched. */
-function mayServe(steps: readonly TaskStep[]): boolean {
-  const known = steps.findLast((step) => !isOutOfContact(step))
-  if (known?.state === 'running') return known.discrepancy !== 'dead'
-  return (known?.state ?? 'launching') === 'launching' && steps.at(-1)?.discrepancy === 'stillRunning'
+  return { tasks: [], knowledge: [], tally: NO_TALLY, serves: false }
 }
 
 function tallyOf(tasks: readonly Task[]): Tally {
@@ -69,14 +60,12 @@ function tallyOf(tasks: readonly Task[]): Tally {
     unconfirmed: false,
     leaving: false,
     draining: false,
-    available: true,
   }
   for (const { steps } of tasks) {
     const step = steps.at(-1)
     // A pod goes on without a container that has finished, so we skip it.
     if (!step || (step.state === 'ended' && step.end.cause === 'finished')) continue
     if (step.state !== 'running') tally.serving = false
-    if (!mayServe(steps)) tally.available = false
     if (step.state === 'stopping' || step.state === 'unreachable' || step.state === 'ended') tally.active = false
     if (step.state === 'ended') continue
     tally.live = true
@@ -88,16 +77,7 @@ function tallyOf(tasks: readonly Task[]): Tally {
   return tally.live ? tally : NO_TALLY
 }
 
-const COUNT_FIELDS = [
-  'wanted',
-  'running',
-  'serving',
-  'old',
-  'unconfirmed',
-  'confirmedRunning',
-  'draining',
-  'available',
-] as const
+const COUNT_FIELDS = ['wanted', 'running', 'serving', 'old', 'unconfirmed', 'confirmedRunning', 'draining'] as const
 
 function sameCounts(a: InstanceCounts, b: InstanceCounts): boolean {
   return a.deploying === b.deploying && a.presence === b.presence && COUNT_FIELDS.every((key) => a[key] === b[key])
@@ -119,13 +99,13 @@ export class WorkloadWriter {
   private desiredState: DesiredState = { wanted: 0, deploying: false, presence: 'present' }
   /** Maps the scheduler's key for a definition to the version number, which counts from 1. */
   private readonly versionByKey = new Map<number, number>()
-  private readonly totalSums = { live: 0, active: 0, serving: 0, servingUnconfirmed: 0, available: 0 }
+  private readonly totalSums = { live: 0, active: 0, serving: 0, servingUnconfirmed: 0 }
   /** Sums over the newest version only. An instance counts as running if it serves and is not leaving. */
   private newestSums = { active: 0, running: 0, confirmedRunning: 0, draining: 0 }
 
   constructor(log: HistoryLog, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
-    this.workload = { id, framework, kind, versions: [], counts: [], tasks: [] }
+    this.workload = { id, framework, kind, versions: [], counts: [], service: [], tasks: [] }
   }
 
   /**
@@ -148,16 +128,19 @@ export class WorkloadWriter {
   private ensureListed(): void {
     if (this.isListed) return
     this.isListed = true
-    this.log.workloads.push(this.workload)
+    const { log, workload } = this
+    log.workloads.push(workload)
+    workload.service.push({ ordinal: log.ordinal, atMs: log.atMs, instances: 0, expected: 0, task: null })
     // No scheduler will declare a version of such a workload, so it gets its only one here.
     if (!this.hasDefinition) this.addVersion({ key: 0, cause: 'created', changes: [] })
   }
 
-  addTask(task: Task, instance: Instance): void {
+  addTask(task: Task, known: TaskKnowledge, instance: Instance): void {
     this.ensureListed()
     if (this.unlaunchedCount > 0) this.unlaunchedCount -= 1
     this.workload.tasks.push(task)
     instance.tasks.push(task)
+    instance.knowledge.push(known)
   }
 
   setUnlaunched(count: number): void {
@@ -179,6 +162,7 @@ export class WorkloadWriter {
     this.desiredState = { wanted, deploying, presence }
     if (definition) this.addVersion(definition)
     this.recordCounts()
+    this.recordService(0, null)
   }
 
   private addVersion({ key, cause, changes, restores: restoredKey }: DefinitionNote): void {
@@ -202,8 +186,26 @@ export class WorkloadWriter {
     this.recordCounts()
   }
 
+  /** Updates the service after the process or the checks of a task have changed. */
+  reviewService(instance: Instance, task: Task): void {
+    const serves = doesInstanceServe(instance.knowledge)
+    if (serves === instance.serves) return
+    instance.serves = serves
+    this.recordService(serves ? 1 : -1, task)
+  }
+
+  private recordService(change: number, task: Task | null): void {
+    const { workload, log, desiredState } = this
+    const last = workload.service.at(-1) as ServiceStep
+    // A process that ends in the millisecond of its start, as with the command `exit 1`, has not served.
+    const haveServed = log.atMs > last.atMs ? last.instances : 0
+    const expected = Math.min(desiredState.wanted, Math.max(last.expected, haveServed))
+    if (change === 0 && expected === last.expected) return
+    workload.service.push({ ordinal: log.ordinal, atMs: log.atMs, instances: last.instances + change, expected, task })
+  }
+
   private addTally(
-    { live, active, serving, unconfirmed, leaving, draining, available }: Tally,
+    { live, active, serving, unconfirmed, leaving, draining }: Tally,
     version: number,
     sign: 1 | -1,
   ): void {
@@ -211,7 +213,6 @@ export class WorkloadWriter {
     if (live) totalSums.live += sign
     if (active) totalSums.active += sign
     if (serving) totalSums.serving += sign
-    if (available) totalSums.available += sign
     if (serving && unconfirmed) totalSums.servingUnconfirmed += sign
     if (version !== this.newestVersion) return
     if (active) newestSums.active += sign
@@ -230,7 +231,6 @@ export class WorkloadWriter {
       running: newestSums.running,
       serving: totalSums.serving,
       unconfirmed: totalSums.servingUnconfirmed,
-      available: totalSums.available,
       confirmedRunning: newestSums.confirmedRunning,
       draining: newestSums.draining,
       old: totalSums.active - newestSums.active,

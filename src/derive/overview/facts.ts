@@ -55,7 +55,6 @@ export const NO_COUNTS: Counts = {
   running: 0,
   serving: 0,
   unconfirmed: 0,
-  available: 0,
   confirmedRunning: 0,
   draining: 0,
   old: 0,

@@ -72,6 +72,13 @@ export type Note =
   | { readonly note: 'launch'; readonly task: string; readonly key: number; readonly checkers: readonly Checker[] }
   /** The executor's results are noted when the master learns them. */
   | { readonly note: 'check'; readonly task: string; readonly by: Checker; readonly result: CheckResult }
+  /**
+   * What a task's checks have really found, whoever hears of it, and also in the grace period. A probe that is lost
+   * finds nothing. `pending` announces the checks of a task without a `launch` note.
+   */
+  | { readonly note: 'probe'; readonly task: string; readonly by: Checker; readonly result: CheckResult }
+  /** The process of a pod's container exits with 0, so that the pod goes on without it. */
+  | { readonly note: 'finished'; readonly task: string }
   /** The scheduler decides to kill a task or, with `sibling`, the executor of its group does. */
   | { readonly note: 'kill'; readonly task: string; readonly reason: KillReason | 'sibling' }
   /** The scheduler no longer tries to kill a task, because it has become unreachable. */

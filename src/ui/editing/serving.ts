@@ -1,6 +1,7 @@
 /** Counts what serves at a time, so that a run can be compared with itself before an edit. */
 import { historyOf } from '#derive/history/history.ts'
-import { stepAt, workloadsUntil } from '#derive/history/steps.ts'
+import { serviceAt } from '#derive/history/service.ts'
+import { workloadsUntil } from '#derive/history/steps.ts'
 import type { Branch } from '#store/session/session.ts'
 
 /** Playing pauses where an app begins to wait. If an edit lets it launch there instead, it serves within this time. */
@@ -14,7 +15,7 @@ export function servingAt({ trace, scenario, simulatedUntilMs, halted }: Branch,
   if (simulatedUntilMs < Math.floor(at) && halted === null) return null
   const moment = { trace, scenario, ordinal: trace.ordinalAt(at), at }
   const serving = new Map<string, number>()
-  for (const { id, counts } of workloadsUntil(historyOf(moment), moment.ordinal))
-    serving.set(id, (serving.get(id) ?? 0) + (stepAt(counts, moment.ordinal)?.serving ?? 0))
+  for (const workload of workloadsUntil(historyOf(moment), moment.ordinal))
+    serving.set(workload.id, (serving.get(workload.id) ?? 0) + serviceAt(workload, moment.ordinal))
   return serving
 }

@@ -1,6 +1,6 @@
 /** Says that an app is or was out of service, and why an upgrade has killed or spared the old instances. */
 import { fieldOf, listOf } from '#base/json.ts'
-import { serviceOutagesOf } from '../../history/service.ts'
+import { serviceAt, serviceOutagesOf } from '../../history/service.ts'
 import { IN_FLIGHT_MS, stepAt, stepsUntil } from '../../history/steps.ts'
 import type { TaskStep } from '../../history/types.ts'
 import { endCauseOfStep, versionAt } from '../facts.ts'
@@ -23,8 +23,8 @@ export function outOfServiceText({ scan, phrases, workload, chapter, moment, sta
 
 /** For the title of an upgrade that has killed all old instances, and has no new one that serves. */
 export function upgradeOutageText(context: WorkloadContext): string {
-  const { phrases, workload, counts } = context
-  const isOut = counts.available === 0 && lastOldKill(context) !== undefined
+  const { phrases, workload, cursor } = context
+  const isOut = workload.history && serviceAt(workload.history, cursor) === 0 && lastOldKill(context) !== undefined
   return isOut ? phrases.t('line.outOfService', { name: phrases.nameOf(workload) }) : ''
 }
 

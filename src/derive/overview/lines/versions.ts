@@ -14,8 +14,8 @@
  */
 import { insufficientResource } from '#model/shortages.ts'
 import { changedFields } from '../../history/changes.ts'
-import { confirmedServingCount, countsDuring } from '../../history/upgradeMetrics.ts'
-import type { InstanceCounts, Task, Version } from '../../history/types.ts'
+import { serviceDuring } from '../../history/service.ts'
+import type { Task, Version } from '../../history/types.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
 import { type OverviewContext, unique } from '../context.ts'
 import { instanceCount, isServing, taskStepAt, versionAt, versionCreatedBy } from '../facts.ts'
@@ -139,16 +139,10 @@ function availabilityText(context: WorkloadContext): string {
   return count ? phrases.t('tell.keptServing', { name, count }) : ''
 }
 
-/** @internal Exported for tests. The fewest confirmed instances that served during the upgrade. */
-export function minServingCount(context: WorkloadContext): number | null {
-  const served = countsDuringUpgrade(context).map(confirmedServingCount)
-  return served.length === 0 ? null : served.reduce((least, count) => Math.min(least, count))
-}
-
-/** The counts during the upgrade that a chapter covers; empty if it covers none, or nothing served before it. */
-function countsDuringUpgrade({ workload, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
-  const { history } = workload // The app's counts over time; null until its scheduler has stored the app.
-  if (!history || !versionCreatedBy(chapter, cursor)) return []
-  const during = countsDuring(history, chapter.root.firstOrdinal, cursor)
-  return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
+/** @internal Exported for tests. The fewest instances that served in a chapter's upgrade; null if none did before it. */
+export function minServingCount({ workload, chapter, cursor }: WorkloadContext): number | null {
+  const { history } = workload // Null until its scheduler has stored the app.
+  if (!history || !versionCreatedBy(chapter, cursor)) return null
+  const served = serviceDuring(history, chapter.root.firstOrdinal, cursor)
+  return served[0] ? served.reduce((least, count) => Math.min(least, count)) : null
 }

@@ -22,6 +22,8 @@ export class SupervisedTask {
   /** Whether no health check has succeeded yet. */
   awaitsFirstSuccess = true
   consecutiveFailures = 0
+  /** Whether the last health check passed; null before the first. */
+  hasPassedCheck: boolean | null = null
   /** How many health check timers to cancel at the end. Normally one, but each reconnect can start another. */
   healthTimerCount = 0
   /** Virtual time of the first SIGTERM, ms. */

@@ -1,5 +1,6 @@
 /** Health checks that an executor performs. Source: health_checker.cpp. */
 import type { HealthCheckInfo } from '#model/messages/objects.ts'
+import { recordCause } from '../causes.ts'
 import { type ExecutorApi, type SupervisedTask, timerNameOf } from './data.ts'
 import type { TaskProcess } from './task.ts'
 
@@ -51,7 +52,16 @@ export function runHealthCheck(api: ExecutorApi, task: SupervisedTask, series: n
   if (!healthCheck || task.killed || isPaused(api)) return 'silent'
   armCheck(api, task, healthCheck.intervalSeconds, series)
   const process = api.contextOf(task.process) as TaskProcess | null
-  return process?.healthy === true ? countSuccess(task) : countFailure(api, task, healthCheck)
+  const passes = process?.healthy === true
+  noteProbe(api, task, passes)
+  return passes ? countSuccess(task) : countFailure(api, task, healthCheck)
+}
+
+function noteProbe(api: ExecutorApi, task: SupervisedTask, passes: boolean): void {
+  if (passes === task.hasPassedCheck) return
+  task.hasPassedCheck = passes
+  const about = { framework: api.data.input.framework, task: task.info.taskId }
+  recordCause(api, { note: 'probe', ...about, by: 'executor', result: passes ? 'passed' : 'failed' })
 }
 
 /**

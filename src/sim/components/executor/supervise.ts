@@ -68,7 +68,12 @@ export function forkTask(api: ExecutorApi, info: TaskInfo, group: readonly strin
   const process = processId(api, info.taskId)
   const task = new SupervisedTask(info, process, group)
   api.data.tasks.set(info.taskId, task)
-  const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...injectedFailures(api, info) }
+  const input: TaskProcessInput = {
+    taskId: info.taskId,
+    parent: api.id,
+    ...(group && { podFramework: api.data.input.framework }),
+    ...injectedFailures(api, info),
+  }
   api.spawn('task', process, input)
   const environment = behaviourVariablesIn(info.command?.environment)
   api.send(process, 'fork', { command: commandOf(info), ...(environment === undefined ? {} : { environment }) })

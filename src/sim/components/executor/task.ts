@@ -6,12 +6,15 @@ import type { ProcessExit } from '#model/launchFailures.ts'
 import { behaviourInEnvironment, parseCommand, type ProcessBehaviour } from '#model/process.ts'
 import type { Api, Definition, Effects } from '../../kernel/definition.ts'
 import { isMessage, on, type Received } from '../../kernel/handlers.ts'
+import { recordCause } from '../causes.ts'
 import { defineComponent, setupMachine } from '../define.ts'
 
 export interface TaskProcessInput {
   readonly taskId: string
   /** Id of the executor that is its parent process. */
   readonly parent: string
+  /** For a container of a pod: the scenario's id of its framework. */
+  readonly podFramework?: string
   /** Time and code of an exit that the scenario forces, unless the command ends earlier. */
   readonly exit?: ProcessExit
   /** Time until the process exceeds the limit of its own cgroup, ms. */
@@ -119,6 +122,12 @@ function cancelHealthTimers(api: TaskApi): void {
   for (const name of [HEALTHY_TIMER, READY_TIMER]) api.cancelTimer(name)
 }
 
+function noteFinishedContainer(api: TaskApi): void {
+  const { taskId, podFramework, exitCode, signal } = api.context as TaskProcess
+  if (podFramework !== undefined && signal === null && !exitCode)
+    recordCause(api, { note: 'finished', framework: podFramework, task: taskId })
+}
+
 /** Answers a scheduler's health or readiness check, which arrives over the network. */
 function answerProbe(api: TaskApi, event: Received<'task', 'GET {path}' | 'connect'>): void {
   const { healthy, ready } = api.context as TaskProcess
@@ -149,7 +158,10 @@ const EFFECTS = {
   },
   cancelHealthTimers,
   /** An ended process is a zombie until its parent detects it. */
-  startReapTimer: (api) => api.startTimer(REAPED, nextInt(api.rng, 0, REAP_INTERVAL_MS)),
+  startReapTimer: (api) => {
+    noteFinishedContainer(api)
+    api.startTimer(REAPED, nextInt(api.rng, 0, REAP_INTERVAL_MS))
+  },
   reportExitToParent: (api) => {
     const { taskId, parent, exitCode, signal, outOfMemory } = api.context as TaskProcess
     const cause = outOfMemory ? { outOfMemory } : {}

@@ -100,9 +100,29 @@ function checkResultOf(api: MarathonApi, instance: InstanceRecord): CheckResult 
   return unpassedCheck(api, instance) === undefined ? 'passed' : 'pending'
 }
 
+/** Unlike `checkResultOf`, this ignores timeouts and the grace period, and survives a restart of Marathon. */
+function probeResultOf(api: MarathonApi, app: App, task: TaskRecord): CheckResult {
+  const answers = app.healthChecks.flatMap((check, index) => (isMesosLevel(check) ? [] : [task.answers?.[index]]))
+  if (answers.includes(false)) return 'failed'
+  // Readiness is checked only during a deployment.
+  const needsNoReadiness = app.readinessChecks.length === 0 || !isInDeployment(api.data, app.id)
+  task.wasReady ||= needsNoReadiness || api.data.readyTasks.has(task.id)
+  return task.wasReady && !answers.includes(undefined) ? 'passed' : 'pending'
+}
+
+/** Called when a task has answered one of Marathon's own checks, or may no longer need to. */
+export function noteProbes(api: MarathonApi, { task, spec }: InstanceRecord): void {
+  if (!task || !api.recordsSeries) return
+  const result = probeResultOf(api, spec.app, task)
+  if (result === 'pending' || result === task.notedProbe) return
+  task.notedProbe = result
+  recordCause(api, { note: 'probe', framework: api.data.framework, task: task.id, by: 'scheduler', result })
+}
+
 function noteMarathonChecks(api: MarathonApi, instance: InstanceRecord): void {
   const { task, condition, spec } = instance
   if (!task || condition !== 'Running' || !hasMarathonChecks(spec.app)) return
+  noteProbes(api, instance)
   const result = checkResultOf(api, instance)
   if (result === task.notedCheck) return
   task.notedCheck = result

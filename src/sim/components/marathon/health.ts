@@ -8,6 +8,7 @@ import { formatIso } from '#base/units.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { setupMachine } from '../define.ts'
+import { noteProbes } from './causes.ts'
 import { type CheckEntry, type MarathonApi, instancesOf } from './data.ts'
 import { killForReplacement } from './instances.ts'
 import type { InstanceRecord } from './store.ts'
@@ -98,6 +99,14 @@ function instanceOfTask(api: MarathonApi, task: string): InstanceRecord | undefi
   return instancesOf(api.data, ownCheck(api).app).find((instance) => instance.task?.id === task)
 }
 
+function noteAnswer(api: MarathonApi, task: string, passed: boolean): void {
+  const instance = instanceOfTask(api, task)
+  const { index } = ownCheck(api)
+  if (!instance?.task || instance.task.answers?.[index] === passed) return
+  instance.task.answers = { ...instance.task.answers, [index]: passed }
+  noteProbes(api, instance)
+}
+
 function recordProbeResult(api: MarathonApi, task: string, result: HealthResult): void {
   const entry = ownCheck(api)
   const instance = instanceOfTask(api, task)
@@ -135,6 +144,7 @@ export const HEALTH_EFFECTS = {
     if (newest === undefined) return
     api.cancelTimer(newest)
     const cause = FAILURE_CAUSES[event['status'] as string]
+    noteAnswer(api, task, cause === undefined)
     recordProbeResult(api, task, cause === undefined ? { passed: true } : { passed: false, cause })
   },
   onProbeTimeout: (api: MarathonApi, event: SimEvent) => {

@@ -52,6 +52,12 @@ export interface TaskRecord {
   isCountedAsFailure?: true
   /** Result of Marathon's own checks, as last written to the simulation's trace. */
   notedCheck?: CheckResult
+  /** For the trace: whether the task's last answer to each of the app's health checks was a success, by index. */
+  answers?: Record<number, boolean>
+  /** For the trace: whether the task has passed its readiness check, or has needed none. */
+  wasReady?: boolean
+  /** For the trace: the combined result of those answers and of the readiness check, as last written. */
+  notedProbe?: CheckResult
 }
 
 /** A persistent volume on an agent's disk. Source: LocalVolume.scala. */

@@ -2,6 +2,7 @@
  * Data of Tencent BCS' process-executor, which has a per-host daemon run its tasks as plain OS processes. Source:
  * docs/reference/bcs.md#task-states, #executor-states.
  */
+import type { CheckResult } from '#model/trace/causes.ts'
 import type { DaemonCalls, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import { fieldOf, isPlainObject, parseOrUndefined } from '#base/json.ts'
@@ -31,6 +32,8 @@ export interface TaskEntry {
   message: string // Sent with the task's status updates.
   /** Null before the first health check. */
   healthy: boolean | null
+  /** The result of the checks as last written to the trace. Unlike `healthy`, it has failures in the grace period. */
+  notedProbe?: CheckResult
   /** Number of consecutive failed checks. */
   failures: number
   runningAt: number // Virtual ms at which the health checks began; 0 before that.

@@ -8,10 +8,19 @@
  * 3. Each time that timer fires, it calls `check`, and when the process answers, it calls `checked`.
  * Source: docs/reference/bcs.md#process-documents, #design-and-code.
  */
+import type { CheckResult } from '#model/trace/causes.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
+import { recordCause } from '../../causes.ts'
 import { processId } from '../info.ts'
 import { type ExecutorApi, ownTask, type TaskEntry, taskMachineId } from './data.ts'
+
+/** Annotates the run's recording with what the checks of a task have found, if it has any. */
+export function noteProbe(api: ExecutorApi, task: TaskEntry, result: CheckResult): void {
+  if (task.process.healthChecks.length === 0 || api.data.asImplemented || task.notedProbe === result) return
+  task.notedProbe = result
+  recordCause(api, { note: 'probe', framework: api.data.input.framework, task: task.id, by: 'executor', result })
+}
 
 /** Runs whenever a task becomes RUNNING, but starts the checks only the first time, when `runningAt` is still 0. */
 export function startChecking(api: ExecutorApi): void {
@@ -56,6 +65,7 @@ export function checked(api: ExecutorApi, event: Received<'executor', 'checked'>
 function recordResult(api: ExecutorApi, task: TaskEntry, healthy: boolean): void {
   const [definition] = task.process.healthChecks
   if (!definition) return
+  noteProbe(api, task, healthy ? 'passed' : 'failed')
   const inGrace = task.healthy === null && api.now - task.runningAt < definition.gracePeriodSeconds * 1000
   if (!healthy && inGrace) return
   const changed = task.healthy !== healthy

@@ -7,7 +7,8 @@
  */
 import type { DaemonAnswer, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import { decodeData, taskMachineId, type DaemonRequest, type ExecutorApi } from './data.ts'
+import { decodeData, taskMachineId, type DaemonRequest, type ExecutorApi, type TaskEntry } from './data.ts'
+import { noteProbe } from './health.ts'
 import { requestFromDaemon } from './requests.ts'
 
 export function launch(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
@@ -16,15 +17,17 @@ export function launch(api: ExecutorApi, event: Received<'executor', 'launchTask
     const id = task.taskId
     const process = decodeData(task)
     if (!process) return rejectTask(api, id)
-    addTask(api, id, process)
+    noteProbe(api, addTask(api, id, process), 'pending')
   }
   loops.launch.queue = [...tasks.keys()]
   launchNext(api)
 }
 
-function addTask(api: ExecutorApi, id: string, process: ProcessInfo, message = ''): void {
-  api.data.tasks.set(id, { id, process, message, healthy: null, failures: 0, runningAt: 0, isShutDown: false })
+function addTask(api: ExecutorApi, id: string, process: ProcessInfo, message = ''): TaskEntry {
+  const task = { id, process, message, healthy: null, failures: 0, runningAt: 0, isShutDown: false }
+  api.data.tasks.set(id, task)
   api.spawn('process-executor/task', taskMachineId(api.id, id), { id })
+  return task
 }
 
 /** Reports a task with unreadable data as TASK_ERROR, and ends the executor. */
