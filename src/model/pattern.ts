@@ -51,9 +51,16 @@ export function javaPatternError(source: string, syntaxErrorText: string): strin
 
 /** Whether the pattern matches the whole text, as Java's `matches`. */
 export function matchesWhole(pattern: Pattern, text: string): boolean {
-  const codes = Array.from(text, (char) => char.codePointAt(0) ?? 0)
-  const ends = matchEnds(pattern, { codes, lookAroundEnds: new Map() }, { startsAnywhere: false, isBackwards: false })
-  return ends[codes.length] === 1
+  return matchEnds(pattern, inputOf(text), { startsAnywhere: false, isBackwards: false }).at(-1) === 1
+}
+
+/** Whether the pattern matches anywhere in the text, as Go's `MatchString`. */
+export function matchesPart(pattern: Pattern, text: string): boolean {
+  return matchEnds(pattern, inputOf(text), { startsAnywhere: true, isBackwards: false }).includes(1)
+}
+
+function inputOf(text: string): Input {
+  return { codes: Array.from(text, (char) => char.codePointAt(0) ?? 0), lookAroundEnds: new Map() }
 }
 
 interface Input {

@@ -20,6 +20,7 @@ const KUBERNETES: Readonly<Record<string, string>> = {
   batch: 'Job controller',
   client: 'kubectl',
   constraint: 'nodeSelector, affinity',
+  cpus: 'CPU request',
   deployment: 'rollout',
   executor: 'kubelet, container runtime',
   failover: 'leader election',

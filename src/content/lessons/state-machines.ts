@@ -60,7 +60,7 @@ export const STATE_MACHINES = lesson({
       title: both('Marathon moves first', 'Marathon 先行一步'),
       text: both(
         'An offer matches, and the bold arrow shows that step. “Provisioned” only records Marathon’s decision to launch a task. The master has not heard of it yet, and no process exists.',
-        '一份邀约匹配上了，粗箭头标出的就是这一步。“已分配”只记录了 Marathon 启动任务的决定。管理节点还不知情，进程也还不存在。',
+        '一份邀约匹配上了，粗箭头标出的就是这一步。“已指派”只记录了 Marathon 启动任务的决定。管理节点还不知情，进程也还不存在。',
       ),
       notes: both(
         'Marathon stores the state before it accepts, so that a new leader knows of the launch.',
@@ -199,7 +199,7 @@ export const STATE_MACHINES = lesson({
     {
       text: both(
         'Marathon calls an instance “provisioned”. Does its process exist?',
-        'Marathon 显示实例“已分配”。它的进程存在吗？',
+        'Marathon 显示实例“已指派”。它的进程存在吗？',
       ),
       explanation: both(
         'Marathon cannot tell. It has decided to launch, and has had no status update yet.',

@@ -35,6 +35,30 @@ describe('the caption of a step', () => {
     expect(new Set(inside(name).map(({ why }) => why)).size).toBe(2)
   })
 
+  it('knows that the Docker executor is a process of the host, which creates the container later', () => {
+    const app = { id: '/nginx', container: { type: 'DOCKER', docker: { image: 'nginx' } } }
+    const steps = stepsOf('wire', { atMs: 60_000, do: 'submitApp', framework: 'marathon', app })('')
+    const reasons = steps.filter(({ chapter }) => chapter.includes('/nginx')).map(({ why }) => why)
+    const patterns = [/as a process of the host/, /does not exist yet/, /executor’s process/, /docker run/, /to resize/]
+    for (const pattern of patterns) expect(reasons).toContainEqual(expect.stringMatching(pattern))
+    expect(reasons.join()).not.toMatch(/started the container|container has room|one in a container/)
+  })
+
+  it('says that an executor aborts if it is to kill a task that it never got', () => {
+    const run = runOf({
+      version: 1,
+      untilMs: 20_000,
+      agents: [{ id: 'a', resources: 'cpus:4;mem:4096' }],
+      frameworks: [{ id: 'f', kind: 'batch', tasks: [{ id: 't', cpus: 1, mem: 64, runMs: 60_000 }] }],
+      actions: [
+        { atMs: 0, do: 'loseNext', from: 'a', to: 'execdriver:t@a', name: 'RunTaskMessage' },
+        { atMs: 10_000, do: 'killTask', framework: 'f', task: 't' },
+      ],
+    })
+    const headlines = stepThrough(run, DEPTHS.wire, WORDS).map(({ step }) => step.headline)
+    expect(headlines).toContain('The executor aborts')
+  })
+
   it('shows neither the command nor the environment', () => {
     expect(JSON.stringify(stepsOf('wire')(''))).not.toContain('hunter2')
   })

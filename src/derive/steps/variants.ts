@@ -94,7 +94,13 @@ const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } =
   },
   updateToAgent: ({ run, arrival }) => arrival !== null && isQueued(run, arrival) && 'updateQueued',
   // An executor on the HTTP API subscribes in the same way after it has lost its agent, but from a timer of its own.
-  registerExecutor: ({ run, record }) => isReconnection(run, record) && 'reregisterExecutor',
+  registerExecutor: (facts) =>
+    isReconnection(facts.run, facts.record) ? 'reregisterExecutor' : isDockerLaunch(facts) && 'registerDockerExecutor',
+  runTask: (facts) => isDockerLaunch(facts) && 'runDockerTask',
+  launch: (facts) => isDockerLaunch(facts) && 'launchDocker',
+  containerLaunch: (facts) => isDockerLaunch(facts) && 'dockerExecutorLaunch',
+  containerUpdate: (facts) => isDockerLaunch(facts) && 'dockerUpdate',
+  stopExecutorDriver: ({ run, record }) => run.trace.nameAt(run.causeOf(record)) === 'killTask' && 'abortExecutor',
   sendUpdate: reportText,
   onLaunchGroup: (facts) => isOfBcs(facts) && 'onLaunchProcesses',
   accepted: ({ text }) =>
@@ -114,6 +120,14 @@ const VARIANTS: { readonly [Id in TextId]?: (facts: Facts) => TextId | false } =
     const name = run.trace.nameAt(record)
     return name === 'run shutdown' ? 'processStops' : name !== 'run' && 'processWarm'
   },
+}
+
+/** Whether a record belongs to the launch of a task by the Docker executor. Source: containerizer/docker.cpp, _launch. */
+function isDockerLaunch({ run, record }: Facts): boolean {
+  let origin = record
+  while (origin >= 0 && !(run.isSent(origin) && run.trace.nameAt(origin) === 'RunTaskMessage'))
+    origin = run.causeOf(origin)
+  return origin >= 0 && memberAt(run.trace.body(origin), ['task', 'container', 'type']) === 'DOCKER'
 }
 
 function isReconnection(run: Facts['run'], sent: number): boolean {

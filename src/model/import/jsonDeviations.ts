@@ -35,6 +35,7 @@ export function findJsonDeviations(text: string): JsonDeviations {
   const comments: { from: number; to: number }[] = []
   const placeholders: Placeholder[] = []
   let precedingCommaAt: number | null = null
+  let hasObjectBegun = false
   for (const match of text.matchAll(TOKEN)) {
     const [token, string, comment, unquotedPlaceholder] = match
     const from = match.index
@@ -44,7 +45,10 @@ export function findJsonDeviations(text: string): JsonDeviations {
     }
     if ((token === '}' || token === ']') && precedingCommaAt !== null) commas.push(precedingCommaAt)
     precedingCommaAt = token === ',' ? from : null
-    if (!string && !unquotedPlaceholder) continue
+    hasObjectBegun ||= token === '{'
+    // Outside an object, `$PORT0` is a word of some other text, unless it stands for the whole document.
+    const replacesValue = unquotedPlaceholder && (hasObjectBegun || token === text.trim())
+    if (!string && !replacesValue) continue
     for (const found of token.matchAll(PLACEHOLDER)) {
       const [written, shell, mustache, erb, bare] = found
       const name = (shell ?? mustache ?? erb ?? bare ?? '').trim()

@@ -82,7 +82,7 @@ describe('an error in an agent', () => {
     [{ id: 'a', resources: 'cpus(-x):1' }, '/agents/0/resources: cpus(-x): a part of a role must not start with "-"'],
     [{ id: 'a', resources: 'mem:9999999999999' }, '/agents/0/resources: mem: more than 1000000000000'],
     [{ id: 'a', count: 0 }, '/agents/0/count: expected a whole number from 1 to 20000, found 0'],
-    [{ id: 'a', attributes: { rack: 1 } }, "/agents/0/attributes/rack: expected an attribute's value, found 1"],
+    [{ id: 'a', attributes: { rack: true } }, "/agents/0/attributes/rack: expected an attribute's value, found true"],
     [{ id: 'a', domain: { region: 'r' } }, '/agents/0/domain/zone: this key is missing'],
     [
       { id: 'a', flags: { executorReregistrationTimeoutMs: 16_000 } },
@@ -312,5 +312,12 @@ describe('the errors of a document', () => {
       }),
       { numRuns: 300 },
     )
+  })
+})
+
+it('accepts a number as the value of an attribute, as the master prints it', () => {
+  const agents = [{ id: 'a', attributes: { shelf: 21 } }]
+  expect(parseScenario({ version: 1, agents, frameworks: [] })).toMatchObject({
+    value: { agents: [{ attributes: { shelf: '21' } }] },
   })
 })

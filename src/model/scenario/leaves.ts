@@ -11,7 +11,7 @@ import { formatResources, parseResources, type Resource, type Resources, scalar,
 import {
   typedAs,
   type TextValidator,
-  textOr,
+  textOr, textOrNumber,
   list,
   map,
   required,
@@ -244,8 +244,8 @@ export function localText(what: Noun, max: number) {
   return textOr(inOneLanguage, object({ en: required(inOneLanguage), zh: required(inOneLanguage) }))
 }
 
-export const attributes = (): Plain<Readonly<Record<string, string>>> =>
-  map(nonEmptyText('attributeName'), text('attributeValue'), 100)
+/** The master's `/state` prints a scalar attribute as a number. */
+export const attributes = () => map(nonEmptyText('attributeName'), textOrNumber('attributeValue'), 100)
 
 /** The two ends of a link. */
 export const linkEnds = () => typedAs<readonly [string, string]>(list(nonEmptyText('componentId'), 2, 2))

@@ -117,6 +117,7 @@ function describeRange(spec: NumberSpec): CodedError {
 }
 
 function readText(spec: SpecOfKind<'text'>, value: unknown, path: string, issues: Issues): unknown {
+  if (spec.acceptsNumber && Number.isFinite(value)) return String(value)
   if (typeof value !== 'string') return reportWrongType(noun(spec.what), value, path, issues)
   const error =
     value.length > spec.max ? coded('tooLong', { what: noun(spec.what), max: spec.max }) : spec.validate(value)

@@ -56,7 +56,7 @@ function schemaOf(defs: Definitions, spec: Spec, path: string, { isInlined = fal
     case 'constant':
       return { const: spec.value }
     case 'text':
-      return { type: 'string', maxLength: spec.max }
+      return { type: spec.acceptsNumber ? ['string', 'number'] : 'string', maxLength: spec.max }
     case 'choice':
       return { enum: spec.of }
     case 'nullable':

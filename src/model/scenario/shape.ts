@@ -21,7 +21,7 @@ export type Spec =
   | { readonly kind: 'number'; readonly min: number; readonly max: number; readonly aboveMin: boolean }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'constant'; readonly value: number | string }
-  | { readonly kind: 'text'; readonly what: Noun; readonly max: number; readonly validate: TextValidator }
+  | TextSpec
   | { readonly kind: 'choice'; readonly of: readonly string[] }
   | { readonly kind: 'nullable'; readonly of: Spec }
   | { readonly kind: 'list'; readonly of: Spec; readonly min: number; readonly max: number }
@@ -34,6 +34,15 @@ export type Spec =
   | { readonly kind: 'textOr'; readonly text: Spec; readonly other: Spec }
 
 export type SpecOfKind<K extends Spec['kind']> = Extract<Spec, { readonly kind: K }>
+
+interface TextSpec {
+  readonly kind: 'text'
+  readonly what: Noun
+  readonly max: number
+  readonly validate: TextValidator
+  /** Set if a number is accepted too, and read as its text. */
+  readonly acceptsNumber?: true
+}
 
 /** A discriminated union. `by` names the discriminating key, and `of` has an object for each value of that key. */
 export interface VariantsSpec {
@@ -116,6 +125,10 @@ export const nullable = <T, In>(of: Shape<T, In>): Shape<T | null, In | null> =>
 
 export function text(what: Noun = 'text', max = 1000, validate: TextValidator = () => null): Plain<string> {
   return { kind: 'text', what, max, validate }
+}
+
+export function textOrNumber(what: Noun): Shape<string, string | number> {
+  return { kind: 'text', what, max: 1000, validate: () => null, acceptsNumber: true }
 }
 
 export function list<T, In>(of: Shape<T, In>, max = 1000, min = 0): Shape<readonly T[], readonly In[]> {

@@ -11,8 +11,7 @@ export default {
   'purpose.pauseUpdates':
     'A master ignores updates from an agent that is not registered with it. They wait in their queues instead.',
   'happens.resumeUpdates': '{agent} lets status updates go out',
-  'purpose.resumeUpdates':
-    'The master or a scheduler can be reached now. Any update that waits is sent at once, not at its next retry.',
+  'purpose.resumeUpdates': 'The master or a scheduler can be reached now. The first update in each task’s queue is sent at once, not at its next retry.',
   'happens.cleanUpUpdates': '{agent} closes the update queues of {scheduler}',
   'purpose.cleanUpUpdates':
     'The framework has nothing left on this agent. An update that stayed in a queue would be repeated for ever.',
@@ -38,6 +37,8 @@ export default {
   'happens.launch': '{agent} hands {task} to the executor',
   'purpose.launch':
     'The executor is registered, and its container has room for the task. Only the executor knows how to start this kind of task.',
+  'happens.launchDocker': '{agent} hands {task} to the executor',
+  'purpose.launchDocker': 'The Docker executor is registered. It creates the task’s container itself, with docker run.',
   'happens.launchGroup': '{agent} hands the task group to the executor',
   'purpose.launchGroup':
     'The executor is registered, and its container has room for the tasks. It gets them together, as they belong together.',
@@ -74,6 +75,8 @@ export default {
   'happens.registerExecutor': 'The executor registers with {agent}',
   'purpose.registerExecutor':
     'The agent started the container, but has no way to reach the executor in it. It holds tasks back until the executor calls.',
+  'happens.registerDockerExecutor': 'The executor registers with {agent}',
+  'purpose.registerDockerExecutor': 'The agent started the executor’s process, but does not know its address. It holds the task back until the executor calls.',
   'happens.reregisterExecutor': 'The executor registers again with {agent}',
   'purpose.reregisterExecutor':
     'The agent may have missed something while it was away. So the call has room for all tasks and updates that it never acknowledged.',
@@ -135,6 +138,8 @@ export default {
   'happens.stopExecutorDriver': 'The executor stops its driver',
   'purpose.stopExecutorDriver':
     'It has nothing left to do. Once its process has exited, the agent can remove the container.',
+  'happens.abortExecutor': 'The executor aborts',
+  'purpose.abortExecutor': 'It was told to kill a task that it never got. The agent notices its exit, and reports the end of the task.',
   // An executor and the process of its task
   'happens.fork': 'The executor starts the process of {task}',
   'purpose.fork':

@@ -4,7 +4,7 @@ export default {
   'state.offered': '已邀约',
   'state.staging': '待启动',
   'state.scheduled': '已计划',
-  'state.provisioned': '已分配',
+  'state.provisioned': '已指派',
   'state.deploying': '部署中',
   'state.delayed': '已延迟',
   'state.closed': '已关闭',

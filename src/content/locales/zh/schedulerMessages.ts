@@ -40,7 +40,7 @@ export default {
   'happens.onOffers': '{scheduler} 查看收到的邀约',
   'purpose.onOffers': '只有调度器知道有什么在等待运行。它可以使用邀约、拒绝邀约，也可以留待以后。',
   'happens.onOffersMatched': '{scheduler} 找到了合适的邀约',
-  'purpose.onOffersMatched': '答复之前，它先记下实例已分到某个代理节点，即“已分配”，这样即使崩溃也不会忘记这次启动。',
+  'purpose.onOffersMatched': '答复之前，它先记下实例已分到某个代理节点，即“已指派”，这样即使崩溃也不会忘记这次启动。',
   'happens.onRescinded': '{scheduler} 得知一份邀约已失效',
   'purpose.onRescinded': '保留邀约的调度器必须丢弃这一份：再用它启动任务会失败。',
   'happens.onUpdate': '{scheduler} 得知 {task} 为 {state}',
@@ -113,7 +113,7 @@ export default {
   'purpose.offers': '管理节点不知道有什么在等待运行。它列出空闲资源，并在邀约有效期间为这个框架保留。',
   'happens.offersMatched': '管理节点向 {scheduler} 发出 {agent} 的邀约',
   'purpose.offersMatched':
-    '管理节点只列出空闲资源，不知道有什么在等待运行。放得下的实例随即分到某个代理节点，即“已分配”。',
+    '管理节点只列出空闲资源，不知道有什么在等待运行。放得下的实例随即分到某个代理节点，即“已指派”。',
   'happens.rescind': '管理节点撤回 {agent} 的邀约',
   'purpose.rescind': '邀约不等于授予。邀约超时、代理节点不可用或资源需要重新分配时，管理节点会撤回它。',
   'happens.inverseOffers': '管理节点请 {scheduler} 腾出 {agent}',

@@ -1,6 +1,6 @@
 export default {
   'condition.Scheduled': '已计划',
-  'condition.Provisioned': '已分配',
+  'condition.Provisioned': '已指派',
   'condition.Staging': '待启动',
   'condition.Starting': '启动中',
   'condition.Running': '运行中',

@@ -75,10 +75,14 @@ export default {
   'purpose.imagePull': '没有镜像，容器就无法启动。这段时间计入执行器的注册时限。',
   'happens.containerLaunch': '{agent} 启动容器用时 {span}',
   'purpose.containerLaunch': '容器限制任务可用的资源。代理节点自己不运行任务的命令，而是为此启动一个执行器。',
+  'happens.dockerExecutorLaunch': '{agent} 启动 Docker 执行器用时 {span}',
+  'purpose.dockerExecutorLaunch': '这个执行器是主机上的进程。任务的容器此时还不存在，稍后由执行器创建。',
   'happens.memoryGrowth': '任务达到内存上限',
   'purpose.memoryGrowth': '进程用 CPU 太多只会被限速。内存却无法收回，所以容器会被终止。',
   'happens.containerUpdate': '{agent} 已调整容器的资源',
   'purpose.containerUpdate': '交付新任务之前，容器的限额必须足以容纳执行器及其全部任务。',
+  'happens.dockerUpdate': '{agent} 已记下任务的资源',
+  'purpose.dockerUpdate': '此时还没有容器可调整。Docker 执行器在创建容器时设置限额。',
   'happens.containerRecovery': '{agent} 已查找原有的容器',
   'purpose.containerRecovery': '代理节点的进程结束后容器仍在，主机重启后则不在。它对照磁盘上的记录，接管留下的容器。',
   'happens.executorConnect': '执行器尝试连接 {agent}',
@@ -190,6 +194,5 @@ export default {
   'happens.offerLife': '{scheduler} 保留一份邀约已达 {span}',
   'purpose.offerLife': 'BCS 保留邀约，以便随时启动任务。只有它退回邀约，其他框架才有机会。',
   'happens.silenceCheck': '{scheduler} 查找长时间沉默的任务组',
-  'purpose.silenceCheck':
-    '即使没有变化，它的执行器也每 30 秒报告一次。这次检查发现沉默超过 12 分钟的任务组，就认为它已丢失。',
+  'purpose.silenceCheck': '即使没有变化，它的执行器也每 30 秒报告一次。沉默 12 分钟（真实的 BCS 为 9 到 12 分钟）的任务组被认为已丢失。',
 }

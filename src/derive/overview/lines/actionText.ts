@@ -12,6 +12,7 @@ import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
+import { changesAgentResources } from '../../history/agentRestarts.ts'
 import { changedFields, simulatedFailureOf } from '../../history/changes.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Version } from '../../history/types.ts'
@@ -79,7 +80,8 @@ function variantTextKey({ scan, chapter }: OverviewContext, action: ActionBody) 
       const outage = stepAt(scan.history.component(String(action['agent']))?.steps ?? [], chapter.firstOrdinal)
       if (!action['rebooted'] && outage?.down !== 'powerOff') return null
       // An agent that comes back from a reboot with other resources gets a new id too.
-      return action['resources'] === undefined ? 'do.restartAgent.rebooted' : 'do.restartAgent.new'
+      const isResized = changesAgentResources(scan.history, scan.scenario, chapter.firstOrdinal)
+      return isResized ? 'do.restartAgent.new' : 'do.restartAgent.rebooted'
     }
     case 'setHealth':
       return action['healthy'] ? 'do.setHealth.yes' : null // "Make … healthy"

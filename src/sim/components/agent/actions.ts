@@ -9,6 +9,7 @@ import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/defi
 import { agentProcess } from './agent.ts'
 import { orFailLaunch } from './launchActions.ts'
 import { exceedMemory } from './memory.ts'
+import { changedResources, refuseBelowReservations } from './resourcesFlag.ts'
 import { refuseNotRunning } from '../parts/notRunning.ts'
 
 /** Spec of an agent from the scenario, or of one added later. */
@@ -39,16 +40,22 @@ const LAUNCH_PHASES: Readonly<Record<string, string>> = {
 
 const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
   whyNot: (api, { agent, resources, rebooted, newId }) => {
-    if (!specOf(api, agent)) return refuse('noAgent', { agent })
+    const spec = specOf(api, agent)
+    if (!spec) return refuse('noAgent', { agent })
     if (api.processUp(agent)) return refuse('alreadyRunning', { id: agent })
+    const newResources = changedResources(api, spec, resources)
+    if (newResources === undefined) return null
     const mayChangeResources = rebooted === true || newId === true || api.isPoweredOff(agent)
-    return resources === undefined || mayChangeResources ? null : refuse('agentResourcesChanged', { agent })
+    if (!mayChangeResources) return refuse('agentResourcesChanged', { agent })
+    return refuseBelowReservations(api, agent, newResources)
   },
   /** Starts the agent again. Other resources after a reboot make it a new agent. Source: slave.cpp, recover. */
   perform: (api, { agent, resources, rebooted, newId }) => {
     const spec = specOf(api, agent)
-    const isNew = newId === true || resources !== undefined
-    if (spec) api.startProcess(agentProcess(spec, { rebooted: rebooted === true, isNew, newResources: resources }))
+    if (!spec) return
+    const newResources = changedResources(api, spec, resources)
+    const isNew = newId === true || newResources !== undefined
+    api.startProcess(agentProcess(spec, { rebooted: rebooted === true, isNew, newResources }))
   },
 }
 

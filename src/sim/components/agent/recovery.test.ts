@@ -28,6 +28,13 @@ describe('a restarted agent', () => {
     expect(reregistration(records)).toMatchObject({ body: { slave: { resources: resized.resources } } })
   })
 
+  it.each([{ rebooted: true }, {}])('keeps its id if it is given the resources that it had: %o', (fields) => {
+    const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096' }]
+    const same = { ...restart, ...fields, resources: 'mem:4096;cpus:4' }
+    const { records } = tell(anAgent({ agents, actions: [crash, same] }))
+    expect(reregistration(records)).toMatchObject({ body: { slave: { id: 'M-S0' } } })
+  })
+
   it('reconnects to its executors, and the task continues', () => {
     const result = tell(anAgent({ actions: [crash, restart] }), { cues: [long] })
     const story = messages(result, (line) =>

@@ -17,6 +17,7 @@ import { getOrAddFramework } from './launch.ts'
 import { agentDisk, forgetIdentity, type ExecutorFile, type FrameworkFile } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
 import { restoreInitialTasks } from './initialTasks.ts'
+import { applyResourcesFlag } from './resourcesFlag.ts'
 import { recoverSandboxes } from './sandboxes.ts'
 import { taskRecord } from './tasks.ts'
 import { streamFiles, streamKey } from './updatesData.ts'
@@ -77,14 +78,6 @@ export const RECOVERY_EFFECTS = {
   },
   stopRecovering: (api) => api.cancelTimer('executorReregistrationRetry'),
 } satisfies Effects<AgentApi>
-
-/** A restart may change `--resources`. The host keeps the new value, so that it also applies to later restarts. */
-function applyResourcesFlag({ data, disk }: AgentApi): void {
-  const resources = data.spec.newResources ?? (disk['resourcesFlag'] as string | undefined)
-  if (resources === undefined) return
-  disk['resourcesFlag'] = resources
-  data.info = { ...data.info, resources }
-}
 
 function endAllContainers(api: AgentApi): void {
   for (const key of Object.keys(agentDisk(api).containers)) api.endProcess(containerProcessId(key, agentId(api)))

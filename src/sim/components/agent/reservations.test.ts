@@ -40,6 +40,14 @@ function statesOf(trace: TraceStore, seenBy: string): string[] {
 
 describe('a reservation made at run time', () => {
   it.each([
+    ['cpus:1;mem:4096', 'a would not start: the new resources do not cover its reservations (cpus:2)'],
+    ['cpus:2;mem:4096', undefined],
+  ])('must fit into the resources %s of a restart', (resources, refusal) => {
+    const restart = { atMs: 4000, do: 'restartAgent', agent: 'a', resources }
+    expect(impossible(run([reserve, { atMs: 3000, do: 'powerOff', agent: 'a' }, restart])).at(-1)).toBe(refusal)
+  })
+
+  it.each([
     [
       'a new master',
       [

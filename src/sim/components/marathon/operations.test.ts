@@ -276,7 +276,7 @@ describe('actions on a Marathon', () => {
     })
     const why = run.records.flatMap((record) => (record.type === 'action' ? [record['impossible']] : []))
     expect(why).toEqual([
-      'marathon is a Marathon: it suppresses and revives its roles by itself',
+      'marathon decides by itself when to suppress and revive offers',
       'marathon has no task web.nothing',
       undefined,
       'marathon does not run: nobody answers',

@@ -42,8 +42,12 @@ describe('a constraint', () => {
     },
     { operate: 'CLUSTER', name: 'hostname', fields: set('b', 'c'), placed: [], goes: 'b', not: 'a' },
     { operate: 'LIKE', name: 'hostname', fields: text('node-[3-5]'), placed: [], goes: 'node-4', not: 'node-2' },
-    { operate: 'LIKE', name: 'hostname', fields: set('x.*', 'b'), placed: [], goes: 'xy', not: 'ab' },
-    { operate: 'UNLIKE', name: 'hostname', fields: set('x.*', 'b'), placed: [], goes: 'ab', not: 'xy' },
+    { operate: 'LIKE', name: 'hostname', fields: set('x.*', 'b'), placed: [], goes: 'ab', not: 'a' },
+    { operate: 'UNLIKE', name: 'hostname', fields: set('x.*', 'b'), placed: [], goes: 'a', not: 'xy' },
+    { operate: 'UNLIKE', name: 'hostname', fields: text('db-'), placed: [], goes: 'web-1', not: 'db-01.example.com' },
+    { operate: 'LIKE', name: 'hostname', fields: text('*.example.com'), placed: [], goes: 'a.example.com', not: 'a.example-com' },
+    { operate: 'LIKE', name: 'hostname', fields: text('*-[!0]?'), placed: [], goes: 'db-12', not: 'db-02' },
+    { operate: 'LIKE', name: 'hostname', fields: text('^db$'), placed: [], goes: 'db', not: 'db-1' },
     { operate: 'GROUPBY', name: 'hostname', fields: set('a', 'b'), placed: [on('a')], goes: 'b', not: 'a' },
     { operate: 'EXCLUDE', name: 'label', fields: set('tier:db'), placed: [on('a', {}, 'db')], goes: 'b', not: 'a' },
   ])('$operate allows $goes, not $not', ({ operate, name, fields, placed, goes, not }) => {
@@ -65,6 +69,12 @@ describe('a constraint', () => {
     expect(mayGo(spec([[one, other]]), place('b', { rack: 'r' }), [])).toBe(true)
     expect(mayGo(spec([[one], [other]]), place('b', { rack: 'r' }), [])).toBe(false)
     expect(mayGo(spec([[one], [other]]), place('a', { rack: 'r' }), [])).toBe(true)
+  })
+
+  it('does not exclude an application from its own hosts', () => {
+    const wanted = spec([[{ name: 'label', operate: 'EXCLUDE', ...set('tier:game') }]])
+    expect(mayGo(wanted, place('a'), [on('a')])).toBe(true)
+    expect(mayGo(wanted, place('a'), [{ ...on('a'), app: 'other' }])).toBe(false)
   })
 
   it('counts only groups of the same application', () => {

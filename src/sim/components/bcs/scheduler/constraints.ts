@@ -5,7 +5,7 @@
 import type { ProcessSpec, ConstraintEntry } from '#model/bcs/process.ts'
 import type { Hosts } from '#model/marathon/hostnames.ts'
 import type { Offer } from '#model/messages/objects.ts'
-import { compilePattern, matchesWhole } from '#model/pattern.ts'
+import { compilePattern, matchesPart, matchesWhole } from '#model/pattern.ts'
 
 /** A running taskgroup: its host's attributes, and the labels of its application. */
 export interface Placed extends AgentPlace {
@@ -47,11 +47,11 @@ function comparesHostnames(entry: ConstraintEntry, hosts: Hosts): boolean {
 }
 
 function holds(entry: ConstraintEntry, app: string, agent: AgentPlace, placed: readonly Placed[]): boolean {
-  if (entry.operate === 'EXCLUDE')
-    return !placed.some(
-      (taskgroup) =>
-        taskgroup.hostname === agent.hostname && operandsOf(entry).some((label) => hasLabel(taskgroup, label)),
-    )
+  if (entry.operate === 'EXCLUDE') {
+    // An application does not exclude itself. Source: strategy.go, checkExclude.
+    const neighbours = placed.filter((taskgroup) => taskgroup.hostname === agent.hostname && taskgroup.app !== app)
+    return !neighbours.some((taskgroup) => operandsOf(entry).some((label) => hasLabel(taskgroup, label)))
+  }
   const value = valueOf(agent, entry.name)
   if (value === null) return false
   /** Number of the application's taskgroups on hosts with this value. */
@@ -80,9 +80,19 @@ function valueOf({ hostname, attributes }: AgentPlace, name: string): string | n
   return name === 'hostname' ? hostname : (attributes[name] ?? null)
 }
 
+/** A pattern is tried as a glob, and then as a regular expression without anchors. Source: strategy.go, checkLike. */
 function matches(pattern: string, value: string): boolean {
-  const compiled = compilePattern(pattern)
-  return compiled.ok && matchesWhole(compiled.value, value)
+  const [glob, expression] = [compilePattern(globAsExpression(pattern)), compilePattern(pattern)]
+  return (glob.ok && matchesWhole(glob.value, value)) || (expression.ok && matchesPart(expression.value, value))
+}
+
+/** `db-[!0]?.*` becomes `db\-[^0].\..*`. */
+function globAsExpression(glob: string): string {
+  return glob.replaceAll(/\[[^\]]+\]|\\?./gs, (token) => {
+    if (token === '*' || token === '?') return token === '*' ? '.*' : '.'
+    if (token.length > 2) return token.replace(/^\[!/, '[^')
+    return token.replace(/^\\(?=.)/s, '').replace(/[!-/:-@[-^`{-~]/, '\\$&')
+  })
 }
 
 function operandsOf({ set, text }: ConstraintEntry): readonly string[] {
