@@ -25,7 +25,8 @@ export const ENGLISH_REFUSALS = {
   'refusal.agentExists': '{agent} is there already',
   'refusal.noAgent': 'there is no agent {agent}',
   'refusal.agentResourcesChanged': '{agent} would not start: with other resources it must be new, or its host rebooted',
-  'refusal.agentBelowReservations': '{agent} would not start: the new resources do not cover its reservations ({reserved})',
+  'refusal.agentBelowReservations':
+    '{agent} would not start: the new resources do not cover its reservations ({reserved})',
   'refusal.poweredOff': '{agent} is powered off',
   'refusal.agentRecovering': '{agent} is still recovering',
   'refusal.agentTerminating': '{agent} is ending already',

@@ -56,7 +56,9 @@ function schemaOf(defs: Definitions, spec: Spec, path: string, { isInlined = fal
     case 'constant':
       return { const: spec.value }
     case 'text':
-      return { type: spec.acceptsNumber ? ['string', 'number'] : 'string', maxLength: spec.max }
+      return spec.acceptsNumber
+        ? { anyOf: [{ type: 'string', maxLength: spec.max }, { type: 'number' }] }
+        : { type: 'string', maxLength: spec.max }
     case 'choice':
       return { enum: spec.of }
     case 'nullable':

@@ -11,7 +11,8 @@ export default {
   'purpose.pauseUpdates':
     'A master ignores updates from an agent that is not registered with it. They wait in their queues instead.',
   'happens.resumeUpdates': '{agent} lets status updates go out',
-  'purpose.resumeUpdates': 'The master or a scheduler can be reached now. The first update in each task’s queue is sent at once, not at its next retry.',
+  'purpose.resumeUpdates':
+    'The master or a scheduler can be reached now. The first update in each task’s queue is sent at once, not at its next retry.',
   'happens.cleanUpUpdates': '{agent} closes the update queues of {scheduler}',
   'purpose.cleanUpUpdates':
     'The framework has nothing left on this agent. An update that stayed in a queue would be repeated for ever.',
@@ -76,7 +77,8 @@ export default {
   'purpose.registerExecutor':
     'The agent started the container, but has no way to reach the executor in it. It holds tasks back until the executor calls.',
   'happens.registerDockerExecutor': 'The executor registers with {agent}',
-  'purpose.registerDockerExecutor': 'The agent started the executor’s process, but does not know its address. It holds the task back until the executor calls.',
+  'purpose.registerDockerExecutor':
+    'The agent started the executor’s process, but does not know its address. It holds the task back until the executor calls.',
   'happens.reregisterExecutor': 'The executor registers again with {agent}',
   'purpose.reregisterExecutor':
     'The agent may have missed something while it was away. So the call has room for all tasks and updates that it never acknowledged.',
@@ -139,7 +141,8 @@ export default {
   'purpose.stopExecutorDriver':
     'It has nothing left to do. Once its process has exited, the agent can remove the container.',
   'happens.abortExecutor': 'The executor aborts',
-  'purpose.abortExecutor': 'It was told to kill a task that it never got. The agent notices its exit, and reports the end of the task.',
+  'purpose.abortExecutor':
+    'It was told to kill a task that it never got. The agent notices its exit, and reports the end of the task.',
   // An executor and the process of its task
   'happens.fork': 'The executor starts the process of {task}',
   'purpose.fork':

@@ -46,7 +46,8 @@ export default {
   'term.dynamicReservation': 'dynamic reservation',
   'meaning.dynamicReservation': 'made and released at run time by a framework or an operator; it outlives tasks',
   'term.executor': 'executor',
-  'meaning.executor': 'starts and watches tasks on an agent; Mesos’ own end with their tasks, a custom one may outlive them',
+  'meaning.executor':
+    'starts and watches tasks on an agent; Mesos’ own end with their tasks, a custom one may outlive them',
   'term.failover': 'failover',
   'meaning.failover': 'a replacement takes over',
   'term.filter': 'filter (refuse_seconds)',

@@ -77,7 +77,8 @@ export default {
   'purpose.recoverAllocator':
     'If quotas are set, it waits until most are back. Otherwise the guarantees would use up the first few agents.',
   'happens.offerCallback': 'The allocator picks {scheduler} for {agent}',
-  'purpose.offerCallback': 'Quota guarantees go first. Then the lowest dominant share wins: among roles, each divided by its weight, and then within the role.',
+  'purpose.offerCallback':
+    'Quota guarantees go first. Then the lowest dominant share wins: among roles, each divided by its weight, and then within the role.',
   'happens.inverseOfferCallback': 'The allocator wants {agent} back from {scheduler}',
   'purpose.inverseOfferCallback':
     'The framework holds resources on a machine with planned maintenance, and should get time to move its tasks.',
@@ -126,7 +127,8 @@ export default {
   'purpose.runTask':
     'The master runs nothing itself. The agent needs an executor for the task, and starts one in a container unless it has one.',
   'happens.runDockerTask': 'The master sends {task} to {agent}',
-  'purpose.runDockerTask': 'The master runs nothing itself. The agent pulls the image if it must, and starts a Docker executor as a process of the host.',
+  'purpose.runDockerTask':
+    'The master runs nothing itself. The agent pulls the image if it must, and starts a Docker executor as a process of the host.',
   'happens.runTaskGroup': 'The master sends a task group to {agent}',
   'purpose.runTaskGroup':
     'Its tasks travel in one message, so that one executor gets all of them or none. The agent starts that executor if needed.',
@@ -168,7 +170,8 @@ export default {
   'purpose.updateRetried':
     'No acknowledgement came, and the agent cannot tell what was lost. So a scheduler may get the same update twice.',
   'happens.updateResent': '{agent} sends {state} again',
-  'purpose.updateResent': 'It has just heard that the master or a scheduler is there. So it repeats each task’s oldest unacknowledged update at once.',
+  'purpose.updateResent':
+    'It has just heard that the master or a scheduler is there. So it repeats each task’s oldest unacknowledged update at once.',
   'happens.updateWithLatest': '{agent} reports {state} to the master',
   'purpose.updateWithLatest':
     '{latestState} waits behind this update, and is attached as “latest state”. The master records that; the scheduler gets each in turn.',

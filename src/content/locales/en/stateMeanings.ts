@@ -16,7 +16,8 @@ export default {
   'master/agent deactivated': 'An operator has stopped its offers. Its tasks run on.',
   'master/agent draining': 'Its tasks are being killed, and it is not offered.',
   'master/agent drained': 'It is empty, and not offered until it is reactivated.',
-  'master/agent disconnected': 'Its connection broke. The master waits, and keeps the tasks of checkpointing frameworks.',
+  'master/agent disconnected':
+    'Its connection broke. The master waits, and keeps the tasks of checkpointing frameworks.',
   'master/agent recovered': 'A new master has read it from the registry, and waits for it.',
   'master/agent markingUnreachable': 'The master is writing to the registry that it has lost contact.',
   'master/agent unreachable': 'The master has lost contact. Its tasks may still run.',

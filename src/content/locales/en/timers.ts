@@ -105,14 +105,16 @@ export default {
   'purpose.containerLaunch':
     'A container limits what a task can use. The agent does not run the task’s command itself: it starts an executor for that.',
   'happens.dockerExecutorLaunch': 'The Docker executor’s start on {agent} takes {span}',
-  'purpose.dockerExecutorLaunch': 'This executor is a process of the host. The task’s container does not exist yet: the executor creates it later.',
+  'purpose.dockerExecutorLaunch':
+    'This executor is a process of the host. The task’s container does not exist yet: the executor creates it later.',
   'happens.memoryGrowth': 'A task reaches its memory limit',
   'purpose.memoryGrowth':
     'A process that wants too much CPU is slowed down. Memory cannot be taken back, so the container is killed.',
   'happens.containerUpdate': '{agent} has resized the container',
   'purpose.containerUpdate': 'Its limits must cover the executor and all its tasks before a new task is handed over.',
   'happens.dockerUpdate': '{agent} has noted the task’s resources',
-  'purpose.dockerUpdate': 'There is no container to resize yet. The Docker executor sets the limits when it creates one.',
+  'purpose.dockerUpdate':
+    'There is no container to resize yet. The Docker executor sets the limits when it creates one.',
   'happens.containerRecovery': '{agent} has looked for its old containers',
   'purpose.containerRecovery':
     'Containers outlive the agent’s process, but not a reboot. It compares what is left with its records on disk, to take that over.',
@@ -270,5 +272,6 @@ export default {
   'purpose.offerLife':
     'BCS keeps offers so that it can launch without waiting. Other frameworks get a chance only when it gives one back.',
   'happens.silenceCheck': '{scheduler} looks for silent task groups',
-  'purpose.silenceCheck': 'Its executors report every 30 s, even without a change. A group counts as lost after 12 minutes of silence (9 to 12 in the real BCS).',
+  'purpose.silenceCheck':
+    'Its executors report every 30 s, even without a change. A group counts as lost after 12 minutes of silence (9 to 12 in the real BCS).',
 } as const

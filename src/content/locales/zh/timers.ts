@@ -194,5 +194,6 @@ export default {
   'happens.offerLife': '{scheduler} 保留一份邀约已达 {span}',
   'purpose.offerLife': 'BCS 保留邀约，以便随时启动任务。只有它退回邀约，其他框架才有机会。',
   'happens.silenceCheck': '{scheduler} 查找长时间沉默的任务组',
-  'purpose.silenceCheck': '即使没有变化，它的执行器也每 30 秒报告一次。沉默 12 分钟（真实的 BCS 为 9 到 12 分钟）的任务组被认为已丢失。',
+  'purpose.silenceCheck':
+    '即使没有变化，它的执行器也每 30 秒报告一次。沉默 12 分钟（真实的 BCS 为 9 到 12 分钟）的任务组被认为已丢失。',
 }
