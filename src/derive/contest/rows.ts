@@ -41,6 +41,7 @@ function withDecision(context: RowContext, row: OverviewRow): OverviewRow {
     order: activeOrderEntries(order),
     owner: { framework: round.framework, app: null },
     label: phrases.withDetail(offers, figures),
+    drawnLabel: offers,
     shortLabel: phrases.truncateLabel(offers),
     caption: truncateCaption(
       phrases.caption(phrases.t('contest.gets', params), phrases.sentence(clause), ...sentences),

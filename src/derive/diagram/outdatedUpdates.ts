@@ -17,7 +17,10 @@ export function reconcileStatusRow(
   row: DiagramRow,
   messages: readonly number[],
   stateRecords: readonly number[],
-): { readonly labels?: Pick<DiagramRow, 'label' | 'shortLabel'>; readonly recordsToMark: readonly number[] } {
+): {
+  readonly labels?: Pick<DiagramRow, 'label' | 'drawnLabel' | 'shortLabel'>
+  readonly recordsToMark: readonly number[]
+} {
   const { run } = context
   const stateInLabel = reportedState(run.trace, row.records[0] as number)
   if (stateInLabel === undefined) return { recordsToMark: stateRecords }
@@ -39,5 +42,6 @@ export function reconcileStatusRow(
 function labelsWithLatestState({ words }: Context, row: DiagramRow, latestState: string) {
   const gloss = words.t('latestState', { state: words.maybe(`task.${latestState}`, {}, /* fallback */ '') })
   const withGloss = (name: string): string => words.t('glossed', { name, gloss })
-  return { label: withGloss(row.label), shortLabel: withGloss(row.shortLabel) }
+  const drawnLabel = row.drawnLabel && withGloss(row.drawnLabel)
+  return { label: withGloss(row.label), drawnLabel, shortLabel: withGloss(row.shortLabel) }
 }

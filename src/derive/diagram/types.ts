@@ -59,7 +59,7 @@ export interface Fold {
 }
 
 /** What only the Overview's rows know of themselves. */
-type OverviewFacts = Partial<Pick<OverviewRow, 'events' | 'tasks' | 'decision'>>
+type OverviewFacts = Partial<Pick<OverviewRow, 'drawnLabel' | 'events' | 'tasks' | 'decision'>>
 
 export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' | 'isTrouble'>, OverviewFacts {
   /** The records that the row stands for; of a message, its `sent` record. */

@@ -79,6 +79,8 @@ class FrameworkWriter {
     this.tasksInFlight.delete(id)
     // An ACCEPT with an invalid offer names no agent, so we take the agent that the master names.
     if (agent !== '' && agent !== task.agent) Object.assign(task, { agent })
+    const { ordinal, atMs } = this.log
+    if (process.state === 'alive') task.processChanges.push({ ordinal, atMs, task, isAlive: true })
     const known = initialKnowledge(process)
     for (const note of this.notesOfUntrackedTasks.get(id) ?? []) applyNote(known, note)
     this.notesOfUntrackedTasks.delete(id)
@@ -106,6 +108,7 @@ class FrameworkWriter {
       instance: owner?.instance ?? id,
       version: workloadWriter.versionWithKey(launchNote?.key) ?? workloadWriter.newestVersion,
       steps: [],
+      processChanges: [],
       records: [],
       ...request,
     }

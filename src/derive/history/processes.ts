@@ -92,7 +92,10 @@ export class ProcessTracker {
 
   private setProcess(tracked: TrackedTask, process: TaskProcess): void {
     tracked.known.process = process
-    this.log.processChanges.push({ ordinal: this.log.ordinal, task: tracked.task, isAlive: process.state === 'alive' })
+    const { ordinal, atMs } = this.log
+    const change = { ordinal, atMs, task: tracked.task, isAlive: process.state === 'alive' }
+    this.log.processChanges.push(change)
+    tracked.task.processChanges.push(change)
     this.onTaskChanged(tracked)
   }
 }

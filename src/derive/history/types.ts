@@ -132,8 +132,7 @@ export interface TaskEnd {
 }
 
 /** The start or end of a task's Unix process, whether or not the master hears of it. */
-export interface ProcessChange {
-  readonly ordinal: number
+export interface ProcessChange extends RecordStamp {
   readonly task: Task
   readonly isAlive: boolean
 }
@@ -180,6 +179,8 @@ export interface Task {
   readonly version: number
   /** Empty only while its ACCEPT has not reached the master. */
   readonly steps: readonly TaskStep[]
+  /** The starts and ends of its process. BCS can restart the process of a task. */
+  readonly processChanges: readonly ProcessChange[]
   /** Ordinals of its `task` records: each state as the master, agent, executor and scheduler learn of it. */
   readonly records: readonly number[]
 }

@@ -51,7 +51,10 @@ export interface OverviewRow {
   readonly id: string
   /** Drawn as a solid, a dashed or a dotted arrow, or as a note without one. */
   readonly shape: 'message' | 'decline' | 'status' | 'note'
+  /** The whole facts, for the transcript, the screen reader and exports. */
   readonly label: string
+  /** What the diagram draws, if its lanes and the row's contents show the rest of the label. */
+  readonly drawnLabel?: string | undefined
   /** The label for a phone: at most about 36 characters. */
   readonly shortLabel: string
   /** The row's arrows, one for each hop of the message. Empty for a note. */

@@ -205,6 +205,12 @@ export class Phrases {
     return this.namesOrCount(ids, 'agents')
   }
 
+  /** For a drawn label: `agent-1`, or `2 agents`. */
+  agentOrCount(ids: readonly string[]): string {
+    const all = unique(ids)
+    return all.length === 1 ? this.agents(all) : this.t('agents', { count: all.length })
+  }
+
   agentsOf(tasks: readonly Task[]): string {
     return this.agents(tasks.map(({ agent }) => agent))
   }

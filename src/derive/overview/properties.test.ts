@@ -91,9 +91,10 @@ describe.each(SEEDS)('the Overview of random cluster %i', (seed) => {
       const offers = sent.flatMap(({ body }) => body.offers).filter(({ hostname }) => row.agents.includes(hostname))
       expect(sorted(offers.map(({ hostname }) => hostname)), row.id).toEqual(sorted(row.agents))
       const cpus = offers.map(({ resources }) => (quantities(resourcesOf(resources)).get('cpus') ?? 0) / 1000)
-      const reportedState = Number(/ ([\d.]+) CPU/.exec(row.caption.headline)[1])
+      const labelled = [...row.label.matchAll(/([\d.]+) CPU/g)].map(([, amount]) => Number(amount))
+      const total = (amounts) => amounts.reduce((sum, n) => sum + n)
       expect(
-        [cpus.reduce((sum, n) => sum + n), ...cpus].some((n) => Math.abs(n - reportedState) < 0.001),
+        [total(cpus), ...cpus].some((n) => Math.abs(n - total(labelled)) < 0.001),
         row.id,
       ).toBe(true)
       if (row.order) expect(row.order.map(({ framework }) => `framework:${framework}`)).toContain(row.hops[0].to)

@@ -190,7 +190,8 @@ export function placeLabel([from, to]: Range, middle: number, texts: LabelText, 
 
 /** Where several agents or schedulers share a lifeline, the label names the one that is meant: `launch · agent-2`. */
 function labelTextOf(row: DiagramRow, { columns, widthOf }: LayoutContext): LabelText {
-  const label = widthOf(row.label) > MAX_LABEL_TO_DIAGRAM_RATIO * columns.width ? row.shortLabel : row.label
+  const drawn = row.drawnLabel ?? row.label
+  const label = widthOf(drawn) > MAX_LABEL_TO_DIAGRAM_RATIO * columns.width ? row.shortLabel : drawn
   const lanes = [row.lane ?? '', ...row.hops.flatMap(({ from, to }) => [from, to])]
   const names = [...new Set(lanes.flatMap((lane) => columns.sharedName(lane) ?? []))]
   const missingNames = names.filter((name) => !label.includes(name)).slice(0, MAX_ADDED_NAMES)

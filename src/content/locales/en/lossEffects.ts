@@ -20,8 +20,8 @@ export default {
   'repair.nextUpdate': '{state} follows, and takes its place.',
   driverIgnores: 'The unregistered driver ignores the task.',
   onOffer: {
-    one: '{agents} stays on offer: this master has no offer timeout.',
-    other: '{agents} stay on offer: this master has no offer timeout.',
+    one: '{agents} stays on offer: the master still waits for the answer, and has no offer timeout.',
+    other: '{agents} stay on offer: the master still waits for the answers, and has no offer timeout.',
   },
   'onOffer.untilTimeout': {
     one: '{agents} stays on offer until the offer timeout of {time}.',
@@ -30,7 +30,7 @@ export default {
   'stall.request': '{scheduler} never gets your request, and nobody repeats it.',
   'stall.taskEnded': 'The task ends as {state}, and {scheduler} does not launch it again.',
   'stall.accept': '{scheduler} takes the task for launched, although no status update has come.',
-  'stall.unrepeated': 'Nobody has repeated {name}.',
+  'stall.unrepeated': 'The lost {name} has not been sent again.',
   'stall.package': 'The daemon keeps waiting for the package store’s answer.',
   'stall.killIgnored': '{to} ignores the kill ({name}): it has no task of this framework.',
   'stall.kill': '{scheduler} kills the task, but {name} to {to} gets no answer.',

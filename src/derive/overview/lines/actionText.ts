@@ -117,24 +117,28 @@ export function actionRowLabel(context: OverviewContext): string {
 }
 
 /** What a submitted batch job, app or process (an app of Tencent's scheduler BCS) asks for; null for other chapters. */
-export function submissionText(context: OverviewContext): string | null {
+export function submissionText(context: OverviewContext, { hasAmounts = true } = {}): string | null {
   const { action, workload, kind } = context.chapter
+  const textOf = (name: string, count: number, cpus: number, mem: number): string =>
+    hasAmounts ? demandText(context, name, count, cpus, mem) : timesText(name, count)
   if (workload?.kind === 'job')
     return context.phrases.truncatedList(
-      workload.jobParts.map(({ spec: { id, count, cpus, mem } }) => demandText(context, id, count ?? 1, cpus, mem)),
+      workload.jobParts.map(({ spec: { id, count, cpus, mem } }) => textOf(id, count ?? 1, cpus, mem)),
     )
   if (!action || !workload || kind !== 'launch') return null
   if (workload.kind === 'process') {
     const count = Number(fieldInAnyCase(action['process'], 'spec', 'instance') ?? 1)
-    return count === 1 ? workload.id : `${workload.id} × ${count}`
+    return timesText(workload.id, count)
   }
   const [count, cpus, mem] = (['instances', 'cpus', 'mem'] as const).map(
     (key) => fieldOf(action['app'], key) ?? MARATHON_DEFAULTS[key],
   )
   const isValid =
     typeof count === 'number' && typeof cpus === 'number' && typeof mem === 'number' && Math.min(count, cpus, mem) >= 0
-  return isValid ? demandText(context, workload.id, count, cpus, mem) : workload.id
+  return isValid ? textOf(workload.id, count, cpus, mem) : workload.id
 }
+
+const timesText = (name: string, count: number): string => (count === 1 ? name : `${name} × ${count}`)
 
 function demandText({ phrases }: OverviewContext, name: string, count: number, cpus: number, mem: number): string {
   const amount = cpusAndMemoryText(phrases.words, cpus, mem)

@@ -7,6 +7,7 @@
  */
 import { isKind } from '../scan/eventKinds.ts'
 import type { Scan } from '../scan/scan.ts'
+import { isStartingOrRunning } from '../scan/taskEvents.ts'
 import { NEGLIGIBLE_WAIT_MS } from './derivedEvents.ts'
 import type { RowPlan } from './plan.ts'
 
@@ -27,14 +28,21 @@ export const isComplete = (row: RowCompletion): boolean => row.completeOrdinal <
 export function completionsOf(scan: Scan, plans: readonly RowPlan[]): readonly RowCompletion[] {
   const rows: RowCompletion[] = []
   let lastStatusUpdateOrdinal: number | null = null
+  let isAfterEnd = false
   for (const { id, kind, events } of plans) {
     let completeOrdinal = lastHandledOrdinal(scan, events)
     if (kind === 'status') completeOrdinal = afterDriverCall(scan, completeOrdinal)
     if (kind === 'register') completeOrdinal = afterAdmission(scan, events, completeOrdinal)
-    const isReactionToUpdate = isKind(kind, 'backoff', 'offerWait')
-    if (kind === 'status') lastStatusUpdateOrdinal = completeOrdinal
-    else if (isReactionToUpdate && lastStatusUpdateOrdinal !== null)
-      completeOrdinal = moveAfterUpdate(scan, completeOrdinal, lastStatusUpdateOrdinal)
+    const isReactionToEnd = isAfterEnd && isKind(kind, 'revive', 'offer', 'accept', 'decline')
+    if (kind === 'status') {
+      lastStatusUpdateOrdinal = completeOrdinal
+      isAfterEnd = !isStartingOrRunning(events[0].update?.state ?? '')
+    } else if ((isReactionToEnd || isKind(kind, 'backoff', 'offerWait')) && lastStatusUpdateOrdinal !== null) {
+      const moved = moveAfterUpdate(scan, completeOrdinal, lastStatusUpdateOrdinal)
+      // Further reactions stay behind this one.
+      if (moved !== completeOrdinal) lastStatusUpdateOrdinal = moved
+      completeOrdinal = moved
+    }
     rows.push({ id, kind, completeOrdinal, isSkippedByNext: events.every((event) => event.isSkippedByNext) })
   }
   return rows

@@ -48,7 +48,11 @@ export function declineRow(context: RowContext): RowTexts {
   return {
     ...texts,
     label: groups.length === 2 ? labelByAgents(context, groups) : texts.label,
-    shortLabel: phrases.t('short.decline', { reason: briefs[0] ?? '' }),
+    drawnLabel: phrases.t('row.decline', {
+      agents: phrases.agentOrCount(agents),
+      reason: phrases.words.series(briefs),
+    }),
+    shortLabel: phrases.t('phone.decline', { reason: briefs[0] ?? '' }),
     agents,
   }
 }

@@ -24,9 +24,8 @@ import { endedWaitRow, ongoingWaitRow } from './waitRows.ts'
 
 /** A round with more grants than this gets one row for all agents. */
 const MAX_GRANT_ROWS = 24
-/** Up to these numbers, offers are listed one by one instead of as a sum. */
+/** Up to this number, offers are listed one by one instead of as a sum. */
 const MAX_OFFERS_IN_LABEL = 3
-const MAX_OFFERS_IN_CAPTION = 4
 
 type Offers = readonly Pick<OfferSummary, 'agent' | 'resources'>[]
 
@@ -91,19 +90,12 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   const params = { scheduler, agents: phrases.agents(agents), amount, count: offers.length }
   // Where no app or job needs the offer, as at the start of the cluster, the caption introduces offers in general.
   const explanation = phrases.t(chapter.workload ? 'tell.offer' : 'tell.firstOffer')
-  const texts = rowTexts(phrases, 'offer', params, [resourcesPerAgentSentence(context, offers), ...notes, explanation])
-  return { ...texts, agents, label: cpusPerAgentLabel(context, offers) ?? texts.label }
+  const texts = rowTexts(phrases, 'offer', params, [...notes, explanation])
+  const drawnLabel = phrases.t('short.offer', { agents: phrases.agentOrCount(agents) })
+  return { ...texts, agents, drawnLabel, label: cpusPerAgentLabel(context, offers) ?? texts.label }
 }
 
 const sortByAgent = (offers: Offers): Offers => offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
-
-function resourcesPerAgentSentence({ phrases }: RowContext, offers: Offers): string | null {
-  if (offers.length < 2 || offers.length > MAX_OFFERS_IN_CAPTION) return null
-  const parts = sortByAgent(offers).map(({ agent, resources }) =>
-    phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
-  )
-  return phrases.sentence(parts.join(phrases.t('semicolon')))
-}
 
 function cpusPerAgentLabel({ phrases }: RowContext, offers: Offers): string | null {
   if (offers.length < 2 || offers.length > MAX_OFFERS_IN_LABEL) return null
@@ -145,7 +137,7 @@ function shareComparisonRow(context: RowContext): RowTexts {
   // For example, the clause "a has the lower share (33 % < 44 %)" with the figures "33 % < 44 %".
   const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
-  return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption, decision }
+  return { label: phrases.t('row.compare', { figures }), drawnLabel: phrases.t('short.compare'), caption, decision }
 }
 
 /** Says that a launch uses an offer which the scheduler has held since before this chapter. */

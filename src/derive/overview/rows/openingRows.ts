@@ -81,7 +81,8 @@ function performedActionTexts(context: RowContext, action: ActionBody): RowTexts
   if (submittedText !== null) {
     // The first submission of a run also explains what a scheduler is.
     const introduction = chapter.firstOrdinal === scan.firstSubmitOrdinal && phrases.t('tell.scheduler', { scheduler })
-    return rowTexts(phrases, 'submit', { scheduler, what: submittedText }, [explanation, introduction])
+    const brief = submissionText(context, { hasAmounts: false }) ?? submittedText
+    return rowTexts(phrases, 'submit', { scheduler, what: submittedText, brief }, [explanation, introduction])
   }
   const isSentToScheduler = typeof action['framework'] === 'string'
   const defaultHeadline = isSentToScheduler ? phrases.t('head.request.sent', { scheduler }) : phrases.t('after.other')
@@ -109,5 +110,6 @@ function demandRow(context: RowContext): RowTexts {
   const lastOrdinalOfMs = scan.trace.ordinalAt(scan.timeOf(firstEvent.ordinal))
   const count = countsAt(workload, Math.min(cursor, lastOrdinalOfMs))?.wanted ?? 1
   const what = submissionText(context) ?? `${workload.id} × ${count}`
-  return { ...rowTexts(phrases, 'wants', { scheduler, what }), dependsOnLaterEvents: true }
+  const brief = submissionText(context, { hasAmounts: false }) ?? what
+  return { ...rowTexts(phrases, 'wants', { scheduler, what, brief }), dependsOnLaterEvents: true }
 }

@@ -18,7 +18,7 @@ export interface RowContext<Kind extends EventKind = EventKind> extends Overview
 
 /** `lane` (the lifeline of a row without arrows) and `isTrouble` default to the `EVENT_TRAITS` of the row's kind. */
 export interface RowTexts extends Partial<
-  Pick<OverviewRow, 'shortLabel' | 'lane' | 'isTrouble' | 'agents' | 'decision'>
+  Pick<OverviewRow, 'drawnLabel' | 'shortLabel' | 'lane' | 'isTrouble' | 'agents' | 'decision'>
 > {
   readonly label: string
   readonly caption: Caption
@@ -36,7 +36,7 @@ type NamesAfter<Prefix extends string, Key = TextKey> = Key extends `${Prefix}.$
 
 /**
  * Looks up the texts of a row by their common name: the label `row.NAME` and the caption's headline `head.NAME`, and,
- * if they exist, the label for a phone `short.NAME` and the explanation `tell.NAME`. `sentences` replace `tell.NAME`.
+ * if they exist, the drawn label `short.NAME` and the explanation `tell.NAME`. `sentences` replace `tell.NAME`.
  */
 export function rowTexts<Name extends NamesAfter<'row'> & NamesAfter<'head'>>(
   phrases: Phrases,
@@ -46,5 +46,5 @@ export function rowTexts<Name extends NamesAfter<'row'> & NamesAfter<'head'>>(
 ): RowTexts {
   const text = (key: string): string => phrases.tOrEmpty(key, params)
   const caption = phrases.caption(text(`head.${name}`), ...sentences)
-  return { label: text(`row.${name}`), shortLabel: text(`short.${name}`), caption }
+  return { label: text(`row.${name}`), drawnLabel: text(`short.${name}`) || undefined, caption }
 }

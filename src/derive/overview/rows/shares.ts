@@ -101,20 +101,15 @@ function explainUnopposed(phrases: Phrases, winner: RankedFramework, skipped: Ra
   }
 }
 
-/** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
+/** `The dominant resource of X is CPU: its tasks and open offers hold 33 % of it.` */
 function holdingsSentence(phrases: Phrases, node: SorterNodeShare, ranked: RankedFramework): string {
-  const { kind, name, share, dominant, amounts } = node
+  const { kind, name, share, dominant } = node
   // If a role's share is all due to this framework, we name the framework rather than the role.
   const isFrameworkShare = kind === 'framework' || leafOf(ranked).share === share
   const who = isFrameworkShare ? phrases.framework(ranked.framework) : phrases.t('role', { name })
   if (dominant === null) return phrases.t('share.nothing', { who })
-  const resourceName = (resource: string): string => phrases.tOrEmpty(`resource.${resource}`) || resource
-  const percentages = amounts
-    .filter(({ resource, held }) => resource === dominant || (held > 0 && ['cpus', 'mem'].includes(resource)))
-    .map(({ resource, held, total }) =>
-      phrases.t('share.part', { share: phrases.percent(held / total), resource: resourceName(resource) }),
-    )
-  return phrases.t('share.holds', { who, parts: phrases.words.list(percentages), resource: resourceName(dominant) })
+  const resource = phrases.tOrEmpty(`resource.${dominant}`) || dominant
+  return phrases.t('share.holds', { who, share: phrases.percent(share), resource })
 }
 
 /** Says that the frameworks have reached equal shares; null unless a few of them have, with equal weights. */

@@ -38,7 +38,7 @@ function activeStatusRow(context: RowContext, { state, messages, firstHop }: Tra
   const mayMentionImagePulls = state === 'TASK_RUNNING'
   return {
     label: phrases.t('row.statusOn', params), // Also names the agents.
-    shortLabel: phrases.t('row.status', params),
+    drawnLabel: phrases.t('row.status', params),
     caption: phrases.caption(headline, mayMentionImagePulls && stillPullingText(context), explanation),
     dependsOnLaterEvents: mayMentionImagePulls,
   }

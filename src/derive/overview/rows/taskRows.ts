@@ -78,30 +78,29 @@ function killRow(context: RowContext<'kill'>): RowTexts {
   if (isReasonUnknown) return texts
   const { running = 0, wanted = 0 } = countsAt(context.scan.taskLog(task).workload, lastEventOf(plan).ordinal) ?? {}
   const reason = phrases.t(`end.${cause}`)
+  const withDetail = (detail: string): RowTexts => ({
+    ...texts,
+    label: phrases.withDetail(texts.label, detail),
+    drawnLabel: phrases.withDetail(texts.drawnLabel ?? texts.label, detail),
+    shortLabel: texts.drawnLabel ?? '',
+  })
   const rule =
     (cause === 'scale' || cause === 'surplus') &&
     scaleDownRuleText(context, context.scan.taskLog(task).workload, firstEvent.ordinal)
-  if (rule)
-    return {
-      ...texts,
-      label: phrases.withDetail(texts.label, reason),
-      caption: phrases.caption(texts.caption.headline, rule),
-    }
+  if (rule) return { ...withDetail(reason), caption: phrases.caption(texts.caption.headline, rule) }
   const showsProgress = cause === 'upgrade' && running > 0
-  if (!showsProgress) return { ...texts, label: phrases.withDetail(texts.label, reason) }
+  if (!showsProgress) return withDetail(reason)
   // The label shows the upgrade's progress, so the reason moves to the caption.
   return {
-    ...texts,
-    label: phrases.withDetail(texts.label, phrases.t('remark.replaced', { running, wanted })),
+    ...withDetail(phrases.t('remark.replaced', { running, wanted })),
     caption: phrases.caption(texts.caption.headline, phrases.sentence(reason), ...texts.caption.sentences),
   }
 }
 
 function acceptRow(context: RowContext<'accept'>): RowTexts {
-  const { phrases, tasks, scan, firstEvent } = context
-  const resourcesText = phrases.totalResources(tasks.map((task) => task.resources))
+  const { phrases, scan, firstEvent } = context
   return rowTexts(phrases, 'accept', taskTextParams(context), [
-    phrases.t('tell.accept', { amount: resourcesText, places: phrases.placement(tasks) }),
+    phrases.t('tell.accept'),
     firstEvent.ordinal === scan.firstAcceptOrdinal && phrases.t('tell.instance'), // Explains "instance", once per run.
   ])
 }
