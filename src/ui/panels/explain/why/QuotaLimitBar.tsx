@@ -26,10 +26,9 @@ export function QuotaLimitBar({ facts }: { readonly facts: WhyFacts }): ReactNod
       {
         key: 'reserved',
         ...barSegment(bar, inUse, Math.max(0, Math.min(used, limit) - inUse)),
-        variant: 'hatched',
-        color: 'var(--owner-none)',
+        variant: 'outline',
       },
-      { key: 'missing', ...barSegment(bar, limit, missing), variant: 'hatched', color: 'var(--trouble)' },
+      { key: 'missing', ...barSegment(bar, limit, missing), variant: 'pending', color: 'var(--trouble)' },
     ]
     return { height: BAR_HEIGHT, boxes, labels: [] }
   }

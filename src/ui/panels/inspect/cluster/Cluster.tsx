@@ -14,6 +14,7 @@ import { useApp, useOpenPanels } from '../../../widgets/context.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useChapterOwner, useShownMoment } from '../../../widgets/moment.ts'
 import { cardsScene } from './cards.ts'
+import { cardPitch, LOWEST_CARD } from './cardShapes.ts'
 import styles from './cluster.module.css'
 import { ownerName } from './clusterText.ts'
 import { type ClusterModel, clusterModel, MIN_AGENTS_FOR_GROUPS, MIN_AGENTS_FOR_TILES } from './model.ts'
@@ -23,24 +24,17 @@ import { tilesScene } from './tiles.ts'
 import { selectTarget, useSceneContext } from './useCluster.ts'
 
 const MAX_IN_LEGEND = 12
-/** A name of up to 5 letters needs a block of a fifth of the largest agent's CPUs; a longer one, more in proportion. */
-const MIN_CPU_SHARE_FOR_LABEL = 0.2
-const SHORT_NAME_LENGTH = 5
+/** Up to this many agents keep their cards, even if these have to scroll. */
+const MAX_AGENTS_IN_LINES = 8
+const TEXT_ROW_HEIGHT = 20
 
-/** Returns the apps and frameworks that need a legend because their blocks may be too small for a label. */
-function ownersNeedingLegend({ moment, agents, tasksOf, waiting }: ClusterModel): readonly Owner[] {
+/** The apps and frameworks in tiles and groups, whose blocks have no labels. */
+function ownersNeedingLegend({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
   // Groups of agents are coloured by framework.
   if (agents.length >= MIN_AGENTS_FOR_GROUPS)
     return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
-  const maxAgentCpus = Math.max(...agents.map(({ total }) => total.cpus))
-  // A waiting owner is named beside its colour already.
-  const isTooNarrow = (cpus: number, owner: Owner): boolean =>
-    !waiting.some((one) => ownerKey(one.owner) === ownerKey(owner)) &&
-    cpus / maxAgentCpus < MIN_CPU_SHARE_FOR_LABEL * Math.max(1, ownerName(owner).length / SHORT_NAME_LENGTH)
-  const isTiled = agents.length >= MIN_AGENTS_FOR_TILES // Tiles have no labels.
-  const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isTiled || isTooNarrow(amounts.cpus, owner))
-  const mostTasksFirst = groups(tasks, ({ owner }) => ownerKey(owner)).sort(([, a], [, b]) => b.length - a.length)
-  return mostTasksFirst.flatMap(([, ownedTasks]) => ownedTasks[0]?.owner ?? [])
+  const byOwner = groups(agents.flatMap(tasksOf), ({ owner }) => ownerKey(owner))
+  return byOwner.sort(([, a], [, b]) => b.length - a.length).flatMap(([, tasks]) => tasks[0]?.owner ?? [])
 }
 
 function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
@@ -67,8 +61,14 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
   )
 }
 
-/** `agentEditor` opens in the card of the selected agent. */
-export function Cluster({ agentEditor }: { readonly agentEditor?: ReactNode }): ReactNode {
+interface ClusterProps {
+  /** Opens in the card of the selected agent. */
+  readonly agentEditor?: ReactNode
+  /** The height, in px, into which the picture below the heading should fit. */
+  readonly room?: number | undefined
+}
+
+export function Cluster({ agentEditor, room = Infinity }: ClusterProps): ReactNode {
   const { highlight: highlightStore } = useApp()
   const sceneContext = useSceneContext()
   const { words } = sceneContext
@@ -87,9 +87,11 @@ export function Cluster({ agentEditor }: { readonly agentEditor?: ReactNode }): 
   const isMasterDown = recordedStateAt(moment, 'master').state === ''
   const reachable = reachableAgents(agents)
   const [used, total] = [sum(reachable, (agent) => agent.used.cpus), sum(reachable, (agent) => agent.total.cpus)]
+  const linesFit = agents.length <= MAX_AGENTS_IN_LINES || agents.length * cardPitch(LOWEST_CARD) <= room
+  const isTiled = agents.length >= MIN_AGENTS_FOR_TILES || !linesFit
   const layout = (width: number) => {
-    const view = { ...model, ...sceneContext, width, showsAllNotes }
-    return agents.length < MIN_AGENTS_FOR_TILES ? cardsScene(view) : tilesScene(view, openGroup)
+    const view = { ...model, ...sceneContext, width, showsAllNotes, room: room - (isMasterDown ? TEXT_ROW_HEIGHT : 0) }
+    return isTiled ? tilesScene(view, openGroup) : cardsScene(view)
   }
   const onSelect = (target: Target): void => {
     if (target.kind === 'group') setOpenGroup(target.key === openGroup ? null : target.key)
@@ -107,14 +109,14 @@ export function Cluster({ agentEditor }: { readonly agentEditor?: ReactNode }): 
       </header>
       {isMasterDown ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
-      {agents.length >= MIN_AGENTS_FOR_TILES ? <p>{t('tiles.key')}</p> : null}
+      {isTiled ? <p>{t('tiles.key')}</p> : null}
       <SceneView
         label={t('agents', { count: agents.length })}
         layout={layout}
         onSelect={onSelect}
         inset={agentEditor ? { cardKey: `agent ${sceneContext.highlight.agent}`, content: agentEditor } : null}
       />
-      <Legend model={model} />
+      {isTiled ? <Legend model={model} /> : null}
     </section>
   )
 }

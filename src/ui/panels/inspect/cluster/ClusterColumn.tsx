@@ -1,22 +1,24 @@
 /** The right-hand column of the main page: the cluster, and below it the tabs or the selected task or agent. */
-import type { CSSProperties, ReactNode } from 'react'
+import { DRF_TEXTS } from '#content/locales/features/drf.ts'
+import { type ReactNode, useRef } from 'react'
 import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
-import { lazily } from '../../../widgets/lazily.tsx'
 import { MenuButton } from '../../../widgets/Menu.tsx'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
+import { useSize } from '../../../widgets/useSize.ts'
+import { AgentEditor } from './AgentEditor.tsx'
+import { cardPitch, LOWEST_CARD, TALLEST_CARD } from './cardShapes.ts'
 import styles from './column.module.css'
 import { ColumnTabs } from './ColumnTabs.tsx'
 import { Cluster } from './Cluster.tsx'
 import { Selected } from './Selected.tsx'
-
-const AgentEditor = lazily(async () => (await import('./AgentEditor.tsx')).AgentEditor)
+import { ONE_WAITING_HEIGHT } from './waitingInstances.ts'
 
 function AddButtons(): ReactNode {
   const app = useApp()
-  const words = useWords('drf')
+  const words = useWords(DRF_TEXTS)
   const agent = addAgentEntry(app, words)
   const trigger = (
     <Button variant="link">
@@ -35,21 +37,32 @@ function AddButtons(): ReactNode {
   )
 }
 
-/** More cards than these leave no spare room below them. */
-const MAX_AGENTS_WITH_SPARE_ROOM = 3
+/** In px: the cluster's heading and its buttons; the tabs with five machines or two frameworks' shares. */
+const AROUND_CARDS = 62
+const TABS_HEIGHT = 244
+/** A lesson that points at the shares quotes up to three of them. */
+const QUOTED_SHARES_HEIGHT = 330
 
 export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
-  const agentCount = useBranch(({ scenario }) => Math.min(scenario.agents.length, MAX_AGENTS_WITH_SPARE_ROOM))
+  const column = useRef<HTMLDivElement>(null)
+  const { height } = useSize(column)
+  const agentCount = useBranch(({ scenario }) => scenario.agents.length)
   const { task, agent } = useHighlight()
   const hasSelection = task !== null || agent !== null
-  const preferred = useOpenPanels(({ lessonPanels }) => {
-    if (lessonPanels?.order) return 'tab'
-    return lessonPanels?.cluster ? 'cluster' : undefined
+  const tabsHeight = useOpenPanels(({ lessonPanels }) => {
+    if (lessonPanels?.order) return QUOTED_SHARES_HEIGHT
+    return lessonPanels?.cluster ? TABS_HEIGHT / 2 : TABS_HEIGHT
   })
+  const room = Math.max(2 * cardPitch(LOWEST_CARD), height - AROUND_CARDS - (hasTabs ? tabsHeight : 0))
+  // Room for one waiting app is kept, so that the tabs stay in place during a launch.
+  const minHeight = AROUND_CARDS + Math.min(room, agentCount * cardPitch(TALLEST_CARD) + ONE_WAITING_HEIGHT)
+  const showsTabs = hasTabs && !hasSelection
   return (
-    <div className={styles.column} data-prefers={preferred}>
-      <div className={styles.cluster} style={{ '--agents': agentCount } as CSSProperties}>
-        <Cluster agentEditor={agent === null ? null : <AgentEditor key={agent} id={agent} />} />
+    <div ref={column} className={styles.column}>
+      <div className={styles.cluster} style={showsTabs ? { minHeight, maxHeight: room + AROUND_CARDS } : undefined}>
+        <div className={styles.cards}>
+          <Cluster room={room} agentEditor={agent === null ? null : <AgentEditor key={agent} id={agent} />} />
+        </div>
         <AddButtons />
       </div>
       {task !== null ? (
@@ -57,7 +70,7 @@ export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): React
           <Selected />
         </div>
       ) : null}
-      {hasTabs && !hasSelection ? <ColumnTabs /> : null}
+      {showsTabs ? <ColumnTabs /> : null}
     </div>
   )
 }

@@ -2,13 +2,11 @@
 import { COLUMN_TABS, type ColumnTab } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
-import { lazily } from '../../../widgets/lazily.tsx'
 import { Tabs } from '../../../widgets/Tabs.tsx'
+import { FairShares } from '../drf/FairShares.tsx'
 import { Strips } from '../machine/Strips.tsx'
 import styles from './column.module.css'
 import { Timing } from './Selected.tsx'
-
-const FairShares = lazily(async () => (await import('../drf/FairShares.tsx')).FairShares)
 
 const CONTENTS: Readonly<Record<ColumnTab, ReactNode>> = {
   machines: <Strips />,

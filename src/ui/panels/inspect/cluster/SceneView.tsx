@@ -57,6 +57,7 @@ function Hatchings({ scene, sceneId }: { readonly scene: Scene | null; readonly 
     <defs>
       {[...colors].map((color) => (
         <pattern key={color} id={patternId(sceneId, color)} {...HATCHING}>
+          <rect width={HATCHING.width} height={HATCHING.height} style={{ fill: color }} />
           <path d="M3 0V6" style={{ stroke: color }} />
         </pattern>
       ))}

@@ -28,7 +28,7 @@ export interface Bar {
 }
 
 /** Bars thinner than this, in px, have no labels, and their blocks are not buttons. */
-export const MIN_LABELLED_HEIGHT = 20
+export const MIN_LABELLED_HEIGHT = 18
 /** Narrower tasks of one owner are drawn as one block. */
 export const MIN_BLOCK_PX = 4
 /** Width of a bold text relative to a normal one. */

@@ -1,100 +1,54 @@
 /**
- * Lays out a small cluster as a `Scene` (boxes, labels and a height): a card per agent, then the waiting instances.
- *
- *     agent-1  [/web][/db ]  2 CPUs free     a bar per resource (`measure`), at the same scale in all cards
- *     4 CPUs   4 GB memory  [==][=]_____
- *
- * A waiting instance is drawn as bars at the same scale, so that one sees where it would fit. Its `owner` is its app,
- * or its framework for a batch task. Lengths are in px.
+ * Lays out a small cluster as a `Scene` (boxes, labels and a height): a card for each agent, by rack or zone, and then
+ * the waiting instances. The cards take the tallest shape (cardShapes.ts) with which all that fits the view's `room`.
  */
 import type { AgentView } from '#derive/cluster/agents.ts'
-import type { Amounts, Measure } from '#derive/cluster/amounts.ts'
-import type { Waiting } from '#derive/cluster/waiting.ts'
-import { ownerKey } from '#derive/trace/owners.ts'
+import { agentsByPlace } from '#derive/cluster/places.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import { max } from 'd3'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
-import { barScale, type Bar, firstTextThatFits, isDimmed, barSegment, waitingKey } from './bars.ts'
-import { agentBar } from './taskBlocks.ts'
-import { amountsText, nonZeroAmountsText, ownerName, CPUS_AND_MEM } from './clusterText.ts'
+import {
+  barsFor,
+  CARD_SHAPES,
+  type CardLayout,
+  cardLayout,
+  cardPitch,
+  type CardShape,
+  LABEL_GAP,
+  LOWEST_CARD,
+  SIDE_PADDING,
+  TITLE_WIDTH_FACTOR,
+} from './cardShapes.ts'
+import { amountsText, CPUS_AND_MEM } from './clusterText.ts'
 import type { Note } from './fitNote.ts'
-import { resourcesToDraw, type ClusterView } from './model.ts'
-import { activityInBar, agentCardNotes, statusTone } from './notes.ts'
-import { type Box, type Label, type Rect, type Scene, stackVertically, onCard, paragraph, shifted } from './scene.ts'
-
-const CARD_GAP = 3
-const PADDING = { x: 8, top: 4, bottom: 2 }
-const WAITING_SECTION = { headHeight: 17, headTextY: 9, gap: 1 }
-/** The CPU bar is tall enough for task names. The others are thin, in the middle of a line of text. */
-const CPU_BAR = { y: 0, height: 20 }
-const THIN_BAR = { y: 5, height: 7 }
-const THIN_ROW_HEIGHT = 16
-const LABEL_GAP = 6
-const NAME_WIDTH = { min: 48, max: 104 }
-/** Width of a title relative to the normal text that `truncate` measures. */
-const TITLE_WIDTH_FACTOR = 1.15
-/** The full width of a bar stands for at most this many times the largest agent. */
-const MAX_NEED_TO_AGENT_RATIO = 3
-
-type Scales = ReadonlyMap<Measure, Bar['scale']>
+import { type ClusterView, resourcesToDraw } from './model.ts'
+import { agentCardNotes, statusTone } from './notes.ts'
+import { hasPlaces, PLACE_HEAD_HEIGHT, placesScene } from './places.ts'
+import { type Label, type Scene, stackVertically, onCard, paragraph, shifted } from './scene.ts'
+import { agentBar } from './taskBlocks.ts'
+import { ONE_WAITING_HEIGHT, waitingScene } from './waitingInstances.ts'
 
 /** All agents of the view determine the scale, even those that get no card. */
 export function cardsScene(view: ClusterView, agentsWithCard = view.agents): Scene {
-  const scales = scalesOf(view)
-  const cards = agentsWithCard.map((agent) => agentCardScene(view, scales, agent))
-  return stackVertically(view.waiting.length > 0 ? [...cards, waitingSectionScene(view, scales)] : cards, CARD_GAP)
-}
-
-/** One scale for each resource, shared by all agents and the waiting instances. */
-function scalesOf(view: ClusterView): Scales {
-  const { width } = view
-  const measures = resourcesToDraw(view)
-  const sizes = [...new Set(view.agents.map(({ total }) => total)), ...view.waiting.map(({ need }) => need)]
-  const widestLabel = (measure: Measure) => max(sizes, (size) => textWidth(sizeText(view, measure, size))) ?? 0
-  const widestName = (max(view.agents, ({ id }) => textWidth(id)) ?? 0) * TITLE_WIDTH_FACTOR
-  const nameWidth = Math.max(NAME_WIDTH.min, widestLabel('cpus'), Math.min(widestName, NAME_WIDTH.max))
-  const cpuLeft = Math.ceil(PADDING.x + nameWidth + LABEL_GAP)
-  const thinLeft =
-    cpuLeft +
-    (max(
-      measures.filter((measure) => measure !== 'cpus'),
-      widestLabel,
-    ) ?? 0) +
-    LABEL_GAP
-  const scaleOf = (measure: Measure): Bar['scale'] => {
-    const largestAgent = max(view.agents, ({ total }) => total[measure]) ?? 0
-    const largestNeed = max(view.waiting, (waiting) => waiting.need[measure]) ?? 0
-    // An instance that fits no agent should be seen to be larger, but must not shrink the agents to slivers.
-    const shownNeed = largestAgent > 0 ? Math.min(largestNeed, largestAgent * MAX_NEED_TO_AGENT_RATIO) : largestNeed
-    return barScale(Math.max(largestAgent, shownNeed), [measure === 'cpus' ? cpuLeft : thinLeft, width - PADDING.x])
+  const { room = Infinity } = view
+  const places = agentsByPlace(view.moment, agentsWithCard)
+  const notes = new Map(agentsWithCard.map((agent) => [agent, agentCardNotes(view.words, view, agent)]))
+  const sideNotes = [...notes.values()].flatMap((all) => sideNoteOf(view, all)?.short?.at(-1) ?? [])
+  const sceneIn = (shape: CardShape, openAgent: string | null): Scene => {
+    const layout = cardLayout(view, shape, sideNotes)
+    const card = (agent: AgentView) => agentCard(view, layout, agent, notes.get(agent) ?? [], agent.id === openAgent)
+    const cards = placesScene(view, places, shape.gap, (agents) => stackVertically(agents.map(card), shape.gap))
+    return stackVertically([cards, waitingScene(view, layout)], shape.gap)
   }
-  return new Map(measures.map((measure) => [measure, scaleOf(measure)]))
-}
-
-/** Empty bars for CPUs, memory and any other resource in `size`. */
-function barsFor(scales: Scales, key: string, size: Amounts): Bar[] {
-  return [...scales]
-    .filter(([measure]) => measure === 'cpus' || measure === 'mem' || size[measure] > 0)
-    .map(([measure, scale]) => ({
-      key: `${key} ${measure}`,
-      measure,
-      scale,
-      ...(measure === 'cpus' ? CPU_BAR : THIN_BAR),
-    }))
-}
-
-/** Only an agent's memory is named, so that the bars stay in place when a waiting instance appears below them. */
-function sizeText({ words, waiting }: ClusterView, measure: Measure, size: Amounts): string {
-  const amount = amountText(words, measure, size[measure])
-  return measure === 'mem' && !waiting.some(({ need }) => need === size) ? words.t('bar.memory', { amount }) : amount
-}
-
-const cpuBarLeft = (scales: Scales): number => scales.get('cpus')?.(0) ?? 0
-
-/** A thin bar's boxes, with its amount in `size` on their left. */
-function thinRow(view: ClusterView, scales: Scales, { key, measure }: Bar, size: Amounts, boxes: Box[]): Scene {
-  const label = { key, x: cpuBarLeft(scales), y: THIN_ROW_HEIGHT / 2, text: sizeText(view, measure, size) }
-  return { height: THIN_ROW_HEIGHT, boxes, labels: [label] }
+  // Room for one waiting app is kept, so that the cards keep their shape during a launch.
+  const roomForCards = room - ONE_WAITING_HEIGHT - (hasPlaces(places) ? places.length * PLACE_HEAD_HEIGHT : 0)
+  const thinBars = resourcesToDraw(view).length - 1
+  const mayFit = (shape: CardShape): boolean => agentsWithCard.length * cardPitch(shape, thinBars) <= roomForCards
+  const selected = view.highlight.agent
+  for (const shape of CARD_SHAPES.filter(mayFit)) {
+    const scene = sceneIn(shape, null) // A click on a card must not change the shape of all.
+    if (scene.height <= room) return selected === null ? scene : sceneIn(shape, selected)
+  }
+  return sceneIn(LOWEST_CARD, selected)
 }
 
 export function agentSummary({ words }: ClusterView, { status, unused }: AgentView): string {
@@ -108,99 +62,50 @@ export function agentButtonProps({ words, highlight }: ClusterView, agent: strin
   return { ariaLabel, target: { kind: 'agent', agent }, isSelected: highlight.agent === agent } as const
 }
 
-/** An agent's name and CPU bar. The bar's free part says what happens to it, if there is room. */
-function cpuRow(view: ClusterView, bar: Bar, agent: AgentView, notes: readonly Note[]): Scene {
-  const { key, scale, height } = bar
-  const boxes = agentBar(view, bar, agent)
-  const y = height / 2
-  const name = truncate(agent.id, (scale(0) - PADDING.x - 2) / TITLE_WIDTH_FACTOR)
-  const labels: Label[] = [
-    { key, x: PADDING.x, y, text: name, tone: 'title' },
-    { key: `${key} size`, x: PADDING.x, y: height + THIN_ROW_HEIGHT / 2, text: sizeText(view, 'cpus', agent.total) },
-  ]
-  const blocks = boxes.filter(({ variant }) => variant !== 'track' && variant !== 'hatched')
-  const right = scale(agent.total.cpus) - LABEL_GAP
-  const room = right - (max(blocks, ({ x, width }) => x + width) ?? scale(0)) - 2
-  const activity = activityInBar(notes)
-  const free = view.words.t('strip.free', { amount: amountText(view.words, 'cpus', agent.unused.cpus) })
-  const text = (activity ?? [free]).find((candidate) => textWidth(candidate) <= room)
-  if (text && agent.status === 'active')
-    labels.push({ key: `${key} free`, x: right, y, text, anchor: 'end', tone: 'overBar' })
-  return { height, boxes, labels }
+/** The note of a card that is one line. Minor ones would change the bars' length with every round of offers. */
+function sideNoteOf({ showsAllNotes }: ClusterView, notes: readonly Note[]): Note | undefined {
+  return notes.find(({ isMinor, short }) => short && (showsAllNotes || !isMinor))
 }
 
-/** An agent's card: a bar for each resource, then lines of text (notes). */
-function agentCardScene(view: ClusterView, scales: Scales, agent: AgentView): Scene {
+/** An agent's name and, at the other end of that line, the longest form of a note that fits. */
+function headLabels(view: ClusterView, layout: CardLayout, agent: AgentView, notes: readonly Note[]) {
+  const { title, left, right, hasAmounts } = layout
+  const key = `agent ${agent.id}`
+  const [end, y] = [view.width - SIDE_PADDING, title > 0 ? title / 2 - 1 : layout.cpus / 2]
+  const size: Note = { text: amountsText(view.words, agent.total, CPUS_AND_MEM) }
+  const note = title > 0 ? (notes[0] ?? (hasAmounts ? undefined : size)) : sideNoteOf(view, notes)
+  const forms = note ? [...(note.isMinor && note.short ? [] : [note.text]), ...(note.short ?? [])] : []
+  const shortestPx = note?.short ? textWidth(forms.at(-1) ?? '') + 2 * LABEL_GAP : 0
+  const nameRoom = title > 0 ? end - SIDE_PADDING - shortestPx : left - SIDE_PADDING - LABEL_GAP
+  const name = truncate(agent.id, nameRoom / TITLE_WIDTH_FACTOR)
+  const noteRoom = end - LABEL_GAP - (title > 0 ? SIDE_PADDING + textWidth(name) * TITLE_WIDTH_FACTOR : right)
+  const text = forms.find((form) => textWidth(form) <= noteRoom) ?? (note?.short && truncate(forms.at(-1) ?? '', noteRoom))
+  const labels: Label[] = [{ key, x: SIDE_PADDING, y, text: name, tone: 'title' }]
+  const color = note?.offeredTo === undefined ? undefined : view.color({ framework: note.offeredTo, app: null })
+  if (text) labels.push({ key: `${key} state`, x: end, y, text, anchor: 'end', tone: note?.tone, color })
+  return { labels, saidInFull: text === note?.text ? note : undefined }
+}
+
+/** An agent's card: its name, a bar for each resource, and the notes for which the name's line has no room. */
+function agentCard(view: ClusterView, layout: CardLayout, agent: AgentView, notes: readonly Note[], isOpen: boolean) {
   const { words, width } = view
   const { id, total } = agent
   const key = `agent ${id}`
-  const summary = agentSummary(view, agent)
-  const notes = agentCardNotes(words, view, agent)
-
-  const barRows = barsFor(scales, key, total).map((bar) =>
-    bar.measure === 'cpus'
-      ? cpuRow(view, bar, agent, notes)
-      : thinRow(view, scales, bar, total, agentBar(view, bar, agent)),
-  )
-  const noteRows = notes
-    .filter(({ isMinor }) => view.showsAllNotes || !isMinor)
-    .map(({ text, tone }, n) => {
-      const status = n === 0 && agent.status !== 'active' ? `${summary} · ` : ''
-      return paragraph({ key: `${key} note ${n}`, x: PADDING.x, text: status + text, tone }, width)
-    })
-  const body = shifted(stackVertically([...barRows, ...noteRows]), 0, PADDING.top)
-  const content = { ...body, height: body.height + PADDING.bottom }
+  const { labels, saidInFull } = headLabels(view, layout, agent, notes)
+  const barRows = barsFor(layout, key, total).map((bar): Scene => {
+    const text = amountText(words, bar.measure, total[bar.measure])
+    const amount = { key: bar.key, x: SIDE_PADDING, y: bar.y + bar.height / 2, text }
+    return { height: bar.rowHeight, boxes: agentBar(view, bar, agent), labels: layout.hasAmounts ? [amount] : [] }
+  })
+  const noteRows = (layout.title > 0 || isOpen ? notes : [])
+    .filter((note) => note !== saidInFull && (view.showsAllNotes || !note.isMinor))
+    .map(({ text, tone }, n) => paragraph({ key: `${key} note ${n}`, x: SIDE_PADDING, text, tone }, width))
+  const rows = shifted(stackVertically([...barRows, ...noteRows]), 0, layout.title)
+  const body = shifted({ ...rows, labels: [...labels, ...rows.labels] }, 0, layout.padding)
+  const content = { ...body, height: body.height + layout.padding }
 
   const background = { isTrouble: statusTone(agent.status) === 'trouble' }
-  const facts = [summary, ...notes.map(({ text }) => text)]
-  const button = agentButtonProps(view, id, [amountsText(words, total, [...scales.keys()]), ...facts])
-  return onCard(content, key, width, background, { ...button, tip: facts.join(' · ') })
-}
-
-/** A label between a box and the picture's right edge: `text` if it fits, else `shortText`. */
-function labelBeside(key: string, rect: Rect, text: string, shortText: string, rightEdge: number): Label {
-  const x = rect.x + rect.width + LABEL_GAP
-  const fitted = truncate(textWidth(text) <= rightEdge - x ? text : shortText, rightEdge - x)
-  return { key, x, y: rect.y + rect.height / 2, text: fitted, tone: 'strong' }
-}
-
-/** What one waiting instance of an app or framework needs, as bars. A title that does not fit goes beside its bar. */
-function waitingInstanceScene(view: ClusterView, scales: Scales, { owner, count, need }: Waiting): Scene {
-  const { words, width } = view
-  const key = `waiting ${ownerKey(owner)}`
-  const nameWithCount = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
-  // A batch framework's queue is no sign of trouble, so it gets only the CPU bar, with the memory in its title.
-  const isFrameworkQueue = owner.app === null
-  const title = isFrameworkQueue
-    ? words.t('waiting.each', { name: nameWithCount, amount: amountText(words, 'mem', need.mem) })
-    : nameWithCount
-  const tip = words.t('waiting.described', { name: ownerName(owner), count, need: nonZeroAmountsText(words, need) })
-  const appearance = { variant: 'pending', color: view.color(owner), isDimmed: isDimmed(view, owner) } as const
-  const target = { kind: 'owner', owner } as const
-  const bars = barsFor(scales, key, need)
-  const shownBars = isFrameworkQueue ? bars.filter(({ measure }) => measure === 'cpus') : bars
-  const rows = shownBars.map((bar) => {
-    const rect = barSegment(bar, 0, need[bar.measure])
-    const innerTitle = firstTextThatFits([title], rect) // Undefined if the box is too narrow or too low.
-    const box = { key: waitingKey(owner, bar.measure), ...rect, ...appearance, label: innerTitle, tip, target }
-    if (bar.measure !== 'cpus') return thinRow(view, scales, bar, need, [box])
-    // The CPU bar stands for the instance: screen readers name it, and its title is always shown.
-    const size = { key: bar.key, x: PADDING.x, y: bar.height / 2, text: sizeText(view, 'cpus', need) }
-    const row = { height: bar.height, boxes: [{ ...box, ariaLabel: tip }], labels: [size] }
-    if (innerTitle) return row
-    return { ...row, labels: [...row.labels, labelBeside(key, rect, title, nameWithCount, width)] }
-  })
-  return stackVertically(rows)
-}
-
-function waitingSectionScene(view: ClusterView, scales: Scales): Scene {
-  const { t } = view.words
-  const text = view.moreWaiting > 0 ? t('waiting.more', { count: view.moreWaiting }) : t('waiting.size')
-  const title: Label = { key: 'waiting', x: 0, y: WAITING_SECTION.headTextY, text: t('waiting.title'), tone: 'title' }
-  const caption: Label = { key: 'waiting size', x: view.width, y: WAITING_SECTION.headTextY, text, anchor: 'end' }
-  const rows = view.waiting.map((waiting) => waitingInstanceScene(view, scales, waiting))
-  return stackVertically(
-    [{ height: WAITING_SECTION.headHeight, boxes: [], labels: [title, caption] }, ...rows],
-    WAITING_SECTION.gap,
-  )
+  const facts = [...new Set([agentSummary(view, agent), ...notes.map(({ text }) => text)])]
+  const button = agentButtonProps(view, id, [amountsText(words, total, [...layout.scales.keys()]), ...facts])
+  return onCard(content, key, width, background, { ...button, tip: [id, ...facts].join(' · ') })
 }

@@ -13,8 +13,10 @@ import type { Label } from './scene.ts'
 export interface Note extends Pick<Label, 'text' | 'tone'> {
   /** A note that comes and goes with every round of offers. It is in the card's tip, so that the cards do not jump. */
   readonly isMinor?: boolean
-  /** Its short forms for the free part of the CPU bar, longest first. */
-  readonly inBar?: readonly string[]
+  /** Its short forms for the line of the agent's name, longest first. */
+  readonly short?: readonly string[]
+  /** The framework whose offer it names. */
+  readonly offeredTo?: string
 }
 
 /** Says whether the waiting instance fits on this agent; red only if an app fits on no agent. */
@@ -25,9 +27,9 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
   const isMinor = fit.owner.app === null // A batch framework's queue is no sign of trouble.
   if (hasRoom(candidate) && candidate.heldBy !== undefined) return null // It is on offer to another framework.
   if (hasRoom(candidate) && fit.filtered?.includes(agent.id))
-    return { text: words.t('fit.filtered', { name }), isMinor }
+    return { text: words.t('fit.filtered', { name }), short: [words.t('brief.withheld')], isMinor }
   const appFitsNowhere = fit.owner.app !== null && !fit.candidates.some(hasRoom)
-  return { text: fitText(words, name, candidate), tone: appFitsNowhere ? 'trouble' : undefined, isMinor }
+  return { ...fitTexts(words, name, candidate), tone: appFitsNowhere ? 'trouble' : undefined, isMinor }
 }
 
 function refusalText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
@@ -45,19 +47,22 @@ function refusalText(words: ClusterWords, name: string, { reason, needed = '' }:
 }
 
 /** `misfits`: the checks that the waiting instance fails on this agent. `standing`: whether Mesos offers the agent. */
-function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
-  if (standing === 'unlisted') return words.t('fit.unlisted') // Not on the master's whitelist.
-  if (standing === 'avoided') return words.t('fit.avoided') // The BCS framework avoids a recently lost agent.
-  if (standing === 'maintenance') return words.t('fit.maintenance', { name })
+function fitTexts(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): Note {
+  const ruledOut = (text: string): Note => ({ text, short: [words.t('brief.ruledOut')] })
+  if (standing === 'unlisted') return ruledOut(words.t('fit.unlisted')) // Not on the master's whitelist.
+  if (standing === 'avoided') return ruledOut(words.t('fit.avoided')) // The BCS framework avoids a recently lost agent.
+  if (standing === 'maintenance') return ruledOut(words.t('fit.maintenance', { name }))
   const refusal = misfits.find(({ reason }) => !insufficientResource(reason))
   const shortages = misfits.flatMap(({ reason, needed, offered }) => {
     const resource = insufficientResource(reason)
     return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
   })
   // A refusal (such as a role or constraint) is named if it is the first failed check, or if no amount is short.
-  if (refusal && (refusal === misfits[0] || shortages.length === 0)) return refusalText(words, name, refusal)
-  if (shortages.length === 0) return words.t('fit.room', { name })
-  return words.t('fit.short', { amounts: words.list(shortages), name })
+  if (refusal && (refusal === misfits[0] || shortages.length === 0)) return ruledOut(refusalText(words, name, refusal))
+  const [amount] = shortages
+  if (amount === undefined) return { text: words.t('fit.room', { name }), short: [words.t('brief.room')] }
+  const text = words.t('fit.short', { amounts: words.list(shortages), name })
+  return { text, short: [words.t('brief.short', { amount })] }
 }
 
 const hasRoom = ({ standing, misfits }: AgentCapacity): boolean => standing === 'active' && misfits.length === 0

@@ -33,6 +33,8 @@ export interface SceneLayoutContext {
   readonly color: OwnerColor
   readonly highlight: Highlight
   readonly width: number
+  /** The height that the picture should not exceed. */
+  readonly room?: number | undefined
   /** Whether cards spell out their minor notes too. */
   readonly showsAllNotes?: boolean
 }

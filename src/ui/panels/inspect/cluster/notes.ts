@@ -22,9 +22,6 @@ export function agentCardNotes(words: ClusterWords, model: ClusterModel, agent: 
   return count > 0 ? [...notes, { text: words.t('note.updates', { count }) }] : notes
 }
 
-/** The texts, longest first, that an agent's CPU bar shows in place of its free amount. */
-export const activityInBar = (notes: readonly Note[]): Note['inBar'] => notes.find(({ inBar }) => inBar)?.inBar
-
 /** Returns only the most important kind of note that applies. `model.fit` says where a waiting instance fits. */
 function activeAgentNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const aboutFit = fitNote(words, model.fit, agent)
@@ -37,14 +34,14 @@ function activeAgentNotes(words: ClusterWords, model: ClusterModel, agent: Agent
   return roles.length > 0 ? [{ text: words.t('note.reserved', { role: words.list(roles) }) }] : []
 }
 
-function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView): string | null {
+function downloadNote(words: ClusterWords, model: ClusterModel, agent: AgentView): Note | null {
   const { moment } = model
   const download = downloadOn(moment, agent.id, model.tasksOf(agent))
   if (!download) return null
   const time = words.duration(moment.at - download.sinceMs)
   const name = ownerName(download.owner)
-  if (download.kind === 'fetching') return words.t('note.fetching', { name, time })
-  return words.t('note.pulling', { image: imageOf(moment, download.owner) ?? words.t('note.imageOf', { name }), time })
+  const image = imageOf(moment, download.owner) ?? words.t('note.imageOf', { name })
+  return { text: words.t(`note.${download.kind}`, { name, image, time }), short: [words.t(`brief.${download.kind}`)] }
 }
 
 /** What is the matter with an agent, and how many of its tasks are in another state than the master believes. */
@@ -57,24 +54,23 @@ function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, age
     return count > 0 ? [{ text: t(`tasks.${discrepancy}`, { count }) }] : []
   })
   const isPoweredOff = stepAt(historyOf(moment).component(agent.id)?.steps ?? [], moment.ordinal)?.down === 'powerOff'
-  return [
-    {
-      text: t(isPoweredOff && status === 'down' ? 'note.poweredOff' : `status.${status}.note`),
-      tone: statusTone(status),
-    },
-    ...counted,
-  ]
+  const tone = statusTone(status)
+  const note =
+    isPoweredOff && status === 'down'
+      ? { text: t('note.poweredOff'), short: [t('brief.poweredOff')], tone }
+      : { text: t(`status.${status}.note`), short: [t(`status.${status}`)], tone }
+  return [note, ...counted]
 }
 
 /** What happens on an agent right now: a download, or else its open offers. */
 function activityNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const { t } = words
-  const download = downloadText(words, model, agent)
-  if (download !== null) return [{ text: download }]
+  const download = downloadNote(words, model, agent)
+  if (download !== null) return [download]
   return agent.offeredTo.map(([id, amounts]) => {
     const framework = frameworkName(id)
-    const inBar = [...(agent.offeredTo.length === 1 ? [t('bar.offeredTo', { framework })] : []), t('bar.offered')]
-    return { text: t('note.offered', { amount: offerText(words, amounts), framework }), isMinor: true, inBar }
+    const short = [...(agent.offeredTo.length === 1 ? [t('bar.offeredTo', { framework })] : []), t('bar.offered')]
+    return { text: t('note.offered', { amount: offerText(words, amounts), framework }), isMinor: true, short, offeredTo: id }
   })
 }
 
@@ -84,5 +80,5 @@ function declineNote({ t }: ClusterWords, { fit, moment }: ClusterModel, { id }:
   const framework = fitsHere ? null : declinedBy(moment, id)
   if (framework === null) return null
   const names = { framework: frameworkName(framework), agent: id }
-  return { text: t('note.declined', names), isMinor: true, inBar: [t('bar.declinedBy', names), t('bar.declined')] }
+  return { text: t('note.declined', names), isMinor: true, short: [t('bar.declinedBy', names), t('bar.declined')] }
 }

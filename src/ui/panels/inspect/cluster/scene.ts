@@ -47,9 +47,9 @@ export interface Label {
   /** The vertical centre of the text. */
   readonly y: number
   readonly text: string
-  readonly tone?: 'title' | 'strong' | 'trouble' | 'overBar' | undefined
+  readonly tone?: 'title' | 'strong' | 'trouble' | undefined
   readonly anchor?: 'end'
-  readonly color?: string
+  readonly color?: string | undefined
 }
 
 export interface Scene {

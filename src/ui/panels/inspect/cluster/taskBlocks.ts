@@ -9,19 +9,23 @@ import { taskMarksAt, type TaskMarks, type TaskView } from '#derive/cluster/task
 import { ownerKey } from '#derive/trace/owners.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
-import { groups, range } from 'd3'
+import { groups, range, scaleLinear, sum } from 'd3'
 import * as bars from './bars.ts'
 import { nonZeroAmountsText, ownerName, taskRemarks, taskStateLabel } from './clusterText.ts'
 import type { ClusterView } from './model.ts'
 import type { Box } from './scene.ts'
 
 const MAX_ABBREVIATION_LENGTH = 16
-const OVERLAY_HEIGHT = 16
+const OVERLAY_HEIGHT = 14
+/** A small task is drawn this wide, so that it can be counted, while all such take at most a fraction of the bar. */
+const COUNTABLE = { px: 7, maxFraction: 0.4 }
 const ROUNDING_ERROR = 0.0005
 
-export function agentBar(view: ClusterView, bar: bars.Bar, agent: AgentView): Box[] {
-  const tasks = view.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
+export function agentBar(view: ClusterView, evenBar: bars.Bar, agent: AgentView): Box[] {
+  const tasks = view.tasksOf(agent).filter(({ amounts }) => amounts[evenBar.measure] > 0)
   const taskGroups = groups(tasks, (task) => `${ownerKey(task.owner)} ${taskMarksAt(view.moment, task).version}`)
+  const inOrder = taskGroups.flatMap(([, group]) => group)
+  const bar = withSmallTasksWidened(evenBar, inOrder, agent.total[evenBar.measure])
   const placed = bars.endToEnd(taskGroups, ([, group]) => bars.sumOfTaskAmounts(group, bar))
   const usedBoxes = placed.flatMap(({ item: [, group], from }) => groupBoxes(view, bar, group, from))
   const taskAmount = placed.at(-1)?.to ?? 0
@@ -32,6 +36,21 @@ export function agentBar(view: ClusterView, bar: bars.Bar, agent: AgentView): Bo
     usedBoxes.push({ key: `${bar.key} executors`, ...rect, variant: 'faded', color: view.color(null), tip })
   }
   return [...bars.backgroundTrack(bar, agent), ...usedBoxes, ...bars.unusedBoxes(view, bar, agent, taskAmount)]
+}
+
+/** Stretches the bar's scale along its small tasks, and shrinks the rest, so that the bar keeps its length. */
+function withSmallTasksWidened(bar: bars.Bar, tasks: readonly TaskView[], total: number): bars.Bar {
+  const [left, length] = [bar.scale(0), bar.scale(total) - bar.scale(0)]
+  const amounts = tasks.map((task) => task.amounts[bar.measure])
+  const isSmall = (amount: number): boolean => (amount / total) * length < COUNTABLE.px
+  const small = amounts.filter(isSmall)
+  const smallPx = small.length * COUNTABLE.px
+  if (small.length === 0 || smallPx > length * COUNTABLE.maxFraction || sum(amounts) > total + ROUNDING_ERROR) return bar
+  const pxPerUnit = (length - smallPx) / (total - sum(small))
+  const ends = bars.endToEnd(amounts, (amount) => amount).map(({ to }) => to)
+  const xs = bars.endToEnd(amounts, (amount) => (isSmall(amount) ? COUNTABLE.px : amount * pxPerUnit), left)
+  const scale = scaleLinear([0, ...ends, total + ROUNDING_ERROR], [left, ...xs.map(({ to }) => to), left + length])
+  return { ...bar, scale: scale.clamp(true) }
 }
 
 /**
@@ -103,7 +122,7 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
     ...rect,
     variant: variantOf(representative.state, marks),
     color: view.color(owner),
-    label: bars.firstTextThatFits([...withVersion, nameWithCount, ownerName(owner)], rect),
+    label: bars.firstTextThatFits([...withVersion, nameWithCount, instanceCount > 1 ? `× ${instanceCount}` : ownerName(owner)], rect),
     tip: nameWithCount,
     target: { kind: 'owner', owner },
     isDimmed: bars.isDimmed(view, owner),

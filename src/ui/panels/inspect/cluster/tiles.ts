@@ -5,6 +5,7 @@
  */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import { groupAgents } from '#derive/cluster/groups.ts'
+import { agentsByPlace } from '#derive/cluster/places.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import type { TaskView } from '#derive/cluster/tasks.ts'
 import { groups } from 'd3'
@@ -24,6 +25,7 @@ import { ownerName, CPUS_AND_MEM } from './clusterText.ts'
 import { groupCard } from './groupCard.ts'
 import { MIN_AGENTS_FOR_GROUPS, type ClusterView } from './model.ts'
 import { statusTone } from './notes.ts'
+import { placesScene } from './places.ts'
 import { type Box, type Scene, stackVertically, combined, onCard, paragraph, shifted } from './scene.ts'
 
 /** Up to this number of tiles, each has its agent's name. */
@@ -40,12 +42,18 @@ const MAX_TOOLTIP_OWNERS = 6
 /** From top to bottom: the tiles or group cards, a detailed card of the selected agent, and the waiting instances. */
 export function tilesScene(view: ClusterView, openGroupKey: string | null): Scene {
   const { agents } = view
-  const allAgents = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupScenes(view, openGroupKey)
+  const allAgents = agents.length < MIN_AGENTS_FOR_GROUPS ? [tilesByPlace(view)] : groupScenes(view, openGroupKey)
   const selected = agents.filter(({ id }) => id === view.highlight.agent)
   // `cardsScene` draws the selected agent and the waiting instances, scaled to the largest of `agentsForScale`.
   const agentsForScale = selected.length > 0 ? selected : agents.slice(0, SCALE_SAMPLE_SIZE)
-  const details = cardsScene({ ...view, agents: agentsForScale }, selected)
+  const details = cardsScene({ ...view, agents: agentsForScale, room: undefined }, selected)
   return stackVertically([...allAgents, details], SECTION_GAP)
+}
+
+function tilesByPlace(view: ClusterView): Scene {
+  const isNamed = view.agents.length <= MAX_NAMED_TILES
+  const places = agentsByPlace(view.moment, view.agents)
+  return placesScene(view, places, GAP, (agents) => tileGrid(view, agents, isNamed))
 }
 
 function groupScenes(view: ClusterView, openGroupKey: string | null): Scene[] {
@@ -59,8 +67,7 @@ function groupScenes(view: ClusterView, openGroupKey: string | null): Scene[] {
   })
 }
 
-function tileGrid(view: ClusterView, agents: readonly AgentView[]): Scene {
-  const isNamed = agents.length <= MAX_NAMED_TILES
+function tileGrid(view: ClusterView, agents: readonly AgentView[], isNamed = agents.length <= MAX_NAMED_TILES): Scene {
   const { width, height } = isNamed ? NAMED_TILE : SMALL_TILE
   const columns = Math.max(1, Math.floor(view.width / width))
   const columnWidth = (view.width + GAP) / columns

@@ -1,5 +1,6 @@
-/** One machine as a line of states. It opens the machine's chart. */
+/** One machine as a line: who keeps it, its states as dots, and the current one. A click opens its chart. */
 import { sameJson } from '#base/json.ts'
+import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateMeaning } from '#derive/charts/meanings.ts'
 import { NOT_BEGUN, type Strip, type StripStop, VANISHED } from '#derive/charts/strips.ts'
@@ -7,12 +8,8 @@ import { openStateChart } from '#store/session/machineChoice.ts'
 import { type CSSProperties, memo, type ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { componentName, shortTaskId, stateText } from '../../../widgets/names.ts'
-import { textWidth } from '../../../widgets/textWidth.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './strips.module.css'
-
-const LINE_WIDTH = 272
-const DOT_WIDTH = 12
 
 /** A long name keeps its end, which tells the instances of an app apart. */
 const instanceName = (id: string): string => shortTaskId(id).replace(/^.{2,}(.{11})$/, '…$1')
@@ -20,7 +17,7 @@ const instanceName = (id: string): string => shortTaskId(id).replace(/^.{2,}(.{1
 type NamedStop = StripStop & { readonly name: string; readonly meaning: string }
 
 function describe(words: Words, { kind, subject, keeper }: Strip, state: string) {
-  const { t } = words.with('machine')
+  const { t } = words.with(MACHINE_TEXTS)
   const isItself = subject === 'itself'
   if (state === NOT_BEGUN)
     return isItself
@@ -32,37 +29,23 @@ function describe(words: Words, { kind, subject, keeper }: Strip, state: string)
   return { name, meaning: t('strip.ended') }
 }
 
-/** The stops whose names fit: first the current one, then failures and the last, then the nearest. */
-function stopsWithLabel(stops: readonly NamedStop[]): ReadonlySet<NamedStop> {
-  const current = stops.findIndex(({ phase }) => phase === 'current')
-  const rankOf = (stop: NamedStop): number => {
-    const distance = Math.abs(stops.indexOf(stop) - current)
-    return stop.isTrouble || stop === stops.at(-1) ? distance / stops.length : distance
-  }
-  const labelled = new Set<NamedStop>()
-  let room = LINE_WIDTH - stops.length * DOT_WIDTH
-  for (const stop of stops.toSorted((a, b) => rankOf(a) - rankOf(b))) {
-    room -= textWidth(stop.name)
-    if (room >= 0 || stop.phase === 'current') labelled.add(stop)
-  }
-  return labelled
-}
-
 interface StripProps {
   readonly strip: Strip
   /** The instance to name, if any. */
   readonly instance: string | null
   readonly isChanged: boolean
+  /** An open line also says what the machine tracks, and what its state means. */
+  readonly isOpen: boolean
 }
 
-function UnmemoizedStrip({ strip, instance, isChanged }: StripProps): ReactNode {
-  const words = useWords('machine')
+function UnmemoizedStrip({ strip, instance, isChanged, isOpen }: StripProps): ReactNode {
+  const words = useWords(MACHINE_TEXTS)
   const { t } = words
   const ownerColor = useOwnerColor()
   const { id, keeper, subject } = strip
   const stops = strip.stops.map((stop) => ({ ...stop, ...describe(words, strip, stop.state) }))
-  const labelled = stopsWithLabel(stops)
   const current = stops.find(({ phase }) => phase === 'current') as NamedStop
+  const tracked = subject === 'itself' ? [] : [t(`strip.${subject}`), ...(instance ? [instanceName(instance)] : [])]
   const color =
     keeper.role === 'scheduler'
       ? ownerColor({ framework: keeper.component, app: null })
@@ -75,15 +58,14 @@ function UnmemoizedStrip({ strip, instance, isChanged }: StripProps): ReactNode 
       data-machine-row={id ?? undefined}
       data-state={strip.state}
       data-changed={isChanged || undefined}
+      data-open={isOpen || undefined}
       disabled={id === null}
       onClick={() => id !== null && openStateChart(id)}
     >
-      <span className={styles.head}>
-        <b>{keeper.component === undefined ? t(`keeper.${keeper.role}`) : componentName(words, keeper.component)}</b>{' '}
-        <span>{[t(`strip.${subject}`), ...(instance === null ? [] : [instanceName(instance)])].join(' ')}</span>{' '}
-        {id === null ? null : <span className={styles.chart}>{`${t('strip.chart')} ›`}</span>}
-      </span>
-      <span className={styles.line}>
+      <b className={styles.keeper}>
+        {keeper.component === undefined ? t(`keeper.${keeper.role}`) : componentName(words, keeper.component)}
+      </b>{' '}
+      <span className={styles.line} aria-hidden>
         {stops.map((stop, n) => (
           <span
             key={`${n} ${stop.state}`}
@@ -91,13 +73,16 @@ function UnmemoizedStrip({ strip, instance, isChanged }: StripProps): ReactNode 
             data-begun={stop.state !== NOT_BEGUN}
             data-failure={stop.isTrouble || undefined}
             data-tip={stop.name + words.colon + stop.meaning}
-            aria-hidden={stop !== current}
-          >
-            {labelled.has(stop) ? stop.name : null}
-          </span>
+          />
         ))}
       </span>
-      <span className={styles.meaning}>{current.meaning}</span>
+      <span className={styles.state} data-begun={current.state !== NOT_BEGUN} data-failure={current.isTrouble || undefined}>
+        {current.name}
+      </span>{' '}
+      <span className={styles.meaning}>
+        {tracked.length > 0 ? <i>{tracked.join(' ') + words.colon}</i> : null}
+        {current.meaning}
+      </span>
       {isChanged ? <span className="unseen">{t('strip.changed')}</span> : null}
     </button>
   )

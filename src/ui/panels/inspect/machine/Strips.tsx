@@ -7,13 +7,11 @@ import type { Moment } from '#derive/moment/moment.ts'
 import { shownMoment } from '#store/session/session.ts'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
-import { lazily } from '../../../widgets/lazily.tsx'
 import { useMoment } from '../../../widgets/useMoment.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
+import { MachineList } from './MachineList.tsx'
 import { StripButton } from './StripButton.tsx'
 import styles from './strips.module.css'
-
-const MachineList = lazily(async () => (await import('./MachineList.tsx')).MachineList)
 
 function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment: Moment }): ReactNode {
   const { store } = useApp()
@@ -22,14 +20,18 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   const { row, isArriving } = moment
   // A state changes when the row's arrow has arrived, not when it sets off.
   const now = isArriving ? shownMoment(store.getState()) : moment.now
+  const changed = chain.machines.map((machine) => row !== null && isChangedBy(moment.now, machine, row, view))
+  // One line is always open, so that the list keeps its height: the last that changed, else the scheduler's.
+  const open = Math.max(0, changed.lastIndexOf(true))
   return (
-    <div style={{ '--color': color } as CSSProperties}>
+    <div className={styles.strips} style={{ '--color': color } as CSSProperties}>
       {chain.machines.map((machine, n) => (
         <StripButton
           key={machine.kind}
           strip={stripAt(now, machine)}
           instance={n === 0 ? chain.instance : null}
-          isChanged={row !== null && isChangedBy(moment.now, machine, row, view)}
+          isChanged={changed[n] === true}
+          isOpen={n === open}
         />
       ))}
     </div>

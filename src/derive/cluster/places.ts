@@ -1,0 +1,39 @@
+/** Sorts agents by their rack or zone. */
+import { naturalOrder } from '#base/naturalOrder.ts'
+import type { AgentSpec } from '#model/scenario/types.ts'
+import { groups } from 'd3'
+import type { TraceMoment } from '../trace/moment.ts'
+import { agentsStartedBy } from '../why/agentSnapshots.ts'
+import type { AgentView } from './agents.ts'
+
+export interface Place {
+  /** Both are null for the agents that have neither. */
+  readonly zone: string | null
+  readonly rack: string | null
+  readonly agents: readonly AgentView[]
+}
+
+/** Mesos gives attributes no meaning. These are the names that operators use, such as `rack_id` or `availability-zone`. */
+const RACK = /(?:^|[._-])rack(?:[_-]?(?:id|name))?$/i
+const ZONE = /(?:^|[._-])(?:(?:availability)?zone|az)(?:[_-]?(?:id|name))?$/i
+
+function attribute({ attributes }: AgentSpec, name: RegExp): string | null {
+  return Object.entries(attributes).find(([key]) => name.test(key))?.[1] ?? null
+}
+
+/** In the order of their names, with the agents that have no place last. */
+export function agentsByPlace(moment: TraceMoment, agents: readonly AgentView[]): readonly Place[] {
+  const specs = new Map(agentsStartedBy(moment).map((spec) => [spec.id, spec]))
+  const placed = agents.map((agent) => {
+    const spec = specs.get(agent.id)
+    const zone = spec ? (spec.domain?.zone ?? attribute(spec, ZONE)) : null
+    return { agent, zone, rack: spec ? attribute(spec, RACK) : null }
+  })
+  return groups(placed, ({ zone, rack }) => [zone, rack].filter((name) => name !== null).join('\n'))
+    .sort(([a], [b]) => Number(a === '') - Number(b === '') || naturalOrder(a, b))
+    .map(([, members]) => ({
+      zone: members[0]?.zone ?? null,
+      rack: members[0]?.rack ?? null,
+      agents: members.map(({ agent }) => agent),
+    }))
+}
