@@ -61,10 +61,13 @@ export const BCS_PROCESS = lesson({
       moment: arrived('POST /process'),
       title: both('CreateProcess', 'CreateProcess：创建进程'),
       text: both(
-        'The executor starts nothing itself. It gives process-daemon the packages, the working directory, the pid file and the commands; Argv, the field for arguments, stays empty in BCS’ code. The daemon will then fetch and start the program.',
-        '执行器自己不启动任何进程，而是把软件包、工作目录、pid 文件和各条命令交给 process-daemon（用于参数的 Argv 字段在 BCS 的代码中始终为空）。后者随后取得软件包并启动程序。',
+        'The executor starts nothing itself. With this call it describes the process to process-daemon, which will fetch the program and start it.',
+        '执行器自己不启动任何进程。它通过这个调用向 process-daemon 描述进程，后者随后取得程序并启动它。',
       ),
-      notes: both('Select the arrow to show the fields of ProcessInfo.', '选中这条箭头，展示 ProcessInfo 的字段。'),
+      notes: both(
+        'Select the arrow to show the fields of ProcessInfo: the packages, the working directory, the pid file and the commands. Argv, the field for arguments, stays empty in BCS’ code.',
+        '选中这条箭头，展示 ProcessInfo 的字段：软件包、工作目录、pid 文件和各条命令。用于参数的 Argv 字段在 BCS 的代码中始终为空。',
+      ),
     },
     {
       moment: arrived('GET /process/{id}/status'),

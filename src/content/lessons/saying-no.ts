@@ -209,8 +209,8 @@ export const SAYING_NO = lesson({
         ],
       },
       notes: both(
-        'Come back to the show of hands. Then try suppressing Marathon before submitting an app.',
-        '回到开头的表决。自由操作时先让 Marathon 暂停接收邀约，再提交应用。',
+        'Come back to the show of hands. Then ask why Marathon needs no such help: it suppresses and revives by itself.',
+        '回到开头的表决。然后提问：Marathon 为什么不需要这样的操作？它会自己暂停和重新接收邀约。',
       ),
     },
   ],

@@ -14,6 +14,7 @@ import { preferredFigure } from '../links/preferredView.ts'
 import { copyPendingText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
+import { openDockTab } from '../session/dock.ts'
 import { showColumnTab, togglePanel } from '../session/sidePanels.ts'
 import { lessonForSharedLink } from '../links/playingLesson.ts'
 
@@ -119,15 +120,18 @@ function openMessageSearch({ panels }: App): void {
   panels.setState(({ find }) => ({ find: { ...find, open: true } }))
 }
 
-/** Closes the topmost dialog, menu or search; else clears the selection; else stops comparing two runs. */
+/** Closes the topmost dialog, menu or search; else clears a selection; else ends a comparison or closes a chart. */
 function closeTopmost(app: App): void {
   const { panels, intents, store } = app
   const { dialog, menu, find: messageSearch } = panels.getState()
   const { selection: comparisonSelection } = comparisonStore.getState()
+  const { agent, task } = app.highlight.getState()
   if (dialog) closeDialog(panels)
   else if (menu) panels.setState({ menu: null })
   else if (messageSearch.open) panels.setState({ find: { open: false, text: '' } })
   else if (comparisonSelection) comparisonStore.setState({ selection: null })
   else if (store.getState().selection) intents.select(null)
+  else if (agent !== null || task !== null) app.highlight.clear()
   else if (store.getState().comparedWith !== null) closeComparison(app)
+  else openDockTab(null)
 }

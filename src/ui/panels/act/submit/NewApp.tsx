@@ -1,4 +1,4 @@
-/** The short form for a new app: four fields, a forecast of whether it fits, and one-click examples. */
+/** The short form for a new app: five fields, a forecast of whether it fits, and one-click examples. */
 import type { Words } from '#content/locales/words.ts'
 import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { useEditedAction } from '../../../editing/editedAction.ts'
@@ -13,6 +13,7 @@ import { whyText } from '../../explain/why/displayText.ts'
 import { APP_EXAMPLES } from './examples.ts'
 import styles from './newApp.module.css'
 import { type Amount, AMOUNTS, stepAmountField } from './shortForm.ts'
+import { HOSTNAME, ZONE } from './spread.ts'
 import { type NewAppForm, useNewApp } from './useNewApp.ts'
 
 /** Says how many of the instances fit in the cluster, or why they would wait. */
@@ -38,6 +39,28 @@ function ForecastOrError({ form, id }: { form: NewAppForm; id: string }): ReactN
       {text === '' ? null : <Icon name={isValidAndFits ? 'check' : 'warning'} />}
       {text}
     </p>
+  )
+}
+
+function SpreadField({ form }: { form: NewAppForm }): ReactNode {
+  const { t } = useWords('newApp')
+  const id = useId()
+  const nameOf = (field: string): string => {
+    if (field === HOSTNAME) return t('spread.agents')
+    return field === ZONE ? t('spread.zones') : t('spread.attribute', { name: field })
+  }
+  return (
+    <>
+      <label htmlFor={id}>{t('spread')}</label>
+      <select id={id} value={form.fields.spread} onChange={({ target }) => form.change({ spread: target.value })}>
+        <option value="">{t('spread.none')}</option>
+        {form.spreadFields.map((field) => (
+          <option key={field} value={field}>
+            {nameOf(field)}
+          </option>
+        ))}
+      </select>
+    </>
   )
 }
 
@@ -77,6 +100,7 @@ function Form(): ReactNode {
           unit={field === 'mem' && !hasTypedUnit ? t('unit') : undefined}
         />
       ))}
+      <SpreadField form={form} />
       <ForecastOrError form={form} id={messageId} />
       <div className={styles.buttons}>
         <Button variant="primary" type="submit" data-first onClick={ignoreSecondClick}>

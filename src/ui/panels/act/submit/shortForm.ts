@@ -1,12 +1,16 @@
 /** Parses and steps the fields of the short "New app" form (name, CPUs, memory, instances), and builds its app. */
+import { spreadConstraints, spreadOf } from './spread.ts'
 
 export const AMOUNTS = ['cpus', 'mem', 'instances'] as const
 export type Amount = (typeof AMOUNTS)[number]
 
-/** The fields' raw texts. `isNamed`: the user has edited the name; until then the form proposes an unused one. */
-export type ShortFields = Readonly<Record<Amount | 'name', string>> & { readonly isNamed: boolean }
+/**
+ * The fields' raw texts. `isNamed`: the user has edited the name; until then the form proposes an unused one. `spread`:
+ * the field of a constraint over whose values the instances are spread, or empty.
+ */
+export type ShortFields = Readonly<Record<Amount | 'name' | 'spread', string>> & { readonly isNamed: boolean }
 
-export const DEFAULT_SHORT_FIELDS: ShortFields = { name: '', isNamed: false, cpus: '1', mem: '512', instances: '3' }
+export const DEFAULT_SHORT_FIELDS: ShortFields = { name: '', isNamed: false, cpus: '1', mem: '512', instances: '3', spread: '' }
 
 const NAMES = ['/web', '/api', '/db', '/cache', '/worker']
 const CPU_FRACTIONS = [0.1, 0.25, 0.5]
@@ -51,17 +55,19 @@ export function stepAmountField(field: Amount, text: string, by: 1 | -1): string
 
 /** The fields that show an app; null if it has more than the form can show, besides its command. */
 export function shortFieldsOf(app: Readonly<Record<string, unknown>>): ShortFields | null {
-  const { id, cmd, cpus, mem, instances, ...others } = app
+  const { id, cmd, cpus, mem, instances, constraints, ...others } = app
+  const spread = constraints === undefined ? '' : spreadOf(constraints)?.field
   const isShort =
     typeof cmd === 'string' && Object.keys(others).length === 0 && AMOUNTS.every((key) => typeof app[key] === 'number')
-  return isShort
-    ? { name: String(id), isNamed: true, cpus: String(cpus), mem: String(mem), instances: String(instances) }
+  return isShort && spread !== undefined
+    ? { name: String(id), isNamed: true, cpus: String(cpus), mem: String(mem), instances: String(instances), spread }
     : null
 }
 
 /** Marathon's document for the fields. A value that is no number stays text, so that Marathon's rules refuse it. */
-export function appFromShortForm(fields: ShortFields, name: string): Readonly<Record<string, unknown>> {
+export function appFromShortForm(fields: ShortFields, name: string, spreadValueCount = 1): Readonly<Record<string, unknown>> {
   const amounts = AMOUNTS.map((field) => [field, parseAmountField(field, fields[field]) ?? fields[field]])
   const id = name.trim()
-  return { id: id.startsWith('/') ? id : `/${id}`, cmd: 'sleep infinity', ...Object.fromEntries(amounts) }
+  const placement = fields.spread === '' ? {} : { constraints: spreadConstraints(fields.spread, spreadValueCount) }
+  return { id: id.startsWith('/') ? id : `/${id}`, cmd: 'sleep infinity', ...Object.fromEntries(amounts), ...placement }
 }

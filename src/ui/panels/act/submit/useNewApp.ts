@@ -2,6 +2,7 @@
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
+import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch, type Session, shownMoment } from '#store/session/session.ts'
@@ -22,6 +23,7 @@ import {
   shortFieldsOf,
   unusedName,
 } from './shortForm.ts'
+import { spreadChoices, spreadOf } from './spread.ts'
 
 /** Virtual ms within which a submitted app has reached Marathon. */
 const MAX_IN_FLIGHT_MS = 1000
@@ -71,9 +73,15 @@ export function useNewApp() {
   const framework = earlier?.framework ?? frameworksOf(scenario, 'marathon')[0] ?? ''
   // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
   const taken = takenNames(edited?.session ?? page.store.getState(), { countsLater: !edited })
+  const agents = agentsStartedBy(shownMoment(edited?.session ?? page.store.getState()))
+  const spreads = new Map(spreadChoices(agents.length > 0 ? agents : scenario.agents))
+  // An edit of another field keeps the app's constraint as it is.
+  const earlierSpread = spreadOf(earlier?.app['constraints'])
+  if (earlierSpread) spreads.set(earlierSpread.field, earlierSpread.valueCount)
+  const spread = spreads.has(typed.spread) ? typed.spread : ''
   // Until the user types a name (`isNamed`), the form proposes an unused one.
-  const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
-  const definition = { ...appFromShortForm(fields, fields.name), ...(earlier && { cmd: earlier.app['cmd'] }) }
+  const fields = { ...typed, spread, name: typed.isNamed ? typed.name : proposedName(taken) }
+  const definition = { ...appFromShortForm(fields, fields.name, spreads.get(spread)), ...(earlier && { cmd: earlier.app['cmd'] }) }
   const json = JSON.stringify(definition, null, 2)
   // Validates against a Marathon without apps, because `firstError` checks for a taken name itself.
   const response = predictResponse(json, emptyMarathonView(page.store.getState(), framework), /* oldId */ null)
@@ -85,6 +93,7 @@ export function useNewApp() {
   }
   return {
     fields,
+    spreadFields: [...spreads.keys()],
     change,
     error,
     framework,

@@ -1,5 +1,4 @@
 /** The right-hand column of the main page: the cluster, and below it the tabs or the selected task or agent. */
-import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import { type ReactNode, useRef } from 'react'
 import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts'
 import { Button } from '../../../widgets/Button.tsx'
@@ -18,7 +17,7 @@ import { ONE_WAITING_HEIGHT } from './waitingInstances.ts'
 
 function AddButtons(): ReactNode {
   const app = useApp()
-  const words = useWords(DRF_TEXTS)
+  const words = useWords('drf')
   const agent = addAgentEntry(app, words)
   const trigger = (
     <Button variant="link">

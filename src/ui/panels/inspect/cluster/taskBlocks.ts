@@ -101,7 +101,7 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
     target: { kind: 'task', task: id, owner },
     isSelected: highlight.task === id,
     isDimmed: bars.isDimmed(view, owner),
-    isTrouble: hasTrouble(marks),
+    isTrouble: hasTrouble(marks) && bar.height >= bars.MIN_LABELLED_HEIGHT,
     animatesFromKey: bars.waitingKey(owner, bar.measure), // A new task moves in from its waiting instance.
   }
 }
@@ -131,7 +131,8 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
 
 /** Replaces the labels of a group's boxes with that of its merged box, centred across them. */
 function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged }: Box): Box[] {
-  if (merged.label === undefined) return boxes
+  // A mere count would hide blocks that are wide enough to be counted.
+  if (merged.label === undefined || merged.label.startsWith('×')) return boxes
   const [width, height] = [bars.labelWidth(merged.label), OVERLAY_HEIGHT]
   const rect = { x: merged.x + (merged.width - width) / 2, y: merged.y + (merged.height - height) / 2, width, height }
   return [...boxes.map((box) => ({ ...box, label: undefined })), { ...merged, ...rect, isOverlay: true }]

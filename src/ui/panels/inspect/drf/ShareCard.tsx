@@ -121,6 +121,7 @@ export function ShareCard(props: CardProps): ReactNode {
   const color = useOwnerColor()({ framework, app: null })
   const roleIndex = sorterPath.findIndex(({ name }) => name === entry.role)
   const amounts = shownAmounts(order, entry)
+  const hasOwnRoleName = entry.role !== framework && entry.role !== '*'
   const badge = badgeOf(view, entry)
   const notes = [
     ...sorterPath
@@ -139,7 +140,8 @@ export function ShareCard(props: CardProps): ReactNode {
       aria-label={`${index + 1}. ${frameworkName(framework)}${words.colon}${facts.filter(Boolean).join('; ')}`}
     >
       <div className={styles.head}>
-        <b>{frameworkName(framework)}</b> <span>{badge}</span>
+        <b>{frameworkName(framework)}</b> {hasOwnRoleName ? <i>{words.t('role', { role: entry.role })}</i> : null}{' '}
+        <span>{badge}</span>
       </div>
       {amounts.map((amount) => (
         <ResourceRow key={amount.resource} view={view} entry={entry} amount={amount} />

@@ -1,6 +1,5 @@
 /** One machine as a line: who keeps it, its states as dots, and the current one. A click opens its chart. */
 import { sameJson } from '#base/json.ts'
-import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateMeaning } from '#derive/charts/meanings.ts'
 import { NOT_BEGUN, type Strip, type StripStop, VANISHED } from '#derive/charts/strips.ts'
@@ -17,7 +16,7 @@ const instanceName = (id: string): string => shortTaskId(id).replace(/^.{2,}(.{1
 type NamedStop = StripStop & { readonly name: string; readonly meaning: string }
 
 function describe(words: Words, { kind, subject, keeper }: Strip, state: string) {
-  const { t } = words.with(MACHINE_TEXTS)
+  const { t } = words.with('machine')
   const isItself = subject === 'itself'
   if (state === NOT_BEGUN)
     return isItself
@@ -39,7 +38,7 @@ interface StripProps {
 }
 
 function UnmemoizedStrip({ strip, instance, isChanged, isOpen }: StripProps): ReactNode {
-  const words = useWords(MACHINE_TEXTS)
+  const words = useWords('machine')
   const { t } = words
   const ownerColor = useOwnerColor()
   const { id, keeper, subject } = strip
@@ -76,7 +75,11 @@ function UnmemoizedStrip({ strip, instance, isChanged, isOpen }: StripProps): Re
           />
         ))}
       </span>
-      <span className={styles.state} data-begun={current.state !== NOT_BEGUN} data-failure={current.isTrouble || undefined}>
+      <span
+        className={styles.state}
+        data-begun={current.state !== NOT_BEGUN}
+        data-failure={current.isTrouble || undefined}
+      >
         {current.name}
       </span>{' '}
       <span className={styles.meaning}>
