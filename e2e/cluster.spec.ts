@@ -83,6 +83,18 @@ test('the keyboard selects a task and kills it, and an agent is drained', async 
   await expect(cluster.agent('agent-4')).toBeVisible({ timeout: 40_000 })
 })
 
+test('an agent keeps the focus when Enter opens its card, and Escape closes the card', async ({ mesoscope, page }) => {
+  const cluster = new Cluster(mesoscope)
+  await cluster.open({ ...THREE_APPS, actions: [submit(12_000, web)] })
+  await cluster.seek(20_000)
+  await cluster.agent('agent-2').press('Enter')
+  await expect(page.locator('[data-agent-editor=agent-2]')).toBeVisible()
+  await expect(cluster.agent('agent-2')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(page.locator('[data-agent-editor]')).toHaveCount(0)
+  await expect(cluster.agent('agent-2')).toBeFocused()
+})
+
 test('many agents are groups that open into tiles', async ({ mesoscope }) => {
   const cluster = new Cluster(mesoscope)
   await cluster.open({ ...THREE_APPS, agents: agents(200), actions: [submit(3000, web)], untilMs: 9000 })

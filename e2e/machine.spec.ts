@@ -90,6 +90,8 @@ test('the strips are in view below the cluster, follow a step, and open their ch
   await expect(back).toBeInViewport({ ratio: 1 })
   await back.click()
   await expect(page.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', 'Provisioned')
+  await page.keyboard.press('Escape')
+  await expect(strips.first()).toBeVisible()
 })
 
 test('a lane head of the Overview opens its state chart', async ({ mesoscope, page }) => {

@@ -10,7 +10,7 @@ export default {
   'order.at': 'Before {agent} was offered, at {s} s',
   'order.list': 'Shares of the frameworks',
   gets: '{framework} is offered {amount} of {agent}.',
-  'role': 'role {role}',
+  role: 'role {role}',
   'why.share': '{first} has the lower dominant share: {a}, against {b} for {second}.',
   'why.weighted': 'Divided by weight, {first} has the lower share: {a}, against {b} for {second}.',
   'why.count': 'It is a tie with {second}; {first} has had fewer allocations ({a} against {b}).',

@@ -34,7 +34,7 @@ export default {
   'error.noCpus': 'An app needs at least 0.001 CPUs.',
   'error.refused': 'Marathon would refuse this. {refusal}',
   fitsBoth: 'Both fit.',
-  'spread': 'Spread',
+  spread: 'Spread',
   'spread.none': 'no, wherever they fit',
   'spread.agents': 'over the agents',
   'spread.zones': 'over the zones',

@@ -9,7 +9,7 @@ export default {
   'order.at': '{s} 秒发出 {agent} 的邀约之前',
   'order.list': '各框架的份额',
   gets: '{framework} 得到{agent}的邀约：{amount}。',
-  'role': '角色 {role}',
+  role: '角色 {role}',
   'why.share': '{first} 的主导份额为 {a}，低于 {second} 的 {b}。',
   'why.weighted': '除以权重后，{first} 的主导份额（{a}）低于 {second}（{b}）。',
   'why.count': '与 {second} 持平；{first} 获得分配的次数更少（{a} 比 {b}）。',

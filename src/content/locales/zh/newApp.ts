@@ -33,7 +33,7 @@ export default {
   'error.noCpus': '应用至少需要 0.001 个 CPU。',
   'error.refused': 'Marathon 会拒绝它。{refusal}',
   fitsBoth: '两个实例都放得下。',
-  'spread': '分散',
+  spread: '分散',
   'spread.none': '不分散，放得下就行',
   'spread.agents': '分散到各代理节点',
   'spread.zones': '分散到各可用区',

@@ -10,7 +10,14 @@ export type Amount = (typeof AMOUNTS)[number]
  */
 export type ShortFields = Readonly<Record<Amount | 'name' | 'spread', string>> & { readonly isNamed: boolean }
 
-export const DEFAULT_SHORT_FIELDS: ShortFields = { name: '', isNamed: false, cpus: '1', mem: '512', instances: '3', spread: '' }
+export const DEFAULT_SHORT_FIELDS: ShortFields = {
+  name: '',
+  isNamed: false,
+  cpus: '1',
+  mem: '512',
+  instances: '3',
+  spread: '',
+}
 
 const NAMES = ['/web', '/api', '/db', '/cache', '/worker']
 const CPU_FRACTIONS = [0.1, 0.25, 0.5]
@@ -65,7 +72,11 @@ export function shortFieldsOf(app: Readonly<Record<string, unknown>>): ShortFiel
 }
 
 /** Marathon's document for the fields. A value that is no number stays text, so that Marathon's rules refuse it. */
-export function appFromShortForm(fields: ShortFields, name: string, spreadValueCount = 1): Readonly<Record<string, unknown>> {
+export function appFromShortForm(
+  fields: ShortFields,
+  name: string,
+  spreadValueCount = 1,
+): Readonly<Record<string, unknown>> {
   const amounts = AMOUNTS.map((field) => [field, parseAmountField(field, fields[field]) ?? fields[field]])
   const id = name.trim()
   const placement = fields.spread === '' ? {} : { constraints: spreadConstraints(fields.spread, spreadValueCount) }

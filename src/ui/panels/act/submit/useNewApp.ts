@@ -81,7 +81,10 @@ export function useNewApp() {
   const spread = spreads.has(typed.spread) ? typed.spread : ''
   // Until the user types a name (`isNamed`), the form proposes an unused one.
   const fields = { ...typed, spread, name: typed.isNamed ? typed.name : proposedName(taken) }
-  const definition = { ...appFromShortForm(fields, fields.name, spreads.get(spread)), ...(earlier && { cmd: earlier.app['cmd'] }) }
+  const definition = {
+    ...appFromShortForm(fields, fields.name, spreads.get(spread)),
+    ...(earlier && { cmd: earlier.app['cmd'] }),
+  }
   const json = JSON.stringify(definition, null, 2)
   // Validates against a Marathon without apps, because `firstError` checks for a taken name itself.
   const response = predictResponse(json, emptyMarathonView(page.store.getState(), framework), /* oldId */ null)

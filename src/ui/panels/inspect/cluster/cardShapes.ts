@@ -27,7 +27,7 @@ export interface CardShape {
 }
 
 export const TALLEST_CARD: CardShape = { padding: 6, title: 21, cpus: 26, thin: 16, gap: 6 }
-export const LOWEST_CARD: CardShape = { padding: 2, title: 0, cpus: 18, thin: 4, gap: 2 }
+export const LOWEST_CARD: CardShape = { padding: 2, title: 0, cpus: 18, thin: 4, gap: 1 }
 export const CARD_SHAPES: readonly CardShape[] = [
   TALLEST_CARD,
   { padding: 4, title: 19, cpus: 22, thin: 15, gap: 4 },
@@ -68,7 +68,8 @@ export function cardLayout(view: ClusterView, shape: CardShape, sideNotes: reado
   const hasAmounts = shape.thin >= TEXT_LINE_HEIGHT - 1
   const column = (textPx = 0) => (textPx > 0 ? Math.ceil(Math.min(textPx, width * MAX_SIDE_FRACTION)) + LABEL_GAP : 0)
   const sizes = [...new Set(agents.map(({ total }) => total)), ...waiting.map(({ need }) => need)]
-  const amountWidth = (size: Amounts) => max(measures, (measure) => textWidth(amountText(words, measure, size[measure])))
+  const amountWidth = (size: Amounts) =>
+    max(measures, (measure) => textWidth(amountText(words, measure, size[measure])))
   const amountsPx = hasAmounts ? Math.max(MIN_AMOUNT_WIDTH, max(sizes, amountWidth) ?? 0) : 0
   const leftPx = shape.title > 0 ? amountsPx : max(agents, ({ id }) => textWidth(id) * TITLE_WIDTH_FACTOR)
   const left = SIDE_PADDING + column(leftPx)

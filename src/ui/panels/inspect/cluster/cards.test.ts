@@ -10,11 +10,11 @@ function sceneOf(agents, app, room) {
     version: 1,
     agents: agents.map((agent) => ({ resources: 'cpus:16;mem:8192;ports:[31000-32000]', ...agent })),
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
-    actions: [{ atMs: 1000, do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 99', ...app } }],
-    untilMs: 10_000,
+    actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 99', ...app } }],
+    untilMs: 20_000,
   })
   const { trace } = simulate(scenario)
-  const model = clusterModel({ trace, scenario, ordinal: trace.count - 1, at: 10_000 }, null)
+  const model = clusterModel({ trace, scenario, ordinal: trace.count - 1, at: 20_000 }, null)
   const highlight = { owner: null, task: null, agent: null }
   return cardsScene({ ...model, words: wordsFor('en', 'cluster'), color: () => '', highlight, width: 290, room })
 }
@@ -44,6 +44,7 @@ it('groups the agents by zone and rack', () => {
     { id: 'z1', attributes: { rack_id: '7' }, domain: { region: 'eu', zone: 'west' } },
     { id: 'b2', attributes: { rack: 'b', track: 'fast' } },
   ]
-  const texts = textsOf(sceneOf(agents, { cpus: 1 }, Infinity)).filter((text) => !/CPU|GB|declined/.test(text))
+  const { labels } = sceneOf(agents, { cpus: 1 }, Infinity)
+  const texts = textsOf({ labels: labels.filter(({ tone }) => tone === 'title' || tone === 'strong') })
   expect(texts).toEqual(['Rack b', 'b1', 'b2', 'Zone west, Rack 7', 'z1', 'No rack or zone', 'plain'])
 })

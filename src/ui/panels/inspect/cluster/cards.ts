@@ -79,7 +79,8 @@ function headLabels(view: ClusterView, layout: CardLayout, agent: AgentView, not
   const nameRoom = title > 0 ? end - SIDE_PADDING - shortestPx : left - SIDE_PADDING - LABEL_GAP
   const name = truncate(agent.id, nameRoom / TITLE_WIDTH_FACTOR)
   const noteRoom = end - LABEL_GAP - (title > 0 ? SIDE_PADDING + textWidth(name) * TITLE_WIDTH_FACTOR : right)
-  const text = forms.find((form) => textWidth(form) <= noteRoom) ?? (note?.short && truncate(forms.at(-1) ?? '', noteRoom))
+  const text =
+    forms.find((form) => textWidth(form) <= noteRoom) ?? (note?.short && truncate(forms.at(-1) ?? '', noteRoom))
   const labels: Label[] = [{ key, x: SIDE_PADDING, y, text: name, tone: 'title' }]
   const color = note?.offeredTo === undefined ? undefined : view.color({ framework: note.offeredTo, app: null })
   if (text) labels.push({ key: `${key} state`, x: end, y, text, anchor: 'end', tone: note?.tone, color })
@@ -97,8 +98,10 @@ function agentCard(view: ClusterView, layout: CardLayout, agent: AgentView, note
     const amount = { key: bar.key, x: SIDE_PADDING, y: bar.y + bar.height / 2, text }
     return { height: bar.rowHeight, boxes: agentBar(view, bar, agent), labels: layout.hasAmounts ? [amount] : [] }
   })
+  // What passes in the course of a launch stays in the name's line, so that the cards keep their height.
+  const isPassing = (note: Note): boolean => note.short !== undefined && !note.tone && agent.status === 'active'
   const noteRows = (layout.title > 0 || isOpen ? notes : [])
-    .filter((note) => note !== saidInFull && (view.showsAllNotes || !note.isMinor))
+    .filter((note) => note !== saidInFull && (view.showsAllNotes || (!note.isMinor && (isOpen || !isPassing(note)))))
     .map(({ text, tone }, n) => paragraph({ key: `${key} note ${n}`, x: SIDE_PADDING, text, tone }, width))
   const rows = shifted(stackVertically([...barRows, ...noteRows]), 0, layout.title)
   const body = shifted({ ...rows, labels: [...labels, ...rows.labels] }, 0, layout.padding)

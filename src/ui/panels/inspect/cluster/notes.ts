@@ -70,7 +70,12 @@ function activityNotes(words: ClusterWords, model: ClusterModel, agent: AgentVie
   return agent.offeredTo.map(([id, amounts]) => {
     const framework = frameworkName(id)
     const short = [...(agent.offeredTo.length === 1 ? [t('bar.offeredTo', { framework })] : []), t('bar.offered')]
-    return { text: t('note.offered', { amount: offerText(words, amounts), framework }), isMinor: true, short, offeredTo: id }
+    return {
+      text: t('note.offered', { amount: offerText(words, amounts), framework }),
+      isMinor: true,
+      short,
+      offeredTo: id,
+    }
   })
 }
 

@@ -45,7 +45,8 @@ function withSmallTasksWidened(bar: bars.Bar, tasks: readonly TaskView[], total:
   const isSmall = (amount: number): boolean => (amount / total) * length < COUNTABLE.px
   const small = amounts.filter(isSmall)
   const smallPx = small.length * COUNTABLE.px
-  if (small.length === 0 || smallPx > length * COUNTABLE.maxFraction || sum(amounts) > total + ROUNDING_ERROR) return bar
+  if (small.length === 0 || smallPx > length * COUNTABLE.maxFraction || sum(amounts) > total + ROUNDING_ERROR)
+    return bar
   const pxPerUnit = (length - smallPx) / (total - sum(small))
   const ends = bars.endToEnd(amounts, (amount) => amount).map(({ to }) => to)
   const xs = bars.endToEnd(amounts, (amount) => (isSmall(amount) ? COUNTABLE.px : amount * pxPerUnit), left)
@@ -122,7 +123,10 @@ function mergedBox(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[],
     ...rect,
     variant: variantOf(representative.state, marks),
     color: view.color(owner),
-    label: bars.firstTextThatFits([...withVersion, nameWithCount, instanceCount > 1 ? `× ${instanceCount}` : ownerName(owner)], rect),
+    label: bars.firstTextThatFits(
+      [...withVersion, nameWithCount, instanceCount > 1 ? `× ${instanceCount}` : ownerName(owner)],
+      rect,
+    ),
     tip: nameWithCount,
     target: { kind: 'owner', owner },
     isDimmed: bars.isDimmed(view, owner),
