@@ -21,13 +21,12 @@ export function PremiseText(): ReactNode {
 }
 
 export function Premise(): ReactNode {
-  const { t, lang } = useWords('premises')
+  const { lang } = useWords()
   const title = useBranch(({ document }) => titleOf(document, lang))
   return (
     <div className={styles.text}>
       <h2>{title}</h2>
       <PremiseText />
-      <small>{t('begin')}</small>
     </div>
   )
 }

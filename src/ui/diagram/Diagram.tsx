@@ -71,6 +71,7 @@ export function Diagram(props: DiagramProps): ReactNode {
   )
   const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
   const listed = withChapterBelow(chapters, openChapterId, props.continuedBelow ?? null)
+  const emphasis = body && emphasize(body, props, isSelectionNew)
   return (
     <Sequence
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
@@ -85,12 +86,14 @@ export function Diagram(props: DiagramProps): ReactNode {
         ...(isOverview ? {} : headerHandlers(props)),
         statusOf: laneStatuses(words, props, ordinal),
         subjects: lessonLanes,
+        activeLanes: emphasis?.activeLanes,
         states: body ? lessonStates.map(body.markOf) : [],
         onLane,
       }}
       rows={
-        body && {
-          ...emphasize(body, props, isSelectionNew),
+        body &&
+        emphasis && {
+          ...emphasis,
           ...rowHandlers(props),
           subjects: [...lessonRecords, ...lessonStates],
           transition,

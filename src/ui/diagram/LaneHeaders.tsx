@@ -9,7 +9,7 @@
  */
 import type { Lane, StateMark } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import { Fragment, type MouseEvent, type ReactNode } from 'react'
+import { type CSSProperties, Fragment, type MouseEvent, type ReactNode } from 'react'
 import { Term } from '../caption/Term.tsx'
 import { useWords } from '../widgets/context.ts'
 import { MenuButton } from '../widgets/Menu.tsx'
@@ -24,6 +24,7 @@ const MAX_MENU_ENTRIES = 30
 const MAX_UNBROKEN_CHARS = 9
 /** A head narrower than this gets a smaller font. */
 const NARROW_COLUMN_PX = 84
+const MARGIN_PX = 2
 
 export interface LaneHeadersProps {
   readonly columns: Columns
@@ -31,6 +32,8 @@ export interface LaneHeadersProps {
   readonly colorOf: (owner: Owner | null) => string
   /** Ids of the lanes that a guided lesson highlights. */
   readonly subjects?: readonly string[] | undefined
+  /** Ids of the current row's sender and receiver, whose heads light up. */
+  readonly activeLanes?: readonly string[] | undefined
   /** State changes that the lesson highlights. Each is named in the header of its lane. */
   readonly states?: readonly StateMark[]
   /** A click on the name of a program. */
@@ -48,6 +51,9 @@ export function LaneHeaders(props: LaneHeadersProps): ReactNode {
       className={styles.heads}
       style={{ paddingLeft: timeColumnPx }}
       aria-label={t('lanes')}
+      data-brief={
+        (!props.onLaneMenu && !props.states?.length && heads.every(({ kind }) => kind === 'single')) || undefined
+      }
       data-tight={(columnWidth < NARROW_COLUMN_PX && timeColumnPx === 0) || undefined}
     >
       {heads.map((head) => (
@@ -60,27 +66,28 @@ export function LaneHeaders(props: LaneHeadersProps): ReactNode {
 type HeadProps = LaneHeadersProps & { readonly head: Head }
 type ColumnProps = HeadProps & { readonly column: Column; readonly statusText: string }
 
-/** From top to bottom: a coloured bar, the program's name, and a label for each of its columns. */
+/** A box as in the story, with the program's name and a label for each of its columns. */
 function ProgramHead(props: HeadProps): ReactNode {
   const { t } = useWords('overview')
-  const { head, columns, statusOf, colorOf, subjects: lessonLanes, onLane } = props
+  const { head, columns, statusOf, colorOf, subjects: lessonLanes, activeLanes = [], onLane } = props
   const { kind, lane } = head
   const { role, framework } = lane // `role` is the kind of program, not a Mesos role.
   const status = statusOf(lane, kind)
   const color = role === 'scheduler' ? colorOf({ framework: framework ?? '', app: null }) : `var(--lane-${role})`
-  const isAllDown = status.outage === 'all'
+  const isActive = head.columns.some(({ x }) => activeLanes.some((id) => columns.x(id) === x))
   const sharedNameKey = `lane.shared.${role as 'agent'}` as const // Only roles with several programs have this text.
   const name = kind === 'shared' ? t(sharedNameKey, { count: head.programs.length }) : lane.programName
   const isUnfolded = kind === 'unfolded'
   const width = columns.columnWidth * head.columns.length
   return (
     <li
-      style={{ width }}
+      style={{ width: width - 2 * MARGIN_PX, marginInline: MARGIN_PX, '--tone': color } as CSSProperties}
+      data-head={role}
+      data-active={isActive || undefined}
       data-narrow={width < NARROW_COLUMN_PX || undefined}
       {...(isUnfolded ? {} : laneAttributes(head.columns[0] as Column, lessonLanes))}
       data-down={status.outage}
     >
-      <i style={{ background: isAllDown ? 'var(--trouble)' : color }} data-wide={isUnfolded || undefined} />
       <div className={styles.program}>
         <Term id={role} onClick={() => onLane?.(lane)}>
           <b>

@@ -63,7 +63,7 @@ function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): Rea
     fromMs,
     heightOf: props.heightOf,
     widthOf: textMeasurer('600 13px'),
-    plainWidthOf: textMeasurer('500 13px'),
+    plainWidthOf: textMeasurer('400 13px'),
     smallWidthOf: textMeasurer('600 12px'),
     timeText: (ms) => words.t('time.s', { s: times === 'all' ? words.seconds(ms) : words.number(ms / 1000, 0) }),
     markersAfter: (row) =>

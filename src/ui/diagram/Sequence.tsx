@@ -11,8 +11,9 @@ import { type ReactNode, useMemo, useRef } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { Chapters, type ChaptersProps } from './Chapters.tsx'
-import { type Column, fitColumns, NARROW_PX } from './columns.ts'
+import { type Column, fitColumns, lifelineLeft, NARROW_PX } from './columns.ts'
 import styles from './diagram.module.css'
+import headStyles from './heads.module.css'
 import { LaneHeaders, type LaneHeadersProps } from './LaneHeaders.tsx'
 import { Rows, type RowsProps } from './Rows.tsx'
 import { focusRowsOnArrowKey } from './useRowEvents.ts'
@@ -82,7 +83,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
       data-export={fixedWidth === undefined ? undefined : ''}
     >
       <LaneHeaders {...headers} columns={layout} colorOf={colorOf} />
-      <div className={styles.area} ref={area}>
+      <div className={styles.area} style={{ background: lifelinesBehind(layout.all) }} ref={area}>
         <Chapters {...props} linesInView={linesInView}>
           {rows && width > 0 ? (
             <Rows
@@ -94,7 +95,20 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
           ) : null}
         </Chapters>
       </div>
+      {props.chapters.length === 0 && !isBusy && fixedWidth === undefined ? <HowToBegin /> : null}
       {children}
     </section>
   )
+}
+
+function HowToBegin(): ReactNode {
+  const { t } = useWords('premises')
+  return <p className={headStyles.begin}>{t('begin')}</p>
+}
+
+/** A background with the lifelines, so that they also run where no row is. */
+function lifelinesBehind(columns: readonly Column[]): string {
+  const line = 'linear-gradient(var(--lifeline), var(--lifeline))'
+  const layers = columns.map((column) => `${line} ${lifelineLeft(column)}px 0 / 1px 256px repeat-y local`)
+  return [...layers, 'var(--canvas)'].join(', ')
 }

@@ -3,7 +3,7 @@
  * an arrow, and a mark a state label on a lifeline. `row.records` are the indexes of the row's trace records.
  */
 import type { DiagramRow } from '#derive/diagram/types.ts'
-import { sideOfMark } from './markLayout.ts'
+import { lifelineLeft } from './columns.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
 import type { PlacedRow } from './rowStack.ts'
 import { HEAD_PX, labelShapes } from './rowShapes.ts'
@@ -11,9 +11,12 @@ import type { Emphasis, Scene } from './drawRows.ts'
 
 export function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): readonly SvgNode[] {
   const { layout, columns } = scene
-  const bands = layout.rows.flatMap(({ top, height }, i) => {
+  const bands = layout.rows.flatMap(({ top, height, hops }, i) => {
     const box = { x: 3, y: top, width: Math.max(0, columns.width - 6), height, rx: 6 }
-    return emphases[i]?.current || emphases[i]?.marked ? [svgNode('rect', { class: 'band', ...box })] : []
+    // A current row with arrows has a glow along them instead.
+    const { current, marked } = emphases[i] ?? {}
+    if (!marked && !(current && hops.length === 0)) return []
+    return [svgNode('rect', { class: marked ? 'band marked' : 'band', ...box })]
   })
   const frames = layout.frames.map(({ left, right, top, bottom, label }) =>
     svgNode('g', { class: 'frame' }, [
@@ -32,8 +35,9 @@ function lifelines({ columns, layout, downSince }: Scene): readonly SvgNode[] {
   return columns.all.flatMap((column) => {
     const since = downSince(column) ?? Infinity
     const end = layout.rows.find(({ row }) => (row.records[0] ?? -1) >= since)?.top ?? layout.height
-    const alive = svgNode('path', { class: 'lifeline', d: `M${column.x},0V${end}` })
-    const down = svgNode('path', { class: 'lifeline down', d: `M${column.x},${end}V${layout.height}` })
+    const x = lifelineLeft(column) + 0.5
+    const alive = svgNode('path', { class: 'lifeline', d: `M${x},0V${end}` })
+    const down = svgNode('path', { class: 'lifeline down', d: `M${x},${end}V${layout.height}` })
     return end < layout.height ? [alive, down] : [alive]
   })
 }
@@ -44,7 +48,7 @@ function slopes(scene: Scene): readonly SvgNode[] {
   return rows.flatMap(({ row, top, y, hops }) =>
     hops.flatMap(({ hop, senderX, tipX, direction }) => {
       if (hop.sentAfter === undefined || hop.fate !== 'arrived') return []
-      const [x0, y0] = slopeStart(rows[hop.sentAfter - scene.first], senderX, direction)
+      const [x0, y0] = slopeStart(rows[hop.sentAfter - scene.first], senderX)
       const [x1, y1] = [tipX - direction * HEAD_PX, top + y]
       const middle = (x0 + x1) / 2
       const line = svgNode('path', { class: 'line', d: `M${x0},${y0}C${middle},${y0} ${middle},${y1} ${x1},${y1}` })
@@ -56,10 +60,10 @@ function slopes(scene: Scene): readonly SvgNode[] {
 }
 
 /** A slope starts at the sender's mark in `row`, or else under that row; at the top if the row is not drawn. */
-function slopeStart(row: PlacedRow | undefined, senderX: number, direction: number): readonly [x: number, y: number] {
+function slopeStart(row: PlacedRow | undefined, senderX: number): readonly [x: number, y: number] {
   if (!row) return [senderX, 0]
   const mark = row.marks.find(({ x }) => x === senderX)
-  return mark ? [sideOfMark(mark, direction), row.top + row.y] : [senderX, row.top + row.height + 1]
+  return mark ? [mark.ringX, row.top + row.y] : [senderX, row.top + row.height + 1]
 }
 
 export const colorOfRow = (row: DiagramRow, { colorOf }: Scene): string =>

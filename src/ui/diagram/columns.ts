@@ -111,3 +111,6 @@ function headKind(programCount: number, laneCount: number, columnCount: number):
   if (laneCount === 1) return 'single'
   return columnCount === 1 ? 'folded' : 'unfolded'
 }
+
+/** The pixel in which a lifeline is drawn, by the rows and by the area around them. */
+export const lifelineLeft = ({ x }: Column): number => Math.floor(x - 0.5)

@@ -82,8 +82,8 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
     })
 }
 
-function attributesOf({ row, top }: PlacedRow, emphasis: Emphasis, scene: Scene) {
-  const flags = Object.entries({ ...emphasis, trouble: row.isTrouble, bold: isBold(emphasis) })
+function attributesOf({ row, top, hops }: PlacedRow, emphasis: Emphasis, scene: Scene) {
+  const flags = Object.entries({ ...emphasis, trouble: row.isTrouble, bold: isBold(emphasis), banded: !hops[0] })
   return {
     role: 'button',
     class: ['row', row.shape, ...flags.filter(([, isSet]) => isSet).map(([name]) => name)].join(' '),

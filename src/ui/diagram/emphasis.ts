@@ -43,13 +43,15 @@ export function emphasize(rows: DiagramBody, highlights: Highlights, isSelection
   const isComparison = highlights.marked !== undefined
   // Normally the newest row stands out as the current one, but it must not distract from a lesson or a comparison.
   const highlightsNewest = lessonIndexes.length === 0 && !isComparison && !highlights.isAside
+  // A selected row takes its place.
+  const currentIndex = highlightsNewest && selectedIndex === undefined ? rows.newest : -1
 
   const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
     const isSelected = selectedRowId ? row.id === selectedRowId : index === selectedIndex
     const isRelated = showsAnyOf(row, related)
     const isUnrelated = related !== undefined && !isRelated
     return {
-      current: highlightsNewest ? index === rows.newest : lessonIndexes.includes(index),
+      current: index === currentIndex || lessonIndexes.includes(index),
       selected: isSelected,
       marked: differenceIndexes.includes(index),
       subject: lessonIndexes.includes(index),
@@ -73,7 +75,9 @@ export function emphasize(rows: DiagramBody, highlights: Highlights, isSelection
     return isSelectionNew ? { ...newestTarget, align: 'nearest' } : newestTarget
   }
 
-  return { emphasisOf, target: chooseScrollTarget() }
+  const strongIndex = selectedIndex ?? lessonIndexes.at(-1) ?? currentIndex
+  const [strongRow] = strongIndex < 0 ? [] : rows.slice(strongIndex, strongIndex + 1)
+  return { emphasisOf, target: chooseScrollTarget(), activeLanes: strongRow ? endsOf(strongRow) : [] }
 }
 
 /** The indexes of the rows that show these records. Records without a row are skipped. */
@@ -89,4 +93,9 @@ function showsAnyOf(row: DiagramRow, records: ReadonlySet<number> | undefined): 
 function scrollTarget(rows: DiagramBody, indexes: readonly number[], align: ScrollTarget['align']): ScrollTarget {
   const [from, to] = [Math.min(...indexes), Math.max(...indexes)]
   return { from, to, align, key: `${from} ${to} ${rows.count} ${align}` }
+}
+
+/** The lanes of a row's first sender and last receiver, or the one lane of a timer or note. */
+function endsOf({ hops, lane }: DiagramRow): readonly string[] {
+  return [hops[0]?.from, hops.at(-1)?.to, lane].filter((id) => typeof id === 'string')
 }

@@ -75,6 +75,8 @@ it('keeps the number of every hop of a status on a phone', () => {
   const space = { columns, widthOf, plainWidthOf: widthOf, smallWidthOf: (words) => words.length * 6.2, times: 'none' }
   const [row] = layoutRows([{ shape: 'status', label: 'running', hops, marks }], space).rows
   expect(row.hops.map(({ step }) => step)).toEqual([9, 10, 11, 12])
+  expect(row.marks.map(({ text }) => text)).toEqual(['', ''])
+  for (const { tailX, tipX } of row.hops) expect(Math.abs(tipX - tailX)).toBeGreaterThan(50)
 })
 
 const lane = fc.constantFrom(...LANES.map(({ id }) => id))
@@ -100,7 +102,7 @@ const anyRow = fc
     marks: state ? [{ ...state, lane: to }] : [],
   }))
 
-it('keeps labels and marks inside their row and apart, and arrows pointing at their receiver', () => {
+it('keeps labels and marks inside their row and apart, and arrows whole and pointing at their receiver', () => {
   fc.assert(
     fc.property(fc.array(anyRow, { maxLength: 8 }), fc.integer({ min: 320, max: 1200 }), (rows, width) => {
       const columns = fitColumns(LANES, { ...FIT, width })
@@ -128,7 +130,8 @@ it('keeps labels and marks inside their row and apart, and arrows pointing at th
         }
         expect(label.lines.map((line) => line.text).join('')).toContain(row.label)
         for (const { senderX, receiverX, tailX, tipX } of hops)
-          expect(Math.sign(tipX - tailX)).toBe(Math.sign(receiverX - senderX))
+          expect([tailX, Math.abs(tipX - receiverX) <= 4]).toEqual([senderX, true])
+        for (const { direction, tailX, tipX } of hops) expect(Math.sign(tipX - tailX)).toBe(direction)
         expect(top + height).toBeLessThanOrEqual(layout.rows[k + 1]?.top ?? layout.height)
       })
     }),

@@ -2,15 +2,15 @@
  * Builds the SVG elements of one row of the sequence diagram, at any point of its animation:
  *
  *     12.5 s        launches /web                        the time and the label
- *              (6)───────────────▶ ( task staging )      a badge with the step of the launch, a hop, and a mark
+ *              (6)──────────────────▶○ task staging      a badge with the step of the launch, a hop, and a mark
  *
- * A hop is an arrow, and its `fate` says whether the message arrived. A mark is a pill that names a new state. The row
+ * A hop is an arrow, and its `fate` says whether the message arrived. A mark is a ring that names a new state. The row
  * comes with all positions, in px from its top left corner; `y` is the vertical position of its arrows.
  */
 import { clamp } from '#base/clamp.ts'
 import type { DiagramHop } from '#derive/diagram/types.ts'
 import type { Columns } from './columns.ts'
-import { BADGE_RADIUS, MARK_LINE_PX, type PlacedHop, type PlacedMark } from './markLayout.ts'
+import { BADGE_RADIUS, MARK_TEXT_PX, type PlacedHop, type PlacedMark, RING_RADIUS } from './markLayout.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
 import { EDGE_PX, type Label, LINE_PX, SYMBOL_PX } from './rowLayout.ts'
 import type { PlacedRow } from './rowStack.ts'
@@ -23,7 +23,7 @@ export const HEAD_PX = 9
 const MIN_ARROW_PX = 20
 const TIME_WIDTH_PX = 60
 /** Where the baseline of a text lies, relative to the box or line that it belongs to. */
-const BASELINE_PX = { belowLabelTop: 12, belowMarkTop: 13, belowArrow: 4, belowBadgeCentre: 4.2, aboveRowBottom: 5 }
+const BASELINE_PX = { belowLabelTop: 12, belowArrow: 4, belowBadgeCentre: 4.2, aboveRowBottom: 5 }
 const HALF_SPACE_PX = 1.7
 
 /** A placed row with its name for screen readers. A highlighted row is bold. */
@@ -73,7 +73,7 @@ function timeShapes({ time, label, y, height }: PlacedRow, { gutter }: Columns):
 }
 
 /** The hops of a row travel one after the other. */
-function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode[] {
+function arrowShapes({ hops, y, isBold }: PaintedRow, progress: number): readonly SvgNode[] {
   const timePerHop = ARROW_PHASE / hops.length
   return hops.flatMap((placedHop, i) => {
     const flown = progressInInterval(progress, i * timePerHop, timePerHop)
@@ -81,12 +81,13 @@ function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode
     const followsHopInFlight = hops.slice(0, i).some(({ hop }) => hop.fate === 'sent')
     if (awaitsItsTurn || followsHopInFlight) return []
     const attributes = { key: `hop ${i}`, class: placedHop.hop.fate === 'unseen' ? 'hop assumed' : 'hop' }
-    return [svgNode('g', attributes, hopShapes(placedHop, y, flown))]
+    return [svgNode('g', attributes, hopShapes(placedHop, y, flown, isBold))]
   })
 }
 
 /** An arrow that grows as `flown` goes from 0 to 1. `direction` is 1 if it points right, and -1 if left. */
-function hopShapes({ hop, direction, tailX, tipX, step }: PlacedHop, y: number, flown: number): readonly SvgNode[] {
+function hopShapes(placed: PlacedHop, y: number, flown: number, hasGlow: boolean): readonly SvgNode[] {
+  const { hop, direction, tailX, tipX, step } = placed
   // A message that was sent in an earlier row needs only its tip, because `backgroundShapes.ts` draws its sloping line.
   if (hop.sentAfter !== undefined && hop.fate === 'arrived') return [tipShape(tipX, y, direction, hop.fate)]
   const initialTipX = tailX + direction * Math.min(MIN_ARROW_PX, Math.abs(tipX - tailX))
@@ -95,6 +96,7 @@ function hopShapes({ hop, direction, tailX, tipX, step }: PlacedHop, y: number, 
   const tipStyle = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
   const lineEndX = tipStyle === 'lost' ? x : x - direction * HEAD_PX
   return [
+    ...(hasGlow ? [svgNode('path', { key: 'glow', class: 'glow', d: `M${tailX},${y}H${x}` })] : []),
     svgNode('path', { key: 'line', class: 'line', d: `M${tailX},${y}H${lineEndX}` }),
     tipShape(x, y, direction, tipStyle),
     ...(step === null ? [] : [badgeShape(tailX, y, step)]),
@@ -139,17 +141,9 @@ function badgeShape(x: number, y: number, step: number): SvgNode {
   ])
 }
 
-/** A pill with a noun and its new state, such as "task staging". */
+/** A ring with its new state, such as "task staging". A text that was shortened is whole in the tooltip. */
 function markShape(placedMark: PlacedMark, y: number, opacity: number, scene: RowScene) {
-  const { mark, left, width, height, lines } = placedMark
-  const top = y - height / 2
-  const spans = lines.flatMap(({ subject: noun, state }, i) => {
-    const start = { x: middleOf(noun + state, left + width / 2), y: top + BASELINE_PX.belowMarkTop + i * MARK_LINE_PX }
-    return [
-      ...(noun ? [svgNode('tspan', { class: 'of', ...start }, noun)] : []),
-      ...(state ? [svgNode('tspan', noun ? {} : start, state)] : []),
-    ]
-  })
+  const { mark, ringX, left, width, height, text, side } = placedMark
   const isInStateChart = mark.ordinal === scene.transition
   const isPointedAt = scene.subjects?.includes(mark.ordinal)
   const attributes = {
@@ -159,8 +153,14 @@ function markShape(placedMark: PlacedMark, y: number, opacity: number, scene: Ro
     // A mark that a lesson points at gets the same attributes as an arrived row that it points at.
     ...(isPointedAt ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
   }
-  const pill = svgNode('rect', { x: left, y: top, width, height, rx: 9 })
-  return svgNode('g', attributes, [pill, svgNode('text', {}, spans)])
+  const wholeText = `${mark.of} ${mark.state}`.trim()
+  const textStart = { x: ringX + side * MARK_TEXT_PX, y: y + BASELINE_PX.belowArrow }
+  return svgNode('g', attributes, [
+    ...(text === wholeText ? [] : [svgNode('title', { key: 'title' }, wholeText)]),
+    svgNode('rect', { key: 'plate', x: left, y: y - height / 2, width, height, rx: 4, class: text && 'named' }),
+    svgNode('circle', { key: 'ring', cx: ringX, cy: y, r: RING_RADIUS - 0.5 }),
+    ...(text ? [svgNode('text', { key: 'text', ...textStart, 'text-anchor': side > 0 ? 'start' : 'end' }, text)] : []),
+  ])
 }
 
 /** A timer's clock, or the loop of a call from a lifeline to itself. */

@@ -29,8 +29,8 @@ export function paintInto(element: Element, origin: Origin, target: SVGElement):
   const css = getComputedStyle(element)
   if (css.display === 'none' || css.visibility === 'hidden' || element.matches('[data-not-exported]')) return
   const box = boxIn(origin, element.getBoundingClientRect())
-  // Borders are copied only in a state chart, where they tell states and groups apart.
-  const border = element.matches('[data-chart] > *') ? borderOf(css) : null
+  // Borders are copied only for the heads of lanes, and in a state chart, where they tell states and groups apart.
+  const border = element.matches('[data-chart] > *, [data-head]') ? borderOf(css) : null
   if ((border || !isTransparent(css.backgroundColor)) && box.width > 0) {
     const rx = Math.min(Number.parseFloat(css.borderTopLeftRadius) || 0, box.height / 2)
     target.append(createSvgElement('rect', { ...box, rx, fill: css.backgroundColor, ...border }))

@@ -24,12 +24,11 @@ describe('the name of a branch that the page made', () => {
     ],
     [branchNameFromFeatureText(english, 'lessons', 'back'), 'back to the lesson', '回到课程'],
     [
-      branchNameFromFeatureText(
-        english,
-        { en: { name: 'My answer: {apps}' }, zh: { name: '我的答复：{apps}' } },
-        'name',
-        { apps: ['/a', '/b'] },
-      ),
+      {
+        text: 'My answer: /a and /b',
+        lang: 'en',
+        from: { is: 'sentence', en: 'My answer: {apps}', zh: '我的答复：{apps}', parts: { apps: ['/a', '/b'] } },
+      },
       'My answer: /a and /b',
       '我的答复：/a 和 /b',
     ],
