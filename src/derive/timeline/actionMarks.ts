@@ -1,4 +1,4 @@
-/** Builds the marks in the timeline's top row: the actions, the frameworks that start late, and the user's markers. */
+/** Builds the marks on the timeline's ruler: the actions, the frameworks that start late, and the user's markers. */
 import { TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { startsLate } from '#model/scenario/timedEntries.ts'
@@ -10,8 +10,8 @@ import type { ItemText, Mark, SeenRun } from './types.ts'
 const MAX_NAMED_FIELDS = 3
 
 export function actionMarks(run: SeenRun): readonly Mark[] {
-  const actions = stepsUntil(run.history.actions, run.ordinal).map(({ atMs, ordinal }, actionIndex): Mark => ({
-    variant: 'action',
+  const actions = stepsUntil(run.history.actions, run.ordinal).map(({ action, atMs, ordinal }, actionIndex): Mark => ({
+    variant: TRAITS[action.do].kind === 'fault' ? 'fault' : 'action',
     fromMs: atMs,
     ordinal,
     text: () => actionText(run, actionIndex),
@@ -31,7 +31,7 @@ function frameworkMarks({ scenario, trace, at, words, names }: SeenRun): readonl
     const { id, startAtMs: fromMs } = framework
     if (!startsLate(framework) || fromMs > at) return []
     const what = words.t('mark.framework', { name: names.component(id) })
-    const text = (): ItemText => ({ labels: [what], detail: what })
+    const text = (): ItemText => ({ labels: [what, names.component(id)], detail: what })
     return { variant: 'action', fromMs, ordinal: trace.ordinalAt(fromMs), text, source: { list: 'frameworks', index } }
   })
 }
@@ -44,7 +44,9 @@ function actionText(run: SeenRun, actionIndex: number): ItemText {
     const noEffect = run.words.t('mark.noEffect', { what })
     return { labels: [noEffect], detail: noEffect }
   }
-  const labels = TRAITS[action.do].kind === 'launch' ? [what, run.words.t('mark.short.submit')] : [what]
+  const appId = action.do === 'submitApp' ? action.app['id'] : undefined
+  const short = typeof appId === 'string' ? canonicalPath(appId) : run.words.t('mark.short.submit')
+  const labels = TRAITS[action.do].kind === 'launch' ? [what, short] : [what]
   return versionText(run, actionIndex) ?? { labels, detail: what }
 }
 

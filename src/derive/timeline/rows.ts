@@ -1,17 +1,21 @@
 /**
  * Chooses and orders the timeline's rows, from the part of the run that the user has seen. From top to bottom:
  *
- *     actions      what the user did
- *     component    the outages of the master, an agent or a scheduler
+ *     component    the outages of the master, an agent or a scheduler (on request)
  *     workload     an app or job, which unfolds into…
+ *       details    …its whole state and its size, and
  *       instance   …rows of tasks that follow each other on one agent
  *     rest         the sum of all further workloads, which unfolds into their rows
- *     shares       the frameworks' DRF shares
+ *     framework    a framework without workloads (on request)
+ *     shares       the frameworks' DRF shares (on request)
+ *
+ * The row `actions`, with what the user did, is drawn on the ruler below them.
  *
  * A row's `key` identifies it for folding, and its `track` is the shorter id by which a lesson points at it.
  * `run.ordinal` is the index of the last trace record seen. `stepAt` and the `…Until` functions look no further.
  */
 import { once } from '#base/once.ts'
+import { sort } from 'd3'
 import { troubledComponentsUntil, workloadOwner, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
 import type { Component, Workload } from '../history/types.ts'
 import { actionMarks } from './actionMarks.ts'
@@ -22,94 +26,121 @@ import { shareLines } from './shareLines.ts'
 import { endMark, taskBars } from './taskBars.ts'
 import type { TrackRow, RowContent, SeenRun, TimelineTarget } from './types.ts'
 
-/** This many workloads get their own row even if nothing has happened to them. */
-const USUAL_WORKLOAD_ROWS = 3
 const rowKey = (kind: TrackRow['kind'], id: string): string => `${kind} ${id}`
 const workloadKey = ({ framework, id }: Workload): string => rowKey('workload', `${framework} ${id}`)
 const REST_KEY = rowKey('rest', 'rest')
 /** A workload that lacks instances for so long counts as in trouble. */
 const LASTING_SHORTFALL_MS = 10_000
 
-/** What decides which rows are unfolded. */
+/** Further outages stand below the workloads, which they would push out of view. */
+const MAX_OUTAGES_ABOVE = 3
+
+/** What decides which rows there are, and which are unfolded. */
 export interface Unfolding {
   /** Whether the user has unfolded or folded a row, by its key. This wins over everything else. */
   readonly chosen: Readonly<Record<string, boolean>>
-  /** Whether a workload is selected, or a lesson points at it. */
+  /** Whether a workload is selected, or a lesson points at its track. It gets a row, and unfolds. */
   readonly isSelected: (workload: Workload) => boolean
-  /** Number of instance rows that may unfold by themselves, for an upgrade or a fault. */
-  readonly instanceRowBudget: number
-  /** Number of outages that stand above the workloads; by default all. Later ones stand below. */
-  readonly outagesAbove?: number
+  /** Whether a lesson points at an app or framework, by its id. It gets a row, with its details. */
+  readonly isPointedAt: (id: string) => boolean
+  /** Whether the track of a component, of a framework or of the shares was asked for. */
+  readonly isRequested: (track: string) => boolean
+  /** Number of workloads that get their own row. */
+  readonly maxWorkloads: number
 }
 
-export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, instanceRowBudget: 0 }
+export const FOLDED: Unfolding = {
+  chosen: {},
+  isSelected: () => false,
+  isPointedAt: () => false,
+  isRequested: () => false,
+  maxWorkloads: 3,
+}
+
+export function actionsRow(run: SeenRun): TrackRow {
+  return baseRow('actions', 'actions', run.words.t('track.actions'), () => ({ marks: actionMarks(run) }))
+}
 
 export function buildTimelineRows(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
   const { words } = run
   const { withOwnRow, rest } = splitOffRest(run, unfolding)
   const isRestOpen = unfolding.chosen[REST_KEY] ?? false
-  // Both groups are built in one call, because they share the budget of instance rows.
-  const rowsByWorkload = rowsPerWorkload(run, isRestOpen ? [...withOwnRow, ...rest] : withOwnRow, unfolding)
-  const ownRows = rowsByWorkload.slice(0, withOwnRow.length).flat()
-  const unfoldedRestRows = rowsByWorkload.slice(withOwnRow.length).flat()
+  const rowsOf = (workload: Workload) => workloadRows(run, workload, unfolding)
   const restRow = baseRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
   const shares = baseRow('shares', 'shares', words.t('track.shares'), () => ({ lines: shareLines(run) }))
-  const { above, below } = componentRows(run, unfolding)
+  const outages = componentRows(run, unfolding)
   return [
-    baseRow('actions', 'actions', words.t('track.actions'), () => ({ marks: actionMarks(run) })),
-    ...above,
-    ...ownRows,
+    ...outages.slice(0, MAX_OUTAGES_ABOVE),
+    ...withOwnRow.flatMap(rowsOf),
     ...(rest.length > 0 ? [{ ...restRow, isOpen: isRestOpen }] : []),
-    ...unfoldedRestRows,
-    ...below,
-    ...(run.hasShares ? [shares] : []),
+    ...(isRestOpen ? rest.flatMap(rowsOf) : []),
+    ...idleFrameworkRows(run, unfolding),
+    ...outages.slice(MAX_OUTAGES_ABOVE),
+    ...(run.hasShares && unfolding.isRequested('shares') ? [shares] : []),
   ]
 }
 
-/** Splits workloads into those with their own row (troubled, updated, selected or among the first) and the rest. */
-function splitOffRest(run: SeenRun, { isSelected, chosen }: Unfolding) {
-  const all = workloadsUntil(run.history, run.ordinal)
-  if (all.length <= USUAL_WORKLOAD_ROWS) return { withOwnRow: all, rest: [] }
-  const index = timelineIndexOf(run.history)
-  const withOwnRow = new Set(
-    all.filter((workload) => isInTrouble(run, workload) || index.hadTroubleOrReplacement(workload, run.ordinal)),
-  )
-  // The oldest workloads fill up the usual number of rows.
-  for (const workload of all) if (withOwnRow.size < USUAL_WORKLOAD_ROWS) withOwnRow.add(workload)
-  // A selected workload needs a row, and has one already if the rest is unfolded.
-  if (!chosen[REST_KEY]) for (const workload of all.filter(isSelected)) withOwnRow.add(workload)
-  const rest = all.filter((workload) => !withOwnRow.has(workload))
-  // A sum of one workload would save no row.
-  return rest.length === 1
-    ? { withOwnRow: all, rest: [] }
-    : { withOwnRow: all.filter((workload) => withOwnRow.has(workload)), rest }
-}
+/** Which workloads get a row when not all fit, from the first choice to the last. */
+const NEEDS = ['inTrouble', 'short', 'hadTrouble', 'none', 'gone'] as const
 
-/** Whether the workload has lacked instances for a while, or has had a failed, unhealthy or unreachable task. */
-function isInTrouble(run: SeenRun, workload: Workload): boolean {
+function needOf(run: SeenRun, workload: Workload): (typeof NEEDS)[number] {
   const counts = stepAt(workload.counts, run.ordinal)
-  const lacksInstances =
-    counts !== undefined && counts.serving < counts.wanted && run.at - counts.atMs >= LASTING_SHORTFALL_MS
-  return lacksInstances || timelineIndexOf(run.history).hadTrouble(workload, run.ordinal)
+  if (!counts || counts.presence === 'gone') return 'gone'
+  const hadTrouble = timelineIndexOf(run.history).hadTroubleOrReplacement(workload, run.ordinal)
+  if (counts.unconfirmed > 0) return 'inTrouble'
+  if (counts.running >= counts.wanted) return hadTrouble ? 'hadTrouble' : 'none'
+  return hadTrouble || run.at - counts.atMs >= LASTING_SHORTFALL_MS ? 'inTrouble' : 'short'
 }
 
-/** For each workload: its row, followed by its instance rows if it is unfolded. Earlier ones use the budget first. */
-function rowsPerWorkload(run: SeenRun, workloads: readonly Workload[], unfolding: Unfolding): readonly TrackRow[][] {
-  const index = timelineIndexOf(run.history)
-  const groups: TrackRow[][] = []
-  let budget = unfolding.instanceRowBudget
-  for (const workload of workloads) {
-    const key = workloadKey(workload)
-    const unfoldsByItself =
-      index.hadTroubleOrReplacement(workload, run.ordinal) &&
-      index.taskRowsUntil(workload, run.ordinal).length <= budget
-    const isOpen = unfolding.chosen[key] ?? (unfolding.isSelected(workload) || unfoldsByItself)
-    const subRows = isOpen ? instanceRows(run, workload) : []
-    budget -= subRows.length
-    const row = baseRow('workload', workload.id, workloadName(run, workload), () => workloadContent(run, workload))
-    groups.push([{ ...row, key, owner: workloadOwner(workload), isOpen }, ...subRows])
+/** Splits workloads into those with their own row and the rest. Of those with the same need, the newest gets the row. */
+function splitOffRest(run: SeenRun, unfolding: Unfolding) {
+  const { isSelected, chosen, maxWorkloads } = unfolding
+  const all = workloadsUntil(run.history, run.ordinal)
+  // A sum of one workload would save no row.
+  if (all.length <= maxWorkloads + 1) return { withOwnRow: all, rest: [] }
+  const ranked = sort(all.toReversed(), (workload) => NEEDS.indexOf(needOf(run, workload)))
+  const picked = new Set(ranked.slice(0, maxWorkloads))
+  // These need a row, and have one already if the rest is unfolded.
+  const isWanted = (workload: Workload): boolean => isSelected(workload) || isHeadPointedAt(workload, unfolding)
+  if (!chosen[REST_KEY]) for (const workload of all.filter(isWanted)) picked.add(workload)
+  const own = all.filter((workload) => picked.has(workload))
+  return {
+    withOwnRow: sort(own, (workload) => needOf(run, workload) !== 'inTrouble'),
+    rest: all.filter((workload) => !picked.has(workload)),
   }
-  return groups
+}
+
+/** A job is known by its framework. */
+function isHeadPointedAt(workload: Workload, { isPointedAt }: Unfolding): boolean {
+  return isPointedAt(workloadOwner(workload).app ?? workload.framework)
+}
+
+function workloadRow(run: SeenRun, workload: Workload): TrackRow {
+  const row = baseRow('workload', workload.id, workloadName(run, workload), () => workloadContent(run, workload))
+  return { ...row, key: workloadKey(workload), owner: workloadOwner(workload), workload }
+}
+
+/** A workload's row, followed by its details and its instances if it is unfolded. */
+function workloadRows(run: SeenRun, workload: Workload, unfolding: Unfolding): readonly TrackRow[] {
+  const row = workloadRow(run, workload)
+  const isOpen = unfolding.chosen[row.key] ?? unfolding.isSelected(workload)
+  const content = (): RowContent => ({ notes: row.content().notes ?? [] })
+  const details: TrackRow = { ...row, kind: 'details', key: `${row.key} details`, content }
+  return [
+    { ...row, isOpen },
+    ...(isOpen || isHeadPointedAt(workload, unfolding) ? [details] : []),
+    ...(isOpen ? instanceRows(run, workload) : []),
+  ]
+}
+
+function idleFrameworkRows(run: SeenRun, { isPointedAt, isRequested }: Unfolding): readonly TrackRow[] {
+  const busy = new Set(workloadsUntil(run.history, run.ordinal).map(({ framework }) => framework))
+  return run.scenario.frameworks
+    .filter(({ id }) => !busy.has(id) && (isPointedAt(id) || (run.hasShares && isRequested(id))))
+    .map(({ id }) => ({
+      ...baseRow('framework', id, run.names.component(id), () => ({})),
+      owner: { framework: id, app: null },
+    }))
 }
 
 function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
@@ -123,7 +154,7 @@ function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
       })
       const name = run.names.component(tasks[0].agent)
       const key = `${workloadKey(workload)} ${index}`
-      return { key, kind: 'instance', track: workload.id, name, owner, tasks, content }
+      return { key, kind: 'instance', track: workload.id, name, owner, workload, tasks, content }
     })
 }
 
@@ -143,13 +174,13 @@ function workloadName({ history, ordinal, names, words }: SeenRun, workload: Wor
 }
 
 /** In the order of their first outages, so that no row ever passes another. */
-function componentRows(run: SeenRun, { outagesAbove = Infinity }: Unfolding) {
+function componentRows(run: SeenRun, { isRequested }: Unfolding): readonly TrackRow[] {
   const all = troubledComponentsUntil(run.history, run.ordinal)
   const rowOf = (component: Component): TrackRow =>
     baseRow('component', component.id, run.names.component(component.id), () => ({
       bars: componentBars(run, component),
     }))
-  return { above: all.slice(0, outagesAbove).map(rowOf), below: all.slice(outagesAbove).map(rowOf) }
+  return all.filter(({ id }) => isRequested(id)).map(rowOf)
 }
 
 /** Returns a test of whether a workload is pointed at by a lesson's targets, itself or through one of its tasks. */
@@ -165,14 +196,16 @@ export function matchesTargets(targets: readonly TimelineTarget[], { history }: 
  * Rows have the same keys on both sides, so they unfold together.
  */
 export function sideRows(run: SeenRun, unfolding: Unfolding, branchId: string, name: string): readonly TrackRow[] {
-  const [actions, ...others] = buildTimelineRows(run, unfolding) as readonly [TrackRow, ...TrackRow[]]
-  return [{ ...actions, kind: 'side' as const, name }, ...others].map((row) => ({ ...row, branchId }))
+  const heading: TrackRow = { ...actionsRow(run), kind: 'side', name }
+  return [heading, ...buildTimelineRows(run, unfolding)].map((row) => ({ ...row, branchId }))
 }
 
 /** Every row, unfolded, for the timeline's table view. */
 export function* allRows(run: SeenRun): Generator<TrackRow> {
-  yield* buildTimelineRows(run, FOLDED).filter(({ kind }) => kind !== 'workload' && kind !== 'rest')
-  const { withOwnRow, rest } = splitOffRest(run, FOLDED)
+  const unfolding = { ...FOLDED, isRequested: () => true }
+  yield actionsRow(run)
+  yield* buildTimelineRows(run, unfolding).filter(({ kind }) => kind === 'component' || kind === 'shares')
+  const { withOwnRow, rest } = splitOffRest(run, unfolding)
   for (const workload of [...withOwnRow, ...rest]) {
     // The marks of failures are left out, because the instance rows list them.
     const withoutMarks = () => ({ ...workloadContent(run, workload), marks: [] })

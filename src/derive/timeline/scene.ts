@@ -27,18 +27,25 @@ const GLYPH_PX = 12
 const REACH_PX = 20
 /** Space above the line of the highest DRF share. */
 const SHARE_HEADROOM_PX = 4
-export const INSTANCE_PX = 16
-const MIN_ROW_PX = 12
+/** The height of a workload's row, and of the line with its name, state and menu. */
+export const WORKLOAD_PX = 30
+/** Below the name of a BCS process there is a line of buttons. */
+const PROCESS_BUTTONS_PX = 26
+/** A row of actions has its labels in a line of this height, and its marks below them. */
+export const ACTION_LABELS_PX = 18
+export const ACTIONS_PX = 32
 
-/** `side` is the row of actions in a comparison of two runs; `rest` sums several workloads (apps or jobs). */
-const ROW_HEIGHTS_PX: Readonly<Record<TrackRow['kind'], number>> = {
-  actions: 18,
-  side: 18,
-  component: 18,
-  shares: 36,
-  workload: 24,
-  rest: 24,
-  instance: INSTANCE_PX,
+/** The heights of a row: of its head (the name), and of its bars. */
+const HEIGHTS_PX: Readonly<Record<TrackRow['kind'], { readonly head: number; readonly bars: number }>> = {
+  actions: { head: ACTIONS_PX, bars: GLYPH_PX },
+  side: { head: ACTIONS_PX, bars: GLYPH_PX },
+  component: { head: 22, bars: 18 },
+  shares: { head: 22, bars: 36 },
+  workload: { head: WORKLOAD_PX, bars: 24 },
+  rest: { head: WORKLOAD_PX, bars: 24 },
+  framework: { head: WORKLOAD_PX, bars: 0 },
+  details: { head: 20, bars: 0 },
+  instance: { head: 24, bars: 16 },
 }
 
 export interface Area {
@@ -52,6 +59,8 @@ export interface PlacedRow {
   readonly row: TrackRow
   readonly top: number
   readonly height: number
+  readonly headHeight: number
+  readonly band: Band
 }
 
 export interface Box extends Area {
@@ -88,9 +97,8 @@ const severityOf = ({ variant }: Bar): number => BAR_VARIANTS.indexOf(variant)
 const isSliver = ({ width }: Area): boolean => width < 2 * MIN_BAR_PX
 
 export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
-  const { row } = placed
+  const { row, band } = placed
   const { bars = [], marks = [], lines = [] } = row.content()
-  const band = bandOf(placed)
   const boxes = boxesOf(bars, band, context)
   // A workload that is unfolded (`isOpen`) gets no marks, because its instance rows show the failures.
   const glyphs = row.isOpen ? [] : glyphsOf(marks, band, context)
@@ -98,11 +106,6 @@ export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
   const labels =
     row.kind === 'shares' ? shareLabels(lines, band, shareScale(lines, band), context) : rowLabels(row, shapes, context)
   return { ...placed, boxes, glyphs, labels, curves: shareCurves(lines, band, context) }
-}
-
-function bandOf({ row, top, height }: PlacedRow): Band {
-  const margin = row.kind === 'workload' || row.kind === 'rest' ? 2 : 1
-  return { y: top + margin, height: height - 2 * margin }
 }
 
 /**
@@ -166,10 +169,26 @@ function shareCurves(lines: readonly ShareLine[], band: Band, { axis, seenMs }: 
   })
 }
 
-export function placeRows(rows: readonly TrackRow[]): readonly PlacedRow[] {
+/** `isStacked`: there is no room for a column of heads, so each stands above its bars. */
+export function placeRows(rows: readonly TrackRow[], { isStacked = false } = {}): readonly PlacedRow[] {
   const placed: PlacedRow[] = []
-  for (const row of rows) placed.push({ row, height: ROW_HEIGHTS_PX[row.kind], top: bottomOfRows(placed) })
+  for (const row of rows) placed.push(placeRow(row, bottomOfRows(placed), isStacked))
   return placed
+}
+
+export function placeRow(row: TrackRow, top: number, isStacked = false): PlacedRow {
+  const { head, bars } = HEIGHTS_PX[row.kind]
+  if (row.kind === 'actions' || row.kind === 'side') {
+    const nameLinePx = isStacked ? HEIGHTS_PX.details.head : 0
+    const band = { y: top + nameLinePx + ACTION_LABELS_PX, height: bars }
+    return { row, top, height: nameLinePx + head, headHeight: nameLinePx || head, band }
+  }
+  const hasButtons = row.kind === 'workload' && row.workload?.kind === 'process'
+  const hasTwoLines = isStacked && row.kind === 'details'
+  const headHeight = (hasTwoLines ? 2 * head : head) + (hasButtons ? PROCESS_BUTTONS_PX : 0)
+  if (isStacked) return { row, top, height: headHeight + bars, headHeight, band: { y: top + headHeight, height: bars } }
+  const band = { y: top + Math.max(0, head - bars) / 2, height: bars }
+  return { row, top, height: Math.max(headHeight, bars), headHeight, band }
 }
 
 export function bottomOfRows(placed: readonly PlacedRow[]): number {
@@ -180,15 +199,6 @@ export function bottomOfRows(placed: readonly PlacedRow[]): number {
 export function rowsBetween(placed: readonly PlacedRow[], top: number, bottom: number): readonly PlacedRow[] {
   const firstBelow = (y: number) => partitionPoint(0, placed.length, (k) => (placed[k] as PlacedRow).top <= y)
   return placed.slice(Math.max(0, firstBelow(top) - 1), firstBelow(bottom - 1))
-}
-
-/** The rows to draw in a view. One that an edge would cut is made lower, or left out if its text would not fit. */
-export function rowsFitted(placed: readonly PlacedRow[], viewTop: number, viewBottom: number): readonly PlacedRow[] {
-  return rowsBetween(placed, viewTop, viewBottom).flatMap((one) => {
-    const top = Math.max(one.top, viewTop)
-    const height = Math.min(one.top + one.height, viewBottom) - top
-    return height < MIN_ROW_PX ? [] : { ...one, top, height }
-  })
 }
 
 /** What is drawn at a horizontal position of a row: a mark, else the topmost bar, else the mark of a label or a near one. */

@@ -2,14 +2,14 @@
  * Places the texts in a row of the timeline, a Gantt chart. All positions are in px. A row shows, for example, a
  * workload (an app or job), one of its instances, a component such as an agent, or the user's actions:
  *
- *     [ running        ] × exit 1       [  ] starting
+ *     [ running        ] × exit 1       [  ] down
  *       bar's label        mark's label      label of a bar that is still growing
  *
  * A `Bar` is a period, and is drawn as a `Box`. A `Mark` is an instant, and is drawn as a `Glyph`, which close marks
  * share. Each bar or mark offers several texts, longest first, and the first that fits is drawn. Bars grow during
  * playback, because they are cut off at `seenMs`, the furthest time that the user has seen.
  */
-import { greatest, min } from 'd3'
+import { greatest, min, sort } from 'd3'
 import type { Owner } from '../trace/owners.ts'
 import type { Area, Band, Box, Glyph, SceneContext } from './scene.ts'
 import { shareText } from './shareLines.ts'
@@ -20,8 +20,8 @@ export interface Label {
   readonly y: number
   readonly width: number
   readonly text: string
-  /** What is behind the text. 'pattern' is anything busy, so the text gets an opaque backing. 'plain' is nothing. */
-  readonly background: 'solid' | 'dots' | 'pattern' | 'plain'
+  /** What is behind the text. 'busy' needs an opaque backing, 'plain' is nothing, and 'trouble' makes the text red. */
+  readonly background: 'solid' | 'dots' | 'busy' | 'plain' | 'trouble'
   /** For the label of an action: the `x` of its glyph. */
   readonly glyphX?: number
   readonly owner?: Owner
@@ -42,19 +42,20 @@ interface RowShapes {
 const PADDING_PX = { tight: 2, normal: 4, wide: 8, afterDots: 12 }
 /** How far a label may reach beyond the plot's right edge. */
 const OVERHANG_PX = { mark: 8, growingBar: 16 }
-const MIN_LABELLED_PX = { bar: 16, share: 24 }
-const MAX_CARRY_OVER_PX = 16
-const MAX_SHIFT_PX = 24
+const MIN_LABELLED_PX = 16
 const LINE_HEIGHT_PX = 16
 const HALF_TEXT_HEIGHT_PX = 6
 const MAX_NAMED_ACTIONS = 3
+const MAX_WORKLOAD_LABELS = 3
+
+/** A workload's head says how it is, so only these of its bars get a label. */
+const TROUBLE: ReadonlySet<BarVariant> = new Set(['missing', 'unhealthy', 'unconfirmed'])
 
 const BACKGROUNDS: Readonly<Partial<Record<BarVariant, Label['background']>>> = {
   serving: 'solid',
   outage: 'solid',
   unconfirmed: 'dots',
-  missing: 'pattern',
-  unhealthy: 'pattern',
+  missing: 'trouble',
 }
 
 const middleOf = ({ y, height }: Band): number => y + height / 2
@@ -62,35 +63,24 @@ const middleOf = ({ y, height }: Band): number => y + height / 2
 /** Where a label may stand, and how much room it has. */
 type Place = Omit<Label, 'text' | 'width'> & { readonly freePx: number }
 
-/** The room to the right of a glyph, up to the next one. The glyph stands for all `marks`; `mark` gives its icon. */
-type GlyphSlot = Glyph & { readonly place: Place }
-
 /** All labels of a row with bars or marks. Those of the marks have priority. */
 export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContext): readonly Label[] {
-  const labelsOfMarks = markLabels(row, shapes, context)
-  const markTextExtents = labelsOfMarks.map(({ x, width }) => ({ x, width: width + PADDING_PX.wide }))
-  const obstacles = [...shapes.glyphs, ...markTextExtents, ...shapes.slivers]
-  const labels = [...labelsOfMarks, ...barLabels(row, shapes.boxes, obstacles, context)]
-  if (row.kind !== 'workload' && row.kind !== 'component') return labels
-  return [...labels, ...growingBarLabel(row.content().bars ?? [], shapes.band, labels, context)]
-}
-
-function markLabels({ kind }: TrackRow, { glyphs, boxes }: RowShapes, context: SceneContext): Label[] {
-  const slots = glyphs.map((glyph, index): GlyphSlot => {
-    const x = glyph.x + glyph.width + PADDING_PX.tight
-    const endX = glyphs[index + 1]?.x ?? context.axis.width + OVERHANG_PX.mark
-    // The text may lie on a bar or on a break in the time axis, so it needs the opaque backing of 'pattern'.
-    return { ...glyph, place: { x, y: middleOf(glyph), freePx: endX - x - PADDING_PX.normal, background: 'pattern' } }
-  })
-  if (kind === 'workload') return slots.flatMap((slot) => versionLabel(slot, context))
-  if (kind === 'instance') return slots.flatMap((slot) => taskEndLabel(slot, boxes, context))
-  return actionLabels(slots, context)
-}
-
-/** On a workload's bar, a failure is labelled with the failed task's version, unless that is the first one. */
-function versionLabel({ mark, place }: GlyphSlot, context: SceneContext): Label[] {
-  const version = mark.task?.version ?? 1
-  return version > 1 ? firstFittingLabel([`v${version}`], place, context) : []
+  const { band, boxes, glyphs, slivers } = shapes
+  if (row.kind === 'actions' || row.kind === 'side') return actionLabels(glyphs, context)
+  const { bars = [] } = row.content()
+  if (row.kind === 'instance') {
+    const ends = glyphs.flatMap((glyph, index) => taskEndLabel(glyph, glyphs[index + 1], boxes, context))
+    const endExtents = ends.map(({ x, width }) => ({ x, width: width + PADDING_PX.wide }))
+    return [...ends, ...barLabels(boxes, [...glyphs, ...endExtents, ...slivers], context)]
+  }
+  const isLabelled = ({ variant }: Bar): boolean => row.kind === 'component' || TROUBLE.has(variant)
+  const widestFirst = sort(boxes, ({ width }) => -width).filter(({ bar }) => isLabelled(bar))
+  const fitting = barLabels(widestFirst, [...glyphs, ...slivers], context)
+  // A crash loop would repeat its label for every launch.
+  const labels = fitting
+    .filter(({ text }, index) => fitting.findIndex((other) => other.text === text) === index)
+    .slice(0, MAX_WORKLOAD_LABELS)
+  return [...labels, ...growingBarLabel(bars.filter(isLabelled), band, labels, context)]
 }
 
 function firstFittingLabel(texts: readonly string[], { freePx, ...place }: Place, { measure }: SceneContext): Label[] {
@@ -99,38 +89,39 @@ function firstFittingLabel(texts: readonly string[], { freePx, ...place }: Place
 }
 
 /** Why a task ended, in the gap before the row's next bar. */
-function taskEndLabel({ mark, place }: GlyphSlot, boxes: readonly Box[], context: SceneContext): Label[] {
-  const nextBarX = min(boxes, (box) => (box.x + box.width > place.x ? box.x : undefined)) ?? Infinity
-  const freePx = Math.min(place.freePx, nextBarX - place.x)
-  return firstFittingLabel(mark.text().labels, { ...place, freePx, background: 'plain' }, context)
+function taskEndLabel(glyph: Glyph, next: Glyph | undefined, boxes: readonly Box[], context: SceneContext): Label[] {
+  const x = glyph.x + glyph.width + PADDING_PX.tight
+  const nextBarX = min(boxes, (box) => (box.x + box.width > x ? box.x : undefined)) ?? Infinity
+  const endX = Math.min(nextBarX, (next?.x ?? context.axis.width + OVERHANG_PX.mark) - PADDING_PX.normal)
+  const place: Place = { x, y: middleOf(glyph), freePx: endX - x, background: 'plain' }
+  return firstFittingLabel(glyph.mark.text().labels, place, context)
 }
 
-/** An action whose label does not fit is carried over into the label of the next action, if that is close. */
-function actionLabels(slots: readonly GlyphSlot[], context: SceneContext): Label[] {
+const isFault = ({ variant }: Pick<Mark, 'variant'>): boolean => variant === 'fault'
+
+/**
+ * A label stands above its glyph, and ends before the next one. Faults are named first, the newest of them first, and
+ * their labels may pass other glyphs. The label of a fault or of the last action moves left if it lacks room.
+ */
+function actionLabels(glyphs: readonly Glyph[], context: SceneContext): Label[] {
   const labels: Label[] = []
-  let carriedOver: Mark[] = []
-  let freeFromX = 0
-  for (const { x, marks, place } of slots) {
-    carriedOver = carriedOver.concat(marks)
-    const [label] = firstFittingLabel(actionTexts(carriedOver, context.words), place, context)
-    if (label) labels.push({ ...label, glyphX: x, x: xClearOfCursor(label, { left: freeFromX, right: x }, context) })
-    freeFromX = place.x + (label?.width ?? 0)
-    if (label || place.freePx >= MAX_CARRY_OVER_PX) carriedOver = []
+  const rightEdge = context.axis.width + OVERHANG_PX.mark
+  for (const glyph of sort(glyphs.toReversed(), ({ mark }) => !isFault(mark))) {
+    const hasFault = isFault(glyph.mark)
+    const next = hasFault ? undefined : glyphs[glyphs.indexOf(glyph) + 1]
+    const around = gapsBetween({ x: -OVERHANG_PX.mark, width: rightEdge + OVERHANG_PX.mark }, labels.map(withMargin))
+    const gap = around.find(({ left, right }) => left <= glyph.x && glyph.x < right)
+    if (!gap) continue
+    const right = Math.min(gap.right, next ? next.x - PADDING_PX.normal : Infinity)
+    const texts = actionTexts(hasFault ? glyph.marks.filter(isFault) : glyph.marks, context.words)
+    const place = { x: glyph.x, y: glyph.y - LINE_HEIGHT_PX / 2, freePx: right - (next ? glyph.x : gap.left) }
+    const [label] = firstFittingLabel(texts, { ...place, background: hasFault ? 'trouble' : 'plain' }, context)
+    if (label) labels.push({ ...label, glyphX: glyph.x, x: Math.min(glyph.x, right - label.width) })
   }
   return labels
 }
 
-/**
- * The cursor mostly rests at `seenMs`. A label that it would cross goes into the gap before its glyph, or behind the
- * cursor if that is still next to the glyph.
- */
-function xClearOfCursor({ x, width }: Label, gap: Gap, { axis, seenMs }: SceneContext): number {
-  const cursorX = axis.x(seenMs)
-  if (cursorX < x || cursorX > x + width) return x
-  const beforeGlyph = gap.right - PADDING_PX.normal - width
-  if (beforeGlyph >= gap.left + 2 * PADDING_PX.wide) return beforeGlyph
-  return cursorX - x <= MAX_SHIFT_PX && cursorX + width <= axis.width ? cursorX + PADDING_PX.wide : x
-}
+const withMargin = ({ x, width }: Extent): Extent => ({ x: x - PADDING_PX.wide, width: width + 2 * PADDING_PX.wide })
 
 /** The labels of actions that share one place, longest first. */
 function actionTexts(marks: readonly Mark[], { t }: TimelineWords): readonly string[] {
@@ -155,24 +146,27 @@ function truncations(text: string): readonly string[] {
 }
 
 /** Labels each bar in its widest part that is free of `obstacles`, the things that are drawn over the bars. */
-function barLabels(row: TrackRow, boxes: readonly Box[], obstacles: readonly Extent[], context: SceneContext): Label[] {
-  const found = boxes.flatMap((box) => {
-    if (box.width < MIN_LABELLED_PX.bar) return []
-    const { variant, fromMs, toMs, level: filledFraction = 0 } = box.bar
-    const seenDurationMs = Math.min(toMs, context.seenMs) - fromMs
-    const { labels } = box.bar.text(seenDurationMs)
-    const background = filledFraction > 0 ? 'pattern' : (BACKGROUNDS[variant] ?? 'plain')
+function barLabels(boxes: readonly Box[], obstacles: readonly Extent[], context: SceneContext): Label[] {
+  return boxes.flatMap((box) => {
+    if (box.width < MIN_LABELLED_PX) return []
+    const { fromMs, toMs } = box.bar
+    const { labels } = box.bar.text(Math.min(toMs, context.seenMs) - fromMs)
+    const { y, background } = labelLine(box)
     const { left, right } = widestGap(box, obstacles)
     // On a dotted bar, indent the label so that some dots show where the bar begins.
     const x = left + (background === 'dots' ? PADDING_PX.afterDots : PADDING_PX.normal)
-    return firstFittingLabel(labels, { x, y: middleOf(box), background, freePx: right - x - PADDING_PX.tight }, context)
+    return firstFittingLabel(labels, { x, y, background, freePx: right - x - PADDING_PX.tight }, context)
   })
-  const sorted = found.toSorted((a, b) => a.x - b.x)
-  // A crash loop would repeat its label for every launch, so we drop repeats, except in instance rows.
-  return row.kind === 'instance' ? sorted : sorted.filter(({ text }, index) => text !== sorted[index - 1]?.text)
 }
 
-function widestGap({ x, width }: Extent, obstacles: readonly Extent[]): Gap {
+/** A bar that is partly filled has its label in the higher of its two parts, so that the level stays visible. */
+function labelLine({ y, height, bar: { variant, level = 0 } }: Box): Pick<Label, 'y' | 'background'> {
+  const emptyPx = (1 - level) * height
+  if (level >= 0.5) return { y: y + (emptyPx + height) / 2, background: 'solid' }
+  return { y: y + emptyPx / 2, background: BACKGROUNDS[variant] ?? 'plain' }
+}
+
+function gapsBetween({ x, width }: Extent, obstacles: readonly Extent[]): readonly Gap[] {
   const inside = obstacles.filter((over) => over.x + over.width > x && over.x < x + width).sort((a, b) => a.x - b.x)
   const gaps: Gap[] = []
   let freeFromX = x
@@ -180,8 +174,11 @@ function widestGap({ x, width }: Extent, obstacles: readonly Extent[]): Gap {
     gaps.push({ left: freeFromX, right: obstacle.x })
     freeFromX = Math.max(freeFromX, obstacle.x + obstacle.width) // One obstacle may lie within another.
   }
-  gaps.push({ left: freeFromX, right: x + width })
-  return greatest(gaps, ({ left, right }) => right - left) as Gap
+  return [...gaps, { left: freeFromX, right: x + width }]
+}
+
+function widestGap(extent: Extent, obstacles: readonly Extent[]): Gap {
+  return greatest(gapsBetween(extent, obstacles), ({ left, right }) => right - left) as Gap
 }
 
 /** Puts the label of the bar that is still growing to its right, as long as the bar is too short to hold it. */
@@ -194,11 +191,11 @@ function growingBarLabel(bars: readonly Bar[], band: Band, labels: readonly Labe
   const rightmost = greatest(labels, ({ x }) => x)
   // Add nothing if the bar has a label already, or the previous label says the same.
   if (rightmost && (rightmost.x >= axis.x(bar.fromMs) || texts.includes(rightmost.text))) return []
-  const start = { x: axis.x(seenMs) + PADDING_PX.wide, y: middleOf(band), background: 'plain' } as const
+  const start = { x: axis.x(seenMs) + PADDING_PX.wide, y: middleOf(band), background: 'trouble' } as const
   return firstFittingLabel(texts, { ...start, freePx: axis.width + OVERHANG_PX.growingBar - start.x }, context)
 }
 
-/** The row of DRF shares has step lines in place of bars. Labels each step that has room with its name and value. */
+/** The row of DRF shares has step lines in place of bars. Labels the longest step of each with its name and value. */
 export function shareLabels(
   lines: readonly ShareLine[],
   band: Band,
@@ -207,19 +204,20 @@ export function shareLabels(
 ): readonly Label[] {
   const { axis, seenMs, words } = context
   const labels: Label[] = []
-  for (const { owner, name, steps } of lines)
-    for (const [index, [fromMs, share]] of steps.entries()) {
-      const toMs = steps[index + 1]?.[0] ?? seenMs
-      const right = Math.min(axis.width, axis.x(toMs))
-      const left = Math.max(0, axis.x(fromMs))
-      if (right - left < MIN_LABELLED_PX.share || share === 0) continue
-      const y = Math.min(yOf(share), band.y + band.height - HALF_TEXT_HEIGHT_PX)
-      const neighbours = labels.filter((label) => Math.abs(label.y - y) < LINE_HEIGHT_PX)
-      const gap = widestGap({ x: left, width: right - left }, neighbours)
-      const x = gap.left + PADDING_PX.wide
-      const place: Place = { x, y, freePx: gap.right - x - PADDING_PX.normal, background: 'pattern', owner }
-      const value = shareText(words, share)
-      labels.push(...firstFittingLabel([`${name} ${value}`, value], place, context))
-    }
+  for (const { owner, name, steps } of lines) {
+    const extents = steps.map(([fromMs, share], index) => {
+      const x = Math.max(0, axis.x(fromMs))
+      return { x, width: Math.min(axis.width, axis.x(steps[index + 1]?.[0] ?? seenMs)) - x, share }
+    })
+    const longest = greatest(extents, ({ width, share }) => (share > 0 ? width : 0))
+    if (!longest || longest.share === 0) continue
+    const y = Math.min(yOf(longest.share), band.y + band.height - HALF_TEXT_HEIGHT_PX)
+    const neighbours = labels.filter((label) => Math.abs(label.y - y) < LINE_HEIGHT_PX)
+    const gap = widestGap(longest, neighbours)
+    const x = gap.left + PADDING_PX.wide
+    const place: Place = { x, y, freePx: gap.right - x - PADDING_PX.normal, background: 'busy', owner }
+    const value = shareText(words, longest.share)
+    labels.push(...firstFittingLabel([`${name} ${value}`, value], place, context))
+  }
   return labels
 }

@@ -26,8 +26,6 @@ export function timelineIndexOf(history: History): TimelineIndex {
 class TimelineIndex {
   private readonly changesMs: number[] = []
   private readonly firstTroubleOrdinal = new Map<Workload, number>()
-  /** Only planned replacements count: an upgrade, a drain, maintenance or a user's kill. */
-  private readonly firstReplacementOrdinal = new Map<Workload, number>()
   private readonly packers = new Map<Workload, RowPacker>()
   private eventsRead = 0
 
@@ -37,11 +35,10 @@ class TimelineIndex {
       const { atMs, ordinal } = event.step
       if (atMs >= (this.changesMs.at(-1) ?? -Infinity) + CHANGE_GAP_MS) this.changesMs.push(atMs)
       const isUpgrade = event.kind === 'version' && event.step.number > 1
-      if (isUpgrade) getOrAdd(this.firstReplacementOrdinal, event.workload, () => ordinal)
+      if (isUpgrade) getOrAdd(this.firstTroubleOrdinal, event.workload, () => ordinal)
       if (event.kind !== 'task') continue
-      if (isTrouble(event.step)) getOrAdd(this.firstTroubleOrdinal, event.task.workload, () => ordinal)
-      else if (isPlannedReplacement(event.step))
-        getOrAdd(this.firstReplacementOrdinal, event.task.workload, () => ordinal)
+      if (isTrouble(event.step) || isPlannedReplacement(event.step))
+        getOrAdd(this.firstTroubleOrdinal, event.task.workload, () => ordinal)
     }
   }
 
@@ -50,14 +47,12 @@ class TimelineIndex {
     return this.changesMs.slice(0, lastAtMost(this.changesMs, atMs) + 1)
   }
 
-  /** Whether a task of the workload has failed, was unhealthy or unreachable, or had a discrepancy, up to a record. */
-  hadTrouble(workload: Workload, ordinal: number): boolean {
-    return (this.firstTroubleOrdinal.get(workload) ?? Infinity) <= ordinal
-  }
-
-  /** Whether the workload had trouble or planned replacements, so that the rows of its tasks are worth showing. */
+  /**
+   * Whether, up to a record, a task of the workload has failed, was unhealthy or unreachable, had a discrepancy, or was
+   * replaced on purpose: by an upgrade, a drain, maintenance or a user's kill.
+   */
   hadTroubleOrReplacement(workload: Workload, ordinal: number): boolean {
-    return this.hadTrouble(workload, ordinal) || (this.firstReplacementOrdinal.get(workload) ?? Infinity) <= ordinal
+    return (this.firstTroubleOrdinal.get(workload) ?? Infinity) <= ordinal
   }
 
   /** The rows begun by `ordinal`. One packing serves all ordinals, because later events never move a task. */

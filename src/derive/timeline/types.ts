@@ -26,7 +26,7 @@ export const BAR_VARIANTS = [
 export type BarVariant = (typeof BAR_VARIANTS)[number]
 
 /** Symbols for instants. Where marks share a place, the later one of this list is drawn. */
-export const MARK_VARIANTS = ['finished', 'stopped', 'failed', 'action', 'marker'] as const
+export const MARK_VARIANTS = ['finished', 'stopped', 'failed', 'action', 'marker', 'fault'] as const
 export type MarkVariant = (typeof MARK_VARIANTS)[number]
 
 export interface ItemText {
@@ -72,7 +72,7 @@ export interface RowContent {
   readonly bars?: readonly Bar[]
   readonly marks?: readonly Mark[]
   readonly lines?: readonly ShareLine[]
-  /** Alternative wordings of a note beside the row's name, longest first. */
+  /** Alternative wordings of a note on the workload's failures, longest first. */
   readonly notes?: readonly string[]
 }
 
@@ -82,12 +82,23 @@ export interface TrackRow {
   /** Set while two runs (branches) are compared: the one that the row belongs to. */
   readonly branchId?: string
   /**
-   * - `actions`: what the user did, such as crashing an agent
+   * - `actions`: what the user did, such as crashing an agent; it is drawn on the ruler
    * - `side`: the same row while two runs are compared, when it is also the heading of its run
    * - `shares`: the frameworks' `ShareLine`s
    * - `rest`: the sum of the workloads that have no row of their own
+   * - `details`: a line of text about the workload above it
+   * - `framework`: a framework that has no workload
    */
-  readonly kind: 'side' | 'actions' | 'component' | 'shares' | 'workload' | 'instance' | 'rest'
+  readonly kind:
+    | 'side'
+    | 'actions'
+    | 'component'
+    | 'shares'
+    | 'workload'
+    | 'details'
+    | 'instance'
+    | 'rest'
+    | 'framework'
   /** The id by which a lesson points at the row: `/web` (also for its instance rows), `agent-1`, `actions`. */
   readonly track: string
   readonly name: string
@@ -95,6 +106,8 @@ export interface TrackRow {
   readonly owner: Owner | null
   /** Whether the rows under this one are shown. Absent if the row cannot be expanded. */
   readonly isOpen?: boolean
+  /** For a workload's own row, and the rows under it. */
+  readonly workload?: Workload
   /** The tasks of an instance row. */
   readonly tasks?: readonly Task[]
   /** Computed at the first call: only visible rows need it. */

@@ -1,4 +1,4 @@
-/** The diagram's footer: the menu that chooses the instance or app to follow, and the legend. */
+/** The diagram's footer: the menu that chooses the instance or app to follow, if there is a choice. */
 import type { DiagramBody } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { ReactNode } from 'react'
@@ -14,7 +14,7 @@ interface FooterProps {
   readonly onView: ((patch: Partial<ViewOptions>) => void) | undefined
 }
 
-function Follow({ body, view, onView }: FooterProps): ReactNode {
+export function Footer({ body, view, onView }: FooterProps): ReactNode {
   const { t } = useWords('overview')
   if (!body?.follow) return null
   const { current, choices } = body.follow
@@ -35,35 +35,9 @@ function Follow({ body, view, onView }: FooterProps): ReactNode {
     </Button>
   )
   return (
-    <div className={styles.follow}>
+    <div className={styles.footer}>
       {onView ? <MenuButton trigger={trigger} groups={groups} /> : <small>{text}</small>}
       {body.hidden > 0 ? <small>{t('follow.hidden', { count: body.hidden })}</small> : null}
-    </div>
-  )
-}
-
-export function Footer(props: FooterProps): ReactNode {
-  const { t } = useWords('overview')
-  return (
-    <div className={styles.footer}>
-      <Follow {...props} />
-      <ul className={styles.legend} aria-label={t('legend')}>
-        <li>
-          {/* A sample of the badge that numbers the steps of a launch. */}
-          <b aria-hidden="true">5</b>
-          {t('legend.step')}
-        </li>
-        {(['message', 'decline', 'status'] as const).map((shape) => (
-          <li key={shape} data-line>
-            <i data-shape={shape} />
-            {t(`legend.${shape}`)}
-          </li>
-        ))}
-        <li>
-          <em>{t('legend.state')}</em>
-          {t('legend.state.whose')}
-        </li>
-      </ul>
     </div>
   )
 }

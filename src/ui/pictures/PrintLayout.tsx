@@ -9,8 +9,9 @@ import { buildDrawing } from '#derive/charts/drawing.ts'
 import { machineSteps } from '#derive/charts/transitions.ts'
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { extentOf } from '#derive/timeline/extent.ts'
-import { FOLDED, matchesTargets, buildTimelineRows } from '#derive/timeline/rows.ts'
-import { bottomOfRows, legendVariants, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
+import { outagePeriods } from '#derive/timeline/componentBars.ts'
+import { actionsRow, FOLDED, matchesTargets, buildTimelineRows } from '#derive/timeline/rows.ts'
+import { bottomOfRows, legendVariants, placeRow, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
 import type { App } from '#store/app.ts'
 import { makeHighlight } from '#store/session/highlight.ts'
 import type { OpenPanels } from '#store/session/openPanels.ts'
@@ -27,8 +28,10 @@ import { machineName } from '../panels/inspect/machine/choices.ts'
 import { useChart } from '../panels/inspect/machine/useChart.ts'
 import { textWidth } from '../widgets/textWidth.ts'
 import { CursorLine } from '../timeline/Cursor.tsx'
+import { Heads } from '../timeline/Heads.tsx'
+import { RULER_PX } from '../timeline/height.ts'
 import { Legend } from '../timeline/Key.tsx'
-import { Picture as TimelinePicture } from '../timeline/Picture.tsx'
+import { Picture as TimelinePicture, RulerPicture } from '../timeline/Picture.tsx'
 import { useSeenRun } from '../timeline/useSeenRun.ts'
 import styles from './print.module.css'
 import type { Shot } from './shot.ts'
@@ -92,8 +95,7 @@ function DiagramShot({ shot, width }: { readonly shot: Shot; readonly width: num
 
 const [ROW_NAMES_PX, RIGHT_MARGIN_PX] = [170, 28]
 /** The timeline is large if the shot points at something in it. Otherwise it is a small strip under the diagram. */
-const LARGE = { maxHeightPx: 320, instanceRowBudget: 12 }
-const STRIP = { maxHeightPx: 100, instanceRowBudget: 0 }
+const MAX_TRACKS_PX = { large: 320, strip: 90 }
 
 /** The timeline (the run's Gantt chart) up to the shot's moment, with its legend. */
 function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
@@ -102,26 +104,23 @@ function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
   const run = useSeenRun(branchId, cursor)
   const targets = shot.timelineTargets ?? []
   const isStrip = shot.timelineTargets === undefined
-  const { maxHeightPx, instanceRowBudget } = isStrip ? STRIP : LARGE
-  const allRows = buildTimelineRows(run, { ...FOLDED, instanceRowBudget, isSelected: matchesTargets(targets, run) })
-  const rows = rowsBetween(placeRows(allRows), 0, maxHeightPx)
-  const hasNoWorkloadYet = rows.length < 2 // The first row always shows the user's actions.
-  if (hasNoWorkloadYet && isStrip) return null
+  const unfolding = { ...FOLDED, isSelected: matchesTargets(targets, run), isRequested: () => !isStrip }
+  const rows = rowsBetween(placeRows(buildTimelineRows(run, unfolding)), 0, MAX_TRACKS_PX[isStrip ? 'strip' : 'large'])
+  if (rows.length === 0 && isStrip) return null
   const { endMs, folds } = extentOf([run])
   const axis = timeAxis(endMs, folds, WIDTH_PX - ROW_NAMES_PX - RIGHT_MARGIN_PX)
   const context = { axis, seenMs: run.at, words: run.words, measure: textWidth }
   const scenes = rows.map((row) => rowScene(row, context))
+  const frame = { context, targets, width: WIDTH_PX, namesWidth: ROW_NAMES_PX }
+  const actions = rowScene(placeRow(actionsRow(run), 0), context)
+  const tracksPx = bottomOfRows(rows)
   return (
     <>
       <div className={styles.timeline}>
-        <TimelinePicture
-          {...{ scenes, context, width: WIDTH_PX, targets }}
-          namesWidth={ROW_NAMES_PX}
-          height={bottomOfRows(rows)}
-          scrollTop={0}
-          selectedTask={null}
-        />
-        <CursorLine axis={axis} left={ROW_NAMES_PX} width={WIDTH_PX} at={run.at} />
+        <TimelinePicture {...frame} scenes={scenes} height={tracksPx} scrollTop={0} selectedTask={null} />
+        <Heads rows={rows} width={ROW_NAMES_PX} fullWidth={WIDTH_PX} isPlain />
+        <RulerPicture {...frame} actions={actions} outages={outagePeriods(run)} height={RULER_PX.full} />
+        <CursorLine axis={axis} left={ROW_NAMES_PX} tracksPx={tracksPx} at={run.at} />
       </div>
       <div style={{ marginLeft: ROW_NAMES_PX }}>
         <Legend variants={legendVariants(scenes)} width={axis.width} />

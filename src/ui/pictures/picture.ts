@@ -68,23 +68,18 @@ export function withFrame(picture: Picture, root: HTMLElement, element: Element)
   return { ...picture, svg: `${picture.svg.slice(0, end)}${serializeSvg(frame)}</svg>` }
 }
 
-const LEGEND_GAP_PX = 8
-
-/** Adds the page's timeline with its legend under the picture of the diagram. */
+/** Adds the page's timeline under the picture of the diagram. */
 export function withTimeline(picture: Picture): Picture {
   const timeline = document.querySelector<HTMLElement>('footer [data-timeline]')
   if (!timeline) return picture
-  const legend = document.querySelector<HTMLElement>('footer [data-timeline-key]')
   const width = Math.max(picture.width, timeline.offsetWidth)
-  const legendTop = picture.height + timeline.offsetHeight + LEGEND_GAP_PX
-  const height = legendTop + (legend ? legend.offsetHeight + LEGEND_GAP_PX : 0)
+  const height = picture.height + timeline.offsetHeight
   const combined = createBlankSvg(width, height, timeline)
   const diagram = new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement
   diagram.setAttribute('x', String(Math.round((width - picture.width) / 2)))
   combined.append(diagram)
   const origin = originOf(timeline) // Moving the origin up paints an element further down.
   paintInto(timeline, { ...origin, top: origin.top - picture.height }, combined)
-  if (legend) paintInto(legend, { ...origin, top: originOf(legend).top - legendTop }, combined)
   return { svg: serializeSvg(combined), width, height }
 }
 

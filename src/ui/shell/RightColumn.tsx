@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { Apps, DockedPanel, ClusterColumn, Inspector } from './lazyComponents.tsx'
+import { DockedPanel, ClusterColumn, Inspector } from './lazyComponents.tsx'
 import styles from './shell.module.css'
 import { isAwaitingLink } from '#store/session/session.ts'
 
@@ -17,8 +17,6 @@ export function RightColumn(): ReactNode {
   const userShowsCluster = usePanel('capacity')
   // The run up to a link's moment arrives in many chunks; drawing the cluster for each would block the page.
   const isClusterHidden = useSession(isAwaitingLink)
-  // The lesson editor takes the left column, so the list of apps moves here.
-  const isEditingLesson = useOpenPanels(({ editor }) => editor === 'writing')
   const inspector = (
     <aside className={styles.right} aria-label={t('inspector.title')}>
       <ErrorBoundary>
@@ -38,11 +36,6 @@ export function RightColumn(): ReactNode {
   return (
     <div className={styles.stackedRight}>
       <aside className={styles.right} aria-label={t('shell.right')}>
-        {isEditingLesson ? (
-          <div data-editor-apps>
-            <Apps />
-          </div>
-        ) : null}
         <ErrorBoundary>{isClusterHidden ? null : <ClusterColumn hasTabs={!hasInspector} />}</ErrorBoundary>
       </aside>
       {hasInspector ? inspector : null}

@@ -3,7 +3,6 @@ import { SHEET_TABS, type SheetTab } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
 import { BreakMenu } from '../panels/act/buttons/BreakMenu.tsx'
 import { SubmitButton, useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
-import { Apps } from '../panels/inspect/apps/Apps.tsx'
 import { ClusterColumn } from '../panels/inspect/cluster/ClusterColumn.tsx'
 import { TabContents } from '../panels/inspect/cluster/ColumnTabs.tsx'
 import { Inspector } from '../panels/inspect/inspector/Inspector.tsx'
@@ -12,20 +11,20 @@ import { Tabs } from '../widgets/Tabs.tsx'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
 import styles from './sheet.module.css'
 
-/** The apps, and a submit button for each kind of work (app, job, process) but the first, which the play bar has. */
+/**
+ * A submit button for each kind of work (app, job, process) but the first, which the play bar has. The apps themselves
+ * are the tracks below, which unfold while this tab is open.
+ */
 function AppsTab(): ReactNode {
   const { t } = useWords()
   const [, ...others] = useSubmittableWork()
   return (
-    <>
-      <section className={styles.actions} aria-label={t('act.title')}>
-        {others.map((work) => (
-          <SubmitButton key={work} work={work} isMain={false} />
-        ))}
-        <BreakMenu />
-      </section>
-      <Apps />
-    </>
+    <section className={styles.actions} aria-label={t('act.title')}>
+      {others.map((work) => (
+        <SubmitButton key={work} work={work} isMain={false} />
+      ))}
+      <BreakMenu />
+    </section>
   )
 }
 
@@ -44,7 +43,7 @@ export function Sheet(): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const { tab, size } = useOpenPanels((s) => s.sheet)
-  const next = NEXT_SIZE[size]
+  const next = tab === 'apps' ? 'closed' : NEXT_SIZE[size] // That tab has one height.
   const choose = (value: SheetTab): void =>
     panels.setState({ sheet: { tab: value, size: size === 'closed' ? 'low' : size } })
   const grip = (
@@ -57,7 +56,7 @@ export function Sheet(): ReactNode {
     />
   )
   return (
-    <aside className={styles.sheet} data-size={size} aria-label={t('sheet.title')}>
+    <aside className={styles.sheet} data-size={size} data-tab={tab} aria-label={t('sheet.title')}>
       <Tabs
         label={t('sheet.title')}
         value={tab}

@@ -1,6 +1,6 @@
 /**
- * The simulator's page: top bar, the caption (which explains the current step) and apps on the left, the diagram, a
- * panel on the right, timeline and play bar. Smaller screens have a separate caption, and the panels in a bottom sheet.
+ * The simulator's page: top bar, the caption (which explains the current step) on the left, the diagram, the cluster on
+ * the right, and the tracks above the play bar. Smaller windows have the cluster as a strip, and the panels in a sheet.
  * Three modes show less: `embed` (inside another site), `presenting` (a lesson as slides), and comparing two runs.
  */
 import { dockStore } from '#store/session/dock.ts'
@@ -9,15 +9,17 @@ import { useStore } from 'zustand'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useIsLive } from '../widgets/useIsLive.ts'
 import { useScreenSize } from '../widgets/media.ts'
+import { CaptionOrLesson } from './CaptionOrLesson.tsx'
 import { DeferUntilDiagramDrawn, DeferUntilRecordsArrive } from './DeferUntilDiagramDrawn.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
 import * as Lazy from './lazyComponents.tsx'
-import { LeftColumn, CaptionOrLesson } from './LeftColumn.tsx'
+import { LeftColumn } from './LeftColumn.tsx'
 import { Notices } from './Notices.tsx'
 import { Progress } from './Progress.tsx'
 import { RightColumn } from './RightColumn.tsx'
 import styles from './shell.module.css'
+import { SkipLinks } from './SkipLinks.tsx'
 import { TopBar } from './TopBar.tsx'
 import { Transport } from './Transport.tsx'
 
@@ -27,10 +29,18 @@ function LessonEditorOr({ children }: { readonly children: ReactNode }): ReactNo
   return isWriting ? <Lazy.LessonEditor fallback={children}>{children}</Lazy.LessonEditor> : children
 }
 
-/** A phone shows the sheet only while it is open. */
-function BottomSheet({ isPhone }: { readonly isPhone: boolean }): ReactNode {
-  const isHidden = useOpenPanels(({ sheet, editor }) => sheet.size === 'closed' && editor !== 'writing') && isPhone
+function BottomSheet(): ReactNode {
+  const isHidden = useOpenPanels(({ sheet, editor }) => sheet.size === 'closed' && editor !== 'writing')
   return <LessonEditorOr>{isHidden ? null : <Lazy.Sheet />}</LessonEditorOr>
+}
+
+function Strip(): ReactNode {
+  const { t } = useWords()
+  return (
+    <section className={styles.strip} aria-label={t('shell.strip')}>
+      <Lazy.ClusterStrip />
+    </section>
+  )
 }
 
 /** The sequence diagram, or the concept figure (the DC/OS architecture as boxes). */
@@ -57,12 +67,11 @@ function Figure(): ReactNode {
 interface CentreProps {
   /** Id of the branch that is compared with the current one. */
   readonly comparedId: string | null
-  readonly hasClusterStrip: boolean
   /** Without that column, a chart or the transcript takes the place of the diagram. */
   readonly hasRightColumn: boolean
 }
 
-function Centre({ comparedId, hasClusterStrip, hasRightColumn }: CentreProps): ReactNode {
+function Centre({ comparedId, hasRightColumn }: CentreProps): ReactNode {
   const hasContextMenu = useOpenPanels((s) => s.menu !== null)
   const isShownLive = useIsLive()
   const dockedTab = useStore(dockStore, (state) => state.tab)
@@ -70,13 +79,6 @@ function Centre({ comparedId, hasClusterStrip, hasRightColumn }: CentreProps): R
   const coveringTab = hasRightColumn || comparedId !== null ? null : dockedTab
   return (
     <main className={styles.main} aria-label={t('diagram.title')}>
-      {hasClusterStrip ? (
-        <div className={styles.strip}>
-          <DeferUntilDiagramDrawn>
-            <Lazy.ClusterStrip />
-          </DeferUntilDiagramDrawn>
-        </div>
-      ) : null}
       <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
         <ErrorBoundary>{comparedId === null ? <Figure /> : <Lazy.Compare other={comparedId} />}</ErrorBoundary>
         {coveringTab ? <Lazy.DockedPanel tab={coveringTab} /> : null}
@@ -89,17 +91,19 @@ function Centre({ comparedId, hasClusterStrip, hasRightColumn }: CentreProps): R
   )
 }
 
-/** The regions around the diagram. The strip is a compact picture of the cluster above it. */
+/** The regions around the diagram. The strip is a compact picture of the cluster. */
 const NO_REGIONS = { hasLeftColumn: false, hasRightColumn: false, hasSheet: false, hasClusterStrip: false }
 
-/** A presentation shows only what its lesson needs: a state chart or the DRF order on the right, and the cluster. */
+/** A presented lesson shows only what it needs: a state chart or the DRF order on the right, and the cluster. */
 function usePresentationRegions(isDesktop: boolean): typeof NO_REGIONS {
+  const isOwnRun = useOpenPanels(({ lesson }) => lesson === null)
   const needsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === true)
   const needsDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
   const hasStateChart = useStore(dockStore, ({ tab }) => tab === 'machine')
   if (isDesktop && hasStateChart) return { ...NO_REGIONS, hasRightColumn: true, hasClusterStrip: needsCluster }
-  if (isDesktop && needsDrfOrder) return { ...NO_REGIONS, hasRightColumn: true } // The column shows the cluster too.
-  return { ...NO_REGIONS, hasClusterStrip: needsCluster }
+  // The column shows the cluster too.
+  if (isDesktop && (needsDrfOrder || isOwnRun)) return { ...NO_REGIONS, hasRightColumn: true }
+  return { ...NO_REGIONS, hasClusterStrip: needsCluster || isOwnRun }
 }
 
 function useRegions(mode: { embed: boolean; presenting: boolean; isComparing: boolean }): typeof NO_REGIONS {
@@ -110,7 +114,7 @@ function useRegions(mode: { embed: boolean; presenting: boolean; isComparing: bo
   if (mode.isComparing || hasLossMap)
     return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
   if (mode.presenting) return presentationRegions
-  if (isDesktop) return mode.embed ? NO_REGIONS : { ...NO_REGIONS, hasLeftColumn: true, hasRightColumn: true }
+  if (isDesktop && !mode.embed) return { ...NO_REGIONS, hasLeftColumn: true, hasRightColumn: true }
   return { ...NO_REGIONS, hasSheet: !mode.embed, hasClusterStrip: !lessonHidesCluster }
 }
 
@@ -134,19 +138,23 @@ export function Shell(): ReactNode {
         data-presenting={presenting || undefined}
         data-compare={isComparing || undefined}
       >
+        {embed || presenting ? null : <SkipLinks />}
         {embed || presenting ? null : <TopBar screenSize={screenSize} />}
+        {/* The play bar stands at the bottom, but early in the tab order: Next is the control that is used most. */}
+        {presenting ? null : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
         {hasLeftColumn && hasCaptionOrLesson ? (
           <LessonEditorOr>
             <LeftColumn />
           </LessonEditorOr>
         ) : null}
-        <Centre comparedId={comparedId} hasClusterStrip={hasClusterStrip} hasRightColumn={hasRightColumn} />
         {hasCaptionOrLesson && !hasLeftColumn ? <CaptionOrLesson /> : null}
+        <Centre comparedId={comparedId} hasRightColumn={hasRightColumn} />
         <DeferUntilDiagramDrawn>
+          {hasClusterStrip ? <Strip /> : null}
           {hasRightColumn ? <RightColumn /> : null}
-          {hasSheet ? <BottomSheet isPhone={screenSize === 'phone'} /> : null}
+          {hasSheet ? <BottomSheet /> : null}
         </DeferUntilDiagramDrawn>
-        {presenting ? <Lazy.Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
+        {presenting ? <Lazy.Presentation /> : null}
         <Lazy.ScreenReaderAnnouncer />
         {embed ? null : <Lazy.DropOverlay />}
         <Dialogs />

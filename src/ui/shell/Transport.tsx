@@ -1,4 +1,4 @@
-/** The bottom of the page: the timeline, and the play bar under it. */
+/** The bottom of the page: the play bar with the timeline's ruler, and the tracks above it. */
 import { commandById } from '#store/commands/commands.ts'
 import { isLive } from '#store/live/live.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -8,7 +8,9 @@ import { timelineView } from '#store/session/timelineView.ts'
 import { openSubmitForm } from '#store/session/work.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
-import { RULER_PX, useTracksHeight } from '../timeline/height.ts'
+import { useTracksRoom } from '../timeline/height.ts'
+import { Timeline } from '../timeline/Timeline.tsx'
+import { useActionEditing } from '../timeline/useActionEditing.tsx'
 import { Button, CommandButton, IconButton, useShortcut } from '../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
@@ -18,7 +20,6 @@ import { useThrottledCursor } from '../widgets/moment.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { commandEntry } from './commandEntry.ts'
-import { InlineLegend, Timeline } from './lazyComponents.tsx'
 import styles from './transport.module.css'
 
 const SPEEDS = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16] as const
@@ -73,13 +74,10 @@ function SpeedMenu(): ReactNode {
 function Clock(): ReactNode {
   const { t, seconds } = useWords()
   const { ordinal, at } = useThrottledCursor('atOnce')
-  // The trace grows in place; a new `revision` in the store makes this selector run again.
-  const count = useBranch((branch) => branch.trace.count)
   const shownMs = useBranch((branch) => shownTimeMs(branch, { ordinal, at }))
   return (
     <div className={styles.clock} role="timer" aria-live="off" aria-label={t('transport.clock')}>
-      <b>{t('time.s', { s: seconds(shownMs) })}</b>
-      <small>{ordinal < count ? t('transport.event', { n: ordinal + 1, count }) : t('dialog.loading')}</small>
+      {t('time.s', { s: seconds(shownMs) })}
     </div>
   )
 }
@@ -100,46 +98,56 @@ function ExtendRunButton(): ReactNode {
   )
 }
 
-/** Undo and "Start again"; with names where there is room. */
-function UndoAndRestart({ variant }: { readonly variant: 'icon' | 'bare' }): ReactNode {
+function UndoAndRestart(): ReactNode {
   const app = useApp()
   const { t } = useWords()
   const canUndo = useSession(() => commandById('undo').when?.(app) ?? true)
   return (
-    <div className={styles.buttons}>
-      <CommandButton id="undo" icon="undo" variant={variant} isOff={!canUndo}>
+    <>
+      <CommandButton id="undo" variant="bare" isOff={!canUndo}>
         {t('transport.undo')}
       </CommandButton>
-      <CommandButton id="startAgain" icon="restart" variant={variant} />
-    </div>
+      <CommandButton id="startAgain" variant="bare" />
+    </>
   )
 }
 
-/** The controls that a narrow window has no room for. */
-function OverflowMenu({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
+interface MoreMenuProps {
+  readonly screenSize: ScreenSize
+  readonly actionEntries: () => readonly MenuAction[]
+}
+
+/** What the play bar has no room for. Its first line counts the events. */
+function MoreMenu({ screenSize, actionEntries }: MoreMenuProps): ReactNode {
   const app = useApp()
   const words = useWords()
   const { t } = words
-  const embed = useSession((session) => session.embed)
   const speeds = useSpeeds()
+  const hasTracks = useTracksRoom(screenSize).isShown
   const entries = (...ids: string[]): MenuAction[] => ids.flatMap((id) => commandEntry(app, words, id))
   const groups = (): readonly MenuGroup[] => {
-    const { isFolded } = timelineView.getState()
+    const session = app.store.getState()
+    const [n, { count }] = [session.cursor.ordinal + 1, currentBranch(session).trace]
+    const showsAllTracks = timelineView.getState().showsAllTracks && hasTracks
+    const moves = entries('replay', 'toStart', 'toEnd')
+    const edits = entries('goOn', ...(session.embed ? [] : ['undo', 'startAgain']))
     const speed = { label: speeds.label, submenu: speeds.groups }
-    const edits = embed ? [] : entries('undo', 'startAgain')
     const timeline = [
-      { label: t('timeline.key'), run: () => openDialog(app.panels, 'timelineKey') },
+      ...actionEntries(),
+      { label: t('timeline.keyShort'), run: () => openDialog(app.panels, 'timelineKey') },
       { label: t('timeline.table'), run: () => openDialog(app.panels, 'timelineTable') },
       {
-        label: t(isFolded ? 'timeline.unfold' : 'timeline.fold'),
-        run: () => timelineView.setState({ isFolded: !isFolded }),
+        label: t('timeline.allTracks'),
+        checked: showsAllTracks,
+        run: () => timelineView.setState({ showsAllTracks: !showsAllTracks, isFolded: showsAllTracks ? null : false }),
+      },
+      {
+        label: t(hasTracks ? 'timeline.fold' : 'timeline.unfold'),
+        run: () => timelineView.setState({ isFolded: hasTracks }),
       },
     ]
-    const moves = entries('replay', 'toStart', 'toEnd')
-    return [
-      { items: screenSize === 'phone' ? [speed, ...moves, ...entries('goOn'), ...edits] : moves },
-      { items: timeline },
-    ]
+    const label = n <= count ? t('transport.event', { n, count }) : t('dialog.loading')
+    return [{ label, items: screenSize === 'desktop' ? moves : [speed, ...moves, ...edits] }, { items: timeline }]
   }
   return <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('transport.more')} />} />
 }
@@ -168,12 +176,12 @@ function StepButton({ id, label }: { readonly id: 'back' | 'step'; readonly labe
   )
 }
 
-/** Opens and closes the sheet with the apps and the cluster, which a phone has closed at first. */
-function SheetButton(): ReactNode {
+/** Opens and closes the sheet with the apps and the cluster, which a small window has closed at first. */
+function SheetButton({ size }: { readonly size: 'low' | 'high' }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const isOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed')
-  const toggle = (): void => panels.setState({ sheet: { tab: 'apps', size: isOpen ? 'closed' : 'high' } })
+  const toggle = (): void => panels.setState({ sheet: { tab: 'apps', size: isOpen ? 'closed' : size } })
   return (
     <Button aria-label={t('transport.details')} aria-expanded={isOpen} onClick={toggle}>
       {t('sheet.apps')}
@@ -196,28 +204,29 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
   useLayoutEffect(() => {
     if (height > 0) document.documentElement.style.setProperty('--size-transport', `${height}px`)
   }, [height])
-  const timelinePx = RULER_PX + useTracksHeight(screenSize)
-  const isPhone = screenSize === 'phone'
+  const { onEdit, menuEntries, card } = useActionEditing(footer)
   const isWide = screenSize === 'desktop'
   return (
     <footer ref={footer} className={styles.transport} data-room={screenSize}>
+      <div className={styles.controls} role="toolbar" aria-label={t('transport.title')}>
+        <StepButton id="back" label={t('narration.back')} />
+        <PlayButton />
+        <StepButton id="step" label={t('narration.next')} />
+        {isWide ? <SpeedMenu /> : null}
+        <MoreMenu screenSize={screenSize} actionEntries={menuEntries} />
+      </div>
+      {card}
       <DeferUntilDiagramDrawn>
-        <Timeline screenSize={screenSize} fallback={<div style={{ height: timelinePx }} />} />
+        <Timeline screenSize={screenSize} onEdit={onEdit} isEditing={card !== null} />
       </DeferUntilDiagramDrawn>
-      <div className={styles.bar}>
-        <div className={styles.buttons} role="toolbar" aria-label={t('transport.title')}>
-          <StepButton id="back" label={t('narration.back')} />
-          <PlayButton />
-          <StepButton id="step" label={t('narration.next')} />
-          {isWide ? <CommandButton id="replay" icon="replay" /> : <OverflowMenu screenSize={screenSize} />}
-        </div>
-        {isPhone ? null : <SpeedMenu />}
-        <div className={styles.key}>{isWide ? <InlineLegend /> : null}</div>
-        {isPhone ? null : <ExtendRunButton />}
+      <div className={styles.status}>
         <Clock />
-        {isPhone || embed ? null : <UndoAndRestart variant={isWide ? 'bare' : 'icon'} />}
-        {isPhone && hasSheet ? <SheetButton /> : null}
-        {isWide || embed ? null : <SubmitWorkButton />}
+        <div className={styles.buttons}>
+          {isWide ? <ExtendRunButton /> : null}
+          {isWide && !embed ? <UndoAndRestart /> : null}
+          {hasSheet ? <SheetButton size={screenSize === 'phone' ? 'high' : 'low'} /> : null}
+          {isWide || embed ? null : <SubmitWorkButton />}
+        </div>
       </div>
     </footer>
   )

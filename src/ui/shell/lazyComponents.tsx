@@ -18,20 +18,14 @@ function lazilyAfterDiagram<P extends object>(load: () => Promise<ComponentType<
 export const Inspector = lazily(async () => (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector)
 export const LossMap = lazily(async () => (await import('../panels/explain/loss/LossMap.tsx')).LossMap)
 export const DockedPanel = lazily(async () => (await import('../panels/inspect/dock/Beside.tsx')).DockedPanel)
-export const Apps = lazilyAfterDiagram(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
 export const ClusterColumn = lazilyAfterDiagram(
   async () => (await import('../panels/inspect/cluster/ClusterColumn.tsx')).ClusterColumn,
 )
 export const ClusterStrip = lazilyAfterDiagram(
   async () => (await import('../panels/inspect/cluster/ClusterStrip.tsx')).ClusterStrip,
 )
-export const Caption = lazilyAfterDiagram(async () => (await import('../caption/Caption.tsx')).Caption)
 export const PresentedCaption = lazily(async () => (await import('../caption/PresentedCaption.tsx')).PresentedCaption)
 export const LiveDiagram = lazily(async () => (await import('../diagram/LiveDiagram.tsx')).LiveDiagram)
-export const Timeline = lazilyAfterDiagram(async () => (await import('../timeline/Timeline.tsx')).Timeline)
-export const InlineLegend = lazilyAfterDiagram(async () => (await import('../timeline/Timeline.tsx')).InlineLegend)
-export const NewApp = lazilyAfterDiagram(async () => (await import('../panels/act/submit/NewApp.tsx')).NewApp)
-export const BreakMenu = lazilyAfterDiagram(async () => (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu)
 export const ContextMenu = lazily(async () => (await import('../acting/ContextMenu.tsx')).ContextMenu)
 export const Sheet = lazily(async () => (await import('./Sheet.tsx')).Sheet)
 export const DropOverlay = lazilyAfterDiagram(async () => (await import('./DropOverlay.tsx')).DropOverlay)

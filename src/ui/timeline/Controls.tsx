@@ -1,10 +1,9 @@
-/** The buttons beside the timeline's ruler (its time axis), and the top edge by which the timeline is resized. */
-import { openDialog } from '#store/session/openPanels.ts'
+/** The timeline's own controls: the end of a zoom, the rows out of view, and the top edge by which it is resized. */
 import { timelineView } from '#store/session/timelineView.ts'
 import { type ReactNode, useRef } from 'react'
 import { useStore } from 'zustand'
-import { Button, CommandButton, IconButton } from '../widgets/Button.tsx'
-import { useApp, useWords } from '../widgets/context.ts'
+import { Button } from '../widgets/Button.tsx'
+import { useWords } from '../widgets/context.ts'
 import styles from './timeline.module.css'
 
 const KEY_STEP_PX = 32
@@ -12,49 +11,14 @@ const KEY_STEP_PX = 32
 const MIN_HEIGHT_PX = 20
 const MAX_WINDOW_FRACTION = 0.6
 
-/** A narrow timeline has room only for `children` beside its ruler. The button that ends a zoom goes above it. */
-export function Tools({ isNarrow, children }: { readonly isNarrow: boolean; readonly children: ReactNode }): ReactNode {
-  const { panels } = useApp()
+/** Ends a zoom. It floats above the timeline, and only while there is one. */
+export function WholeRunButton(): ReactNode {
   const { t } = useWords('timeline')
-  const isFolded = useStore(timelineView, (view) => view.isFolded)
-  const isZoomed = useStore(timelineView, (view) => view.zoom !== null)
-  const wholeRunButton = (
-    <Button
-      variant={isZoomed ? 'outline' : 'bare'}
-      aria-disabled={!isZoomed || undefined}
-      onClick={() => timelineView.setState({ zoom: null })}
-    >
+  if (useStore(timelineView, (view) => view.zoom === null)) return null
+  return (
+    <Button className={styles.wholeRun} data-not-exported onClick={() => timelineView.setState({ zoom: null })}>
       {t('wholeRun')}
     </Button>
-  )
-  if (isNarrow)
-    return (
-      <>
-        <div className={styles.tools} data-not-exported>
-          {children}
-        </div>
-        {isZoomed ? (
-          <div className={styles.above} data-not-exported>
-            {wholeRunButton}
-          </div>
-        ) : null}
-      </>
-    )
-  return (
-    <div className={styles.tools} data-not-exported>
-      <IconButton
-        icon={isFolded ? 'up' : 'down'}
-        label={t(isFolded ? 'timeline.unfold' : 'timeline.fold')}
-        onClick={() => timelineView.setState({ isFolded: !isFolded })}
-      />
-      <CommandButton id="toStart" icon="toStart" />
-      <CommandButton id="toEnd" icon="toEnd" />
-      {wholeRunButton}
-      <Button variant="bare" onClick={() => openDialog(panels, 'timelineTable')}>
-        {t('table')}
-      </Button>
-      {children}
-    </div>
   )
 }
 
@@ -78,7 +42,7 @@ export function MoreRows({ count, onClick }: { readonly count: number; readonly 
 export function ResizeEdge({ height }: { readonly height: number }): ReactNode {
   const { t } = useWords('timeline')
   const bottomEdgeY = useRef(0)
-  const reset = (): void => timelineView.setState({ isFolded: false, heightPx: null })
+  const reset = (): void => timelineView.setState({ isFolded: null, heightPx: null })
   return (
     <div
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an `hr` cannot take the focus

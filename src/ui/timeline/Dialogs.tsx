@@ -1,8 +1,9 @@
-/** The timeline's dialogs: its bars and marks as a table, and its complete legend (“key”). */
+/** The timeline's dialogs: its bars and marks as a table, and the legend (“key”) of diagram and timeline. */
 import { timelineTableRows } from '#derive/timeline/table.ts'
 import { BAR_VARIANTS, MARK_VARIANTS } from '#derive/timeline/types.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState } from 'react'
+import { DiagramKey } from '../diagram/DiagramKey.tsx'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import { DialogFrame } from '../widgets/DialogFrame.tsx'
@@ -17,7 +18,9 @@ const ALL_VARIANTS: readonly LegendVariant[] = ['versions', ...BAR_VARIANTS, ...
 export function KeyDialog(): ReactNode {
   const { t } = useWords('timeline')
   return (
-    <DialogFrame title={t('timeline.key')}>
+    <DialogFrame title={t('timeline.keyShort')}>
+      <DiagramKey className={styles.key} />
+      <h3>{t('title')}</h3>
       <ul className={styles.key}>
         {ALL_VARIANTS.map((variant) => (
           <LegendEntry key={variant} variant={variant} />

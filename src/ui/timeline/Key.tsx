@@ -1,17 +1,12 @@
 /**
  * The timeline's legend, which texts and styles call its key. Each entry explains one style (variant) of bar or mark.
- * The play bar shows the entries for what is in view, and a button that opens a dialog with all of them.
+ * The Key dialog has all entries, and a printed timeline those for what it shows.
  */
 import { type BarVariant, MARK_VARIANTS, type MarkVariant } from '#derive/timeline/types.ts'
-import { openDialog } from '#store/session/openPanels.ts'
-import { timelineView } from '#store/session/timelineView.ts'
 import { cumsum } from 'd3'
-import { type ReactNode, useId, useRef } from 'react'
-import { useStore } from 'zustand'
+import { type ReactNode, useId } from 'react'
 import { textWidth } from '../widgets/textWidth.ts'
-import { Button } from '../widgets/Button.tsx'
-import { useApp, useWords } from '../widgets/context.ts'
-import { useSize } from '../widgets/useSize.ts'
+import { useWords } from '../widgets/context.ts'
 import { barRectangles, type StyledRect, SYMBOLS } from './draw.ts'
 import { Patterns } from './Picture.tsx'
 import pictureStyles from './picture.module.css'
@@ -25,8 +20,8 @@ const STRIPE_PX = 8
 const FOLD_ZIGZAGS_PATH = 'M1,0l3,4l-3,4l3,4M20,0l3,4l-3,4l3,4'
 const SWATCH_WITH_GAPS_PX = 44
 
-/** The play bar explains only these, because their bars have no label. The most important come first. */
-const PLAY_BAR_VARIANTS = [
+/** A printed timeline explains only these, because their bars have no label. The most important come first. */
+const PRINTED_VARIANTS = [
   'serving',
   'starting',
   'missing',
@@ -86,32 +81,14 @@ export function Legend({ variants, width }: Readonly<{ variants: readonly string
   const { t } = useWords('timeline')
   const entryPx = (variant: LegendVariant): number => SWATCH_WITH_GAPS_PX + textWidth(t(`look.${variant}`))
   const countInLine = (entries: readonly LegendVariant[]) => cumsum(entries, entryPx).filter((px) => px <= width).length
-  const wanted = PLAY_BAR_VARIANTS.filter((variant) => variants.includes(variant))
+  const wanted = PRINTED_VARIANTS.filter((variant) => variants.includes(variant))
   const firstLineCount = countInLine(wanted)
   const shown = wanted.slice(0, firstLineCount + countInLine(wanted.slice(firstLineCount)))
   return (
-    <ul className={styles.keyLines} aria-hidden="true" data-timeline-key>
+    <ul className={styles.keyLines} aria-hidden="true">
       {shown.map((variant) => (
         <LegendEntry key={variant} variant={variant} />
       ))}
     </ul>
-  )
-}
-
-export function InlineLegend(): ReactNode {
-  const { panels } = useApp()
-  const { t } = useWords()
-  const variantsInView = useStore(timelineView, (view) => view.variants).split(' ')
-  const container = useRef<HTMLDivElement>(null)
-  const { width } = useSize(container)
-  return (
-    <>
-      <Button variant="bare" aria-label={t('timeline.key')} onClick={() => openDialog(panels, 'timelineKey')}>
-        {t('timeline.keyShort')}
-      </Button>
-      <div ref={container} className={styles.keyRoom}>
-        <Legend variants={variantsInView} width={width} />
-      </div>
-    </>
   )
 }

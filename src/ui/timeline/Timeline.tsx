@@ -1,7 +1,10 @@
-/** The timeline panel: a Gantt chart of the run so far (or of two variants, `branches`), with the time scrubber. */
+/** The timeline: a Gantt chart of the run so far (or of two variants, `branches`), above the ruler of the play bar. */
+import { clamp } from '#base/clamp.ts'
 import { timeAxis } from '#derive/timeline/axis.ts'
+import { outagePeriods } from '#derive/timeline/componentBars.ts'
 import { type Extent, extentOf } from '#derive/timeline/extent.ts'
-import type { SceneContext } from '#derive/timeline/scene.ts'
+import { actionsRow } from '#derive/timeline/rows.ts'
+import { bottomOfRows, placeRow, rowScene, type SceneContext } from '#derive/timeline/scene.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
@@ -10,28 +13,39 @@ import { useApp } from '../widgets/context.ts'
 import { useIsLive } from '../widgets/useIsLive.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 import { useSize } from '../widgets/useSize.ts'
-import { ResizeEdge, Tools } from './Controls.tsx'
-import { MovingCursor, Slider } from './Cursor.tsx'
-import { RULER_PX, useTracksHeight } from './height.ts'
+import { ResizeEdge, WholeRunButton } from './Controls.tsx'
+import { MovingCursor } from './Cursor.tsx'
+import { RULER_PX, useTracksRoom } from './height.ts'
+import type { PointedItem } from './ItemCard.tsx'
+import { RulerPicture } from './Picture.tsx'
+import { Slider } from './Slider.tsx'
 import styles from './timeline.module.css'
 import { Tracks } from './Tracks.tsx'
-import { useActionEditing } from './useActionEditing.tsx'
 import { useRows } from './useRows.ts'
 import { useTimelineBranches } from './useSeenRun.ts'
 import { useWheelZoom } from './useZoom.ts'
 
-export { InlineLegend } from './Key.tsx'
+/** The line above the tracks. */
+const BORDER_PX = 1
 
-/** Pixels to the left and right of the plot. The left margin holds the names of the rows. */
-const MARGINS = { desktop: [304, 28], tablet: [132, 28], phone: [92, 22] } as const
+interface TimelineProps {
+  readonly screenSize: ScreenSize
+  /** Opens the card that edits the item's actions. Returns false if it has none. */
+  readonly onEdit?: (pointed: PointedItem) => boolean
+  readonly isEditing?: boolean
+}
 
-export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
+export function Timeline({ screenSize, onEdit, isEditing = false }: TimelineProps): ReactNode {
   const element = useRef<HTMLElement>(null)
-  const { width } = useSize(element)
+  const beforePlot = useRef<HTMLDivElement>(null)
+  const plot = useRef<HTMLDivElement>(null)
+  const [{ width }, { width: left }, { width: plotWidth }] = [useSize(element), useSize(beforePlot), useSize(plot)]
   const branches = useTimelineBranches()
-  const height = useTracksHeight(screenSize)
-  const rows = useRows(branches, screenSize, height)
+  const room = useTracksRoom(screenSize)
+  const rows = useRows(branches, screenSize, room)
+  const height = rows.length === 0 ? 0 : clamp(bottomOfRows(rows), room.minPx, room.maxPx)
   const zoom = useStore(timelineView, (view) => view.zoom)
+  const targets = useStore(timelineView, (view) => view.targets)
   const isLiveRun = useIsLive()
   // The axis' time range is frozen while the user drags the slider, so that it does not shift under the pointer.
   const [frozenExtent, setFrozenExtent] = useState<Extent | null>(null)
@@ -40,34 +54,41 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
     return extentOf(runs, isLiveRun)
   }, [branches, isLiveRun])
   const extent = frozenExtent ?? currentExtent
-  const [left, right] = MARGINS[screenSize]
-  const plotWidth = Math.max(1, width - left - right)
   // The axis omits the run's idle beginning, unless the cursor is in it. `useTimelineBranches` follows the cursor.
   const { cursor } = useApp().store.getState()
   const startMs = cursor.at < extent.startMs ? 0 : extent.startMs
-  const { words, at: seenMs } = branches[0].run // The chart ends at the furthest time that the user has seen.
+  const { run } = branches[0]
+  const { words, at: seenMs } = run // The chart ends at the furthest time that the user has seen.
   const context = useMemo((): SceneContext => {
     // `folds` are long quiet periods, which the axis collapses.
-    const axis = timeAxis(extent.endMs, extent.folds, plotWidth, zoom ?? [startMs, extent.endMs])
+    const axis = timeAxis(extent.endMs, extent.folds, Math.max(1, plotWidth), zoom ?? [startMs, extent.endMs])
     return { axis, seenMs, words, measure: textWidth }
   }, [extent, plotWidth, zoom, startMs, seenMs, words])
   const { axis } = context
   useWheelZoom(element, axis, left)
-  const { onEdit, menu, card } = useActionEditing(branches[0].run, element, (ms) => left + axis.x(ms))
+  const actions = useMemo(() => rowScene(placeRow(actionsRow(run), 0), context), [run, context])
+  const outages = useMemo(() => outagePeriods(run), [run])
+  const isPhone = screenSize === 'phone'
+  const rulerPx = isPhone ? RULER_PX.compact : RULER_PX.full
+  const onHold = (isHeld: boolean): void => setFrozenExtent(isHeld ? extent : null)
   return (
-    <section
-      ref={element}
-      className={styles.timeline}
-      style={{ height: RULER_PX + height }}
-      aria-label={words.t('title')}
-      data-timeline
-    >
-      {screenSize === 'desktop' ? <ResizeEdge height={height} /> : null}
-      <Tools isNarrow={screenSize !== 'desktop'}>{menu}</Tools>
-      {card}
-      <Slider axis={axis} left={left} onHold={(isHeld) => setFrozenExtent(isHeld ? extent : null)} />
-      <Tracks {...{ rows, branches, context, width, height, onEdit }} namesWidth={left} isEditing={card !== null} />
-      <MovingCursor {...{ axis, left, width, seenMs }} />
+    <section ref={element} className={styles.timeline} aria-label={words.t('title')} data-timeline>
+      <div ref={beforePlot} className={styles.before} />
+      <div ref={plot} className={styles.plot} />
+      <div className={styles.ruler} style={{ height: rulerPx }}>
+        <RulerPicture {...{ actions, outages, context, width, targets }} namesWidth={left} height={rulerPx} />
+        <Slider {...{ axis, left, run, actions, onHold, onEdit, isEditing }} />
+      </div>
+      <WholeRunButton />
+      {height > 0 ? (
+        <Tracks
+          {...{ rows, branches, context, width, height, onEdit, isEditing }}
+          namesWidth={left}
+          headsWidth={isPhone ? width : left}
+        />
+      ) : null}
+      {screenSize === 'desktop' && height > 0 ? <ResizeEdge height={height} /> : null}
+      <MovingCursor {...{ axis, left, seenMs }} tracksPx={height > 0 ? height + BORDER_PX : 0} />
     </section>
   )
 }

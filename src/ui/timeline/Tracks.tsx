@@ -2,58 +2,57 @@
  * The rows (tracks) of the timeline, a Gantt chart of apps and outages. An app's row unfolds into its instances.
  *
  * There are two layers. `Picture` draws only the rows in view, from their scenes: the laid-out bars, marks and labels.
- * A transparent overlay on top has the scroll bar and takes the pointer: a drag zooms, hovering over a bar or mark
- * (an item) shows a tooltip card, and a click pins that card.
+ * A transparent overlay on top has the rows' heads and the scroll bar, and takes the pointer: a drag zooms, hovering
+ * over a bar or mark (an item) shows a tooltip card, and a click pins that card.
  */
-import { bottomOfRows, itemAt, legendVariants, rowScene, rowsBetween, rowsFitted } from '#derive/timeline/scene.ts'
-import type { PlacedRow, RowScene, SceneContext } from '#derive/timeline/scene.ts'
-import type { TrackRow, TimelineTarget } from '#derive/timeline/types.ts'
+import { bottomOfRows, itemAt, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
+import type { PlacedRow, SceneContext } from '#derive/timeline/scene.ts'
+import type { TimelineTarget } from '#derive/timeline/types.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type PointerEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import { MoreRows } from './Controls.tsx'
-import { isExpandable } from './draw.ts'
-import { RULER_PX } from './height.ts'
+import { Heads } from './Heads.tsx'
 import { ItemCard, type PointedItem, taskOf } from './ItemCard.tsx'
 import { holdsTarget, Picture } from './Picture.tsx'
 import styles from './timeline.module.css'
 import type { TimelineBranch } from './useSeenRun.ts'
-import { useDragZoom } from './useZoom.ts'
+import { isOnHead, useDragZoom } from './useZoom.ts'
 
-/** Rows this far outside the view still have their button, so that Tab goes on to them. */
+/** Rows this far outside the view still have their head, so that Tab goes on to them. */
 const OVERSCAN_PX = 60
 const CARD_GAP_PX = 4
-const TOGGLE_MARGIN_PX = 8
 
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
   /** The shown variant of the scenario with its `run` and, in a comparison, the other variant. */
   readonly branches: readonly TimelineBranch[]
   readonly context: SceneContext
-  /** Width of the column of row names, left of the plot. */
+  /** Where the plot begins. */
   readonly namesWidth: number
+  /** The heads stand left of the plot, or with the whole width above their bars. */
+  readonly headsWidth: number
   readonly width: number
   readonly height: number
   /** Opens the card that edits the item's actions. Returns false if it has none. */
-  readonly onEdit: (pointed: PointedItem) => boolean
+  readonly onEdit: ((pointed: PointedItem) => boolean) | undefined
   readonly isEditing: boolean
 }
 
 export function Tracks(props: TracksProps): ReactNode {
-  const { rows, branches, context, namesWidth, width, height, onEdit, isEditing } = props
+  const { rows, branches, context, namesWidth, headsWidth, width, height, onEdit, isEditing } = props
   const { highlight: selectionCommands } = useApp()
   const selection = useHighlight()
   const selectedTask = selection.task
-  // A target is a row or task to bring into view. Those that a lesson points at take precedence over the selection.
   const lessonTargets = useStore(timelineView, (view) => view.targets)
-  const overlay = useScrollToTargets(rows, lessonTargets.length > 0 ? lessonTargets : selectionTargets(selection))
+  const overlay = useScrollToTargets(rows, selection)
 
   const { scenes, scrollTop, bottom, setLastScrollTop } = useVisibleScenes(props)
-  const rowsBelow = rows.filter(({ top }) => top >= bottomOfRows(scenes))
+  const rowsWithHead = rowsBetween(rows, scrollTop - OVERSCAN_PX, bottom + OVERSCAN_PX)
+  const rowsBelow = rows.filter((row) => row.top + row.height / 2 > bottom)
 
   const [hovered, setHovered] = useState<PointedItem | null>(null)
   const [pinned, setPinned] = useState<PointedItem | null>(null)
@@ -71,19 +70,19 @@ export function Tracks(props: TracksProps): ReactNode {
   const pinCardAndSelectTask = (event: PointerEvent): void => {
     const pointed = itemUnderPointer(event)
     const task = pointed && taskOf(pointed.item)
-    setPinned(pointed && onEdit(pointed) ? null : pointed)
+    setPinned(pointed && onEdit?.(pointed) ? null : pointed)
     if (task && pointed.row.owner && task.id !== selectedTask) selectionCommands.toggleTask(task.id, pointed.row.owner)
   }
   const { span, ...dragHandlers } = useDragZoom(context.axis, namesWidth, { onClick: pinCardAndSelectTask })
   const zoomBand = span && { left: namesWidth + span.fromX, width: span.toX - span.fromX }
 
   return (
-    <>
+    <div className={styles.tracks} style={{ height }}>
       <Picture {...{ scenes, context, namesWidth, width, height, scrollTop, selectedTask }} targets={lessonTargets} />
       <div
         ref={overlay}
-        className={styles.tracks}
-        style={{ top: RULER_PX, cursor: hovered ? 'pointer' : undefined }}
+        className={styles.overlay}
+        style={{ cursor: hovered ? 'pointer' : undefined }}
         {...dragHandlers}
         onScroll={(event) => {
           setLastScrollTop(event.currentTarget.scrollTop)
@@ -91,18 +90,19 @@ export function Tracks(props: TracksProps): ReactNode {
         }}
         onPointerMove={(event) => {
           dragHandlers.onPointerMove(event)
-          setHovered(event.pointerType === 'touch' || event.buttons > 0 ? null : itemUnderPointer(event))
+          const isHovering = event.pointerType !== 'touch' && event.buttons === 0 && !isOnHead(event)
+          setHovered(isHovering ? itemUnderPointer(event) : null)
         }}
         onPointerLeave={() => setHovered(null)}
       >
         <div style={{ height: bottomOfRows(rows) }} />
-        <Toggles rows={rowsBetween(rows, scrollTop - OVERSCAN_PX, bottom + OVERSCAN_PX)} {...{ context, namesWidth }} />
+        <Heads rows={rowsWithHead} width={headsWidth} fullWidth={width} isPlain={branches.length > 1} />
       </div>
       <MoreRows count={rowsBelow.length} onClick={() => overlay.current?.scrollTo({ top: rowsBelow[0]?.top ?? 0 })} />
       {zoomBand ? <div className={styles.dragged} style={zoomBand} /> : null}
       {isUpToDate(pinned) ? <ItemCard pointed={pinned} onClose={() => setPinned(null)} /> : null}
       {isUpToDate(hovered) && !isUpToDate(pinned) && !isEditing ? <ItemCard pointed={hovered} /> : null}
-    </>
+    </div>
   )
 }
 
@@ -112,44 +112,21 @@ function useVisibleScenes({ rows, height, context }: TracksProps) {
   const scrollTop = Math.max(0, Math.min(lastScrollTop, bottomOfRows(rows) - height))
   const bottom = scrollTop + height
   const scenes = useMemo(
-    () => rowsFitted(rows, scrollTop, bottom).map((row) => rowScene(row, context)),
+    () => rowsBetween(rows, scrollTop, bottom).map((row) => rowScene(row, context)),
     [rows, scrollTop, bottom, context],
   )
-  useUpdateLegend(scenes)
   return { scenes, scrollTop, bottom, setLastScrollTop }
 }
 
-/** Tells the legend which patterns and symbols are in view. They are joined, so that an equal list causes no update. */
-function useUpdateLegend(scenes: readonly RowScene[]): void {
-  const variants = legendVariants(scenes).join(' ')
-  useEffect(() => timelineView.setState({ variants }), [variants])
-}
-
-/** A row that unfolds scrolls to the top, so that its instances are in view. */
-function toggleRow({ key, isOpen }: TrackRow, button: HTMLElement): void {
-  // `chosen` says which rows the user has unfolded. We render at once, or there may be no room to scroll.
-  flushSync(() => timelineView.setState(({ chosen }) => ({ chosen: { ...chosen, [key]: !isOpen } })))
-  if (!isOpen) button.parentElement?.scrollTo({ top: button.offsetTop })
-}
-
-/** Buttons that unfold rows. The `rest` row sums up the apps that have no row of their own. */
-function Toggles({ rows, context, namesWidth }: Pick<TracksProps, 'rows' | 'context' | 'namesWidth'>): ReactNode {
-  return rows.map(({ row, top, height }) =>
-    !isExpandable(row) ? null : (
-      <button
-        key={`${row.branchId} ${row.key}`}
-        type="button"
-        style={{ top, height, width: namesWidth - TOGGLE_MARGIN_PX }}
-        aria-label={row.kind === 'rest' ? row.name : context.words.t('instancesOf', { name: row.name })}
-        aria-expanded={row.isOpen}
-        onClick={(event) => toggleRow(row, event.currentTarget)}
-      />
-    ),
-  )
-}
-
-/** Returns the ref of an element that scrolls to the targets' rows when they change; to the first if not all fit. */
-function useScrollToTargets(rows: readonly PlacedRow[], targets: readonly TimelineTarget[]) {
+/**
+ * Returns the ref of an element that scrolls to the targets' rows when they change; to the first if not all fit. The
+ * targets are what a lesson points at, or else the selection.
+ */
+function useScrollToTargets(rows: readonly PlacedRow[], selection: Highlight) {
+  const tracks = useStore(timelineView, (view) => view.targets)
+  const hasHeads = useStore(timelineView, (view) => view.heads.length > 0)
+  const ofLesson = [...tracks, ...(hasHeads ? detailedTracks(rows) : [])]
+  const targets = ofLesson.length > 0 ? ofLesson : selectionTargets(selection)
   const scrollerRef = useRef<HTMLDivElement>(null)
   const targetRows = rows.filter((placed) => targets.some((target) => holdsTarget(placed, target)))
   const scrollToTargets = useEffectEvent(() => {
@@ -169,4 +146,9 @@ function selectionTargets({ task, owner, agent }: Highlight): readonly TimelineT
   if (task) return [{ task }]
   const track = owner?.app ?? agent
   return track ? [{ track }] : []
+}
+
+/** The tracks of the apps and frameworks that a lesson points at, which have their details shown. */
+function detailedTracks(rows: readonly PlacedRow[]): readonly TimelineTarget[] {
+  return rows.flatMap(({ row: { kind, track } }) => (kind === 'details' || kind === 'framework' ? { track } : []))
 }

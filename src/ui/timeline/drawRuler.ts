@@ -1,44 +1,67 @@
-/** Draws the timeline's ruler and grid. A fold is a quiet period that the time axis compresses. */
-import { ticksOf } from '#derive/timeline/axis.ts'
-import type { SceneContext } from '#derive/timeline/scene.ts'
+/** Draws the ruler's line and times, and the grid behind the tracks. A fold is a quiet period that the axis compresses. */
+import { clamp } from '#base/clamp.ts'
+import { type Period, ticksOf, type TimeAxis } from '#derive/timeline/axis.ts'
+import { ACTION_LABELS_PX, ACTIONS_PX, type SceneContext } from '#derive/timeline/scene.ts'
 import { lengthText, tickText } from '#derive/timeline/times.ts'
 import { textWidth } from '../widgets/textWidth.ts'
 import { renderSvgNodes } from '../diagram/nodes.ts'
-import { RULER_PX } from './height.ts'
 import { layer, pathNode, rectNode, textNode } from './draw.ts'
 
+/** The middle of the ruler's line, on which the marks of actions and the cursor sit. */
+export const RAIL_Y = ACTION_LABELS_PX + 6
+const RAIL_PX = 4
+const TIMES_Y = ACTIONS_PX + 8
 const LABEL_GAP_PX = 6
+const ZIGZAG_PX = 8
 
-export function drawRuler(ruler: Element, { axis, words }: SceneContext, height: number): void {
-  const y = RULER_PX / 2
-  const bottom = RULER_PX + height
-  const folds = axis.folds.flatMap(([fromMs, toMs]) => {
-    const [left, right] = [Math.max(0, axis.x(fromMs)), Math.min(axis.width, axis.x(toMs))]
-    const text = words.t('foldedFor', { time: lengthText(words, toMs - fromMs) })
-    return right > left ? [{ left, right, text }] : []
-  })
-  const ticks = ticksOf(axis).map(([ms, step]) => ({ x: axis.x(ms), text: tickText(words, ms, step, axis.endMs) }))
-  const foldLabels = folds.map(({ left, right, text }) => ({ x: (left + right) / 2, y, text, variant: 'foldLength' }))
-  const clearsFoldLabels = ({ x, text }: (typeof ticks)[number]): boolean =>
-    foldLabels.every((label) => Math.abs(label.x - x) > (textWidth(label.text) + textWidth(text)) / 2 + LABEL_GAP_PX)
-  const tickLabels = ticks.filter(clearsFoldLabels).map((tick) => ({ ...tick, y, variant: 'tick' }))
-  const lines = ticks.map(({ x }) => ({ path: `M${x},${RULER_PX - 4}v${height + 4}`, variant: 'grid' }))
-  // A fold is a band with a zigzag at each edge.
-  const bands = folds.map(({ left: x, right }) => ({ x, y: 2, width: right - x, height: bottom, variant: 'fold' }))
-  const zigzagAt = (x: number): string => `M${x - 1.5},${RULER_PX - 4}${'l3,4l-3,4'.repeat(Math.ceil(bottom / 8))}`
-  const edges = folds.flatMap(({ left, right }) => [zigzagAt(left), zigzagAt(right)])
-  renderSvgNodes(ruler, [
-    layer('grid', lines.map(pathNode)),
-    layer('folds', [...bands.map(rectNode), ...edges.map((path) => pathNode({ path, variant: 'foldEdge' }))]),
-    layer('times', [...tickLabels, ...foldLabels].map(textNode)),
-  ])
+/** The visible part of a period. */
+function extentOf(axis: TimeAxis, [fromMs, toMs]: Period) {
+  const x = clamp(axis.x(fromMs), 0, axis.width)
+  return { x, width: clamp(axis.x(toMs), 0, axis.width) - x }
 }
 
-/** Hides the ruler's labels that reach between two positions of the plot, and shows the others. */
-export function hideRulerLabels(picture: Element, from: number, to: number): void {
-  for (const label of picture.querySelectorAll('[data-layer=times] > text')) {
-    const x = Number(label.getAttribute('x'))
-    const halfWidth = textWidth(label.textContent) / 2 + 2
-    label.toggleAttribute('data-hidden', x + halfWidth > from && x - halfWidth < to)
-  }
+/** A fold is a band with a zigzag at each edge. */
+function foldNodes(axis: TimeAxis, y: number, height: number) {
+  const bands = axis.folds.map((fold) => extentOf(axis, fold)).filter(({ width }) => width > 0)
+  const zigzagAt = (x: number): string => `M${x - 1.5},${y}${'l3,4l-3,4'.repeat(Math.ceil(height / ZIGZAG_PX))}`
+  const edges = bands.flatMap(({ x, width }) => [zigzagAt(x), zigzagAt(x + width)])
+  return [
+    ...bands.map((band) => rectNode({ ...band, y, height, variant: 'fold' })),
+    ...edges.map((path) => pathNode({ path, variant: 'foldEdge' })),
+  ]
+}
+
+export function drawGrid(group: Element, axis: TimeAxis, height: number): void {
+  const lines = ticksOf(axis).map(([ms]) => pathNode({ path: `M${axis.x(ms)},0v${height}`, variant: 'grid' }))
+  renderSvgNodes(group, [layer('grid', lines), layer('folds', foldNodes(axis, 0, height))])
+}
+
+function timeLabels({ axis, words }: SceneContext) {
+  const folds = axis.folds.flatMap(([fromMs, toMs]) => {
+    const { x, width } = extentOf(axis, [fromMs, toMs])
+    const text = words.t('foldedFor', { time: lengthText(words, toMs - fromMs) })
+    return width > 0 ? [{ x: x + width / 2, text, variant: 'foldLength' }] : []
+  })
+  const ticks = ticksOf(axis)
+    .map(([ms, step]) => ({ x: axis.x(ms), text: tickText(words, ms, step, axis.endMs), variant: 'tick' }))
+    .filter(({ x, text }) =>
+      folds.every((fold) => Math.abs(fold.x - x) > (textWidth(fold.text) + textWidth(text)) / 2 + LABEL_GAP_PX),
+    )
+  return [...ticks, ...folds].map((label) => textNode({ ...label, y: TIMES_Y }))
+}
+
+/** A ruler that is too low for the times has only its line. */
+export function drawRuler(group: Element, context: SceneContext, outages: readonly Period[], height: number): void {
+  const { axis, seenMs } = context
+  const stretch = (variant: string, period: Period) =>
+    rectNode({ ...extentOf(axis, period), y: RAIL_Y - RAIL_PX / 2, height: RAIL_PX, variant })
+  renderSvgNodes(group, [
+    layer('folds', foldNodes(axis, RAIL_Y - ZIGZAG_PX, 2 * ZIGZAG_PX)),
+    layer('rail', [
+      stretch('rail', axis.window),
+      stretch('seen', [0, seenMs]),
+      ...outages.map(([fromMs, toMs]) => stretch('outage', [fromMs, Math.min(toMs, seenMs)])),
+    ]),
+    layer('times', height > TIMES_Y ? timeLabels(context) : []),
+  ])
 }

@@ -1,28 +1,53 @@
-/** The height of the timeline. It depends on the window and on the user's choice, never on the run. */
+/** How much room the timeline gets. The tracks come after the caption, the diagram and the cluster. */
+import { ACTIONS_PX, WORKLOAD_PX } from '#derive/timeline/scene.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, useSession } from '../widgets/context.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 
-export const RULER_PX = 24
-/** Default height of the tracks: fits the actions and two apps, and on a wide screen also two outages. */
-const MIN_PX = { narrow: 66, wide: 102 }
-/** Part of a tall window that the tracks take. */
-const SHARE = 0.13
+/** The ruler has the height of the play bar. On a phone it is a line of its own, without the times. */
+export const RULER_PX = { full: 48, compact: ACTIONS_PX }
+
+/** Above the height that the other parts need, the window has a workload's row for every so many px. */
+const WINDOW_PX = { others: 340, perWorkload: 100 }
+/** A single row could only sum up several workloads, so a lower window starts with the tracks folded. */
+const MIN_WORKLOADS = 2
+/** The part of the window's height up to which the tracks grow when rows are opened. */
+const WINDOW_SHARE = { usual: 0.36, lesson: 0.24, comparison: 0.2 }
+
+export interface TracksRoom {
+  readonly isShown: boolean
+  /** Number of workloads that get their own row. */
+  readonly maxWorkloads: number
+  /** The tracks are as high as their rows, within these limits. They scroll if the rows are higher. */
+  readonly minPx: number
+  readonly maxPx: number
+}
 
 function onResize(listener: () => void): () => void {
   addEventListener('resize', listener)
   return () => removeEventListener('resize', listener)
 }
 
-/** Without the ruler, px. */
-export function useTracksHeight(screenSize: ScreenSize): number {
-  const chosenPx = useStore(timelineView, ({ isFolded, heightPx }) => (isFolded ? 0 : heightPx))
-  const embed = useSession((session) => session.embed)
-  const widePx = useSyncExternalStore(onResize, () => Math.max(MIN_PX.wide, Math.round(innerHeight * SHARE)))
-  // On a phone, a lesson needs the room unless it points at the timeline.
-  const isUsed = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline)
-  if (screenSize === 'phone' && isUsed !== undefined) return isUsed ? MIN_PX.wide : 0
-  return chosenPx ?? (screenSize === 'phone' || embed ? MIN_PX.narrow : widePx)
+export function useTracksRoom(screenSize: ScreenSize): TracksRoom {
+  const windowPx = useSyncExternalStore(onResize, () => innerHeight)
+  const isFolded = useStore(timelineView, (view) => view.isFolded)
+  const chosenPx = useStore(timelineView, (view) => view.heightPx)
+  const isPointedAt = useStore(timelineView, ({ targets, heads }) => targets.length + heads.length > 0)
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const lessonShowsTracks = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline)
+  const isAppsTabOpen = useOpenPanels(({ sheet }) => sheet.tab === 'apps' && sheet.size !== 'closed')
+  const isComparing = useSession(({ comparedWith }) => comparedWith !== null)
+
+  const fitting = Math.round((windowPx - WINDOW_PX.others) / WINDOW_PX.perWorkload)
+  const hasRoom = screenSize !== 'phone' && fitting >= MIN_WORKLOADS
+  const isAskedFor = isAppsTabOpen && screenSize !== 'desktop'
+  const isShown = isAskedFor || !(isFolded ?? !(isPointedAt || (lessonShowsTracks ?? hasRoom)))
+  if (chosenPx !== null) {
+    const maxWorkloads = Math.max(1, Math.floor(chosenPx / WORKLOAD_PX) - 1)
+    return { isShown, maxWorkloads, minPx: chosenPx, maxPx: chosenPx }
+  }
+  const share = WINDOW_SHARE[isComparing ? 'comparison' : isInLesson && !isAskedFor ? 'lesson' : 'usual']
+  return { isShown, maxWorkloads: Math.max(MIN_WORKLOADS, fitting), minPx: 0, maxPx: Math.round(share * windowPx) }
 }

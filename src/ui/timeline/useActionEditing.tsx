@@ -1,34 +1,27 @@
 /** Opens the card of an action: from its mark, or from a menu, which also serves the keyboard and has later actions. */
-import type { SeenRun } from '#derive/timeline/types.ts'
+import { momentText } from '#derive/timeline/times.ts'
 import { documentIndexes, type TimedEntry, timedEntries, timeOfEntry } from '#model/scenario/timedEntries.ts'
 import { isLive } from '#store/live/live.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { type RefObject, useMemo, useState } from 'react'
+import { type RefObject, useState } from 'react'
 import type { PointedEntries } from '../editing/ActionCard.tsx'
 import { entryLabel } from '../editing/entries.ts'
-import { Button } from '../widgets/Button.tsx'
-import { useApp, useBranch, useOpenPanels, useSession } from '../widgets/context.ts'
+import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
-import { MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
+import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import type { PointedItem } from './ItemCard.tsx'
-import { momentText } from '#derive/timeline/times.ts'
+import { advanceFurthestPosition, useNames } from './useSeenRun.ts'
 
 const ActionCard = lazily(async () => (await import('../editing/ActionCard.tsx')).ActionCard)
 
 /** Of more actions, the menu lists those around the cursor. */
 const MAX_LISTED = 100
 
-/** `xOf`: where a time is in the timeline's element, px. */
-export function useActionEditing(
-  { words, names, at: seenMs }: SeenRun,
-  timeline: RefObject<HTMLElement | null>,
-  xOf: (ms: number) => number,
-) {
-  const { store } = useApp()
-  const document = useBranch((branch) => branch.document)
-  const embed = useSession((session) => session.embed)
-  // A lesson does not give away what comes next.
-  const listsUntilMs = useOpenPanels(({ lesson }) => lesson !== null) ? seenMs : Infinity
+/** A card that is opened from the menu stands above the middle of `anchor`. */
+export function useActionEditing(anchor: RefObject<HTMLElement | null>) {
+  const { store, panels } = useApp()
+  const words = useWords('timeline')
+  const names = useNames(words)
   // Entries are indexes, which mean something else once one is added or removed. A live cluster only appends.
   const listsKey = useSession((session) => {
     const { actions, frameworks } = currentBranch(session).document
@@ -37,8 +30,10 @@ export function useActionEditing(
   const [open, setOpen] = useState<(PointedEntries & { readonly listsKey: string }) | null>(null)
   if (open && open.listsKey !== listsKey) setOpen(null)
   const onEdit = ({ item, row, x, y }: PointedItem): boolean => {
-    const isOfOtherRun = row.branchId !== undefined && row.branchId !== store.getState().current
-    if (embed || isOfOtherRun || !('marks' in item)) return false
+    const session = store.getState()
+    const isOfOtherRun = row.branchId !== undefined && row.branchId !== session.current
+    if (session.embed || isOfOtherRun || !('marks' in item)) return false
+    const { document } = currentBranch(session)
     const indexes = documentIndexes(document)
     const pointed = new Set(
       item.marks.map(
@@ -50,29 +45,27 @@ export function useActionEditing(
     return first !== undefined
   }
   const openFromMenu = (entry: TimedEntry): void => {
-    const { left = 0, top = 0 } = timeline.current?.getBoundingClientRect() ?? {}
-    setOpen({ entries: [entry], x: left + xOf(timeOfEntry(document, entry)), y: top, listsKey })
+    const { left = 0, top = 0, width = 0 } = anchor.current?.getBoundingClientRect() ?? {}
+    setOpen({ entries: [entry], x: left + width / 2, y: top, listsKey })
   }
-  const entries = useMemo(
-    () => timedEntries(document).filter((entry) => timeOfEntry(document, entry) <= listsUntilMs),
-    [document, listsUntilMs],
-  )
-  const groups = (): readonly MenuGroup[] => {
-    const past = entries.filter((entry) => timeOfEntry(document, entry) <= store.getState().cursor.at)
-    const from = Math.max(0, Math.min(past.length - MAX_LISTED / 2, entries.length - MAX_LISTED))
-    const items = entries.slice(from, from + MAX_LISTED).map((entry) => ({
-      label: entryLabel(words, document, entry, names.action),
-      note: momentText(words, timeOfEntry(document, entry)),
-      run: () => openFromMenu(entry),
-    }))
-    return [{ items }]
+  /** The submenu “Actions”; none if there is no action to edit. */
+  const menuEntries = (): readonly MenuAction[] => {
+    const session = store.getState()
+    const { document } = currentBranch(session)
+    // A lesson does not give away what comes next.
+    const listsUntilMs = panels.getState().lesson ? advanceFurthestPosition(session).at : Infinity
+    const entries = timedEntries(document).filter((entry) => timeOfEntry(document, entry) <= listsUntilMs)
+    const submenu = (): readonly MenuGroup[] => {
+      const past = entries.filter((entry) => timeOfEntry(document, entry) <= session.cursor.at)
+      const from = Math.max(0, Math.min(past.length - MAX_LISTED / 2, entries.length - MAX_LISTED))
+      const items = entries.slice(from, from + MAX_LISTED).map((entry) => ({
+        label: entryLabel(words, document, entry, names.action),
+        note: momentText(words, timeOfEntry(document, entry)),
+        run: () => openFromMenu(entry),
+      }))
+      return [{ items }]
+    }
+    return session.embed || entries.length === 0 ? [] : [{ label: words.t('actionMenu'), submenu }]
   }
-  return {
-    onEdit,
-    menu:
-      embed || entries.length === 0 ? null : (
-        <MenuButton trigger={<Button variant="bare">{words.t('actionMenu')}</Button>} groups={groups} />
-      ),
-    card: open && <ActionCard {...open} names={names} onClose={() => setOpen(null)} />,
-  }
+  return { onEdit, menuEntries, card: open && <ActionCard {...open} names={names} onClose={() => setOpen(null)} /> }
 }

@@ -89,7 +89,7 @@ function useFurthestPosition(): Cursor {
 }
 
 /** Moves the current branch's furthest position up to the cursor, and returns it. */
-function advanceFurthestPosition(session: Session): Cursor {
+export function advanceFurthestPosition(session: Session): Cursor {
   // After a shared link is opened, nothing is shown until the worker reaches the record that the link points at.
   if (isAwaitingLink(session)) return START_CURSOR
   const { trace, seen: furthestSeenOrdinal, halted: hasRunEnded, simulatedUntilMs } = currentBranch(session)
@@ -106,7 +106,7 @@ function advanceFurthestPosition(session: Session): Cursor {
 }
 
 /** The timeline's labels. While an exercise asks the user to find a fault (`hidesCauses`), they must not name it. */
-function useNames(words: TimelineWords): Names {
+export function useNames(words: TimelineWords): Names {
   const hidesCauses = useHidesCauses()
   return useMemo(
     () => ({

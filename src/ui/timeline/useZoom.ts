@@ -27,6 +27,11 @@ export function useWheelZoom(element: RefObject<HTMLElement | null>, axis: TimeA
   })
 }
 
+/** Whether the pointer is on the head of a row, which in a narrow window stands above the plot and not beside it. */
+export function isOnHead({ target }: PointerEvent): boolean {
+  return target instanceof Element && target.closest('li') !== null
+}
+
 interface Gesture {
   readonly axis: TimeAxis
   /** By pointer: its first and its last position in the plot. */
@@ -42,7 +47,7 @@ export function useDragZoom(axis: TimeAxis, plotX: number, { onClick }: { onClic
   const onPointerDown = (event: PointerEvent): void => {
     const x = xOf(event)
     const isOnScrollbar = x + plotX >= event.currentTarget.clientWidth
-    if (event.button !== 0 || x < -DRAG_PX || isOnScrollbar || event.target instanceof HTMLButtonElement) return
+    if (event.button !== 0 || x < -DRAG_PX || isOnScrollbar || isOnHead(event)) return
     if (event.isPrimary) gesture.current = { axis, pointers: new Map(), isClick: true }
     gesture.current?.pointers.set(event.pointerId, { first: x, last: x })
     event.currentTarget.setPointerCapture(event.pointerId)

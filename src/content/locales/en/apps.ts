@@ -1,15 +1,13 @@
-/** The list of apps. */
+/** The heads of the apps’ tracks. */
 export default {
-  inPath: 'in {path}',
+  notYet: 'not submitted yet',
+  gone: 'deleted',
   startsOn: 'starting on {agent}',
   starts: 'starting',
   stopped: 'stopped (0 instances)',
   unreachable: { one: '{count} is unreachable', other: '{count} are unreachable' },
   unhealthy: { one: '{count} fails its health check', other: '{count} fail their health checks' },
   failing: 'keeps failing',
-  onWay: 'Waiting for the scheduler to store your app…',
-  'apps.none': 'No apps yet.',
-  'apps.noTasks': 'No tasks yet.',
   'apps.menu': 'Actions for {name}',
   'apps.keeps': '{mb} MB volume',
   'apps.taskMenu': 'Actions for task {name}',
@@ -48,7 +46,6 @@ export default {
   },
   old: { one: '{count} old instance is serving', other: '{count} old instances are serving' },
   leaving: '{count} more about to be stopped',
-  frameworks: 'Frameworks',
   tasksRunning: '{running} of {wanted} tasks running',
   noTasks: 'no tasks running',
   'instance.launching': 'launching',
@@ -58,5 +55,6 @@ export default {
   'instance.stopping': 'stopping',
   'instance.unreachable': 'unreachable',
   newReady: 'new version: {running} of {wanted} ready',
+  queueShort: '{running} running',
   queue: '{running} running, {waiting} waiting',
 } as const

@@ -91,7 +91,8 @@ export default {
   // Key
   keyServing:
     'Bars show what the master knows. “Serving” counts every instance that has passed its checks, also those of old versions; an app’s status (“3 of 3 running”) counts only the newest version.',
-  keyGestures: 'Drag on the ruler to move in time. Drag on the tracks, pinch, or use Ctrl and the wheel to zoom.',
+  keyGestures:
+    'Drag on the ruler to move in time. The ruler is red while a component has an outage. Drag on the tracks, pinch, or use Ctrl and the wheel to zoom.',
   'look.starting': 'waiting or starting',
   'look.serving': 'serving',
   'look.versions': 'versions 1, 2, 3',
@@ -107,6 +108,7 @@ export default {
   'look.stopped': 'stopped on purpose',
   'look.finished': 'finished',
   'look.action': 'your action',
+  'look.fault': 'a fault that you caused',
   'look.marker': 'marker',
   'look.fold': 'quiet period, folded',
   // Table

@@ -84,7 +84,8 @@ export default {
   'trouble.short.unnoticed': '未被发现',
   'trouble.short.unreachable': '不可达',
   keyServing: '横条表示管理节点所知的情况。“在服务”包括所有通过了检查的实例，旧版本的也算；应用的状态只统计最新版本。',
-  keyGestures: '在标尺上拖动可改变时刻。在轨道上拖动、双指捏合，或按住 Ctrl 滚动滚轮可缩放。',
+  keyGestures:
+    '在标尺上拖动可改变时刻。有组件发生故障期间，标尺显示为红色。在轨道上拖动、双指捏合，或按住 Ctrl 滚动滚轮可缩放。',
   'look.starting': '等待或启动中',
   'look.serving': '在服务',
   'look.versions': '版本 1、2、3',
@@ -100,6 +101,7 @@ export default {
   'look.stopped': '主动停止',
   'look.finished': '已完成',
   'look.action': '你的操作',
+  'look.fault': '你制造的故障',
   'look.marker': '标记',
   'look.fold': '没有变化的时段，已折叠',
   table: '表格',

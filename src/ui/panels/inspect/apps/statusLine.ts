@@ -1,5 +1,5 @@
 /**
- * Writes an app's status line for the app list: a count, then the most serious problem, then the outgoing instances.
+ * Writes an app's status line for the head of its track: a count, then the most serious problem, then the outgoing instances.
  * For example: “new version: 1 of 3 ready”, “starting on agent-1”, “2 old instances are serving”.
  *
  * The app's `counts` of instances are:
@@ -39,7 +39,7 @@ const isUpgrading = ({ counts }: AppState): boolean => counts.old > 0
 const outgoingCount = ({ counts }: AppState): number => counts.serving - counts.running
 
 /** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
-function countText(words: Words, app: AppState): string {
+export function countText(words: Words, app: AppState): string {
   const { t } = words.with('apps')
   const { wanted, running } = app.counts
   if (isUpgrading(app) && outgoingCount(app) > 0) return t('newReady', { running, wanted })

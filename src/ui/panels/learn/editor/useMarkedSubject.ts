@@ -16,8 +16,6 @@ export function useMarkedSubject(lesson: Lesson, n: number | null): void {
     return stop?.ordinal === session.cursor.ordinal ? stop.ordinal : null
   })
   useEffect(() => {
-    // If the app list is hidden, `markSubjects` would mark a diagram row in place of the app.
-    const isHidden = subject?.kind === 'app' && document.querySelector('[data-app]') === null
-    return ordinal === null || isHidden ? undefined : markSubjects(app, words, subjectsOf({ subject, subjects }))
+    return ordinal === null ? undefined : markSubjects(app, words, subjectsOf({ subject, subjects }))
   }, [app, words, subject, subjects, ordinal, view])
 }

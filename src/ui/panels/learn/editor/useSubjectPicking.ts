@@ -103,7 +103,7 @@ export function useSubjectPicking(): void {
     }
     const pickTrack = ({ target, clientX, clientY }: MouseEvent): void => {
       if (!press.isInTimeline || !(target instanceof Element)) return
-      const isOnControl = target.closest('button, [role]') !== null // The name of a track, or the time slider.
+      const isOnControl = target.closest('button, li, [role]:not([data-on-action])') !== null // A head, or the slider.
       const isDrag = Math.abs(clientX - press.x) > MAX_CLICK_MOVE_PX
       const track = isOnControl || isDrag ? null : trackAt(clientY)
       if (track) pick(app, track, press)

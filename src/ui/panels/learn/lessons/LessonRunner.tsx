@@ -113,7 +113,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
           />
         </div>
       </div>
-      <SubjectPanels subjects={subjects} part={part} />
+      <SubjectPanels subjects={subjects} />
       <LossMapOffer lesson={lesson} part={partIndex} />
       <div className={styles.foot}>
         {goal ? null : <Terms key={partIndex} lesson={lesson} part={partIndex} />}

@@ -1,37 +1,31 @@
-/** Shows the app list, DRF order or cluster inside a lesson's card, if the lesson needs it and the layout hides it. */
-import { type Part, hasSubjectKind, type Subject } from '#model/lesson/document.ts'
+/** Shows the DRF order or cluster inside a lesson's card, if the lesson needs it and the layout hides it. */
+import { hasSubjectKind, type Subject } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
 import styles from './lesson.module.css'
 
-const Apps = lazily(async () => (await import('../../inspect/apps/Apps.tsx')).Apps)
 const QuotedShares = lazily(async () => (await import('../../inspect/drf/FairShares.tsx')).QuotedShares)
 const Strip = lazily(async () => (await import('../../inspect/cluster/ClusterStrip.tsx')).ClusterStrip)
 
 interface SubjectPanelsProps {
   /** What the lesson highlights now. */
   readonly subjects: readonly Subject[]
-  readonly part: Part
 }
 
-export function SubjectPanels({ subjects, part }: SubjectPanelsProps): ReactNode {
+export function SubjectPanels({ subjects }: SubjectPanelsProps): ReactNode {
   const isDesktop = useScreenSize() === 'desktop'
   const isEmbedded = useSession((session) => session.embed)
   const presenting = useOpenPanels((panels) => panels.presenting)
   const isSheetOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed') && !isDesktop
   if (isSheetOpen) return null // A small screen's sheet of panels.
   const needs = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
-  // What the page shows already. The app list is in the left column, which a lesson fills unless it sets a goal.
-  const showsApps = isDesktop && !isEmbedded && !presenting && part.goal !== undefined
   // The right column has the DRF order and the cluster, unless a state chart takes their place.
   const showsDrfOrder = isDesktop && (!isEmbedded || presenting) && !needs('chart')
   // Small screens and presentations have the cluster above the diagram.
   const showsCluster = showsDrfOrder || !isDesktop || presenting
-  const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
   const panels = {
-    app: needs('app') && !showsApps && <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />,
     share: needs('share') && !showsDrfOrder && <QuotedShares />,
     agent: needs('agent', 'task') && !showsCluster && <Strip />,
   }

@@ -52,7 +52,8 @@ function openChart({ trace, cursor }: DisplayedRun, subjects: readonly Subject[]
 export function markSubjects({ store }: App, words: Words, subjects: readonly Subject[]): () => void {
   const shown = displayedRun(store.getState(), words)
   const inTimeline = timelineTargets(shown, shown.cursor, subjects)
-  pointAtTimeline(inTimeline)
+  const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
+  pointAtTimeline(inTimeline, apps)
   const chart = openChart(shown, subjects)
   const isInDiagram = showInDiagram(shown, subjects)
   const selectors = subjects.flatMap((subject) => panelSelector(subject) ?? [])

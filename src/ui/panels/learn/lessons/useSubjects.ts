@@ -7,8 +7,8 @@ import { markSubjects } from './markSubject.ts'
 import { usePlayedAnswer } from './useLesson.ts'
 
 /**
- * Opens the panels that the part points at, and folds the others. Apps are shown inside the card, so that Next does not
- * move. Outside a presentation, a part with a goal folds nothing: the learner needs the whole page to investigate.
+ * Opens the panels that the part points at, and folds the others. Outside a presentation, a part with a goal folds
+ * nothing: the learner needs the whole page to investigate.
  */
 export function useShowSubjectPanels({ goal }: Part, subjects: readonly Subject[]): void {
   const { panels } = useApp()
@@ -16,7 +16,7 @@ export function useShowSubjectPanels({ goal }: Part, subjects: readonly Subject[
   useLayoutEffect(() => {
     const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
     // `order` is the panel with the DRF order, which shows the frameworks' shares.
-    const used = { apps: false, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
+    const used = { order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar', 'app') }
     panels.setState({ lessonPanels: keepsWholePage ? null : used })
     const { columnTab } = panels.getState()
     if (used.order) panels.setState({ columnTab: 'shares' })

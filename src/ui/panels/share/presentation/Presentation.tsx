@@ -10,7 +10,8 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
-import { PresentedCaption, Timeline } from '../../../shell/lazyComponents.tsx'
+import { PresentedCaption } from '../../../shell/lazyComponents.tsx'
+import { Timeline } from '../../../timeline/Timeline.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
 import { LessonRunner } from '../../learn/lessons/LessonSlot.tsx'
 import { useListener } from '../../../widgets/useListener.ts'
@@ -62,7 +63,7 @@ export function Presentation(): ReactNode {
   const app = useApp()
   const { t } = useWords('presentation')
   const lesson = useOpenPanels((panels) => panels.lesson)
-  const hasTimeline = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === true)
+  const hasTimeline = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === true) || !lesson
   const screenSize = useScreenSize()
   const [isBlank, setBlank] = useState(false)
   const [showsNotesOverlay, setShowsNotesOverlay] = useState(false)

@@ -1,0 +1,106 @@
+/** The head of an app's track: name, state, menu, and “Why?” while the app waits. Unfolded, it has a line of details. */
+import { asTexts, fieldOf, memberAt } from '#base/json.ts'
+import type { Words } from '#content/locales/words.ts'
+import { appStateAt, countInstancesInState, classifyAppStatus } from '#derive/history/appState.ts'
+import { stepAt, workloadOwner } from '#derive/history/steps.ts'
+import type { Workload } from '#derive/history/types.ts'
+import { amountText } from '#derive/text/amounts.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import type { AppPoint } from '#model/trace/series.ts'
+import type { ReactNode } from 'react'
+import { actionLabel } from '../../../acting/actionLabel.ts'
+import { performUserAction } from '../../../acting/perform.ts'
+import { appMenuEntries } from '../../../acting/workMenus.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { frameworkName } from '../../../widgets/names.ts'
+import { useHasOpenQuestion, useHidesCauses } from '../../../widgets/useHidesCauses.ts'
+import { causeText } from './causeText.ts'
+import styles from './heads.module.css'
+import { Details, type HeadItem, HeadMenu, OwnerHead } from './OwnerHead.tsx'
+import { appStatusLine, countText } from './statusLine.ts'
+
+const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
+
+/** Reload, Restart and Stop in the head of a process, which is the BCS scheduler's equivalent of an app. */
+function ProcessButtons({ framework, process }: Readonly<{ framework: string; process: string }>): ReactNode {
+  const page = useApp() // The web application, not a Marathon app.
+  const words = useWords('apps')
+  return (
+    <div className={styles.buttons} data-not-exported>
+      {PROCESS_ACTIONS.map((name) => {
+        const action = { do: name, framework, process }
+        const run = (): void => void performUserAction(page, words, action)
+        return (
+          <Button key={name} aria-label={actionLabel(words, action)} data-tip={words.t(`tip.${name}`)} onClick={run}>
+            {words.t(name)}
+          </Button>
+        )
+      })}
+    </div>
+  )
+}
+
+/** Resources of an instance such as `1 CPU, 128 MB, nginx`; empty if the app's definition is unknown. */
+function resourcesText(words: Words, definition: AppPoint['app']): string {
+  const amounts = (['cpus', 'mem', 'disk', 'gpus'] as const).flatMap((resource) => {
+    const amount = fieldOf(definition, resource)
+    const isShown = typeof amount === 'number' && (amount > 0 || resource === 'cpus' || resource === 'mem')
+    return isShown ? [amountText(words, resource, amount)] : []
+  })
+  return words.series([...amounts, ...asTexts([memberAt(definition, ['container', 'docker', 'image'])])])
+}
+
+interface AppProps {
+  readonly item: HeadItem
+  readonly moment: TraceMoment
+  readonly workload: Workload
+  /** The app as its scheduler recorded it last: its id, definition and tasks. */
+  readonly snapshot: AppSnapshot | undefined
+}
+
+/** How the app is at the cursor. Null before its submission and after its end, when it has a track nevertheless. */
+function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
+  const words = useWords()
+  const hidesCauses = useHidesCauses()
+  const state = snapshot && appStateAt(moment, snapshot)
+  if (!state) return null
+  const status = classifyAppStatus(state)
+  const cause = status === 'waits' && !hidesCauses ? causeText(words, moment, workload) : null
+  const full = appStatusLine(words, state, { framework: frameworkName(workload.framework), cause })
+  return { snapshot, state, status, text: { full, short: state.counts.wanted > 0 ? countText(words, state) : full } }
+}
+
+export function AppHead(props: AppProps): ReactNode {
+  const { item, moment, workload } = props
+  const page = useApp()
+  const words = useWords('apps')
+  const isLessonAsking = useHasOpenQuestion() // “Why?” would give away the answer to the lesson's question.
+  const app = useAppAtCursor(props)
+  const { id, framework } = workload
+  const head = { item, owner: workloadOwner(workload), name: id }
+  if (!app) {
+    const full = words.t(stepAt(workload.counts, moment.ordinal) ? 'gone' : 'notYet')
+    return <OwnerHead {...head} status="stopped" state={{ full, short: full }} hasWhy={false} />
+  }
+  const { snapshot, state, status, text } = app
+  // A health or readiness check may never pass, so an app that waits for one has “Why?” too.
+  const isWaiting = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
+  const isProcess = workload.kind === 'process'
+  const groups = () => [{ items: appMenuEntries(page, words, snapshot) }]
+  return (
+    <OwnerHead {...head} data-app={id} status={status} state={text} hasWhy={isWaiting && !isLessonAsking}>
+      {isProcess ? null : <HeadMenu label={words.t('apps.menu', { name: id })} groups={groups} />}
+      {isProcess && state.counts.wanted > 0 ? <ProcessButtons framework={framework} process={id} /> : null}
+    </OwnerHead>
+  )
+}
+
+/** `note`: what its tasks have failed of. */
+export function AppDetails({ note, ...props }: AppProps & { readonly note: string | undefined }): ReactNode {
+  const words = useWords()
+  const app = useAppAtCursor(props)
+  const size = app ? resourcesText(words, app.snapshot.point.app) : undefined
+  return <Details item={props.item} parts={[app?.text.full, note, size]} />
+}

@@ -1,0 +1,74 @@
+/** The head of the track of a job or of plain tasks, which are known by their framework, or of an idle framework. */
+import { type AppStatus, schedulerOutageAt } from '#derive/history/appState.ts'
+import { stepAt } from '#derive/history/steps.ts'
+import { QUEUE_FACTOR } from '#derive/history/thresholds.ts'
+import type { Workload } from '#derive/history/types.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { ReactNode } from 'react'
+import { componentActionMenu } from '../../../acting/actionMenus.ts'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { frameworkName } from '../../../widgets/names.ts'
+import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
+import { causeText } from './causeText.ts'
+import { Details, type HeadItem, HeadMenu, OwnerHead } from './OwnerHead.tsx'
+
+interface FrameworkProps {
+  readonly item: HeadItem
+  readonly moment: TraceMoment
+  readonly framework: string
+  readonly workload: Workload | undefined
+}
+
+const specOf = ({ moment, framework }: FrameworkProps) => moment.scenario.frameworks.find(({ id }) => id === framework)
+
+function useFrameworkState(props: FrameworkProps): { status: AppStatus; full: string; short: string } {
+  const { moment, framework, workload } = props
+  const words = useWords('apps')
+  const { t } = words
+  const hidesCauses = useHidesCauses()
+  // We show serving tasks as "running".
+  const { serving: running = 0, wanted = 0 } = stepAt(workload?.counts ?? [], moment.ordinal) ?? {}
+  const total = Math.max(running, wanted)
+  const count = total === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: total })
+  const stated = (status: AppStatus, remark: string | null) => {
+    return { status, short: count, full: remark === null ? count : t('and', { first: count, rest: remark }) }
+  }
+  const outage = schedulerOutageAt(moment, framework)
+  // A batch framework leaves by itself once its tasks are done, which is no outage.
+  const isFinishedBatch = specOf(props)?.kind === 'batch' && wanted === 0
+  if (outage !== null && !isFinishedBatch)
+    return stated('unhealthy', t(`scheduler.${outage}`, { framework: frameworkName(framework) }))
+  if (!workload || running >= wanted) return stated(running > 0 ? 'runs' : 'stopped', null)
+  if (running > 0 && wanted > QUEUE_FACTOR * running) {
+    const full = t('queue', { running, waiting: wanted - running })
+    return { status: 'waits', full, short: t('queueShort', { running }) }
+  }
+  const cause = hidesCauses ? null : causeText(words, moment, workload)
+  return stated('waits', cause === null ? null : t('waitsFor', { cause }))
+}
+
+export function FrameworkHead({ name, ...props }: FrameworkProps & { readonly name: string }): ReactNode {
+  const { item, framework } = props
+  const app = useApp()
+  const words = useWords('apps')
+  const { status, ...state } = useFrameworkState(props)
+  const hasWhy = specOf(props)?.kind === 'batch' && (status === 'waits' || status === 'unhealthy')
+  return (
+    <OwnerHead data-framework={framework} owner={{ framework, app: null }} {...{ item, name, status, state, hasWhy }}>
+      <HeadMenu
+        label={words.t('apps.menu', { name: frameworkName(framework) })}
+        groups={() => componentActionMenu(app, words, framework)}
+      />
+    </OwnerHead>
+  )
+}
+
+/** `note`: what its tasks have failed of. */
+export function FrameworkDetails({
+  note,
+  ...props
+}: FrameworkProps & { readonly note: string | undefined }): ReactNode {
+  const { t, series } = useWords('drf')
+  const { full } = useFrameworkState(props)
+  return <Details item={props.item} parts={[full, note, t('role', { role: series(specOf(props)?.roles ?? []) })]} />
+}

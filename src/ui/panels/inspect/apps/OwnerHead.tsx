@@ -1,0 +1,160 @@
+/** The head of the track of an owner of tasks (an app or a framework): status icon, name, state, and buttons. */
+import type { Owner } from '#derive/trace/owners.ts'
+import type { AppStatus } from '#derive/history/appState.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import type { ComponentProps, CSSProperties, ReactNode } from 'react'
+import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
+import { textWidth, truncate } from '../../../widgets/textWidth.ts'
+import { useHighlight } from '../../../widgets/useHighlight.ts'
+import styles from './heads.module.css'
+
+/** What the timeline gives each head: its place, and the button that unfolds its row. */
+export interface HeadItem {
+  readonly style: CSSProperties
+  readonly width: number
+  readonly height: number
+  readonly toggle: ReactNode
+}
+
+/** A name is bold and a little larger, so it is this much wider than `textWidth` measures. */
+const NAME_SCALE = 1.24
+/** The room that is not text: toggle, icon, menu and gaps; and the padding of “Why?”. */
+const CHROME_PX = { head: 84, why: 24, gap: 8 }
+const LINE_PX = 20
+/** Lines break between words, so a wrapped text cannot fill them. */
+const WRAPPED_FILL = 0.8
+
+/** Dashed ring: waiting. Triangle: in trouble (`unhealthy`). Disc: running. Ring: starting or stopped. */
+function StatusIcon({ status }: { readonly status: AppStatus }): ReactNode {
+  return (
+    <svg className={styles.mark} data-status={status} viewBox="2 2 16 16" aria-hidden="true">
+      {status === 'unhealthy' ? (
+        <path d="M10 3.5l7 12.5H3zM10 8.5v3.5M10 14.2v.2" />
+      ) : (
+        <circle cx="10" cy="10" r={status === 'runs' ? 5 : 5.5} />
+      )}
+    </svg>
+  )
+}
+
+interface ShortenedTextProps {
+  readonly text: string
+  readonly width: number
+  readonly isStrong?: boolean
+  /** Shown if the text does not fit. */
+  readonly short?: string | undefined
+}
+
+/** A text that is shortened to a width. Its tooltip and screen readers keep the whole. */
+export function ShortenedText({ text, width, isStrong = false, short = text }: ShortenedTextProps): ReactNode {
+  const room = isStrong ? width / NAME_SCALE : width
+  if (textWidth(text) <= room) return <span>{text}</span>
+  return (
+    <>
+      <span className="unseen">{text}</span>
+      <span aria-hidden="true" data-tip={text}>
+        {truncate(short, room)}
+      </span>
+    </>
+  )
+}
+
+/** Opens the dialog “Why is it waiting?” for the app or framework `id`. */
+function WhyButton({ id, name }: { readonly id: string; readonly name: string }): ReactNode {
+  const { panels } = useApp()
+  const { t } = useWords()
+  const label = t('apps.whyOf', { name })
+  const shortcut = useShortcut('why')
+  const open = (): void => openDialog(panels, 'why', id)
+  return (
+    <Button className={styles.why} aria-label={label} data-tip={label} data-chord={shortcut} onClick={open}>
+      {t('apps.why')}
+    </Button>
+  )
+}
+
+export function HeadMenu({
+  label,
+  groups,
+}: Readonly<{ label: string; groups: () => readonly MenuGroup[] }>): ReactNode {
+  return <MenuButton trigger={<IconButton icon="more" label={label} data-not-exported />} groups={groups} />
+}
+
+/** Passes a click on the head's text to its name, which is the control for keyboards and screen readers. */
+function forwardClicks(head: HTMLElement | null): () => void {
+  const forward = ({ target }: Event): void => {
+    if (target instanceof Element && !target.closest('button, [role=menu]'))
+      head?.querySelector<HTMLElement>('[aria-pressed]')?.click()
+  }
+  head?.addEventListener('click', forward)
+  return () => head?.removeEventListener('click', forward)
+}
+
+interface OwnerHeadProps extends ComponentProps<'li'> {
+  readonly item: HeadItem
+  readonly owner: Owner
+  readonly name: string
+  readonly status: AppStatus
+  /** The whole state in words, and the count with which it begins. */
+  readonly state: { readonly full: string; readonly short: string }
+  readonly hasWhy: boolean
+}
+
+/** The state stands beside the name, or below a long one. Trouble may take two lines beside a short name. */
+export function OwnerHead({ item, owner, name, status, state, hasWhy, children, ...head }: OwnerHeadProps): ReactNode {
+  const { highlight } = useApp()
+  const { t } = useWords()
+  const isSelected = isHighlighted(useHighlight().owner, owner)
+  const textPx = item.width - CHROME_PX.head - (hasWhy ? textWidth(t('apps.why')) + CHROME_PX.why : 0)
+  const besidePx = textPx - NAME_SCALE * textWidth(name) - CHROME_PX.gap
+  const isBelow = textWidth(state.short) > besidePx
+  const wrappedPx = status === 'unhealthy' ? 2 * WRAPPED_FILL * besidePx : besidePx
+  // Long ids mostly differ in their last part.
+  const lastPart = name.includes('/', 1) ? `…${name.slice(name.lastIndexOf('/'))}` : name
+  return (
+    <li
+      {...head}
+      ref={forwardClicks}
+      className={styles.head}
+      style={item.style}
+      data-selected={isSelected || undefined}
+    >
+      {item.toggle}
+      <StatusIcon status={status} />
+      <div className={styles.text} data-below={isBelow || undefined}>
+        <button
+          type="button"
+          className={styles.name}
+          aria-pressed={isSelected}
+          onClick={() => highlight.toggleOwner(owner)}
+        >
+          <ShortenedText text={name} short={lastPart} width={textPx} isStrong />
+        </button>
+        <p>
+          <ShortenedText text={state.full} short={state.short} width={isBelow ? textPx : wrappedPx} />
+        </p>
+      </div>
+      {hasWhy ? <WhyButton id={owner.app ?? owner.framework} name={name} /> : null}
+      {children}
+    </li>
+  )
+}
+
+/** The line below an unfolded head, across the whole timeline. */
+export function Details({
+  item,
+  parts,
+}: Readonly<{ item: HeadItem; parts: readonly (string | undefined)[] }>): ReactNode {
+  const lines = item.height / LINE_PX
+  const width = (item.width - CHROME_PX.head) * (lines > 1 ? lines * WRAPPED_FILL : 1)
+  return (
+    <li className={styles.details} style={item.style}>
+      <p>
+        <ShortenedText text={parts.filter(Boolean).join(' · ')} width={width} />
+      </p>
+    </li>
+  )
+}

@@ -1,0 +1,65 @@
+/** The box with the caption or the lesson. On a phone it is low, and More opens the rest of a caption that it cuts. */
+import { type ReactNode, useRef, useState } from 'react'
+import { Caption } from '../caption/Caption.tsx'
+import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
+import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
+import { Button } from '../widgets/Button.tsx'
+import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { Icon } from '../widgets/Icon.tsx'
+import { useScreenSize } from '../widgets/media.ts'
+import { useSize } from '../widgets/useSize.ts'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
+import { PreviewBar } from './lazyComponents.tsx'
+import styles from './shell.module.css'
+
+function CaptionBox(): ReactNode {
+  const { t } = useWords()
+  const box = useRef<HTMLDivElement>(null)
+  const text = useRef<HTMLDivElement>(null)
+  const isCut = useSize(text).height > useSize(box).height
+  const isPhone = useScreenSize() === 'phone'
+  const [isOpen, setOpen] = useState(false)
+  // An open caption takes the diagram's room, so it closes when there is something to watch.
+  const isPlaying = useSession(({ playing }) => playing)
+  if (isOpen && (isPlaying || !isPhone)) setOpen(false)
+  return (
+    <div ref={box} className={styles.words} data-words="caption" data-open={isOpen || undefined}>
+      <div className={styles.captionView}>
+        <div ref={text} className={styles.captionText}>
+          <ErrorBoundary>
+            <Caption />
+          </ErrorBoundary>
+          <EditRemarkSlot />
+        </div>
+      </div>
+      {isPhone && !isPlaying && (isCut || isOpen) ? (
+        <Button variant="link" className={styles.more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {t(isOpen ? 'shell.less' : 'shell.more')}
+          <Icon name={isOpen ? 'down' : 'up'} />
+        </Button>
+      ) : null}
+    </div>
+  )
+}
+
+/** The lesson or challenge, else the caption. In a narrow embedded page only the Overview has a caption. */
+export function CaptionOrLesson(): ReactNode {
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const isPreview = useOpenPanels(({ editor }) => editor === 'preview')
+  const isPhone = useScreenSize() === 'phone'
+  const hasCaption = useSession(({ embed, view }) => !embed || !isPhone || view.figure === 'overview') && !isInLesson
+  // The slot is empty then, but it is what opens the lesson of the address.
+  if (hasCaption)
+    return (
+      <>
+        <CaptionBox />
+        <LessonSlot />
+      </>
+    )
+  return (
+    <div className={styles.words} data-words={isInLesson ? 'lesson' : 'none'}>
+      {isPreview ? <PreviewBar /> : null}
+      <LessonSlot />
+    </div>
+  )
+}
