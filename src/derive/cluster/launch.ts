@@ -14,8 +14,20 @@ import { awaitedTask, launchStateMachineIds, masterViewOfTask } from './tasks.ts
 import { MAX_CHANGES_READ, phaseStartsBeforeLaunch } from './launchWait.ts'
 
 const AGENT_PHASES = ['pulling', 'fetching', 'starting'] as const
-/** `sending`: the task travels to its agent. `reporting`: its TASK_RUNNING travels to the scheduler. */
-type PhaseKind = 'backoff' | 'offer' | 'sending' | (typeof AGENT_PHASES)[number] | 'reporting' | 'health' | 'readiness'
+/**
+ * `sending`: the task travels to its agent. `reporting`: its TASK_RUNNING travels to the scheduler. A BCS process runs
+ * during `grace`, until its daemon's first check after the grace period, and during `polling`, until its executor asks.
+ */
+type PhaseKind =
+  | 'backoff'
+  | 'offer'
+  | 'sending'
+  | (typeof AGENT_PHASES)[number]
+  | 'grace'
+  | 'polling'
+  | 'reporting'
+  | 'health'
+  | 'readiness'
 
 export interface Phase {
   readonly kind: PhaseKind
@@ -100,9 +112,24 @@ function phaseStarts(
   // If the agent's state machines show no phase, all the time after the task's arrival there counts as starting.
   const arrived = sightings.find(({ seenBy }) => seenBy === 'agent')
   if (arrived && onAgent.length === 0) starts.push(['starting', arrived.at])
+  if (task.workload.kind === 'process') starts.push(...processPhaseStarts(moment, task))
   const running = sightings.find(({ state }) => state === 'TASK_RUNNING')
   if (running) starts.push(['reporting', running.at])
   return starts
+}
+
+/** BCS' daemon has a process as `starting` from the end of its start script until a check after the grace period. */
+function processPhaseStarts(moment: TraceMoment, { id, agent }: Task): PhaseStart[] {
+  const newestFirst = stateIndex(moment.trace).history(
+    `daemon:${agent}/process:${id}`,
+    moment.ordinal,
+    MAX_CHANGES_READ,
+  )
+  const startOf = (kind: PhaseKind, daemonState: string): PhaseStart[] => {
+    const first = newestFirst.findLast(({ state }) => state === daemonState)
+    return first ? [[kind, moment.trace.at[first.ordinal] as number]] : []
+  }
+  return [...startOf('grace', 'starting'), ...startOf('polling', 'running')]
 }
 
 function stateSightingsOf({ trace, ordinal }: TraceMoment, { records: ordinals }: Task) {

@@ -5,6 +5,7 @@ import { WORDS } from '../diagram/diagram.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
 import { findOutcomeRecord } from '../outcome.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
+import { resultLines } from '../result/resultText.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { pageOverviewOf } from './pageOverview.ts'
 import { withTeams } from './teams.ts'
@@ -21,7 +22,7 @@ function pauseAfter(document, atMs: number, aheadMs = LOOK_AHEAD_MS) {
   for (let stop = overview.nextStop(trace.ordinalAt(atMs - 1)); stop && stop.ordinal <= ordinal; rowsPlayed += 1)
     stop = overview.nextStop((stop.shortcut ?? stop).ordinal)
   const now = { trace, scenario, ordinal, at: trace.at[ordinal] }
-  const { chapter, caption, isResult } = momentAt(now, { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
+  const { chapter, result, isResult } = momentAt(now, { ...DEFAULT_VIEW, figure: 'overview' }, WORDS)
   return {
     ...now,
     document,
@@ -29,7 +30,8 @@ function pauseAfter(document, atMs: number, aheadMs = LOOK_AHEAD_MS) {
     rowsPlayed,
     chapter,
     isResult,
-    text: [caption.headline, ...caption.sentences].join(' '),
+    result,
+    text: resultLines(result).join(' '),
   }
 }
 

@@ -5,21 +5,22 @@ import { quotaAt } from '../drf/quota.ts'
 import { stepAt } from '../history/steps.ts'
 import type { InstanceCounts, Task } from '../history/types.ts'
 import type { Caption } from '../overview/chapter.ts'
+import { ownerOfWorkload } from '../overview/context.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
+import type { SplitBar } from '../result/types.ts'
 import { type Phase, queuedAt, type Team } from './contest.ts'
 
 interface Split {
-  /** Running tasks, by team: their usual number (the median over time), and their average. */
+  /** Running tasks, by team: their usual number, which is the median over time. */
   readonly tasks: readonly number[]
-  readonly means: readonly number[]
   /** Null if the numbers are those of one moment. */
   readonly period: readonly [fromMs: number, toMs: number] | null
 }
 
 const countsOf = ({ workload }: Team) => workload.jobParts.map(({ received }) => received?.history.counts ?? [])
 
-function runningOver(counts: readonly InstanceCounts[], fromMs: number, toMs: number) {
+function usualCount(counts: readonly InstanceCounts[], fromMs: number, toMs: number): number {
   const spans = counts
     .map(({ running, atMs }, n) => ({
       running,
@@ -28,7 +29,7 @@ function runningOver(counts: readonly InstanceCounts[], fromMs: number, toMs: nu
     .filter(({ ms }) => ms > 0)
     .sort((a, b) => a.running - b.running)
   const middle = cumsum(spans, ({ ms }) => ms).findIndex((ms) => ms >= (toMs - fromMs) / 2)
-  return { usual: spans[middle]?.running ?? 0, mean: sum(spans, ({ running, ms }) => running * ms) / (toMs - fromMs) }
+  return spans[middle]?.running ?? 0
 }
 
 /** Short tasks make the split wobble, so it is averaged once the phase has its result, for as long as all teams wait. */
@@ -37,13 +38,10 @@ function splitAt(scan: Scan, { teams, plan }: Phase, ordinal: number): Split {
   const toMs = scan.timeOf(ordinal)
   const isSteady = ordinal >= (resultOrdinal ?? Infinity) && teams.every((team) => queuedAt(team, ordinal) > 0)
   const period = isSteady && fromMs !== null && fromMs < toMs ? ([fromMs, toMs] as const) : null
-  const byTeam = (measure: 'usual' | 'mean') =>
-    teams.map((team) =>
-      sum(countsOf(team), (counts) =>
-        period ? runningOver(counts, ...period)[measure] : stepAt(counts, ordinal)?.running,
-      ),
-    )
-  return { tasks: byTeam('usual'), means: byTeam('mean'), period }
+  const tasks = teams.map((team) =>
+    sum(countsOf(team), (counts) => (period ? usualCount(counts, ...period) : stepAt(counts, ordinal)?.running)),
+  )
+  return { tasks, period }
 }
 
 function ratioText(phrases: Phrases, { tasks }: Split): string {
@@ -51,12 +49,43 @@ function ratioText(phrases: Phrases, { tasks }: Split): string {
   return others.reduce((a: string, b) => phrases.t('split.to', { a, b }), phrases.t('tasks', { count }))
 }
 
+/** The split before a new weight or quota: the one that the phase before has stated, or else the last it had. */
+function splitBefore(scan: Scan, { previous, roleChange, firstOrdinal }: Phase): Split | null {
+  if (!roleChange || !previous) return null
+  return splitAt(scan, previous, Math.min(previous.plan().resultOrdinal ?? Infinity, firstOrdinal - 1))
+}
+
+const roleOf = ({ roleChange }: Phase): string => String(roleChange?.action?.['role'])
+
+function isInChangedRole(scan: Scan, phase: Phase, { workload }: Team): boolean {
+  return (
+    scan.frameworks.get(workload.framework)?.roles.some((own) => `${own}/`.startsWith(`${roleOf(phase)}/`)) ?? false
+  )
+}
+
+/** Says so if the quota limit of the changed role leaves no room for one more task of its team. */
+function limitText(scan: Scan, phrases: Phrases, phase: Phase, { tasks }: Split, ordinal: number): string | null {
+  const limits = quotaAt(scan.trace, ordinal, roleOf(phase))?.limits ?? {}
+  for (const [k, team] of phase.teams.entries()) {
+    const spec = team.workload.jobParts[0]?.spec
+    if (!spec || !isInChangedRole(scan, phase, team)) continue
+    const isReached = (name: 'cpus' | 'mem'): boolean =>
+      ((tasks[k] ?? 0) + 1) * (spec[name] ?? 0) > (limits[name] ?? Infinity)
+    const resource = (['cpus', 'mem'] as const).find(isReached)
+    if (resource)
+      return phrases.t('split.limit', {
+        name: phrases.nameOf(team.workload),
+        limit: phrases.amount(resource, limits[resource] ?? 0),
+      })
+  }
+  return null
+}
+
 /** Why a new weight or quota has left the split as it was. */
-function unmovedReason(scan: Scan, phrases: Phrases, { teams, roleChange, firstOrdinal }: Phase, ordinal: number) {
-  const role = String(roleChange?.action?.['role'])
-  const isInRole = ({ workload }: Team) =>
-    scan.frameworks.get(workload.framework)?.roles.some((own) => `${own}/`.startsWith(`${role}/`))
-  const members = teams.filter(isInRole)
+function unmovedReason(scan: Scan, phrases: Phrases, phase: Phase, ordinal: number): string {
+  const { teams, roleChange, firstOrdinal } = phase
+  const role = roleOf(phase)
+  const members = teams.filter((team) => isInChangedRole(scan, phase, team))
   if (members.length === 0) return phrases.t('unmoved.otherRole', { role })
   const hasEnded = ({ steps }: Task) =>
     steps.some(
@@ -65,10 +94,23 @@ function unmovedReason(scan: Scan, phrases: Phrases, { teams, roleChange, firstO
   if (teams.filter((team) => queuedAt(team, ordinal) > 0).length < 2) return phrases.t('unmoved.noRival')
   if (!teams.some(({ workload }) => workload.tasks.some(hasEnded))) return phrases.t('unmoved.noEnd')
   if (roleChange?.action?.do !== 'setWeight') return phrases.t('unmoved.quota', { role })
-  if (members.length === teams.length) return phrases.t('unmoved.sameRole', { role })
-  const roles = teams.flatMap(({ workload }) => scan.frameworks.get(workload.framework)?.roles ?? [])
-  const limited = roles.find((one) => Object.keys(quotaAt(scan.trace, ordinal, one)?.limits ?? {}).length > 0)
-  return limited === undefined ? phrases.t('unmoved.small') : phrases.t('unmoved.limit', { role: limited })
+  return members.length === teams.length ? phrases.t('unmoved.sameRole', { role }) : phrases.t('unmoved.small')
+}
+
+/** The bars of a result: the split, and above it the one before a new weight or quota. */
+export function splitBarsOf(scan: Scan, phrases: Phrases, phase: Phase, cursor: number): readonly SplitBar[] {
+  const barOf = (label: string, { tasks }: Split): SplitBar => ({
+    label,
+    parts: phase.teams.map(({ workload }, k) => ({
+      name: phrases.nameOf(workload),
+      owner: ownerOfWorkload(workload),
+      tasks: tasks[k] ?? 0,
+    })),
+  })
+  const split = splitAt(scan, phase, Math.min(cursor, phase.end - 1))
+  const before = splitBefore(scan, phase)
+  if (split.tasks.every((n) => n === 0)) return []
+  return before ? [barOf(phrases.t('split.before'), before), barOf(phrases.t('split.now'), split)] : [barOf('', split)]
 }
 
 /** The short result and the caption of a phase at the cursor. */
@@ -82,40 +124,34 @@ export function describeSplit(
   const ordinal = Math.min(cursor, phase.end - 1)
   const split = splitAt(scan, phase, ordinal)
   const now = ratioText(phrases, split)
-  const names = phase.teams.map(({ workload }) => phrases.nameOf(workload))
-  const parts = ({ means }: Split) =>
-    words.list(means.map((n, k) => t('split.part', { name: names[k] ?? '', n: words.number(n, 1) })))
   if (split.tasks.every((n) => n === 0) && phase.teams.every((team) => queuedAt(team, ordinal) === 0))
     return { result: t('split.over'), caption: phrases.caption(t('split.over')) }
-  const headline = t('split.headline', { names: words.list(names), split: now })
+  const names = words.list(phase.teams.map(({ workload }) => phrases.nameOf(workload)))
+  const headline = t(split.period ? 'split.headline.usual' : 'split.headline', { names, split: now })
   if (ordinal < (phase.plan().resultOrdinal ?? Infinity)) {
-    const caption = phrases.caption(headline, t(phase.roleChange ? 'split.noKill' : 'tell.drf'))
+    const caption = { ...phrases.caption(headline), rule: t(phase.roleChange ? 'split.noKill' : 'tell.drf') }
     return { result: cursor < phase.end ? t('split.soFar', { split: now }) : now, caption }
   }
-  const [from = '', to = ''] = split.period?.map((ms) => phrases.timestamp(ms)) ?? []
-  const measured = split.period
-    ? t('split.average', { from, to, parts: parts(split) })
-    : sharesText(scan, phrases, phase, ordinal)
-  if (!phase.roleChange || !phase.previous)
-    return {
-      result: now,
-      caption: phrases.caption(headline, measured, t('split.fair'), split.period && t('split.wobbles')),
-    }
-  const before = ratioText(phrases, splitAt(scan, phase.previous, phase.firstOrdinal - 1))
-  if (before === now)
-    return {
-      result: t('split.same', { split: now }),
-      caption: phrases.caption(
-        headline,
-        measured,
-        t('split.before', { before }),
-        unmovedReason(scan, phrases, phase, ordinal),
-      ),
-    }
-  return {
-    result: t('split.moved', { before, split: now }),
-    caption: phrases.caption(headline, measured, t('split.before', { before }), t('split.noKill')),
+  const earlier = splitBefore(scan, phase)
+  if (!earlier) {
+    const shares = split.period ? t('split.wobbles') : sharesText(scan, phrases, phase, ordinal)
+    return { result: now, caption: { ...phrases.caption(headline, shares), rule: t('split.fair') } }
   }
+  const before = ratioText(phrases, earlier)
+  const limit = limitText(scan, phrases, phase, split, ordinal)
+  // The other teams' numbers wobble by a task anyway, so only the role that was changed shows an effect.
+  const members = phase.teams.map((team) => isInChangedRole(scan, phase, team))
+  const hasMoved = members.some((isMember, k) => isMember && split.tasks[k] !== earlier.tasks[k])
+  if (hasMoved)
+    return {
+      result: t('split.moved', { before, split: now }),
+      caption: { ...phrases.caption(headline, limit), rule: t('split.noKill') },
+    }
+  const isWeight = phase.roleChange?.action?.do === 'setWeight'
+  const caption = limit
+    ? { ...phrases.caption(headline, limit), ...(isWeight && { rule: t('unmoved.limit') }) }
+    : phrases.caption(headline, unmovedReason(scan, phrases, phase, ordinal))
+  return { result: before === now ? t('split.same', { split: now }) : t('split.noEffect', { split: now }), caption }
 }
 
 /** The dominant shares of what the teams' tasks use, without open offers. */

@@ -6,8 +6,8 @@ import type { Frameworks, TrackedTask } from './frameworks.ts'
 import type { ProcessId } from './processes.ts'
 import { hasEndedForGood, type TaskKnowledge } from './taskKnowledge.ts'
 
-export function reviewService({ workloadWriter, instance, task }: TrackedTask): void {
-  workloadWriter.reviewService(instance, task)
+export function reviewService({ workloadWriter, instance, task, known }: TrackedTask): void {
+  workloadWriter.reviewService(instance, task, known.isUp)
 }
 
 function setUp(tracked: TrackedTask, isUp: boolean): void {

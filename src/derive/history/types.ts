@@ -47,6 +47,8 @@ export interface ServiceStep extends RecordStamp {
   readonly expected: number
   /** The task whose instance has begun or ceased to serve; null if only `expected` has changed. */
   readonly task: Task | null
+  /** Whether that task's program runs. If its instance ceases to serve nevertheless, it fails a check. */
+  readonly isTaskUp: boolean
 }
 
 /** A definition of a workload. A rollback or a restart creates a version; scaling does not. */

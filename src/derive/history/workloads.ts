@@ -130,7 +130,14 @@ export class WorkloadWriter {
     this.isListed = true
     const { log, workload } = this
     log.workloads.push(workload)
-    workload.service.push({ ordinal: log.ordinal, atMs: log.atMs, instances: 0, expected: 0, task: null })
+    workload.service.push({
+      ordinal: log.ordinal,
+      atMs: log.atMs,
+      instances: 0,
+      expected: 0,
+      task: null,
+      isTaskUp: false,
+    })
     // No scheduler will declare a version of such a workload, so it gets its only one here.
     if (!this.hasDefinition) this.addVersion({ key: 0, cause: 'created', changes: [] })
   }
@@ -162,7 +169,7 @@ export class WorkloadWriter {
     this.desiredState = { wanted, deploying, presence }
     if (definition) this.addVersion(definition)
     this.recordCounts()
-    this.recordService(0, null)
+    this.recordService(0, null, false)
   }
 
   private addVersion({ key, cause, changes, restores: restoredKey }: DefinitionNote): void {
@@ -187,21 +194,22 @@ export class WorkloadWriter {
   }
 
   /** Updates the service after the process or the checks of a task have changed. */
-  reviewService(instance: Instance, task: Task): void {
+  reviewService(instance: Instance, task: Task, isTaskUp: boolean): void {
     const serves = doesInstanceServe(instance.knowledge)
     if (serves === instance.serves) return
     instance.serves = serves
-    this.recordService(serves ? 1 : -1, task)
+    this.recordService(serves ? 1 : -1, task, isTaskUp)
   }
 
-  private recordService(change: number, task: Task | null): void {
+  private recordService(change: number, task: Task | null, isTaskUp: boolean): void {
     const { workload, log, desiredState } = this
     const last = workload.service.at(-1) as ServiceStep
     // A process that ends in the millisecond of its start, as with the command `exit 1`, has not served.
     const haveServed = log.atMs > last.atMs ? last.instances : 0
     const expected = Math.min(desiredState.wanted, Math.max(last.expected, haveServed))
     if (change === 0 && expected === last.expected) return
-    workload.service.push({ ordinal: log.ordinal, atMs: log.atMs, instances: last.instances + change, expected, task })
+    const instances = last.instances + change
+    workload.service.push({ ordinal: log.ordinal, atMs: log.atMs, instances, expected, task, isTaskUp })
   }
 
   private addTally(

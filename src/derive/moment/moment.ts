@@ -9,6 +9,8 @@ import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
 import type { Decision } from '../drf/decision.ts'
 import type { Caption, Chapter, Overview, OverviewRow } from '../overview/chapter.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { resultAt } from '../result/result.ts'
+import type { Result } from '../result/types.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Owner, ownerKey } from '../trace/owners.ts'
@@ -51,6 +53,8 @@ export interface Moment {
   readonly isSummary: boolean
   /** Whether that summary is a result, at which playback pauses after a change. */
   readonly isResult: boolean
+  /** What a summary says. Null at a row, and if another chapter than the current one has been opened. */
+  readonly result: Result | null
   /** The Overview's row that `row` is, or is a part of. Null for a summary. */
   readonly overviewRow: OverviewRow | null
   /** The caption of `overviewRow`, or else the chapter's summary. */
@@ -67,12 +71,10 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
   const model = diagramModelOf(trace, scenario, view, words)
   const selected = focus.isArriving ? null : selectedRow(now, view, words, focus)
   const chapters = overview.chaptersAt(ordinal)
-  const chapterId =
-    newestChapterOf(chapters, focus.owner) ??
-    selected?.chapterId ??
-    chapters.find(({ id }) => id === focus.chapterId)?.id ??
-    (isOverview ? idleImport(overview, chapters, ordinal) : undefined) ??
-    model.defaultChapterAt(ordinal)
+  const defaultId = once(
+    () => (isOverview ? idleImport(overview, chapters, ordinal) : undefined) ?? model.defaultChapterAt(ordinal),
+  )
+  const chapterId = focusedChapterId(chapters, focus, selected?.chapterId) ?? defaultId()
   const chapter = chapters.find(({ id }) => id === chapterId)
   if (!chapter) return { now, view, ...BEFORE_FIRST_CHAPTER }
 
@@ -82,14 +84,17 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
   const isPause = once(
     () => (chapter.outcome !== null && overview.settledAt(chapter.id) === ordinal) || isPauseAfterChange(overview, now),
   )
+  const isEndOfRun = trace.typeOf(ordinal) === 'halted'
   // Between two stops of a launch there is nothing to sum up yet, so the marked row keeps its explanation.
   const hasSummary = (): boolean =>
-    !isOverview || chapter.outcome !== null || overview.captionAt(chapter.id, ordinal).sentences.length > 0
+    !isOverview || chapter.outcome !== null || hasText(overview.captionAt(chapter.id, ordinal))
   const isSummary = once(
-    () => !isHeldAtRow && (row === null || (isPastRow(now, view, chapter, row) && hasSummary()) || isPause()),
+    () =>
+      !isHeldAtRow && (row === null || isEndOfRun || (isPastRow(now, view, chapter, row) && hasSummary()) || isPause()),
   )
   const overviewRow = once(() => (row && !isSummary() ? overviewRowOf(overview, chapter, row, ordinal, view) : null))
   const caption = once(() => overviewRow()?.caption ?? overview.captionAt(chapter.id, ordinal))
+  const result = once(() => (isSummary() && chapter.id === defaultId() ? resultAt(now, words, chapter) : null))
   return {
     now,
     chapter,
@@ -102,6 +107,9 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
     },
     get isResult() {
       return isSummary() && (chapter.outcome !== null || isPause())
+    },
+    get result() {
+      return result()
     },
     get overviewRow() {
       return overviewRow()
@@ -124,10 +132,13 @@ const BEFORE_FIRST_CHAPTER: Omit<Moment, 'now' | 'view'> = {
   isArriving: false,
   isSummary: true,
   isResult: false,
+  result: null,
   overviewRow: null,
   caption: null,
   decision: null,
 }
+
+const hasText = ({ sentences, rule }: Caption): boolean => sentences.length > 0 || rule !== undefined
 
 /** Whether the cursor has left the last row behind, as after scrubbing. */
 function isPastRow({ trace, ordinal, at }: TraceMoment, view: ViewOptions, chapter: Chapter, row: DiagramRow): boolean {
@@ -144,8 +155,10 @@ function decisionOf(row: OverviewRow, rows: readonly OverviewRow[]): Decision | 
   return row.decision ?? rows.find(({ decision, tasks }) => decision && tasks.includes(task))?.decision ?? null
 }
 
-function newestChapterOf(chapters: readonly Chapter[], wanted: Owner | null | undefined): string | undefined {
-  return wanted ? chapters.findLast(({ owner }) => owner && ownerKey(owner) === ownerKey(wanted))?.id : undefined
+function focusedChapterId(chapters: readonly Chapter[], focus: Focus, selectedId?: string): string | undefined {
+  const { owner: wanted, chapterId } = focus
+  const ownersNewest = wanted && chapters.findLast(({ owner }) => owner && ownerKey(owner) === ownerKey(wanted))
+  return ownersNewest?.id ?? selectedId ?? chapters.find(({ id }) => id === chapterId)?.id
 }
 
 /** An imported cluster stays on its import, not on the unused offers that follow, until the user steps or acts. */

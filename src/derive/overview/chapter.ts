@@ -23,6 +23,8 @@ export type LaneId = 'client' | 'master' | 'agents' | 'executors' | `framework:$
 export interface Caption {
   readonly headline: string
   readonly sentences: readonly string[]
+  /** A general rule, without figures of the run. A result shows it last. */
+  readonly rule?: string
   /** Set if a chapter's summary says why a framework came first. */
   readonly decision?: Decision | undefined
 }

@@ -24,6 +24,7 @@ type Texts = TextsOf<'chapters'> &
   TextsOf<'chapterActions'> &
   TextsOf<'chapterLines'> &
   TextsOf<'contest'> &
+  TextsOf<'result'> &
   TextsOf<'chapterRows'>
 
 export type TextKey = keyof Texts
@@ -102,7 +103,7 @@ export class Phrases {
 
   constructor(words: Formats) {
     this.words = words
-    this.tables = (['chapters', 'chapterActions', 'chapterLines', 'chapterRows', 'contest'] as const).map(
+    this.tables = (['chapters', 'chapterActions', 'chapterLines', 'chapterRows', 'contest', 'result'] as const).map(
       words.sentencesOf,
     )
     this.t = (key, ...[params]) => this.tOrEmpty(key, params ?? {})

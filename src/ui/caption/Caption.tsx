@@ -38,7 +38,7 @@ function Text(): ReactNode {
   const { t } = useWords('overview')
   const moment = useMoment()
   const { chapter, row, isSummary, isResult, isArriving } = moment
-  const isTrouble = (isSummary ? chapter : row)?.isTrouble
+  const isTrouble = !isSummary && row?.isTrouble
   const endsWithPremise = useSession(isAtPlaygroundStart) && isSummary
   const isPlaying = useSession(({ playing }) => playing)
   const isAtRest = useIsAtRest() && !isArriving

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { useSession } from '../widgets/context.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
 import { WithTerms } from './WithTerms.tsx'
 
@@ -9,16 +10,20 @@ interface CaptionTextProps {
   readonly isWhy?: boolean
 }
 
+/** During playback there is time to read a headline only, so the text appears at rest. */
 export function CaptionText({ headline, text, isWhy = false }: CaptionTextProps): ReactNode {
+  const isPlaying = useSession(({ playing }) => playing)
   return (
     <>
       <h2>
         <Unbroken text={headline} />
       </h2>
       {/* The key replaces the paragraph. If React reused its nodes, the browser would report a layout shift. */}
-      <p key={headline + text} data-why={isWhy || undefined}>
-        <WithTerms text={text} />
-      </p>
+      {isPlaying ? null : (
+        <p key={headline + text} data-why={isWhy || undefined}>
+          <WithTerms text={text} />
+        </p>
+      )}
     </>
   )
 }

@@ -1,4 +1,4 @@
-/** The words of the caption: the marked row's explanation, or else the summary of its chapter. */
+/** The words of the caption: the marked row's explanation, or else the result of the last action. */
 import type { Moment } from '#derive/moment/moment.ts'
 import { msPerRow } from '#store/playback/rowPlayer.ts'
 import type { Session } from '#store/session/session.ts'
@@ -6,6 +6,7 @@ import { type ReactNode, useEffect } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import { CaptionText } from './CaptionText.tsx'
+import { ResultView } from './ResultView.tsx'
 
 const StepText = lazily(async () => (await import('./Step.tsx')).StepText)
 
@@ -18,13 +19,15 @@ function isTooFastToRead(session: Session): boolean {
 
 /** Playback pauses at a lost message, whose chapter may have nothing to sum up yet. */
 function isBareLoss({ isResult, row, caption }: Moment): boolean {
-  return isResult && row?.hops[0]?.fate === 'lost' && caption?.sentences.length === 0
+  return isResult && row?.hops[0]?.fate === 'lost' && caption?.sentences.length === 0 && !caption.rule
 }
 
 function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
   const { t, gap } = useWords('overview')
-  const { headline, sentences } = moment.caption ?? { headline: t('before'), sentences: [t('before.how')] }
-  return <CaptionText headline={headline} text={sentences.join(gap)} />
+  const isPlaying = useSession(({ playing }) => playing)
+  if (moment.result) return <ResultView result={moment.result} isBrief={isPlaying} />
+  const { headline, sentences, rule } = moment.caption ?? { headline: t('before'), sentences: [t('before.how')] }
+  return <CaptionText headline={headline} text={(rule ? [...sentences, rule] : sentences).join(gap)} />
 }
 
 export function MomentText({ moment }: { readonly moment: Moment }): ReactNode {

@@ -93,6 +93,8 @@ export default {
   'phase.fetching': 'Fetching files',
   'phase.starting': 'Starting the container',
   'phase.process': 'Starting the process',
+  'phase.grace': 'Grace period and check',
+  'phase.polling': 'Executor’s next poll',
   'phase.health': 'Health check',
   'phase.readiness': 'Readiness check',
   'phase.reporting': 'Reporting back',

@@ -89,6 +89,8 @@ export default {
   'phase.fetching': '下载文件',
   'phase.starting': '启动容器',
   'phase.process': '启动进程',
+  'phase.grace': '宽限期与检查',
+  'phase.polling': '执行器的下一次轮询',
   'phase.health': '健康检查',
   'phase.readiness': '就绪检查',
   'phase.reporting': '上报状态',

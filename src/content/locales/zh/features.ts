@@ -48,6 +48,7 @@ import premises from './premises.ts'
 import presentation from './presentation.ts'
 import privacy from './privacy.ts'
 import refusals from './refusals.ts'
+import result from './result.ts'
 import runs from './runs.ts'
 import scale from './scale.ts'
 import schedulerMessages from './schedulerMessages.ts'
@@ -117,6 +118,7 @@ export default {
   presentation,
   privacy,
   refusals,
+  result,
   runs,
   scale,
   schedulerMessages,

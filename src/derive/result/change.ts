@@ -1,0 +1,62 @@
+/** Finds the change that a result is about, and says what it was: "After agent-1 lost power". */
+import type { RecordStamp } from '../history/types.ts'
+import { eventsUntil } from '../overview/context.ts'
+import { versionCreatedBy } from '../overview/facts.ts'
+import { actionTextParams } from '../overview/lines/actionParams.ts'
+import { actionText } from '../overview/lines/actionText.ts'
+import type { Phrases } from '../overview/phrases.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import type { ChapterLog } from '../overview/scan/types.ts'
+
+/** Frameworks that start earlier are a part of the cluster's start. */
+const MIN_LATE_START_MS = 5000
+
+export interface Change extends RecordStamp {
+  /** The chapters of the actions at that time. Empty for the start of the run or of frameworks. */
+  readonly actions: readonly ChapterLog[]
+  readonly frameworks: readonly string[]
+}
+
+export function lastChangeAt(scan: Scan, ordinal: number): Change {
+  const { chapters, scenario, trace } = scan
+  const isAction = (chapter: ChapterLog): boolean =>
+    chapter.action !== null && chapter.origin === 'action' && chapter.visibleFromOrdinal <= ordinal
+  const lastAction = chapters.findLast(isAction)
+  const actionMs = lastAction ? scan.timeOf(lastAction.firstOrdinal) : 0
+  const late = scenario.frameworks.filter(
+    ({ startAtMs }) => startAtMs > Math.max(actionMs, MIN_LATE_START_MS) && startAtMs <= scan.timeOf(ordinal),
+  )
+  const atMs = late.reduce((last, { startAtMs }) => Math.max(last, startAtMs), actionMs)
+  const actions = chapters.filter((chapter) => isAction(chapter) && scan.timeOf(chapter.firstOrdinal) === atMs)
+  return {
+    ordinal: actions[0]?.firstOrdinal ?? trace.ordinalAt(atMs - 1) + 1,
+    atMs,
+    actions,
+    frameworks: late.filter(({ startAtMs }) => startAtMs === atMs).map(({ id }) => id),
+  }
+}
+
+/** The name of the text about an action that has taken effect; null if it has not. */
+function deedOf(chapter: ChapterLog, cursor: number): string | null {
+  const { action } = chapter
+  const events = eventsUntil(chapter.events, cursor)
+  if (!action || action.impossible !== undefined || events.some(({ kind }) => kind === 'refusal')) return null
+  if (versionCreatedBy(chapter, cursor)?.cause === 'rollback') return 'rollBack'
+  if (action.do === 'loseMessage' || action.do === 'loseNext')
+    return events.some(({ kind }) => kind === 'lost') ? 'lost' : null
+  if (action.do === 'cutLink' && action['between'] === undefined) return null
+  return action.do === 'restartScheduler' && action['takeover'] === true ? null : action.do
+}
+
+/** Empty at the start of a run, and in an exercise, which hides what was done. */
+export function afterText(scan: Scan, phrases: Phrases, { actions, frameworks }: Change, cursor: number): string {
+  const { words } = phrases
+  if (words.hidesCauses) return ''
+  if (frameworks.length > 0) return phrases.t('done.join', { who: phrases.namesOrCount(frameworks, 'frameworks') })
+  const [chapter] = actions
+  if (!chapter?.action) return ''
+  const context = { scan, phrases, chapter, cursor, events: eventsUntil(chapter.events, cursor) }
+  const deed = phrases.tOrEmpty(`done.${deedOf(chapter, cursor)}`, actionTextParams(context, chapter.action))
+  const after = deed || phrases.t('done.other', { action: actionText(context) })
+  return actions.length > 1 ? phrases.t('done.andMore', { after, count: actions.length - 1 }) : after
+}

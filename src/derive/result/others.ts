@@ -1,0 +1,87 @@
+/** The part of a result about everything but its headline: the other apps, and what else is still broken. */
+import { historyOf } from '../history/history.ts'
+import { serviceAt } from '../history/service.ts'
+import { stepAt, workloadOwner, workloadsUntil } from '../history/steps.ts'
+import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
+import type { Workload } from '../history/types.ts'
+import { waitPeriodsUntil } from '../history/waitPeriods.ts'
+import type { Phrases } from '../overview/phrases.ts'
+import { isFault } from '../overview/scan/actions.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { Change } from './change.ts'
+import { type Impact, isApp } from './impacts.ts'
+import { impactLineText } from './impactText.ts'
+import type { Result, ResultLine } from './types.ts'
+
+const MAX_LINES = 3
+
+const lineOf = (workload: Workload, text: string, isTrouble: boolean): ResultLine => ({
+  name: workload.id,
+  owner: workloadOwner(workload),
+  text,
+  affected: null,
+  isTrouble,
+})
+
+/** For an app without a shortfall that has waited long for more instances, or has more than it should. */
+function troubleLine(phrases: Phrases, now: TraceMoment, workload: Workload): ResultLine | null {
+  const { wanted = 0, deploying = false } = stepAt(workload.counts, now.ordinal) ?? {}
+  const params = { count: serviceAt(workload, now.ordinal), wanted }
+  if (wanted > 0 && params.count > wanted && !deploying)
+    return lineOf(workload, phrases.t('other.surplus', params), true)
+  const wait = params.count < wanted ? waitPeriodsUntil(now, workload).at(-1) : undefined
+  return wait?.open && wait.toMs - wait.fromMs > NORMAL_WAIT_MS
+    ? lineOf(workload, phrases.t('other.waits', params), true)
+    : null
+}
+
+/** `main` is the app that the headline is about. */
+export function otherApps(
+  phrases: Phrases,
+  now: TraceMoment,
+  { actions }: Change,
+  impacts: readonly Impact[],
+  main: Workload | null,
+): Pick<Result, 'others' | 'rest'> {
+  const affected = impacts.filter(({ workload }) => workload !== main)
+  const affectedLines = affected.slice(0, MAX_LINES).map((impact) => ({
+    ...lineOf(impact.workload, impactLineText(phrases, impact, now), impact.isOpen),
+    affected: { id: impact.workload.id, downMs: impact.downMs },
+  }))
+  if (affected.length > MAX_LINES)
+    return { others: affectedLines, rest: phrases.t('other.moreAffected', { count: affected.length - MAX_LINES }) }
+
+  const hasImpact = new Set(impacts.map(({ workload }) => workload))
+  const apps = workloadsUntil(historyOf(now), now.ordinal).filter((one) => isApp(one) && !hasImpact.has(one))
+  const unaffected = apps.filter((workload) => workload !== main)
+  const lines = [...affectedLines, ...unaffected.flatMap((workload) => troubleLine(phrases, now, workload) ?? [])]
+  if (lines.length > MAX_LINES)
+    return {
+      others: lines.slice(0, MAX_LINES),
+      rest: phrases.t('other.moreInTrouble', { count: lines.length - MAX_LINES }),
+    }
+
+  const serving = apps.filter((workload) => serviceAt(workload, now.ordinal) > 0)
+  if (!actions.some(isFault) || serving.length === 0) return { others: lines, rest: '' }
+  if (impacts.length === 0) {
+    const isAllWell = lines.length === 0 && (main === null || troubleLine(phrases, now, main) === null)
+    return { others: lines, rest: phrases.t(isAllWell ? 'other.noneAffected' : 'other.noneInterrupted') }
+  }
+  const well = serving.filter(({ id }) => id !== main?.id && !lines.some(({ name }) => name === id))
+  if (lines.length + well.length > MAX_LINES)
+    return { others: lines, rest: phrases.t('other.moreWell', { count: well.length }) }
+  return { others: [...lines, ...well.map((workload) => lineOf(workload, phrases.t('other.well'), false))], rest: '' }
+}
+
+/** An outage of the master or of a scheduler that began before the change and still lasts. It keeps any repair from working. */
+export function standingOutageTexts(phrases: Phrases, now: TraceMoment, change: Change): readonly string[] {
+  if (phrases.words.hidesCauses) return []
+  return historyOf(now).components.flatMap(({ id, kind, steps }) => {
+    const hasCrashed = (ordinal: number): boolean => stepAt(steps, ordinal)?.down === 'crash'
+    if (kind === 'agent' || !hasCrashed(change.ordinal - 1) || !hasCrashed(now.ordinal)) return []
+    if (change.actions.some(({ subject }) => subject === id)) return []
+    return kind === 'master'
+      ? phrases.t('still.master')
+      : phrases.t('still.scheduler', { scheduler: phrases.framework(id) })
+  })
+}

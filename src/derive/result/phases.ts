@@ -1,0 +1,168 @@
+/**
+ * Splits an outage or a launch into the phases in which its time was spent. Several sources tell of a period, and the
+ * first that covers a moment names it:
+ *
+ *     the lost task         |--notice--|
+ *     the new task                                 |--pulling--|-starting-|
+ *     the causes of waiting       |------room------|
+ *     the result            |--notice--|---room----|--pulling--|-starting-|
+ */
+import type { Why } from '#model/explanation.ts'
+import { rollup, sum } from 'd3'
+import { launchOfTask, type Phase as LaunchPhase } from '../cluster/launch.ts'
+import { isObstacle } from '../history/causeClasses.ts'
+import { stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
+import type { ServiceStep, Span, Task, Wait, Workload } from '../history/types.ts'
+import { stretchesOf } from '../history/waits.ts'
+import { isResourceShortage } from '../overview/lines/why.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+
+const WAITING_KINDS = [
+  'offer',
+  'room',
+  'backoff',
+  'strategy',
+  'master',
+  'scheduler',
+  'lostLaunch',
+  'stopping',
+  'blocked',
+] as const
+const STARTING_KINDS = ['starting', 'pulling', 'fetching', 'health', 'readiness', 'grace', 'polling'] as const
+export type PhaseKind = 'notice' | 'unhealthy' | (typeof WAITING_KINDS)[number] | (typeof STARTING_KINDS)[number]
+
+export interface Phase {
+  readonly kind: PhaseKind
+  readonly ms: number
+}
+
+interface Period {
+  readonly fromMs: number
+  readonly toMs: number
+}
+
+interface Part extends Period {
+  readonly kind: PhaseKind
+}
+
+/** A phase with a smaller part of the whole time is counted with the largest one of its group. */
+const MIN_SHARE = 0.03
+
+const KIND_BY_CAUSE: Readonly<Partial<Record<Why, PhaseKind>>> = {
+  Backoff: 'backoff',
+  MasterGone: 'master',
+  SchedulerGone: 'scheduler',
+  Unreachable: 'strategy',
+  AgentsUnavailable: 'room',
+  KillUnanswered: 'stopping',
+  DeploymentWaits: 'blocked',
+  Pulling: 'pulling',
+  Starting: 'starting',
+  Unhealthy: 'health',
+  NotReady: 'readiness',
+}
+
+export const isStarting = (kind: PhaseKind): boolean => STARTING_KINDS.some((one) => one === kind)
+export const isWaiting = (kind: PhaseKind): boolean => WAITING_KINDS.some((one) => one === kind)
+
+function kindOfWait({ why, facts }: Wait): PhaseKind {
+  if (why === null) return 'offer'
+  if (facts.how === 'acceptLost' || (why === 'Starting' && facts.how === 'unheard')) return 'lostLaunch'
+  if (isResourceShortage(why)) return 'room'
+  return KIND_BY_CAUSE[why] ?? (isObstacle(why) ? 'blocked' : 'offer')
+}
+
+function kindOfLaunchPhase({ kind }: LaunchPhase): PhaseKind | null {
+  if (kind === 'offer') return null // The causes of waiting say more.
+  return kind === 'sending' || kind === 'reporting' ? 'starting' : kind
+}
+
+function launchParts(now: TraceMoment, task: Task | null | undefined): readonly Part[] {
+  const phases = (task && launchOfTask(now, task.workload.framework, task.id)?.phases) ?? []
+  return phases.flatMap((phase) => {
+    const kind = kindOfLaunchPhase(phase)
+    return kind ? [{ ...phase, kind }] : []
+  })
+}
+
+function waitParts(now: TraceMoment, workload: Workload): readonly Part[] {
+  return stretchesOf(now, workload).map(({ step, fromMs, toMs }) => ({ kind: kindOfWait(step), fromMs, toMs }))
+}
+
+/** From the loss of an instance until the master knows of its end. One that fails a check is known at once. */
+function lossPart(now: TraceMoment, { task, ordinal, atMs, isTaskUp }: ServiceStep): readonly Part[] {
+  if (!task) return []
+  const isKnown = ({ state }: Task['steps'][number]): boolean => state === 'ended' || state === 'unreachable'
+  const current = stepAt(task.steps, ordinal)
+  if (!current || (isKnown(current) && !isTaskUp)) return []
+  const known = stepsUntil(task.steps, now.ordinal).find((step) => step.ordinal >= ordinal && isKnown(step))
+  const isStopped = current.state !== 'ended' && current.stopping !== null
+  let kind: PhaseKind = isStopped ? 'stopping' : 'notice'
+  if (isTaskUp) kind = 'unhealthy'
+  return [{ kind, fromMs: atMs, toMs: known?.atMs ?? Infinity }]
+}
+
+/** Cuts a period wherever a part begins or ends, and names each piece after the first part that covers it. */
+function piecesOf({ fromMs, toMs }: Period, allParts: readonly Part[]): readonly Phase[] {
+  const parts = allParts.filter((part) => part.fromMs < toMs && part.toMs > fromMs)
+  const cuts = [fromMs, ...parts.flatMap((part) => [part.fromMs, part.toMs]).filter((ms) => ms > fromMs && ms < toMs)]
+  const starts = [...new Set(cuts)].sort((a, b) => a - b)
+  return starts.map((startMs, index) => ({
+    kind: parts.find((part) => part.fromMs <= startMs && startMs < part.toMs)?.kind ?? 'offer',
+    ms: (starts[index + 1] ?? toMs) - startMs,
+  }))
+}
+
+/** Adds up the pieces of each kind, in the order in which the kinds first occur. */
+function joined(pieces: readonly Phase[]): readonly Phase[] {
+  const totalsBy = (kindOf: (piece: Phase) => PhaseKind): readonly Phase[] =>
+    [...rollup(pieces, (group) => sum(group, ({ ms }) => ms), kindOf)].map(([kind, ms]) => ({ kind, ms }))
+  const exact = totalsBy(({ kind }) => kind).toSorted((a, b) => b.ms - a.ms)
+  const minMs = MIN_SHARE * sum(exact, ({ ms }) => ms)
+  const isSmall = (kind: PhaseKind): boolean => (exact.find((phase) => phase.kind === kind)?.ms ?? 0) < minMs
+  const largest = (isInGroup: (kind: PhaseKind) => boolean) => exact.find(({ kind }) => isInGroup(kind))?.kind
+  return totalsBy(({ kind }) => {
+    if (!isSmall(kind)) return kind
+    return (isWaiting(kind) && largest(isWaiting)) || (isStarting(kind) && largest(isStarting)) || kind
+  }).filter(({ ms }) => ms > 0)
+}
+
+/** The task that has ended a gap in the service, or else the newest that is being launched to end it. */
+function replacementIn(now: TraceMoment, workload: Workload, { step, toMs, open }: Span<ServiceStep>): Task | null {
+  if (!open) return stepAt(workload.service, Math.min(now.ordinal, now.trace.ordinalAt(toMs)))?.task ?? null
+  const newest = tasksUntil(workload, now.ordinal).at(-1)
+  const { state, discrepancy } = (newest && stepAt(newest.steps, now.ordinal)) ?? {}
+  const isUnderWay = (state === 'launching' || state === 'checking') && discrepancy === null
+  return newest && isUnderWay && newest !== step.task ? newest : null
+}
+
+/** The phases of an app's outages or shortfalls, added up. */
+export function phasesOfGaps(
+  now: TraceMoment,
+  workload: Workload,
+  gaps: readonly Span<ServiceStep>[],
+): readonly Phase[] {
+  const waits = waitParts(now, workload)
+  const piecesOfGap = (gap: Span<ServiceStep>): readonly Phase[] => {
+    const replacement = replacementIn(now, workload, gap)
+    // BCS can restart the process of a task, and an agent can report a task late. No launch is needed then.
+    const isRestart = replacement === gap.step.task && !gap.step.isTaskUp
+    if (isRestart) return [{ kind: 'starting', ms: gap.toMs - gap.fromMs }]
+    const launch = replacement === gap.step.task ? [] : launchParts(now, replacement)
+    // A replacement that is under way before the master has noticed decides how long the gap lasts.
+    return piecesOf(gap, [
+      ...launch.filter(({ kind }) => isStarting(kind)),
+      ...lossPart(now, gap.step),
+      ...launch,
+      ...waits,
+    ])
+  }
+  return joined(gaps.flatMap(piecesOfGap))
+}
+
+/** The phases of a launch or an upgrade, in which `last` was the last task to run. */
+export function phasesOfLaunch(now: TraceMoment, last: Task, period: Period): readonly Phase[] {
+  const launch = launchParts(now, last)
+  const toMs = Math.min(period.toMs, launch.at(-1)?.toMs ?? Infinity)
+  return joined(piecesOf({ fromMs: period.fromMs, toMs }, [...launch, ...waitParts(now, last.workload)]))
+}

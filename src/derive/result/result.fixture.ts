@@ -1,0 +1,48 @@
+/** A user who acts at each result, as the page times it. */
+import { withAction } from '#model/scenario/edit.ts'
+import { simulate } from '#sim/simulate.ts'
+import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { WORDS } from '../diagram/diagram.fixture.ts'
+import { momentAt } from '../moment/moment.ts'
+import { findOutcomeRecord } from '../outcome.ts'
+import { cluster } from '../overview/chapters.fixture.ts'
+import { scenarioOf } from '../overview/overview.fixture.ts'
+import { DEFAULT_VIEW } from '../view.ts'
+import { resultLines } from './resultText.ts'
+
+const SETTLE_MS = 5000
+
+export function resultOf(now, words = WORDS) {
+  const { result } = momentAt(now, { ...DEFAULT_VIEW, figure: 'overview' }, words)
+  return { ...now, result, lines: result ? resultLines(result).map((line) => line.replaceAll('\u00a0', ' ')) : [] }
+}
+
+/** The result at which playback pauses after a change at `atMs`. */
+export function pauseAfter(document, atMs: number) {
+  const scenario = scenarioOf(document)
+  for (let aheadMs = 60_000; ; aheadMs *= 4) {
+    const { trace } = simulate(scenario, { untilMs: atMs + aheadMs })
+    const overview = pageOverviewOf(trace, scenario, WORDS)
+    const ordinal = findOutcomeRecord(overview, { trace, scenario, at: atMs + aheadMs }, { atMs })
+    if (ordinal !== null) return { document, ...resultOf({ trace, scenario, ordinal, at: trace.at[ordinal] }) }
+    if (aheadMs > 3_600_000) throw new Error('no result within an hour')
+  }
+}
+
+export const nextActionMs = ({ at }): number => Math.ceil(at / SETTLE_MS + 1) * SETTLE_MS
+
+/** Three agents with 4 CPUs each. */
+export const START = { document: { ...cluster([]), untilMs: undefined }, at: 5000 }
+
+export function after(start, ...actions) {
+  return actions.reduce((last, action) => {
+    const atMs = nextActionMs(last)
+    return pauseAfter(withAction(last.document, { ...action, atMs }), atMs)
+  }, start)
+}
+
+export const submit = (id: string, app = {}) => ({
+  do: 'submitApp',
+  framework: 'marathon',
+  app: { id, cmd: 'serve', cpus: 1, mem: 128, instances: 1, ...app },
+})

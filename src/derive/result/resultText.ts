@@ -1,0 +1,27 @@
+import { nonEmptyTexts } from '../overview/phrases.ts'
+import type { Result } from './types.ts'
+
+/** @internal A result as lines of plain text, in the order in which the page shows them. */
+export function resultLines({
+  after,
+  headline,
+  detail,
+  phases,
+  splits,
+  others,
+  rest,
+  notes,
+}: Result): readonly string[] {
+  return nonEmptyTexts([
+    after,
+    headline,
+    detail,
+    phases.map(({ time, label }) => `[${time} ${label}]`).join(' '),
+    ...splits.map(({ label, parts }) =>
+      `${label} ${parts.map(({ name, tasks }) => `[${name} ${tasks}]`).join(' ')}`.trim(),
+    ),
+    ...others.map(({ name, text }) => `${name}: ${text}`),
+    rest,
+    ...notes,
+  ])
+}

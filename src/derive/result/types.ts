@@ -1,0 +1,56 @@
+import type { Subject } from '#model/explanation.ts'
+import type { Owner } from '../trace/owners.ts'
+import type { PhaseKind } from './phases.ts'
+
+/** An app that was short of instances, and the time in which none served. */
+export interface AffectedApp {
+  readonly id: string
+  readonly downMs: number
+}
+
+export interface ResultPhase {
+  readonly kind: PhaseKind
+  readonly ms: number
+  /** `80.3 s` and `until the master noticed`. */
+  readonly time: string
+  readonly label: string
+}
+
+/** A line about another app. */
+export interface ResultLine {
+  readonly name: string
+  readonly owner: Owner
+  readonly text: string
+  readonly affected: AffectedApp | null
+  /** Whether the trouble still lasts. */
+  readonly isTrouble: boolean
+}
+
+/** How many tasks each team of a contest runs. */
+export interface SplitBar {
+  /** `Before` or `Now`; empty if it is the only bar. */
+  readonly label: string
+  readonly parts: readonly { readonly name: string; readonly owner: Owner; readonly tasks: number }[]
+}
+
+/** All texts are translated, and any but the headline may be empty. */
+export interface Result {
+  readonly after: string
+  readonly headline: string
+  /** Set if the headline is about an app's lost service. */
+  readonly affected: AffectedApp | null
+  readonly isTrouble: boolean
+  readonly detail: string
+  /** Where the time went, in the order of time, and whose time it was. */
+  readonly phases: readonly ResultPhase[]
+  readonly owner: Owner | null
+  readonly splits: readonly SplitBar[]
+  /** The worst first. */
+  readonly others: readonly ResultLine[]
+  /** Counts the apps without a line, or says that a fault has affected none. */
+  readonly rest: string
+  /** The cause of a wait, what is still broken, or a general rule. */
+  readonly notes: readonly string[]
+  /** The app of the headline, if it still lacks instances. */
+  readonly waiting: Subject | null
+}

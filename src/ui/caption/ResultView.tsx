@@ -1,0 +1,137 @@
+/** Draws a result: the worst news, where the time went, and the other apps. */
+import { isStarting, isWaiting } from '#derive/result/phases.ts'
+import type { AffectedApp, Result, ResultLine, ResultPhase, SplitBar } from '#derive/result/types.ts'
+import { max, sum } from 'd3'
+import type { CSSProperties, ReactNode } from 'react'
+import { useWords } from '../widgets/context.ts'
+import { Unbroken } from '../widgets/Unbroken.tsx'
+import { useOwnerColor } from '../widgets/useOwnerColor.ts'
+import styles from './result.module.css'
+import { WithTerms } from './WithTerms.tsx'
+
+function impactAttributes(affected: AffectedApp | null) {
+  return affected ? { 'data-impact': affected.id, 'data-down-ms': affected.downMs } : {}
+}
+
+/** Neighbouring phases of one group get lighter shades of its colour. */
+function phaseColors({ phases, affected }: Result, ownerColor: string): readonly string[] {
+  const baseOf = ({ kind }: ResultPhase): string => {
+    if (isStarting(kind)) return ownerColor
+    if (!isWaiting(kind)) return 'var(--trouble)'
+    return affected ? 'var(--late)' : 'var(--control-edge)'
+  }
+  return phases.map((phase, index) => {
+    const earlier = phases.slice(0, index).filter((other) => baseOf(other) === baseOf(phase)).length
+    return `color-mix(in srgb, ${baseOf(phase)} ${[100, 60, 35][earlier % 3]}%, var(--panel))`
+  })
+}
+
+function Phases({ result }: { readonly result: Result }): ReactNode {
+  const { phases, owner } = result
+  const colors = phaseColors(result, useOwnerColor()(owner))
+  const totalMs = sum(phases, ({ ms }) => ms)
+  if (phases.length === 0) return null
+  return (
+    <div className={styles.phases} data-phases>
+      <div className={styles.bar} aria-hidden>
+        {phases.map(({ kind, ms }, index) => (
+          <i key={kind} style={{ flexGrow: (100 * ms) / totalMs, background: colors[index] }} />
+        ))}
+      </div>
+      <ul>
+        {phases.map(({ kind, time, label }, index) => (
+          <li key={kind}>
+            <i className={styles.swatch} style={{ background: colors[index] }} />
+            <span>
+              <b>{time}</b> {label}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+/** The bars share one scale, so that a longer bar means more tasks. */
+function Splits({ splits }: { readonly splits: readonly SplitBar[] }): ReactNode {
+  const color = useOwnerColor()
+  const { number } = useWords()
+  const totalOf = ({ parts }: SplitBar): number => sum(parts, ({ tasks }) => tasks)
+  const most = max(splits, totalOf)
+  if (!most) return null
+  return (
+    <dl className={styles.splits} data-splits>
+      {splits.map((split) => (
+        <div key={split.label}>
+          <dt>{split.label}</dt>
+          <dd style={{ '--length': totalOf(split) / most } as CSSProperties}>
+            {split.parts.map(({ name, owner, tasks }) =>
+              tasks === 0 ? null : (
+                <span key={name} style={{ flexGrow: tasks, background: color(owner) }}>
+                  <b>{number(tasks)}</b> {name}{' '}
+                </span>
+              ),
+            )}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+function OtherApps({ others }: { readonly others: readonly ResultLine[] }): ReactNode {
+  const color = useOwnerColor()
+  if (others.length === 0) return null
+  return (
+    <ul className={styles.others}>
+      {others.map(({ name, owner, text, affected, isTrouble }) => (
+        <li key={`${owner.framework} ${name}`} data-trouble={isTrouble || undefined} {...impactAttributes(affected)}>
+          <i className={styles.swatch} style={{ background: color(owner) }} />
+          <b>{name}</b> <span>{text}</span>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function ResultBody({ result }: { readonly result: Result }): ReactNode {
+  const { gap } = useWords()
+  const { detail, splits, others, rest, notes } = result
+  return (
+    <>
+      {detail ? (
+        <p key={detail} className={styles.detail}>
+          <WithTerms text={detail} />
+        </p>
+      ) : null}
+      <Phases result={result} />
+      <Splits splits={splits} />
+      <OtherApps others={others} />
+      {rest ? <p className={styles.rest}>{rest}</p> : null}
+      {notes.length === 0 ? null : (
+        <p key={notes.join(gap)} className={styles.notes}>
+          <WithTerms text={notes.join(gap)} />
+        </p>
+      )}
+    </>
+  )
+}
+
+interface ResultViewProps {
+  readonly result: Result
+  /** Whether only the headline is shown, as during playback. */
+  readonly isBrief?: boolean
+}
+
+export function ResultView({ result, isBrief = false }: ResultViewProps): ReactNode {
+  const { after, headline, affected, isTrouble } = result
+  return (
+    <div className={styles.result} data-result>
+      {after ? <div className={styles.after}>{after}</div> : null}
+      <h2 data-trouble={isTrouble || undefined} {...impactAttributes(affected)}>
+        <Unbroken text={headline} />
+      </h2>
+      {isBrief ? null : <ResultBody result={result} />}
+    </div>
+  )
+}
