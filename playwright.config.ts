@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { defineConfig } from '@playwright/test'
+import { LAPTOP } from './e2e/pages/windows.ts'
 import { PATIENCE } from './e2e/slow.ts'
 import { requireChromium } from './tools/browser.mjs'
 
@@ -42,7 +43,7 @@ export default defineConfig({
   reporter: [['line'], ['json', { outputFile: process.env['E2E_DIST'] ? `${results}.json` : 'test-results/e2e.json' }]],
   use: {
     baseURL: `http://localhost:${port}`,
-    viewport: { width: 1440, height: 900 },
+    viewport: LAPTOP,
     // The service worker fetches the whole page again, 5 s after it was opened. Tests about it allow it.
     serviceWorkers: 'block',
   },

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { type View, VIEWS } from './pages/views.ts'
 import { axeOn, violationsOf } from './pages/axe.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -69,7 +70,7 @@ for (const lang of ['en', 'zh'] as const) {
 
 for (const [name, viewport] of Object.entries({
   tablet: { width: 834, height: 1112 },
-  phone: { width: 390, height: 844 },
+  phone: PHONE,
 })) {
   test.describe(`axe, ${name}`, () => {
     test.use({ viewport })

@@ -1,3 +1,4 @@
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -6,7 +7,7 @@ test.describe('actions', () => {
   test('before the end create a branch and keep the original @smoke @everywhere', async ({ mesoscope, submit }) => {
     await mesoscope.open()
     await mesoscope.computed()
-    await mesoscope.button('command.toEnd').click()
+    await mesoscope.more('command.toEnd')
     const { records } = await mesoscope.state()
     await mesoscope.page.keyboard.press('Shift+ArrowLeft')
     await submit.open()
@@ -14,7 +15,7 @@ test.describe('actions', () => {
     await expect(mesoscope.notices).toContainText(mesoscope.word('notice.branched', { name: 'Submit /hello' }))
     await mesoscope.page.getByRole('button', { name: /^Branch:/ }).click()
     await mesoscope.page.getByRole('menuitemradio', { name: mesoscope.word('branch.main') }).click()
-    await mesoscope.button('command.toEnd').click()
+    await mesoscope.more('command.toEnd')
     expect((await mesoscope.state()).records).toBe(records)
     expect((await mesoscope.state()).scenario).toBe('first-app')
   })
@@ -30,7 +31,7 @@ test.describe('actions', () => {
 
   test('create branches that survive a reload', async ({ mesoscope, page }) => {
     await mesoscope.open()
-    await mesoscope.button('command.toEnd').click()
+    await mesoscope.more('command.toEnd')
     await mesoscope.page.keyboard.press('Shift+ArrowLeft')
     await mesoscope.breakIt('act.crash')
     await mesoscope.menuItem(/^Crash agent-1’s process/).click()
@@ -59,7 +60,7 @@ test.describe('actions', () => {
     page,
   }) => {
     await mesoscope.open()
-    await mesoscope.button('command.toEnd').click()
+    await mesoscope.more('command.toEnd')
     await mesoscope.page.keyboard.press('Shift+ArrowLeft')
     await mesoscope.breakIt('act.crash')
     await mesoscope.menuItem(/^Crash agent-1’s process/).click()
@@ -101,7 +102,7 @@ test.describe('actions', () => {
 })
 
 test.describe('branches by touch', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use({ viewport: PHONE, hasTouch: true })
 
   test('are switched by touch', async ({ mesoscope, page }) => {
     await mesoscope.open()

@@ -1,5 +1,6 @@
 import type { Locator } from '@playwright/test'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 const TITLE = /Waiting with half the cluster free/
@@ -21,7 +22,6 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
   browser,
 }) => {
   test.slow()
-  await page.setViewportSize({ width: 1366, height: 768 })
   await mesoscope.open()
   await mesoscope.run('command.gallery')
   await mesoscope.dialog.getByRole('button', { name: TITLE }).click()
@@ -67,7 +67,7 @@ test('a challenge is solved with the page’s controls, and stays marked in the 
 })
 
 test('on a phone, help comes step by step, and the sample solution does not count', async ({ mesoscope, page }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(PHONE)
   const card = await open(mesoscope, 'quota-is-a-limit')
   const press = (name: string) => card.getByRole('button', { name, exact: true }).click()
   await expect(page.locator('body')).not.toContainText(/limit|quota/i)

@@ -79,5 +79,5 @@ test('a link whose run is still being simulated shows that, and explains no wron
   await expect(mesoscope.caption).toHaveCount(0)
   release()
   await mesoscope.ready()
-  await expect(mesoscope.clock).toContainText('179')
+  await expect(mesoscope.clock).toContainText('8.405')
 })

@@ -1,6 +1,7 @@
 import { axeOn, violationsOf } from './pages/axe.ts'
 import { Cluster } from './pages/cluster.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 const submit = (atMs: number, app: object) => ({ atMs, do: 'submitApp', framework: 'marathon', app })
@@ -124,6 +125,7 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
   await expect(order).not.toContainText('Result')
   await cluster.seek(6900)
   await expect(order).toContainText('memory-hungry runs 3 tasks (67 %) and cpu-hungry runs 2 tasks (67 %)')
+  await mesoscope.more('timeline.allTracks')
   await expect(page.locator('[data-track=shares]')).toContainText('67 %')
   expect(await violationsOf(axeOn(page))).toEqual([])
   await order.getByText(cluster.word('set.quotaAndTasks')).click()
@@ -135,7 +137,7 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
 })
 
 test.describe('on a phone, in Chinese', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, locale: 'zh-CN' })
+  test.use({ viewport: PHONE, hasTouch: true, locale: 'zh-CN' })
 
   test('an agent is crashed from the sheet, which then makes way for the messages', async ({ page }) => {
     const cluster = new Cluster(new Mesoscope(page, 'zh'))

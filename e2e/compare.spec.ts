@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { ComparePage } from './pages/compare.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn, violationsOf } from './pages/axe.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -186,7 +187,7 @@ test.describe('comparing two branches', () => {
 })
 
 test.describe('comparing on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use({ viewport: PHONE, hasTouch: true })
 
   test('shows one branch at a time, at the same moment', async ({ mesoscope, page }) => {
     const compare = new ComparePage(mesoscope)

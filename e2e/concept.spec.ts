@@ -1,4 +1,5 @@
 import { axeOn } from './pages/axe.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 import { ConceptFigure } from './pages/figure.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
@@ -81,7 +82,7 @@ test.describe('the concept figure of a large cluster', () => {
 })
 
 test.describe('the concept figure on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use({ viewport: PHONE, hasTouch: true })
 
   test('fits the screen and is opened from the menu', async ({ mesoscope, page }) => {
     const figure = new ConceptFigure(mesoscope)

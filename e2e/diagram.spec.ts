@@ -30,10 +30,10 @@ async function afterLaunch(mesoscope: Mesoscope, depth: 1 | 2 | 3): Promise<void
 }
 
 for (const [width, height, lang] of [
-  [1366, 768, 'en'],
-  [1366, 768, 'zh'],
-  [390, 844, 'en'],
-  [390, 844, 'zh'],
+  [1366, 650, 'en'],
+  [1366, 650, 'zh'],
+  [390, 664, 'en'],
+  [390, 664, 'zh'],
 ] as const) {
   test(`no label of a built-in scenario is cut, slanted or covered at any depth: ${width} px, ${lang}`, async ({
     page,

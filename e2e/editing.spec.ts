@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { axeOn, violationsOf } from './pages/axe.ts'
 import { Keyboard } from './pages/keyboard.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { LAPTOP, PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 type Input = 'mouse' | 'keyboard' | 'phone'
@@ -51,7 +52,7 @@ function userOf(page: Page, input: Input) {
 for (const input of ['mouse', 'keyboard', 'phone'] as const)
   test.describe(input, () => {
     test.use({
-      viewport: input === 'phone' ? { width: 390, height: 844 } : { width: 1366, height: 768 },
+      viewport: input === 'phone' ? PHONE : LAPTOP,
       hasTouch: input === 'phone',
     })
 
@@ -108,7 +109,8 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
 
       if (input === 'mouse') await page.locator('[data-track=actions] [data-variant=action]').click({ force: true })
       else {
-        await user.press(button('Actions'))
+        await user.press(mesoscope.button('transport.more'))
+        await user.choose(/^Actions/)
         await user.choose(/^Submit \/web/)
       }
       await user.step(mesoscope.dialog, 'At', -2)

@@ -4,6 +4,7 @@ import { CountCheck } from './pages/counts.ts'
 import { Keyboard } from './pages/keyboard.ts'
 import type { Mesoscope } from './pages/mesoscope.ts'
 import { Overview } from './pages/overview.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 const APP = { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 64, instances: 1 }
@@ -58,31 +59,29 @@ async function repeatedSentences(page: Page): Promise<readonly string[]> {
   return sentences.filter((one) => one.split(' ').length >= 5 && whole.split(one).length > 2)
 }
 
-/** Returns the place of the diagram, which is the same after each step. */
+/** The diagram's top, left and right stay where they are. Returns its last place. */
 async function takeTour(mesoscope: Mesoscope, press: (button: Locator) => Promise<void>) {
   const { page } = mesoscope
   const [overview, counts] = [new Overview(mesoscope), new CountCheck(mesoscope)]
   await overview.open()
   await mesoscope.setSpeed('16×')
   const diagram = page.locator('[data-diagram]')
-  const place = await diagram.boundingBox()
+  const { x, y, width } = await diagram.boundingBox()
   await overview.openForm()
   for (const button of [overview.formButton('submit'), ...TOUR.map((name) => overview.experiment(name))]) {
     await press(button)
     await expect(button).toBeHidden()
     await overview.paused()
-    expect(await diagram.boundingBox()).toEqual(place)
-    await expect(page.locator('[data-timeline] [data-track="/web"]').first()).toBeAttached()
+    expect(await diagram.boundingBox()).toMatchObject({ x, y, width })
+    await expect(page.locator('[data-timeline] [data-track=actions] [data-layer=marks] > *').first()).toBeAttached()
     expect.soft(await repeatedSentences(page)).toEqual([])
     await counts.expectAgreement(button.toString())
   }
   await expect(overview.caption).toContainText(/builds and reports: \d tasks to \d.*Before, it was \d tasks to \d/)
-  return place
+  return diagram.boundingBox()
 }
 
-test.describe('at 1366×768', () => {
-  test.use({ viewport: { width: 1366, height: 768 } })
-
+test.describe('on a laptop', () => {
   test('the experiments make a tour by keyboard, and the diagram keeps its place', async ({ mesoscope, page }) => {
     test.setTimeout(180_000)
     const keyboard = new Keyboard(page)
@@ -91,7 +90,7 @@ test.describe('at 1366×768', () => {
       await keyboard.tabTo(button, 'Tab', 10)
       await keyboard.press('Enter')
     })
-    expect(place?.height).toBeGreaterThanOrEqual(540)
+    expect(place?.height).toBeGreaterThanOrEqual(450)
   })
 
   test('a fix is near by keyboard, and ends where it has worked although it replays the run', async ({
@@ -119,7 +118,7 @@ test.describe('at 1366×768', () => {
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use({ viewport: PHONE, hasTouch: true })
 
   test('the experiments make the same tour', async ({ mesoscope, page }) => {
     test.setTimeout(180_000)

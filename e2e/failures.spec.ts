@@ -16,7 +16,7 @@ test('an app that outgrows its memory shows its failures, and more memory as the
   await submit.type('submit.memoryUse', '200')
   await submit.send()
   await mesoscope.computed()
-  await mesoscope.button('command.toEnd').click()
+  await mesoscope.more('command.toEnd')
   await page.keyboard.press('u')
   await expect(mesoscope.dialog.locator('[data-failures=memory]')).toContainText('Memory limit exceeded')
   // The fixes are listed once: in the dialog, or in the caption behind it.

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { ScreenCheck } from './pages/screen.ts'
+import { PHONE } from './pages/windows.ts'
 import { test } from './test.ts'
 
 const LONG_NAMES = {
@@ -39,7 +40,7 @@ async function stepsIn(page: Page): Promise<readonly number[]> {
 
 const CASES = [
   { lang: 'en', viewport: { width: 1440, height: 900 }, prefersDetails: true },
-  { lang: 'zh', viewport: { width: 390, height: 844 }, prefersDetails: true },
+  { lang: 'zh', viewport: PHONE, prefersDetails: true },
   { lang: 'zh', viewport: { width: 1920, height: 1080 }, prefersDetails: false },
   { lang: 'en', viewport: { width: 834, height: 1112 }, prefersDetails: false },
 ] as const

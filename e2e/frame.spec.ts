@@ -2,9 +2,10 @@ import { axeOn, violationsOf } from './pages/axe.ts'
 import { Opening } from './pages/opening.ts'
 import { Overview } from './pages/overview.ts'
 import { settled } from './pages/settled.ts'
+import { LAPTOP } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
-test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('a depth changes only the diagram, and a crashed scheduler looks dead at each', async ({ mesoscope, page }) => {
   const overview = new Overview(mesoscope)
@@ -35,10 +36,7 @@ test('“Submit your own app” leaves the focus in the form', async ({ mesoscop
   await expect(new Overview(mesoscope).field('name')).toBeFocused()
 })
 
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 412, height: 823 },
-]) {
+for (const viewport of [LAPTOP, { width: 412, height: 823 }]) {
   test(`a link to the playground shifts nothing, and names match their texts, at ${viewport.width} px`, async ({
     mesoscope,
     page,

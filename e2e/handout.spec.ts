@@ -3,6 +3,7 @@ import { TEXTS } from '#content/locales/allLanguages.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -70,7 +71,7 @@ test('a handout is available in the list for a lesson that is not open', async (
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 } })
+  test.use({ viewport: PHONE })
 
   test('the handout is as wide as the window', async ({ mesoscope, page }) => {
     await mesoscope.open('', `?lesson=${SAYING_NO.id}`)

@@ -72,8 +72,8 @@ test('a task of an app with a long name has its state on one line', async ({ mes
   await page.evaluate((app) => window.mesoscope.load(app), { id, cmd: 'sleep 600', cpus: 0.1, mem: 32 })
   // All instances are running at this record.
   await page.evaluate(() => window.mesoscope.goto(1100))
-  await mesoscope.apps.getByRole('button', { name: /^payments-gateway/ }).click()
-  const state = mesoscope.apps.getByText(/^running · /i)
+  await mesoscope.apps.getByRole('button', { name: id, exact: true }).click()
+  const state = mesoscope.apps.getByText(/ · running/)
   await expect(state).toBeVisible()
   const lines = await state.evaluate(
     (it) => it.getBoundingClientRect().height / parseFloat(getComputedStyle(it).lineHeight),

@@ -4,6 +4,7 @@ import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 const LAST = TWELVE_STEPS.parts.length - 1
@@ -54,7 +55,7 @@ test.describe('lesson 1', () => {
   })
 
   test.describe('on a phone', () => {
-    test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+    test.use({ viewport: PHONE, hasTouch: true })
 
     test('is completed by touch, in Chinese', async ({ page }) => {
       const mesoscope = new Mesoscope(page, 'zh')

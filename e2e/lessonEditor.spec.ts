@@ -4,6 +4,7 @@ import { axeOn, violationsOf } from './pages/axe.ts'
 import { LessonEditor } from './pages/lessonEditor.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Overview } from './pages/overview.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -313,7 +314,7 @@ test('the twelve steps are added at once, each with its headline', async ({ meso
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 } })
+  test.use({ viewport: PHONE })
 
   test('a part is written and previewed below the run', async ({ mesoscope, page }) => {
     const [overview, editor] = [new Overview(mesoscope), new LessonEditor(mesoscope)]

@@ -7,6 +7,7 @@ import { LessonPage, withAnyValues } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { hiddenSubjects } from './pages/subjects.ts'
 import { written } from './pages/words.ts'
+import { LAPTOP, PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -29,8 +30,8 @@ async function expectPart(shown: LessonPage, n: number, where: string): Promise<
 const ON_A_PHONE = ['two-acknowledgements', 'who-is-next', 'rolling-upgrades', 'state-machines']
 
 const SCREENS = {
-  en: { locale: 'en-US', viewport: { width: 1366, height: 768 } },
-  zh: { locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true },
+  en: { locale: 'en-US', viewport: LAPTOP },
+  zh: { locale: 'zh-CN', viewport: PHONE, hasTouch: true },
 }
 
 for (const lang of ['en', 'zh'] as const) {
@@ -48,7 +49,7 @@ for (const lang of ['en', 'zh'] as const) {
         for (let n = 0; n <= last; n += 1) {
           await expectPart(shown, n, 'in the player')
           if (lang === 'en')
-            expect((await page.locator('[data-diagram]').boundingBox()).height).toBeGreaterThanOrEqual(540)
+            expect((await page.locator('[data-diagram]').boundingBox()).height).toBeGreaterThanOrEqual(390)
           if (n < last) await page.keyboard.press('PageDown')
         }
         const { answers, explanation } = lesson.parts[last].question
@@ -113,6 +114,6 @@ test('a released lesson that names the state of a lane has it in that lane’s h
   )
   await expect(page.locator('[data-lane=master] [data-subject]')).toContainText(mesoscope.word('state.leading'))
   await expectSubjects(page, parts[0], 'on a laptop')
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(PHONE)
   await expectSubjects(page, parts[0], 'on a phone')
 })

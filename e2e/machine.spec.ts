@@ -2,7 +2,6 @@ import { createActor, createMachine } from 'xstate'
 import { expect, test } from './test.ts'
 
 test.use({
-  viewport: { width: 1366, height: 768 },
   contextOptions: { reducedMotion: 'reduce' },
   permissions: ['clipboard-read', 'clipboard-write'],
 })

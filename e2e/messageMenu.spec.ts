@@ -34,7 +34,7 @@ test.describe('the menu of a message', () => {
     await expect(page.getByRole('menu')).toBeVisible()
     await client.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
     await expect(page.getByRole('menu')).toBeVisible()
-    await page.locator('[data-timeline]').tap({ position: { x: 4, y: 34 } })
+    await mesoscope.clock.tap()
     await expect(page.getByRole('menu')).toHaveCount(0)
   })
 })

@@ -3,6 +3,7 @@ import { held } from './pages/held.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Opening } from './pages/opening.ts'
 import { Overview } from './pages/overview.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 for (const lang of ['en', 'zh'] as const) {
@@ -142,7 +143,7 @@ test.describe('from the opening into the lab', () => {
 
   test('on a phone, the short form opens on the empty playground', async ({ page }) => {
     const [opening, mesoscope] = [new Opening(page), new Mesoscope(page)]
-    await page.setViewportSize({ width: 390, height: 844 })
+    await page.setViewportSize(PHONE)
     await opening.open()
     await opening.link('submit').click()
     await expect(new Overview(mesoscope).formButton('submit')).toBeVisible()

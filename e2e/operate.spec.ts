@@ -5,6 +5,7 @@ import type { ActionName } from '#model/actions/actions.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -49,7 +50,7 @@ for (const lang of ['en', 'zh'] as const) {
 }
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use({ viewport: PHONE, hasTouch: true })
 
   test('an agent is added from the sheet', async ({ mesoscope, page }) => {
     await mesoscope.open('#/s/first-app?v=1&at=60')

@@ -37,7 +37,7 @@ test('Back and Next move by one row, also when pressed during a flight', async (
   await expect.poll(async () => (await mesoscope.state()).record).toBe(record)
   const drawing = () => overview.region.getByRole('group').innerHTML()
   const landed = await drawing()
-  await mesoscope.button('command.replay').click()
+  await mesoscope.more('command.replay')
   await mesoscope.goto(record)
   await expect.poll(drawing).toBe(landed)
 })
@@ -161,8 +161,8 @@ test.describe('without motion', () => {
   })
 
   for (const [lang, colorScheme, width, height] of [
-    ['en', 'light', 1366, 768],
-    ['zh', 'dark', 390, 844],
+    ['en', 'light', 1366, 650],
+    ['zh', 'dark', 390, 664],
   ] as const) {
     test(`rows and caption are in view, and axe finds nothing: ${lang}, ${width} px`, async ({ page }) => {
       await page.setViewportSize({ width, height })

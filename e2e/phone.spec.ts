@@ -1,7 +1,8 @@
 import { Cluster } from './pages/cluster.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
-test.use({ prefersDetails: true, viewport: { width: 390, height: 844 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ prefersDetails: true, viewport: PHONE, contextOptions: { reducedMotion: 'reduce' } })
 
 test.describe('on a phone', () => {
   test('the caption explains the steps, and a button opens the panels', async ({ mesoscope, page }) => {

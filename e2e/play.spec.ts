@@ -51,11 +51,14 @@ test.describe('playing the first app', () => {
   test('jumps to the end and to the start', async ({ mesoscope }) => {
     await mesoscope.open()
     await mesoscope.computed()
-    await mesoscope.button('command.toEnd').click()
+    await mesoscope.more('command.toEnd')
     const { record, records } = await mesoscope.state()
     expect(record).toBe(records - 1)
-    await expect(mesoscope.clock).toContainText(mesoscope.word('transport.event', { n: records, count: records }))
-    await mesoscope.button('command.toStart').click()
+    await mesoscope.button('transport.more').click()
+    const menu = mesoscope.page.getByRole('menu')
+    await expect(menu).toContainText(mesoscope.word('transport.event', { n: records, count: records }))
+    await mesoscope.page.keyboard.press('Escape')
+    await mesoscope.more('command.toStart')
     expect((await mesoscope.state()).record).toBe(-1)
   })
 

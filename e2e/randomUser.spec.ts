@@ -14,7 +14,6 @@ const STEPS = 40
 test.use({
   serviceWorkers: 'allow',
   contextOptions: { reducedMotion: 'reduce' },
-  viewport: { width: 1366, height: 768 },
 })
 
 for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {

@@ -4,11 +4,12 @@ import { Mesoscope } from './pages/mesoscope.ts'
 import { Opening } from './pages/opening.ts'
 import { ScreenCheck } from './pages/screen.ts'
 import { VIEWS } from './pages/views.ts'
+import { LAPTOP, PHONE } from './pages/windows.ts'
 import { test } from './test.ts'
 
 const SCREENS = {
-  laptop: { viewport: { width: 1366, height: 768 } },
-  phone: { viewport: { width: 390, height: 844 }, hasTouch: true },
+  laptop: { viewport: LAPTOP },
+  phone: { viewport: PHONE, hasTouch: true },
 }
 
 for (const [size, screen] of Object.entries(SCREENS)) {

@@ -35,7 +35,7 @@ test.describe('the same run in other panels', () => {
 
   test('as a state chart, with the possible next events', async ({ mesoscope, page }) => {
     await mesoscope.open()
-    await mesoscope.button('command.toEnd').click()
+    await mesoscope.more('command.toEnd')
     await page.keyboard.press('M')
     const views = page.getByRole('region', { name: mesoscope.word('beside.title') })
     await expect(views.getByRole('figure', { name: /^State chart of .+, \d+ states, now in/ })).toBeVisible()
@@ -49,7 +49,7 @@ test.describe('the same run in other panels', () => {
     await mesoscope.open()
     await page.evaluate(() => window.mesoscope.load('two-frameworks'))
     await mesoscope.computed()
-    await mesoscope.button('command.toEnd').click()
+    await mesoscope.more('command.toEnd')
     await page.keyboard.press('G')
     const order = page.getByRole('region', { name: 'Fair shares' })
     await expect(order).toContainText('What each framework holds now')

@@ -62,14 +62,14 @@ for (const lang of ['en', 'zh'] as const) {
       await mesoscope.drawn()
       const word = mesoscope.word.bind(mesoscope)
       await expect(page.getByRole('contentinfo')).toMatchAriaSnapshot(`
-        - region:
-          - button "${word('command.toStart')}"
-          - button "${word('command.toEnd')}"
-          - slider "${word('transport.scrubber')}"
         - toolbar:
           - button "${word('narration.back')}"
           - button "${word('transport.play')}"
           - button "${word('narration.next')}"
+          - button "${word('transport.more')}"
+        - timer
+        - region:
+          - slider "${word('transport.scrubber')}"
       `)
       await expect(mesoscope.scrubber).toHaveAttribute('aria-valuetext', new RegExp(word('message.resourceOffer')))
       const ends = { from: word('lane.master'), to: 'Marathon' }

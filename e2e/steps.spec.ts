@@ -7,7 +7,7 @@ import { DEPTHS, stepThrough } from '#derive/steps/steps.fixture.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { expect, test } from './test.ts'
 
-test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('a step has its own reason, also after a reload, and leads to all its fields', async ({ mesoscope, page }) => {
   await mesoscope.open('#/s/first-app?v=1&depth=2')

@@ -35,7 +35,7 @@ test.describe('a user', () => {
 
   test('finds a lost acknowledgement and the repeated update', async ({ mesoscope, page }) => {
     await mesoscope.open('#/s/idea-6-two-acknowledgements?v=1')
-    await mesoscope.button('command.toEnd').click()
+    await mesoscope.more('command.toEnd')
     await page.keyboard.press('/')
     await mesoscope.button('search.filters').click()
     await page

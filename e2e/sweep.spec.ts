@@ -1,6 +1,7 @@
 import { SweepDialog } from './pages/sweep.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -81,7 +82,7 @@ test('a long search does not block the page, and stops immediately', async ({ me
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 } })
+  test.use({ viewport: PHONE })
   test('the search is in the menu and fits the screen', async ({ mesoscope, page }) => {
     const find = new SweepDialog(mesoscope)
     await mesoscope.open('#/s/docker-app?v=1')

@@ -3,9 +3,10 @@ import type { Page } from '@playwright/test'
 import { CUT_OFF, FAILED_UPGRADE } from '../src/derive/timeline/stories.fixture.ts'
 import { axeOn, violationsOf } from './pages/axe.ts'
 import type { Mesoscope } from './pages/mesoscope.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
-test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 async function openAtEnd(mesoscope: Mesoscope, document: typeof CUT_OFF): Promise<void> {
   await mesoscope.open()
@@ -13,11 +14,6 @@ async function openAtEnd(mesoscope: Mesoscope, document: typeof CUT_OFF): Promis
   await mesoscope.scrubber.press('End')
   await expect(mesoscope.scrubber).toHaveAttribute('aria-valuenow', String(document.untilMs))
   await expect.poll(async () => (({ record, records }) => records - record)(await mesoscope.state())).toBe(1)
-}
-
-/** Only the visible rows are drawn. */
-async function enlarge(page: Page): Promise<void> {
-  for (let n = 0; n < 4; n += 1) await page.locator('[data-timeline]').getByRole('separator').press('ArrowUp')
 }
 
 /** The position of a time, in a row or else on the ruler. */
@@ -38,8 +34,9 @@ test('the timeline scrubs without drawing anew, zooms, and explains a bar', asyn
   await openAtEnd(mesoscope, FAILED_UPGRADE)
   const timeline = page.locator('[data-timeline]')
   const instances = timeline.locator('[data-kind=instance]')
+  await expect(instances).toHaveCount(0)
+  await timeline.getByRole('button', { name: 'Instances of /shop' }).click()
   await expect(timeline).toContainText('6 killed: health check (v2)')
-  await enlarge(page)
   await expect(instances).toHaveCount(6)
   expect(await violationsOf(axeOn(page).include('footer'))).toEqual([])
 
@@ -76,11 +73,12 @@ test('the timeline is resized and folded by keys, read as a table, and exported'
   const height = async (): Promise<number> => (await timeline.boundingBox())?.height ?? 0
   const before = await height()
   await expect(timeline.locator('[data-kind=workload]')).toHaveCount(2)
-  await enlarge(page)
+  for (let n = 0; n < 4; n += 1) await timeline.getByRole('separator').press('ArrowUp')
   await expect.poll(height).toBe(before + 4 * 32)
-  await expect(timeline.locator('[data-kind=instance]')).toHaveCount(8)
+  await timeline.getByRole('button', { name: 'Instances of /shop' }).press('Enter')
+  await expect(timeline.locator('[data-kind=instance]')).toHaveCount(4)
 
-  await timeline.getByRole('button', { name: 'Table' }).press('Enter')
+  await mesoscope.more('timeline.table')
   await expect(mesoscope.dialog.getByRole('row', { name: /the master has not noticed · 76 s/ })).toBeVisible()
   expect(await violationsOf(axeOn(page).include('[role=dialog]'))).toEqual([])
   await page.keyboard.press('Escape')
@@ -93,20 +91,25 @@ test('the timeline is resized and folded by keys, read as a table, and exported'
   expect(readFileSync(await download.path(), 'utf8')).toContain('unreachable, but still running')
   await page.keyboard.press('Escape')
 
-  await mesoscope.button('timeline.fold').press('Enter')
-  await expect.poll(height).toBe(24)
+  await mesoscope.more('timeline.fold')
+  await expect.poll(height).toBe(48)
+
+  await mesoscope.more('timeline.keyShort')
+  for (const entry of ['launch step', 'serving']) await expect(mesoscope.dialog).toContainText(entry)
+  expect(await violationsOf(axeOn(page).include('[role=dialog]'))).toEqual([])
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use({ viewport: PHONE, hasTouch: true })
 
-  test('one tap unfolds what happened, and a pinch zooms', async ({ mesoscope, page }) => {
+  test('Apps opens the tracks, a tap unfolds one, and a pinch zooms', async ({ mesoscope, page }) => {
     await openAtEnd(mesoscope, CUT_OFF)
     const instances = page.locator('[data-timeline] [data-kind=instance]')
-    await expect(instances).toHaveCount(0)
+    await expect(page.locator('[data-app]')).toHaveCount(0)
+    await mesoscope.openSheet()
     await page.getByRole('button', { name: 'Instances of /shop' }).tap()
     await expect(instances.first()).toBeInViewport({ ratio: 0.9 })
-    const [x, y] = await pointAt(page, 0.5, instances.first())
+    const [x, y] = await pointAt(page, 0.5, instances.first().locator('[data-layer=bars]'))
     const client = await page.context().newCDPSession(page)
     const fingers = (gap: number) => [x - gap, x + gap].map((at, id) => ({ x: at, y, id }))
     await client.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: fingers(20) })

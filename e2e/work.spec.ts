@@ -1,6 +1,7 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { written } from './pages/words.ts'
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -10,7 +11,7 @@ const actionsOf = async (mesoscope: Mesoscope) =>
 
 for (const lang of ['en', 'zh'] as const) {
   test.describe(`BCS, ${lang}`, () => {
-    test.use(lang === 'zh' ? { locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true } : {})
+    test.use(lang === 'zh' ? { locale: 'zh-CN', viewport: PHONE, hasTouch: true } : {})
 
     test('a process is submitted as prefilled, reloaded and stopped', async ({ page }) => {
       test.setTimeout(120_000)

@@ -141,7 +141,12 @@ async function readmeFrames() {
 async function timelinePicture() {
   const { page, take } = await launchInPlayground()
   await playTo(page, /^Power off agent/)
-  const png = await take({ clip: { x: 0, y: 592, width: 1366, height: 176 } })
+  const png = await take({
+    clip: await page
+      .getByRole('contentinfo')
+      .boundingBox()
+      .then((box) => ({ ...box, width: 1050 })),
+  })
   await page.close()
   return png
 }

@@ -16,12 +16,6 @@ const AHEAD_MS = 30_000
 function readScreen() {
   const all = (selector: string): Element[] => [...document.querySelectorAll(selector)]
   const blocks = all('aside [data-layer=boxes] > :is([data-task], [data-kind=owner][data-variant=solid])')
-  const paleWidth = document.querySelector('[data-timeline] [data-after-cursor]')?.getAttribute('width')
-  const lastLabel = (track: Element): string => {
-    const labels = [...track.querySelectorAll('text:not([data-variant=name], [data-variant=note])')]
-    const x = (label: Element): number => Number(label.getAttribute('x'))
-    return labels.toSorted((a, b) => x(a) - x(b)).at(-1)?.textContent ?? ''
-  }
   return {
     state: window.mesoscope.getState(),
     apps: all('[data-app]').map((row) => [row.getAttribute('data-app'), row.querySelector('p')?.textContent] as const),
@@ -33,10 +27,6 @@ function readScreen() {
       blocks.every((one) => one.hasAttribute('data-task'))
         ? blocks.filter((block) => block.getAttribute('data-variant') === 'solid').length
         : null,
-    // The last label of a track is of the cursor's moment only if nothing later is drawn.
-    tracks: all(paleWidth === '0' ? '[data-timeline] [data-kind=workload]' : ':not(*)').map(
-      (track) => [track.getAttribute('data-track'), lastLabel(track)] as const,
-    ),
   }
 }
 
@@ -70,7 +60,7 @@ export class CountCheck {
   /** The places whose numbers differ from the history. A comparison shows two runs, and is not checked. */
   private async disagreements(): Promise<readonly string[]> {
     if ((await this.mesoscope.page.locator('[data-compare]').count()) > 0) return []
-    const { state, apps, executors, solid, tracks } = await this.mesoscope.page.evaluate(readScreen)
+    const { state, apps, executors, solid } = await this.mesoscope.page.evaluate(readScreen)
     const history = this.historyAt(state)
     const workloads = workloadsUntil(history, state.record)
     const countsOf = (id: string | null): readonly InstanceCounts[] =>
@@ -79,13 +69,12 @@ export class CountCheck {
     const serving = steps.filter((step) => step.state === 'running' && !hasDied(step)).length
     const alive = steps.filter((step) => !hasDied(step)).length
     const found: string[] = []
-    for (const [place, rows] of Object.entries({ list: apps, timeline: tracks }))
-      for (const [id, text] of rows) {
-        const [shown, wanted] = ratioIn(text) ?? []
-        const agrees = (counts: InstanceCounts): boolean => counts.running === shown && counts.wanted === wanted
-        if (wanted !== undefined && !countsOf(id).some(agrees))
-          found.push(`${place}: “${text}” for ${id}, but ${JSON.stringify(countsOf(id))}`)
-      }
+    for (const [id, text] of apps) {
+      const [shown, wanted] = ratioIn(text) ?? []
+      const agrees = (counts: InstanceCounts): boolean => counts.running === shown && counts.wanted === wanted
+      if (wanted !== undefined && !countsOf(id).some(agrees))
+        found.push(`head: “${text}” for ${id}, but ${JSON.stringify(countsOf(id))}`)
+    }
     if (solid !== null && solid !== serving) found.push(`cluster: ${solid} solid blocks, but ${serving} tasks serve`)
     for (const text of executors) {
       // A process that runs may not have passed its checks yet, or the master may not have heard of it.

@@ -114,6 +114,7 @@ export class Mesoscope {
     return this.page.getByRole('region', { name: this.word('notice.title') })
   }
 
+  /** The heads of the tracks. */
   get apps(): Locator {
     return this.page.getByRole('region', { name: this.word('apps.title'), exact: true })
   }
@@ -150,7 +151,14 @@ export class Mesoscope {
     await expect(this.page.getByRole('menu')).toHaveCount(0)
   }
 
-  /** Opens the sheet of a phone, if it is closed. */
+  /** Selects an entry of the play bar's menu. */
+  async more(key: Key): Promise<void> {
+    await this.button('transport.more').click()
+    const entries = this.page.getByRole('menu').locator('[role^=menuitem]')
+    await entries.filter({ hasText: this.word(key) }).click()
+  }
+
+  /** Opens the sheet of a small window, if it is closed. */
   async openSheet(): Promise<void> {
     const closedSheet = this.button('transport.details').and(this.page.locator('[aria-expanded=false]'))
     if (await closedSheet.isVisible()) await closedSheet.click()
@@ -221,10 +229,10 @@ export class Mesoscope {
 
   async setSpeed(speed: string): Promise<void> {
     const name = /^(Speed|速度)/
-    // A phone has the speed in the play bar's menu.
-    const isPhone = (this.page.viewportSize()?.width ?? Infinity) <= 600
-    if (isPhone) await this.button('transport.more').click()
-    await this.page.getByRole(isPhone ? 'menuitem' : 'button', { name }).click()
+    // A small window has the speed in the play bar's menu.
+    const isSmall = (this.page.viewportSize()?.width ?? Infinity) <= 1100
+    if (isSmall) await this.button('transport.more').click()
+    await this.page.getByRole(isSmall ? 'menuitem' : 'button', { name }).click()
     await this.page.getByRole('menuitemradio', { name: speed, exact: true }).click()
   }
 

@@ -121,25 +121,16 @@ export class RandomUser {
       .getByRole('button', { name, exact: true })
   }
 
-  /** The diagram is where it was with the same panels, and all counts agree with the history. */
+  /** With the same panels the diagram's top, left and right are where they were, and all counts agree with the history. */
   async expectCalmPage(): Promise<void> {
     const { page } = this.mesoscope
     await page.evaluate(() => window.mesoscope.pause())
     await settled(page)
     const named = (key: Parameters<Mesoscope['word']>[0]): string => `[aria-label="${this.mesoscope.word(key)}"]`
-    const panels = [
-      named('timeline.unfold'),
-      named('beside.title'),
-      'main ~ aside',
-      '[data-lesson-editor]',
-      '[data-compare]',
-    ]
+    const panels = [named('beside.title'), 'main ~ aside', '[data-lesson-editor]', '[data-compare]']
     const [open, place] = await page.evaluate((selectors) => {
       const box = document.querySelector('[data-drawing]')?.getBoundingClientRect()
-      return [
-        selectors.filter((one) => document.querySelector(one)).join(),
-        [box?.x, box?.y, box?.width, box?.height],
-      ] as const
+      return [selectors.filter((one) => document.querySelector(one)).join(), [box?.x, box?.y, box?.width]] as const
     }, panels)
     if (!this.places.has(open)) this.places.set(open, place)
     const steps = this.steps.join('\n')

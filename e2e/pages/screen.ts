@@ -4,13 +4,17 @@ import { PATIENCE } from '../slow.ts'
 import { unreachableControls } from './controls.ts'
 import { settled } from './settled.ts'
 import { textProblems } from './texts.ts'
+import { notWhole, silentScrollers } from './whole.ts'
 
 export class ScreenCheck {
   private readonly page: Page
   private readonly problems: Record<string, readonly string[]> = {}
+  private readonly wantsScrollSigns: boolean
 
-  constructor(page: Page) {
+  /** `wantsScrollSigns`: a box that scrolls without showing it counts as cut. */
+  constructor(page: Page, { wantsScrollSigns = false } = {}) {
     this.page = page
+    this.wantsScrollSigns = wantsScrollSigns
   }
 
   /** An open menu, dialog or search bar covers the page on purpose, so only that is checked. */
@@ -28,13 +32,21 @@ export class ScreenCheck {
     return buttons.evaluateAll((all: HTMLElement[]) => all.forEach((button) => button.click()))
   }
 
-  /** Checks the screen as it is now. A panel may still be loading on a slow machine: only a problem that stays counts. */
-  async look(name: string): Promise<void> {
+  /**
+   * Checks the screen as it is now. All elements of `whole` must be in view without scrolling. A panel may still be
+   * loading on a slow machine: only a problem that stays counts.
+   */
+  async look(name: string, whole: readonly Locator[] = []): Promise<void> {
     await settled(this.page)
     await this.dismissNotices()
     for (const deadline = Date.now() + 3000 * PATIENCE; ; await settled(this.page)) {
       const scope = await this.front()
-      const found = [...(await textProblems(scope)), ...(await unreachableControls(scope))]
+      const found = [
+        ...(await textProblems(scope)),
+        ...(await unreachableControls(scope)),
+        ...(this.wantsScrollSigns ? await silentScrollers(scope) : []),
+        ...(await Promise.all(whole.map(notWhole))).flat(),
+      ]
       if (found.length === 0) return
       if (Date.now() < deadline) continue
       this.problems[name] = found

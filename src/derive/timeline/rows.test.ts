@@ -1,16 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { userRun } from '../history/userRuns.fixture.ts'
 import { timeAxis } from './axis.ts'
-import { FOLDED, buildTimelineRows } from './rows.ts'
+import { outagePeriods } from './componentBars.ts'
+import { actionsRow, FOLDED, buildTimelineRows } from './rows.ts'
 import { bottomOfRows, placeRows, rowScene, rowsBetween, type RowScene } from './scene.ts'
 import { CUT_OFF, FAILED_UPGRADE, submit, threeAgents } from './stories.fixture.ts'
 import { timelineTableRows } from './table.ts'
 import { seenRun, seenUntil } from './timeline.fixture.ts'
 import type { SeenRun } from './types.ts'
 
-const ROOMY = { ...FOLDED, instanceRowBudget: 10 }
+const UNFOLDED = { ...FOLDED, isSelected: () => true, isRequested: () => true }
 
-function scenesOf(run: SeenRun, unfolding = ROOMY, width = 1034): readonly RowScene[] {
+function scenesOf(run: SeenRun, unfolding = UNFOLDED, width = 1034): readonly RowScene[] {
   const axis = timeAxis(run.scenario.untilMs ?? run.at, [], width, null)
   const context = {
     axis,
@@ -18,7 +19,8 @@ function scenesOf(run: SeenRun, unfolding = ROOMY, width = 1034): readonly RowSc
     words: run.words,
     measure: (text: string) => 5.5 * text.length,
   }
-  return placeRows(buildTimelineRows(run, unfolding)).map((row) => rowScene(row, context))
+  const rows = [actionsRow(run), ...buildTimelineRows(run, unfolding)].filter(({ kind }) => kind !== 'details')
+  return placeRows(rows).map((row) => rowScene(row, context))
 }
 
 /** What a screenshot says: each row's name and its labels from left to right. */
@@ -44,7 +46,7 @@ describe('the rows of the timeline', () => {
         agent-2: v2 · not healthy yet | v2 · not healthy yet | v2 · not healthy yet | v3 | v3
         agent-2: v2 · not healthy yet | v2 · not healthy yet | v2 · not healthy yet | v3 | v3"
     `)
-    expect(buildTimelineRows(upgrade, ROOMY)[1]?.content().notes?.[0]).toBe('6 killed: health check (v2)')
+    expect(buildTimelineRows(upgrade, FOLDED)[0]?.content().notes?.[0]).toBe('6 killed: health check (v2)')
   })
 
   it('tell an outage as it was, and as the master saw it', () => {
@@ -66,7 +68,7 @@ describe('the rows of the timeline', () => {
 
   it('leave no gap in the service of an app, however narrow its levels get', () => {
     for (const width of [200, 352, 500, 1034]) {
-      const boxes = scenesOf(upgrade, ROOMY, width)[1]?.boxes.toSorted((a, b) => a.x - b.x) ?? []
+      const boxes = scenesOf(upgrade, UNFOLDED, width)[1]?.boxes.toSorted((a, b) => a.x - b.x) ?? []
       const gaps = boxes
         .slice(1)
         .filter(({ x }, k) => boxes.slice(0, k + 1).every((box) => box.x + box.width < x - 0.01))
@@ -74,57 +76,51 @@ describe('the rows of the timeline', () => {
     }
   })
 
-  it('are folded to 42 px while one app is launched', () => {
-    expect(bottomOfRows(scenesOf(seenUntil(upgrade, 25_000)))).toBe(42)
+  it('are one row of 30 px for one app, whatever happens to it', () => {
+    expect(bottomOfRows(placeRows(buildTimelineRows(upgrade, FOLDED)))).toBe(30)
+  })
+
+  it('have the head above the bars if they are stacked', () => {
+    const [first, second] = placeRows(buildTimelineRows(cutOff, FOLDED), { isStacked: true })
+    expect([first.band.y, second.top]).toEqual([first.headHeight, first.band.y + first.band.height])
   })
 
   it('unfold for a selection, and stay folded if the user says so', () => {
     const kinds = (...given: Parameters<typeof buildTimelineRows>) =>
       buildTimelineRows(...given).map(({ kind }) => kind)
     expect(kinds(seenUntil(upgrade, 25_000), { ...FOLDED, isSelected: () => true })).toContain('instance')
-    expect(kinds(upgrade, { ...ROOMY, chosen: { 'workload marathon /shop': false } })).not.toContain('instance')
-  })
-
-  it('unfold by themselves only if all instances fit', () => {
-    expect(
-      [5, 6].map((instanceRowBudget) => buildTimelineRows(upgrade, { ...FOLDED, instanceRowBudget }).length),
-    ).toEqual([2, 8])
+    expect(kinds(upgrade, { ...UNFOLDED, chosen: { 'workload marathon /shop': false } })).not.toContain('instance')
   })
 
   it('keep their order when an outage ends', () => {
-    const tracks = (run: SeenRun) => buildTimelineRows(run, { ...FOLDED, outagesAbove: 1 }).map(({ track }) => track)
-    expect(tracks(seenUntil(cutOff, 100_000))).toEqual(['actions', 'agent-1', '/shop', '/cache'])
-    expect(tracks(cutOff)).toEqual(['actions', 'agent-1', '/shop', '/cache'])
+    const tracks = (run: SeenRun) =>
+      buildTimelineRows(run, { ...FOLDED, isRequested: () => true }).map(({ track }) => track)
+    expect(tracks(seenUntil(cutOff, 100_000))).toEqual(['agent-1', '/shop', '/cache'])
+    expect(tracks(cutOff)).toEqual(['agent-1', '/shop', '/cache'])
   })
 
-  it('label the newest count at once, and keep past labels when the master crashes', () => {
+  it('join overlapping outages for the ruler, and label one that has just begun', () => {
     const run = seenRun({ ...CUT_OFF, actions: [...CUT_OFF.actions, { atMs: 160_000, do: 'crashMaster' }] })
-    const replaced = run.history.workload('/cache').counts.findLast(({ atMs }) => atMs < 160_000)
-    expect(read(seenUntil(run, replaced.atMs))).toMatch(/^\/cache: .* 2 of 2 serving$/m)
+    expect(outagePeriods(run).map(([, toMs]) => toMs)).toEqual([Infinity])
     expect(read(seenUntil(run, 160_000))).toMatch(/^master: down$/m)
-    expect(read(run)).toContain('the master counts 2 of 2')
   })
 
-  it('give apps in trouble a row, and put the rest on one line that unfolds', () => {
+  it('go to apps in trouble first, then to the newest, and the rest share one that unfolds', () => {
     const apps = Array.from({ length: 30 }, (_, k) =>
       submit(1000, { id: `/app-${k}`, cpus: k === 20 ? 9 : 0.1, mem: 32 }),
     )
     const run = seenRun(threeAgents(40_000, apps))
-    expect(buildTimelineRows(run, ROOMY).map(({ name }) => name)).toEqual([
-      'Your actions',
-      '/app-0',
-      '/app-1',
-      '/app-20',
-      '27 more workloads',
-    ])
-    expect(read(run)).toContain('27 of 27 serving')
-    const unfolded = placeRows(buildTimelineRows(run, { ...ROOMY, chosen: { 'rest rest': true } }))
-    expect([unfolded.length, rowsBetween(unfolded, 300, 400).length]).toEqual([32, 5])
+    const names = (more = {}) => buildTimelineRows(run, { ...FOLDED, ...more }).map(({ name }) => name)
+    expect(names()).toEqual(['/app-20', '/app-28', '/app-29', '27 more workloads'])
+    expect(names({ maxWorkloads: 6 })).toHaveLength(7)
+    expect(names({ isPointedAt: (id) => id === '/app-3' })).toContain('/app-3')
+    const unfolded = placeRows(buildTimelineRows(run, { ...FOLDED, chosen: { 'rest rest': true } }))
+    expect([unfolded.length, rowsBetween(unfolded, 300, 400).length]).toEqual([31, 4])
   })
 
   it('draw a crash loop with a bounded number of shapes, none under 3 px, and its failures on top', () => {
     const run = seenRun(threeAgents(600_000, [submit(1000, { id: '/bad', cmd: 'exit 1' })]))
-    const [, app, instance] = scenesOf(run, ROOMY, 60) as [RowScene, RowScene, RowScene]
+    const [, app, instance] = scenesOf(run, UNFOLDED, 60) as [RowScene, RowScene, RowScene]
     expect(instance.row.tasks?.length).toBeGreaterThan(25)
     expect(instance.boxes.length).toBeLessThanOrEqual(21)
     expect(Math.min(...[...app.boxes, ...instance.boxes].map(({ width }) => width))).toBe(3)
@@ -145,7 +141,7 @@ describe('the rows of the timeline', () => {
     const whole = seenRun(document)
     const at = Math.round(whole.at * 0.45) + 1
     const [part, stopped] = [seenUntil(whole, at), seenRun({ ...document, untilMs: at })]
-    const names = (run: SeenRun) => buildTimelineRows(run, ROOMY).map(({ name }) => name)
+    const names = (run: SeenRun) => buildTimelineRows(run, UNFOLDED).map(({ name }) => name)
     expect(names(part)).toEqual(names(stopped))
     expect(timelineTableRows(part, 2000)).toEqual(timelineTableRows(stopped, 2000))
   })

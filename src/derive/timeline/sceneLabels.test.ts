@@ -7,16 +7,42 @@ it("starts a bar's label after a glyph that covers a thin box", () => {
   const glyph = { ...band, x: 0, width: 12, mark: { text: () => ({ labels: [] }) } }
   const shapes = { band, boxes: [{ ...band, x: 0, width: 200, bar }], glyphs: [glyph], slivers: [{ x: 2, width: 2 }] }
   const context = { axis: { width: 200 }, seenMs: 200, measure: () => 40 }
-  const [label] = rowLabels({ kind: 'instance' }, shapes, context)
+  const [label] = rowLabels({ kind: 'instance', content: () => ({}) }, shapes, context)
   expect(label?.x).toBeGreaterThan(glyph.x + glyph.width)
 })
 
-it("moves an action's label behind the cursor only if it stays next to its glyph", () => {
-  const band = { y: 0, height: 10 }
-  const glyph = { ...band, x: 0, width: 12, marks: [{ text: () => ({ labels: ['Restart agent-1'] }) }] }
-  const shapes = { band, boxes: [], glyphs: [glyph], slivers: [] }
-  const context = { axis: { width: 900, x: (ms) => ms }, words: {}, measure: () => 280 }
-  const labelX = (seenMs) => rowLabels({ kind: 'actions' }, shapes, { ...context, seenMs })[0].x
-  expect(labelX(20)).toBeGreaterThan(20)
-  expect(labelX(150)).toBe(labelX(800))
+function rulerLabels(width: number, ...marks: [x: number, variant: string, text: string][]) {
+  const glyphs = marks.map(([x, variant, text]) => {
+    const mark = { variant, text: () => ({ labels: [text] }) }
+    return { x, y: 18, width: 12, height: 12, mark, marks: [mark] }
+  })
+  const context = { axis: { width }, words: {}, measure: (text) => 6 * text.length }
+  return rowLabels({ kind: 'actions' }, { glyphs }, context).map(({ text, x }) => [text, x])
+}
+
+it('names a fault with its component, although other actions follow closely', () => {
+  expect(
+    rulerLabels(600, [100, 'fault', 'Power off agent-1'], [130, 'action', '/db'], [300, 'action', '/api']),
+  ).toEqual([
+    ['Power off agent-1', 100],
+    ['/api', 300],
+  ])
+})
+
+it('moves the label of the last action left, so that it stays on the ruler', () => {
+  expect(rulerLabels(200, [190, 'action', 'Restart agent-1'])).toEqual([['Restart agent-1', 118]])
+})
+
+it('labels a partly filled bar in its higher part, and a serving one not at all', () => {
+  const band = { y: 0, height: 24 }
+  const labelsOf = (variant, level) => {
+    const bar = { variant, level, fromMs: 0, toMs: 100, text: () => ({ labels: ['text'] }) }
+    const shapes = { band, boxes: [{ ...band, x: 0, width: 100, bar }], glyphs: [], slivers: [] }
+    const context = { axis: { width: 200, window: [0, 200] }, seenMs: 200, measure: () => 40 }
+    const row = { kind: 'workload', content: () => ({ bars: [bar] }) }
+    return rowLabels(row, shapes, context).map(({ y, background }) => [y, background])
+  }
+  expect(labelsOf('missing', 1 / 4)).toEqual([[9, 'trouble']])
+  expect(labelsOf('missing', 3 / 4)).toEqual([[15, 'solid']])
+  expect(labelsOf('serving', 0)).toEqual([])
 })

@@ -1,4 +1,5 @@
 /** The bottom of the page: the play bar with the timeline's ruler, and the tracks above it. */
+import type { App } from '#store/app.ts'
 import { commandById } from '#store/commands/commands.ts'
 import { isLive } from '#store/live/live.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -74,10 +75,12 @@ function SpeedMenu(): ReactNode {
 function Clock(): ReactNode {
   const { t, seconds } = useWords()
   const { ordinal, at } = useThrottledCursor('atOnce')
+  // The trace grows in place; a new `revision` in the store makes this selector run again.
+  const isSimulated = useBranch((branch) => ordinal < branch.trace.count)
   const shownMs = useBranch((branch) => shownTimeMs(branch, { ordinal, at }))
   return (
     <div className={styles.clock} role="timer" aria-live="off" aria-label={t('transport.clock')}>
-      {t('time.s', { s: seconds(shownMs) })}
+      {isSimulated ? t('time.s', { s: seconds(shownMs) }) : t('dialog.loading')}
     </div>
   )
 }
@@ -112,6 +115,13 @@ function UndoAndRestart(): ReactNode {
   )
 }
 
+function setTracksFolded({ panels }: App, isFolded: boolean): void {
+  timelineView.setState({ isFolded })
+  // The sheet's tab Apps would keep the tracks open.
+  const { sheet } = panels.getState()
+  if (isFolded && sheet.tab === 'apps') panels.setState({ sheet: { ...sheet, size: 'closed' } })
+}
+
 interface MoreMenuProps {
   readonly screenSize: ScreenSize
   readonly actionEntries: () => readonly MenuAction[]
@@ -143,7 +153,7 @@ function MoreMenu({ screenSize, actionEntries }: MoreMenuProps): ReactNode {
       },
       {
         label: t(hasTracks ? 'timeline.fold' : 'timeline.unfold'),
-        run: () => timelineView.setState({ isFolded: hasTracks }),
+        run: () => setTracksFolded(app, hasTracks),
       },
     ]
     const label = n <= count ? t('transport.event', { n, count }) : t('dialog.loading')
@@ -215,10 +225,6 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
         {isWide ? <SpeedMenu /> : null}
         <MoreMenu screenSize={screenSize} actionEntries={menuEntries} />
       </div>
-      {card}
-      <DeferUntilDiagramDrawn>
-        <Timeline screenSize={screenSize} onEdit={onEdit} isEditing={card !== null} />
-      </DeferUntilDiagramDrawn>
       <div className={styles.status}>
         <Clock />
         <div className={styles.buttons}>
@@ -228,6 +234,10 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
           {isWide || embed ? null : <SubmitWorkButton />}
         </div>
       </div>
+      {card}
+      <DeferUntilDiagramDrawn>
+        <Timeline screenSize={screenSize} onEdit={onEdit} isEditing={card !== null} />
+      </DeferUntilDiagramDrawn>
     </footer>
   )
 }

@@ -32,7 +32,14 @@ export function MoreRows({ count, onClick }: { readonly count: number; readonly 
   const label = useWords('timeline').t('moreRows', { count })
   if (count === 0) return null
   return (
-    <Button className={styles.moreRows} aria-label={label} data-tip={label} data-not-exported onClick={onClick}>
+    <Button
+      className={styles.moreRows}
+      aria-label={label}
+      data-tip={label}
+      data-more
+      data-not-exported
+      onClick={onClick}
+    >
       +{count}
     </Button>
   )

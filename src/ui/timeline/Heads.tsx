@@ -77,8 +77,8 @@ function Head({ row, item, moment, apps }: HeadProps): ReactNode {
   if (kind === 'instance') return <TaskHead {...{ item, moment, snapshot }} tasks={row.tasks ?? []} agent={name} />
   const note = kind === 'details' ? row.content().notes?.[0] : undefined
   if (owner.app === null || !workload) {
-    const props = { item, moment, workload, framework: owner.framework }
-    return kind === 'details' ? <FrameworkDetails {...props} note={note} /> : <FrameworkHead {...props} name={name} />
+    const props = { item, moment, workload, name, framework: owner.framework }
+    return kind === 'details' ? <FrameworkDetails {...props} note={note} /> : <FrameworkHead {...props} />
   }
   const props = { item, moment, workload, snapshot }
   return kind === 'details' ? <AppDetails {...props} note={note} /> : <AppHead {...props} />
@@ -94,9 +94,9 @@ export function Heads({ rows, width, fullWidth, isPlain }: HeadsProps): ReactNod
       <ul>
         {rows.map((placed) => {
           const { row, top, headHeight: height } = placed
-          const headWidth = row.kind === 'details' ? fullWidth : width
-          const style = { top, height, width: headWidth, '--owner': color(row.owner) } as CSSProperties
-          const item = { style, width: headWidth, height, toggle: <Toggle placed={placed} /> }
+          const itemWidth = row.kind === 'details' ? fullWidth : width
+          const style = { top, height, width: itemWidth, '--owner': color(row.owner) } as CSSProperties
+          const item = { style, width: itemWidth, headWidth: width, height, toggle: <Toggle placed={placed} /> }
           const key = `${row.branchId} ${row.key}`
           return isPlain ? (
             <PlainHead key={key} {...{ row, item }} />

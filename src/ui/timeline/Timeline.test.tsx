@@ -5,8 +5,6 @@ import { act, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { renderInApp } from '../render.fixture.tsx'
 import { Timeline } from './Timeline.tsx'
-import { renderSvgNodes, svgNode } from '../diagram/nodes.ts'
-import { hideRulerLabels } from './drawRuler.ts'
 
 beforeEach(() => void vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(1366))
 afterEach(() => {
@@ -52,15 +50,37 @@ describe('the timeline', () => {
     await waitFor(() => expect(tracks('instance')).toEqual(['/cache', '/cache']))
     expect(document.querySelectorAll('[data-timeline-subject]')).toHaveLength(1)
     act(() => app.intents.setMarkers([{ ...app.store.getState().cursor, name: 'all is well' }]))
-    expect(drawn()).toContain('all is well')
+    expect(document.querySelector('[data-ruler]')?.textContent).toContain('all is well')
   })
 
-  it('hides the label under the cursor after the ruler was redrawn with as many labels', () => {
-    const ruler = document.createElement('div')
-    for (const x of [100, 400])
-      renderSvgNodes(ruler, [svgNode('g', { 'data-layer': 'times' }, [svgNode('text', { x }, '5 s')])])
-    hideRulerLabels(ruler, 380, 420)
-    expect(ruler.querySelector('[data-hidden]')?.textContent).toBe('5 s')
+  it('gives an app a head with its state at the cursor, also before it was submitted', async () => {
+    const { seek } = await cutOffAt(20_000)
+    const head = () => document.querySelector('[data-app="/shop"]')
+    await waitFor(() => expect(head()?.textContent).toContain('3 of 3 running on 3 agents'))
+    seek(0)
+    await waitFor(() => expect(head()).toBeNull())
+    expect(screen.getAllByText('not submitted yet')).toHaveLength(2)
+  })
+
+  it('has the track of a component only on request, or for a lesson', async () => {
+    await cutOffAt(200_000)
+    await waitFor(() => expect(tracks('workload')).toHaveLength(2))
+    expect(tracks('component')).toEqual([])
+    expect(document.querySelectorAll('[data-ruler] [data-variant=outage]')).toHaveLength(1)
+    act(() => pointAtTimeline([{ track: 'agent-1' }]))
+    expect(tracks('component')).toEqual(['agent-1'])
+    act(() => pointAtTimeline([]))
+    act(() => timelineView.setState({ showsAllTracks: true }))
+    expect(tracks('component')).toEqual(['agent-1'])
+  })
+
+  it('unfolds for an app that a lesson points at', async () => {
+    await cutOffAt(20_000)
+    act(() => timelineView.setState({ isFolded: true }))
+    expect(document.querySelector('[data-app]')).toBeNull()
+    act(() => pointAtTimeline([], ['/ca*']))
+    await waitFor(() => expect(tracks('details')).toEqual(['/cache']))
+    expect(document.querySelector('[data-app="/cache"]')).not.toBeNull()
   })
 
   it('shows both sides of a comparison', async () => {
@@ -70,9 +90,9 @@ describe('the timeline', () => {
       app.intents.branchHere('copy')
       work()
       app.intents.compareWith(first)
-      timelineView.setState({ heightPx: 140 })
+      timelineView.setState({ heightPx: 200 })
     })
     await waitFor(() => expect(tracks('workload')).toEqual(['/shop', '/cache', '/shop', '/cache']))
-    expect(drawn()).toMatch(/copy.*main/)
+    expect(screen.getByRole('region', { name: 'Apps' }).textContent).toMatch(/copy.*main/)
   })
 })

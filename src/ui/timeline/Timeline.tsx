@@ -80,6 +80,7 @@ export function Timeline({ screenSize, onEdit, isEditing = false }: TimelineProp
         <Slider {...{ axis, left, run, actions, onHold, onEdit, isEditing }} />
       </div>
       <WholeRunButton />
+      {screenSize === 'desktop' && height > 0 ? <ResizeEdge height={height} /> : null}
       {height > 0 ? (
         <Tracks
           {...{ rows, branches, context, width, height, onEdit, isEditing }}
@@ -87,7 +88,6 @@ export function Timeline({ screenSize, onEdit, isEditing = false }: TimelineProp
           headsWidth={isPhone ? width : left}
         />
       ) : null}
-      {screenSize === 'desktop' && height > 0 ? <ResizeEdge height={height} /> : null}
       <MovingCursor {...{ axis, left, seenMs }} tracksPx={height > 0 ? height + BORDER_PX : 0} />
     </section>
   )

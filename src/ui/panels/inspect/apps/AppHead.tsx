@@ -15,10 +15,10 @@ import { appMenuEntries } from '../../../acting/workMenus.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
-import { useHasOpenQuestion, useHidesCauses } from '../../../widgets/useHidesCauses.ts'
+import { useHasOpenQuestion } from '../../../widgets/useHidesCauses.ts'
 import { causeText } from './causeText.ts'
 import styles from './heads.module.css'
-import { Details, type HeadItem, HeadMenu, OwnerHead } from './OwnerHead.tsx'
+import { Details, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
 import { appStatusLine, countText } from './statusLine.ts'
 
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
@@ -60,39 +60,41 @@ interface AppProps {
   readonly snapshot: AppSnapshot | undefined
 }
 
-/** How the app is at the cursor. Null before its submission and after its end, when it has a track nevertheless. */
+/** How the app is at the cursor. `app` is null before its submission and after its end, when it has a track too. */
 function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
-  const words = useWords()
-  const hidesCauses = useHidesCauses()
+  const words = useWords('apps')
+  const showsCause = useShowsCause(workloadOwner(workload))
+  const isLessonAsking = useHasOpenQuestion() // “Why?” would give away the answer to the lesson's question.
   const state = snapshot && appStateAt(moment, snapshot)
-  if (!state) return null
+  const name = workload.id
+  if (!state) {
+    const full = words.t(stepAt(workload.counts, moment.ordinal) ? 'gone' : 'notYet')
+    return { app: null, facts: { name, status: 'stopped', state: { full, short: full }, hasWhy: false } as const }
+  }
   const status = classifyAppStatus(state)
-  const cause = status === 'waits' && !hidesCauses ? causeText(words, moment, workload) : null
+  const cause = status === 'waits' && showsCause ? causeText(words, moment, workload) : null
   const full = appStatusLine(words, state, { framework: frameworkName(workload.framework), cause })
-  return { snapshot, state, status, text: { full, short: state.counts.wanted > 0 ? countText(words, state) : full } }
+  const short = state.counts.wanted > 0 ? countText(words, state) : full
+  // A health or readiness check may never pass, so an app that waits for one has “Why?” too.
+  const isWaiting = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
+  const facts = { name, status, state: { full, short }, hasWhy: isWaiting && !isLessonAsking }
+  return { app: { snapshot, state }, facts }
 }
 
 export function AppHead(props: AppProps): ReactNode {
-  const { item, moment, workload } = props
+  const { item, workload } = props
   const page = useApp()
   const words = useWords('apps')
-  const isLessonAsking = useHasOpenQuestion() // “Why?” would give away the answer to the lesson's question.
-  const app = useAppAtCursor(props)
+  const { app, facts } = useAppAtCursor(props)
   const { id, framework } = workload
-  const head = { item, owner: workloadOwner(workload), name: id }
-  if (!app) {
-    const full = words.t(stepAt(workload.counts, moment.ordinal) ? 'gone' : 'notYet')
-    return <OwnerHead {...head} status="stopped" state={{ full, short: full }} hasWhy={false} />
-  }
-  const { snapshot, state, status, text } = app
-  // A health or readiness check may never pass, so an app that waits for one has “Why?” too.
-  const isWaiting = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
+  const head = { item, facts, owner: workloadOwner(workload) }
+  if (!app) return <OwnerHead {...head} />
   const isProcess = workload.kind === 'process'
-  const groups = () => [{ items: appMenuEntries(page, words, snapshot) }]
+  const groups = () => [{ items: appMenuEntries(page, words, app.snapshot) }]
   return (
-    <OwnerHead {...head} data-app={id} status={status} state={text} hasWhy={isWaiting && !isLessonAsking}>
+    <OwnerHead {...head} data-app={id}>
       {isProcess ? null : <HeadMenu label={words.t('apps.menu', { name: id })} groups={groups} />}
-      {isProcess && state.counts.wanted > 0 ? <ProcessButtons framework={framework} process={id} /> : null}
+      {isProcess && app.state.counts.wanted > 0 ? <ProcessButtons framework={framework} process={id} /> : null}
     </OwnerHead>
   )
 }
@@ -100,7 +102,7 @@ export function AppHead(props: AppProps): ReactNode {
 /** `note`: what its tasks have failed of. */
 export function AppDetails({ note, ...props }: AppProps & { readonly note: string | undefined }): ReactNode {
   const words = useWords()
-  const app = useAppAtCursor(props)
+  const { app, facts } = useAppAtCursor(props)
   const size = app ? resourcesText(words, app.snapshot.point.app) : undefined
-  return <Details item={props.item} parts={[app?.text.full, note, size]} />
+  return <Details item={props.item} facts={facts} more={[note, size]} />
 }

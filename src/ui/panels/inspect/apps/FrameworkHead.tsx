@@ -8,14 +8,14 @@ import type { ReactNode } from 'react'
 import { componentActionMenu } from '../../../acting/actionMenus.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
-import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { causeText } from './causeText.ts'
-import { Details, type HeadItem, HeadMenu, OwnerHead } from './OwnerHead.tsx'
+import { Details, type HeadFacts, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
 
 interface FrameworkProps {
   readonly item: HeadItem
   readonly moment: TraceMoment
   readonly framework: string
+  readonly name: string
   readonly workload: Workload | undefined
 }
 
@@ -25,7 +25,7 @@ function useFrameworkState(props: FrameworkProps): { status: AppStatus; full: st
   const { moment, framework, workload } = props
   const words = useWords('apps')
   const { t } = words
-  const hidesCauses = useHidesCauses()
+  const showsCause = useShowsCause({ framework, app: null })
   // We show serving tasks as "running".
   const { serving: running = 0, wanted = 0 } = stepAt(workload?.counts ?? [], moment.ordinal) ?? {}
   const total = Math.max(running, wanted)
@@ -43,18 +43,23 @@ function useFrameworkState(props: FrameworkProps): { status: AppStatus; full: st
     const full = t('queue', { running, waiting: wanted - running })
     return { status: 'waits', full, short: t('queueShort', { running }) }
   }
-  const cause = hidesCauses ? null : causeText(words, moment, workload)
+  const cause = showsCause ? causeText(words, moment, workload) : null
   return stated('waits', cause === null ? null : t('waitsFor', { cause }))
 }
 
-export function FrameworkHead({ name, ...props }: FrameworkProps & { readonly name: string }): ReactNode {
+function useFacts(props: FrameworkProps): HeadFacts {
+  const { status, ...state } = useFrameworkState(props)
+  const hasWhy = specOf(props)?.kind === 'batch' && (status === 'waits' || status === 'unhealthy')
+  return { name: props.name, status, state, hasWhy }
+}
+
+export function FrameworkHead(props: FrameworkProps): ReactNode {
   const { item, framework } = props
   const app = useApp()
   const words = useWords('apps')
-  const { status, ...state } = useFrameworkState(props)
-  const hasWhy = specOf(props)?.kind === 'batch' && (status === 'waits' || status === 'unhealthy')
+  const facts = useFacts(props)
   return (
-    <OwnerHead data-framework={framework} owner={{ framework, app: null }} {...{ item, name, status, state, hasWhy }}>
+    <OwnerHead data-framework={framework} owner={{ framework, app: null }} item={item} facts={facts}>
       <HeadMenu
         label={words.t('apps.menu', { name: frameworkName(framework) })}
         groups={() => componentActionMenu(app, words, framework)}
@@ -69,6 +74,6 @@ export function FrameworkDetails({
   ...props
 }: FrameworkProps & { readonly note: string | undefined }): ReactNode {
   const { t, series } = useWords('drf')
-  const { full } = useFrameworkState(props)
-  return <Details item={props.item} parts={[full, note, t('role', { role: series(specOf(props)?.roles ?? []) })]} />
+  const role = t('role', { role: series(specOf(props)?.roles ?? []) })
+  return <Details item={props.item} facts={useFacts(props)} more={[note, role]} />
 }

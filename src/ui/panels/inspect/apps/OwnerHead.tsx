@@ -4,10 +4,12 @@ import type { AppStatus } from '#derive/history/appState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ComponentProps, CSSProperties, ReactNode } from 'react'
+import { useStore } from 'zustand'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
+import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import styles from './heads.module.css'
 
@@ -16,6 +18,8 @@ export interface HeadItem {
   readonly style: CSSProperties
   readonly width: number
   readonly height: number
+  /** The width of the head of the same workload. A line of details is wider. */
+  readonly headWidth: number
   readonly toggle: ReactNode
 }
 
@@ -52,12 +56,14 @@ interface ShortenedTextProps {
 export function ShortenedText({ text, width, isStrong = false, short = text }: ShortenedTextProps): ReactNode {
   const room = isStrong ? width / NAME_SCALE : width
   if (textWidth(text) <= room) return <span>{text}</span>
+  const shown = truncate(short, room)
+  const isBeginning = text.startsWith(shown)
   return (
     <>
-      <span className="unseen">{text}</span>
-      <span aria-hidden="true" data-tip={text}>
-        {truncate(short, room)}
+      <span aria-hidden={!isBeginning || undefined} data-tip={text}>
+        {shown}
       </span>
+      <span className="unseen">{isBeginning ? text.slice(shown.length) : text}</span>
     </>
   )
 }
@@ -93,9 +99,8 @@ function forwardClicks(head: HTMLElement | null): () => void {
   return () => head?.removeEventListener('click', forward)
 }
 
-interface OwnerHeadProps extends ComponentProps<'li'> {
-  readonly item: HeadItem
-  readonly owner: Owner
+/** What a head says. */
+export interface HeadFacts {
   readonly name: string
   readonly status: AppStatus
   /** The whole state in words, and the count with which it begins. */
@@ -104,14 +109,33 @@ interface OwnerHeadProps extends ComponentProps<'li'> {
 }
 
 /** The state stands beside the name, or below a long one. Trouble may take two lines beside a short name. */
-export function OwnerHead({ item, owner, name, status, state, hasWhy, children, ...head }: OwnerHeadProps): ReactNode {
-  const { highlight } = useApp()
+function useTextRoom({ headWidth }: HeadItem, { name, status, state, hasWhy }: HeadFacts) {
   const { t } = useWords()
-  const isSelected = isHighlighted(useHighlight().owner, owner)
-  const textPx = item.width - CHROME_PX.head - (hasWhy ? textWidth(t('apps.why')) + CHROME_PX.why : 0)
-  const besidePx = textPx - NAME_SCALE * textWidth(name) - CHROME_PX.gap
+  const namePx = headWidth - CHROME_PX.head - (hasWhy ? textWidth(t('apps.why')) + CHROME_PX.why : 0)
+  const besidePx = namePx - NAME_SCALE * textWidth(name) - CHROME_PX.gap
   const isBelow = textWidth(state.short) > besidePx
   const wrappedPx = status === 'unhealthy' ? 2 * WRAPPED_FILL * besidePx : besidePx
+  return { namePx, isBelow, statePx: isBelow ? namePx : wrappedPx }
+}
+
+/** Whether a head says why its owner waits: not if the learner is to find that out, or the caption says it. */
+export function useShowsCause(owner: Owner): boolean {
+  const isCaptionAboutOwner = useStore(useApp().playback.status, (status) => isHighlighted(status.owner, owner))
+  const hasCaption = useOpenPanels(({ lesson }) => lesson === null) // There is no caption during a lesson.
+  return !useHidesCauses() && !(hasCaption && isCaptionAboutOwner)
+}
+
+interface OwnerHeadProps extends ComponentProps<'li'> {
+  readonly item: HeadItem
+  readonly owner: Owner
+  readonly facts: HeadFacts
+}
+
+export function OwnerHead({ item, owner, facts, children, ...head }: OwnerHeadProps): ReactNode {
+  const { name, status, state, hasWhy } = facts
+  const { highlight } = useApp()
+  const isSelected = isHighlighted(useHighlight().owner, owner)
+  const { namePx, isBelow, statePx } = useTextRoom(item, facts)
   // Long ids mostly differ in their last part.
   const lastPart = name.includes('/', 1) ? `…${name.slice(name.lastIndexOf('/'))}` : name
   return (
@@ -131,10 +155,10 @@ export function OwnerHead({ item, owner, name, status, state, hasWhy, children, 
           aria-pressed={isSelected}
           onClick={() => highlight.toggleOwner(owner)}
         >
-          <ShortenedText text={name} short={lastPart} width={textPx} isStrong />
+          <ShortenedText text={name} short={lastPart} width={namePx} isStrong />
         </button>
         <p>
-          <ShortenedText text={state.full} short={state.short} width={isBelow ? textPx : wrappedPx} />
+          <ShortenedText text={state.full} short={state.short} width={statePx} />
         </p>
       </div>
       {hasWhy ? <WhyButton id={owner.app ?? owner.framework} name={name} /> : null}
@@ -143,11 +167,16 @@ export function OwnerHead({ item, owner, name, status, state, hasWhy, children, 
   )
 }
 
-/** The line below an unfolded head, across the whole timeline. */
-export function Details({
-  item,
-  parts,
-}: Readonly<{ item: HeadItem; parts: readonly (string | undefined)[] }>): ReactNode {
+interface DetailsProps {
+  readonly item: HeadItem
+  readonly facts: HeadFacts
+  readonly more: readonly (string | undefined)[]
+}
+
+/** The line below an unfolded head, across the whole timeline. It has the state if the head had to shorten it. */
+export function Details({ item, facts, more }: DetailsProps): ReactNode {
+  const { full } = facts.state
+  const parts = textWidth(full) > useTextRoom(item, facts).statePx ? [full, ...more] : more
   const lines = item.height / LINE_PX
   const width = (item.width - CHROME_PX.head) * (lines > 1 ? lines * WRAPPED_FILL : 1)
   return (

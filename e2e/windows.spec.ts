@@ -1,0 +1,198 @@
+/** The lab in the windows that people have: what matters is whole, the diagram has room, and nothing is cut. */
+import type { Page } from '@playwright/test'
+import { randomLcg } from 'd3'
+import { Cluster } from './pages/cluster.ts'
+import { Keyboard } from './pages/keyboard.ts'
+import { Mesoscope } from './pages/mesoscope.ts'
+import { Overview } from './pages/overview.ts'
+import { ScreenCheck } from './pages/screen.ts'
+import { LAPTOP, PHONE } from './pages/windows.ts'
+import { expect, test } from './test.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+const RESOURCES = 'cpus:4;mem:4096;ports:[31000-32000]'
+const submit = (atMs: number, id: string, cpus: number, instances: number) => {
+  return { atMs, do: 'submitApp', framework: 'marathon', app: { id, cmd: 'serve', cpus, mem: 512, instances } }
+}
+const ONE_APP = {
+  version: 1,
+  agents: [{ id: 'agent', count: 3, resources: RESOURCES }],
+  frameworks: [{ id: 'marathon', kind: 'marathon' }],
+  actions: [submit(10_000, '/web', 1, 3)],
+}
+const POWER_OFF = {
+  ...ONE_APP,
+  actions: [
+    ...ONE_APP.actions,
+    submit(20_000, '/api', 1, 2),
+    submit(30_000, '/db', 2, 1),
+    { atMs: 40_000, do: 'powerOff', agent: 'agent-1' },
+  ],
+  untilMs: 140_000,
+}
+const NAMES = ['gateway', 'too-big', 'ledger', 'search', 'recommendation-engine', 'mail', 'fraud-analytics', 'cache']
+const CROWDED = {
+  ...ONE_APP,
+  agents: [{ id: 'rack-12-node', count: 8, resources: RESOURCES }],
+  actions: NAMES.map((name, n) => submit(10_000 + 3000 * n, `/prod/eu-west/payments/${name}`, n === 1 ? 9 : 1, 2)),
+  untilMs: 60_000,
+}
+
+interface Window {
+  readonly width: number
+  readonly height: number
+  /** The least height of the diagram with its heads. */
+  readonly diagramPx: number
+  readonly isEmbedded?: boolean
+}
+
+const random = randomLcg(0.75)
+const between = (from: number, to: number): number => Math.round(from + random() * (to - from))
+/** One window from each range of widths, so that every layout is met. */
+const SEEDED = (
+  [
+    [340, 600],
+    [601, 800],
+    [801, 1100],
+    [1101, 1400],
+    [1401, 2200],
+  ] as const
+).map(([from, to]): Window => {
+  const height = between(from < 600 ? 560 : 360, 1100)
+  return { width: between(from, to), height, diagramPx: Math.round(0.4 * height) }
+})
+
+const WINDOWS: readonly Window[] = [
+  { ...LAPTOP, diagramPx: 500 },
+  { width: 1280, height: 600, diagramPx: 450 },
+  { ...PHONE, diagramPx: 330 },
+  { width: 800, height: 450, diagramPx: 360, isEmbedded: true },
+  { width: 683, height: 325, diagramPx: 200 },
+  ...SEEDED,
+]
+
+async function load(mesoscope: Mesoscope, document: object): Promise<void> {
+  await mesoscope.page.evaluate((given) => window.mesoscope.load(given), document)
+}
+
+async function toEnd(mesoscope: Mesoscope): Promise<void> {
+  await mesoscope.computed()
+  await mesoscope.goto((await mesoscope.state()).records - 1)
+  await mesoscope.drawn()
+}
+
+const diagramHeight = (page: Page): Promise<number> =>
+  page.locator('[data-diagram]').evaluate((diagram) => diagram.getBoundingClientRect().height)
+
+for (const { width, height, diagramPx, isEmbedded } of WINDOWS) {
+  const name = `${isEmbedded ? 'an embed of ' : ''}${width}×${height}`
+  test(`in ${name} each step has its reason and Next in view, and nothing is cut`, async ({ mesoscope, page }) => {
+    test.slow()
+    await page.setViewportSize({ width, height })
+    await new Overview(mesoscope).open(`${isEmbedded ? '?embed=1' : ''}#/s/playground?v=1&view=overview`)
+    const check = new ScreenCheck(page, { wantsScrollSigns: true })
+    const next = mesoscope.button('narration.next')
+    const headline = mesoscope.caption.getByRole('heading').first()
+    await load(mesoscope, ONE_APP)
+    await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 4 }))
+    for (let step = 1; step <= 6; step += 1) {
+      await next.click()
+      await page.mouse.move(0, 0)
+      await check.look(`step ${step}`, [next, mesoscope.scrubber, headline, mesoscope.caption.locator('[data-why]')])
+      expect(await diagramHeight(page)).toBeGreaterThanOrEqual(diagramPx)
+    }
+    await load(mesoscope, POWER_OFF)
+    await toEnd(mesoscope)
+    await check.look('the result of a fault', [next, headline])
+    if (await mesoscope.button('transport.details').isVisible()) {
+      await mesoscope.openSheet()
+      await check.look('the apps', [next, page.locator('[data-app]').first()])
+    }
+    check.expectNothingBroken()
+  })
+}
+
+test('on a laptop three apps, a contest and BCS fit without scrolling', async ({ mesoscope, page }) => {
+  test.slow()
+  const check = new ScreenCheck(page, { wantsScrollSigns: true })
+  const cluster = new Cluster(mesoscope)
+  const whole = [
+    page.locator('[data-app], [data-framework]'),
+    page.getByRole('complementary', { name: mesoscope.word('shell.left') }).locator('h2, p, button'),
+    page.getByRole('contentinfo').getByRole('button'),
+    page.getByRole('tab'),
+    cluster.button('do.addAgent'),
+  ]
+  await cluster.open(POWER_OFF)
+  await toEnd(mesoscope)
+  await expect(page.locator('[data-app]')).toHaveCount(3)
+  await check.look('three apps', whole)
+
+  await cluster.open('bcs-launch')
+  await toEnd(mesoscope)
+  await check.look('BCS', whole)
+
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  await overview.example('plain')
+  await overview.experiment('Let two teams compete').click()
+  await expect(page.locator('[data-framework]')).toHaveCount(2)
+  await overview.paused()
+  await page.mouse.move(0, 0)
+  await check.look('a contest', whole)
+  check.expectNothingBroken()
+})
+
+for (const [lang, width, height, rows] of [
+  ['en', LAPTOP.width, LAPTOP.height, 3],
+  ['zh', 1920, 950, 6],
+] as const) {
+  test(`of 8 apps with long names, ${rows} get a row at ${height} px, and trouble comes first`, async ({ page }) => {
+    await page.setViewportSize({ width, height })
+    const mesoscope = new Mesoscope(page, lang)
+    const check = new ScreenCheck(page, { wantsScrollSigns: true })
+    await new Overview(mesoscope).open(`#/s/playground?v=1&lang=${lang}`)
+    await load(mesoscope, CROWDED)
+    await toEnd(mesoscope)
+    const heads = page.locator('[data-app]')
+    await expect(heads).toHaveCount(rows)
+    await expect(heads.first()).toHaveAttribute('data-app', /too-big$/)
+    await check.look('folded', [heads])
+    await page.locator('[data-head=rest] button').click()
+    await page.mouse.move(0, 0)
+    await expect(page.locator('[data-app$=gateway]')).toBeVisible()
+    await check.look('unfolded')
+    check.expectNothingBroken()
+  })
+}
+
+test('on a phone More opens the rest of a caption, and playing closes it', async ({ mesoscope, page }) => {
+  await page.setViewportSize(PHONE)
+  await new Cluster(mesoscope).open(ONE_APP)
+  await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 4 }))
+  await mesoscope.button('narration.next').click()
+  const before = await diagramHeight(page)
+  await page
+    .locator('[data-words]')
+    .getByRole('button', { name: mesoscope.word('shell.more'), exact: true })
+    .click()
+  const check = new ScreenCheck(page)
+  await check.look('open', [mesoscope.caption.getByRole('button'), mesoscope.button('narration.next')])
+  check.expectNothingBroken()
+  await mesoscope.button('transport.play').click()
+  await expect.poll(() => diagramHeight(page)).toBe(before)
+})
+
+test('the first Tab offers a skip to Next, which also comes right after the top bar', async ({ mesoscope, page }) => {
+  const keyboard = new Keyboard(page)
+  const next = mesoscope.button('narration.next')
+  await mesoscope.open('#/s/first-app?v=1')
+  await keyboard.press('Tab')
+  await expect(mesoscope.button('shell.skipToNext')).toBeFocused()
+  expect((await mesoscope.button('shell.skipToNext').boundingBox())?.width).toBeGreaterThan(40)
+  await keyboard.press('Enter')
+  await expect(next).toBeFocused()
+  await page.getByRole('banner').getByRole('button').last().focus()
+  await keyboard.tabTo(next, 'Tab', 3)
+})
