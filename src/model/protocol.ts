@@ -34,6 +34,8 @@ export type ToWorker =
   | { readonly type: 'ping'; readonly n: number }
   /** A question that is answered by running a scenario; the `answer` carries the same number. */
   | { readonly type: 'ask'; readonly n: number; readonly question: Question }
+  /** Stops the work on question `n`, which gets no answer. */
+  | { readonly type: 'cancel'; readonly n: number }
 
 /** Why a run stopped: the scenario's end, nothing left but periodic timers, or the limit of records. */
 export type Halt = 'until' | 'quiet' | 'budget'

@@ -10,6 +10,7 @@ import { makePageApi, type PageApi } from './api/pageApi.ts'
 import { makePersistence, type PersistenceOptions } from './persistence/persistence.ts'
 import { makeSession, type Session, type SessionStore } from './session/session.ts'
 import { readSettings, startLang } from './persistence/settings.ts'
+import { QuestionWorkers } from './simulator/questionWorkers.ts'
 import { SimClient } from './simulator/simClient.ts'
 import { Playback } from './playback/playback.ts'
 import { makeOpenPanels, type OpenPanelsStore } from './session/openPanels.ts'
@@ -25,6 +26,8 @@ export interface App {
   readonly playback: Playback
   /** The connection to the simulation worker. */
   readonly client: SimClient
+  /** Answers questions that need further runs. Components use `useWorkerAnswer`. */
+  readonly workers: QuestionWorkers
   /** What the functions that open links and scenarios need. */
   readonly opener: Opener
   /** The API for scripts, `window.mesoscope`. */
@@ -106,6 +109,7 @@ export function makeApp(browser: BrowserEnvironment): App {
     intents,
     playback,
     client,
+    workers: new QuestionWorkers(browser.makeWorker),
     opener,
     page,
     firstDiagramDrawn,

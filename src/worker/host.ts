@@ -6,7 +6,7 @@ import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { Question } from '#model/questions.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { type Open, RunManager } from './runManager.ts'
-import type { Questions } from './questions.ts'
+import type * as QuestionsModule from './questions.ts'
 
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope
 const nowMs = (): number => performance.now()
@@ -22,7 +22,7 @@ for (const { machine } of CORE.definitions.values()) compiledStepper(machine)
 const QUESTION_SLICE_MS = 10
 
 /** The queue of the page's analysis requests, such as a search for fixes. `n` pairs an answer with its request. */
-let questions: Questions | null = null
+let questions: QuestionsModule.Questions | null = null
 
 /** Yields through a `MessageChannel`, so that queued messages of the page are handled between two slices. */
 const sliceChannel = new MessageChannel()
@@ -41,16 +41,24 @@ sliceChannel.port1.onmessage = () => {
   scheduleSlice()
 }
 
+let questionsModule: Promise<typeof QuestionsModule> | undefined
+
 /** Loads the analysis layer with the first question, so that the first run does not wait for it. */
 async function ask(n: number, question: Question): Promise<void> {
   try {
-    const module = await import('./questions.ts')
+    const module = await (questionsModule = import('./questions.ts'))
     questions ??= new module.Questions(nowMs, post)
     questions.ask(n, question)
     scheduleSlice()
   } catch (error) {
     post({ type: 'answer', n, ok: false, answer: String(error) })
   }
+}
+
+/** Waits for the same module as `ask`, so that it cannot overtake its question. */
+async function cancel(n: number): Promise<void> {
+  await questionsModule?.catch(() => undefined)
+  questions?.cancel(n)
 }
 
 /** Starts a run, or starts it again after an edit. `epoch` numbers the edits, so that the page can drop old replies. */
@@ -81,6 +89,8 @@ function handle(message: ToWorker): Promise<void> | void {
       return post({ type: 'pong', n: message.n })
     case 'ask':
       return void ask(message.n, message.question)
+    case 'cancel':
+      return void cancel(message.n)
   }
 }
 

@@ -44,7 +44,7 @@ const EVENTS_PER_STEP = 2000
 
 /** Queue of questions; they are answered one after the other. */
 export class Questions {
-  private readonly waiting: { readonly requestId: number; readonly steps: Steps<AnswerTo<QuestionKind>> }[] = []
+  private waiting: { readonly requestId: number; readonly steps: Steps<AnswerTo<QuestionKind>> }[] = []
   private readonly nowMs: () => number
   private readonly post: (message: FromWorker) => void
 
@@ -56,6 +56,10 @@ export class Questions {
 
   ask(requestId: number, question: Question): void {
     this.waiting.push({ requestId, steps: answerTo(question) })
+  }
+
+  cancel(requestId: number): void {
+    this.waiting = this.waiting.filter((question) => question.requestId !== requestId)
   }
 
   get busy(): boolean {

@@ -10,7 +10,6 @@ import type { BranchName } from '../session/branchName.ts'
 import { currentBranch, cursorAtRecord, type Selection, type Session } from '../session/session.ts'
 import { editInNewBranch } from '../session/userEdits.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
-import { askAboutLosses, knownAnswers } from './askAboutLosses.ts'
 
 /** The branch lasts at least this long after its result. */
 const AFTER_RESULT_MS = 30_000
@@ -33,16 +32,17 @@ export function hasMovedOn(now: Session, before: Session): boolean {
   return hasOtherRun || now.playing || at !== before.cursor.at || hasStepped
 }
 
-export async function playLoss(
-  app: App,
-  words: Words,
-  loss: Loss,
-  launch: Launch | null,
-  name: BranchName,
-): Promise<void> {
+interface ChosenLoss {
+  readonly loss: Loss
+  readonly launch: Launch | null
+  readonly known?: LossAnswer | undefined
+}
+
+export async function playLoss(app: App, words: Words, { loss, launch, known }: ChosenLoss, name: BranchName): Promise<void> {
   const { store, intents, playback, opener } = app
   intents.setPlaying(false)
-  const answer = await searchResult(app, loss, launch)
+  lossStore.getState().search?.cancel()
+  const answer = known ?? await searchResult(app, loss, launch)
   if (!answer) return
   const { document } = currentBranch(store.getState())
   const actions = actionsWithLoss(document.actions ?? [], loss)
@@ -60,19 +60,21 @@ export async function playLoss(
 
 /** Undefined if the search fails, or if the user cancels it, moves on or edits the run. */
 async function searchResult(app: App, loss: Loss, launch: Launch | null): Promise<LossAnswer | undefined> {
-  const question = { document: currentBranch(app.store.getState()).document, launch, losses: [loss] }
+  const { document } = currentBranch(app.store.getState())
+  const question = { kind: 'losses', text: JSON.stringify(document), launch, losses: [loss] } as const
   const controller = new AbortController()
   const cancel = (): void => controller.abort()
   const showProgress = (simulatedMs: number): void => lossStore.setState({ search: { simulatedMs, cancel } })
-  lossStore.getState().search?.cancel()
   showProgress(0)
   // An edit may keep the cursor, yet give the id to another message. A live cluster only gains later actions.
-  const isEdited = (now: Session): boolean => !isLive(now) && currentBranch(now).document !== question.document
+  const isEdited = (now: Session): boolean => !isLive(now) && currentBranch(now).document !== document
   const unsubscribe = app.store.subscribe((now, before) => (hasMovedOn(now, before) || isEdited(now)) && cancel())
-  const why = await askAboutLosses(app, question, controller.signal, showProgress)
+  const { signal } = controller
+  const reply = await app.workers.ask(question, { signal, onPart: ({ simulatedMs }) => showProgress(simulatedMs) })
   unsubscribe()
   if (lossStore.getState().search?.cancel === cancel) lossStore.setState({ search: null })
-  if (why !== null)
-    app.intents.notify({ key: 'notice.actionImpossible', params: { action: loss.do, why }, tone: 'error' })
-  return controller.signal.aborted ? undefined : knownAnswers(question)[0]
+  if (signal.aborted) return undefined
+  if (reply.ok) return reply.answer.answers[0]
+  app.intents.notify({ key: 'notice.actionImpossible', params: { action: loss.do, why: String(reply.answer) }, tone: 'error' })
+  return undefined
 }

@@ -12,7 +12,6 @@
  * The messages of model/protocol.ts have short names: `have` is `receivedRecords`, `beside` marks a background run,
  * `aheadMs` is the time simulated so far, and `rest` reports a pause.
  */
-import type { Question, QuestionKind, Reply } from '#model/questions.ts'
 import type { FromWorker, Halt, ToWorker } from '#model/protocol.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
@@ -174,10 +173,7 @@ export class SimClient {
 
   private onMessage(message: FromWorker): void {
     this.watchdog.onMessage(message)
-    if (message.type === 'answer') {
-      this.pendingQuestions.get(message.n)?.(message)
-      this.pendingQuestions.delete(message.n)
-    } else if (message.type !== 'pong' && message.type !== 'part') this.onRunMessage(message)
+    if ('run' in message) this.onRunMessage(message)
   }
 
   private onRunMessage(message: RunMessage): void {
@@ -203,20 +199,6 @@ export class SimClient {
     }
   }
 
-  // Questions: requests for an analysis, for which the worker runs extra simulations. `n` pairs answer and question.
-
-  private readonly pendingQuestions = new Map<number, (reply: Reply) => void>()
-  private questionCount = 0
-
-  ask<Kind extends QuestionKind>(question: Question<Kind>): Promise<Reply<Kind>> {
-    this.questionCount += 1
-    const n = this.questionCount
-    return new Promise((resolve) => {
-      this.pendingQuestions.set(n, resolve as (reply: Reply) => void)
-      this.post({ type: 'ask', n, question: question as Question })
-    })
-  }
-
   // Recovery: a new worker takes over all runs. If the shown run makes each new worker hang too, we give up that run.
 
   private lastHang: { readonly openRun: OpenRun; readonly atRecord: number; readonly timesInRow: number } | null = null
@@ -224,8 +206,6 @@ export class SimClient {
   restart(): void {
     const hasGivenUpRun = this.giveUpShownRunIfStuck()
     if (!hasGivenUpRun) this.handlers.onRestart()
-    for (const resolve of this.pendingQuestions.values()) resolve({ ok: false, answer: 'the worker was restarted' })
-    this.pendingQuestions.clear()
     this.start()
     for (const [run, { epoch, text, receivedRecords }] of this.runs)
       this.post({ type: 'open', run, epoch, text, from: null, have: receivedRecords })

@@ -12,7 +12,7 @@ import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { shrink, sweep, type SweepFindings, type Sweep } from './sweeping.ts'
 import { asWorker, FakeWorker } from './sweeping.fixture.ts'
-import { WorkerPool } from './workerPool.ts'
+import { QuestionWorkers } from './questionWorkers.ts'
 
 const DOCUMENT = {
   version: 1,
@@ -30,21 +30,12 @@ const SWEEP: Sweep = {
   to: 12,
 }
 
-function aPool(size: number): WorkerPool {
-  return new WorkerPool(() => asWorker(new FakeWorker()), size)
-}
+const { signal } = new AbortController()
+const fakeWorkers = (behaviour = {}) => new QuestionWorkers(() => asWorker(new FakeWorker(behaviour)))
 
-async function inPage(workers: number, job = SWEEP): Promise<SweepFindings> {
-  const pool = aPool(workers)
+async function inPage(workerCount: number, job = SWEEP): Promise<SweepFindings> {
   let last: SweepFindings | null = null
-  await sweep(
-    job,
-    pool,
-    workers,
-    (found) => (last = found),
-    () => false,
-  )
-  pool.stop()
+  await sweep(job, fakeWorkers(), workerCount, (found) => (last = found), signal)
   if (!last) throw new Error('nothing was told')
   return last
 }
@@ -95,9 +86,7 @@ describe('a sweep in the page', () => {
 
   it('shrinks to the same scenario as the command', async () => {
     const [first] = await byCommand(3, '--shrink')
-    const pool = aPool(1)
-    const small = await shrink(SWEEP, Number(first?.['seed']), pool)
-    pool.stop()
+    const small = await shrink(SWEEP, Number(first?.['seed']), fakeWorkers(), signal)
     if (!small.ok) throw new Error(String(small.answer))
     const { document, hit } = small.answer
     const link = await encodeLink({ document, base: null, position: hit.position }, deflate)
@@ -109,16 +98,8 @@ describe('a sweep in the page', () => {
       const seeds = message.type === 'ask' && message.question.kind === 'trials' ? message.question.seeds : null
       return Array.isArray(seeds) && seeds.includes(7)
     }
-    const pool = new WorkerPool(() => asWorker(new FakeWorker({ dies: poison })), 2)
     let last: SweepFindings | null = null
-    await sweep(
-      SWEEP,
-      pool,
-      2,
-      (found) => (last = found),
-      () => false,
-    )
-    pool.stop()
+    await sweep(SWEEP, fakeWorkers({ dies: poison }), 2, (found) => (last = found), signal)
     expect(last).toMatchObject({ tried: 12, failed: 1 })
   })
 

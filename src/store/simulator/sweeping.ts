@@ -1,12 +1,12 @@
 /**
- * The page's counterpart of `mesoscope sweep`: runs a scenario with each seed in `from`..`to` on a pool of workers.
+ * The page's counterpart of `mesoscope sweep`: runs a scenario with each seed in `from`..`to` on several workers.
  * A hit is a run that satisfies the predicate; hits with the same sequence of events share a key, `likeness`.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { MAX_SEEDS_ASKED, type HitFound, type TrialsAnswer } from '#model/sweep/answers.ts'
-import type { WorkerPool } from './workerPool.ts'
+import type { QuestionWorkers } from './questionWorkers.ts'
 
 export interface Sweep {
   readonly document: ScenarioDocument
@@ -35,6 +35,14 @@ export interface SweepFindings {
   readonly hitGroups: readonly HitGroup[]
 }
 
+/** Upper limit: more workers would only compete for memory bandwidth. */
+const MAX_WORKERS = 8
+
+/** One worker for each core except one, which is left to the page. */
+export function workerCountFor(hardwareConcurrency: number | undefined): number {
+  return Math.max(1, Math.min(MAX_WORKERS, (hardwareConcurrency ?? 2) - 1))
+}
+
 /** Seeds in one request: few enough that every worker gets several requests and stopping wastes little work. */
 function batchSize(total: number, workerCount: number): number {
   const [maxSize, batchesPerWorker] = [16, 8]
@@ -57,13 +65,13 @@ function withAnswer(findings: SweepFindings, { tried, impossible, hits }: Trials
   }
 }
 
-/** Runs all seeds, with `workerCount` requests at a time. After each, checks `isStopped` and calls `onProgress`. */
+/** Runs all seeds, with `workerCount` requests at a time. Calls `onProgress` after each. */
 export async function sweep(
   { document, find, vary, from, to }: Sweep,
-  pool: WorkerPool,
+  workers: QuestionWorkers,
   workerCount: number,
   onProgress: (findings: SweepFindings) => void,
-  isStopped: () => boolean,
+  signal: AbortSignal,
 ): Promise<void> {
   const text = printScenario(withDefaultEnd(document))
   const total = to - from + 1
@@ -71,7 +79,7 @@ export async function sweep(
   let findings: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   let nextSeed = from
   const runBatches = async (): Promise<void> => {
-    while (nextSeed <= to && !isStopped()) {
+    while (nextSeed <= to && !signal.aborted) {
       const seeds = Array.from({ length: Math.min(size, to - nextSeed + 1) }, (_, offset) => nextSeed + offset)
       nextSeed += seeds.length
       await runBatch(seeds)
@@ -79,8 +87,8 @@ export async function sweep(
   }
   /** If a batch of seeds crashes its workers, each seed is tried alone, so that only the crashing run is lost. */
   const runBatch = async (seeds: readonly number[]): Promise<void> => {
-    const reply = await pool.ask({ kind: 'trials', text, find, vary, seeds })
-    if (isStopped()) return
+    const reply = await workers.ask({ kind: 'trials', text, find, vary, seeds }, { signal })
+    if (signal.aborted) return
     if (!reply.ok && seeds.length > 1) {
       for (const seed of seeds) await runBatch([seed])
       return
@@ -94,6 +102,6 @@ export async function sweep(
 }
 
 /** Returns the smallest version of a seed's scenario that is still a hit, or the reason why it cannot be shrunk. */
-export function shrink({ document, find, vary }: Sweep, seed: number, pool: WorkerPool) {
-  return pool.ask({ kind: 'shrink', text: printScenario(withDefaultEnd(document)), find, vary, seed })
+export function shrink({ document, find, vary }: Sweep, seed: number, workers: QuestionWorkers, signal: AbortSignal) {
+  return workers.ask({ kind: 'shrink', text: printScenario(withDefaultEnd(document)), find, vary, seed }, { signal })
 }

@@ -18,7 +18,7 @@ import { loseMessage, markedMessage } from './loseMessage.ts'
 import styles from './loss.module.css'
 import { MapButton } from './MapButton.tsx'
 import { AskingStatus, Progress } from './Progress.tsx'
-import { useLossAnswers } from './useLossAnswers.ts'
+import { useLossQuestion } from './useLossQuestion.ts'
 import { WayBack } from './WayBack.tsx'
 
 export function IfLost({ moment }: { readonly moment: Moment }): ReactNode {
@@ -47,7 +47,7 @@ export function IfLost({ moment }: { readonly moment: Moment }): ReactNode {
 
 function Answer({ launch, loss }: { readonly launch: Launch; readonly loss: Loss }): ReactNode {
   const words = useWords('loss')
-  const asking = useLossAnswers(launch, [loss])
+  const asking = useLossQuestion(launch, [loss])
   const [answer] = asking.answers
   if (answer?.delayMs === null) return null
   const text = answer && answerText(words, launch, answer)

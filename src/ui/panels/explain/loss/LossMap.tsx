@@ -25,7 +25,7 @@ import { loseMessage } from './loseMessage.ts'
 import styles from './loss.module.css'
 import { answerHeightPx, MapAnswer } from './MapAnswer.tsx'
 import { AskingStatus } from './Progress.tsx'
-import { useLossAnswers } from './useLossAnswers.ts'
+import { useLossQuestion } from './useLossQuestion.ts'
 import { useLossMap } from './useLossMap.ts'
 
 /** In a narrower map each answer stands below its row. */
@@ -91,14 +91,14 @@ function Drawing({ map: { launch, messages }, chapterId, width }: DrawingProps):
   const now = useShownMoment()
   const { trace, scenario, ordinal } = now
   const losses = messages.map((sent) => lossOf(trace, sent))
-  const asking = useLossAnswers(launch, losses)
-  const texts = asking.answers.map((answer) => answer && answerText(words, launch, answer))
+  const asking = useLossQuestion(launch, losses)
+  const texts = asking.answers.map((answer) => answerText(words, launch, answer))
   const rows = rowsOf(now, words, messages)
   const asidePx = width < MIN_SIDE_BY_SIDE_PX ? 0 : Math.round(width * ANSWERS_SHARE)
   const answerPx = (row: DiagramRow): number => answerHeightPx(texts[rows.indexOf(row)], asidePx || width)
   const play = (row: DiagramRow): void => {
     const loss = losses[rows.indexOf(row)]
-    if (loss) loseMessage(app, words, loss, launch)
+    if (loss) loseMessage(app, words, loss, launch, asking.answers[rows.indexOf(row)])
   }
   const chapters = overviewOf(trace, scenario, words).chaptersAt(Math.max(ordinal, ...messages))
   const names = { scheduler: frameworkName(launch.framework), name: launch.name }
@@ -136,7 +136,7 @@ function Drawing({ map: { launch, messages }, chapterId, width }: DrawingProps):
       >
         <b>{t('ifLost')}</b>
         {asking.state === 'asking' ? (
-          <small>{t('map.count', { done: texts.filter(Boolean).length, count: rows.length })}</small>
+          <small>{t('map.count', { done: texts.length, count: rows.length })}</small>
         ) : null}
         <AskingStatus asking={asking} />
         <span>{t(launch.isChange ? 'map.change' : 'map.running', names)}</span>

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './loss.module.css'
-import type { Asking } from './useLossAnswers.ts'
+import type { Asking } from './useLossQuestion.ts'
 
 export function Progress({
   simulatedMs,

@@ -6,7 +6,7 @@ import { launchChapterOf, launchOfChapter } from '#derive/loss/launches.ts'
 import { lossOf, messagesOfRow } from '#derive/loss/messages.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import { scanOf } from '#derive/overview/overview.ts'
-import type { Launch, Loss } from '#model/loss.ts'
+import type { Launch, Loss, LossAnswer } from '#model/loss.ts'
 import type { App } from '#store/app.ts'
 import { playLoss } from '#store/loss/playLoss.ts'
 import { momentOf } from '#store/playback/moment.ts'
@@ -29,8 +29,10 @@ export function markedMessage({ now: { trace, scenario }, row, chapter }: Moment
   return { sent, loss: lossOf(trace, sent), launch, isOneOfSeveral: messages.length > 1 }
 }
 
-export function loseMessage(app: App, words: Words, loss: Loss, launch: Launch | null): void {
-  void playLoss(app, words, loss, launch, branchNameFromFeatureText(words, 'loss', 'branch', { name: loss.name }))
+/** `known`: the answer about this loss, if the caller has it. */
+export function loseMessage(app: App, words: Words, loss: Loss, launch: Launch | null, known?: LossAnswer): void {
+  const name = branchNameFromFeatureText(words, 'loss', 'branch', { name: loss.name })
+  void playLoss(app, words, { loss, launch, known }, name)
 }
 
 export function loseMessageEntry(app: App, words: Words): MenuAction {

@@ -5,8 +5,7 @@ import type { HitFound } from '#model/sweep/answers.ts'
 import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { readPredicate } from '#model/sweep/measures.ts'
 import type { App } from '#store/app.ts'
-import { shrink, sweep, type SweepFindings, type HitGroup, type Sweep } from '#store/simulator/sweeping.ts'
-import { poolSize, WorkerPool } from '#store/simulator/workerPool.ts'
+import { shrink, sweep, type SweepFindings, type HitGroup, type Sweep, workerCountFor } from '#store/simulator/sweeping.ts'
 import { createStore } from 'zustand/vanilla'
 import { conditionExpression, parametersExpression, type SweepDraft } from './draft.ts'
 
@@ -38,8 +37,10 @@ type SearchState = Readonly<typeof NO_SEARCH>
 
 export const searchStore = createStore<SearchState>(() => NO_SEARCH)
 
-/** The workers of the running search; null if none runs. */
-let activePool: WorkerPool | null = null
+/** Stops the latest search. */
+let searching = new AbortController()
+/** Stops the shrinking of its hits, which outlasts the search. */
+let shrinking = new AbortController()
 
 export const MAX_RUNS = 10_000
 const MAX_SEED = 0xffffffff
@@ -70,34 +71,26 @@ export function hasNoErrors({ find, vary, seeds }: FieldErrors): boolean {
 /** Starts a search and stops the running one. */
 export function startSearch(app: App, draft: SweepDraft, document: ScenarioDocument, base: string | null): void {
   stopSearch()
-  const workerCount = poolSize(navigator.hardwareConcurrency)
-  const pool = new WorkerPool(app.makeWorker, workerCount)
-  activePool = pool
+  shrinking.abort()
+  searching = new AbortController()
+  shrinking = new AbortController()
+  const { signal } = searching
   const [from, to] = [parseSeed(draft.from), parseSeed(draft.to)]
   const [find, vary] = [conditionExpression(draft), parametersExpression(draft)]
   const search = { document: withDefaultEnd(document), find, vary, from, to }
   const found: SweepFindings = { tried: 0, total: to - from + 1, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   searchStore.setState({ running: true, stopped: false, sweep: search, base, found, shrinkBySeed: new Map() })
-  const isCancelled = (): boolean => activePool !== pool // The user has stopped this search, or started another.
-  const onProgress = (next: SweepFindings): void => {
-    if (!isCancelled()) searchStore.setState({ found: next })
-  }
-  void sweep(search, pool, workerCount, onProgress, isCancelled).then(() => {
-    if (!isCancelled()) endPool()
+  const onProgress = (next: SweepFindings): void => searchStore.setState({ found: next })
+  void sweep(search, app.workers, workerCountFor(navigator.hardwareConcurrency), onProgress, signal).then(() => {
+    if (!signal.aborted) searchStore.setState({ running: false })
   })
-}
-
-function endPool(): void {
-  activePool?.stop()
-  activePool = null
-  searchStore.setState({ running: false })
 }
 
 /** Stops the search and keeps its results. */
 export function stopSearch(): void {
   if (!searchStore.getState().running) return
-  endPool()
-  searchStore.setState({ stopped: true })
+  searching.abort()
+  searchStore.setState({ running: false, stopped: true })
 }
 
 function setShrinkState(seed: number, state: ShrinkState): void {
@@ -105,13 +98,11 @@ function setShrinkState(seed: number, state: ShrinkState): void {
 }
 
 /** Shrinks a hit's scenario in a separate worker, so that a running search continues. */
-export async function shrinkHit({ makeWorker }: App, seed: number): Promise<void> {
+export async function shrinkHit({ workers }: App, seed: number): Promise<void> {
   const { sweep: search } = searchStore.getState()
   if (!search) return
   setShrinkState(seed, { state: 'working' })
-  const pool = new WorkerPool(makeWorker, 1)
-  const reply = await shrink(search, seed, pool)
-  pool.stop()
+  const reply = await shrink(search, seed, workers, shrinking.signal)
   if (searchStore.getState().sweep !== search) return
   setShrinkState(seed, reply.ok ? { state: 'done', ...reply.answer } : { state: 'failed', why: String(reply.answer) })
 }

@@ -24,7 +24,7 @@ import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Unbroken } from '../../../widgets/Unbroken.tsx'
-import { useWorkerAnswer } from './useWorkerAnswer.ts'
+import { useWorkerAnswer } from '../../../widgets/useWorkerAnswer.ts'
 import { fixText } from './displayText.ts'
 import styles from './why.module.css'
 

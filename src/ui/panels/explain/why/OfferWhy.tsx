@@ -12,7 +12,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName, shortOffer } from '../../../widgets/names.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { Table } from '../../../widgets/Table.tsx'
-import { useWorkerAnswer } from './useWorkerAnswer.ts'
+import { useWorkerAnswer } from '../../../widgets/useWorkerAnswer.ts'
 import { CappedList } from './Checks.tsx'
 import styles from './why.module.css'
 

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { TraceStore } from '#model/trace/store.ts'
-import { act, cleanup, renderHook } from '@testing-library/react'
+import { cleanup, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, expect, it } from 'vitest'
 import { AppContext } from '../../../widgets/context.ts'
 import { useChart } from './useChart.ts'
@@ -9,25 +9,25 @@ const ANSWERED = { ok: true, answer: { states: [] } }
 
 afterEach(cleanup)
 
-async function renderChart(machineId, reply) {
+/** The worker gives these replies in turn, and then none. */
+function renderChart(...replies) {
   const scenario = { agents: [], frameworks: [] }
   const session = { current: 'b0', branches: { b0: { trace: new TraceStore(), scenario } } }
-  const app = { store: { getState: () => session }, client: { ask: () => Promise.resolve(reply) } }
+  const workers = { ask: async () => replies.shift() ?? new Promise(() => {}), knownReply: () => undefined }
+  const app = { store: { getState: () => session }, workers }
   const wrapper = ({ children }) => <AppContext value={app}>{children}</AppContext>
-  const hook = renderHook(() => useChart(machineId), { wrapper })
-  await act(() => Promise.resolve())
-  return { ...hook, scenario }
+  return { ...renderHook(() => useChart('batch'), { wrapper }), scenario }
 }
 
-it('asks again after a failed reply', async () => {
-  expect((await renderChart('retried', { ok: false })).result.current).toBeNull()
-  expect((await renderChart('retried', ANSWERED)).result.current).toBe(ANSWERED.answer)
+it('has no chart after a failed reply', async () => {
+  const { result } = renderChart({ ok: false })
+  await waitFor(() => expect(result.current).toBeNull())
 })
 
-it('keeps a cached chart in view when the question changes', async () => {
-  await renderChart('cached', ANSWERED)
-  const { result, rerender, scenario } = await renderChart('cached', new Promise(() => {}))
-  scenario.frameworks.push({ id: 'cached', kind: 'batch' })
+it('keeps a chart in view when the question changes', async () => {
+  const { result, rerender, scenario } = renderChart(ANSWERED)
+  await waitFor(() => expect(result.current).toBe(ANSWERED.answer))
+  scenario.frameworks.push({ id: 'batch', kind: 'batch' })
   rerender()
   expect(result.current).toBe(ANSWERED.answer)
 })

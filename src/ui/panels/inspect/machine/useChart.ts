@@ -9,6 +9,7 @@ import { currentBranch, type Session } from '#store/session/session.ts'
 import { useEffect } from 'react'
 import { useApp } from '../../../widgets/context.ts'
 import { useKeyedState } from '../../../widgets/useKeyedState.ts'
+import { useWorkerAnswer } from '../../../widgets/useWorkerAnswer.ts'
 
 /** Number of transitions sent with the question: the newest suffice to identify the kind of machine. */
 const MAX_SEEN = 60
@@ -25,26 +26,14 @@ function questionOf(session: Session, of: string): ChartQuestion {
   return { kind: 'chart', of, role, framework, states, events }
 }
 
-/** By the question as JSON, which also serves as the effect's dependency. */
-const CHART_CACHE = new Map<string, Chart | null>()
-
 /** The chart of a component; undefined while it is loading, null if there is none. */
 export function useChart(of: string): Chart | null | undefined {
-  const { store, client } = useApp()
-  const key = JSON.stringify(questionOf(store.getState(), of))
+  const request = useWorkerAnswer(questionOf(useApp().store.getState(), of))
+  const chart = request.state === 'answered' ? request.answer : request.state === 'failed' ? null : undefined
   const [last, setLast] = useKeyedState<Chart | null>(of) // Undefined again when `of` changes.
   useEffect(() => {
-    const cached = CHART_CACHE.get(key)
-    if (cached !== undefined) {
-      setLast(cached)
-      return
-    }
-    void client.ask(JSON.parse(key) as ChartQuestion).then((reply) => {
-      const chart = reply.ok ? reply.answer : null
-      if (reply.ok) CHART_CACHE.set(key, chart)
-      setLast(chart)
-    })
-  }, [client, key, setLast])
+    if (chart !== undefined) setLast(chart)
+  }, [chart, setLast])
   // A machine's question changes as its run grows; its chart stays in view until the new answer is there.
-  return CHART_CACHE.has(key) ? CHART_CACHE.get(key) : last
+  return chart === undefined ? last : chart
 }

@@ -4,7 +4,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { useMemo } from 'react'
 import { useBranch } from '../../../widgets/context.ts'
-import { type WorkerAnswer, useWorkerAnswer } from '../../explain/why/useWorkerAnswer.ts'
+import { type WorkerAnswer, useWorkerAnswer } from '../../../widgets/useWorkerAnswer.ts'
 
 /** Drops `untilMs`, which the judge ignores, so that extending the run does not trigger a new verdict. */
 function endlessText(document: ScenarioDocument): string {

@@ -12,19 +12,20 @@ import { useApp, useBranch } from '../../../widgets/context.ts'
 /** Virtual ms after the cursor that are searched for decisions. */
 const AHEAD_MS = 60_000
 
-async function decisionsOf({ store, client }: App): Promise<readonly Decision[]> {
+async function decisionsOf({ store, workers }: App, signal: AbortSignal): Promise<readonly Decision[]> {
   const session = store.getState()
   const text = printScenario(currentBranch(session).document)
-  const reply = await client.ask({ kind: 'decisions', text, at: Math.floor(session.cursor.at) + AHEAD_MS })
+  const at = Math.floor(session.cursor.at) + AHEAD_MS
+  const reply = await workers.ask({ kind: 'decisions', text, at }, { signal })
   return reply.ok ? reply.answer : []
 }
 
 /** Waits for the scenario to open, finds a decision, and waits until the page's trace contains it. */
-async function findDecision(app: App, matches: (decision: Decision) => boolean): Promise<Decision | null> {
+async function findDecision(app: App, matches: (decision: Decision) => boolean, signal: AbortSignal): Promise<Decision | null> {
   const { writer } = app.opener
   await waitUntilOpen(writer)
   const { lifetime } = writer.session
-  const decision = (await decisionsOf(app)).find(matches)
+  const decision = (await decisionsOf(app, signal)).find(matches)
   if (!decision) return null
   const { ordinal } = decision
   const until = (branch: Branch): boolean => isSimulatedPast(branch, branch.trace.at[ordinal] as number)
@@ -36,15 +37,13 @@ export function useFirstDecision(matches: (decision: Decision) => boolean): Deci
   const app = useApp()
   const [found, setFound] = useState<Decision | null>()
   useEffect(() => {
-    let isCancelled = false
-    void findDecision(app, matches).then((decision) => {
-      if (isCancelled) return
+    const controller = new AbortController()
+    void findDecision(app, matches, controller.signal).then((decision) => {
+      if (controller.signal.aborted) return
       if (decision) app.playback.jumpToRecord(decision.ordinal - 1)
       setFound(decision)
     })
-    return () => {
-      isCancelled = true
-    }
+    return () => controller.abort()
   }, [app, matches])
   return found
 }

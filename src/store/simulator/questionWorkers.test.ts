@@ -1,0 +1,99 @@
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import type { ToWorker } from '#model/protocol.ts'
+import type { Question } from '#model/questions.ts'
+import { asWorker, FakeWorker, type Behaviour } from './sweeping.fixture.ts'
+import { QuestionWorkers } from './questionWorkers.ts'
+import { workerCountFor } from './sweeping.ts'
+
+const CHART: Question<'chart'> = {
+  kind: 'chart',
+  of: 'master',
+  role: 'master',
+  framework: null,
+  states: [],
+  events: [],
+}
+
+const AGENT_CHART = { ...CHART, of: 'agent-1', role: 'agent' }
+
+/** `behaviours[n]` configures the n-th worker. */
+function setUp(...behaviours: Behaviour[]) {
+  vi.useFakeTimers()
+  const made: FakeWorker[] = []
+  const workers = new QuestionWorkers(() => {
+    made.push(new FakeWorker(behaviours[made.length]))
+    return asWorker(made.at(-1))
+  })
+  const ask = (question: Question, { signal } = new AbortController()) => workers.ask(question, { signal })
+  const answer = async (question: Question, waitMs = 10) =>
+    (await Promise.all([ask(question), vi.advanceTimersByTimeAsync(waitMs)]))[0]
+  return { ask, answer, made, ended: () => made.map(({ ended }) => ended) }
+}
+
+afterEach(() => vi.useRealTimers())
+
+describe('asking a worker', () => {
+  it('uses one worker for questions in a row, and ends it when it is idle', async () => {
+    const { answer, ended } = setUp()
+    expect([await answer(CHART), await answer(AGENT_CHART)]).toMatchObject([{ ok: true }, { ok: true }])
+    expect(ended()).toEqual([false])
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(ended()).toEqual([true])
+  })
+
+  it('does not let one question wait for another', async () => {
+    const { ask, answer } = setUp({ mute: true })
+    void ask(CHART)
+    expect(await answer(AGENT_CHART)).toMatchObject({ ok: true })
+  })
+
+  it('remembers an answer, but no failure', async () => {
+    const { answer, made } = setUp()
+    const first = await answer(CHART)
+    const posted = vi.spyOn(made[0], 'postMessage')
+    expect(await answer({ ...CHART })).toBe(first)
+    await answer({ kind: 'decisions', text: '' })
+    await answer({ kind: 'decisions', text: '' })
+    expect(posted).toHaveBeenCalledTimes(2)
+  })
+
+  it('cancels an aborted question, and does not take its late answer for that of the next', async () => {
+    const { ask, answer, made } = setUp()
+    const controller = new AbortController()
+    const aborted = ask(CHART, controller)
+    const posted = vi.spyOn(made[0], 'postMessage')
+    controller.abort()
+    expect(await aborted).toMatchObject({ ok: false })
+    expect(posted).toHaveBeenCalledWith({ type: 'cancel', n: 1 })
+    expect(await answer({ kind: 'decisions', text: '' })).toMatchObject({ ok: false, n: 2 })
+    expect(await ask(CHART, controller)).toMatchObject({ ok: false })
+    expect(made).toHaveLength(1)
+  })
+
+  it('replaces a worker that crashes or hangs, and retries its question', async () => {
+    for (const behaviour of [{ dies: () => true }, { mute: true }]) {
+      const { answer, ended } = setUp(behaviour)
+      expect(await answer(CHART, 'mute' in behaviour ? 40_000 : 10)).toMatchObject({ ok: true })
+      expect(ended()).toEqual([true, false])
+    }
+  })
+
+  it('gives up a question that crashes two workers, and answers the next', async () => {
+    const dies = (message: ToWorker) => message.type === 'ask' && message.question.kind === 'decisions'
+    const { answer } = setUp({ dies }, { dies }, { dies })
+    const replies = [await answer({ kind: 'decisions', text: '' }), await answer(CHART)]
+    expect(replies).toMatchObject([{ ok: false }, { ok: true }])
+  })
+
+  it('does not use a worker that has failed while it was idle', async () => {
+    const { answer, made, ended } = setUp()
+    await answer(CHART)
+    made[0]?.onerror?.()
+    await answer(AGENT_CHART)
+    expect(ended()).toEqual([true, false])
+  })
+})
+
+it('gives a sweep one worker less than the machine has cores, and at most eight', () => {
+  expect([undefined, 1, 2, 4, 64].map(workerCountFor)).toEqual([1, 1, 1, 3, 8])
+})
