@@ -1,7 +1,9 @@
 /** Finds out whether the cluster refused an action: it was not possible, or its request got an error response. */
 import { type ActionRefusal, whyImpossibleAt } from '#model/errors/refusal.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { actionIndexesByRecord } from './actionRecords.ts'
 
 export interface Refusal {
   /** HTTP status of the response; null if the action was not possible. */
@@ -41,12 +43,24 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
   return null
 }
 
-/** The refusal of the last action of a kind at a time; null if it was carried out, or is not in the trace. */
-export function refusalOfAction(trace: TraceStore, name: string, atMs: number): Refusal | null {
-  let ordinal = trace.ordinalAt(atMs)
-  const isAction = (i: number): boolean => trace.typeOf(i) === 'action' && trace.nameAt(i) === name
-  while (trace.at[ordinal] === atMs && !isAction(ordinal)) ordinal -= 1
-  if (trace.at[ordinal] !== atMs) return null
-  const impossible = whyImpossibleAt(trace, ordinal)
-  return impossible === null ? errorResponse(trace, ordinal) : { status: null, reasons: [impossible] }
+/** The refusals of a document's actions up to a time, by the action's index. */
+export function refusalsOf(trace: TraceStore, document: ScenarioDocument, untilMs = Infinity): ReadonlyMap<number, Refusal> {
+  const refusals = new Map<number, Refusal>()
+  for (const [record, index] of actionIndexesByRecord(trace, document, untilMs)) {
+    const refusal = refusalAt(trace, record)
+    if (refusal) refusals.set(index, refusal)
+  }
+  return refusals
+}
+
+/** The refusal of the action that was last added to a document; null if it was carried out, or is not in the trace. */
+export function refusalOfNewestAction(trace: TraceStore, document: ScenarioDocument): Refusal | null {
+  const newest = (document.actions?.length ?? 0) - 1
+  const [record] = [...actionIndexesByRecord(trace, document)].findLast(([, index]) => index === newest) ?? []
+  return record === undefined ? null : refusalAt(trace, record)
+}
+
+function refusalAt(trace: TraceStore, record: number): Refusal | null {
+  const impossible = whyImpossibleAt(trace, record)
+  return impossible === null ? errorResponse(trace, record) : { status: null, reasons: [impossible] }
 }

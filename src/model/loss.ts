@@ -1,17 +1,17 @@
 /** The question "what if this message were lost?" and its answer (docs/lost-messages.md). Times are virtual ms. */
 import type { Findings } from './explanation.ts'
-import type { ActionOf } from './scenario/types.ts'
+import type { Action, ActionOf } from './scenario/types.ts'
 
 /** How long after a loss we wait for the launch. */
 export const LOSS_HORIZON_MS = 3_600_000
 /** A smaller delay counts as on time: it comes from the random latencies of the other messages. */
 export const JITTER_MS = 100
 
-/** The action that loses a message, at the time at which it is sent. */
-export type Loss = ActionOf<'loseMessage'> & { readonly name: string; readonly to: string }
+/** The action that loses a message by its id, at the time at which it is sent. */
+export type Loss = ActionOf<'loseMessage'> & { readonly message: string; readonly name: string; readonly to: string }
 
 /** The actions of the run in which the message is lost: those up to its sending, and the loss. */
-export function actionsWithLoss<A extends { readonly atMs?: number }>(actions: readonly A[], loss: Loss): (A | Loss)[] {
+export function actionsWithLoss(actions: readonly Action[], loss: ActionOf<'loseMessage'>): readonly Action[] {
   return [...actions.filter(({ atMs = 0 }) => atMs <= loss.atMs), loss]
 }
 

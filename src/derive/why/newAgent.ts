@@ -6,7 +6,7 @@ import { type PreparedConstraint, fieldAttribute, type Site } from '#model/marat
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { FixKind, FixFacts } from '#model/fixes.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
-import { expandedIds } from '#model/scenario/agent.ts'
+import { expandAgent, expandedIds } from '#model/scenario/agent.ts'
 import type { AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { AgentSpec, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
@@ -50,9 +50,9 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
   if (valueCounts.size > 0)
     return differingAgents({ ...shortage, demand: demandPerAgent }, valueCounts, count, scenario)
   const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
-  for (const agentDocument of document.agents) {
-    // An entry with a `count` expands to the agents `<id>-1`, `<id>-2` and so on.
-    const existing = specs.get(agentDocument.id) ?? specs.get(`${agentDocument.id}-1`)
+  for (const entry of document.agents) {
+    const [agentDocument = entry] = expandAgent(entry)
+    const existing = specs.get(agentDocument.id)
     if (!existing || !copyFits(shortage, demandPerAgent, existing, scenario)) continue
     const agent = { id: nextAgentId(scenario, count), ...(count !== 1 && { count }), ...copyableFields(agentDocument) }
     return { agents: [agent], does: 'addAgentLike', facts: { agent: existing.id, count } }

@@ -66,7 +66,16 @@ const reservation = { agent, role: required(reservableRole()), resources: requir
 /** An executor as `ID@AGENT`. */
 const executor = required(text('executor', 400, (id) => (/^.+@[^@]+$/.test(id) ? null : coded('badExecutor'))))
 /** Id of a message, `SENDER#n`. */
-const message = required(text('messageId', 400, (id) => (/^.+#\d+$/.test(id) ? null : coded('badMessageId'))))
+const message = optional(text('messageId', 400, (id) => (/^.+#\d+$/.test(id) ? null : coded('badMessageId'))))
+
+/** One message, by its id or by a pattern (`messagePattern.ts`). */
+const oneMessage = {
+  message,
+  name,
+  from: optional(nonEmptyText('componentId')),
+  to: optional(nonEmptyText('componentId')),
+  nth: withDefault(integer(1), 1),
+}
 
 /** An action on a framework of one of these kinds. */
 function frameworkAction<K>(
@@ -174,9 +183,8 @@ const TABLE = {
   loseNext: { keys: { from: component, to: component, name, count: withDefault(integer(1, 1_000_000), 1) } },
   duplicateNext: { keys: { from: component, to: component, name, count: withDefault(integer(1, 1_000_000), 1) } },
   delayNext: { keys: { from: component, to: component, name, byMs: required(ms()) } },
-  /** An earlier edit can give the id to another message. `name` and `to` keep that one from being lost. */
-  loseMessage: { keys: { message, name, to: optional(nonEmptyText('componentId')) } },
-  deliverAt: { keys: { message, deliverMs: required(ms()) } },
+  loseMessage: { keys: oneMessage },
+  deliverAt: { keys: { ...oneMessage, deliverMs: required(ms()) } },
 }
 
 export const ACTIONS: Readonly<Record<ActionName, ActionEntry>> = TABLE

@@ -59,6 +59,10 @@ export const ABOUT: Readonly<Record<string, string>> = {
   agents: 'The agents of the cluster.',
   'agent.id': 'Name of the agent; with `count`, the beginning of the names.',
   'agent.count': 'Number of equal agents: id-1, id-2, …',
+  'agent.overrides':
+    'Agents of the group that differ, by their number: `{ "3": { "resources": "cpus:8;mem:4096" } }` resizes id-3. null leaves an agent out. The others keep their ids and their order.',
+  'agent.overrides.resources': "Replaces all of the group's resources.",
+  'agent.overrides.attributes': "Replaces all of the group's attributes.",
   'agent.resources':
     'Such as "cpus:4;mem:4096;disk:10240;ports:[31000-32000]". "(role)" after a name reserves the resource.',
   'agent.attributes': 'Attributes, for constraints.',

@@ -2,14 +2,14 @@
 import { must } from '#base/assert.ts'
 import { platform } from '#base/platform.ts'
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../actions/actions.ts'
-import { AGENT, type ParsedAgent, agentSpecs, expandedIds } from './agent.ts'
+import { AGENT, type ParsedAgent, expandAgent } from './agent.ts'
 import { TASKS } from './framework.ts'
 import { read } from './read.ts'
 import { repetitions } from './repeats.ts'
 import { type ObjectSpec, constant, ms, required, object, withDefault, variants } from './shape.ts'
 import type { Action, ActionOf, AgentSpec, TaskSpec } from './types.ts'
 
-/** An action on one message names it by its id, so that `atMs`, the time from which it applies, is optional. */
+/** An action on one message waits for it, so that `atMs`, the time from which it applies, is optional. */
 function spec(action: ActionName): ObjectSpec {
   const atMs = action === 'deliverAt' || action === 'loseMessage' ? withDefault(ms(), 0) : required(ms())
   return object({ atMs, do: required(constant(action)), ...ACTIONS[action].keys })
@@ -27,8 +27,7 @@ export function expandAction(action: Action): readonly Action[] {
     return repetitions(first, repeats)
   }
   if (action.do !== 'addAgent' || action.agent.count === undefined) return [action]
-  const { count, ...agent } = action.agent
-  return expandedIds(agent.id, count).map((id) => ({ ...action, agent: { ...agent, id } }))
+  return expandAgent(action.agent).map((agent) => ({ ...action, agent }))
 }
 
 /** Moves a query from the path of a `request` to its `query`, whose own entries win. Other actions stay the same. */
@@ -42,7 +41,7 @@ export function withQueryOutOfPath(action: Action): Action {
 /** Agent of an `addAgent`, with defaults. Only for actions of a parsed scenario. */
 export function addedAgent(action: ActionOf<'addAgent'>): AgentSpec {
   const agent = read<ParsedAgent>(AGENT, action.agent, /* path */ '', /* issues */ [])
-  return must(agentSpecs(agent)[0], 'an added agent is one agent')
+  return must(expandAgent(agent)[0], 'an added agent is one agent')
 }
 
 /** Tasks of a `submitTasks`, with defaults. Only for actions of a parsed scenario. */

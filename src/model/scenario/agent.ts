@@ -9,6 +9,7 @@ import {
   boolean,
   choice,
   list,
+  map,
   optional,
   ms,
   required,
@@ -88,9 +89,14 @@ export const RUNNING_TASK = object({
   image: withDefault(nullable(text('imageName', 500)), null),
 })
 
+/** What one agent of a group has instead of the group's values. */
+const OVERRIDE = object({ resources: optional(agentResources()), attributes: optional(attributes()) })
+const agentNumber = () => text('id', 10, (key) => (/^[1-9]\d*$/.test(key) ? null : coded('badAgentNumber')))
+
 export const AGENT = object({
   id: required(componentId()),
   count: optional(integer(1, MAX_AGENTS)),
+  overrides: optional(map(agentNumber(), nullable(OVERRIDE), MAX_AGENTS)),
   resources: withDefault(agentResources(), DEFAULT_AGENT_RESOURCES),
   attributes: withDefault(attributes(), {}),
   domain: withDefault(nullable(domain()), null),
@@ -107,13 +113,29 @@ export const AGENT = object({
   tasks: withDefault(list(RUNNING_TASK, MAX_RUNNING), []),
 })
 export type ParsedAgent = Parsed<typeof AGENT>
-export type AgentSpec = Omit<ParsedAgent, 'count'>
+export type AgentSpec = Omit<ParsedAgent, 'count' | 'overrides'>
 
 /** Ids of the agents for which one entry of `agents` stands: `node` with count 3 gives `node-1`, `node-2`, `node-3`. */
 export function expandedIds(id: string, count: number | undefined): readonly string[] {
   return count === undefined ? [id] : Array.from({ length: count }, (_, i) => `${id}-${i + 1}`)
 }
 
-export function agentSpecs({ count, ...agent }: ParsedAgent): readonly AgentSpec[] {
-  return expandedIds(agent.id, count).map((id) => ({ ...agent, id }))
+interface Group {
+  readonly id: string
+  readonly count?: number | undefined
+  readonly overrides?: Readonly<Record<string, unknown>> | undefined
+}
+
+/** Like `expandedIds`, without the agents that `overrides` leaves out. */
+export function agentIdsOf({ id, count, overrides }: Group): readonly string[] {
+  return expandedIds(id, count).filter((_, i) => count === undefined || overrides?.[i + 1] !== null)
+}
+
+/** The single agents for which an entry stands, as written or as parsed. */
+export function expandAgent<A extends Group>({ count, overrides, ...agent }: A): readonly Omit<A, 'count' | 'overrides'>[] {
+  if (count === undefined) return [agent]
+  return expandedIds(agent.id, count).flatMap((id, i) => {
+    const own = overrides?.[i + 1] as object | null | undefined
+    return own === null ? [] : { ...agent, id, ...own }
+  })
 }

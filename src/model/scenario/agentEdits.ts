@@ -1,11 +1,12 @@
 /**
- * Edits one agent of a scenario document, whether `agents` lists it or an `addAgent` adds it. A counted group is split,
- * so that all agents keep their ids and their order. For `node-3`:
+ * Edits one agent of a scenario document, whether `agents` lists it or an `addAgent` adds it. In a counted group, only
+ * what differs is written. For `node-3`:
  *
- *     { id: 'node', count: 4 }   →   { id: 'node', count: 2 }, { id: 'node-3', …changes }, { id: 'node-4' }
+ *     { id: 'node', count: 4 }   →   { id: 'node', count: 4, overrides: { 3: { resources: 'cpus:8' } } }
  */
+import { sameJson } from '#base/json.ts'
 import { formatResources } from '../resources.ts'
-import { DEFAULT_AGENT_RESOURCES, expandedIds } from './agent.ts'
+import { agentIdsOf, DEFAULT_AGENT_RESOURCES, expandAgent } from './agent.ts'
 import type { Action, AgentDocument, ScenarioDocument } from './document.ts'
 import { parseAgentResources, withExplicitPorts } from './leaves.ts'
 
@@ -19,26 +20,43 @@ export function findAgent({ agents, actions = [] }: ScenarioDocument, id: string
   const found = [
     ...agents.map((agent) => ({ agent, startsAtMs: agent.startAtMs ?? 0 })),
     ...actions.flatMap((action) => (action.do === 'addAgent' ? { agent: action.agent, startsAtMs: action.atMs } : [])),
-  ].find(({ agent }) => expandedIds(agent.id, agent.count).includes(id))
-  if (!found) return null
-  const { count: _count, ...agent } = found.agent
-  return { ...found, agent: { ...agent, id } }
+  ].find(({ agent }) => agentIdsOf(agent).includes(id))
+  const agent = found && expandAgent(found.agent).find((one) => one.id === id)
+  return agent ? { ...found, agent } : null
 }
 
-/** Replaces an agent; null removes it, and leaves what refers to it to `withoutOrphans`. */
-export function withAgent(document: ScenarioDocument, id: string, replacement: AgentDocument | null): ScenarioDocument {
-  const split = ({ count, ...group }: AgentDocument): readonly AgentDocument[] | null => {
-    const ids = expandedIds(group.id, count)
-    const index = ids.indexOf(id)
-    if (index < 0) return null
-    const singles = (names: readonly string[]) => names.map((name) => ({ ...group, id: name }))
-    const earlier = index > 1 ? [{ ...group, count: index }] : singles(ids.slice(0, index))
-    return [...earlier, ...(replacement ? [replacement] : []), ...singles(ids.slice(index + 1))]
+type Changes = Pick<AgentDocument, 'resources' | 'attributes'>
+
+/** The values of `changed` that mean something else than those of `entry`, however they are spelled. */
+function differences(entry: AgentDocument, changed: AgentDocument): Changes {
+  const [before, after] = [resourceValues(entry), resourceValues(changed)]
+  const hasSameResources = before.size === after.size && [...before].every(([key, value]) => after.get(key) === value)
+  const { resources = DEFAULT_AGENT_RESOURCES, attributes = {} } = changed
+  return {
+    ...(!hasSameResources && { resources }),
+    ...(!sameJson(entry.attributes ?? {}, attributes) && { attributes }),
   }
+}
+
+/** Empty if no agent of the entry is left. */
+function changedEntry(entry: AgentDocument, id: string, changed: AgentDocument | null): readonly AgentDocument[] {
+  const changes = changed && differences(entry, changed)
+  const isSame = sameJson(changes, {})
+  if (entry.count === undefined) return changed ? [isSame ? entry : changed] : []
+  const number = id.slice(entry.id.length + 1)
+  const { overrides: { [number]: _former, ...others } = {}, ...group } = entry
+  const overrides = isSame ? others : { ...others, [number]: changes }
+  const result = Object.keys(overrides).length > 0 ? { ...group, overrides } : group
+  return agentIdsOf(result).length > 0 ? [result] : []
+}
+
+/** Gives an agent other resources or attributes; null removes it, and leaves what refers to it to `withoutOrphans`. */
+export function withAgent(document: ScenarioDocument, id: string, changed: AgentDocument | null): ScenarioDocument {
+  const edited = (entry: AgentDocument) => (agentIdsOf(entry).includes(id) ? changedEntry(entry, id, changed) : null)
   const actions = document.actions?.flatMap((action): Action | readonly Action[] =>
-    action.do === 'addAgent' ? (split(action.agent)?.map((agent) => ({ ...action, agent })) ?? action) : action,
+    action.do === 'addAgent' ? (edited(action.agent)?.map((agent) => ({ ...action, agent })) ?? action) : action,
   )
-  return { ...document, agents: document.agents.flatMap((entry) => split(entry) ?? entry), ...(actions && { actions }) }
+  return { ...document, agents: document.agents.flatMap((entry) => edited(entry) ?? entry), ...(actions && { actions }) }
 }
 
 /** An agent's resources as texts: `cpus` → `4`, `mem(prod)` → `512`, `ports` → `[31000-32000]`. */
@@ -53,7 +71,11 @@ export function withResource(agent: AgentDocument, key: string, value: string): 
   const entries = [...new Map(resourceValues(agent)).set(key, value)].filter(
     ([, text]) => text !== '0' && text !== '[]',
   )
-  return { ...agent, resources: withExplicitPorts(entries.map((entry) => entry.join(':')).join(';')) }
+  const changed = { ...agent, resources: withExplicitPorts(entries.map((entry) => entry.join(':')).join(';')) }
+  // The default ports are spelled out only where they were before, so that setting a value back restores the text.
+  const shorter = { ...agent, resources: changed.resources.replace(/;?ports:\[[^\]]*\]/, '') }
+  const hadPorts = (agent.resources ?? DEFAULT_AGENT_RESOURCES).includes('ports')
+  return !hadPorts && differences(shorter, changed).resources === undefined ? shorter : changed
 }
 
 export function attributesText({ attributes = {} }: AgentDocument): string {

@@ -3,10 +3,12 @@
  * limits for sums. They read the raw document, so that an invalid value does not cause a second issue.
  * An issue is an error with its path. `report` adds one to `issues`, and does nothing if the error is null.
  */
-import { asList, asText, fieldOf, type Fields, isPlainObject, listOf } from '#base/json.ts'
+import { asList, asObject, asText, fieldOf, type Fields, isPlainObject, listOf } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTIONS, type ActionName } from '../actions/actions.ts'
-import { MAX_AGENTS, expandedIds } from './agent.ts'
+import { actsOnOneMessage } from '../actions/messagePattern.ts'
+import { ownerOf } from '../roles.ts'
+import { MAX_AGENTS, agentIdsOf } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'
 import { RESERVED_IDS } from './leaves.ts'
 import { childPath, type Issues, report } from './read.ts'
@@ -98,7 +100,7 @@ function collectAgents(entries: readonly AgentEntry[], pathsById: PathsById, iss
     }
     const entryId = textOf(entry, 'id')
     if (entryId === undefined) continue
-    const ids = expandedIds(entryId, countOf(entry))
+    const ids = agentIdsOf({ id: entryId, count: countOf(entry), overrides: asObject(fieldOf(entry, 'overrides')) ?? {} })
     claimIds(ids, path, pathsById, issues)
     for (const id of ids) if (!agents.has(id)) agents.set(id, fromMs)
   }
@@ -193,7 +195,9 @@ function checkAction(action: unknown, path: string, known: KnownIds, issues: Iss
   }
   for (const key of ['from', 'to']) {
     const id = textOf(action, key)
-    if (id) report(issues, childPath(path, key), componentError(id, known))
+    // A child machine, such as `master/offer:O7`, can send a message too.
+    const component = id && actsOnOneMessage({ do: name }) ? (ownerOf(id) ?? id) : id
+    if (component) report(issues, childPath(path, key), componentError(component, known))
   }
 }
 

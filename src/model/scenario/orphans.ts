@@ -8,7 +8,7 @@ import { listDefinitions } from '../import/members.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import { agentOf, baseComponentOf } from '../roles.ts'
-import { expandedIds } from './agent.ts'
+import { agentIdsOf } from './agent.ts'
 import { checkAcrossEntries } from './checks.ts'
 import type { Action, AgentDocument, ScenarioDocument } from './document.ts'
 import type { Issues } from './read.ts'
@@ -57,8 +57,7 @@ export function withoutOrphans(document: ScenarioDocument): Pruned {
 }
 
 const appKey = (id: unknown): string => `app ${canonicalPath(String(id))}`
-const agentKeys = ({ id, count }: AgentDocument): readonly string[] =>
-  expandedIds(id, count).map((one) => `host ${one}`)
+const agentKeys = (agent: AgentDocument): readonly string[] => agentIdsOf(agent).map((one) => `host ${one}`)
 const hostKey = (component: string): string => `host ${agentOf(component) ?? baseComponentOf(component)}`
 
 function subjectsCreatedBy(action: Action): readonly string[] {
@@ -74,7 +73,7 @@ function subjectsNeededBy(action: Action): readonly string[] {
   if (action.do === 'updateApp') return [appKey(action.app['id'])]
   if (action.do === 'setWeight' || action.do === 'setQuota') return [`role ${action.role}`]
   if (action.do === 'closeConnection') return [action.of, action.peer].map(hostKey)
-  if ('message' in action) return [hostKey(String(action.message).replace(/#\d+$/, ''))]
+  if (typeof action['message'] === 'string') return [hostKey(action['message'].replace(/#\d+$/, ''))]
   if ('task' in action)
     return [
       appKey(

@@ -4,7 +4,7 @@ import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { jsonSyntaxError } from '#base/jsonSyntax.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTION, expandAction, withQueryOutOfPath } from './action.ts'
-import { agentSpecs } from './agent.ts'
+import { expandAgent } from './agent.ts'
 import { canonical } from './canonical.ts'
 import { checkAcrossEntries } from './checks.ts'
 import type { Action, ScenarioDocument } from './document.ts'
@@ -95,7 +95,7 @@ function scenarioOf(parsed: ScenarioRead, documentActions: readonly Action[]): S
   return withIdsForPreexistingState({
     ...parsed,
     roles: Object.fromEntries(roles),
-    agents: parsed.agents.flatMap(agentSpecs),
+    agents: parsed.agents.flatMap(expandAgent),
     frameworks: parsed.frameworks.map(frameworkSpec),
     actions: actions.sort((a, b) => a.atMs - b.atMs),
   })

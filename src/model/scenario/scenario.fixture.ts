@@ -71,6 +71,7 @@ function agent(id: string): fc.Arbitrary<AgentDocument> {
     imagePullMs: span,
     fetchMs: span,
     count: fc.integer({ min: 1, max: 4 }),
+    overrides: fc.dictionary(fc.constantFrom('1', '2', '9'), loose({ resources })),
     flags: loose({
       registrationBackoffFactorMs: ms,
       executorShutdownGracePeriodMs: ms,

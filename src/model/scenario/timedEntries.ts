@@ -29,18 +29,27 @@ export function timedEntries(document: ScenarioDocument): readonly TimedEntry[] 
   ].sort((a, b) => timeOfEntry(document, a) - timeOfEntry(document, b))
 }
 
-/** For each action of the parsed scenario, which are expanded and sorted, its index in the document. */
-export function documentIndexes({ actions = [] }: ScenarioDocument): readonly number[] {
+/** For each action of the parsed scenario, which are expanded and sorted, its time and its index in the document. */
+export function expandedTimes({ actions = [] }: ScenarioDocument): readonly { atMs: number; index: number }[] {
   return actions
     .flatMap((action, index) =>
       expandAction({ ...action, atMs: action.atMs ?? 0 }).map(({ atMs }) => ({ atMs, index })),
     )
     .sort((a, b) => a.atMs - b.atMs)
-    .map(({ index }) => index)
+}
+
+export function documentIndexes(document: ScenarioDocument): readonly number[] {
+  return expandedTimes(document).map(({ index }) => index)
 }
 
 export function withActionAt(document: ScenarioDocument, index: number, action: Action): ScenarioDocument {
   return { ...document, actions: (document.actions ?? []).with(index, action) }
+}
+
+/** A changed arrival keeps its distance from the action. */
+export function movedAction(action: Action, atMs: number): Action {
+  if (action.do !== 'deliverAt') return { ...action, atMs }
+  return { ...action, atMs, deliverMs: Math.max(atMs, action.deliverMs + atMs - (action.atMs ?? 0)) }
 }
 
 export function withEntryMoved(
@@ -51,7 +60,7 @@ export function withEntryMoved(
   const { actions = [], frameworks, untilMs } = document
   const end = typeof untilMs === 'number' && atMs >= untilMs ? { untilMs: atMs + AFTERMATH_MS } : {}
   if (list === 'actions')
-    return { ...document, ...end, actions: actions.map((one, i) => (i === index ? { ...one, atMs } : one)) }
+    return { ...document, ...end, actions: actions.map((one, i) => (i === index ? movedAction(one, atMs) : one)) }
   return {
     ...document,
     ...end,

@@ -1,5 +1,6 @@
 /** Checks that the keys of each agent, framework, role or action of a scenario are consistent with each other. */
 import { asList, asObject, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
+import { actsOnOneMessage } from '../actions/messagePattern.ts'
 import { coded } from '../errors/coded.ts'
 import { checkInitialResources } from './preexistingState.ts'
 import { parseQuantities } from './leaves.ts'
@@ -74,6 +75,13 @@ function checkFramework(entry: unknown, path: string, issues: Issues): void {
 
 function checkAgent(entry: unknown, path: string, issues: Issues): void {
   if (isPlainObject(entry)) checkInitialResources(entry, path, issues)
+  // The group's reservations must also fit an agent that has another size.
+  for (const [number, own] of Object.entries(objectAt(entry, 'overrides'))) {
+    const [resources, reserved] = [fieldOf(own, 'resources'), fieldOf(entry, 'reserved')]
+    const found: Issues = []
+    if (resources !== undefined) checkInitialResources({ resources, reserved }, path, found)
+    if (found[0]) report(issues, `${childPath(`${path}/overrides`, number)}/resources`, coded('reservedTooMuch'))
+  }
   const { authenticationTimeoutMinMs: low = 5000, authenticationTimeoutMaxMs: high = 60_000 } = objectAt(entry, 'flags')
   if (typeof low === 'number' && typeof high === 'number' && low > high)
     report(issues, `${path}/flags/authenticationTimeoutMinMs`, coded('aboveMaximum', { low, high }))
@@ -102,9 +110,19 @@ function checkInstances(holder: Fields, path: string, issues: Issues): void {
     report(issues, `${path}/instances`, coded('tooManyInstances', { max: MAX_INSTANCES, found: instances }))
 }
 
+/** A message is named by its id or by a pattern. With an id, `loseMessage` also accepts `name` and `to`. */
+function checkMessage(action: Fields, path: string, issues: Issues): void {
+  const isGiven = (key: string): boolean => action[key] !== undefined
+  if (isGiven('message')) {
+    const extra = ['from', 'nth', ...(action['do'] === 'deliverAt' ? ['name', 'to'] : [])].find(isGiven)
+    if (extra) report(issues, `${path}/${extra}`, coded('messageAndPattern'))
+  } else if (!['name', 'from', 'to'].every(isGiven)) report(issues, `${path}/message`, coded('messageOrPattern'))
+}
+
 function checkAction(action: unknown, path: string, issues: Issues): void {
   if (!isPlainObject(action)) return
   if (action['do'] === 'submitTasks') checkTasks(action['tasks'], `${path}/tasks`, issues)
+  if (actsOnOneMessage({ do: action['do'] })) checkMessage(action, path, issues)
   if (action['do'] === 'addAgent') checkAgent(action['agent'], `${path}/agent`, issues)
   if (isPlainObject(action['app'])) checkInstances(action['app'], `${path}/app`, issues)
   const { call, repeats, role, guarantees, limits } = action

@@ -11,7 +11,7 @@
 import { err, ok, type Result } from '#base/result.ts'
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import { applyPatch } from '../patch.ts'
-import { expandedIds } from '../scenario/agent.ts'
+import { agentIdsOf } from '../scenario/agent.ts'
 import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument } from '../scenario/document.ts'
 import { DEFAULT_END_MS } from '../scenario/edit.ts'
 import type { SyntaxCode, SyntaxIssue } from './grammar.ts'
@@ -100,11 +100,14 @@ function withAgents(document: ScenarioDocument, wanted: number): ScenarioDocumen
   let missing = wanted
   const agents: AgentDocument[] = []
   for (const agent of document.agents) {
-    const taken = Math.min(agent.count ?? 1, missing)
-    missing -= taken
-    if (taken > 0) agents.push(agent.count === undefined ? agent : { ...agent, count: taken })
+    const ids = agentIdsOf(agent).slice(0, missing)
+    missing -= ids.length
+    // A group ends at the number of its last agent, and may leave some out before it.
+    const count = Number(ids.at(-1)?.slice(agent.id.length + 1))
+    const isWhole = agent.count === undefined || missing > 0
+    if (ids.length > 0) agents.push(isWhole ? agent : { ...agent, count })
   }
-  const last = document.agents.at(-1)
+  const last = agents.at(-1)
   if (missing === 0 || !last) return { ...document, agents }
   if (last.count !== undefined) {
     const grown = { ...last, count: last.count + missing }
@@ -124,7 +127,7 @@ function withAgents(document: ScenarioDocument, wanted: number): ScenarioDocumen
 function withLosses(document: ScenarioDocument, count: number, _target: unknown, rng: RngState): ScenarioDocument {
   const peers = [
     ...document.frameworks.map(({ id }) => `driver:${id}`),
-    ...document.agents.flatMap((agent) => expandedIds(agent.id, agent.count)),
+    ...document.agents.flatMap((agent) => agentIdsOf(agent)),
   ]
   if (peers.length === 0) return document
   const end = document.untilMs ?? DEFAULT_END_MS

@@ -3,7 +3,7 @@
  * `needs` says that a value has no effect without `key`, and `notWith` that it has none together with `key`.
  */
 import { MESSAGE_ENTRIES } from '../messages/index.ts'
-import { expandedIds } from '../scenario/agent.ts'
+import { agentIdsOf } from '../scenario/agent.ts'
 import { closestName } from '../scenario/closest.ts'
 import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument, TaskDocument } from '../scenario/document.ts'
 import { MAX_MS } from '../scenario/shape.ts'
@@ -82,6 +82,9 @@ function afterEndWarnings(atMs: number | null | undefined, path: string, { endMs
 function* agentWarnings(agent: AgentDocument, path: string, context: Context): Generator<Warning> {
   const { agentId, count = 1, flags } = agent
   yield* notSimulatedWarnings(flags, NOT_SIMULATED.agentFlags, `${path}/flags`)
+  for (const number of Object.keys(agent.overrides ?? {}))
+    if (Number(number) > (agent.count ?? 0))
+      yield warning('needs', `${path}/overrides/${number}`, { key: `count ≥ ${number}` })
   if (typeof agentId !== 'string') return
   if (count > 1 || context.seenAgentIds.has(agentId)) yield warning('sharedAgentId', `${path}/agentId`, { id: agentId })
   context.seenAgentIds.add(agentId)
@@ -162,7 +165,7 @@ function* actionWarnings(action: Action, path: string, context: Context): Genera
 
 function* whitelistWarnings({ document, scenario }: Context): Generator<Warning> {
   const added = (document.actions ?? []).flatMap((action) => (action.do === 'addAgent' ? [action.agent] : []))
-  const addedIds = added.flatMap(({ id, count }) => expandedIds(id, count))
+  const addedIds = added.flatMap(agentIdsOf)
   const ids = new Set([...scenario.agents.map(({ id }) => id), ...addedIds])
   for (const [n, id] of (scenario.master.whitelist ?? []).entries())
     if (!ids.has(id)) yield warning('unknownAgent', `/master/whitelist/${n}`, { id })

@@ -1,6 +1,7 @@
 /** Performs the timed actions of a scenario: writes each to the trace (the run's event log), then applies it. */
 import { type ActionRefusal, englishRefusal, refuse } from '#model/errors/refusal.ts'
 import type { Action } from '#model/scenario/types.ts'
+import { stopAwaiting } from './awaitedMessages.ts'
 import type { ActionApi, ActionDefinition } from './definition.ts'
 import { stepInstance } from './machines.ts'
 import { NETWORK_ACTIONS } from './networkActions.ts'
@@ -61,4 +62,5 @@ export function performAction(sim: Sim, action: Action): void {
   })
   const [definition, target] = definitionOf(sim, action)
   if (refusal === null) definition?.perform(target, action)
+  else stopAwaiting(world)
 }

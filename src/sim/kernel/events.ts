@@ -7,6 +7,7 @@ import { assert } from '#base/assert.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { performAction } from './actions.ts'
+import { awaitMessagesOfInstant } from './awaitedMessages.ts'
 import { fireTimer, stepInstance } from './machines.ts'
 import { handleArrival, finishService } from './network.ts'
 import { startProcess } from './processes.ts'
@@ -33,6 +34,7 @@ export function handleNextEvent(sim: Sim, at: number, firstEntry: QueueEntry | u
   sim.cause = -1
   const action = nextAction(sim)
   if (action !== null && action.atMs <= at) {
+    awaitMessagesOfInstant(sim)
     world.nextActionIndex += 1
     return performAction(sim, action)
   }

@@ -10,6 +10,7 @@
  * has a `cause`, which is the index (ordinal) of the record that led to it.
  */
 import { LOST_BY_ACTION } from '#model/actions/losses.ts'
+import { countAwaited } from './awaitedMessages.ts'
 import { ACCEPT_STEP, launchStepOf } from './launchStep.ts'
 import { stepInstance } from './machines.ts'
 import { enqueueJob, addToQueue, instanceOf, type Sim } from './sim.ts'
@@ -25,6 +26,7 @@ export function sendMessage(sim: Sim, from: Instance, to: string, name: string, 
   counter.count += 1
   const serial = counter.count
   const route = routeOf(sim, from, to, name)
+  if (sim.world.faults.awaited.length > 0) countAwaited(sim, route, serial)
   if (route.isLocal) {
     const at = forcedArrival(sim, from.id, serial) ?? sim.world.now // The scenario may dictate a message's arrival.
     addToQueue(sim.world, recordSent(sim, route, serial, at, body))

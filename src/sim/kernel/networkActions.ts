@@ -3,6 +3,7 @@ import type { NetworkAction } from '#model/actions/descriptions.ts'
 import { isExpectedMessage, LOST_BY_ACTION } from '#model/actions/losses.ts'
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionOf, Span } from '#model/scenario/types.ts'
+import { applyWhenSent, takeMessageId } from './awaitedMessages.ts'
 import type { ActionDefinition, ActionTable } from './definition.ts'
 import { dropFlight } from './network.ts'
 import { hangUp } from './processes.ts'
@@ -34,10 +35,12 @@ function directionsOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): re
 }
 
 function deliverAtRefusal(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): ActionRefusal | null {
-  return deliverMs < sim.world.now ? refuse('arrivalInPast') : arrivedRefusal(sim, message)
+  if (deliverMs < sim.world.now) return refuse('arrivalInPast')
+  return message === undefined ? null : arrivedRefusal(sim, message)
 }
 
 function loseMessageRefusal(sim: Sim, action: ActionOf<'loseMessage'>): ActionRefusal | null {
+  if (action.message === undefined) return null
   const [flight] = findEntries(sim.world.queue, isMessageWithId(action.message))
   if (!flight) return arrivedRefusal(sim, action.message)
   const { name, to, isLocal } = flight.route
@@ -113,9 +116,11 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   loseMessage: {
     whyNot: loseMessageRefusal,
     /** Drops a message in flight, with its duplicate, or remembers the id until the message is sent. */
-    perform: (sim, { message, name, to }) => {
-      const flights = findEntries(sim.world.queue, isMessageWithId(message))
-      if (flights.length === 0) sim.world.faults.losses.push({ message, name, to })
+    perform: (sim, action) => {
+      const message = takeMessageId(sim.world, action)
+      if (message === null) return
+      const flights = findEntries(sim.world.queue, isMessageWithId(message)).filter(({ route }) => !route.isLocal)
+      if (flights.length === 0) applyWhenSent(sim.world, action, message)
       for (const flight of flights) {
         removeEntry(sim.world.queue, flight)
         dropFlight(sim, flight, LOST_BY_ACTION)
@@ -125,8 +130,10 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   deliverAt: {
     whyNot: deliverAtRefusal,
     /** Moves a message in flight to the new arrival time, or stores that time until the message is sent. */
-    perform: ({ world }, { message, deliverMs }) => {
-      if (!moveEntry(world.queue, isMessageWithId(message), deliverMs)) world.faults.deliverAt.set(message, deliverMs)
+    perform: ({ world }, action) => {
+      const message = takeMessageId(world, action)
+      if (message === null) return
+      if (!moveEntry(world.queue, isMessageWithId(message), action.deliverMs)) applyWhenSent(world, action, message)
     },
   },
 }

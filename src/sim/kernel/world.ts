@@ -12,6 +12,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { ExpectedMessage } from '#model/actions/losses.ts'
+import type { MessagePattern } from '#model/actions/messagePattern.ts'
 import type { RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Span } from '#model/scenario/types.ts'
@@ -74,7 +75,7 @@ export class World {
   halted: Halt | null = null
 
   constructor(latency: Span, linkLatencies: Faults['linkLatencies']) {
-    this.faults = { cuts: new Set(), pending: [], deliverAt: new Map(), losses: [], latency, linkLatencies }
+    this.faults = { cuts: new Set(), pending: [], deliverAt: new Map(), losses: [], awaited: [], latency, linkLatencies }
   }
 }
 
@@ -260,6 +261,8 @@ export interface Faults {
   readonly deliverAt: Map<string, SimTime>
   /** The `loseMessage` actions whose message was not sent yet. */
   readonly losses: (ExpectedMessage & { readonly message: string })[]
+  /** The patterns of actions, each with the `index` of its action, its `matches` so far, and the `id` of the nth. */
+  awaited: { readonly pattern: MessagePattern; readonly index: number; matches: number; id: string | null }[]
   latency: Span
   readonly linkLatencies: { between: readonly [string, string]; latency: Span }[]
 }

@@ -1,7 +1,10 @@
 /** "Lose this message": makes the branch without the message and the later actions, and plays it to its result. */
 import type { Words } from '#content/locales/words.ts'
+import { findMessage } from '#derive/loss/messages.ts'
 import { PAUSE_AFTER_MS, pauseOrdinal } from '#derive/loss/pause.ts'
+import { patternKeysOf } from '#derive/messageTarget.ts'
 import { actionsWithLoss, type Launch, type Loss, type LossAnswer } from '#model/loss.ts'
+import type { Action } from '#model/scenario/types.ts'
 import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
@@ -18,7 +21,7 @@ interface LossState {
   /** Set while a worker searches for the result, which decides how long the branch must be. */
   readonly search: { readonly simulatedMs: number; readonly cancel: () => void } | null
   /** What was selected when a branch was made, such as the map. The way back restores it. */
-  readonly origin: { readonly loss: Loss; readonly selection: Selection | null } | null
+  readonly origin: { readonly loss: Action; readonly selection: Selection | null } | null
 }
 
 export const lossStore = createStore<LossState>(() => ({ search: null, origin: null }))
@@ -44,10 +47,13 @@ export async function playLoss(app: App, words: Words, { loss, launch, known }: 
   lossStore.getState().search?.cancel()
   const answer = known ?? await searchResult(app, loss, launch)
   if (!answer) return
-  const { document } = currentBranch(store.getState())
-  const actions = actionsWithLoss(document.actions ?? [], loss)
+  const { document, trace } = currentBranch(store.getState())
+  const sent = findMessage(trace, loss.message, loss.atMs)
+  if (sent === null) return
+  const action = { ...patternKeysOf(trace, sent), do: loss.do }
+  const actions = actionsWithLoss(document.actions ?? [], action)
   const untilMs = Math.max(document.untilMs ?? 0, answer.resultAtMs + AFTER_RESULT_MS)
-  lossStore.setState({ origin: { loss, selection: store.getState().selection } })
+  lossStore.setState({ origin: { loss: action, selection: store.getState().selection } })
   const details = editInNewBranch(opener.writer, { ...document, actions, untilMs }, name)
   if (details.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
   playback.seekTime(loss.atMs - 1)

@@ -7,7 +7,7 @@
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
-import { expandedIds } from '#model/scenario/agent.ts'
+import { agentIdsOf } from '#model/scenario/agent.ts'
 import type { MarathonSpec } from '#model/scenario/types.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { containerStartMs, slowestContainerMs } from '../trialDurations.ts'
@@ -44,7 +44,7 @@ function shortAgentTimeouts(problem: WaitProblem, appState: AppPoint): readonly 
   const ids = new Set(agents.map(({ id }) => id))
   // An entry with a `count` expands to that many equal agents, so we check only the first one's id.
   return agentEntries(problem)
-    .filter(({ agent: { id, count } }) => ids.has(expandedIds(id, count)[0] ?? id))
+    .filter(({ agent }) => ids.has(agentIdsOf(agent)[0] ?? ''))
     .map(({ path }) => [...path, 'flags', 'executorRegistrationTimeoutMs'])
 }
 

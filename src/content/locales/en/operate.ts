@@ -45,6 +45,7 @@ export default {
   'key.count': 'Count',
   'key.byMs': 'Delay, ms',
   'key.message': 'Message ID',
+  'key.nth': 'Which match (1 for the first)',
   'key.deliverMs': 'Arrives at, ms',
   invalid: 'Check “{field}”: {why}.',
   notNow: '{name} (not possible now)',

@@ -44,6 +44,7 @@ export default {
   'key.count': '条数',
   'key.byMs': '推迟（毫秒）',
   'key.message': '消息 ID',
+  'key.nth': '第几条匹配的消息',
   'key.deliverMs': '送达时刻（毫秒）',
   invalid: '请检查“{field}”：{why}。',
   notNow: '{name}（现在不可用）',

@@ -45,7 +45,8 @@ export function withLossEffects(context: LineContext, line: ChapterLine): Chapte
 function withOtherMessage({ scan, phrases, chapter, cursor }: LineContext, line: ChapterLine): ChapterLine {
   const { action } = chapter
   if (action?.do !== 'loseMessage') return line
-  const id = String(action['message'])
+  const id = action['message']
+  if (typeof id !== 'string') return { ...line, dependsOnTime: true }
   const sent = findMessage(scan.trace, id, scan.timeOf(chapter.firstOrdinal))
   if (sent === null || scan.deliveryAt(sent, cursor) !== 'arrived') return { ...line, dependsOnTime: true }
   const [name, to] = [scan.trace.nameAt(sent), scan.trace.toAt(sent)]

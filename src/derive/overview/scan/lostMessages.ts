@@ -6,6 +6,7 @@
 import { fieldOf } from '#base/json.ts'
 import { LOST_BY_ACTION } from '#model/actions/losses.ts'
 import { matchesComponent } from '#model/roles.ts'
+import { isTargetOf } from '../../messageTarget.ts'
 import { hasEnded } from '../facts.ts'
 import type { EventKind } from './eventKinds.ts'
 import { hostOfComponent, linkIdOf } from './latestChapters.ts'
@@ -33,10 +34,11 @@ export function scanLostMessage(scan: Scan, ordinal: number): void {
 }
 
 /** `loseMessage` can hit a message that is already in flight, or none at all, so it is read from the `lost` record. */
-function scanChosenLoss({ trace, latest }: Scan, ordinal: number): boolean {
+function scanChosenLoss(scan: Scan, ordinal: number): boolean {
+  const { trace, latest } = scan
   const sent = trace.sentRecordOf(ordinal)
   const fault = latest.messageFaults.findLast(
-    ({ action }) => action.do === 'loseMessage' && action['message'] === trace.messageId(sent),
+    ({ action, chapter }) => action.do === 'loseMessage' && isTargetOf(trace, action, scan.timeOf(chapter.firstOrdinal), sent),
   )
   if (!fault || fieldOf(trace.body(ordinal), 'why') !== LOST_BY_ACTION) return false
   fault.chapter.addEvent({ ordinal, kind: 'lost', messages: [sent], subject: trace.nameAt(sent) })
@@ -73,7 +75,7 @@ function chapterOfLink(scan: Scan, from: string, to: string): ChapterLog | null 
 export function scanMessageFault(scan: Scan, ordinal: number): void {
   const armedFaults = scan.latest.messageFaults
   for (const fault of armedFaults) {
-    if (!isAimedAtMessage(scan, fault.action, ordinal)) continue
+    if (!isAimedAtMessage(scan, fault.action, fault.chapter, ordinal)) continue
     const subject = scan.trace.nameAt(ordinal)
     fault.chapter.addEvent({ ordinal, kind: EVENT_BY_ACTION[fault.action.do] ?? 'late', messages: [ordinal], subject })
     fault.messagesLeft -= 1
@@ -83,9 +85,10 @@ export function scanMessageFault(scan: Scan, ordinal: number): void {
 }
 
 /** `deliverAt` names one message. The other actions have the optional filters `from`, `to` and `name`. */
-function isAimedAtMessage({ trace }: Scan, action: ActionBody, ordinal: number): boolean {
+function isAimedAtMessage(scan: Scan, action: ActionBody, chapter: ChapterLog, ordinal: number): boolean {
+  const { trace } = scan
   if (action.do === 'loseMessage') return false
-  if (action.do === 'deliverAt') return action['message'] === trace.messageId(ordinal)
+  if (action.do === 'deliverAt') return isTargetOf(trace, action, scan.timeOf(chapter.firstOrdinal), ordinal)
   const { from, to, name } = action
   if (!matchesComponent(from, trace.fromAt(ordinal)) || !matchesComponent(to, trace.toAt(ordinal))) return false
   return typeof name !== 'string' || name === trace.nameAt(ordinal)

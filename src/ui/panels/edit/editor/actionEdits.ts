@@ -2,6 +2,7 @@
 import { type Fields, parseOrUndefined } from '#base/json.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { SAMPLES } from '#model/actions/samples.ts'
+import { agentIdsOf } from '#model/scenario/agent.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { schemasAt } from './schemaAt.ts'
 
@@ -52,8 +53,7 @@ function frameworkFor(document: ScenarioDocument, name: ActionName): string | nu
 
 /** Sample values for keys that have the same meaning in all actions. */
 function commonSamples(document: ScenarioDocument): Fields {
-  const { id, count } = document.agents[0] ?? { id: 'agent-1' }
-  const agent = count === undefined ? id : `${id}-1` // An agent with a `count` stands for `id-1`, `id-2`…
+  const [agent = 'agent-1'] = document.agents.slice(0, 1).flatMap(agentIdsOf)
   const framework = document.frameworks[0]?.id ?? 'marathon'
   const app = appIds(document)[0] ?? '/app'
   const roles = [...Object.keys(document.roles ?? {}), ...document.frameworks.map((framework) => framework.role ?? '*')]
@@ -89,7 +89,7 @@ export function newAction(document: ScenarioDocument, name: ActionName, atMs: nu
   const actionNumber = (document.actions?.length ?? 0) + 1
   const actionSamples = SAMPLES[name]?.({ document, apps: appIds(document) }, actionNumber)
   const samples: Fields = { ...commonSamples(document), framework, ...actionSamples }
-  const required = actionKeys(name).filter((key) => key.isRequired)
+  const required = actionKeys(name).filter(({ key, isRequired }) => isRequired || key === 'message') // The shorter form.
   if (required.some(({ key }) => key === 'framework') && framework === null) return null
   const entries = required.map(({ key }) => [key, samples[key]] as const)
   // The round trip through JSON copies the samples, and drops the keys that have none.

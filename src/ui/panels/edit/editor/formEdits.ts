@@ -44,7 +44,7 @@ function unusedId({ agents, frameworks, actions = [] }: ScenarioDocument, prefix
   return `${prefix}-${n}`
 }
 
-const UNCOPIED_AGENT_KEYS = ['count', 'agentId', 'hostname', 'reserved', 'executors', 'tasks']
+const UNCOPIED_AGENT_KEYS = ['count', 'overrides', 'agentId', 'hostname', 'reserved', 'executors', 'tasks']
 
 /** Adds an agent that is configured like the last one, without its identity and what runs on it. */
 export function withNewAgent(document: ScenarioDocument): ScenarioDocument {

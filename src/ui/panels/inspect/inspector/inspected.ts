@@ -3,6 +3,7 @@
  * record's index in the trace (`record.i`). A `Branch` is one run: a scenario with its trace.
  */
 import type { Words } from '#content/locales/words.ts'
+import { isTargetOf } from '#derive/messageTarget.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { statesCausedBy } from '#derive/diagram/effects.ts'
 import { type MessageType, runIndex } from '#derive/diagram/runIndex.ts'
@@ -104,8 +105,8 @@ function droppedAtMs(branch: Branch, sent: Extract<TraceRecord, { type: 'sent' }
     (['from', 'to', 'name'] as const).every((key) => !(key in filter) || filter[key] === sent[key])
   const actions = stepsUntil(historyOf(branch).actions, branch.trace.outcomeOrdinal[sent.i] ?? sent.i)
   return (
-    actions.findLast(({ action }) =>
-      action.do === 'loseMessage' ? action.message === sent.id : action.do === 'loseNext' && matchesMessage(action),
+    actions.findLast(({ action, atMs }) =>
+      action.do === 'loseMessage' ? isTargetOf(branch.trace, action, atMs, sent.i) : action.do === 'loseNext' && matchesMessage(action),
     )?.atMs ?? null
   )
 }
