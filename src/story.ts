@@ -6,7 +6,7 @@ import type { PageApi } from '#store/api/pageApi.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { giveSimulator, takeSimulator } from './simulator.ts'
 import { onFirstEdit } from '#store/live/firstEdit.ts'
-import { isStoryAddress, parseStoryAddress, writeStoryAddress } from '#store/links/storyAddress.ts'
+import { isStoryAddress, parseStoryAddress } from '#store/links/storyAddress.ts'
 import { currentLang } from './ui/story/settings.ts'
 import { prefetchLab } from './ui/story/prefetch.ts'
 import { startRun } from './ui/story/engine.ts'
@@ -30,7 +30,8 @@ async function leave(story: StoryPage, removeListeners: () => void, handover: La
   story.stopTimers()
   const { openLab } = await import('./main.tsx')
   removeListeners()
-  if (!isStoryAddress(location.hash)) writeStoryAddress('', /* isNewEntry */ false)
+  // From now on an address without a fragment opens the lab, so the opening needs its own.
+  if (!isStoryAddress(location.hash)) history.replaceState(null, '', '#/story')
   history.pushState(null, '', labAddress(handover))
   const worker = story.run.release()
   if (worker) giveSimulator(worker)

@@ -1,4 +1,5 @@
 /** Finds out whether the cluster refused an action: it was not possible, or its request got an error response. */
+import { sameJson } from '#base/json.ts'
 import { type ActionRefusal, whyImpossibleAt } from '#model/errors/refusal.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
@@ -53,9 +54,9 @@ export function refusalsOf(trace: TraceStore, document: ScenarioDocument, untilM
   return refusals
 }
 
-/** The refusal of the action that was last added to a document; null if it was carried out, or is not in the trace. */
-export function refusalOfNewestAction(trace: TraceStore, document: ScenarioDocument): Refusal | null {
-  const newest = (document.actions?.length ?? 0) - 1
+/** The refusal of an action that was just added to a document; null if it was carried out, or is not in the trace. */
+export function refusalOfAction(trace: TraceStore, document: ScenarioDocument, action: object): Refusal | null {
+  const newest = document.actions?.findLastIndex((other) => sameJson(other, action))
   const [record] = [...actionIndexesByRecord(trace, document)].findLast(([, index]) => index === newest) ?? []
   return record === undefined ? null : refusalAt(trace, record)
 }

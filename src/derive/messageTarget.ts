@@ -1,10 +1,11 @@
 /** Between a message of the trace and the keys by which `loseMessage` or `deliverAt` names it. */
+import { type ExpectedMessage, isExpectedMessage } from '#model/actions/losses.ts'
 import { matchesPattern, type MessageEnds, patternOf, withoutGeneratedIds } from '#model/actions/messagePattern.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 /** An action of a document, or the body of its record. */
-type ActionKeys = { readonly do: unknown; readonly message?: unknown }
+type ActionKeys = ExpectedMessage & { readonly do: unknown; readonly message?: unknown }
 
 const endsOf = (trace: TraceStore, sent: number): MessageEnds => ({
   name: trace.nameAt(sent),
@@ -37,7 +38,8 @@ export function targetOf(trace: TraceStore, action: ActionKeys, atMs: number, la
   }
   const serial = Number(String(action.message).replace(/^.*#/s, ''))
   for (let i = 0; i <= last; i += 1)
-    if (trace.type[i] === RECORD.sent && trace.link[i] === serial && trace.messageId(i) === action.message) return i
+    if (trace.type[i] === RECORD.sent && trace.link[i] === serial && trace.messageId(i) === action.message)
+      return isExpectedMessage(action, trace.nameAt(i), trace.toAt(i)) ? i : null
   return null
 }
 

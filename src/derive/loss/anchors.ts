@@ -59,7 +59,8 @@ function anchorOf(run: Run, action: MessageAction, last: number): Anchor {
   const { document, trace } = run
   const ownMs = action.atMs ?? 0
   const sent = targetOf(trace, action, ownMs, last)
-  if (sent === null) {
+  // An id may name a message that had arrived before the action.
+  if (sent === null || (trace.at[trace.outcomeOrdinal[sent] as number] ?? Infinity) < ownMs) {
     // An action that an earlier edit has anchored shares the millisecond of its cause.
     const index = (document.actions ?? []).findLastIndex((one) => one.atMs === ownMs && !actsOnOneMessage(one))
     return { sentAtMs: null, cause: index < 0 ? null : { entry: { list: 'actions', index }, action }, inPlace: action }

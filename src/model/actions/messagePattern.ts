@@ -8,7 +8,7 @@
 import { baseComponentOf } from '../roles.ts'
 import type { ActionOf } from '../scenario/document.ts'
 
-export type MessageAction = ActionOf<'loseMessage' | 'deliverAt'>
+export type MessageAction = ActionOf<'loseMessage'> | ActionOf<'deliverAt'>
 
 export interface MessageEnds {
   readonly name: string
@@ -31,8 +31,8 @@ export function patternOf(action: { readonly do: unknown }): MessagePattern | nu
   return name === undefined || from === undefined || to === undefined ? null : { name, from, to, nth }
 }
 
-/** The UUID of a Marathon instance, and the nanoseconds in the id of a BCS task. */
-const GENERATED = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?<=\.)\d{16,}/g
+/** The UUID of a Marathon instance, and the nanoseconds in the id of a BCS task or process. */
+const GENERATED = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d{16,}/g
 
 /** The end of a pattern that matches a component whatever its generated id. */
 export const withoutGeneratedIds = (component: string): string => component.replace(GENERATED, '*')

@@ -1,8 +1,14 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { encodeLink } from '../link/encode.ts'
+import { deflate } from '../link/platform.fixture.ts'
+import { redactForSharing } from '#content/scenarios/redaction.ts'
+import { readParameters, variantOf } from '../sweep/parameters.ts'
+import { scenarioWarnings } from '../warnings/scenario.ts'
 import { attributesText, findAgent, resourceValues, withAgent, withAttributes, withResource } from './agentEdits.ts'
 import { actionsWithoutSubject, withoutOrphans } from './orphans.ts'
 import { parseScenario } from './parse.ts'
+import { printScenario } from './print.ts'
 import { documentIndexes, withEntryMoved, withoutEntry } from './timedEntries.ts'
 
 const framework = 'marathon'
@@ -51,6 +57,64 @@ it('changes or removes one agent, and the others keep their names, order and siz
     }),
     { seed: 1 },
   )
+})
+
+it.each(['node-2', 'old', 'late-3'])('restores the document when a value of %s is set back', (id) => {
+  const set = (document, change) => withAgent(document, id, change(findAgent(document, id).agent))
+  const cpus = resourceValues(findAgent(DOCUMENT, id).agent).get('cpus')
+  const resized = set(DOCUMENT, (agent) => withResource(agent, 'cpus', '9'))
+  const labelled = set(resized, (agent) => withAttributes(agent, 'rack:a'))
+  const shrunk = set(labelled, (agent) => withResource(agent, 'cpus', cpus))
+  expect(findAgent(shrunk, id).agent.attributes).toEqual({ rack: 'a' })
+  expect(printScenario(set(shrunk, (agent) => withAttributes(agent, '')))).toBe(printScenario(DOCUMENT))
+})
+
+it('adds at most 200 characters to a link for one of 10,000 agents', async () => {
+  const agents = [{ id: 'agent', count: 10_000, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }]
+  const document = { version: 1, agents, frameworks: [{ id: framework, kind: 'marathon' }] }
+  const lengthOf = async (one) => (await encodeLink({ document: one, base: null }, deflate)).value.length
+  const resized = withResource(findAgent(document, 'agent-17').agent, 'cpus', '5')
+  for (const agent of [resized, null])
+    expect(await lengthOf(withAgent(document, 'agent-17', agent))).toBeLessThan((await lengthOf(document)) + 200)
+})
+
+it('reads any `overrides` like the agents written one by one', () => {
+  const own = fc.record({ resources: fc.constant('cpus:8'), attributes: fc.constant({ a: 'b' }) }, { requiredKeys: [] })
+  const overrides = fc.dictionary(fc.constantFrom('1', '2', '3', '7'), fc.option(own))
+  const group = { resources: 'cpus:2', attributes: { rack: 'r' } }
+  const agentsOf = (agents) => parseScenario(printScenario({ version: 1, agents, frameworks: [] })).value.agents
+  fc.assert(
+    fc.property(overrides, (given) => {
+      const singles = [1, 2, 3].flatMap((n) => (given[n] === null ? [] : { id: `n-${n}`, ...group, ...given[n] }))
+      expect(agentsOf([{ id: 'n', count: 3, ...group, overrides: given }])).toEqual(agentsOf(singles))
+    }),
+    { seed: 1 },
+  )
+})
+
+it.each([
+  [{ 'n-1': {} }, '/agents/0/overrides/n-1', /number of an agent/],
+  [{ 0: {} }, '/agents/0/overrides/0', /number of an agent/],
+  [{ 1: { id: 'x' } }, '/agents/0/overrides/1/id', /unknown key/],
+  [{ 1: { resources: 'cpus:1' } }, '/agents/0/overrides/1/resources', /reserv/],
+  [{ 2: null }, '/actions/0/agent', /n-2/],
+])('refuses the overrides %j', (overrides, path, message) => {
+  const agents = [{ id: 'n', count: 2, resources: 'cpus:4', reserved: 'cpus(a):2', overrides }]
+  const actions = [{ atMs: 1, do: 'powerOff', agent: 'n-2' }]
+  expect(parseScenario({ version: 1, agents, frameworks: [], actions }).error).toMatchObject([
+    { path, message: expect.stringMatching(message) },
+  ])
+})
+
+it('keeps `overrides` in a sweep, in a shared link without its secrets, and warns of one without an agent', () => {
+  const overrides = { 1: null, 3: { resources: 'cpus(a){token:s3cret}:1', attributes: { rack: 'b' } }, 9: {} }
+  const document = { version: 1, agents: [{ id: 'n', count: 4, overrides }], frameworks: [] }
+  const varied = (n) => idsOf(variantOf(document, 1, readParameters(`agents=${n}..${n}`, document).value))
+  expect([varied(2), varied(4)]).toEqual([['n-2', 'n-3'], ['n-2', 'n-3', 'n-4', 'n-5']])
+  const shared = redactForSharing(document).document
+  expect(JSON.stringify(shared)).not.toContain('s3cret')
+  expect(shared.agents[0].overrides).toMatchObject({ 1: null, 3: { attributes: { rack: 'b' } } })
+  expect(scenarioWarnings(document, parseScenario(document).value, 1000)).toMatchObject([{ path: '/agents/0/overrides/9' }])
 })
 
 it('keeps reservations, mounts and the absence of ports', () => {

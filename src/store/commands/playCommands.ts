@@ -10,13 +10,8 @@ import { type Command, hasRun, defineCommands } from './command.ts'
 import { findShownCause, findShownEffect } from '../playback/causeAndEffect.ts'
 import { currentBranch, cursorAtRecord } from '../session/session.ts'
 import { makeHasRowPredicate, rowsOfOpenChapter } from '../session/shownDiagram.ts'
+import { startAgain } from '../session/startAgain.ts'
 import { MAX_SPEED, MIN_SPEED } from '../session/intents.ts'
-
-async function loadAndStartAgain(app: App): Promise<void> {
-  const { lifetime } = app.store.getState()
-  const { startAgain } = await import('../session/startAgain.ts')
-  if (!lifetime.aborted) startAgain(app)
-}
 
 function selectedOrdinal({ store }: App): number {
   const { selection } = store.getState()
@@ -82,7 +77,7 @@ export const PLAY_COMMANDS: readonly Command[] = [
     step: { keys: ['ArrowRight'], when: hasRun, run: ({ playback }) => playback.step(1) },
     back: { keys: ['ArrowLeft'], when: hasRun, run: ({ playback }) => playback.step(-1) },
     replay: { when: hasRun, run: ({ playback }) => playback.replay() },
-    startAgain: { when: hasRun, run: (app) => void loadAndStartAgain(app) },
+    startAgain: { when: hasRun, run: startAgain },
     // A "beat" is one of the main steps of a task's launch, such as the offer or its acceptance.
     nextBeat: {
       keys: ['Shift+ArrowRight', 'PageDown'],

@@ -48,7 +48,9 @@ export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<O
   const findStored = async (): Promise<Workspace | null> => {
     if (!builtIn(id)) await loadAllBuiltIns()
     const document = builtIn(id)
-    return document ? findWorkspace(opener, document, id) : null
+    const found = document && (await findWorkspace(opener, document, id))
+    // One that began with a link would start again at the sender's example.
+    return found && (!found.opened || sameDocument(found.opened, document)) ? found : null
   }
   const stored = await opener.writer.lifetimes.loadForOpening(findStored())
   if (stored === 'superseded') return stored

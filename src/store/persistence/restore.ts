@@ -3,7 +3,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { createBranch, replaceBranches } from '../session/branches.ts'
 import type { Branch, Cursor } from '../session/session.ts'
-import type { SavedBranch, Workspace } from './workspace.ts'
+import { impliedOpened, type SavedBranch, type Workspace } from './workspace.ts'
 
 /** Empty if the document is invalid. `seen` is the index of the furthest trace record that the user has viewed. */
 function restoreBranch(saved: SavedBranch): Branch[] {
@@ -26,6 +26,7 @@ export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at
     branchIds: branches.map((branch) => branch.id),
     cursor,
     base,
+    opened: workspace.opened ?? impliedOpened(workspace),
     workspace: id,
     isImported,
     // Undo or redo can bring closed branches back.

@@ -9,6 +9,7 @@
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
+import { builtIn } from '../links/builtIn.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME_LENGTH, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, Cursor, Marker, Restart, SavedFrame, Session } from '../session/session.ts'
@@ -60,6 +61,8 @@ export interface Workspace {
   readonly edition: number
   /** Id of the built-in scenario that the workspace started from. */
   readonly base: string | null
+  /** The document as it was opened. Absent if `impliedOpened` gives it, and in entries of earlier releases. */
+  readonly opened?: ScenarioDocument
   readonly savedAtMs: number
   /** Id of the branch on the screen. */
   readonly current: string
@@ -115,16 +118,23 @@ function toSavedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
   return { id, name, isNamed, parent, forkedAtMs, document, cursor, seen, markers, ...optionalFields, ...stacks }
 }
 
+/** What a workspace without `opened` has begun with: its built-in scenario, or the first state of its first branch. */
+export function impliedOpened({ base, branches: [first] }: Pick<Workspace, 'base' | 'branches'>): ScenarioDocument | undefined {
+  return builtIn(base) ?? first?.undo?.[0] ?? first?.document
+}
+
 /** The parts of a workspace that come from the session, in their stored form. */
 export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 'savedAtMs' | 'unread'> {
-  const { base, current, drafts, branchIds, cursor, isImported = false, branchSteps = [] } = session
+  const { base, opened, current, drafts, branchIds, cursor, isImported = false, branchSteps = [] } = session
   const openBranches = branchIds.flatMap((id) => session.branches[id] ?? [])
   const branches = openBranches.map((branch) => toSavedBranch(branch, branch.id === current ? cursor : branch.cursor))
   // The session keeps each closed branch inside the undo or redo step that would reopen it.
   const closed = branchSteps
     .filter((step) => step.does === 'reopen')
     .map(({ to, index, edits, branch }) => ({ to, index, edits, branch: toSavedBranch(branch, branch.cursor) }))
-  return { base, current, branches, drafts, isImported, closed }
+  // An imported document can have megabytes, so it is not stored twice.
+  const isImplied = !opened || opened === impliedOpened({ base, branches })
+  return { base, ...(!isImplied && { opened }), current, branches, drafts, isImported, closed }
 }
 
 function integerOr(value: unknown, fallback: number): number {
@@ -218,6 +228,7 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     id,
     edition: integerOr(value['edition'], 1),
     base: asText(value['base']) ?? null,
+    ...(isPlainObject(value['opened']) && parseScenario(value['opened']).ok && { opened: value['opened'] as ScenarioDocument }),
     savedAtMs: integerOr(value['savedAtMs'], 0),
     current: branches.some((branch) => branch.id === value['current']) ? String(value['current']) : first.id,
     branches,

@@ -67,6 +67,7 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
       branchIds: [branch.id],
       cursor,
       base,
+      opened: document,
       isImported: false,
       branchSteps: [], // The undo history of closed branches.
       drafts: {}, // Unsubmitted text in forms.
@@ -115,18 +116,41 @@ export function countUnchangedRecords(trace: TraceStore, sameUntilMs: number): n
   return includesHalted ? count - 1 : count
 }
 
-/** Gives a branch an edited document, and has the worker simulate it again from the first difference. */
-export function replaceDocument(writer: SessionWriter, branch: Branch, document: ScenarioDocument) {
+/** Notices about the effects of a document's actions and edits. */
+const DOCUMENT_NOTICE = /^notice\.(action|edit)/
+
+/** What becomes of the cursor, the selection and the notices when records from `validRecords` on are replaced. */
+function settledAfterEdit(session: Session, { untilMs }: ScenarioDocument, validRecords: number): Partial<Session> {
+  const { cursor, selection, playUntil, notices } = session
+  // A selection and a goal of playback are indexes of records, which the replay gives to other ones.
+  const keepsPast = cursor.ordinal < validRecords
+  const keepsSelection = selection?.kind === 'record' ? selection.ordinal < validRecords : keepsPast
+  const keepsPlaying = keepsPast && (playUntil ?? -1) < validRecords
+  return {
+    ...(!keepsSelection && { selection: null }),
+    ...(!keepsPlaying && { playing: false, playUntil: null }),
+    // The cursor keeps its time. It finds its record again when the new ones arrive.
+    ...(typeof untilMs === 'number' && cursor.at > untilMs && { cursor: { ...cursor, at: untilMs } }),
+    notices: notices.filter(({ key }) => !DOCUMENT_NOTICE.test(key)),
+  }
+}
+
+/**
+ * Gives the current branch another document, and has the worker simulate it again from the first difference. Every
+ * edit, Undo and Redo ends here. `branch` has the new undo stacks. A document that only `grows` disturbs nothing.
+ */
+export function replaceDocument(writer: SessionWriter, branch: Branch, document: ScenarioDocument, { grows = false } = {}) {
   return ifValid(document, (parsed) => {
+    const { session } = writer
     const sameUntilMs = identicalUntilMs(branch.document, document)
+    const validRecords = countUnchangedRecords(branch.trace, sameUntilMs)
     // The old records from the first difference on are outdated, so playback must wait there for the new ones.
     const simulatedUntilMs = Math.min(branch.simulatedUntilMs, Math.max(0, sameUntilMs - 1))
     const changed = { ...branch, ...parsed, epoch: writer.nextEpoch(), halted: null, simulatedUntilMs }
-    writer.setBranch(branch.id, changed)
-    writer.sendToWorker(changed, {
-      resumeFrom: branch.id, // The worker still has this branch's run from before the edit.
-      validRecords: countUnchangedRecords(branch.trace, sameUntilMs),
-    })
+    const settled = grows ? {} : settledAfterEdit(session, document, validRecords)
+    writer.set({ ...settled, branches: { ...session.branches, [branch.id]: changed } })
+    // The worker still has this branch's run from before the edit.
+    writer.sendToWorker(changed, { resumeFrom: branch.id, validRecords })
   })
 }
 
@@ -242,13 +266,14 @@ export function markImported(writer: SessionWriter): void {
 /** Replaces the document by the newer one of a live cluster; the change cannot be undone. */
 export function applyLiveDocument(writer: SessionWriter, document: ScenarioDocument): void {
   markImported(writer)
-  replaceDocument(writer, currentBranch(writer.session), document)
+  replaceDocument(writer, currentBranch(writer.session), document, { grows: true })
+  writer.set({ opened: document })
 }
 
 /** Extends a run that ended at its `untilMs`. */
 export function extendEndedRun(writer: SessionWriter): void {
   const branch = currentBranch(writer.session)
-  replaceDocument(writer, branch, { ...branch.document, untilMs: branch.simulatedUntilMs + LOOK_AHEAD_MS })
+  replaceDocument(writer, branch, { ...branch.document, untilMs: branch.simulatedUntilMs + LOOK_AHEAD_MS }, { grows: true })
 }
 
 export function switchBranch(writer: SessionWriter, id: string): void {

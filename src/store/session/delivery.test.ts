@@ -2,7 +2,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { deliverAt, deliveryOf, withDelivery, type Delivery } from './delivery.ts'
+import { deliveryOf, withDelivery, type Delivery } from './delivery.ts'
 
 const DOCUMENT = {
   version: 1,
@@ -41,31 +41,23 @@ describe('a delivery', () => {
   it('is moved by an action at the time of sending, and the message arrives at the requested time', () => {
     for (const late of [0, 1, 4000]) {
       const deliverMs = delivery.sentAt + late
-      const action = deliverAt(delivery, deliverMs, 20_000)
-      expect(action.atMs).toBe(delivery.sentAt)
-      const moved = runOf(withDelivery(DOCUMENT, action))
+      const document = withDelivery(DOCUMENT, trace, launch, deliverMs)
+      expect(document.actions).toEqual([
+        { atMs: delivery.sentAt, do: 'deliverAt', name: 'RunTaskMessage', from: 'master', to: 'a', deliverMs },
+      ])
+      const moved = runOf(document)
       const i = Array.from({ length: moved.count }, (_, k) => k).find(
-        (k) => moved.type[k] === 0 && moved.messageId(k) === delivery.message,
+        (k) => moved.type[k] === 0 && moved.messageId(k) === trace.messageId(launch),
       ) as number
       expect(moved.at[moved.outcomeOrdinal[i] as number]).toBe(deliverMs)
     }
   })
 
-  it('of a message in flight is moved by an action right after the cursor, so that earlier records stay unchanged', () => {
-    const slow = runOf(withDelivery(DOCUMENT, deliverAt(delivery, delivery.sentAt + 4000, 20_000)))
-    const i = Array.from({ length: slow.count }, (_, k) => k).find(
-      (k) => slow.messageId(k) === delivery.message && slow.type[k] === 0,
-    )
-    const flying = deliveryOf(slow, i as number) as Delivery
-    const cursor = flying.sentAt + 1000.5
-    expect(deliverAt(flying, flying.sentAt + 2000, cursor).atMs).toBe(flying.sentAt + 1001)
-    expect(deliverAt(flying, flying.sentAt + 500, cursor).atMs).toBe(flying.sentAt)
-  })
-
-  it('has one action: a new one replaces a later one', () => {
-    const first = withDelivery(DOCUMENT, deliverAt(delivery, delivery.sentAt + 9, 20_000))
-    const second = withDelivery(first, deliverAt(delivery, delivery.sentAt + 50, 20_000))
-    expect(second.actions).toHaveLength(1)
-    expect(second.actions?.[0]).toMatchObject({ deliverMs: delivery.sentAt + 50 })
+  it('has one action: a new one replaces the former, also one that names the id', () => {
+    const byId = { atMs: delivery.sentAt + 1, do: 'deliverAt', message: trace.messageId(launch), deliverMs: 9000 }
+    for (const first of [withDelivery(DOCUMENT, trace, launch, 9000), { ...DOCUMENT, actions: [byId] }]) {
+      const second = withDelivery(first, trace, launch, delivery.sentAt + 50)
+      expect(second.actions).toMatchObject([{ deliverMs: delivery.sentAt + 50 }])
+    }
   })
 })

@@ -5,7 +5,7 @@
 import { sameJson } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
-import { ifValid, replaceDocument, withUndoStack } from './branches.ts'
+import { replaceDocument, withUndoStack } from './branches.ts'
 import { currentBranch } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
@@ -15,12 +15,8 @@ export function revise(
   document: ScenarioDocument,
   { amends = false } = {},
 ): readonly ParseIssue[] {
-  return ifValid(document, () => {
-    // A selection is the index of a record, which the replay gives to another one.
-    writer.set({ playing: false, playUntil: null, selection: null })
-    const branch = currentBranch(writer.session)
-    const undo = amends ? branch.undo : [...branch.undo, branch.document]
-    const isBackAtStart = sameJson(undo.at(-1), document)
-    replaceDocument(writer, withUndoStack(branch, isBackAtStart ? undo.slice(0, -1) : undo), document)
-  })
+  const branch = currentBranch(writer.session)
+  const undo = amends ? branch.undo : [...branch.undo, branch.document]
+  const isBackAtStart = sameJson(undo.at(-1), document)
+  return replaceDocument(writer, withUndoStack(branch, isBackAtStart ? undo.slice(0, -1) : undo), document)
 }

@@ -137,6 +137,8 @@ export interface Session {
   readonly settings: Settings
   /** Id of the built-in scenario that the document came from, or null. */
   readonly base: string | null
+  /** The document as it was opened, to which Start again returns. Absent until a scenario is open. */
+  readonly opened?: ScenarioDocument | undefined
   /** Id under which the open scenario is stored with its branches and markers. */
   readonly workspace: string
   /** Whether the scenario is imported, or driven by a real scheduler. Such data is kept out of the URL. */

@@ -3,23 +3,17 @@
  * Undo brings back the user's actions, and the moment that they left.
  */
 import shellTexts from '#content/locales/en/shell.ts'
+import { agentIdsOf } from '#model/scenario/agent.ts'
 import { withoutOrphans } from '#model/scenario/orphans.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
-import { builtIn, initialCursorOf } from '../links/builtIn.ts'
-import { currentBranch, type Session } from './session.ts'
+import { initialCursorOf } from '../links/builtIn.ts'
+import { currentBranch } from './session.ts'
 import { sameDocument } from '../links/opening.ts'
 import { crossRestart } from './branches.ts'
 import { branchNameFields } from './branchName.ts'
-
-/** The document before any edit: the built-in scenario, or the first state of the first branch. */
-function openedDocument(session: Session): ScenarioDocument {
-  const { undo, document } = session.branches[session.branchIds[0] ?? ''] ?? currentBranch(session)
-  const beforeEdits = undo[0] ?? document
-  return builtIn(session.base) ?? beforeEdits
-}
 
 /** A task or an executor that runs on an agent from the start. */
 type Initial = { readonly id: string; readonly framework: string }
@@ -55,7 +49,9 @@ function withAgentsOf(edited: ScenarioDocument, opened: ScenarioDocument): Scena
   const additions = new Set((edited.actions ?? []).filter(isAddition))
   const actions = opened.actions?.flatMap((action): readonly Action[] => {
     if (!isAddition(action)) return [action]
-    const versions = [...additions].filter(({ atMs, agent }) => atMs === action.atMs || agent.id === action.agent.id)
+    // The user may have moved the addition, and earlier releases split a group to edit one of its agents.
+    const ids = new Set([action.agent.id, ...agentIdsOf(action.agent)])
+    const versions = [...additions].filter(({ atMs, agent }) => atMs === action.atMs || ids.has(agent.id))
     for (const version of versions) additions.delete(version)
     return versions.map(({ agent }) => ({ ...action, agent }))
   })
@@ -79,10 +75,12 @@ export function startAgain(app: App): void {
     return void import('../learning/challenge.ts').then(({ retryChallenge }) => retryChallenge(app, lesson))
   const session = store.getState()
   const { id, name, made, parent, document, undo, trace } = currentBranch(session)
-  const opened = openedDocument(session)
+  const opened = session.opened ?? document
   // A lesson's parts are about its own cluster.
   const restarted = lesson ? opened : withAgentsOf(document, opened)
-  const { at } = initialCursorOf(session.base)
+  // The example in a link may begin before the time at which its built-in scenario opens.
+  const beforeActions = (restarted.actions ?? []).reduce((first, { atMs = 0 }) => Math.min(first, atMs - 1), Infinity)
+  const at = Math.max(0, Math.min(initialCursorOf(session.base).at, beforeActions))
   const cursor = { ordinal: at === 0 ? -1 : trace.ordinalAt(at), at }
   intents.compareWith(null)
   intents.select(null)

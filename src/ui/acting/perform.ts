@@ -85,7 +85,7 @@ function showOutcomeInShares(app: App, atMs: number): void {
 async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: number): Promise<void> {
   const { lifetime } = app.store.getState()
   const branch = await waitForRecords(app.opener.writer, { atMs: atMs + RESPONDS_WITHIN_MS }, { endsOnEdit: true })
-  const refusal = branch && refusalOfAction(branch.trace, draft.do, atMs)
+  const refusal = branch && refusalOfAction(branch.trace, branch.document, { ...draft, atMs })
   if (!refusal) return
   const { status: httpStatus, reasons } = refusal
   const { translatedRefusal } = await import('#content/locales/refusalText.ts')

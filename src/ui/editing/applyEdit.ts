@@ -2,16 +2,15 @@
 import { sameJson } from '#base/json.ts'
 import { translatedError } from '#content/locales/errorText.ts'
 import type { FeatureWords, Words } from '#content/locales/words.ts'
-import { refusalOfAction, RESPONDS_WITHIN_MS } from '#derive/actionRefusal.ts'
-import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import { anchorsOf, withAnchors } from '#derive/loss/anchors.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { actionsWithoutSubject, withoutOrphans } from '#model/scenario/orphans.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
 import { isLive } from '#store/live/live.ts'
 import { revise } from '#store/session/revise.ts'
 import { type Branch, currentBranch } from '#store/session/session.ts'
-import { waitForRecords } from '#store/session/waitForRecords.ts'
-import { actionLabel } from '../acting/actionLabel.ts'
+import { refusedActions, reportMissingMessages, reportRefusals, reportSuffering } from './editNotices.ts'
 import { type Baseline, lastEditStore } from './lastEdit.ts'
 import { servingAt, SOON_MS } from './serving.ts'
 
@@ -27,12 +26,6 @@ export interface Edit {
   readonly removes?: boolean
 }
 
-const MAX_NAMED = 8
-
-function refusedActions({ document, trace }: Branch): readonly Action[] {
-  return (document.actions ?? []).filter((action) => refusalOfAction(trace, action.do, action.atMs ?? 0) !== null)
-}
-
 function baselineOf(branch: Branch, atMs: number): Baseline {
   const { document, simulatedUntilMs } = branch
   return {
@@ -41,42 +34,9 @@ function baselineOf(branch: Branch, atMs: number): Baseline {
     atMs,
     serving: servingAt(branch, atMs),
     servingSoon: servingAt(branch, atMs + SOON_MS),
-    refused: new Set(refusedActions(branch)),
+    refused: new Set(refusedActions(branch, simulatedUntilMs)),
+    anchors: anchorsOf(branch, branch.trace.ordinalAt(simulatedUntilMs)),
   }
-}
-
-function actionAndTime(words: Words, action: Action): string {
-  return words.with('editing').t('actionAt', { action: actionLabel(words, action), s: (action.atMs ?? 0) / 1000 })
-}
-
-function report(
-  { store, intents }: App,
-  words: Words,
-  kind: 'removed' | 'noSubject' | 'refused',
-  names: readonly string[],
-): void {
-  const key = `notice.edit.${kind}` as const
-  for (const notice of store.getState().notices) if (notice.key === key) intents.dismiss(notice.n)
-  if (names.length === 0) return
-  const rest = names.length > MAX_NAMED ? [words.with('editing').t('more', { count: names.length - MAX_NAMED })] : []
-  intents.notify({ key, params: { list: words.list([...names.slice(0, MAX_NAMED), ...rest]) }, tone: 'warning' })
-}
-
-/** Only the replay shows that, say, a task has another id now. We look as far as the run before the edit had come. */
-async function reportRefusals(app: App, words: Words, before: Baseline, named: readonly Action[]): Promise<void> {
-  const lastMs = currentBranch(app.store.getState()).scenario.actions.at(-1)?.atMs ?? 0
-  const atMs = Math.min(before.simulatedUntilMs, lastMs + RESPONDS_WITHIN_MS)
-  const branch = await waitForRecords(app.opener.writer, { atMs }, { endsOnEdit: true })
-  if (!branch) return
-  const refused = refusedActions(branch).filter(
-    (action) => (action.atMs ?? 0) <= atMs && !before.refused.has(action) && !named.includes(action),
-  )
-  report(
-    app,
-    words,
-    'refused',
-    refused.map((action) => actionAndTime(words, action)),
-  )
 }
 
 /** Returns the errors of an edit that is refused; it then changes nothing. */
@@ -84,11 +44,6 @@ export function applyEdit(app: App, words: Words, { change, describe, series, re
   const session = app.store.getState()
   if (isLive(session)) return [{ path: '', message: words.with('editing').t('live') }]
   const branch = currentBranch(session)
-  const changed = change(branch.document)
-  const { document, actions, others } = removes
-    ? withoutOrphans(changed)
-    : { document: changed, actions: [], others: [] }
-  if (sameJson(document, branch.document)) return []
   const last = lastEditStore.getState()
   const amends =
     last !== null &&
@@ -97,18 +52,20 @@ export function applyEdit(app: App, words: Words, { change, describe, series, re
     last.document === branch.document &&
     last.before.atMs === session.cursor.at
   const before = amends ? last.before : baselineOf(branch, session.cursor.at)
+  // Each press of a series changes the document from before the series, so that going back to its value restores it.
+  const changed = change(before.document)
+  const { document: edited, actions, others } = removes ? withoutOrphans(changed) : { document: changed, actions: [], others: [] }
+  const shiftsMessages = removes || !sameJson([edited.actions, edited.frameworks], [before.document.actions, before.document.frameworks])
+  const document = shiftsMessages ? withAnchors(before.document, edited, before.anchors) : edited
+  if (sameJson(document, branch.document)) return []
   const issues = revise(app.opener.writer, document, { amends })
   if (issues.length > 0) return issues
   lastEditStore.setState(sameJson(document, before.document) ? null : { document, before, describe, series }, true)
   const withoutSubject = actionsWithoutSubject(before.document, document)
-  if (removes) report(app, words, 'removed', [...actions.map((action) => actionAndTime(words, action)), ...others])
-  report(
-    app,
-    words,
-    'noSubject',
-    withoutSubject.map((action) => actionAndTime(words, action)),
-  )
+  reportSuffering(app, words, 'removed', [...actions, ...others])
+  reportSuffering(app, words, 'noSubject', withoutSubject)
   void reportRefusals(app, words, before, withoutSubject)
+  void reportMissingMessages(app, words, before, edited)
   return []
 }
 

@@ -55,11 +55,8 @@ it('makes a series of presses one step of Undo, in place and at the same time', 
   const { app, user, branch, work } = await show(<AgentEditor id="agent-2" />)
   await user.type(field('CPUs'), '{ArrowUp}{ArrowUp}{ArrowUp}')
   act(work)
-  expect(branch().document.agents.map(({ resources }) => resources.split(';')[0])).toEqual([
-    'cpus:4',
-    'cpus:7',
-    'cpus:4',
-  ])
+  expect(branch().document.agents).toMatchObject([{ count: 3, overrides: { 2: { resources: /^cpus:7;/ } } }])
+  expect(branch().scenario.agents.map(({ resources }) => resources[0].milli)).toEqual([4000, 7000, 4000])
   expect(branch().undo).toEqual([DOCUMENT])
   expect(app.store.getState()).toMatchObject({ branchIds: ['b0'], cursor: { at: 20_000 } })
 })

@@ -2,7 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import { recordAt } from '#model/trace/decode.ts'
-import { deliveryOf, type Delivery, deliverAt, withDelivery } from '#store/session/delivery.ts'
+import { deliveryOf, type Delivery, withDelivery } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import type { App } from '#store/app.ts'
@@ -29,12 +29,13 @@ function messageNameOf(app: App, words: Words, sentOrdinal: number): string {
 /** Reruns the scenario, in a branch, with the new arrival time. If that is refused, shows why and returns false. */
 function changeArrivalTime(app: App, words: Words, delivery: Delivery, newArrivalMs: number): boolean {
   const session = app.store.getState()
-  const action = deliverAt(delivery, newArrivalMs, session.cursor.at)
   const { trace, scenario, document } = currentBranch(session)
   const messageLabel = { key: `message.${runIndex(trace, scenario).messageTypeOf(delivery.sent).figure}` }
   const nameParams = { name: messageLabel, s: words.seconds(newArrivalMs) }
   const branchName = branchNameFromFeatureText(words, 'delivery', 'branch', nameParams)
-  const issues = app.intents.editFrom(withDelivery(document, action), action.atMs ?? 0, branchName)
+  // Nothing else differs until the former or the new arrival.
+  const differsFromMs = Math.min(newArrivalMs, delivery.arrivesAt ?? Infinity)
+  const issues = app.intents.editFrom(withDelivery(document, trace, delivery.sent, newArrivalMs), differsFromMs, branchName)
   if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
   return issues.length === 0
 }

@@ -49,7 +49,7 @@ function submitted(document: ScenarioDocument, name: ActionName, at: number, now
   if (!read.ok) throw new Error(`${read.key} is not valid JSON`)
   const acted = withAction(document, { ...read.act, atMs: at + 1 } as Action)
   const { trace } = run(acted, at + 500)
-  expect(refusalOfAction(trace, name, at + 1), name).toBeNull()
+  expect(refusalOfAction(trace, acted, acted.actions.at(-1)), name).toBeNull()
   return acted
 }
 
@@ -162,8 +162,9 @@ describe('a refusal', () => {
       /"noProcess".*"framework":"f","process":"x"/,
     ],
   ])('is found with its reason: %#', (document, action, status, reason) => {
-    const { trace } = run(withAction(document, { ...action, atMs: NOW } as Action), NOW + 500)
-    const refusal = refusalOfAction(trace, action.do, NOW)
+    const acted = withAction(document, { ...action, atMs: NOW } as Action)
+    const { trace } = run(acted, NOW + 500)
+    const refusal = refusalOfAction(trace, acted, { ...action, atMs: NOW })
     expect(refusal?.status).toBe(status)
     expect(JSON.stringify(refusal?.reasons)).toMatch(reason)
   })

@@ -1,4 +1,5 @@
 /** In the branch of a lost message: says what the branch is, and offers the way back and the comparison. */
+import { sameJson } from '#base/json.ts'
 import { startComparison } from '#store/compare/comparing.ts'
 import { lossBranchOf } from '#store/loss/lossBranch.ts'
 import { lossStore } from '#store/loss/playLoss.ts'
@@ -13,11 +14,11 @@ export function WayBack({ atMs }: { readonly atMs: number }): ReactNode {
   const { loss, parent } = lossBranchOf(app.store.getState()) ?? {}
   if (!loss || !parent || atMs < loss.atMs) return null
   const count = parent.scenario.actions.filter((action) => action.atMs > loss.atMs).length
-  const params = { name: loss.name ?? loss.message, count }
+  const params = { name: loss.name ?? loss.message ?? '', count }
   const goBack = (): void => {
     const { origin } = lossStore.getState()
     app.intents.switchBranch(parent.id)
-    if (origin?.loss.message === loss.message) app.intents.select(origin.selection)
+    if (origin && sameJson(origin.loss, loss)) app.intents.select(origin.selection)
   }
   return (
     <div className={styles.wayBack}>

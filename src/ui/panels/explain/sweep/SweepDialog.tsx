@@ -1,6 +1,6 @@
 /** “Find me a run where…”: a sweep searches many seeds in workers and lists matching runs to open, shrink or share. */
 import { currentBranch } from '#store/session/session.ts'
-import { poolSize } from '#store/simulator/workerPool.ts'
+import { workerCountFor } from '#store/simulator/sweeping.ts'
 import { type FormEvent, type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
@@ -100,7 +100,7 @@ export function SweepDialog(): ReactNode {
               {t('start')}
             </Button>
           )}
-          <span className="muted">{t('workers', { count: poolSize(navigator.hardwareConcurrency) })}</span>
+          <span className="muted">{t('workers', { count: workerCountFor(navigator.hardwareConcurrency) })}</span>
         </p>
         <Progress />
         <HitGroups />
