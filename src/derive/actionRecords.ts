@@ -4,7 +4,11 @@ import { expandedTimes } from '#model/scenario/timedEntries.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 /** For each record of an action up to `untilMs`, the action's index in the document. One that adds a group has many. */
-export function actionIndexesByRecord(trace: TraceStore, document: ScenarioDocument, untilMs = Infinity): ReadonlyMap<number, number> {
+export function actionIndexesByRecord(
+  trace: TraceStore,
+  document: ScenarioDocument,
+  untilMs = Infinity,
+): ReadonlyMap<number, number> {
   const indexes = new Map<number, number>()
   let ordinal = 0
   for (const { atMs, index } of expandedTimes(document)) {

@@ -45,7 +45,11 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
 }
 
 /** The refusals of a document's actions up to a time, by the action's index. */
-export function refusalsOf(trace: TraceStore, document: ScenarioDocument, untilMs = Infinity): ReadonlyMap<number, Refusal> {
+export function refusalsOf(
+  trace: TraceStore,
+  document: ScenarioDocument,
+  untilMs = Infinity,
+): ReadonlyMap<number, Refusal> {
   const refusals = new Map<number, Refusal>()
   for (const [record, index] of actionIndexesByRecord(trace, document, untilMs)) {
     const refusal = refusalAt(trace, record)

@@ -6,12 +6,21 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { patternKeysOf, targetOf } from './messageTarget.ts'
 
-const submit = (id, more) => ({ atMs: 3000, do: 'submitApp', framework: 'marathon', app: { id, cmd: 'sleep 99', ...more } })
+const submit = (id, more) => ({
+  atMs: 3000,
+  do: 'submitApp',
+  framework: 'marathon',
+  app: { id, cmd: 'sleep 99', ...more },
+})
 const DOCUMENT = {
   ...PLAYGROUND,
   frameworks: [...PLAYGROUND.frameworks, { id: 'bcs', kind: 'bcs', startAtMs: 4500 }],
   actions: [
-    submit('/a', { instances: 2, cpus: 0.1, healthChecks: [{ protocol: 'HTTP', intervalSeconds: 2, timeoutSeconds: 1 }] }),
+    submit('/a', {
+      instances: 2,
+      cpus: 0.1,
+      healthChecks: [{ protocol: 'HTTP', intervalSeconds: 2, timeoutSeconds: 1 }],
+    }),
     submit('/b', { cpus: 0.1 }),
     { atMs: 5000, do: 'submitProcess', framework: 'bcs', process: sampleProcess('game') },
   ],

@@ -68,7 +68,9 @@ function anchorOf(run: Run, action: MessageAction, last: number): Anchor {
   const sentAtMs = trace.at[sent] as number
   const countedFrom = (atMs: number): Action => {
     const keys = patternKeysOf(trace, sent, atMs)
-    return action.do === 'deliverAt' ? { ...keys, do: action.do, deliverMs: action.deliverMs } : { ...keys, do: action.do }
+    return action.do === 'deliverAt'
+      ? { ...keys, do: action.do, deliverMs: action.deliverMs }
+      : { ...keys, do: action.do }
   }
   const entry = causeOf(run, sent)
   const causeMs = entry ? Math.min(sentAtMs, timeOfEntry(document, entry)) : 0
@@ -83,7 +85,11 @@ export function anchorsOf(run: Run, last: number): ReadonlyMap<Action, Anchor> {
 }
 
 /** Anchors those actions of `before` that `edited` still has unchanged, and moves each with its cause. */
-export function withAnchors(before: ScenarioDocument, edited: ScenarioDocument, anchors: ReadonlyMap<Action, Anchor>): ScenarioDocument {
+export function withAnchors(
+  before: ScenarioDocument,
+  edited: ScenarioDocument,
+  anchors: ReadonlyMap<Action, Anchor>,
+): ScenarioDocument {
   if (!edited.actions || anchors.size === 0) return edited
   const sameUntilMs = identicalUntilMs(before, edited)
   const anchored = (action: Action): Action => {

@@ -87,7 +87,8 @@ export const ACTION_GROUPS = {
     loseNext: 'The next messages from one component to the other are lost.',
     duplicateNext: 'The next messages from one component to the other arrive twice.',
     delayNext: 'The next message from one component to the other is delayed.',
-    loseMessage: 'Loses the `nth` message with this `name` from `from` to `to` that is sent at `atMs` or later. In `from` and `to`, * stands for any text. Or `message` gives its id; it is then spared if it has another `name` or `to`.',
+    loseMessage:
+      'Loses the `nth` message with this `name` from `from` to `to` that is sent at `atMs` or later. In `from` and `to`, * stands for any text. Or `message` gives its id; it is then spared if it has another `name` or `to`.',
     deliverAt: 'Sets the arrival time of one message, which `message` or the other keys name as in `loseMessage`.',
   },
 } satisfies Record<string, Partial<Record<ActionName, string>>>

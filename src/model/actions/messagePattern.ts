@@ -51,7 +51,9 @@ function matchesWildcards(pattern: string, text: string): boolean {
 
 /** As in the other network actions, a scheduler includes its driver. */
 function matchesEnd(pattern: string, component: string): boolean {
-  return matchesWildcards(pattern, component) || (component.startsWith('driver:') && pattern === baseComponentOf(component))
+  return (
+    matchesWildcards(pattern, component) || (component.startsWith('driver:') && pattern === baseComponentOf(component))
+  )
 }
 
 export function matchesPattern(pattern: MessageEnds, { name, from, to }: MessageEnds): boolean {

@@ -23,6 +23,8 @@ export const SAMPLES: Readonly<Partial<Record<ActionName, Sample>>> = {
   submitTasks: (_, n) => ({ tasks: [{ id: `task-${n}`, cpus: 0.1, mem: 32 }] }),
   submitProcess: (_, n) => ({ process: sampleProcess(`process-${n}`) }),
   failLaunches: () => ({ step: 'start' }),
-  addAgent: ({ document }, n) => ({ agent: { ...document.agents.at(-1), count: undefined, overrides: undefined, id: `agent-new-${n}` } }),
+  addAgent: ({ document }, n) => ({
+    agent: { ...document.agents.at(-1), count: undefined, overrides: undefined, id: `agent-new-${n}` },
+  }),
   scheduleMaintenance: () => ({ startMs: 60_000, durationMs: 60_000 }),
 }

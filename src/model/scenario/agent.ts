@@ -132,7 +132,11 @@ export function agentIdsOf({ id, count, overrides }: Group): readonly string[] {
 }
 
 /** The single agents for which an entry stands, as written or as parsed. */
-export function expandAgent<A extends Group>({ count, overrides, ...agent }: A): readonly Omit<A, 'count' | 'overrides'>[] {
+export function expandAgent<A extends Group>({
+  count,
+  overrides,
+  ...agent
+}: A): readonly Omit<A, 'count' | 'overrides'>[] {
   if (count === undefined) return [agent]
   return expandedIds(agent.id, count).flatMap((id, i) => {
     const own = overrides?.[i + 1] as object | null | undefined

@@ -95,7 +95,7 @@ it('reads any `overrides` like the agents written one by one', () => {
 it.each([
   [{ 'n-1': {} }, '/agents/0/overrides/n-1', /number of an agent/],
   [{ 0: {} }, '/agents/0/overrides/0', /number of an agent/],
-  [{ 1: { id: 'x' } }, '/agents/0/overrides/1/id', /unknown key/],
+  [{ 1: { id: 'x' } }, '/agents/0/overrides/1/id', /no such key/],
   [{ 1: { resources: 'cpus:1' } }, '/agents/0/overrides/1/resources', /reserv/],
   [{ 2: null }, '/actions/0/agent', /n-2/],
 ])('refuses the overrides %j', (overrides, path, message) => {
@@ -107,14 +107,24 @@ it.each([
 })
 
 it('keeps `overrides` in a sweep, in a shared link without its secrets, and warns of one without an agent', () => {
-  const overrides = { 1: null, 3: { resources: 'cpus(a){token:s3cret}:1', attributes: { rack: 'b' } }, 9: {} }
+  const overrides = {
+    1: null,
+    3: { resources: 'cpus:1', attributes: { rack: 'b', url: 'https://ann:s3cret@example.com/' } },
+    9: {},
+  }
   const document = { version: 1, agents: [{ id: 'n', count: 4, overrides }], frameworks: [] }
+  expect(parseScenario(document).error).toBeUndefined()
   const varied = (n) => idsOf(variantOf(document, 1, readParameters(`agents=${n}..${n}`, document).value))
-  expect([varied(2), varied(4)]).toEqual([['n-2', 'n-3'], ['n-2', 'n-3', 'n-4', 'n-5']])
+  expect([varied(2), varied(4)]).toEqual([
+    ['n-2', 'n-3'],
+    ['n-2', 'n-3', 'n-4', 'n-5'],
+  ])
   const shared = redactForSharing(document).document
   expect(JSON.stringify(shared)).not.toContain('s3cret')
   expect(shared.agents[0].overrides).toMatchObject({ 1: null, 3: { attributes: { rack: 'b' } } })
-  expect(scenarioWarnings(document, parseScenario(document).value, 1000)).toMatchObject([{ path: '/agents/0/overrides/9' }])
+  expect(scenarioWarnings(document, parseScenario(document).value, 1000)).toMatchObject([
+    { path: '/agents/0/overrides/9' },
+  ])
 })
 
 it('keeps reservations, mounts and the absence of ports', () => {

@@ -56,7 +56,11 @@ export function withAgent(document: ScenarioDocument, id: string, changed: Agent
   const actions = document.actions?.flatMap((action): Action | readonly Action[] =>
     action.do === 'addAgent' ? (edited(action.agent)?.map((agent) => ({ ...action, agent })) ?? action) : action,
   )
-  return { ...document, agents: document.agents.flatMap((entry) => edited(entry) ?? entry), ...(actions && { actions }) }
+  return {
+    ...document,
+    agents: document.agents.flatMap((entry) => edited(entry) ?? entry),
+    ...(actions && { actions }),
+  }
 }
 
 /** An agent's resources as texts: `cpus` → `4`, `mem(prod)` → `512`, `ports` → `[31000-32000]`. */

@@ -100,7 +100,11 @@ function collectAgents(entries: readonly AgentEntry[], pathsById: PathsById, iss
     }
     const entryId = textOf(entry, 'id')
     if (entryId === undefined) continue
-    const ids = agentIdsOf({ id: entryId, count: countOf(entry), overrides: asObject(fieldOf(entry, 'overrides')) ?? {} })
+    const ids = agentIdsOf({
+      id: entryId,
+      count: countOf(entry),
+      overrides: asObject(fieldOf(entry, 'overrides')) ?? {},
+    })
     claimIds(ids, path, pathsById, issues)
     for (const id of ids) if (!agents.has(id)) agents.set(id, fromMs)
   }

@@ -230,12 +230,22 @@ function valuesOf(name: ActionName, need: 'required' | 'optional'): Values {
   )
 }
 
+/** One message is named either by its id or by a pattern. */
+function oneMessage(): fc.Arbitrary<object> {
+  const { message, name, from, to, count: nth } = VALUES
+  return fc.oneof(fc.record({ message }), fc.record({ name, from, to, nth }, { requiredKeys: ['name', 'from', 'to'] }))
+}
+
 /** An action of any kind on the agents a1, a2 and the frameworks marathon, batch, hoarder, bcs. */
 export const anAction: fc.Arbitrary<Action> = fc
   .constantFrom(...ACTION_NAMES)
   .chain((name) =>
     fc
-      .tuple(ms, fc.record(valuesOf(name, 'required')), loose(valuesOf(name, 'optional')))
+      .tuple(
+        ms,
+        fc.record(valuesOf(name, 'required')),
+        'message' in ACTIONS[name].keys ? oneMessage() : loose(valuesOf(name, 'optional')),
+      )
       .map(([atMs, own, more]) => ({ do: name, ...more, ...own, atMs }) as unknown as Action),
   )
 

@@ -75,7 +75,15 @@ export class World {
   halted: Halt | null = null
 
   constructor(latency: Span, linkLatencies: Faults['linkLatencies']) {
-    this.faults = { cuts: new Set(), pending: [], deliverAt: new Map(), losses: [], awaited: [], latency, linkLatencies }
+    this.faults = {
+      cuts: new Set(),
+      pending: [],
+      deliverAt: new Map(),
+      losses: [],
+      awaited: [],
+      latency,
+      linkLatencies,
+    }
   }
 }
 

@@ -41,11 +41,16 @@ interface ChosenLoss {
   readonly known?: LossAnswer | undefined
 }
 
-export async function playLoss(app: App, words: Words, { loss, launch, known }: ChosenLoss, name: BranchName): Promise<void> {
+export async function playLoss(
+  app: App,
+  words: Words,
+  { loss, launch, known }: ChosenLoss,
+  name: BranchName,
+): Promise<void> {
   const { store, intents, playback, opener } = app
   intents.setPlaying(false)
   lossStore.getState().search?.cancel()
-  const answer = known ?? await searchResult(app, loss, launch)
+  const answer = known ?? (await searchResult(app, loss, launch))
   if (!answer) return
   const { document, trace } = currentBranch(store.getState())
   const sent = findMessage(trace, loss.message, loss.atMs)
@@ -81,6 +86,10 @@ async function searchResult(app: App, loss: Loss, launch: Launch | null): Promis
   if (lossStore.getState().search?.cancel === cancel) lossStore.setState({ search: null })
   if (signal.aborted) return undefined
   if (reply.ok) return reply.answer.answers[0]
-  app.intents.notify({ key: 'notice.actionImpossible', params: { action: loss.do, why: String(reply.answer) }, tone: 'error' })
+  app.intents.notify({
+    key: 'notice.actionImpossible',
+    params: { action: loss.do, why: String(reply.answer) },
+    tone: 'error',
+  })
   return undefined
 }

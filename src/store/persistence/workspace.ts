@@ -119,7 +119,10 @@ function toSavedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
 }
 
 /** What a workspace without `opened` has begun with: its built-in scenario, or the first state of its first branch. */
-export function impliedOpened({ base, branches: [first] }: Pick<Workspace, 'base' | 'branches'>): ScenarioDocument | undefined {
+export function impliedOpened({
+  base,
+  branches: [first],
+}: Pick<Workspace, 'base' | 'branches'>): ScenarioDocument | undefined {
   return builtIn(base) ?? first?.undo?.[0] ?? first?.document
 }
 
@@ -228,7 +231,8 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     id,
     edition: integerOr(value['edition'], 1),
     base: asText(value['base']) ?? null,
-    ...(isPlainObject(value['opened']) && parseScenario(value['opened']).ok && { opened: value['opened'] as ScenarioDocument }),
+    ...(isPlainObject(value['opened']) &&
+      parseScenario(value['opened']).ok && { opened: value['opened'] as ScenarioDocument }),
     savedAtMs: integerOr(value['savedAtMs'], 0),
     current: branches.some((branch) => branch.id === value['current']) ? String(value['current']) : first.id,
     branches,

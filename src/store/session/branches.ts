@@ -139,7 +139,12 @@ function settledAfterEdit(session: Session, { untilMs }: ScenarioDocument, valid
  * Gives the current branch another document, and has the worker simulate it again from the first difference. Every
  * edit, Undo and Redo ends here. `branch` has the new undo stacks. A document that only `grows` disturbs nothing.
  */
-export function replaceDocument(writer: SessionWriter, branch: Branch, document: ScenarioDocument, { grows = false } = {}) {
+export function replaceDocument(
+  writer: SessionWriter,
+  branch: Branch,
+  document: ScenarioDocument,
+  { grows = false } = {},
+) {
   return ifValid(document, (parsed) => {
     const { session } = writer
     const sameUntilMs = identicalUntilMs(branch.document, document)
@@ -273,7 +278,12 @@ export function applyLiveDocument(writer: SessionWriter, document: ScenarioDocum
 /** Extends a run that ended at its `untilMs`. */
 export function extendEndedRun(writer: SessionWriter): void {
   const branch = currentBranch(writer.session)
-  replaceDocument(writer, branch, { ...branch.document, untilMs: branch.simulatedUntilMs + LOOK_AHEAD_MS }, { grows: true })
+  replaceDocument(
+    writer,
+    branch,
+    { ...branch.document, untilMs: branch.simulatedUntilMs + LOOK_AHEAD_MS },
+    { grows: true },
+  )
 }
 
 export function switchBranch(writer: SessionWriter, id: string): void {

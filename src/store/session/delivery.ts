@@ -33,7 +33,12 @@ export function deliveryOf(trace: TraceStore, ordinal: number): Delivery | null 
  * The document in which the message arrives at `deliverMs`, in whole virtual ms. The action replaces any other that
  * moves this message.
  */
-export function withDelivery(document: ScenarioDocument, trace: TraceStore, sent: number, deliverMs: number): ScenarioDocument {
+export function withDelivery(
+  document: ScenarioDocument,
+  trace: TraceStore,
+  sent: number,
+  deliverMs: number,
+): ScenarioDocument {
   const otherActions = (document.actions ?? []).filter(
     (other) => other.do !== 'deliverAt' || !isTargetOf(trace, other, other.atMs ?? 0, sent),
   )

@@ -54,8 +54,13 @@ export function applyEdit(app: App, words: Words, { change, describe, series, re
   const before = amends ? last.before : baselineOf(branch, session.cursor.at)
   // Each press of a series changes the document from before the series, so that going back to its value restores it.
   const changed = change(before.document)
-  const { document: edited, actions, others } = removes ? withoutOrphans(changed) : { document: changed, actions: [], others: [] }
-  const shiftsMessages = removes || !sameJson([edited.actions, edited.frameworks], [before.document.actions, before.document.frameworks])
+  const {
+    document: edited,
+    actions,
+    others,
+  } = removes ? withoutOrphans(changed) : { document: changed, actions: [], others: [] }
+  const shiftsMessages =
+    removes || !sameJson([edited.actions, edited.frameworks], [before.document.actions, before.document.frameworks])
   const document = shiftsMessages ? withAnchors(before.document, edited, before.anchors) : edited
   if (sameJson(document, branch.document)) return []
   const issues = revise(app.opener.writer, document, { amends })

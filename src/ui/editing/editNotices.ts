@@ -32,24 +32,38 @@ export function reportSuffering(
   const { t } = words.with('editing')
   const names = suffering
     .slice(0, MAX_NAMED)
-    .map((one) => typeof one === 'string' ? one : t('actionAt', { action: actionLabel(words, one), s: (one.atMs ?? 0) / 1000 }))
+    .map((one) =>
+      typeof one === 'string' ? one : t('actionAt', { action: actionLabel(words, one), s: (one.atMs ?? 0) / 1000 }),
+    )
   const rest = suffering.length > MAX_NAMED ? [t('more', { count: suffering.length - MAX_NAMED })] : []
   const list = words.list([...names, ...rest])
   intents.notify({ key: `notice.edit.${kind}`, params: { ...params, list }, tone: 'warning' })
 }
 
 /** Only the replay shows that, say, a task has another id now. We look as far as the run before the edit had come. */
-export async function reportRefusals(app: App, words: Words, before: Baseline, named: readonly Action[]): Promise<void> {
+export async function reportRefusals(
+  app: App,
+  words: Words,
+  before: Baseline,
+  named: readonly Action[],
+): Promise<void> {
   const lastMs = currentBranch(app.store.getState()).scenario.actions.at(-1)?.atMs ?? 0
   const atMs = Math.min(before.simulatedUntilMs, lastMs + RESPONDS_WITHIN_MS)
   const branch = await waitForRecords(app.opener.writer, { atMs }, { endsOnEdit: true })
   if (!branch) return
-  const refused = refusedActions(branch, atMs).filter((action) => !before.refused.has(action) && !named.includes(action))
+  const refused = refusedActions(branch, atMs).filter(
+    (action) => !before.refused.has(action) && !named.includes(action),
+  )
   reportSuffering(app, words, 'refused', refused)
 }
 
 /** `edited`: the new document before its actions were anchored, by which we know where their messages were. */
-export async function reportMissingMessages(app: App, words: Words, before: Baseline, edited: ScenarioDocument): Promise<void> {
+export async function reportMissingMessages(
+  app: App,
+  words: Words,
+  before: Baseline,
+  edited: ScenarioDocument,
+): Promise<void> {
   const { actions = [] } = currentBranch(app.store.getState()).document
   const searches = actions.flatMap((action, index) => {
     const { sentAtMs = 0, cause } = before.anchors.get(edited.actions?.[index] ?? action) ?? {}
@@ -62,7 +76,9 @@ export async function reportMissingMessages(app: App, words: Words, before: Base
   const atMs = Math.max(...searches.map(({ untilMs }) => untilMs))
   const branch = await waitForRecords(app.opener.writer, { atMs }, { endsOnEdit: true })
   if (!branch) return
-  const missing = searches.flatMap(({ action }) => targetOf(branch.trace, action, action.atMs ?? 0) === null ? action : [])
+  const missing = searches.flatMap(({ action }) =>
+    targetOf(branch.trace, action, action.atMs ?? 0) === null ? action : [],
+  )
   const s = Math.floor(Math.min(atMs, branch.document.untilMs ?? Infinity) / 1000)
   reportSuffering(app, words, 'noMessage', missing, { s })
 }

@@ -31,7 +31,10 @@ export function useWorkerAnswer<Kind extends QuestionKind>(
 ): AnswerTo<Kind> {
   const { workers } = useApp()
   const [text, rest] = asked ? keysOf(asked as Question) : []
-  const question = useMemo(() => rest && ({ ...JSON.parse(rest), ...(text && { text }) } as Question<Kind>), [text, rest])
+  const question = useMemo(
+    () => rest && ({ ...JSON.parse(rest), ...(text && { text }) } as Question<Kind>),
+    [text, rest],
+  )
   const [answer, setAnswer] = useKeyedState<AnswerTo<Kind>>(question)
   useEffect(() => {
     if (!question || isPaused) return undefined

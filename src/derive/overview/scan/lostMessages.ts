@@ -38,7 +38,8 @@ function scanChosenLoss(scan: Scan, ordinal: number): boolean {
   const { trace, latest } = scan
   const sent = trace.sentRecordOf(ordinal)
   const fault = latest.messageFaults.findLast(
-    ({ action, chapter }) => action.do === 'loseMessage' && isTargetOf(trace, action, scan.timeOf(chapter.firstOrdinal), sent),
+    ({ action, chapter }) =>
+      action.do === 'loseMessage' && isTargetOf(trace, action, scan.timeOf(chapter.firstOrdinal), sent),
   )
   if (!fault || fieldOf(trace.body(ordinal), 'why') !== LOST_BY_ACTION) return false
   fault.chapter.addEvent({ ordinal, kind: 'lost', messages: [sent], subject: trace.nameAt(sent) })

@@ -135,9 +135,7 @@ function Drawing({ map: { launch, messages }, chapterId, width }: DrawingProps):
         style={asidePx > 0 ? { width: asidePx } : {}}
       >
         <b>{t('ifLost')}</b>
-        {asking.state === 'asking' ? (
-          <small>{t('map.count', { done: texts.length, count: rows.length })}</small>
-        ) : null}
+        {asking.state === 'asking' ? <small>{t('map.count', { done: texts.length, count: rows.length })}</small> : null}
         <AskingStatus asking={asking} />
         <span>{t(launch.isChange ? 'map.change' : 'map.running', names)}</span>
       </header>

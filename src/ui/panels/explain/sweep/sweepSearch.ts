@@ -5,7 +5,14 @@ import type { HitFound } from '#model/sweep/answers.ts'
 import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { readPredicate } from '#model/sweep/measures.ts'
 import type { App } from '#store/app.ts'
-import { shrink, sweep, type SweepFindings, type HitGroup, type Sweep, workerCountFor } from '#store/simulator/sweeping.ts'
+import {
+  shrink,
+  sweep,
+  type SweepFindings,
+  type HitGroup,
+  type Sweep,
+  workerCountFor,
+} from '#store/simulator/sweeping.ts'
 import { createStore } from 'zustand/vanilla'
 import { conditionExpression, parametersExpression, type SweepDraft } from './draft.ts'
 

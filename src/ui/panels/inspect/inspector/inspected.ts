@@ -106,7 +106,9 @@ function droppedAtMs(branch: Branch, sent: Extract<TraceRecord, { type: 'sent' }
   const actions = stepsUntil(historyOf(branch).actions, branch.trace.outcomeOrdinal[sent.i] ?? sent.i)
   return (
     actions.findLast(({ action, atMs }) =>
-      action.do === 'loseMessage' ? isTargetOf(branch.trace, action, atMs, sent.i) : action.do === 'loseNext' && matchesMessage(action),
+      action.do === 'loseMessage'
+        ? isTargetOf(branch.trace, action, atMs, sent.i)
+        : action.do === 'loseNext' && matchesMessage(action),
     )?.atMs ?? null
   )
 }

@@ -21,7 +21,11 @@ async function decisionsOf({ store, workers }: App, signal: AbortSignal): Promis
 }
 
 /** Waits for the scenario to open, finds a decision, and waits until the page's trace contains it. */
-async function findDecision(app: App, matches: (decision: Decision) => boolean, signal: AbortSignal): Promise<Decision | null> {
+async function findDecision(
+  app: App,
+  matches: (decision: Decision) => boolean,
+  signal: AbortSignal,
+): Promise<Decision | null> {
   const { writer } = app.opener
   await waitUntilOpen(writer)
   const { lifetime } = writer.session
