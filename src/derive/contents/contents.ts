@@ -1,0 +1,115 @@
+/** What a row of the diagram carries, made from its records. README.md has the rules. */
+import { getOrAdd } from '#base/collections.ts'
+import { runIndex } from '../diagram/runIndex.ts'
+import type { DiagramRow } from '../diagram/types.ts'
+import { historyOf } from '../history/history.ts'
+import { unique } from '../overview/context.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { Owner } from '../trace/owners.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
+import { statusContents, taskContents, tasksOfRow } from './instances.ts'
+import { cargoOf } from './messages.ts'
+import { acceptContents, declineContents, offerContents } from './offers.ts'
+import { demandContents, requestContents, submittedJobContents } from './requests.ts'
+import { decisionOfOffers, sharesContents } from './shares.ts'
+import type { Contents, ContentsContext } from './types.ts'
+import { pingWaitOfRecord, pingWaitOfVerdict, waitOfApp, waitOfTimer } from './waits.ts'
+
+export interface ContentsRequest extends TraceMoment {
+  /** What the row's chapter is about. */
+  readonly owner?: Owner | null | undefined
+  readonly hidesCauses?: boolean | undefined
+}
+
+const MAX_CACHED = 64
+/** Every launch has a timeout, but one that is on its way is no wait. */
+const MIN_WAITED_MS = 1000
+
+/** What a message carries is the same at every later moment. */
+const cacheOf = memoizePerTrace(() => new Map<string, Contents | null>())
+
+function contextOf(request: ContentsRequest): ContentsContext {
+  const { trace, scenario, owner = null, hidesCauses = false } = request
+  return { ...request, owner, hidesCauses, run: runIndex(trace, scenario), history: historyOf(request) }
+}
+
+function cargoContents(context: ContentsContext, row: DiagramRow, records: readonly number[]): Contents | null {
+  const { run, ordinal } = context
+  const all = unique(records.filter((record) => run.isMessage(record)).map((record) => run.sentRecordOf(record)))
+  const [first] = all
+  if (first === undefined) return null
+  const cargo = cargoOf(run, first)
+  // A row of the Overview can have a message's later hops too, and its answer.
+  const isLikeFirst = (sent: number): boolean => run.messageTypeOf(sent).kind === run.messageTypeOf(first).kind
+  const messages = [first, ...all.slice(1).filter(isLikeFirst)] as const
+  switch (cargo) {
+    case undefined:
+      return null
+    case 'request':
+      return requestContents(context, messages)
+    case 'offer': {
+      const decision = row.hops.length === 0 ? undefined : row.events ? row.decision : decisionOfOffers(context, first)
+      return (decision && sharesContents(context, decision)) ?? offerContents(context, messages)
+    }
+    case 'accept':
+      return acceptContents(context, messages)
+    case 'decline':
+      return declineContents(context, messages)
+    case 'launch':
+    case 'kill':
+      return taskContents(cargo, tasksOfRow(context, row, messages), ordinal)
+    case 'status':
+      return statusContents(context, tasksOfRow(context, row, messages), first)
+  }
+}
+
+function fixedContents(context: ContentsContext, row: DiagramRow, records: readonly number[]): Contents | null {
+  const [first = -1] = records
+  const kind = row.events?.kind
+  if (kind === 'shareComparison') return row.decision ? sharesContents(context, row.decision) : null
+  if (kind === 'demand') return demandContents(context, first)
+  const job = context.trace.typeOf(first) === 'action' ? submittedJobContents(context, first) : null
+  return job ?? cargoContents(context, row, records)
+}
+
+function lastingWait(context: ContentsContext): Contents | null {
+  const wait = context.owner && waitOfApp(context, context.owner)
+  return wait && (wait.timer !== 'launchTimeout' || context.at - wait.fromMs >= MIN_WAITED_MS) ? wait : null
+}
+
+/** The wait that a row is about, as it stands at the context's moment. */
+function waitOfRow(context: ContentsContext, row: DiagramRow): Contents | null {
+  const { trace, ordinal } = context
+  const kind = row.events?.kind
+  if (kind === 'longWait' || kind === 'unheard') return lastingWait(context)
+  // Of repeated pings and backoffs, the newest counts.
+  const record = kind === 'ping' || kind === 'backoff' ? row.records.findLast((i) => i <= ordinal) : row.records[0]
+  if (record === undefined) return null
+  if (kind === 'agentUnreachable') return pingWaitOfVerdict(context, record)
+  if (trace.nameAt(record) === 'overdueTasks') return lastingWait(context)
+  return pingWaitOfRecord(context, record) ?? (trace.typeOf(record) === 'timer' ? waitOfTimer(context, record) : null)
+}
+
+/** Null if the row carries nothing that can be drawn. Only a wait and a check change after the row has arrived. */
+export function contentsOf(request: ContentsRequest, row: DiagramRow): Contents | null {
+  const isSummedUp = row.shape === 'note' && row.tasks !== undefined && !row.events
+  if (row.records.length === 0 || row.shape === 'pause' || row.shape === 'fold' || isSummedUp) return null
+  const context = contextOf(request)
+  const wait = context.hidesCauses ? null : waitOfRow(context, row)
+  if (wait) return wait
+  const records = row.events?.records ?? row.records
+  const ordinal = Math.min(context.ordinal, row.completeOrdinal)
+  const cache = cacheOf(context.trace)
+  if (cache.size > MAX_CACHED) cache.clear()
+  const key = [row.id, records[0], records.length, ordinal, context.owner?.app, context.hidesCauses].join()
+  return getOrAdd(cache, key, () => fixedContents({ ...context, ordinal, at: context.run.timeOf(ordinal) }, row, records))
+}
+
+/** What is being waited for after the newest row, once the cursor has left it behind. */
+export function openWaitAfter(request: ContentsRequest, row: DiagramRow): Contents | null {
+  if (request.hidesCauses) return null
+  const context = contextOf(request)
+  const own = row.shape === 'pause' || row.shape === 'fold' ? null : waitOfRow(context, row)
+  const isOpen = own && (own.kind !== 'wait' || context.at < own.dueMs)
+  return isOpen ? own : lastingWait(context)
+}

@@ -1,0 +1,146 @@
+/** The contents of offers and of the answers to them. */
+import { getOrAdd } from '#base/collections.ts'
+import { asObjects, asTexts, fieldOf } from '#base/json.ts'
+import type { Operation, TaskInfo } from '#model/messages/objects.ts'
+import { ownerOfTaskId } from '#model/taskOwner.ts'
+import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
+import { greatest } from 'd3'
+import { NO_AMOUNTS, parseAmounts, mapAmounts, subtractAmounts, sumAmounts } from '../cluster/amounts.ts'
+import { type Candidate, declineReasonFinder } from '../declineReason.ts'
+import { groupBy, unique } from '../overview/context.ts'
+import { appsAt, readSeriesAt } from '../trace/seriesIndex.ts'
+import { demandOfProcess } from '../why/processDemand.ts'
+import { grouped, instanceOf } from './instances.ts'
+import { frameworkOf, payloadOf } from './messages.ts'
+import type {
+  AcceptContents,
+  ContentsContext,
+  DeclineContents,
+  OfferContents,
+  Offered,
+  SizedInstances,
+  Unmet,
+} from './types.ts'
+
+/** A row may have an answer for each of 10,000 agents. Those beyond this number are only counted. */
+const MAX_READ_ANSWERS = 200
+
+/** An agent can have an offer for each role. */
+function byAgent(offers: readonly { readonly agent: string; readonly resources: string }[]): Offered[] {
+  return [...groupBy(offers, ({ agent }) => agent)].map(([agent, own]) => ({
+    agent,
+    amounts: own.length === 1 ? parseAmounts(own[0].resources) : sumAmounts(own.map((one) => parseAmounts(one.resources))),
+  }))
+}
+
+/** The allocator's own message to the master names the framework in its body. */
+export function receivingFramework({ run, history }: ContentsContext, sent: number): string {
+  return frameworkOf(run, sent) ?? history.frameworkIdOfName(String(fieldOf(payloadOf(run, sent), 'framework')))
+}
+
+export function offerContents(context: ContentsContext, messages: readonly [number, ...number[]]): OfferContents | null {
+  const offers = messages
+    .flatMap((sent) => asObjects(fieldOf(payloadOf(context.run, sent), 'offers')))
+    .map(({ hostname, agent, resources }) => ({ agent: String(hostname ?? agent), resources: String(resources) }))
+  if (offers.length === 0) return null
+  return { kind: 'offer', framework: receivingFramework(context, messages[0]), offers: byAgent(offers) }
+}
+
+/** Leaves out an offer that the master never made. The series of the offer `MASTER-O7` is named after `O7`. */
+function answeredOffers({ trace }: ContentsContext, sent: number, answer: unknown) {
+  const ids = asTexts(fieldOf(answer, 'offerIds') ?? [fieldOf(answer, 'offerId')])
+  return ids.flatMap((id) => {
+    const series = trace.series.get(offerSeries(id.slice(id.lastIndexOf('-') + 1)))
+    const point = series && readSeriesAt<OfferPoint>(trace, series, sent)?.body
+    return point ? [{ id, agent: point.agent, resources: point.resources }] : []
+  })
+}
+
+/** The instances of one ACCEPT. A task group is one instance, together with its executor. */
+function launchedInstances(context: ContentsContext, framework: string, answer: unknown): SizedInstances[] {
+  const { history, ordinal } = context
+  const sized = ({ taskId }: TaskInfo, resources: readonly string[]): SizedInstances => {
+    const task = history.task(taskId, framework)
+    const app = ownerOfTaskId(taskId)?.app ?? null
+    const instance = task ? instanceOf(task, ordinal) : { owner: { framework, app }, name: app ?? taskId, version: null }
+    return { ...instance, count: 1, each: sumAmounts(resources.map(parseAmounts)) }
+  }
+  const operations = (fieldOf(answer, 'operations') ?? [
+    { type: 'LAUNCH', taskInfos: fieldOf(answer, 'tasks') ?? [] },
+  ]) as readonly Operation[]
+  return operations.flatMap((operation) => {
+    if (operation.type === 'LAUNCH') return operation.taskInfos.map((task) => sized(task, [task.resources]))
+    if (operation.type !== 'LAUNCH_GROUP') return []
+    const { tasks } = operation.taskGroup
+    return tasks[0] ? [sized(tasks[0], [operation.executor, ...tasks].map(({ resources }) => resources))] : []
+  })
+}
+
+/** What the master has found an ACCEPT to use. Only it knows whether a task's own executor was running already. */
+function usedByAccept({ trace, ordinal }: ContentsContext, offerId: string): string | undefined {
+  const series = trace.series.get(offerSeries(offerId.slice(offerId.lastIndexOf('-') + 1)))
+  return series && readSeriesAt<OfferPoint>(trace, series, ordinal)?.body.used
+}
+
+export function acceptContents(context: ContentsContext, messages: readonly [number, ...number[]]): AcceptContents | null {
+  const framework = frameworkOf(context.run, messages[0]) ?? ''
+  const accepts = messages.slice(0, MAX_READ_ANSWERS).flatMap((sent) => {
+    const answer = payloadOf(context.run, sent)
+    const offers = answeredOffers(context, sent, answer)
+    const [offered] = byAgent(offers)
+    const instances = launchedInstances(context, framework, answer)
+    if (!offered || instances.length === 0) return []
+    const asked = sumAmounts(instances.map(({ each }) => each))
+    const used = usedByAccept(context, offers[0]?.id ?? '')
+    const found = used ? parseAmounts(used) : NO_AMOUNTS
+    const taken = mapAmounts((measure) => Math.max(asked[measure], found[measure]))
+    return [{ ...offered, groups: grouped(instances), rest: subtractAmounts(offered.amounts, taken) }]
+  })
+  if (accepts.length === 0) return null
+  return { kind: 'accept', framework, offers: accepts, unread: Math.max(0, messages.length - MAX_READ_ANSWERS) }
+}
+
+/** The app to judge offers by. Marathon and a batch framework know what they wait for; BCS has to be told. */
+function candidateOf(context: ContentsContext, framework: string): Candidate | undefined {
+  const { trace, scenario, ordinal, owner } = context
+  const app = owner?.framework === framework ? owner.app : null
+  if (scenario.frameworks.find(({ id }) => id === framework)?.kind !== 'bcs')
+    return app === null ? undefined : { id: app, demand: null }
+  const waiting = appsAt(trace, ordinal).filter((one) => one.framework === framework && one.point.queued > 0)
+  const id = (waiting.find(({ point }) => point.id === app) ?? waiting[0])?.point.id
+  return id === undefined ? undefined : { id, demand: demandOfProcess(context, framework, id) }
+}
+
+function unmetNeedOf(
+  context: ContentsContext,
+  framework: string,
+  answers: readonly { readonly sent: number; readonly offers: ReturnType<typeof answeredOffers> }[],
+): Unmet | null {
+  const finders = new Map<number, ReturnType<typeof declineReasonFinder>>()
+  const misfits = answers.flatMap(({ sent, offers }) => {
+    const then = { ...context, ordinal: sent, at: context.run.timeOf(sent) }
+    const reasonOf = getOrAdd(finders, then.at, () => declineReasonFinder(then, framework, candidateOf(then, framework)))
+    return offers.flatMap((offer) => {
+      const reason = reasonOf(offer)
+      return reason?.kind === 'misfit' ? [{ ...reason, agent: offer.agent }] : []
+    })
+  })
+  const alike = greatest(groupBy(misfits, ({ reason, subject }) => `${reason} ${subject}`).values(), (all) => all.length)
+  if (!alike) return null
+  const closestFirst = alike.toSorted((a, b) => (Number(b.offered) || 0) - (Number(a.offered) || 0))
+  const { reason, subject, needed = '', offered = '' } = closestFirst[0] ?? alike[0]
+  const isJob = context.scenario.frameworks.find(({ id }) => id === framework)?.kind === 'batch'
+  const agents = unique(closestFirst.map(({ agent }) => agent))
+  return { owner: { framework, app: isJob ? null : subject }, name: subject, reason, needed, offered, agents }
+}
+
+export function declineContents(context: ContentsContext, messages: readonly [number, ...number[]]): DeclineContents | null {
+  const framework = frameworkOf(context.run, messages[0]) ?? ''
+  const answers = messages
+    .slice(0, MAX_READ_ANSWERS)
+    .map((sent) => ({ sent, offers: answeredOffers(context, sent, payloadOf(context.run, sent)) }))
+  const offers = byAgent(answers.flatMap((answer) => answer.offers))
+  if (offers.length === 0) return null
+  const unmet = context.hidesCauses ? null : unmetNeedOf(context, framework, answers)
+  return { kind: 'decline', framework, offers, unread: messages.length - answers.length, unmet }
+}

@@ -1,0 +1,95 @@
+/** The contents of an offer for which frameworks have competed: the shares that decided it. */
+import { sum } from 'd3'
+import { parseAmounts, isStandardResource } from '../cluster/amounts.ts'
+import { skipReasonOf } from '../drf/skips.ts'
+import { indexedAllocationAt } from '../drf/allocationIndex.ts'
+import type { Decision } from '../drf/decision.ts'
+import { drfOrderForGrant, explainPrecedence, type RankedFramework, type SorterNodeShare } from '../drf/order.ts'
+import { stepAt } from '../history/steps.ts'
+import { groupBy } from '../overview/context.ts'
+import { agentsAt, seriesIndex } from '../trace/seriesIndex.ts'
+import { receivingFramework } from './offers.ts'
+import type { ContentsContext, Rival, SharesContents } from './types.ts'
+
+const MAX_RIVALS = 3
+const QUOTA_STAGE = 1
+/** Open offers are summed over all agents, which takes too long for more of them. */
+const MAX_SUMMED_AGENTS = 200
+/** From the allocator to the master, to the driver, to the scheduler: each hop has two records. */
+const MAX_CAUSES = 6
+
+const wantsOffers = ({ skipReason }: RankedFramework): boolean => skipReason !== 'Suppressed' && skipReason !== 'Inactive'
+
+/** The decision behind the first offer of a message; undefined if no frameworks have competed. */
+export function decisionOfOffers(context: ContentsContext, sent: number): Decision | undefined {
+  const { run, trace, history } = context
+  let callback = sent
+  for (let n = 0; n < MAX_CAUSES && !(run.isSent(callback) && run.from(callback).role === 'allocator'); n += 1)
+    callback = Math.max(0, run.causeOf(callback))
+  if (trace.nameAt(callback) !== 'offerCallback') return undefined
+  const allocation = stepAt(history.allocations, callback)?.ordinal ?? -1
+  const indexed = indexedAllocationAt(trace, allocation)
+  if (!indexed) return undefined
+  const name = history.frameworkName(receivingFramework(context, sent))
+  const grant = indexed.grantOrder.find((index) => indexed.record.grants[index]?.framework === name)
+  return grant === undefined ? undefined : { allocation, grant }
+}
+
+/** The master counts open offers by framework, so their role is known only if the framework has but one. */
+function offeredShareOf(
+  { trace }: ContentsContext,
+  allocation: number,
+  { amounts, dominant }: SorterNodeShare,
+  frameworks: readonly string[] | null,
+): number | null {
+  const amount = amounts.find(({ resource }) => resource === dominant)
+  if (!amount) return 0
+  const { resource, granted, held, total } = amount
+  const isLarge = seriesIndex(trace).withTopic('agent').length > MAX_SUMMED_AGENTS
+  if (!frameworks || isLarge || !isStandardResource(resource)) return granted === held ? held / total : null
+  const open = sum(agentsAt(trace, allocation), ({ point }) =>
+    sum(frameworks, (name) => parseAmounts(point.offered[name] ?? '')[resource]),
+  )
+  return Math.min(held, granted + open) / total
+}
+
+export function sharesContents(context: ContentsContext, { allocation, grant }: Decision): SharesContents | null {
+  const { trace, history } = context
+  const order = drfOrderForGrant(trace, allocation, grant)
+  const winner = order?.entries[order.winner]
+  if (!order || !winner) return null
+  const isRival = (entry: RankedFramework): boolean => entry.framework !== winner.framework && wantsOffers(entry)
+  const runnerUp = order.entries.slice(order.winner + 1).find(isRival)
+  const nearest = order.entries.slice(0, order.winner).findLast(isRival) ?? runnerUp
+  if (!nearest) return null
+
+  // Only siblings in the sorters' tree are compared: roles, or the frameworks of one role.
+  const level = winner.sorterPath.indexOf(explainPrecedence(winner, nearest).first)
+  const nodeOf = ({ sorterPath }: RankedFramework) => sorterPath[level] as SorterNodeShare
+  const siblings = order.entries.filter(({ sorterPath }) => sorterPath[level - 1] === winner.sorterPath[level - 1])
+  const membersByNode = groupBy(siblings, nodeOf)
+  const nodes = [...membersByNode].filter(([, members]) => members.some((one) => one === winner || isRival(one)))
+  const place = nodes.findIndex(([node]) => node === nodeOf(winner))
+  const first = Math.max(0, Math.min(place - 1, nodes.length - MAX_RIVALS))
+  const roleCounts = groupBy(order.entries, ({ framework }) => framework)
+
+  const rivals = nodes.slice(first, first + MAX_RIVALS).map(([node, members]): Rival => {
+    const entry = members.includes(winner) ? winner : (members.find(isRival) ?? members[0])
+    const names = members.map(({ framework }) => framework)
+    const haveOneRole = names.every((name) => roleCounts.get(name)?.length === 1)
+    return {
+      framework: history.frameworkIdOfName(entry.framework),
+      role: members.length > 1 ? node.name : null,
+      share: node.share,
+      weight: node.weight,
+      dominant: node.dominant,
+      offeredShare: offeredShareOf(context, allocation, node, haveOneRole ? names : null),
+      isWinner: entry === winner,
+      skipReason: entry === winner ? null : skipReasonOf(trace, allocation, order.grant.agent, entry),
+    }
+  })
+  const [own, next] = [nodeOf(winner), nodes[place + 1]?.[0]]
+  const isTie = next !== undefined && next.share / next.weight === own.share / own.weight
+  const by = order.grant.stage === QUOTA_STAGE ? 'quota' : isTie ? 'tie' : 'share'
+  return { kind: 'shares', agent: order.grant.agent, by, rivals, others: nodes.length - rivals.length }
+}

@@ -1,0 +1,79 @@
+/**
+ * The card of an offer among rivals. A bar is a dominant share divided by its weight, so the shortest one wins:
+ *
+ *     builds    [14 %]· · · · · ·    ✓ gets agent-2
+ *               42 % of the CPUs ÷ weight 3
+ *     reports   [38 %      ////]
+ *               38 % of the memory, 9 % in open offers
+ */
+import { naturalOrder } from '#base/naturalOrder.ts'
+import { max } from 'd3'
+import { frameworkName } from '../text/names.ts'
+import * as card from './card.ts'
+import type { Card, CardWords, Line, Piece } from './card.ts'
+import type { Rival, SharesContents } from './types.ts'
+
+/** The bars do not grow to full length while all shares are small. */
+const MIN_FULL_SHARE = 0.5
+const RESOURCES = ['cpus', 'mem', 'disk', 'gpus'] as const
+const SKIP_REASONS = ['Filtered', 'UnusedRest', 'QuotaLimit', 'Served', 'NoGuarantee'] as const
+
+const percent = (words: CardWords, share: number): string =>
+  words.t('percent', { n: words.number(share * 100, share > 0 && share < 0.1 ? 1 : 0) })
+
+const rivalName = ({ t }: CardWords, { role, framework }: Rival): string =>
+  role === null ? frameworkName(framework) : t('role', { name: role })
+
+function holdingText(words: CardWords, { share, weight, dominant, offeredShare }: Rival): string {
+  if (dominant === null) return words.t('holds.nothing')
+  const known = RESOURCES.find((resource) => resource === dominant)
+  const part = words.t('holds', { share: percent(words, share), resource: known ? words.t(`of.${known}`) : dominant })
+  const weighted = weight === 1 ? part : words.t('holds.weighted', { part, weight })
+  if (!offeredShare) return weighted
+  const isAllOffered = share - offeredShare < 1e-9
+  return isAllOffered
+    ? words.t('holds.allOffered', { part: weighted })
+    : words.t('holds.offered', { part: weighted, share: percent(words, offeredShare) })
+}
+
+function skipText(words: CardWords, { skipReason }: Rival): string | null {
+  return skipReason === null ? null : words.t(`skip.${SKIP_REASONS.find((reason) => reason === skipReason) ?? 'other'}`)
+}
+
+function piecesOf({ framework, share, weight, offeredShare, skipReason }: Rival, full: number): Piece[] {
+  const color = skipReason === null ? { framework, app: null } : null
+  const [size, offered] = [share / weight / full, (offeredShare ?? 0) / weight / full]
+  const pieces: Piece[] = [
+    { from: 0, size: 1, look: 'track', color: null },
+    { from: 0, size: weight > 1 ? share / full : 0, look: 'outline', color },
+    { from: 0, size: size - offered, look: skipReason === null ? 'solid' : 'faded', color },
+    { from: size - offered, size: offered, look: 'hatched', color },
+  ]
+  return pieces.filter((piece) => piece.size > 1e-9)
+}
+
+export function sharesCard(words: CardWords, { agent, by, rivals, others }: SharesContents): Card {
+  const full = Math.max(MIN_FULL_SHARE, max(rivals, ({ share, weight }) => Math.max(share, share / weight)) ?? 0)
+  const valueOf = ({ share, weight }: Rival): string => percent(words, share / weight)
+  const barOf = (rival: Rival): Line => {
+    const bar = { name: rivalName(words, rival), pieces: piecesOf(rival, full), note: valueOf(rival) }
+    if (rival.skipReason !== null) return { ...bar, style: 'quiet' }
+    const verdict = `${bar.note} ✓ ${words.t(`wins.${by}`, { agent })}`
+    return rival.isWinner ? { ...bar, note: verdict, noteColor: { framework: rival.framework, app: null } } : bar
+  }
+  const detailOf = (rival: Rival): string => skipText(words, rival) ?? holdingText(words, rival)
+  // The rivals keep their places from one decision to the next, so that only the bars change.
+  const byName = rivals.toSorted((a, b) => naturalOrder(rivalName(words, a), rivalName(words, b)))
+  const more = others > 0 ? words.t('more', { count: others }) : ''
+  const lines = byName.flatMap((rival, index): Line[] => [
+    barOf(rival),
+    { name: detailOf(rival), note: index === byName.length - 1 ? more : '', style: 'detail' },
+  ])
+  const standings = rivals.map((rival) => `${rival.isWinner ? '✓ ' : ''}${rivalName(words, rival)} ${valueOf(rival)}`)
+  const told = rivals.map(
+    (rival) => rivalName(words, rival) + words.colon + words.series([barOf(rival).note ?? '', detailOf(rival)]),
+  )
+  const winner = rivals.find(({ isWinner }) => isWinner)
+  const pieces = winner ? piecesOf(winner, full) : []
+  return { lines, brief: { pieces, note: standings.join(' · ') }, text: card.sentence(words, [...told, more]) }
+}

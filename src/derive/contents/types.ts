@@ -1,0 +1,144 @@
+/** What a row of the diagram carries, as facts without words. Times are virtual ms. */
+import type { Amounts } from '../cluster/amounts.ts'
+import type { RunIndex } from '../diagram/runIndex.ts'
+import type { History } from '../history/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { Owner } from '../trace/owners.ts'
+
+export interface ContentsContext extends TraceMoment {
+  readonly run: RunIndex
+  readonly history: History
+  /** What the row's chapter is about. */
+  readonly owner: Owner | null
+  /** Set in an exercise in which the user must find the cause of a wait. */
+  readonly hidesCauses: boolean
+}
+
+/** Equal instances: of an app, a pod with all its containers, a BCS process, or tasks of a job. */
+export interface Instances {
+  readonly owner: Owner
+  readonly name: string
+  /** Null while its app has had only one version. */
+  readonly version: number | null
+  readonly count: number
+}
+
+export interface SizedInstances extends Instances {
+  /** What one of them takes from an offer. */
+  readonly each: Amounts
+}
+
+export interface RequestContents {
+  readonly kind: 'request'
+  readonly groups: readonly (SizedInstances & { readonly change: 'kept' | 'added' | 'removed' })[]
+}
+
+export interface Offered {
+  readonly agent: string
+  readonly amounts: Amounts
+}
+
+export interface OfferContents {
+  readonly kind: 'offer'
+  readonly framework: string
+  readonly offers: readonly Offered[]
+}
+
+/** A role or a framework in the allocator's order for one agent. */
+export interface Rival {
+  readonly framework: string
+  /** Set if the share is that of a role with further frameworks. */
+  readonly role: string | null
+  /** The dominant share, 0 to 1, before it is divided by the weight. */
+  readonly share: number
+  readonly weight: number
+  readonly dominant: string | null
+  /** The part of `share` that is only on offer; null if that is not known. */
+  readonly offeredShare: number | null
+  readonly isWinner: boolean
+  /** Why it is passed over although it is ahead. `UnusedRest` is the filter that an accept has left. */
+  readonly skipReason: string | null
+}
+
+export interface SharesContents {
+  readonly kind: 'shares'
+  readonly agent: string
+  readonly by: 'share' | 'tie' | 'quota'
+  /** First to last. */
+  readonly rivals: readonly Rival[]
+  /** Number of further rivals. */
+  readonly others: number
+}
+
+export interface AcceptContents {
+  readonly kind: 'accept'
+  readonly framework: string
+  readonly offers: readonly (Offered & { readonly groups: readonly SizedInstances[]; readonly rest: Amounts })[]
+  /** Number of further calls, which were not read. */
+  readonly unread: number
+}
+
+/** The most frequent need that the declined offers do not meet, with the offer that comes closest. */
+export interface Unmet extends Pick<Instances, 'owner' | 'name'> {
+  /** One of Marathon's reasons, such as `InsufficientCpus`. */
+  readonly reason: string
+  readonly needed: string
+  readonly offered: string
+  readonly agents: readonly string[]
+}
+
+export interface DeclineContents extends Omit<OfferContents, 'kind'> {
+  readonly kind: 'decline'
+  readonly unread: number
+  readonly unmet: Unmet | null
+}
+
+export interface TaskContents {
+  readonly kind: 'launch' | 'kill'
+  readonly groups: readonly Instances[]
+  readonly agents: readonly string[]
+}
+
+export interface StatusContents extends Omit<TaskContents, 'kind'> {
+  readonly kind: 'status'
+  readonly state: string
+  /** `unchecked`: they run, but have yet to pass a check. */
+  readonly health: 'healthy' | 'unhealthy' | 'unchecked' | null
+}
+
+export interface WaitContents {
+  readonly kind: 'wait'
+  readonly timer: 'pings' | 'launchTimeout' | 'backoff' | 'gracePeriod'
+  readonly fromMs: number
+  readonly dueMs: number
+  /** The number of pings; 1 for any other timer. */
+  readonly parts: number
+  /** Null for pings. */
+  readonly owner: Owner | null
+}
+
+export interface CheckFailure {
+  readonly atMs: number
+  /** False in the grace period. */
+  readonly isCounted: boolean
+}
+
+/** The failures in a row of one instance's health check. */
+export interface CheckContents {
+  readonly kind: 'check'
+  readonly instance: Instances
+  readonly failures: readonly CheckFailure[]
+  /** So many counted failures kill the task; null if none do. */
+  readonly limit: number | null
+}
+
+export type Contents =
+  | RequestContents
+  | OfferContents
+  | SharesContents
+  | AcceptContents
+  | DeclineContents
+  | TaskContents
+  | StatusContents
+  | WaitContents
+  | CheckContents
