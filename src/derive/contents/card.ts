@@ -4,14 +4,13 @@
  *     agent-1                    1 CPU goes back      a heading: a name and a note
  *     [ /web ][ /web ][ /web ][///////]               a bar of pieces
  */
-import type { CONTENTS_TEXTS } from '#content/locales/features/contents.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { type Amounts, MEASURES } from '../cluster/amounts.ts'
 import { amountText } from '../text/amounts.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Instances } from './types.ts'
 
-export type CardWords = FeatureWords<typeof CONTENTS_TEXTS.en>
+export type CardWords = FeatureWords<'contents'>
 
 export interface Piece {
   /** Its start and its length, as fractions of the bar. */

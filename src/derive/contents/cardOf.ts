@@ -1,5 +1,4 @@
 /** The card of any contents. */
-import { CONTENTS_TEXTS } from '#content/locales/features/contents.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Card, CardWords } from './card.ts'
 import { acceptCard, declineCard, offerCard } from './offerCards.ts'
@@ -34,7 +33,7 @@ function untitledCard(words: CardWords, contents: Contents, atMs: number): Card 
 
 /** `atMs`: the time up to which a wait or a check has filled. */
 export function cardOf(sharedWords: Words, contents: Contents, atMs: number): Card {
-  const words = sharedWords.with(CONTENTS_TEXTS)
+  const words = sharedWords.with('contents')
   const card = untitledCard(words, contents, atMs)
   return { ...card, text: words.t(`says.${contents.kind}`, { text: card.text }) }
 }

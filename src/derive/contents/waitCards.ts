@@ -29,7 +29,7 @@ export function waitCard(words: CardWords, wait: WaitContents, atMs: number): Ca
   const name = words.t(`wait.${timer}`)
   const note = words.t('waited', { part: seconds(filled * (dueMs - fromMs)), total: seconds(dueMs - fromMs) })
   const track: Piece = { from: 0, size: 1, look: 'track', color: null }
-  const pieces: Piece[] = filled > 0 ? [track, { from: 0, size: filled, look: 'faded', color: owner }] : [track]
+  const pieces: Piece[] = filled > 0 ? [track, { from: 0, size: filled, look: 'solid', color: owner }] : [track]
   return { lines: [{ name, note }, { pieces }], brief: { name, pieces, note }, text: name + words.colon + note }
 }
 

@@ -14,6 +14,7 @@ import chapters from './chapters.ts'
 import chartWords from './chartWords.ts'
 import cluster from './cluster.ts'
 import compare from './compare.ts'
+import contents from './contents.ts'
 import contest from './contest.ts'
 import decide from './decide.ts'
 import delivery from './delivery.ts'
@@ -84,6 +85,7 @@ export default {
   chartWords,
   cluster,
   compare,
+  contents,
   contest,
   decide,
   delivery,

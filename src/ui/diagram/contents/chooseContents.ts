@@ -1,0 +1,82 @@
+/** Chooses the one row of the diagram that shows its contents. */
+import { type ContentsRequest, contentsOf, openWaitAfter } from '#derive/contents/contents.ts'
+import type { Contents } from '#derive/contents/types.ts'
+import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
+import type { Cursor } from '#derive/view.ts'
+import type { Flight } from '#store/playback/status.ts'
+
+/** In a shorter flight nobody could follow the contents, so they stand still. */
+const MIN_TRAVEL_MS = 150
+/** Less virtual time fills no visible part of a wait. */
+const MIN_FILLED_MS = 500
+/** The part of a flight in which the wait before its row fills up. */
+const WAIT_PART = 0.5
+
+/** Where playback is, as far as the contents care. */
+export interface ContentsCursor {
+  readonly atMs: number
+  /** Whether the cursor is at a result or between two rows. Only a wait is shown there. */
+  readonly isPastRow: boolean
+  /** During a flight, where the cursor still is. */
+  readonly before?: Cursor | undefined
+}
+
+export interface RowContents {
+  readonly rowId: string
+  readonly contents: Contents
+}
+
+export interface ShownContents {
+  /** Those of the strong row; null if it has none. */
+  readonly own: RowContents | null
+  /** The time up to which a wait has filled, and from which it fills during the flight. */
+  readonly atMs: number
+  readonly fromMs: number
+  /** Null if nothing moves. */
+  readonly flight: Flight | null
+  /** The wait of the row above, which fills up before the strong row appears, in this part of the flight. */
+  readonly awaited: (RowContents & { readonly part: number }) | null
+}
+
+interface Choice extends Omit<ContentsRequest, 'at'> {
+  readonly body: DiagramBody
+  /** Index of the current or selected row, or of a lesson's last subject; -1 if there is none. */
+  readonly strongIndex: number
+  readonly cursor: ContentsCursor
+  readonly flight: Flight | null | undefined
+}
+
+const hasArrived = ({ shape, completeOrdinal }: DiagramRow, ordinal: number): boolean =>
+  shape !== 'pause' && completeOrdinal <= ordinal
+
+function awaitedBefore(choice: Choice, before: Cursor): ShownContents['awaited'] {
+  const { body, strongIndex, cursor } = choice
+  if (cursor.atMs - before.at < MIN_FILLED_MS) return null
+  const above = body.slice(Math.max(0, strongIndex - 2), strongIndex).findLast((row) => hasArrived(row, before.ordinal))
+  const shown = above && contentsOf({ ...choice, ...before }, above)
+  if (!above || (shown?.kind !== 'wait' && shown?.kind !== 'check')) return null
+  if (shown.kind === 'wait' && shown.dueMs <= before.at) return null
+  // A wait is known in advance. The further failures of a check are known only from the records up to the new row.
+  const later = shown.kind === 'check' ? contentsOf({ ...choice, at: cursor.atMs }, above) : null
+  return { rowId: above.id, contents: later ?? shown, part: WAIT_PART }
+}
+
+export function chooseContents(choice: Choice): ShownContents {
+  const { trace, ordinal, body, strongIndex, cursor } = choice
+  const [row] = strongIndex < 0 ? [] : body.slice(strongIndex, strongIndex + 1)
+  const isNewest = strongIndex >= body.newest
+  // An earlier row shows its wait as it stood then.
+  const then = row && !isNewest ? Math.min(ordinal, row.completeOrdinal) : ordinal
+  const atMs = then < ordinal ? (trace.at[then] as number) : cursor.atMs
+  const contents = row && (cursor.isPastRow ? openWaitAfter : contentsOf)({ ...choice, ordinal: then, at: atMs }, row)
+  const isFlying = choice.flight && choice.flight.stop.rowId === row?.id && choice.flight.durationMs >= MIN_TRAVEL_MS
+  const before = isFlying ? cursor.before : undefined
+  const awaited = before ? awaitedBefore(choice, before) : null
+  return {
+    own: row && contents ? { rowId: row.id, contents } : null,
+    atMs,
+    fromMs: before?.at ?? atMs,
+    flight: (isFlying && choice.flight) || null,
+    awaited,
+  }
+}

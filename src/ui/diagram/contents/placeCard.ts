@@ -1,0 +1,72 @@
+/**
+ * Where a card is during its row's flight. It leaves with the sender, and comes to rest below the middle of the last
+ * arrow. If the message is lost, it goes as far as the cross, and drops.
+ */
+import { clamp } from '#base/clamp.ts'
+import { easeQuadIn } from 'd3'
+import { ARROW_PHASE, DRAWN_FRACTION } from '../rowShapes.ts'
+import type { PlacedRow } from '../rowStack.ts'
+
+/** What the diagram keeps free below the strong row: the highest card with its pointer, or one line. */
+export const ROOM_PX = { card: 134, oneLine: 38 }
+export const POINTER_PX = 6
+const EDGE_PX = 6
+/** The pointer stays clear of the card's round corners. */
+const CORNER_PX = 16
+const DROP_PX = 8
+/** The part of a flight in which the card appears. */
+const APPEAR_PART = 0.12
+
+export interface CardPlace {
+  readonly left: number
+  /** Of the pointer's tip, from the top of the rows. */
+  readonly top: number
+  /** From the card's left edge. */
+  readonly pointerX: number
+  readonly opacity: number
+  readonly hasDropped: boolean
+}
+
+export const maxCardWidth = (diagramWidth: number): number => diagramWidth - 2 * EDGE_PX
+
+/** The x at which the card starts and rests, and the part of the flight that it takes. */
+function routeOf({ hops, label, symbol }: PlacedRow) {
+  const endIndex = hops.findIndex(({ hop }) => hop.fate === 'lost' || hop.fate === 'sent')
+  const [first, last] = [hops[0], hops.at(endIndex)]
+  if (!first || !last) {
+    const x = symbol?.x ?? label.left + label.width / 2
+    return { fromX: x, toX: x, part: 1, isLost: false }
+  }
+  const { tailX, tipX, hop } = last
+  const isLost = hop.fate === 'lost'
+  const reach = endIndex < 0 ? 0.5 : DRAWN_FRACTION[hop.fate]
+  const part = (ARROW_PHASE * (hops.indexOf(last) + 1)) / hops.length
+  return { fromX: first.senderX, toX: tailX + (tipX - tailX) * reach, part, isLost }
+}
+
+/** `progress`: that of the row's arrows, from 0 to 1. A wait is not carried, and stays where it is. */
+export function placeCard(
+  row: PlacedRow,
+  { cardWidth, diagramWidth, isCarried }: { cardWidth: number; diagramWidth: number; isCarried: boolean },
+  progress: number,
+): CardPlace {
+  const { fromX, toX, part, isLost } = routeOf(row)
+  const x = isCarried ? fromX + (toX - fromX) * Math.min(1, progress / part) : toX
+  const fallen = isLost && isCarried ? clamp((progress - part) / (1 - part), 0, 1) : 0
+  const left = clamp(x - cardWidth / 2, EDGE_PX, Math.max(EDGE_PX, diagramWidth - EDGE_PX - cardWidth))
+  return {
+    left,
+    top: row.top + row.height + DROP_PX * easeQuadIn(fallen),
+    pointerX: clamp(x - left, CORNER_PX, cardWidth - CORNER_PX),
+    opacity: Math.min(1, progress / APPEAR_PART),
+    hasDropped: fallen > 0,
+  }
+}
+
+/** The outline of a card whose pointer is at `pointerX`; null leaves the pointer out. */
+export function cardOutline(width: number, height: number, pointerX: number | null): string {
+  const [r, top] = [9, POINTER_PX]
+  const pointer = pointerX === null ? '' : `H${pointerX - POINTER_PX}l${POINTER_PX},${-POINTER_PX}l${POINTER_PX},${POINTER_PX}`
+  const corner = (dx: number, dy: number): string => `a${r},${r} 0 0 1 ${dx},${dy}`
+  return `M${r},${top}${pointer}H${width - r}${corner(r, r)}V${top + height - r}${corner(-r, r)}H${r}${corner(-r, -r)}V${top + r}${corner(r, -r)}Z`
+}
