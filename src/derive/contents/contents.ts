@@ -7,6 +7,7 @@ import { unique } from '../overview/context.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Owner } from '../trace/owners.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
+import { checkOfApp, checkOfTasks, tasksOfProbe } from './checks.ts'
 import { statusContents, taskContents, tasksOfRow } from './instances.ts'
 import { cargoOf } from './messages.ts'
 import { acceptContents, declineContents, offerContents } from './offers.ts'
@@ -73,8 +74,11 @@ function fixedContents(context: ContentsContext, row: DiagramRow, records: reado
 }
 
 function lastingWait(context: ContentsContext): Contents | null {
-  const wait = context.owner && waitOfApp(context, context.owner)
-  return wait && (wait.timer !== 'launchTimeout' || context.at - wait.fromMs >= MIN_WAITED_MS) ? wait : null
+  const { owner, at } = context
+  if (!owner) return null
+  const wait = waitOfApp(context, owner)
+  const isLasting = wait && (wait.timer !== 'launchTimeout' || at - wait.fromMs >= MIN_WAITED_MS)
+  return isLasting ? wait : checkOfApp(context, owner)
 }
 
 /** The wait that a row is about, as it stands at the context's moment. */
@@ -82,11 +86,15 @@ function waitOfRow(context: ContentsContext, row: DiagramRow): Contents | null {
   const { trace, ordinal } = context
   const kind = row.events?.kind
   if (kind === 'longWait' || kind === 'unheard') return lastingWait(context)
+  if (kind === 'checkFails' || kind === 'unhealthy' || kind === 'unhealthyUpdate')
+    return checkOfTasks(context, tasksOfRow(context, row, []))
   // Of repeated pings and backoffs, the newest counts.
   const record = kind === 'ping' || kind === 'backoff' ? row.records.findLast((i) => i <= ordinal) : row.records[0]
   if (record === undefined) return null
   if (kind === 'agentUnreachable') return pingWaitOfVerdict(context, record)
   if (trace.nameAt(record) === 'overdueTasks') return lastingWait(context)
+  const probed = tasksOfProbe(context, record)
+  if (probed.length > 0) return checkOfTasks(context, probed, context.run.timeOf(record))
   return pingWaitOfRecord(context, record) ?? (trace.typeOf(record) === 'timer' ? waitOfTimer(context, record) : null)
 }
 
@@ -110,6 +118,6 @@ export function openWaitAfter(request: ContentsRequest, row: DiagramRow): Conten
   if (request.hidesCauses) return null
   const context = contextOf(request)
   const own = row.shape === 'pause' || row.shape === 'fold' ? null : waitOfRow(context, row)
-  const isOpen = own && (own.kind !== 'wait' || context.at < own.dueMs)
-  return isOpen ? own : lastingWait(context)
+  const isPings = own?.kind === 'wait' && own.timer === 'pings'
+  return isPings && context.at < own.dueMs ? own : lastingWait(context)
 }

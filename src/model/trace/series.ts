@@ -19,6 +19,7 @@
  * | `revive/FRAMEWORK/ROLE` | virtual ms at which Marathon will ask for offers again; 0 if it has no such plan | |
  * | `quota/ROLE` | 1 | `QuotaPoint`: after each allocation run and each change of use |
  * | `causes` | 1 | `CausePoint` (`causes.ts`): a log, in which a point does not replace the previous one |
+ * | `failedChecks` | counted failures in a row; 0 in the grace period | `FailedCheckPoint`: a log, like `causes` |
  */
 import type { FailureKind } from '../failureKind.ts'
 import type { Grant, TaskRecord } from './records.ts'
@@ -38,6 +39,7 @@ export const updatesSeries = (agent: string, task: string): string => `updates/$
 export const suppressedSeries = (framework: string, role: string): string => `suppressed/${framework}/${role}`
 export const reviveSeries = (framework: string, role: string): string => `revive/${framework}/${role}`
 export const causesSeries = (): string => 'causes'
+export const failedChecksSeries = (): string => 'failedChecks'
 export const quotaSeries = (role: string): string => `quota/${role}`
 
 /** Amounts of scalars in thousandths, by name. */
@@ -119,6 +121,13 @@ export interface AgentPoint {
 
 export interface TaskPoint extends Pick<TaskRecord, 'task' | 'framework' | 'agent' | 'state' | 'reason'> {
   readonly resources: string
+}
+
+/** One failure of a health check, as its executor or scheduler counts it. No record shows one in the grace period. */
+export interface FailedCheckPoint {
+  readonly taskId: string
+  /** So many counted failures in a row kill the task; null if none do. */
+  readonly limit: number | null
 }
 
 /** Marathon's reasons for leaving an offer unused, in the order of its statistics. Source: NoOfferMatchReason.scala. */

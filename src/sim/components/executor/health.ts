@@ -1,6 +1,6 @@
 /** Health checks that an executor performs. Source: health_checker.cpp. */
 import type { HealthCheckInfo } from '#model/messages/objects.ts'
-import { recordCause } from '../causes.ts'
+import { recordCause, recordFailedCheck } from '../causes.ts'
 import { type ExecutorApi, type SupervisedTask, timerNameOf } from './data.ts'
 import type { TaskProcess } from './task.ts'
 
@@ -84,7 +84,9 @@ function countSuccess(task: SupervisedTask): Verdict {
 function countFailure(api: ExecutorApi, task: SupervisedTask, limits: HealthCheckInfo): Verdict {
   const { gracePeriodSeconds, consecutiveFailures } = limits
   const inGrace = gracePeriodSeconds > 0 && api.now - task.checkedSince <= gracePeriodSeconds * 1000
-  if (task.awaitsFirstSuccess && inGrace) return 'silent'
-  task.consecutiveFailures += 1
+  const isCounted = !(task.awaitsFirstSuccess && inGrace)
+  if (isCounted) task.consecutiveFailures += 1
+  recordFailedCheck(api, task.consecutiveFailures, { taskId: task.info.taskId, limit: Math.max(1, consecutiveFailures) })
+  if (!isCounted) return 'silent'
   return task.consecutiveFailures >= consecutiveFailures ? 'kill' : 'unhealthy'
 }

@@ -7,6 +7,7 @@ import { isMesosLevel } from '#model/marathon/migrate.ts'
 import type { HealthCheck } from '#model/marathon/shape.ts'
 import { writeHealthCheck } from '#model/marathon/write.ts'
 import { formatIso } from '#base/units.ts'
+import { recordFailedCheck } from '../causes.ts'
 import { CheckHealth, type MarathonApi, type MarathonData, markAppChanged } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { publish, publishHealth } from './events.ts'
@@ -78,6 +79,11 @@ export function applyHealthResult(
         healthCheck: writeHealthCheck(check),
       })
     killOrder = countFailure(health, check, result.cause, now)
+  }
+  // The executor records the failures of its own check.
+  if (!result.passed && !isMesosLevel(check)) {
+    const limit = check.maxConsecutiveFailures > 0 ? check.maxConsecutiveFailures + 1 : null
+    recordFailedCheck(api, health.failures, { taskId: instance.task.id, limit })
   }
   const alive = isAlive(health)
   // A first success is published even if a failure in the same millisecond keeps `alive` false.

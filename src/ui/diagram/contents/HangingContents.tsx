@@ -69,12 +69,12 @@ export function HangingContents(props: HangingContentsProps): ReactNode {
       const place = placeCard(row, { cardWidth: scene.width, diagramWidth: width, isCarried }, progress)
       if (drawn !== scene) drawScene(element, scene, sceneId, 0)
       drawn = scene
-      const size = { width: scene.width + 2, height: scene.height + POINTER_PX + 2 }
-      setAttributes(element, { ...size, 'data-dropped': place.hasDropped ? '' : null })
+      const size = { width: `${scene.width + 2}px`, height: `${scene.height + POINTER_PX + 2}px` }
+      setAttributes(element, { 'data-dropped': place.hasDropped ? '' : null })
       const outline = cardOutline(scene.width, scene.height, place.hasDropped ? null : Math.round(place.pointerX))
       setAttributes(element.querySelector('[data-outline]') as Element, { d: outline })
       const [x, y] = [place.left, place.top - layout.height].map((px) => (fraction < 1 ? px : Math.round(px)))
-      Object.assign(element.style, { transform: `translate(${x}px, ${y}px)`, opacity: place.opacity })
+      Object.assign(element.style, size, { transform: `translate(${x}px, ${y}px)`, opacity: place.opacity })
     })
   })
 

@@ -11,7 +11,7 @@
 import type { CheckResult } from '#model/trace/causes.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import { recordCause } from '../../causes.ts'
+import { recordCause, recordFailedCheck } from '../../causes.ts'
 import { processId } from '../info.ts'
 import { type ExecutorApi, ownTask, type TaskEntry, taskMachineId } from './data.ts'
 
@@ -67,12 +67,13 @@ function recordResult(api: ExecutorApi, task: TaskEntry, healthy: boolean): void
   if (!definition) return
   noteProbe(api, task, healthy ? 'passed' : 'failed')
   const inGrace = task.healthy === null && api.now - task.runningAt < definition.gracePeriodSeconds * 1000
+  const limit = definition.consecutiveFailures > 0 ? definition.consecutiveFailures : null
+  if (!healthy) recordFailedCheck(api, inGrace ? 0 : task.failures + 1, { taskId: task.id, limit })
   if (!healthy && inGrace) return
   const changed = task.healthy !== healthy
   task.healthy = healthy
   task.failures = healthy ? 0 : task.failures + 1
   // The event `again` makes the task send another status update.
   if (changed) api.sendEvent(taskMachineId(api.id, task.id), { type: 'again' })
-  if (definition.consecutiveFailures > 0 && task.failures === definition.consecutiveFailures)
-    api.sendEvent(api.id, { type: 'unhealthy' })
+  if (task.failures === limit) api.sendEvent(api.id, { type: 'unhealthy' })
 }
