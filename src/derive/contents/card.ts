@@ -4,6 +4,7 @@
  *     agent-1                    1 CPU goes back      a heading: a name and a note
  *     [ /web ][ /web ][ /web ][///////]               a bar of pieces
  */
+import { naturalOrder } from '#base/naturalOrder.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { type Amounts, MEASURES } from '../cluster/amounts.ts'
 import { amountText } from '../text/amounts.ts'
@@ -78,7 +79,7 @@ export function sizeText(words: CardWords, amounts: Amounts): string {
 }
 
 export function agentsText(words: CardWords, agents: readonly string[]): string {
-  return agents.length > 2 ? words.t('agents', { count: agents.length }) : words.list(agents)
+  return agents.length > 2 ? words.t('agents', { count: agents.length }) : words.list(agents.toSorted(naturalOrder))
 }
 
 /** Equal pieces that fill a bar. */

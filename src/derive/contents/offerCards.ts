@@ -74,7 +74,8 @@ function acceptedPieces(words: CardWords, framework: string, offer: Accepted, me
 function restText(words: CardWords, { rest }: Accepted, drawn: Measure): string {
   const measure = [drawn, ...MEASURES].find((one) => rest[one] > 0)
   if (!measure) return words.t('rest.none')
-  return words.t('rest', { amount: amountText(words, measure, rest[measure]), count: rest[measure] })
+  const count = measure === 'mem' || measure === 'disk' ? 1 : rest[measure]
+  return words.say(words.sentencesOf('contents').rest, { amount: amountText(words, measure, rest[measure]), count })
 }
 
 export function acceptCard(words: CardWords, { framework, offers, unread }: AcceptContents): Card {
