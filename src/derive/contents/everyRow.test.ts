@@ -54,7 +54,7 @@ describe.each(SCENARIOS.map(({ id }) => id))('in %s', (id) => {
     .map((row) => {
       const ordinal = Math.min(end, row.completeOrdinal)
       const contents = contentsOf({ trace, scenario, ordinal, at: trace.at[ordinal], owner: row.owner }, row)
-      const sent = (row.events?.records ?? row.records).filter((i) => trace.typeOf(i) === 'sent')
+      const sent = [...new Set(row.events?.records ?? row.records)].filter((i) => trace.typeOf(i) === 'sent')
       return { row, contents, sent, bodies: contents ? sent.map((i) => trace.body(i)) : [], at: trace.at[ordinal] }
     })
   const rowsOf = (...kinds) => rows.filter(({ contents }) => kinds.includes(contents?.kind))

@@ -21,7 +21,10 @@ export interface Step extends Explanation {
   readonly record: number | null
 }
 
-/** A row of the Overview can sum up many messages, and has its own texts. The table fills in what they lack. */
+/**
+ * A row of the Overview can sum up many messages, and has its own texts. The table fills in what they lack. It lists no
+ * fields, because the diagram draws its contents.
+ */
 function explainOverviewRow(context: StepContext, row: DiagramRow, { caption, label }: OverviewRow): RecordExplanation {
   const { run, words, cursor } = context
   const first = row.records.find((record) => run.isSent(record)) ?? row.records[0]
@@ -35,7 +38,6 @@ function explainOverviewRow(context: StepContext, row: DiagramRow, { caption, la
   return {
     headline: caption.headline,
     why: outdated?.id === 'updateWithLatest' ? outdated.why : own || (fromTable?.why ?? ''),
-    fields: isOneMessage ? (fromTable?.fields ?? []) : [],
   }
 }
 
@@ -50,7 +52,8 @@ export function stepAt(moment: Moment, figure: ViewOptions['figure'], words: Wor
   const told = row.records[0] === chapter.firstOrdinal ? { ...row, label: chapter.label } : row
   const explanation = overviewRow ? explainOverviewRow(context, row, overviewRow) : explainRow(context, told)
   if (!explanation) return null
-  const { headline, why, fields = [] } = explanation
+  const { headline, why } = explanation
+  const fields = figure === 'overview' ? [] : (explanation.fields ?? [])
   const record = row.records.find((i) => run.isMessage(i) || now.trace.typeOf(i) === 'timer') ?? null
   return { chapter: chapter.label, place: placeInLaunch(context, chapter, row), headline, why, fields, record }
 }

@@ -17,6 +17,7 @@ import type { Flight } from '#store/playback/status.ts'
 import type { ContextMenuState } from '#store/session/openPanels.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../widgets/context.ts'
+import { chooseContents, type ContentsCursor } from './contents/chooseContents.ts'
 import styles from './diagram.module.css'
 import { type ContentRequest, diagramContent } from './diagramContent.ts'
 import { emphasize, type Highlights } from './emphasis.ts'
@@ -36,6 +37,8 @@ export interface DiagramProps extends ContentRequest, Highlights, Pick<RowsProps
   readonly remarkOf?: ((chapter: Chapter) => string | undefined) | undefined
   /** The message that is being animated. */
   readonly flight?: Flight | null | undefined
+  /** If given, the strong row shows its contents. */
+  readonly contentsCursor?: ContentsCursor | undefined
   /** Ordinal of the `state` record that the open state chart shows. */
   readonly transition?: number | null | undefined
   /** The user's bookmarks. */
@@ -72,6 +75,10 @@ export function Diagram(props: DiagramProps): ReactNode {
   const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
   const listed = withChapterBelow(chapters, openChapterId, props.continuedBelow ?? null)
   const emphasis = body && emphasize(body, props, isSelectionNew)
+  const openChapter = chapters.find(({ id }) => id === openChapterId)
+  const { trace, contentsCursor: cursor, hidesCauses, selectedRow } = props
+  const choice = { trace, scenario, ordinal, hidesCauses, flight, selectedRow, owner: openChapter?.owner }
+  const contents = body && emphasis && cursor && chooseContents({ ...choice, ...emphasis, body, cursor })
   return (
     <Sequence
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
@@ -99,9 +106,10 @@ export function Diagram(props: DiagramProps): ReactNode {
           transition,
           body,
           flight,
+          contents,
           stackRows: props.stackRows,
           markers: markersInOpenChapter,
-          fromMs: chapters.find(({ id }) => id === openChapterId)?.fromMs,
+          fromMs: openChapter?.fromMs,
           times: isOverview ? 'gaps' : 'all', // With `gaps`, only a row after a pause shows its time.
         }
       }

@@ -4,7 +4,7 @@ import { openStateChart } from '#store/session/machineChoice.ts'
 import { isAwaitingLink } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useFlight, useUnthrottledMoment } from '../widgets/useMoment.ts'
 import { useSize } from '../widgets/useSize.ts'
@@ -44,6 +44,12 @@ export function LiveDiagram(): ReactNode {
     return () => playback.status.setState({ owner: null })
   }, [playback, framework, app])
 
+  const before = useSession(({ cursor }) => cursor)
+  // Whether a scrubbed cursor is at a result takes long to find out, and contents that come and go would flicker.
+  const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
+  const hasSubjects = (highlights.subjects?.records.length ?? 0) > 0
+  const isPastRow = !isSelected && !hasSubjects && (isScrubbing || moment.isSummary)
+
   const isLoadingRun = useSession((session) => session.opening || isAwaitingLink(session))
   return (
     <div ref={element} className={styles.live} data-drawing>
@@ -51,6 +57,7 @@ export function LiveDiagram(): ReactNode {
         {...{ trace, scenario, ordinal, flight, isQuiet }}
         view={moment.view}
         {...highlights}
+        contentsCursor={{ atMs: now.at, isPastRow, before }}
         chapter={openId}
         isAside={openId !== chapter?.id}
         continuedBelow={unfolded ? null : continuedBelow(moment, view)}

@@ -7,12 +7,15 @@ import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { textMeasurer } from '../widgets/textWidth.ts'
+import type { ShownContents } from './contents/chooseContents.ts'
+import { HangingContents } from './contents/HangingContents.tsx'
 import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
 import { layoutRows, type PlacedRow, type RowLayoutContext } from './rowStack.ts'
 import styles from './rows.module.css'
+import type { TargetWithRoom } from './scrollToTarget.ts'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
-import { type RowWindow, type ScrollTarget, useRowWindow } from './useRowWindow.ts'
+import { type RowWindow, useRowWindow } from './useRowWindow.ts'
 import { useScrolling } from './useScrolling.ts'
 
 /** A user's bookmark at the trace record with the index `ordinal`. It is drawn as a line between two rows. */
@@ -22,7 +25,7 @@ export interface NamedMarker {
 }
 
 /** What the caller decides about the drawing: the columns, colours, highlights and the animated message. */
-type Appearance = Omit<Scene, 'layout' | 'first' | 'nameOf'>
+type Appearance = Omit<Scene, 'layout' | 'first' | 'nameOf' | 'waitPart'>
 
 export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContext, 'heightOf'> {
   readonly title: string
@@ -33,12 +36,15 @@ export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContex
   /** Which rows show their time. If not `all` do, the times are rounded to whole seconds. */
   readonly times: RowLayoutContext['times']
   /** The rows to scroll into view. */
-  readonly target: ScrollTarget
+  readonly target: TargetWithRoom
   readonly markers?: readonly NamedMarker[] | undefined
   /** Replaces the usual stacking of the rows, if all of them are drawn. */
   readonly stackRows?: typeof layoutRows | undefined
   /** HTML to lay over a row, positioned from the top of the drawing. */
   readonly overlayOf?: (placed: PlacedRow) => ReactNode
+  /** What hangs below the strong row. `isLow`: the diagram has room for only one line of it. */
+  readonly contents?: ShownContents | null | undefined
+  readonly isLow: boolean
   /** The element that scrolls, and its height. */
   readonly area: RefObject<HTMLElement | null>
   readonly height: number
@@ -72,8 +78,12 @@ function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): Rea
   useLayoutEffect(() => {
     // A column of the diagram may hold several lanes.
     const lanes = columns.all.flatMap((column) => column.lanes)
-    if (svg.current) drawRows(svg.current, { ...props, layout, first, nameOf: (row) => rowName(words, lanes, row) })
+    const nameOf = (row: DiagramRow): string => rowName(words, lanes, row)
+    if (svg.current) drawRows(svg.current, { ...props, layout, first, nameOf, waitPart: props.contents?.awaited?.part ?? 0 })
   })
+  const isSubject = ({ row }: PlacedRow, index: number): boolean =>
+    props.emphasisOf(row, first + index).subject === true ||
+    (row.marks ?? []).some(({ ordinal }) => props.subjects?.includes(ordinal))
   const events = useRowEvents(props)
   useScrolling({ area, svg, layout, rows: rowWindow, target })
   return (
@@ -92,6 +102,16 @@ function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): Rea
         role="group"
         aria-label={words.t('messages', { title })}
       />
+      {props.contents ? (
+        <HangingContents
+          shown={props.contents}
+          {...{ layout, isSubject }}
+          belowPx={marginBottom}
+          width={columns.width}
+          isOneLine={props.isLow}
+          colorOf={props.colorOf}
+        />
+      ) : null}
     </>
   )
 }

@@ -7,11 +7,12 @@
  */
 import type { Lane } from '#derive/diagram/types.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
-import { type ReactNode, useMemo, useRef } from 'react'
+import { type CSSProperties, type ReactNode, useMemo, useRef } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { Chapters, type ChaptersProps } from './Chapters.tsx'
 import { type Column, fitColumns, lifelineLeft, NARROW_PX } from './columns.ts'
+import { LOW_DIAGRAM_PX, ROOM_PX } from './contents/placeCard.ts'
 import styles from './diagram.module.css'
 import headStyles from './heads.module.css'
 import { LaneHeaders, type LaneHeadersProps } from './LaneHeaders.tsx'
@@ -32,7 +33,7 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly folded?: Readonly<Record<string, boolean>>
   readonly headers: Omit<LaneHeadersProps, 'columns' | 'colorOf'>
   /** Null if no chapter is open. */
-  readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height'> | null
+  readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height' | 'isLow'> | null
   /** Whether single messages are shown, with a column of times (the gutter), rather than a summary (the Overview). */
   readonly isDetailed?: boolean
   /** For an exported image: its width. It is then as high as its rows, and nothing scrolls. */
@@ -49,6 +50,10 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
   const { t } = useWords('overview')
   const area = useRef<HTMLDivElement>(null)
   const size = useSize(area)
+  const section = useRef<HTMLElement>(null)
+  const isLow = useSize(section).height < LOW_DIAGRAM_PX && fixedWidth === undefined
+  const room = rows?.contents ? { index: rows.contents.index, px: isLow ? ROOM_PX.oneLine : ROOM_PX.card } : undefined
+  const areaStyle = { '--room': `${room?.px ?? 0}px` } as CSSProperties
   const width = fixedWidth ?? Math.max(0, size.width - (props.asidePx ?? 0))
   // `subjects` are the lanes that a lesson points at. They keep a column of their own.
   const highlighted = headers.subjects ?? NO_LANES
@@ -69,6 +74,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys focus the rows
     <section
+      ref={section}
       className={styles.diagram}
       style={fixedWidth === undefined ? undefined : { width }}
       aria-label={name}
@@ -83,13 +89,13 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
       data-export={fixedWidth === undefined ? undefined : ''}
     >
       <LaneHeaders {...headers} columns={layout} colorOf={colorOf} />
-      <div className={styles.area} style={{ background: lifelinesBehind(layout.all) }} ref={area}>
+      <div className={styles.area} style={{ ...areaStyle, background: lifelinesBehind(layout.all) }} ref={area}>
         <Chapters {...props} linesInView={linesInView}>
           {rows && width > 0 ? (
             <Rows
               {...rows}
-              {...{ title, columns: layout, colorOf, downSince, area }}
-              target={{ ...rows.target, key: scrollKey }}
+              {...{ title, columns: layout, colorOf, downSince, area, isLow }}
+              target={{ ...rows.target, key: scrollKey, room }}
               height={size.height}
             />
           ) : null}

@@ -6,9 +6,10 @@
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/status.ts'
-import { easeSinInOut, local, select } from 'd3'
-import { stopTween, tween } from '../widgets/tween.ts'
+import { local, select } from 'd3'
+import { stopTween } from '../widgets/tween.ts'
 import type { Column } from './columns.ts'
+import { followFlight, rowProgress } from './flightClock.ts'
 import { renderSvgNodes, setAttributes } from './nodes.ts'
 import type { PlacedRow, RowLayout } from './rowStack.ts'
 import { type RowScene, type PaintedRow, rowShapes } from './rowShapes.ts'
@@ -35,6 +36,8 @@ export interface Scene extends RowScene {
   /** Index of the first placed row among all rows of the diagram. */
   readonly first: number
   readonly flight?: Flight | null | undefined
+  /** The part of the flight that passes before its row appears, while the wait above it fills up. */
+  readonly waitPart: number
   /** Index of the trace record since which a column's component is down. */
   readonly downSince: (column: Column) => number | undefined
   readonly emphasisOf: (row: DiagramRow, index: number) => Emphasis
@@ -42,16 +45,6 @@ export interface Scene extends RowScene {
   /** Name of a row for screen readers. */
   readonly nameOf: (row: DiagramRow) => string
 }
-
-interface RowAnimation {
-  readonly flight: Flight
-  /** From 0 to 1. */
-  progress: number
-  /** Replaced at each redraw, so that a running animation paints the newest layout. */
-  paint: (progress: number) => void
-}
-
-const animations = local<RowAnimation>()
 
 /** What a row's element shows, so that a redraw paints only the rows that have changed. */
 const paintKeys = local<string>()
@@ -107,7 +100,7 @@ function deliveryPhaseOf({ hops, fold }: DiagramRow): string {
 
 function paintStaticRow(element: SVGGElement, painted: PaintedRow, scene: Scene): void {
   stopTween(element)
-  animations.remove(element)
+  setAttributes(element, { visibility: null })
   const key = paintKeyOf(painted, scene)
   if (paintKeys.get(element) !== key) renderSvgNodes(element, rowShapes(painted, /* progress */ 1, scene))
   paintKeys.set(element, key)
@@ -123,21 +116,12 @@ function paintKeyOf(painted: PaintedRow, scene: Scene): string {
   return JSON.stringify([geometryAndTexts, row.shape, loopHop, width, gutter, highlightedStateChanges])
 }
 
-/** Starts a row's animation. A redraw during the same flight continues it. */
+/** A redraw during the same flight continues it, with the newest layout. */
 function animateRow(element: SVGGElement, painted: PaintedRow, scene: Scene, flight: Flight): void {
   paintKeys.remove(element)
-  const paint = (progress: number): void => renderSvgNodes(element, rowShapes(painted, progress, scene))
-  const running = animations.get(element)
-  if (running?.flight === flight) {
-    running.paint = paint
-    return paint(running.progress)
-  }
-  const animation = { flight, progress: 0, paint }
-  animations.set(element, animation)
-  paint(0)
-  tween(element, flight.durationMs, (fraction) => {
-    animation.progress = easeSinInOut(fraction)
-    animation.paint(animation.progress)
+  followFlight(element, flight, (fraction) => {
+    setAttributes(element, { visibility: fraction < scene.waitPart ? 'hidden' : null })
+    renderSvgNodes(element, rowShapes(painted, rowProgress(fraction, scene.waitPart), scene))
   })
 }
 

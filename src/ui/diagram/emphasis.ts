@@ -77,7 +77,7 @@ export function emphasize(rows: DiagramBody, highlights: Highlights, isSelection
 
   const strongIndex = selectedIndex ?? lessonIndexes.at(-1) ?? currentIndex
   const [strongRow] = strongIndex < 0 ? [] : rows.slice(strongIndex, strongIndex + 1)
-  return { emphasisOf, target: chooseScrollTarget(), activeLanes: strongRow ? endsOf(strongRow) : [] }
+  return { emphasisOf, target: chooseScrollTarget(), strongIndex, activeLanes: strongRow ? endsOf(strongRow) : [] }
 }
 
 /** The indexes of the rows that show these records. Records without a row are skipped. */

@@ -16,10 +16,18 @@ const HEADER_GAP_PX = 3
 /** Browsers round scroll positions. */
 const ROUNDING_PX = 1
 
-export function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, target: ScrollTarget, drawn: DrawnRows): void {
+export interface TargetWithRoom extends ScrollTarget {
+  /** Room to keep in view below the row with this index, for its contents. */
+  readonly room?: { readonly index: number; readonly px: number } | undefined
+}
+
+export function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, target: TargetWithRoom, drawn: DrawnRows): void {
   const svgOffset = topIn(area, svg)
   const headerPx = headerHeightOf(area)
-  const { top, bottom } = extentOfTarget(svg, target, drawn)
+  const { top, bottom: rowsBottom } = extentOfTarget(svg, target, drawn)
+  // A row that has just been clicked stays under the mouse, for the second click of a double click.
+  const isClicked = target.align === 'nearest' && area.matches(':hover') && matchMedia('(hover: hover)').matches
+  const bottom = isClicked ? rowsBottom : Math.max(rowsBottom, bottomOfRoom(target, drawn))
 
   // At the position `min`, the target ends at the view's bottom. At `max`, it begins right under the sticky header.
   const min = bottom - area.clientHeight
@@ -48,6 +56,12 @@ function extentOfTarget(svg: SVGSVGElement, { from, to }: ScrollTarget, { layout
   // At the end of the svg, the next chapter's header comes into view too.
   const nextChapter = svg.parentElement?.nextElementSibling
   return { top, bottom: layout.height + (nextChapter?.clientHeight ?? 0) }
+}
+
+/** The end of the room for a row's contents; 0 unless that row is part of the target. */
+function bottomOfRoom({ from, to, room }: TargetWithRoom, { layout, rows: rowWindow }: DrawnRows): number {
+  const row = room && room.index >= from && room.index <= to ? layout.rows[room.index - rowWindow.first] : undefined
+  return room && row ? row.top + row.height + room.px : 0
 }
 
 /** Position of an element within what the area scrolls. Divides out the zoom of a presentation. */

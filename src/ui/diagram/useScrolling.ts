@@ -8,9 +8,9 @@
  */
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react'
 import type { RowLayout } from './rowStack.ts'
-import { estimatedRowPx, type RowWindow, type ScrollTarget } from './useRowWindow.ts'
+import { estimatedRowPx, type RowWindow } from './useRowWindow.ts'
 import { useListener } from '../widgets/useListener.ts'
-import { headerHeightOf, scrollToTarget, topIn } from './scrollToTarget.ts'
+import { headerHeightOf, scrollToTarget, type TargetWithRoom, topIn } from './scrollToTarget.ts'
 
 interface ScrollingOptions {
   readonly area: RefObject<HTMLElement | null>
@@ -20,7 +20,7 @@ interface ScrollingOptions {
   /** The window: of `count` rows, those from `first` up to `end` are drawn, below a margin of `above` px. */
   readonly rows: RowWindow
   /** The place to scroll into view. We scroll only when its `key` changes. */
-  readonly target: ScrollTarget
+  readonly target: TargetWithRoom
 }
 
 export type DrawnRows = Pick<ScrollingOptions, 'layout' | 'rows'>

@@ -88,6 +88,7 @@ function DiagramShot({ shot, width }: { readonly shot: Shot; readonly width: num
       {...{ trace, scenario, ordinal, view }}
       subjects={diagramSubjects(shown, subjects)}
       hidesCauses={useHidesCauses()}
+      contentsCursor={{ atMs: trace.at[ordinal] ?? 0, isPastRow: false }}
       image={{ width, maxRows: MAX_ROWS }}
     />
   )

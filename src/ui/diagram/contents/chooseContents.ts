@@ -27,6 +27,8 @@ export interface RowContents {
 }
 
 export interface ShownContents {
+  /** Index of the strong row, below which the diagram keeps room. */
+  readonly index: number
   /** Those of the strong row; null if it has none. */
   readonly own: RowContents | null
   /** The time up to which a wait has filled, and from which it fills during the flight. */
@@ -42,6 +44,8 @@ interface Choice extends Omit<ContentsRequest, 'at'> {
   readonly body: DiagramBody
   /** Index of the current or selected row, or of a lesson's last subject; -1 if there is none. */
   readonly strongIndex: number
+  /** Id of the selected row. In the Overview, a note and a message may show the same record. */
+  readonly selectedRow?: string | null | undefined
   readonly cursor: ContentsCursor
   readonly flight: Flight | null | undefined
 }
@@ -63,8 +67,10 @@ function awaitedBefore(choice: Choice, before: Cursor): ShownContents['awaited']
 
 export function chooseContents(choice: Choice): ShownContents {
   const { trace, ordinal, body, strongIndex, cursor } = choice
-  const [row] = strongIndex < 0 ? [] : body.slice(strongIndex, strongIndex + 1)
-  const isNewest = strongIndex >= body.newest
+  const [strong] = strongIndex < 0 ? [] : body.slice(strongIndex, strongIndex + 1)
+  const isOtherSelected = strong?.events && choice.selectedRow && choice.selectedRow !== strong.id
+  const row = isOtherSelected ? body.slice(0, body.count).find(({ id }) => id === choice.selectedRow) : strong
+  const isNewest = !isOtherSelected && strongIndex >= body.newest
   // An earlier row shows its wait as it stood then.
   const then = row && !isNewest ? Math.min(ordinal, row.completeOrdinal) : ordinal
   const atMs = then < ordinal ? (trace.at[then] as number) : cursor.atMs
@@ -73,6 +79,7 @@ export function chooseContents(choice: Choice): ShownContents {
   const before = isFlying ? cursor.before : undefined
   const awaited = before ? awaitedBefore(choice, before) : null
   return {
+    index: strongIndex,
     own: row && contents ? { rowId: row.id, contents } : null,
     atMs,
     fromMs: before?.at ?? atMs,

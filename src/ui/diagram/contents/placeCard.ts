@@ -9,6 +9,8 @@ import type { PlacedRow } from '../rowStack.ts'
 
 /** What the diagram keeps free below the strong row: the highest card with its pointer, or one line. */
 export const ROOM_PX = { card: 134, oneLine: 38 }
+/** In a lower diagram, the contents are one line. */
+export const LOW_DIAGRAM_PX = 300
 export const POINTER_PX = 6
 const EDGE_PX = 6
 /** The pointer stays clear of the card's round corners. */

@@ -51,7 +51,7 @@ function useInset(closed: Scene | null, cardKey: string | undefined) {
   }
 }
 
-function Hatchings({ scene, sceneId }: { readonly scene: Scene | null; readonly sceneId: string }): ReactNode {
+export function Hatchings({ scene, sceneId }: { readonly scene: Scene | null; readonly sceneId: string }): ReactNode {
   const colors = new Set(scene?.boxes.filter(({ variant }) => variant === 'hatched').map(({ color }) => color))
   return (
     <defs>
