@@ -44,7 +44,7 @@ export interface Card {
   readonly lines: readonly Line[]
   /** The card in one line, for a low diagram. */
   readonly brief: Line
-  /** Names the blocks, if they are too narrow for their labels. */
+  /** Says what the labels of the pieces say, if these are too narrow for them. */
   readonly legend?: string
   /** For screen readers. */
   readonly text: string
@@ -56,17 +56,21 @@ export const MAX_BLOCKS = 8
 export const nameOf = ({ t }: CardWords, { name, version }: Pick<Instances, 'name' | 'version'>): string =>
   version === null ? name : t('version', { name, version })
 
-/** `/shop/cart v2`, `cart v2`, `cart` */
+/** `/shop/cart v2`, `cart v2`, `v2`; without a version `/shop/cart`, `cart`. */
 export function labelsOf(words: CardWords, instance: Pick<Instances, 'name' | 'version'>, prefix = ''): string[] {
   const last = instance.name.slice(instance.name.lastIndexOf('/') + 1)
-  return [nameOf(words, instance), nameOf(words, { ...instance, name: last }), last].map((name) => prefix + name)
+  return [instance.name, last, '']
+    .map((name) => nameOf(words, { ...instance, name }).trim())
+    .flatMap((name) => (name ? prefix + name : []))
 }
 
 /** `/web × 3, /api` */
 export function groupsText(words: CardWords, groups: readonly Instances[]): string {
   const names = groups
     .slice(0, MAX_AGENTS)
-    .map((group) => (group.count === 1 ? nameOf(words, group) : `${nameOf(words, group)} × ${words.number(group.count)}`))
+    .map((group) =>
+      group.count === 1 ? nameOf(words, group) : `${nameOf(words, group)} × ${words.number(group.count)}`,
+    )
   return words.series(groups.length > MAX_AGENTS ? [...names, '…'] : names)
 }
 

@@ -7,6 +7,7 @@ import { unique } from '../overview/context.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Owner } from '../trace/owners.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
+import { appAt } from '../trace/seriesIndex.ts'
 import { checkOfApp, checkOfTasks, tasksOfProbe } from './checks.ts'
 import { statusContents, taskContents, tasksOfRow } from './instances.ts'
 import { cargoOf } from './messages.ts'
@@ -86,8 +87,7 @@ function waitOfRow(context: ContentsContext, row: DiagramRow): Contents | null {
   const { trace, ordinal } = context
   const kind = row.events?.kind
   if (kind === 'longWait' || kind === 'unheard') return lastingWait(context)
-  if (kind === 'unhealthy' || kind === 'unhealthyUpdate')
-    return checkOfTasks(context, tasksOfRow(context, row, []))
+  if (kind === 'unhealthy' || kind === 'unhealthyUpdate') return checkOfTasks(context, tasksOfRow(context, row, []))
   // Of repeated pings and backoffs, the newest counts.
   const record = kind === 'ping' || kind === 'backoff' ? row.records.findLast((i) => i <= ordinal) : row.records[0]
   if (record === undefined) return null
@@ -110,14 +110,23 @@ export function contentsOf(request: ContentsRequest, row: DiagramRow): Contents 
   const cache = cacheOf(context.trace)
   if (cache.size > MAX_CACHED) cache.clear()
   const key = [row.id, records[0], records.length, ordinal, context.owner?.app, context.hidesCauses].join()
-  return getOrAdd(cache, key, () => fixedContents({ ...context, ordinal, at: context.run.timeOf(ordinal) }, row, records))
+  return getOrAdd(cache, key, () =>
+    fixedContents({ ...context, ordinal, at: context.run.timeOf(ordinal) }, row, records),
+  )
 }
 
-/** What is being waited for after the newest row, once the cursor has left it behind. */
+/**
+ * What a result shows, or a cursor that has left the newest row behind: only what is being waited for. That is a timer,
+ * a failing check, or the row itself if it has just been lost or has declined offers that do not fit.
+ */
 export function openWaitAfter(request: ContentsRequest, row: DiagramRow): Contents | null {
+  const isJustLost = row.hops.some(({ fate }) => fate === 'lost') && row.completeOrdinal === request.ordinal
+  const mayBeWait = isJustLost || row.shape === 'decline' || row.events?.kind === 'ping'
+  const own = mayBeWait ? contentsOf(request, row) : null
+  if (isJustLost || (own?.kind === 'wait' && request.at < own.dueMs)) return own
   if (request.hidesCauses) return null
   const context = contextOf(request)
-  const own = row.shape === 'pause' || row.shape === 'fold' ? null : waitOfRow(context, row)
-  const isPings = own?.kind === 'wait' && own.timer === 'pings'
-  return isPings && context.at < own.dueMs ? own : lastingWait(context)
+  const { app = null, framework = '' } = (own?.kind === 'decline' && own.unmet?.owner) || {}
+  const isStillUnmet = app !== null && (appAt(context.trace, framework, app, context.ordinal)?.point.queued ?? 0) > 0
+  return isStillUnmet ? own : lastingWait(context)
 }

@@ -100,10 +100,18 @@ describe.each(SCENARIOS.map(({ id }) => id))('in %s', (id) => {
     for (const { contents, bodies } of rowsOf('accept')) {
       const launching = bodies.filter((body) => valuesOf(body, 'taskId').length > 0)
       const tasks = [...valuesOf(launching, 'taskInfos'), ...valuesOf(launching, 'tasks')].flat()
-      const groupExecutors = valuesOf(launching, 'operations').flatMap((all) => all.flatMap((one) => one.executor ?? []))
+      const groupExecutors = valuesOf(launching, 'operations').flatMap((all) =>
+        all.flatMap((one) => one.executor ?? []),
+      )
       for (const resource of ['cpus', 'mem']) {
-        const asked = amountIn([...tasks, ...groupExecutors].map(({ resources }) => resources), resource)
-        const offered = amountIn(answered(launching).map(({ resources }) => resources), resource)
+        const asked = amountIn(
+          [...tasks, ...groupExecutors].map(({ resources }) => resources),
+          resource,
+        )
+        const offered = amountIn(
+          answered(launching).map(({ resources }) => resources),
+          resource,
+        )
         const groups = contents.offers.flatMap((offer) => offer.groups)
         expect(total(groups, ({ each, count }) => each[resource] * count)).toBe(asked)
         expect(total(contents.offers, ({ amounts }) => amounts[resource])).toBe(offered)
@@ -139,7 +147,8 @@ describe.each(SCENARIOS.map(({ id }) => id))('in %s', (id) => {
       // The allocator's own record says who got the agent.
       let allocation = row.decision?.allocation ?? sent[0]
       const isOwnGrant = ({ agent, framework }) => agent === contents.agent && framework === winner.framework
-      while (trace.typeOf(allocation) !== 'allocation' || !trace.body(allocation).grants.some(isOwnGrant)) allocation -= 1
+      while (trace.typeOf(allocation) !== 'allocation' || !trace.body(allocation).grants.some(isOwnGrant))
+        allocation -= 1
       const grant = row.decision?.grant ?? trace.body(allocation).grants.findIndex(isOwnGrant)
       const { entries } = drfOrderForGrant(trace, allocation, grant)
       for (const { framework, share, weight, offeredShare } of contents.rivals) {

@@ -72,7 +72,8 @@ export function statusContents(context: ContentsContext, tasks: readonly Task[],
   const state = trace.bodyString(sent, 'state') ?? asText(memberAt(payloadOf(run, sent), ['taskStatus']))
   if (tasks.length === 0 || state === undefined) return null
   const isHealthy = trace.bodyBoolean(sent, 'healthy')
-  const isChecking = state === 'TASK_RUNNING' && tasks.every(({ steps }) => stepAt(steps, ordinal)?.state === 'checking')
+  const isChecking =
+    state === 'TASK_RUNNING' && tasks.every(({ steps }) => stepAt(steps, ordinal)?.state === 'checking')
   const withoutResult = isChecking ? 'unchecked' : null
   const health = isHealthy === undefined ? withoutResult : isHealthy ? 'healthy' : 'unhealthy'
   return { kind: 'status', state, health, ...groupsAndAgents(tasks, ordinal) }

@@ -18,7 +18,15 @@ const NAMES = {
     'StartCmd',
   ],
   kill: ['killTask', 'KILL', 'KillTaskMessage', 'SIGTERM', 'SIGKILL', 'PUT /process/{id}/stop/{timeout}', 'StopCmd'],
-  status: ['sendStatusUpdate', 'StatusUpdateMessage', 'UPDATE', 'update', 'forward', 'statusUpdate', 'status_update_event'],
+  status: [
+    'sendStatusUpdate',
+    'StatusUpdateMessage',
+    'UPDATE',
+    'update',
+    'forward',
+    'statusUpdate',
+    'status_update_event',
+  ],
 } as const
 
 type Cargo = keyof typeof NAMES | 'request'

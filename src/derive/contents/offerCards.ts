@@ -28,7 +28,10 @@ const onOffer = (framework: string, from: number, size: number): Piece[] =>
   size > 0 ? [{ from, size, look: 'hatched', color: { framework, app: null } }] : []
 
 const linesText = (words: CardWords, lines: readonly Line[]): string =>
-  card.sentence(words, lines.map(({ name, note }) => [name, note].filter(Boolean).join(words.colon)))
+  card.sentence(
+    words,
+    lines.map(({ name, note }) => [name, note].filter(Boolean).join(words.colon)),
+  )
 
 export function offerCard(words: CardWords, { framework, offers }: Omit<OfferContents, 'kind'>, unread = 0): Card {
   const shown = firstAgents(offers)
@@ -42,11 +45,15 @@ export function offerCard(words: CardWords, { framework, offers }: Omit<OfferCon
   const count = offers.length + unread
   const total: Line = {
     name: words.t(unread > 0 ? 'offers' : 'agents', { count }),
-    note: unread > 0 ? '' : words.t('inAll', { size: card.sizeText(words, sumAmounts(offers.map(({ amounts }) => amounts))) }),
+    note:
+      unread > 0
+        ? ''
+        : words.t('inAll', { size: card.sizeText(words, sumAmounts(offers.map(({ amounts }) => amounts))) }),
     style: 'quiet',
   }
   const lines = count > shown.length ? [...bars, total] : bars
-  const brief = count === 1 && bars[0] ? bars[0] : { ...total, pieces: onOffer(framework, 0, 1), style: 'strong' as const }
+  const brief =
+    count === 1 && bars[0] ? bars[0] : { ...total, pieces: onOffer(framework, 0, 1), style: 'strong' as const }
   return { lines, brief, text: linesText(words, lines) }
 }
 
@@ -93,7 +100,11 @@ export function acceptCard(words: CardWords, { framework, offers, unread }: Acce
   const total: Line[] = count > shown.length ? [{ name: words.t('accepted', { count }), style: 'quiet' }] : []
   const [first = { name: '', pieces: [], note: '' }] = bars
   const told = shown.map((offer, index) =>
-    words.t('accept.text', { agent: offer.agent, what: card.groupsText(words, offer.groups), rest: bars[index]?.note ?? '' }),
+    words.t('accept.text', {
+      agent: offer.agent,
+      what: card.groupsText(words, offer.groups),
+      rest: bars[index]?.note ?? '',
+    }),
   )
   return {
     lines: count === 1 ? [{ name: first.name, note: first.note }, { pieces: first.pieces }] : [...bars, ...total],
@@ -105,7 +116,8 @@ export function acceptCard(words: CardWords, { framework, offers, unread }: Acce
 
 function shortageCard(words: CardWords, decline: DeclineContents, unmet: Unmet, resource: string): Card {
   const [needed, offered] = [Number(unmet.needed), Number(unmet.offered)]
-  const text = (amount: number): string => amountText(words, resource, Math.round(amount * 1000) / 1000, { exact: true })
+  const text = (amount: number): string =>
+    amountText(words, resource, Math.round(amount * 1000) / 1000, { exact: true })
   const [part, short] = [offered / needed, words.t('short', { amount: text(needed - offered) })]
   const isBestOfAll = decline.unread === 0 && unmet.agents.length > 1 && unmet.agents.length === decline.offers.length
   const name = isBestOfAll ? words.t('bestOffer') : (unmet.agents[0] ?? '')
@@ -114,11 +126,15 @@ function shortageCard(words: CardWords, decline: DeclineContents, unmet: Unmet, 
   const fitting: Piece[] = part > 0 ? [{ from: 0, size: part, look: 'pending', color: unmet.owner }] : []
   const lines: Line[] = [
     { name, pieces: hatching, note: text(offered), style: 'quiet' },
-    { name: words.t('needs', { name: unmet.name }), pieces: [...fitting, missing], note: text(needed), style: 'quiet' },
-    { note: short, noteColor: 'trouble', style: 'detail' },
+    {
+      name: words.t('needs', { name: unmet.name }),
+      pieces: [...fitting, { ...missing, labels: [short] }],
+      note: text(needed),
+      style: 'quiet',
+    },
   ]
   const brief: Line = { name: unmet.name, pieces: [...hatching, missing], note: short, noteColor: 'trouble' }
-  return { lines, brief, text: linesText(words, lines) }
+  return { lines, brief, legend: short, text: card.sentence(words, [linesText(words, lines), short]) }
 }
 
 const RULES = ['UnfulfilledConstraint', 'UnfulfilledRole', 'InsufficientPorts'] as const
@@ -130,7 +146,8 @@ function ruleText(words: CardWords, { reason, name, needed }: Unmet): string | n
   const rule = RULES.find((one) => one === reason)
   if (!rule) return null
   // `needed` lists fixed ports as plain numbers, and the others as `2 × any`.
-  const what = rule === 'InsufficientPorts' ? words.series(needed.split(', ').filter((port) => /^\d+$/.test(port))) : needed
+  const what =
+    rule === 'InsufficientPorts' ? words.series(needed.split(', ').filter((port) => /^\d+$/.test(port))) : needed
   return what === '' ? words.t(`rule.${rule}.any`, { name }) : words.t(`rule.${rule}`, { name, what })
 }
 

@@ -29,7 +29,8 @@ const MAX_READ_ANSWERS = 200
 function byAgent(offers: readonly { readonly agent: string; readonly resources: string }[]): Offered[] {
   return [...groupBy(offers, ({ agent }) => agent)].map(([agent, own]) => ({
     agent,
-    amounts: own.length === 1 ? parseAmounts(own[0].resources) : sumAmounts(own.map((one) => parseAmounts(one.resources))),
+    amounts:
+      own.length === 1 ? parseAmounts(own[0].resources) : sumAmounts(own.map((one) => parseAmounts(one.resources))),
   }))
 }
 
@@ -38,7 +39,10 @@ export function receivingFramework({ run, history }: ContentsContext, sent: numb
   return frameworkOf(run, sent) ?? history.frameworkIdOfName(String(fieldOf(payloadOf(run, sent), 'framework')))
 }
 
-export function offerContents(context: ContentsContext, messages: readonly [number, ...number[]]): OfferContents | null {
+export function offerContents(
+  context: ContentsContext,
+  messages: readonly [number, ...number[]],
+): OfferContents | null {
   const offers = messages
     .flatMap((sent) => asObjects(fieldOf(payloadOf(context.run, sent), 'offers')))
     .map(({ hostname, agent, resources }) => ({ agent: String(hostname ?? agent), resources: String(resources) }))
@@ -62,7 +66,9 @@ function launchedInstances(context: ContentsContext, framework: string, answer: 
   const sized = ({ taskId }: TaskInfo, resources: readonly string[]): SizedInstances => {
     const task = history.task(taskId, framework)
     const app = ownerOfTaskId(taskId)?.app ?? null
-    const instance = task ? instanceOf(task, ordinal) : { owner: { framework, app }, name: app ?? taskId, version: null }
+    const instance = task
+      ? instanceOf(task, ordinal)
+      : { owner: { framework, app }, name: app ?? taskId, version: null }
     return { ...instance, count: 1, each: sumAmounts(resources.map(parseAmounts)) }
   }
   const operations = (fieldOf(answer, 'operations') ?? [
@@ -72,7 +78,14 @@ function launchedInstances(context: ContentsContext, framework: string, answer: 
     if (operation.type === 'LAUNCH') return operation.taskInfos.map((task) => sized(task, [task.resources]))
     if (operation.type !== 'LAUNCH_GROUP') return []
     const { tasks } = operation.taskGroup
-    return tasks[0] ? [sized(tasks[0], [operation.executor, ...tasks].map(({ resources }) => resources))] : []
+    return tasks[0]
+      ? [
+          sized(
+            tasks[0],
+            [operation.executor, ...tasks].map(({ resources }) => resources),
+          ),
+        ]
+      : []
   })
 }
 
@@ -82,7 +95,10 @@ function usedByAccept({ trace, ordinal }: ContentsContext, offerId: string): str
   return series && readSeriesAt<OfferPoint>(trace, series, ordinal)?.body.used
 }
 
-export function acceptContents(context: ContentsContext, messages: readonly [number, ...number[]]): AcceptContents | null {
+export function acceptContents(
+  context: ContentsContext,
+  messages: readonly [number, ...number[]],
+): AcceptContents | null {
   const framework = frameworkOf(context.run, messages[0]) ?? ''
   const accepts = messages.slice(0, MAX_READ_ANSWERS).flatMap((sent) => {
     const answer = payloadOf(context.run, sent)
@@ -119,13 +135,18 @@ function unmetNeedOf(
   const finders = new Map<number, ReturnType<typeof declineReasonFinder>>()
   const misfits = answers.flatMap(({ sent, offers }) => {
     const then = { ...context, ordinal: sent, at: context.run.timeOf(sent) }
-    const reasonOf = getOrAdd(finders, then.at, () => declineReasonFinder(then, framework, candidateOf(then, framework)))
+    const reasonOf = getOrAdd(finders, then.at, () =>
+      declineReasonFinder(then, framework, candidateOf(then, framework)),
+    )
     return offers.flatMap((offer) => {
       const reason = reasonOf(offer)
       return reason?.kind === 'misfit' ? [{ ...reason, agent: offer.agent }] : []
     })
   })
-  const alike = greatest(groupBy(misfits, ({ reason, subject }) => `${reason} ${subject}`).values(), (all) => all.length)
+  const alike = greatest(
+    groupBy(misfits, ({ reason, subject }) => `${reason} ${subject}`).values(),
+    (all) => all.length,
+  )
   if (!alike) return null
   const closestFirst = alike.toSorted((a, b) => (Number(b.offered) || 0) - (Number(a.offered) || 0))
   const { reason, subject, needed = '', offered = '' } = closestFirst[0] ?? alike[0]
@@ -134,7 +155,10 @@ function unmetNeedOf(
   return { owner: { framework, app: isJob ? null : subject }, name: subject, reason, needed, offered, agents }
 }
 
-export function declineContents(context: ContentsContext, messages: readonly [number, ...number[]]): DeclineContents | null {
+export function declineContents(
+  context: ContentsContext,
+  messages: readonly [number, ...number[]],
+): DeclineContents | null {
   const framework = frameworkOf(context.run, messages[0]) ?? ''
   const answers = messages
     .slice(0, MAX_READ_ANSWERS)

@@ -65,7 +65,9 @@ function unheardRequest({ run, trace }: ContentsContext, sent: number): Groups {
   const name = idOfDefinition(definition)
   if (trace.nameAt(sent) !== 'POST /v2/apps' || name === null) return []
   const size = Object.fromEntries(
-    ['cpus', 'mem', 'disk', 'gpus', 'instances'].flatMap((key) => (Number(definition?.[key]) >= 0 ? [[key, Number(definition?.[key])]] : [])),
+    ['cpus', 'mem', 'disk', 'gpus', 'instances'].flatMap((key) =>
+      Number(definition?.[key]) >= 0 ? [[key, Number(definition?.[key])]] : [],
+    ),
   )
   const demand = demandOfApp({ ...DEFAULT_APP, ...size }, null)
   const owner = { framework: run.to(sent).framework ?? '', app: name }
@@ -113,8 +115,16 @@ export function demandContents(context: ContentsContext, record: number): Reques
   const spec = scenario.frameworks.find(({ id }) => id === owner?.framework)
   if (spec?.kind === 'batch') {
     const dueMsOf = ({ atMs }: TaskSpec): number => Math.max(atMs, spec.startAtMs)
-    const dueMs = spec.tasks.reduce((last, task) => (dueMsOf(task) > run.timeOf(record) ? last : Math.max(last, dueMsOf(task))), 0)
-    return requestOf(jobGroups(spec.id, spec.tasks.filter((task) => dueMsOf(task) === dueMs)))
+    const dueMs = spec.tasks.reduce(
+      (last, task) => (dueMsOf(task) > run.timeOf(record) ? last : Math.max(last, dueMsOf(task))),
+      0,
+    )
+    return requestOf(
+      jobGroups(
+        spec.id,
+        spec.tasks.filter((task) => dueMsOf(task) === dueMs),
+      ),
+    )
   }
   const workload = owner?.app ? history.workload(owner.app, owner.framework) : undefined
   return workload ? requestOf(changeOf(context, workload, -1, ordinal)) : null

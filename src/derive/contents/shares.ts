@@ -18,7 +18,8 @@ const MAX_SUMMED_AGENTS = 200
 /** From the allocator to the master, to the driver, to the scheduler: each hop has two records. */
 const MAX_CAUSES = 6
 
-const wantsOffers = ({ skipReason }: RankedFramework): boolean => skipReason !== 'Suppressed' && skipReason !== 'Inactive'
+const wantsOffers = ({ skipReason }: RankedFramework): boolean =>
+  skipReason !== 'Suppressed' && skipReason !== 'Inactive'
 
 /** The decision behind the first offer of a message; undefined if no frameworks have competed. */
 export function decisionOfOffers(context: ContentsContext, sent: number): Decision | undefined {

@@ -44,12 +44,12 @@ function piecesOf({ framework, share, weight, offeredShare, skipReason }: Rival,
   const color = skipReason === null ? { framework, app: null } : null
   const [size, offered] = [share / weight / full, (offeredShare ?? 0) / weight / full]
   const pieces: Piece[] = [
-    { from: 0, size: 1, look: 'track', color: null },
     { from: 0, size: weight > 1 ? share / full : 0, look: 'outline', color },
     { from: 0, size: size - offered, look: skipReason === null ? 'solid' : 'faded', color },
     { from: size - offered, size: offered, look: 'hatched', color },
   ]
-  return pieces.filter((piece) => piece.size > 1e-9)
+  // A share of nothing is a sliver, so that it is seen to be the shortest bar.
+  return size > 0 ? pieces.filter((piece) => piece.size > 1e-9) : [{ from: 0, size: 0.01, look: 'solid', color }]
 }
 
 export function sharesCard(words: CardWords, { agent, by, rivals, others }: SharesContents): Card {

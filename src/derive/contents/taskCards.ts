@@ -50,7 +50,8 @@ export function requestCard(words: CardWords, { groups }: RequestContents): Card
 }
 
 export function taskCard(words: CardWords, { kind, groups, agents }: TaskContents): Card {
-  const name = agents.length === 0 ? '' : words.t(kind === 'launch' ? 'to' : 'on', { agents: card.agentsText(words, agents) })
+  const name =
+    agents.length === 0 ? '' : words.t(kind === 'launch' ? 'to' : 'on', { agents: card.agentsText(words, agents) })
   const blocks = blocksLine(words, groups, () => (kind === 'launch' ? { look: 'pending' } : STRUCK))
   return blocksCard(words, { name, style: 'quiet' }, blocks, groups)
 }
@@ -63,7 +64,9 @@ function lookOfStatus({ state, health }: StatusContents): Look {
   if (state === 'TASK_KILLING') return { look: 'faded' }
   if (state === 'TASK_KILLED') return STRUCK
   // The master says of an unreachable, lost or unknown task only that it has no news of it.
-  return isTerminal(state) && state !== 'TASK_LOST' ? { ...STRUCK, isTrouble: true } : { look: 'outline', isTrouble: true, sign: '? ' }
+  return isTerminal(state) && state !== 'TASK_LOST'
+    ? { ...STRUCK, isTrouble: true }
+    : { look: 'outline', isTrouble: true, sign: '? ' }
 }
 
 export function statusCard(words: CardWords, status: StatusContents): Card {

@@ -48,7 +48,13 @@ export function checkCard(words: CardWords, { instance, failures, limit }: Check
     if (slot >= crosses) return { ...place, look: 'track', color: null }
     return { ...place, look: counted > 0 ? 'solid' : 'faded', color: 'trouble', labels: CROSS }
   })
-  const block: Piece = { from: 0, size: blockSize, look: 'faded', color: instance.owner, labels: card.labelsOf(words, instance) }
+  const block: Piece = {
+    from: 0,
+    size: blockSize,
+    look: 'faded',
+    color: instance.owner,
+    labels: card.labelsOf(words, instance),
+  }
   const bar: Line = { pieces: [block, ...marks] }
   const text = card.nameOf(words, instance) + words.colon + words.series([name, note])
   return { lines: [{ name, note }, bar], brief: { ...bar, note: name }, text }

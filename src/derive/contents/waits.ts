@@ -17,7 +17,8 @@ const LAUNCHING = new Set(['Provisioned', 'Staging', 'Starting'])
 /** The ping that an observer has sent at a time, or -1. */
 function pingAt({ trace }: ContentsContext, observer: string, atMs: number): number {
   for (let i = trace.ordinalAt(atMs); i >= 0 && trace.at[i] === atMs; i -= 1)
-    if (trace.type[i] === RECORD.sent && trace.fromAt(i) === observer && trace.nameAt(i) === 'PingSlaveMessage') return i
+    if (trace.type[i] === RECORD.sent && trace.fromAt(i) === observer && trace.nameAt(i) === 'PingSlaveMessage')
+      return i
   return -1
 }
 
@@ -92,7 +93,10 @@ function backoffOf({ trace, ordinal, at }: ContentsContext, owner: Owner, { id, 
   if (!series || delayUntilMs === null || delayUntilMs <= at) return null
   const newest = trace.pointIndexAt(series, ordinal)
   let first = newest
-  while (first > Math.max(0, newest - MAX_READ_BACK) && readAppSummary(trace, series, first - 1)?.delayUntilMs === delayUntilMs)
+  while (
+    first > Math.max(0, newest - MAX_READ_BACK) &&
+    readAppSummary(trace, series, first - 1)?.delayUntilMs === delayUntilMs
+  )
     first -= 1
   return timerWait('backoff', owner, series.timesMs[first] as number, delayUntilMs)
 }
@@ -123,8 +127,12 @@ function gracePeriodOf(context: ContentsContext, { tasks }: AppPoint): WaitConte
 
 /** The timer that an app is waiting out at the context's moment. */
 export function waitOfApp(context: ContentsContext, owner: Owner): WaitContents | null {
-  const point = owner.app === null ? undefined : appAt(context.trace, owner.framework, owner.app, context.ordinal)?.point
+  const point =
+    owner.app === null ? undefined : appAt(context.trace, owner.framework, owner.app, context.ordinal)?.point
   if (!point) return null
   const isProcess = point.needs !== undefined
-  return backoffOf(context, owner, point) ?? (isProcess ? gracePeriodOf(context, point) : launchTimeoutOf(context, owner, point))
+  return (
+    backoffOf(context, owner, point) ??
+    (isProcess ? gracePeriodOf(context, point) : launchTimeoutOf(context, owner, point))
+  )
 }

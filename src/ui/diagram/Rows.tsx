@@ -79,7 +79,8 @@ function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): Rea
     // A column of the diagram may hold several lanes.
     const lanes = columns.all.flatMap((column) => column.lanes)
     const nameOf = (row: DiagramRow): string => rowName(words, lanes, row)
-    if (svg.current) drawRows(svg.current, { ...props, layout, first, nameOf, waitPart: props.contents?.awaited?.part ?? 0 })
+    if (svg.current)
+      drawRows(svg.current, { ...props, layout, first, nameOf, waitPart: props.contents?.awaited?.part ?? 0 })
   })
   const isSubject = ({ row }: PlacedRow, index: number): boolean =>
     props.emphasisOf(row, first + index).subject === true ||

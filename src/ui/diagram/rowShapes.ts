@@ -16,7 +16,12 @@ import { EDGE_PX, type Label, LINE_PX, SYMBOL_PX } from './rowLayout.ts'
 import type { PlacedRow } from './rowStack.ts'
 
 /** Drawn fraction of an arrow's length. `sent` is still in flight; `unseen` is assumed, as no record shows it. */
-export const DRAWN_FRACTION: Readonly<Record<DiagramHop['fate'], number>> = { arrived: 1, unseen: 1, lost: 0.6, sent: 0.55 }
+export const DRAWN_FRACTION: Readonly<Record<DiagramHop['fate'], number>> = {
+  arrived: 1,
+  unseen: 1,
+  lost: 0.6,
+  sent: 0.55,
+}
 /** The fraction of a row's animation in which the arrows travel; in the rest, the last state appears. */
 export const ARROW_PHASE = 0.75
 export const HEAD_PX = 9

@@ -86,7 +86,10 @@ function countFailure(api: ExecutorApi, task: SupervisedTask, limits: HealthChec
   const inGrace = gracePeriodSeconds > 0 && api.now - task.checkedSince <= gracePeriodSeconds * 1000
   const isCounted = !(task.awaitsFirstSuccess && inGrace)
   if (isCounted) task.consecutiveFailures += 1
-  recordFailedCheck(api, task.consecutiveFailures, { taskId: task.info.taskId, limit: Math.max(1, consecutiveFailures) })
+  recordFailedCheck(api, task.consecutiveFailures, {
+    taskId: task.info.taskId,
+    limit: Math.max(1, consecutiveFailures),
+  })
   if (!isCounted) return 'silent'
   return task.consecutiveFailures >= consecutiveFailures ? 'kill' : 'unhealthy'
 }

@@ -23,8 +23,8 @@ export interface CardRoom {
 
 const PADDING_PX = { x: 12, y: 8, oneLine: 4 }
 const HEIGHT_PX = { text: 17, detail: 14, bar: 19, onlyBar: 24, gap: 3 }
-const BAR_PX = { alone: 250, named: 170, least: 56 }
-const BLOCK_PX = { least: 46, most: 110, padding: 10 }
+const BAR_PX = { alone: 250, named: 190, least: 56 }
+const BLOCK_PX = { least: 46, most: 76, padding: 10 }
 const GAP_PX = 9
 /** Text that is cut short keeps at most this part of the card, so that the bar has room. */
 const MAX_NAME_PART = 0.34
@@ -33,7 +33,7 @@ const TITLE_TO_PLAIN = 1.16
 const isTitle = ({ style }: Line): boolean => style === undefined || style === 'strong'
 const nameWidth = (line: Line): number =>
   isTitle(line) ? widthOf(line.name ?? '', '600 13px') : textWidth(line.name ?? '')
-const noteWidth = ({ note = '' }: Line): number => textWidth(note)
+const noteWidth = ({ note = '', noteColor }: Line): number => (noteColor ? widthOf(note, '600 13px') : textWidth(note))
 const withGap = (px: number): number => (px > 0 ? Math.ceil(px) + GAP_PX : 0)
 
 function naturalBarWidth({ pieces = [], isCounted, name, note }: Line): number {
@@ -52,21 +52,40 @@ function columnsOf(lines: readonly Line[], room: number) {
   const note = Math.min(wantedNote, room - name - leastBar)
   const bar = Math.min(wantedBar, room - name - note)
   const texts = lines.filter(({ pieces }) => !pieces)
-  const textWidths = texts.map((line) => withGap(nameWidth(line)) + withGap(noteWidth(line)) + (line.name && line.note ? 0 : -GAP_PX))
+  const textWidths = texts.map(
+    (line) =>
+      (line.style === 'detail' ? name : 0) +
+      withGap(nameWidth(line)) +
+      withGap(noteWidth(line)) +
+      (line.name && line.note ? 0 : -GAP_PX),
+  )
   const width = Math.min(room, Math.max(name + bar + note, ...textWidths))
   // Amounts use all the width that a longer text gives them.
   return { name, width, bar: bars.some(({ isCounted }) => isCounted) ? bar : width - name - note, note }
 }
 
-function pieceBoxes(pieces: readonly Piece[], key: string, bar: Parameters<typeof barSegment>[0], room: CardRoom): Box[] {
+function pieceBoxes(
+  pieces: readonly Piece[],
+  key: string,
+  bar: Parameters<typeof barSegment>[0],
+  room: CardRoom,
+): Box[] {
   return pieces.flatMap(({ from, size, look, color, labels = [], isStruck, isTrouble = false }, index): Box[] => {
-    const rect = barSegment(bar, from, size)
+    const segment = barSegment(bar, from, size)
+    // Outlines need more of a gap than the cluster's bars leave.
+    const rect =
+      segment.width > BLOCK_PX.padding && look !== 'solid' && pieces.length > 1
+        ? { ...segment, width: segment.width - 1.5 }
+        : segment
     const paint = color === 'trouble' ? 'var(--trouble)' : room.colorOf(color)
     const box = { key: `${key} ${index} ${look}`, ...rect, variant: look, color: paint, isTrouble }
     const label = firstTextThatFits(labels, rect)
     if (!isStruck) return [{ ...box, label }]
     const stroke = { x: rect.x + 3, y: rect.y + rect.height / 2, width: Math.max(1, rect.width - 6), height: 1.25 }
-    return [{ ...box, label }, { key: `${box.key} struck`, ...stroke, variant: 'solid', color: 'var(--text-1)' }]
+    return [
+      { ...box, label },
+      { key: `${box.key} struck`, ...stroke, variant: 'solid', color: 'var(--text-1)' },
+    ]
   })
 }
 
@@ -88,13 +107,30 @@ function layoutLines(lines: readonly Line[], room: CardRoom): CardScene {
     const bar = { scale: barScale(1, [barLeft, barLeft + columns.bar]), y: top, height }
     if (pieces) boxes.push(...pieceBoxes(pieces, String(index), bar, room))
 
-    const shortNote = truncate(note, pieces ? columns.note - GAP_PX + 1 : columns.width + 1)
+    const noteRoom = pieces ? columns.note - GAP_PX : columns.width
+    // A note in colour is the card's verdict. It is strong if it has the room.
+    const isNoteStrong = noteColor !== undefined && noteWidth(line) <= noteRoom + 1
+    const shortNote = isNoteStrong ? note : truncate(note, noteRoom + 1)
     const nameRoom = pieces ? columns.name - GAP_PX : columns.width - withGap(textWidth(shortNote))
-    const shortName = nameWidth(line) <= nameRoom + 1 ? name : truncate(name, nameRoom / (isTitle(line) ? TITLE_TO_PLAIN : 1))
-    if (name) labels.push({ key: `${index} name`, x: left, y, text: shortName, tone: isTitle(line) ? 'title' : undefined })
-    const place = pieces ? { x: barLeft + columns.bar + GAP_PX } : ({ x: right, anchor: 'end' } as const)
+    const shortName =
+      nameWidth(line) <= nameRoom + 1 ? name : truncate(name, nameRoom / (isTitle(line) ? TITLE_TO_PLAIN : 1))
+    const x = isDetail && nameWidth(line) <= nameRoom - columns.name ? barLeft : left
+    if (name) labels.push({ key: `${index} name`, x, y, text: shortName, tone: isTitle(line) ? 'title' : undefined })
+    const place = pieces
+      ? { x: barLeft + columns.bar + GAP_PX }
+      : name
+        ? ({ x: right, anchor: 'end' } as const)
+        : { x: left }
     const color = noteColor && { color: noteColor === 'trouble' ? 'var(--trouble)' : room.colorOf(noteColor) }
-    if (note) labels.push({ key: `${index} note`, ...place, y, text: shortNote, ...color })
+    if (note)
+      labels.push({
+        key: `${index} note`,
+        ...place,
+        y,
+        text: shortNote,
+        tone: isNoteStrong ? 'title' : undefined,
+        ...color,
+      })
     top += height
   }
   return { width: Math.ceil(right + PADDING_PX.x), height: top + paddingY, boxes, labels }

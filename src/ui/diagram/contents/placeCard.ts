@@ -68,7 +68,8 @@ export function placeCard(
 /** The outline of a card whose pointer is at `pointerX`; null leaves the pointer out. */
 export function cardOutline(width: number, height: number, pointerX: number | null): string {
   const [r, top] = [9, POINTER_PX]
-  const pointer = pointerX === null ? '' : `H${pointerX - POINTER_PX}l${POINTER_PX},${-POINTER_PX}l${POINTER_PX},${POINTER_PX}`
+  const pointer =
+    pointerX === null ? '' : `H${pointerX - POINTER_PX}l${POINTER_PX},${-POINTER_PX}l${POINTER_PX},${POINTER_PX}`
   const corner = (dx: number, dy: number): string => `a${r},${r} 0 0 1 ${dx},${dy}`
   return `M${r},${top}${pointer}H${width - r}${corner(r, r)}V${top + height - r}${corner(-r, r)}H${r}${corner(-r, -r)}V${top + r}${corner(r, -r)}Z`
 }
