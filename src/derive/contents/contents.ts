@@ -31,8 +31,17 @@ const MIN_WAITED_MS = 1000
 const cacheOf = memoizePerTrace(() => new Map<string, Contents | null>())
 
 function contextOf(request: ContentsRequest): ContentsContext {
-  const { trace, scenario, owner = null, hidesCauses = false } = request
-  return { ...request, owner, hidesCauses, run: runIndex(trace, scenario), history: historyOf(request) }
+  const { trace, scenario, ordinal, at, owner = null, hidesCauses = false } = request
+  return {
+    trace,
+    scenario,
+    ordinal,
+    at,
+    owner,
+    hidesCauses,
+    run: runIndex(trace, scenario),
+    history: historyOf(request),
+  }
 }
 
 function cargoContents(context: ContentsContext, row: DiagramRow, records: readonly number[]): Contents | null {

@@ -76,9 +76,6 @@ export function Diagram(props: DiagramProps): ReactNode {
   const listed = withChapterBelow(chapters, openChapterId, props.continuedBelow ?? null)
   const emphasis = body && emphasize(body, props, isSelectionNew)
   const openChapter = chapters.find(({ id }) => id === openChapterId)
-  const { trace, contentsCursor: cursor, hidesCauses, selectedRow } = props
-  const choice = { trace, scenario, ordinal, hidesCauses, flight, selectedRow, owner: openChapter?.owner }
-  const contents = body && emphasis && cursor && chooseContents({ ...choice, ...emphasis, body, cursor })
   return (
     <Sequence
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
@@ -106,7 +103,7 @@ export function Diagram(props: DiagramProps): ReactNode {
           transition,
           body,
           flight,
-          contents,
+          contents: chooseContents({ ...props, ...emphasis, body, owner: openChapter?.owner }),
           stackRows: props.stackRows,
           markers: markersInOpenChapter,
           fromMs: openChapter?.fromMs,

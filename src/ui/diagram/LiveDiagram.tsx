@@ -1,5 +1,6 @@
 /** Connects `Diagram` to the page's state. */
 import { continuedBelow, recordOfChapter } from '#derive/moment/chapterPlaces.ts'
+import type { Moment } from '#derive/moment/moment.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
 import { isAwaitingLink } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
@@ -9,6 +10,7 @@ import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useFlight, useUnthrottledMoment } from '../widgets/useMoment.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { NARROW_PX } from './columns.ts'
+import type { ContentsCursor } from './contents/chooseContents.ts'
 import { Diagram } from './Diagram.tsx'
 import styles from './diagram.module.css'
 import { useHighlights } from './useHighlights.ts'
@@ -44,20 +46,14 @@ export function LiveDiagram(): ReactNode {
     return () => playback.status.setState({ owner: null })
   }, [playback, framework, app])
 
-  const before = useSession(({ cursor }) => cursor)
-  // Whether a scrubbed cursor is at a result takes long to find out, and contents that come and go would flicker.
-  const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
-  const hasSubjects = (highlights.subjects?.records.length ?? 0) > 0
-  const isPastRow = !isSelected && !hasSubjects && (isScrubbing || moment.isSummary)
-
+  const contentsCursor = useContentsCursor(moment, (highlights.subjects?.records.length ?? 0) > 0)
   const isLoadingRun = useSession((session) => session.opening || isAwaitingLink(session))
   return (
     <div ref={element} className={styles.live} data-drawing>
       <Diagram
-        {...{ trace, scenario, ordinal, flight, isQuiet }}
+        {...{ trace, scenario, ordinal, flight, isQuiet, contentsCursor }}
         view={moment.view}
         {...highlights}
-        contentsCursor={{ atMs: now.at, isPastRow, before }}
         chapter={openId}
         isAside={openId !== chapter?.id}
         continuedBelow={unfolded ? null : continuedBelow(moment, view)}
@@ -82,4 +78,13 @@ export function LiveDiagram(): ReactNode {
       />
     </div>
   )
+}
+
+/** `hasSubjects`: whether a lesson points at rows, of which the last is then the strong one. */
+function useContentsCursor(moment: Moment, hasSubjects: boolean): ContentsCursor {
+  const before = useSession(({ cursor }) => cursor)
+  // Whether a scrubbed cursor is at a result takes long to find out, and contents that come and go would flicker.
+  const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
+  const isPastRow = !moment.isSelected && !hasSubjects && (isScrubbing || moment.isSummary)
+  return { atMs: moment.now.at, isPastRow, before }
 }

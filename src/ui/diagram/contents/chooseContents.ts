@@ -46,27 +46,29 @@ interface Choice extends Omit<ContentsRequest, 'at'> {
   readonly strongIndex: number
   /** Id of the selected row. In the Overview, a note and a message may show the same record. */
   readonly selectedRow?: string | null | undefined
-  readonly cursor: ContentsCursor
-  readonly flight: Flight | null | undefined
+  readonly contentsCursor?: ContentsCursor | undefined
+  readonly flight?: Flight | null | undefined
 }
 
 const hasArrived = ({ shape, completeOrdinal }: DiagramRow, ordinal: number): boolean =>
   shape !== 'pause' && completeOrdinal <= ordinal
 
-function awaitedBefore(choice: Choice, before: Cursor): ShownContents['awaited'] {
-  const { body, strongIndex, cursor } = choice
-  if (cursor.atMs - before.at < MIN_FILLED_MS) return null
+function awaitedBefore(choice: Choice, before: Cursor, atMs: number): ShownContents['awaited'] {
+  const { body, strongIndex } = choice
+  if (atMs - before.at < MIN_FILLED_MS) return null
   const above = body.slice(Math.max(0, strongIndex - 2), strongIndex).findLast((row) => hasArrived(row, before.ordinal))
   const shown = above && contentsOf({ ...choice, ...before }, above)
   if (!above || (shown?.kind !== 'wait' && shown?.kind !== 'check')) return null
   if (shown.kind === 'wait' && shown.dueMs <= before.at) return null
   // A wait is known in advance. The further failures of a check are known only from the records up to the new row.
-  const later = shown.kind === 'check' ? contentsOf({ ...choice, at: cursor.atMs }, above) : null
+  const later = shown.kind === 'check' ? contentsOf({ ...choice, at: atMs }, above) : null
   return { rowId: above.id, contents: later ?? shown, part: WAIT_PART }
 }
 
-export function chooseContents(choice: Choice): ShownContents {
-  const { trace, ordinal, body, strongIndex, cursor } = choice
+/** Null for a diagram without contents. */
+export function chooseContents(choice: Choice): ShownContents | null {
+  const { trace, ordinal, body, strongIndex, contentsCursor: cursor } = choice
+  if (!cursor) return null
   const [strong] = strongIndex < 0 ? [] : body.slice(strongIndex, strongIndex + 1)
   const isOtherSelected = strong?.events && choice.selectedRow && choice.selectedRow !== strong.id
   const row = isOtherSelected ? body.slice(0, body.count).find(({ id }) => id === choice.selectedRow) : strong
@@ -77,7 +79,7 @@ export function chooseContents(choice: Choice): ShownContents {
   const contents = row && (cursor.isPastRow ? openWaitAfter : contentsOf)({ ...choice, ordinal: then, at: atMs }, row)
   const isFlying = choice.flight && choice.flight.stop.rowId === row?.id && choice.flight.durationMs >= MIN_TRAVEL_MS
   const before = isFlying ? cursor.before : undefined
-  const awaited = before ? awaitedBefore(choice, before) : null
+  const awaited = before ? awaitedBefore(choice, before, atMs) : null
   return {
     index: strongIndex,
     own: row && contents ? { rowId: row.id, contents } : null,

@@ -1,0 +1,88 @@
+/** Draws a card at any point of its row's flight. */
+import { cardOf } from '#derive/contents/cardOf.ts'
+import type { Contents } from '#derive/contents/types.ts'
+import type { Words } from '#content/locales/words.ts'
+import { drawScene } from '../../panels/inspect/cluster/drawScene.ts'
+import { followFlight, rowProgress } from '../flightClock.ts'
+import { setAttributes } from '../nodes.ts'
+import type { PlacedRow, RowLayout } from '../rowStack.ts'
+import { type CardRoom, type CardScene, layoutCard } from './cardLayout.ts'
+import type { RowContents, ShownContents } from './chooseContents.ts'
+import { cardOutline, type CardPlace, maxCardWidth, placeCard, POINTER_PX } from './placeCard.ts'
+
+export interface CardSetting extends Omit<CardRoom, 'maxWidth'> {
+  readonly words: Words
+  readonly layout: RowLayout
+  /** Of the diagram. */
+  readonly width: number
+  /** Whether a lesson points at a row. A card never covers such a one. */
+  readonly isSubject: (placed: PlacedRow, index: number) => boolean
+}
+
+interface Drawing {
+  readonly row: PlacedRow
+  readonly scene: CardScene
+  /** Of the card at rest, from the top of the rows. */
+  readonly bottom: number
+  readonly kind: Contents['kind']
+  readonly text: string
+  /** False for a wait and a check, which fill up in place. */
+  readonly isCarried: boolean
+}
+
+/** Null if the row is not drawn, or if the card would hide a lesson's subject. */
+export function drawingOf(setting: CardSetting, hanging: RowContents | null, atMs: number): Drawing | null {
+  const { words, layout, width, isSubject } = setting
+  const row = hanging && layout.rows.find((placed) => placed.row.id === hanging.rowId)
+  if (!row) return null
+  const card = cardOf(words, hanging.contents, atMs)
+  const scene = layoutCard(card, { ...setting, maxWidth: maxCardWidth(width) })
+  const bottom = row.top + row.height + POINTER_PX + scene.height
+  const isCovered = ({ top }: PlacedRow): boolean => top > row.top && top < bottom
+  if (layout.rows.some((placed, index) => isCovered(placed) && isSubject(placed, index))) return null
+  const { kind } = hanging.contents
+  return { row, scene, bottom, kind, text: card.text, isCarried: kind !== 'wait' && kind !== 'check' }
+}
+
+/** The card's origin is at the end of the rows, `rowsPx` below their top. Whole pixels keep its text sharp. */
+function moveCard(svg: SVGSVGElement, { width, height }: CardScene, place: CardPlace, rowsPx: number): void {
+  const { left, top, pointerX, opacity, hasDropped } = place
+  setAttributes(svg, { 'data-dropped': hasDropped ? '' : null })
+  const d = cardOutline(width, height, hasDropped ? null : Math.round(pointerX))
+  setAttributes(svg.querySelector('[data-outline]') as Element, { d })
+  Object.assign(svg.style, {
+    width: `${width + 2}px`,
+    height: `${height + POINTER_PX + 2}px`,
+    transform: `translate(${Math.round(left)}px, ${Math.round(top - rowsPx)}px)`,
+    opacity,
+  })
+}
+
+/** Follows the flight if there is one, and returns a function that stops that. */
+export function drawCard(
+  svg: SVGSVGElement,
+  setting: CardSetting & { readonly sceneId: string },
+  { own, awaited, flight, fromMs, atMs }: ShownContents,
+  atRest: Drawing | null,
+): () => void {
+  const waitPart = awaited?.part ?? 0
+  let drawn: CardScene | null = null
+  return followFlight(svg, flight, (fraction) => {
+    const isWaiting = fraction < waitPart
+    const filled = Math.min(1, fraction / (waitPart || 1))
+    const isFilling = filled < 1 && (isWaiting || atRest?.isCarried === false)
+    const drawing = isFilling
+      ? drawingOf(setting, isWaiting ? awaited : own, fromMs + (atMs - fromMs) * filled)
+      : atRest
+    svg.style.display = drawing ? '' : 'none'
+    setAttributes(svg, { 'data-contents': drawing?.kind ?? null, 'aria-label': drawing?.text ?? null })
+    if (!drawing) return
+    const { row, scene, isCarried } = drawing
+    if (drawn !== scene) drawScene(svg, scene, setting.sceneId, 0)
+    drawn = scene
+    // A wait that goes on below the next row does not fade in again.
+    const progress = awaited && !isCarried ? 1 : rowProgress(fraction, waitPart)
+    const place = placeCard(row, { cardWidth: scene.width, diagramWidth: setting.width, isCarried }, progress)
+    moveCard(svg, scene, place, setting.layout.height)
+  })
+}
