@@ -43,9 +43,11 @@ interface SharesProps {
   readonly now: TraceMoment
   readonly decision: Decision | null
   readonly hasControls: boolean
+  /** Only the cards, in their brief form. */
+  readonly isBrief?: boolean
 }
 
-function Shares({ now, decision, hasControls }: SharesProps): ReactNode {
+function Shares({ now, decision, hasControls, isBrief = false }: SharesProps): ReactNode {
   const words = useDrfWords()
   const { t } = words
   const { trace } = now
@@ -58,6 +60,7 @@ function Shares({ now, decision, hasControls }: SharesProps): ReactNode {
   const view: OrderView = {
     order,
     words,
+    isBrief,
     usage: sumUsage(agentViews(then)),
     quotaOf: (role) => quotaAt(trace, then.ordinal, role),
   }
@@ -69,17 +72,21 @@ function Shares({ now, decision, hasControls }: SharesProps): ReactNode {
     const value = frameworkSettingsAt(now, spec).weight ?? 1
     return { value, stepper: <FrameworkSetting spec={spec} setting="weight" value={value} /> }
   }
+  const list = (
+    <ul className={drfStyles.cards} aria-label={t('order.list')}>
+      {(isBrief ? [...cards, ...lines] : cards).map((entry) => (
+        <ShareCard key={keyOf(entry)} view={view} entry={entry} weight={weightOf(entry)} />
+      ))}
+    </ul>
+  )
+  if (isBrief) return list
   return (
     <>
       <p>
         {decided ? t('order.at', { agent: decided.grant.agent, s: words.number(then.at / 1000, 1) }) : t('order.held')}
       </p>
       {ahead > 0 ? <p>{t('more.ahead', { count: ahead })}</p> : null}
-      <ul className={drfStyles.cards} aria-label={t('order.list')}>
-        {cards.map((entry) => (
-          <ShareCard key={keyOf(entry)} view={view} entry={entry} weight={weightOf(entry)} />
-        ))}
-      </ul>
+      {list}
       {lines.map((entry) => (
         <p key={keyOf(entry)} data-share={entry.framework}>
           {t(entry.skipReason === 'Inactive' ? 'idle.inactive' : 'idle.suppressed', {
@@ -112,12 +119,12 @@ export function FairShares(): ReactNode {
 }
 
 /** The shares that a lesson's text quotes, without controls, for its card or its handout. */
-export function QuotedShares(): ReactNode {
+export function QuotedShares({ isBrief = false }: { readonly isBrief?: boolean }): ReactNode {
   const { t } = useDrfWords()
   const now = useShownMoment()
   return (
     <section className={styles.section} aria-label={t('order.title')}>
-      <Shares now={now} decision={latestDecision(now.trace, now.ordinal)} hasControls={false} />
+      <Shares now={now} decision={latestDecision(now.trace, now.ordinal)} hasControls={false} isBrief={isBrief} />
     </section>
   )
 }

@@ -18,6 +18,8 @@ export interface OrderView {
   /** A role's quota, with amounts in thousandths. */
   readonly quotaOf: (role: string) => QuotaPoint | null
   readonly words: DrfWords
+  /** A brief card has only the dominant resource, and a division only by a weight other than 1. */
+  readonly isBrief: boolean
 }
 
 interface CardProps {
@@ -121,12 +123,14 @@ export function ShareCard(props: CardProps): ReactNode {
   const color = useOwnerColor()({ framework, app: null })
   const roleIndex = sorterPath.findIndex(({ name }) => name === entry.role)
   const amounts = shownAmounts(order, entry)
+  const role = sorterPath[roleIndex] as SorterNodeShare
+  const drawn = view.isBrief ? amounts.filter(({ resource }) => resource === (entry.dominant ?? 'cpus')) : amounts
   const hasOwnRoleName = entry.role !== framework && entry.role !== '*'
   const badge = badgeOf(view, entry)
   const notes = [
     ...sorterPath
       .slice(0, roleIndex)
-      .map((role) => words.t('roleShare', { role: role.name, share: weightedText(words, role) })),
+      .map((parent) => words.t('roleShare', { role: parent.name, share: weightedText(words, parent) })),
     ...quotaLines(view, entry.role),
   ]
   const index = order.entries.indexOf(entry)
@@ -143,10 +147,10 @@ export function ShareCard(props: CardProps): ReactNode {
         <b>{frameworkName(framework)}</b> {hasOwnRoleName ? <i>{words.t('role', { role: entry.role })}</i> : null}{' '}
         <span>{badge}</span>
       </div>
-      {amounts.map((amount) => (
+      {drawn.map((amount) => (
         <ResourceRow key={amount.resource} view={view} entry={entry} amount={amount} />
       ))}
-      <Division {...props} role={sorterPath[roleIndex] as SorterNodeShare} />
+      {view.isBrief && role.weight === 1 ? null : <Division {...props} role={role} />}
       {notes.map((note) => (
         <p key={note}>{note}</p>
       ))}

@@ -10,6 +10,8 @@ import { componentName, shortTaskId, stateText } from '../../../widgets/names.ts
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './strips.module.css'
 
+const STOP_WIDTH = 22
+
 /** A long name keeps its end, which tells the instances of an app apart. */
 const instanceName = (id: string): string => shortTaskId(id).replace(/^.{2,}(.{11})$/, '…$1')
 
@@ -26,6 +28,28 @@ function describe(words: Words, { kind, subject, keeper }: Strip, state: string)
   if (!isItself) return { name: t('strip.notKept'), meaning: t('strip.forgotten') }
   const name = t(keeper.role === 'process' ? 'state.gone' : 'state.down')
   return { name, meaning: t('strip.ended') }
+}
+
+/** The states as dots on a line, which is squeezed if they are many. */
+function Stops({ stops }: { readonly stops: readonly NamedStop[] }): ReactNode {
+  const { colon } = useWords()
+  const xOf = (n: number): string => `${(100 * (n + 0.5)) / stops.length}%`
+  const looks = stops.map(({ phase, state, isTrouble }) => ({
+    'data-stop': phase,
+    'data-begun': state !== NOT_BEGUN,
+    'data-failure': isTrouble || undefined,
+  }))
+  return (
+    <svg className={styles.line} width={stops.length * STOP_WIDTH} aria-hidden data-picture>
+      {looks.slice(1).map((look, n) => (
+        // oxlint-disable-next-line react/no-array-index-key -- a state may repeat
+        <line key={n} x1={xOf(n)} x2={xOf(n + 1)} y1="50%" y2="50%" data-to={look['data-failure'] ? 'failure' : look['data-stop']} />
+      ))}
+      {stops.map(({ state, phase, name, meaning }, n) => (
+        <circle key={`${n} ${state}`} cx={xOf(n)} cy="50%" r={phase === 'current' ? 5.5 : 3.5} data-tip={name + colon + meaning} {...looks[n]} />
+      ))}
+    </svg>
+  )
 }
 
 interface StripProps {
@@ -64,17 +88,7 @@ function UnmemoizedStrip({ strip, instance, isChanged, isOpen }: StripProps): Re
       <b className={styles.keeper}>
         {keeper.component === undefined ? t(`keeper.${keeper.role}`) : componentName(words, keeper.component)}
       </b>{' '}
-      <span className={styles.line} aria-hidden>
-        {stops.map((stop, n) => (
-          <span
-            key={`${n} ${stop.state}`}
-            data-stop={stop.phase}
-            data-begun={stop.state !== NOT_BEGUN}
-            data-failure={stop.isTrouble || undefined}
-            data-tip={stop.name + words.colon + stop.meaning}
-          />
-        ))}
-      </span>
+      <Stops stops={stops} />
       <span
         className={styles.state}
         data-begun={current.state !== NOT_BEGUN}
