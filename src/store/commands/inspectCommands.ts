@@ -16,7 +16,7 @@ import {
 } from '../session/markers.ts'
 import { currentBranch, type Marker } from '../session/session.ts'
 import { decisionsShownStore } from '../session/decisionsShown.ts'
-import { isPanelOpen, showColumnTab } from '../session/sidePanels.ts'
+import { columnTabOf, isPanelOpen, showColumnTab } from '../session/sidePanels.ts'
 
 export function goToMarker({ store, playback }: App, marker: Marker): void {
   playback.pauseAt(cursorOfMarker(currentBranch(store.getState()).trace, marker))
@@ -33,7 +33,8 @@ function markerJumpCommand(direction: 1 | -1): Pick<Command, 'when' | 'run'> {
 
 /** Hides the allocator's decisions if they are visible. Otherwise shows them, in their tab. */
 function toggleDecisions(app: App): void {
-  const isTabShown = app.panels.getState().columnTab === 'shares' && isPanelOpen('capacity', app.store.getState())
+  const session = app.store.getState()
+  const isTabShown = columnTabOf(app.panels.getState().columnTab, session) === 'shares' && isPanelOpen('capacity', session)
   if (isTabShown && decisionsShownStore.getState()) return decisionsShownStore.setState(false)
   showColumnTab(app, 'shares', 'high')
   decisionsShownStore.setState(true)

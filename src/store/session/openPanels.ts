@@ -42,7 +42,10 @@ export type SheetTab = (typeof SHEET_TABS)[number]
 export interface OpenPanels {
   /** `about`: the dialog's argument, such as the message to deliver. */
   readonly dialog: { readonly name: DialogName; readonly about: string | null } | null
-  readonly columnTab: ColumnTab
+  /** Null until a tab is chosen in this run; `columnTabOf` gives the one that is shown. */
+  readonly columnTab: ColumnTab | null
+  /** The record whose fields the user has asked for. A mere click on an offer leaves the shares in their place. */
+  readonly fieldsOf: number | null
   /** The bottom sheet, which holds the side panels on narrow screens. */
   readonly sheet: { readonly tab: SheetTab; readonly size: 'closed' | 'low' | 'high' }
   readonly find: { readonly open: boolean; readonly text: string }
@@ -94,7 +97,8 @@ export type OpenPanelsStore = StoreApi<OpenPanels>
 export function makeOpenPanels(sheetSize: 'closed' | 'low'): OpenPanelsStore {
   return createStore<OpenPanels>(() => ({
     dialog: null,
-    columnTab: 'machines',
+    columnTab: null,
+    fieldsOf: null,
     sheet: { tab: 'apps', size: sheetSize },
     find: { open: false, text: '' },
     menu: null,

@@ -1,6 +1,7 @@
+import { TWO_FRAMEWORKS } from '#content/scenarios/two-frameworks.ts'
 import { describe, expect, it } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
-import { isPanelOpen, showColumnTab, type SidePanel, togglePanel } from './sidePanels.ts'
+import { columnTabOf, isPanelOpen, showColumnTab, type SidePanel, togglePanel } from './sidePanels.ts'
 
 function lab() {
   const { app } = nearApp()
@@ -12,13 +13,20 @@ function lab() {
 describe('the cluster', () => {
   it('is open at every depth until the user closes it, and opens with one of its tabs', () => {
     const { app, isOpen } = lab()
-    expect([isOpen('capacity'), app.panels.getState().columnTab]).toEqual([true, 'machines'])
+    expect([isOpen('capacity'), columnTabOf(null, app.store.getState())]).toEqual([true, 'machines'])
     togglePanel(app, 'capacity')
     app.intents.setView({ figure: 'overview' })
     expect(isOpen('capacity')).toBe(false)
     app.intents.select({ kind: 'component', id: 'master' })
     showColumnTab(app, 'shares')
     expect([isOpen('capacity'), isOpen('inspector'), app.panels.getState().columnTab]).toEqual([true, false, 'shares'])
+  })
+
+  it('opens a run with competing frameworks on the shares, whichever tab the last run had', () => {
+    const { app } = lab()
+    showColumnTab(app, 'timing')
+    app.intents.openDocument(TWO_FRAMEWORKS, { name: '', base: null })
+    expect(columnTabOf(app.panels.getState().columnTab, app.store.getState())).toBe('shares')
   })
 })
 

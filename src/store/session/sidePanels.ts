@@ -2,7 +2,8 @@
 import type { App } from '../app.ts'
 import { openDockTab } from './dock.ts'
 import type { ColumnTab } from './openPanels.ts'
-import type { Session } from './session.ts'
+import { hasRivals } from './scenarioFacts.ts'
+import { currentBranch, type Session } from './session.ts'
 
 /**
  * `inspector` shows the selection, and `capacity` the cluster with the tabs below it. Users' stored key
@@ -31,6 +32,11 @@ export function isPanelOpen(name: SidePanel, session: Session): boolean {
 /** Opens or closes a panel at the user's request, and stores that choice. */
 export function togglePanel({ store, intents }: App, name: SidePanel): void {
   intents.setSettings({ panels: choicesAfterToggle(name, store.getState()) })
+}
+
+/** The chosen tab, or else the shares if frameworks compete, or else the machines. */
+export function columnTabOf(chosen: ColumnTab | null, session: Session): ColumnTab {
+  return chosen ?? (hasRivals(currentBranch(session).scenario) ? 'shares' : 'machines')
 }
 
 /** Switches to a tab, and closes whatever would hide it. A small screen's sheet keeps its size, unless one is given. */

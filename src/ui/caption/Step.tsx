@@ -50,7 +50,7 @@ export function StepFields({ moment }: StepProps): ReactNode {
   const inspect = (): void => {
     app.intents.select({ kind: 'record', ordinal: record })
     if (!isPanelOpen('inspector', app.store.getState())) togglePanel(app, 'inspector')
-    app.panels.setState({ sheet: { tab: 'details', size: 'high' } })
+    app.panels.setState({ fieldsOf: record, sheet: { tab: 'details', size: 'high' } })
   }
   return (
     <div key={record} className={styles.fields}>

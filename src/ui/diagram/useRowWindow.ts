@@ -4,12 +4,9 @@
  */
 import { clamp } from '#base/clamp.ts'
 import { useState } from 'react'
-import { create } from 'zustand'
 
 /** A chapter of up to so many rows is drawn whole. */
 export const MAX_UNWINDOWED_ROWS = 48
-/** The same while the diagram is exported as a picture. */
-const MAX_EXPORTED_ROWS = 400
 /** Rows that are drawn beyond each edge of the view. While the user scrolls, more of them let the window move less often. */
 const SPARE_ROWS = { following: 1, scrolling: 12 }
 const ROW_PX = { least: 30, usual: 36 }
@@ -36,17 +33,13 @@ export interface RowWindow {
   readonly moveTo: (topRow: number) => void
 }
 
-/** True while the page's diagrams are exported. */
-export const useExporting = create(() => false)
-
 export const estimatedRowPx = (count: number): number => Math.min(ROW_PX.usual, MAX_HEIGHT_PX / count)
 
 export function useRowWindow(count: number, viewHeight: number, target: ScrollTarget): RowWindow {
   const rowsInView = Math.ceil(viewHeight / ROW_PX.least)
-  const isExporting = useExporting()
   const windowAt = (topRow: number, spare: number) => {
     const onScreen = count <= MAX_UNWINDOWED_ROWS ? count : rowsInView + 2 * spare
-    const size = Math.min(count, isExporting ? MAX_EXPORTED_ROWS : onScreen)
+    const size = Math.min(count, onScreen)
     const first = clamp(topRow - spare, 0, count - size)
     return { first, end: first + size }
   }

@@ -20,7 +20,7 @@ function lightPictureOf(root: HTMLElement, shot: Shot): Picture {
   const restoreTheme = forceLightTheme()
   try {
     const framed = (shot.framed ?? []).flatMap((selector) => root.querySelector(selector) ?? [])
-    return framed.reduce((picture, element) => withFrame(picture, root, element), pictureOf([root]))
+    return framed.reduce((picture, element) => withFrame(picture, root, element), pictureOf(root))
   } finally {
     restoreTheme()
   }

@@ -24,13 +24,16 @@ const STYLE_PROPERTIES = [
   'visibility',
 ] as const
 
+const LEFT_OUT = '[data-not-exported], details:not([open]), [role=tab][aria-selected=false]'
+
 /** Adds an HTML element and its descendants to `target`. Of nested SVGs, drawings are copied and icons left out. */
 export function paintInto(element: Element, origin: Origin, target: SVGElement): void {
   const css = getComputedStyle(element)
-  if (css.display === 'none' || css.visibility === 'hidden' || element.matches('[data-not-exported]')) return
+  const isForScreenReaders = css.clipPath === 'inset(50%)'
+  if (css.display === 'none' || css.visibility === 'hidden' || isForScreenReaders || element.matches(LEFT_OUT)) return
   const box = boxIn(origin, element.getBoundingClientRect())
-  // Borders are copied only for the heads of lanes, and in a state chart, where they tell states and groups apart.
-  const border = element.matches('[data-chart] > *, [data-head]') ? borderOf(css) : null
+  // Only the borders of boxes are copied, not the lines that divide the page.
+  const border = element.matches('[data-chart] > *, [data-head], [data-share]') ? borderOf(css) : null
   if ((border || !isTransparent(css.backgroundColor)) && box.width > 0) {
     const rx = Math.min(Number.parseFloat(css.borderTopLeftRadius) || 0, box.height / 2)
     target.append(createSvgElement('rect', { ...box, rx, fill: css.backgroundColor, ...border }))
@@ -38,12 +41,41 @@ export function paintInto(element: Element, origin: Origin, target: SVGElement):
   // A legend's sample of a line is a CSS border, which becomes a path.
   if (element.matches('i[data-shape]'))
     target.append(createSvgElement('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(css) }))
+  if (element instanceof HTMLInputElement && element.type === 'text') addValue(element, css, box, target)
+  const content = css.overflowY === 'visible' ? target : addViewport(box, target)
   for (const child of element.childNodes) {
-    if (child instanceof Text) addText(child, css, origin, target)
+    if (child instanceof Text) addText(child, css, origin, content)
     else if (child instanceof SVGSVGElement && child.matches('[role=group], [data-picture]'))
-      addDrawing(child, origin, target)
-    else if (child instanceof Element && !(child instanceof SVGElement)) paintInto(child, origin, target)
+      addDrawing(child, origin, content)
+    else if (child instanceof Element && !(child instanceof SVGElement)) paintInto(child, origin, content)
   }
+}
+
+type PictureBox = ReturnType<typeof boxIn>
+
+/** A nested SVG that cuts off what lies outside the box, and leaves the coordinates as they are. */
+function addViewport(box: PictureBox, target: SVGElement): SVGElement {
+  const viewBox = [box.x, box.y, box.width, box.height].join(' ')
+  return target.appendChild(createSvgElement('svg', { ...box, viewBox }))
+}
+
+function addValue({ value }: HTMLInputElement, css: CSSStyleDeclaration, box: PictureBox, target: SVGElement): void {
+  const text = target.appendChild(textElement(value, css, box.x + box.width / 2, box.y + box.height / 2))
+  text.setAttribute('text-anchor', 'middle')
+}
+
+function textElement(text: string, css: CSSStyleDeclaration, x: number, y: number): SVGElement {
+  const element = createSvgElement('text', {
+    x,
+    y,
+    fill: css.color,
+    'font-family': css.fontFamily.replaceAll('"', "'"),
+    'font-size': css.fontSize,
+    'font-weight': css.fontWeight,
+    'dominant-baseline': 'central',
+  })
+  element.textContent = text
+  return element
 }
 
 export function createSvgElement(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
@@ -106,6 +138,7 @@ function addDrawing(drawing: SVGSVGElement, origin: Origin, target: SVGElement):
   if (!copy) return
   for (const [key, value] of Object.entries(boxIn(origin, drawing.getBoundingClientRect())))
     copy.setAttribute(key, String(value))
+  copy.setAttribute('overflow', getComputedStyle(drawing).overflowY === 'visible' ? 'visible' : 'hidden')
   target.append(copy)
 }
 
@@ -170,17 +203,7 @@ function addText(node: Text, css: CSSStyleDeclaration, origin: Origin, target: S
     const text = truncateToEdge(range, css, clipEdgeOf(node))
     const box = boxIn(origin, range.getBoundingClientRect())
     if (text === '' || box.width === 0) return
-    const element = createSvgElement('text', {
-      x: box.x,
-      y: box.y + box.height / 2,
-      fill: css.color,
-      'font-family': css.fontFamily.replaceAll('"', "'"),
-      'font-size': css.fontSize,
-      'font-weight': css.fontWeight,
-      'dominant-baseline': 'central',
-    })
-    element.textContent = text
-    target.append(element)
+    target.append(textElement(text, css, box.x, box.y + box.height / 2))
   })
 }
 

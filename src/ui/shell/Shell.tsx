@@ -37,7 +37,7 @@ function BottomSheet(): ReactNode {
 function Strip(): ReactNode {
   const { t } = useWords()
   return (
-    <section className={styles.strip} aria-label={t('shell.strip')}>
+    <section className={styles.strip} aria-label={t('shell.strip')} data-strip>
       <Lazy.ClusterStrip />
     </section>
   )

@@ -168,7 +168,7 @@ export default {
   'client/connection attaching': 'It opens the scheduler’s event stream.',
   'client/connection listening': 'It gets the scheduler’s events.',
   'client/connection lost': 'It has lost the scheduler, and will try again.',
-  'batch unregistered': 'It is not registered, so it gets no offers.',
+  'batch unregistered': 'Its driver has not told it that it is registered.',
   'batch subscribing': 'It has asked to register, and waits.',
   'batch registered': 'It can get offers, and launch tasks on them.',
   'batch tearingDown': 'It asks the master to remove it and its tasks.',

@@ -166,7 +166,7 @@ export default {
   'client/connection attaching': '正在打开调度器的事件流。',
   'client/connection listening': '正在接收调度器的事件。',
   'client/connection lost': '与调度器断开，稍后会重试。',
-  'batch unregistered': '尚未注册，因此收不到邀约。',
+  'batch unregistered': '驱动还没有通知它注册成功。',
   'batch subscribing': '已请求注册，正在等待答复。',
   'batch registered': '可以收到邀约，并用它们启动任务。',
   'batch tearingDown': '正在请求管理节点移除自己及其任务。',

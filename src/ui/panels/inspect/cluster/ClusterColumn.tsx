@@ -26,7 +26,7 @@ function AddButtons(): ReactNode {
     </Button>
   )
   return (
-    <div className={styles.add}>
+    <div className={styles.add} data-not-exported>
       <Button variant="link" onClick={agent.run}>
         <Icon name="plus" small />
         {agent.label}
@@ -57,9 +57,9 @@ export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): React
   const minHeight = AROUND_CARDS + Math.min(room, agentCount * cardPitch(TALLEST_CARD) + ONE_WAITING_HEIGHT)
   const showsTabs = hasTabs && !hasSelection
   return (
-    <div ref={column} className={styles.column}>
+    <div ref={column} className={styles.column} data-column>
       <div className={styles.cluster} style={showsTabs ? { minHeight, maxHeight: room + AROUND_CARDS } : undefined}>
-        <div className={styles.cards}>
+        <div className={`${styles.cards} scroll-shadows`}>
           <Cluster room={room} agentEditor={agent === null ? null : <AgentEditor key={agent} id={agent} />} />
         </div>
         <AddButtons />

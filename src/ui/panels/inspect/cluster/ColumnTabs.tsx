@@ -1,11 +1,12 @@
 /** The tabs below the cluster. A small screen has their contents in its sheet. */
 import { COLUMN_TABS, type ColumnTab } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
-import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { useApp, useWords } from '../../../widgets/context.ts'
 import { Tabs } from '../../../widgets/Tabs.tsx'
 import { FairShares } from '../drf/FairShares.tsx'
 import { Strips } from '../machine/Strips.tsx'
 import styles from './column.module.css'
+import { useColumnTab } from './useColumnTab.ts'
 import { Timing } from './Selected.tsx'
 
 const CONTENTS: Readonly<Record<ColumnTab, ReactNode>> = {
@@ -16,7 +17,7 @@ const CONTENTS: Readonly<Record<ColumnTab, ReactNode>> = {
 
 export function TabContents({ tab }: { readonly tab: ColumnTab }): ReactNode {
   return (
-    <div key={tab} className={styles.contents}>
+    <div key={tab} className={`${styles.contents} scroll-shadows`}>
       {CONTENTS[tab]}
     </div>
   )
@@ -25,7 +26,7 @@ export function TabContents({ tab }: { readonly tab: ColumnTab }): ReactNode {
 export function ColumnTabs(): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
-  const tab = useOpenPanels(({ columnTab }) => columnTab)
+  const tab = useColumnTab()
   return (
     <div className={styles.tabs}>
       <Tabs

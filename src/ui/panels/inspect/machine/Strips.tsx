@@ -1,5 +1,6 @@
 /** The tab "State machines": a strip for each machine that one instance passes through. */
 import { type Chain, chainAt, chainOfTask } from '#derive/charts/chain.ts'
+import { endOfEvent } from '#derive/charts/changedMachine.ts'
 import { isChangedBy, stripAt } from '#derive/charts/strips.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { taskAt } from '#derive/history/steps.ts'
@@ -19,8 +20,11 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   const color = useOwnerColor()(chain.owner)
   const { row, isArriving } = moment
   // A state changes when the row's arrow has arrived, not when it sets off.
-  const now = isArriving ? shownMoment(store.getState()) : moment.now
-  const changed = chain.machines.map((machine) => row !== null && isChangedBy(moment.now, machine, row, view))
+  const atCursor = isArriving ? shownMoment(store.getState()) : moment.now
+  // The record that a task's state has arrived precedes the machines' reactions to it.
+  const { trace, ordinal } = atCursor
+  const now = ordinal >= 0 && trace.typeOf(ordinal) === 'task' ? { ...atCursor, ordinal: endOfEvent(trace, ordinal) } : atCursor
+  const changed = chain.machines.map((machine) => row !== null && isChangedBy(isArriving ? moment.now : now, machine, row, view))
   // One line is always open, so that the list keeps its height: the last that changed, else the scheduler's.
   const open = Math.max(0, changed.lastIndexOf(true))
   return (

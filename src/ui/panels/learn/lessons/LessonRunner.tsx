@@ -98,7 +98,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
     <section className={styles.lesson} aria-label={t('lesson.title')}>
       <LessonHead lesson={lesson} part={partIndex} />
       <div className={styles.body} aria-live="polite">
-        <div key={`${lesson.id} ${partIndex}`} className={styles.part}>
+        <div key={`${lesson.id} ${partIndex}`} className={styles.part} data-lesson-text>
           {goal ? (
             <GoalPanel lesson={lesson} goal={goal}>
               {content}

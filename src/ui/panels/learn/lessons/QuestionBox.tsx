@@ -7,6 +7,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { useScrollIntoView } from '../../../widgets/useScrollIntoView.ts'
 import styles from './lesson.module.css'
+import { usePlayedAnswer } from './useLesson.ts'
 
 interface QuestionProps {
   readonly question: Question
@@ -17,6 +18,7 @@ export function QuestionBox({ question: { text, answers = [], explanation }, for
   const app = useApp()
   const { t, gap } = useWords('lessons')
   const chosenIndex = useOpenPanels(({ answer }) => answer?.index ?? -1)
+  const isPlayed = usePlayedAnswer() !== null
   const [isRevealed, setRevealed] = useState(false)
   const chosen = answers[chosenIndex]
   const isJudged = chosen !== undefined && answers.some(({ correct }) => correct)
@@ -25,7 +27,7 @@ export function QuestionBox({ question: { text, answers = [], explanation }, for
   const reasons = [formatText(chosen?.explanation), general].filter(Boolean).join(gap)
   const box = useScrollIntoView<HTMLParagraphElement>(chosenIndex >= 0 || isRevealed, chosenIndex)
   return (
-    <fieldset className={styles.question}>
+    <fieldset className={styles.question} data-question={isPlayed ? 'played' : 'open'}>
       <legend>{formatText(text)}</legend>
       <div className={styles.answers}>
         {answers.map((answer, n) => (

@@ -2,12 +2,10 @@
 import { hasSubjectKind, type Subject } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession } from '../../../widgets/context.ts'
-import { lazily } from '../../../widgets/lazily.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
+import { ClusterStrip } from '../../inspect/cluster/ClusterStrip.tsx'
+import { QuotedShares } from '../../inspect/drf/FairShares.tsx'
 import styles from './lesson.module.css'
-
-const QuotedShares = lazily(async () => (await import('../../inspect/drf/FairShares.tsx')).QuotedShares)
-const Strip = lazily(async () => (await import('../../inspect/cluster/ClusterStrip.tsx')).ClusterStrip)
 
 interface SubjectPanelsProps {
   /** What the lesson highlights now. */
@@ -26,8 +24,8 @@ export function SubjectPanels({ subjects }: SubjectPanelsProps): ReactNode {
   // Small screens and presentations have the cluster above the diagram.
   const showsCluster = showsDrfOrder || !isDesktop || presenting
   const panels = {
-    share: needs('share') && !showsDrfOrder && <QuotedShares />,
-    agent: needs('agent', 'task') && !showsCluster && <Strip />,
+    share: needs('share') && !showsDrfOrder && <QuotedShares isBrief />,
+    agent: needs('agent', 'task') && !showsCluster && <ClusterStrip />,
   }
   return Object.entries(panels).map(([kind, panel]) =>
     panel ? (

@@ -18,7 +18,7 @@ import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { sharedApps } from './curl.ts'
 import { runFileName, savePicture } from './savePicture.ts'
 import { saveText } from './files.ts'
-import { pictureOfDiagram, withTimeline } from '../../../pictures/picture.ts'
+import { slideOfPage } from '../../../pictures/slide.ts'
 
 /** The messages up to the cursor, at the level of detail and with the labels that the user sees. */
 function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Words): string {
@@ -55,8 +55,8 @@ export function Downloads({ includesSecrets }: ExportProps): ReactNode {
   const branch = () => currentBranch(store.getState())
   const diagram = (format: 'mermaid' | 'plantuml'): string => diagramText(format, store.getState(), words)
   const savePictureAs = (format: 'svg' | 'png'): void => {
-    const picture = pictureOfDiagram()
-    if (picture) void savePicture(runFileName(app, format), withTimeline(picture))
+    const picture = slideOfPage()
+    if (picture) void savePicture(runFileName(app, format), picture)
   }
   const saveMermaid = (): void => {
     const text = diagram('mermaid')

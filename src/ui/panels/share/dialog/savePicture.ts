@@ -2,7 +2,8 @@
 import type { App } from '#store/app.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { type Picture, pictureOfDiagram, pngOf } from '../../../pictures/picture.ts'
+import { type Picture, pngOf } from '../../../pictures/picture.ts'
+import { slideOfPage } from '../../../pictures/slide.ts'
 import { fileName, saveBlob, saveText } from './files.ts'
 
 export function runFileName({ store }: App, extension: string): string {
@@ -15,6 +16,6 @@ export async function savePicture(name: string, picture: Picture): Promise<void>
 }
 
 export async function saveDiagram(app: App): Promise<void> {
-  const picture = pictureOfDiagram()
+  const picture = slideOfPage()
   if (picture) await savePicture(runFileName(app, 'png'), picture)
 }

@@ -74,7 +74,10 @@ export function Presentation(): ReactNode {
     app.panels.setState({ presenting: false })
     if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
   }
-  useEnlarged({ leavesRoomForChart: lesson?.parts.some((part) => hasSubjectKind(part, 'chart')) ?? false })
+  const leavesRoomForChart = lesson?.parts.some((part) => hasSubjectKind(part, 'chart')) ?? false
+  // The deeper views need the width for their many lanes.
+  const isOverview = useSession(({ view }) => view.figure === 'overview')
+  useEnlarged({ leavesRoomForChart, hasLargeRows: isOverview && !leavesRoomForChart && screenSize !== 'phone' })
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
@@ -102,7 +105,7 @@ export function Presentation(): ReactNode {
     <>
       <aside ref={ref} tabIndex={-1} className={styles.explanation} aria-label={t('name')}>
         <h1 className="unseen">Mesoscope</h1>
-        <div className={styles.scroll}>{lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}</div>
+        <div className={`${styles.scroll} scroll-shadows`}>{lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}</div>
         <Toolbar {...{ notesWindow, showsNotesOverlay, onPress, openNotesWindow }} />
       </aside>
       {hasTimeline ? (

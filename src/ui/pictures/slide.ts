@@ -1,0 +1,64 @@
+/** Paints what the lab shows as a slide: the caption, the diagram, the cluster with its tab, and the timeline. */
+import { max, min } from 'd3'
+import { createBlankSvg, createSvgElement, originOf, paintInto, serializeSvg } from './paint.ts'
+import type { Picture } from './picture.ts'
+
+const SLIDE = { width: 1280, height: 720, margin: 16 }
+/** Between the caption and the diagram, if the caption has to be moved beside it. */
+const GAP_PX = 24
+
+/** Two diagrams in a comparison; a state chart or the architecture figure in place of the diagram. */
+const FIGURES = ['main [data-machine]', 'main [data-run]', 'main [data-diagram]', 'main [data-drawing]']
+const CAPTION = '[data-caption] > [aria-live], [data-lesson-text]'
+const PANELS = '[data-column], [data-strip], [data-machine]:not(main *), [data-timeline]'
+
+interface Region {
+  readonly element: HTMLElement
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+/** The elements that are shown, where they stand on the page. */
+function regionsOf(selector: string): Region[] {
+  return [...document.querySelectorAll<HTMLElement>(selector)].flatMap((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect()
+    return width > 0 && height > 0 ? { element, x, y, width, height } : []
+  })
+}
+
+function boundsOf(regions: readonly Region[]) {
+  const [x = 0, y = 0] = [min(regions, (one) => one.x), min(regions, (one) => one.y)]
+  const [right = 0, bottom = 0] = [max(regions, (one) => one.x + one.width), max(regions, (one) => one.y + one.height)]
+  return { x, y, width: right - x, height: bottom - y }
+}
+
+/** As on the page. Only a caption that stands below the diagram, as on a phone, moves to its left. */
+function arranged(figure: Region, caption: Region | undefined, panels: readonly Region[]): readonly Region[] {
+  if (!caption) return panels
+  const figureBottom = figure.y + figure.height
+  if (caption.y < figureBottom) return [caption, ...panels]
+  const movedUp = panels.map((panel) => (panel.y > caption.y ? { ...panel, y: figureBottom } : panel))
+  return [{ ...caption, x: figure.x - caption.width - GAP_PX, y: figure.y }, ...movedUp]
+}
+
+/** Null if the page shows no diagram. */
+export function slideOfPage(): Picture | null {
+  const figures = FIGURES.map(regionsOf).find((found) => found.length > 0) ?? []
+  const [figure] = figures
+  if (!figure) return null
+  const regions = [...figures, ...arranged(figure, regionsOf(CAPTION)[0], regionsOf(PANELS))]
+  const bounds = boundsOf(regions)
+  const { width, height, margin } = SLIDE
+  const scale = Math.min((width - 2 * margin) / bounds.width, (height - 2 * margin) / bounds.height)
+  const [left, top] = [(width - bounds.width * scale) / 2, (height - bounds.height * scale) / 2]
+  const slide = createBlankSvg(width, height, figure.element)
+  for (const { element, x, y } of regions) {
+    const origin = originOf(element)
+    const position = [left + (x - bounds.x) * scale, top + (y - bounds.y) * scale]
+    const transform = `translate(${position.join()}) scale(${scale * origin.scale})`
+    paintInto(element, origin, slide.appendChild(createSvgElement('g', { transform })))
+  }
+  return { svg: serializeSvg(slide), width, height }
+}
