@@ -24,7 +24,7 @@ const STYLE_PROPERTIES = [
   'visibility',
 ] as const
 
-const LEFT_OUT = '[data-not-exported], details:not([open]), [role=tab][aria-selected=false]'
+const LEFT_OUT = '[data-not-exported], details:not([open]), [role=tablist]'
 
 /** Adds an HTML element and its descendants to `target`. Of nested SVGs, drawings are copied and icons left out. */
 export function paintInto(element: Element, origin: Origin, target: SVGElement): void {
@@ -43,7 +43,7 @@ export function paintInto(element: Element, origin: Origin, target: SVGElement):
     target.append(createSvgElement('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(css) }))
   if (element instanceof HTMLInputElement && element.type === 'text') addValue(element, css, box, target)
   const content = css.overflowY === 'visible' ? target : addViewport(box, target)
-  for (const child of element.childNodes) {
+  for (const child of [...element.childNodes].sort((a, b) => zIndexOf(a) - zIndexOf(b))) {
     if (child instanceof Text) addText(child, css, origin, content)
     else if (child instanceof SVGSVGElement && child.matches('[role=group], [data-picture]'))
       addDrawing(child, origin, content)
@@ -51,12 +51,23 @@ export function paintInto(element: Element, origin: Origin, target: SVGElement):
   }
 }
 
+const zIndexOf = (node: Node): number => (node instanceof Element && Number(getComputedStyle(node).zIndex)) || 0
+
 type PictureBox = ReturnType<typeof boxIn>
 
 /** A nested SVG that cuts off what lies outside the box, and leaves the coordinates as they are. */
 function addViewport(box: PictureBox, target: SVGElement): SVGElement {
   const viewBox = [box.x, box.y, box.width, box.height].join(' ')
   return target.appendChild(createSvgElement('svg', { ...box, viewBox }))
+}
+
+/** Half a line of text would look like a mistake in a picture that cannot be scrolled. */
+function isCutByViewport({ y, height }: PictureBox, target: SVGElement): boolean {
+  const viewport = target.closest('svg[y]')
+  if (!viewport) return false
+  const top = Number(viewport.getAttribute('y'))
+  const middle = y + height / 2
+  return middle - height / 3 < top || middle + height / 3 > top + Number(viewport.getAttribute('height'))
 }
 
 function addValue({ value }: HTMLInputElement, css: CSSStyleDeclaration, box: PictureBox, target: SVGElement): void {
@@ -202,7 +213,7 @@ function addText(node: Text, css: CSSStyleDeclaration, origin: Origin, target: S
     range.setEnd(node, start + line.trimEnd().length)
     const text = truncateToEdge(range, css, clipEdgeOf(node))
     const box = boxIn(origin, range.getBoundingClientRect())
-    if (text === '' || box.width === 0) return
+    if (text === '' || box.width === 0 || isCutByViewport(box, target)) return
     target.append(textElement(text, css, box.x, box.y + box.height / 2))
   })
 }

@@ -39,7 +39,6 @@ export default {
   'version.old': 'old',
   'version.new': 'new',
   'note.offered': 'On offer to {framework}: {amount}',
-  'note.declined': '{framework} declined {agent}',
   'note.updates': {
     one: '{count} status update is not acknowledged yet',
     other: '{count} status updates are not acknowledged yet',

@@ -38,7 +38,6 @@ export default {
   'version.old': '旧版',
   'version.new': '新版',
   'note.offered': '正向 {framework} 邀约：{amount}',
-  'note.declined': '{framework} 拒绝了 {agent} 的邀约',
   'note.updates': '{count} 条状态更新尚未确认',
   'note.reserved': '虚线框：为角色 {role} 预留',
   'note.pulling': '正在拉取 {image}：已用 {time}',

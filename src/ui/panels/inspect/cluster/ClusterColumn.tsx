@@ -1,4 +1,5 @@
 /** The right-hand column of the main page: the cluster, and below it the tabs or the selected task or agent. */
+import { hasRivals } from '#store/session/scenarioFacts.ts'
 import { type ReactNode, useRef } from 'react'
 import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts'
 import { Button } from '../../../widgets/Button.tsx'
@@ -36,21 +37,21 @@ function AddButtons(): ReactNode {
   )
 }
 
-/** In px: the cluster's heading and its buttons; the tabs with five machines or two frameworks' shares. */
-const AROUND_CARDS = 62
-const TABS_HEIGHT = 244
-/** A lesson that points at the shares quotes up to three of them. */
-const QUOTED_SHARES_HEIGHT = 330
+/** In px: the cluster's heading and its buttons; the tabs with five machines; with two frameworks' shares. */
+const AROUND_CARDS = 60
+const TABS_HEIGHT = 240
+const SHARES_HEIGHT = 284
 
 export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
   const column = useRef<HTMLDivElement>(null)
   const { height } = useSize(column)
   const agentCount = useBranch(({ scenario }) => scenario.agents.length)
+  const isContest = useBranch(({ scenario }) => hasRivals(scenario))
   const { task, agent } = useHighlight()
   const hasSelection = task !== null || agent !== null
   const tabsHeight = useOpenPanels(({ lessonPanels }) => {
-    if (lessonPanels?.order) return QUOTED_SHARES_HEIGHT
-    return lessonPanels?.cluster ? TABS_HEIGHT / 2 : TABS_HEIGHT
+    if (lessonPanels?.cluster && !lessonPanels.order && agentCount > 2) return TABS_HEIGHT / 2
+    return isContest || lessonPanels?.order ? SHARES_HEIGHT : TABS_HEIGHT
   })
   const room = Math.max(2 * cardPitch(LOWEST_CARD), height - AROUND_CARDS - (hasTabs ? tabsHeight : 0))
   // Room for one waiting app is kept, so that the tabs stay in place during a launch.

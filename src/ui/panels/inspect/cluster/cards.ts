@@ -74,7 +74,7 @@ function headLabels(view: ClusterView, layout: CardLayout, agent: AgentView, not
   const [end, y] = [view.width - SIDE_PADDING, title > 0 ? title / 2 - 1 : layout.cpus / 2]
   const size: Note = { text: amountsText(view.words, agent.total, CPUS_AND_MEM) }
   const note = title > 0 ? (notes[0] ?? (hasAmounts ? undefined : size)) : sideNoteOf(view, notes)
-  const forms = note ? [...(note.isMinor && note.short ? [] : [note.text]), ...(note.short ?? [])] : []
+  const forms = note ? [...(note.offeredTo === undefined ? [note.text] : []), ...(note.short ?? [])] : []
   const shortestPx = note?.short ? textWidth(forms.at(-1) ?? '') + 2 * LABEL_GAP : 0
   const nameRoom = title > 0 ? end - SIDE_PADDING - shortestPx : left - SIDE_PADDING - LABEL_GAP
   const name = truncate(agent.id, nameRoom / TITLE_WIDTH_FACTOR)

@@ -84,6 +84,6 @@ function declineNote({ t }: ClusterWords, { fit, moment }: ClusterModel, { id }:
   const fitsHere = fit?.candidates.some(({ agent, misfits }) => agent === id && misfits.length === 0)
   const framework = fitsHere ? null : declinedBy(moment, id)
   if (framework === null) return null
-  const names = { framework: frameworkName(framework), agent: id }
-  return { text: t('note.declined', names), isMinor: true, short: [t('bar.declinedBy', names), t('bar.declined')] }
+  const names = { framework: frameworkName(framework) }
+  return { text: t('bar.declinedBy', names), isMinor: true, short: [t('bar.declined')] }
 }

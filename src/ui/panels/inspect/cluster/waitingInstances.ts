@@ -6,7 +6,7 @@ import { ownerKey } from '#derive/trace/owners.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { barSegment, firstTextThatFits, isDimmed, MIN_LABELLED_HEIGHT, waitingKey } from './bars.ts'
 import { barsFor, type CardLayout, LABEL_GAP, SIDE_PADDING } from './cardShapes.ts'
-import { nonZeroAmountsText, ownerName } from './clusterText.ts'
+import { amountsText, CPUS_AND_MEM, nonZeroAmountsText, ownerName } from './clusterText.ts'
 import type { ClusterView } from './model.ts'
 import { type Label, type Scene, stackVertically, TEXT_LINE_HEIGHT } from './scene.ts'
 
@@ -20,9 +20,9 @@ function instanceScene(view: ClusterView, layout: CardLayout, { owner, count, ne
   const { words, width, agents } = view
   const key = `waiting ${ownerKey(owner)}`
   const name = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
-  const withMemory = words.t(count > 1 ? 'waiting.each' : 'waiting.one', {
+  const withAmounts = words.t(count > 1 ? 'waiting.each' : 'waiting.one', {
     name,
-    amount: amountText(words, 'mem', need.mem),
+    amount: amountsText(words, need, layout.left > SIDE_PADDING ? ['mem'] : CPUS_AND_MEM),
   })
   const tip = words.t('waiting.described', { name: ownerName(owner), count, need: nonZeroAmountsText(words, need) })
   const look = { variant: 'pending', color: view.color(owner), isDimmed: isDimmed(view, owner), tip } as const
@@ -31,7 +31,7 @@ function instanceScene(view: ClusterView, layout: CardLayout, { owner, count, ne
     measure === 'cpus' ||
     (owner.app !== null && (view.showsAllNotes || agents.every(({ unused }) => unused[measure] < need[measure])))
   const bars = barsFor({ ...layout, cpus: MIN_LABELLED_HEIGHT }, key, need).filter(({ measure }) => isShown(measure))
-  const titles = bars.some(({ measure }) => measure === 'mem') && layout.hasAmounts ? [name] : [withMemory, name]
+  const titles = bars.some(({ measure }) => measure === 'mem') && layout.hasAmounts ? [name] : [withAmounts, name]
   const rows = bars.map((bar): Scene => {
     const { measure, rowHeight: height } = bar
     const rect = barSegment(bar, 0, need[measure])
