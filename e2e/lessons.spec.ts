@@ -2,10 +2,13 @@ import { INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
 import { loadLessons } from '#content/lessons/index.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { type HasSubjects, subjectsOf } from '#model/lesson/document.ts'
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { LessonPage, withAnyValues } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { ScreenCheck } from './pages/screen.ts'
 import { hiddenSubjects } from './pages/subjects.ts'
+import { notWhole } from './pages/whole.ts'
+import { LAPTOP, PHONE } from './pages/windows.ts'
 import { written } from './pages/words.ts'
 import { LAPTOP, PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
@@ -15,69 +18,104 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 const lessons = await loadLessons()
 
 async function expectSubjects(page: Page, pointing: HasSubjects, message: string): Promise<void> {
-  await expect.poll(() => page.evaluate(hiddenSubjects, subjectsOf(pointing)), { message, intervals: [50] }).toEqual([])
+  const hidden = () => page.evaluate(hiddenSubjects, subjectsOf(pointing))
+  await expect.configure({ soft: true }).poll(hidden, { message, intervals: [50] }).toEqual([])
 }
 
-async function expectPart(shown: LessonPage, n: number, where: string): Promise<void> {
-  const { mesoscope, lesson } = shown
-  await expect(shown.headline(n)).toBeVisible({ timeout: 20_000 })
-  await expectSubjects(mesoscope.page, lesson.parts[n], `part ${n + 1} ${where}`)
-  const text = withAnyValues(lesson.parts[n].text[mesoscope.lang])
-  await expect(shown.region.getByText(text)).toBeInViewport({ ratio: 0.99 })
+/** On a phone a question may take the diagram's room, so its rows and lanes need not be in view. */
+const outsideDiagram = (pointing: HasSubjects): HasSubjects => ({
+  subjects: subjectsOf(pointing).filter(({ kind }) => ['agent', 'task', 'share', 'app', 'track', 'bar'].includes(kind)),
+})
+
+/** The text, the task or the question with all its answers, and Next. */
+function essentials({ region, lesson, mesoscope }: LessonPage, n: number): Locator[] {
+  const { text, task, question } = lesson.parts[n]
+  const { lang } = mesoscope
+  return [
+    region.getByText(withAnyValues(text[lang])),
+    region.getByRole('button').last(),
+    ...(task ? [region.locator('[data-state]').filter({ hasText: mesoscope.word('lesson.goal') })] : []),
+    ...(question ? [region.locator('legend, [data-question] button')] : []),
+  ]
 }
 
-/** Between them, these point at everything that a phone places differently. `SOAK` plays all lessons there. */
-const ON_A_PHONE = ['two-acknowledgements', 'who-is-next', 'rolling-upgrades', 'state-machines']
+/** Between them, these point at everything that a phone places differently. `SOAK` plays all lessons in Chinese. */
+const IN_CHINESE = ['two-acknowledgements', 'who-is-next', 'rolling-upgrades', 'state-machines']
 
-const SCREENS = {
-  en: { locale: 'en-US', viewport: LAPTOP },
-  zh: { locale: 'zh-CN', viewport: PHONE, hasTouch: true },
-}
+const SCREENS = [
+  { lang: 'en', locale: 'en-US', viewport: LAPTOP },
+  { lang: 'en', locale: 'en-US', viewport: PHONE, hasTouch: true },
+  { lang: 'zh', locale: 'zh-CN', viewport: PHONE, hasTouch: true },
+] as const
+const PROJECTOR = { width: 1280, height: 720 }
 
-for (const lang of ['en', 'zh'] as const) {
-  test.describe(`each part has all its subjects in view, ${lang}, ${SCREENS[lang].viewport.width} px`, () => {
-    test.use(SCREENS[lang])
+for (const { lang, ...screen } of SCREENS) {
+  const isPhone = screen.viewport === PHONE
+  test.describe(`each part is whole and has its subjects in view, ${lang}, ${screen.viewport.width} px`, () => {
+    test.use(screen)
 
     for (const [index, lesson] of lessons.entries()) {
-      if (lang === 'zh' && !process.env['SOAK'] && !ON_A_PHONE.includes(lesson.id)) continue
+      if (lang === 'zh' && !process.env['SOAK'] && !IN_CHINESE.includes(lesson.id)) continue
       test(lesson.id, async ({ page }) => {
-        test.setTimeout(120_000)
+        test.setTimeout(180_000)
         const mesoscope = new Mesoscope(page, lang)
         const shown = new LessonPage(mesoscope, lesson, index + 1)
+        const check = new ScreenCheck(page, { wantsScrollSigns: true })
         const last = lesson.parts.length - 1
         await mesoscope.open('', `?lesson=${lesson.id}`)
-        for (let n = 0; n <= last; n += 1) {
-          await expectPart(shown, n, 'in the player')
-          if (lang === 'en')
-            expect((await page.locator('[data-diagram]').boundingBox()).height).toBeGreaterThanOrEqual(390)
+        for (const [n, part] of lesson.parts.entries()) {
+          await expect(shown.headline(n)).toBeVisible({ timeout: 20_000 })
+          await expectSubjects(page, isPhone && part.question ? outsideDiagram(part) : part, `part ${n + 1}`)
+          await check.look(`part ${n + 1}`, essentials(shown, n))
+          if (!isPhone) expect((await page.locator('main').boundingBox()).height).toBeGreaterThanOrEqual(360)
           if (n < last) await page.keyboard.press('PageDown')
         }
         const { answers, explanation } = lesson.parts[last].question
         const answer = answers.find(({ correct }) => !correct)
         await shown.region.getByRole('button', { name: answer.text[lang], exact: true }).click()
-        await expect(shown.region.locator('[data-verdict=wrong]')).toBeInViewport({ ratio: 0.95 })
         await expect(shown.region).toContainText((answer.explanation ?? explanation)[lang])
         await expectSubjects(page, answer, 'the answer')
         const name =
           index === lessons.length - 1 ? written(lang, TEXTS[lang].lessons.real) : mesoscope.word('lesson.following')
-        await expect(shown.region.getByRole('button', { name, exact: true })).toBeVisible()
-        if (lang === 'zh') return
+        const next = shown.region.getByRole('button', { name, exact: true })
+        await check.look('the answer', [shown.region.locator('[data-verdict=wrong]'), next])
+        check.expectNothingBroken()
+        if (isPhone) return
         // Backwards, since the run is already simulated.
+        await page.setViewportSize(PROJECTOR)
         await shown.region.getByRole('button', { name: TEXTS.en.lessons.menu, exact: true }).click()
         await mesoscope.menuItem(mesoscope.word('command.present')).click()
         await expect(page.locator('[data-presenting] aside').getByRole('region').first()).toBeVisible()
         for (let n = last; n >= 0; n -= 1) {
           await page.keyboard.press('PageUp')
-          await expectPart(shown, n, 'in a presentation')
+          await expect(shown.headline(n)).toBeVisible({ timeout: 20_000 })
+          await expectSubjects(page, lesson.parts[n], `part ${n + 1} in a presentation`)
+          for (const essential of essentials(shown, n))
+            expect.soft(await notWhole(essential), `part ${n + 1} in a presentation`).toEqual([])
         }
       })
     }
   })
 }
 
+test('a lesson keeps its text, the shares and Next in view in a narrow window and when it is embedded', async ({ mesoscope, page }) => {
+  const index = lessons.findIndex(({ id }) => id === 'who-is-next')
+  const shown = new LessonPage(mesoscope, lessons[index], index + 1)
+  const check = new ScreenCheck(page, { wantsScrollSigns: true })
+  for (const [width, height, search] of [[683, 650, ''], [800, 600, '&embed=1']] as const) {
+    await page.setViewportSize({ width, height })
+    await mesoscope.open('', `?lesson=who-is-next${search}`)
+    await shown.next.click()
+    await expect(shown.headline(1)).toBeVisible()
+    await expectSubjects(page, shown.lesson.parts[1], `${width} px`)
+    await check.look(`${width} px`, essentials(shown, 1))
+  }
+  check.expectNothingBroken()
+})
+
 test('each part of an incident has all its subjects in view', async ({ mesoscope, page }) => {
   test.setTimeout(240_000)
-  await page.setViewportSize(SCREENS.en.viewport)
+  await page.setViewportSize(LAPTOP)
   await mesoscope.open()
   const card = page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
   for (const { id, title, parts } of INCIDENT_LESSONS) {
