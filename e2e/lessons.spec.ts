@@ -10,7 +10,6 @@ import { hiddenSubjects } from './pages/subjects.ts'
 import { notWhole } from './pages/whole.ts'
 import { LAPTOP, PHONE } from './pages/windows.ts'
 import { written } from './pages/words.ts'
-import { LAPTOP, PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -19,7 +18,10 @@ const lessons = await loadLessons()
 
 async function expectSubjects(page: Page, pointing: HasSubjects, message: string): Promise<void> {
   const hidden = () => page.evaluate(hiddenSubjects, subjectsOf(pointing))
-  await expect.configure({ soft: true }).poll(hidden, { message, intervals: [50] }).toEqual([])
+  await expect
+    .configure({ soft: true })
+    .poll(hidden, { message, intervals: [50] })
+    .toEqual([])
 }
 
 /** On a phone a question may take the diagram's room, so its rows and lanes need not be in view. */
@@ -67,7 +69,7 @@ for (const { lang, ...screen } of SCREENS) {
           await expect(shown.headline(n)).toBeVisible({ timeout: 20_000 })
           await expectSubjects(page, isPhone && part.question ? outsideDiagram(part) : part, `part ${n + 1}`)
           await check.look(`part ${n + 1}`, essentials(shown, n))
-          if (!isPhone) expect((await page.locator('main').boundingBox()).height).toBeGreaterThanOrEqual(360)
+          if (!isPhone) expect((await page.locator('main').boundingBox()).height).toBeGreaterThanOrEqual(390)
           if (n < last) await page.keyboard.press('PageDown')
         }
         const { answers, explanation } = lesson.parts[last].question
@@ -98,11 +100,17 @@ for (const { lang, ...screen } of SCREENS) {
   })
 }
 
-test('a lesson keeps its text, the shares and Next in view in a narrow window and when it is embedded', async ({ mesoscope, page }) => {
+test('a lesson keeps its text, the shares and Next in view in a narrow window and when it is embedded', async ({
+  mesoscope,
+  page,
+}) => {
   const index = lessons.findIndex(({ id }) => id === 'who-is-next')
   const shown = new LessonPage(mesoscope, lessons[index], index + 1)
   const check = new ScreenCheck(page, { wantsScrollSigns: true })
-  for (const [width, height, search] of [[683, 650, ''], [800, 600, '&embed=1']] as const) {
+  for (const [width, height, search] of [
+    [683, 650, ''],
+    [800, 600, '&embed=1'],
+  ] as const) {
     await page.setViewportSize({ width, height })
     await mesoscope.open('', `?lesson=who-is-next${search}`)
     await shown.next.click()

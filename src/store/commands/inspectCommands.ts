@@ -34,7 +34,8 @@ function markerJumpCommand(direction: 1 | -1): Pick<Command, 'when' | 'run'> {
 /** Hides the allocator's decisions if they are visible. Otherwise shows them, in their tab. */
 function toggleDecisions(app: App): void {
   const session = app.store.getState()
-  const isTabShown = columnTabOf(app.panels.getState().columnTab, session) === 'shares' && isPanelOpen('capacity', session)
+  const isTabShown =
+    columnTabOf(app.panels.getState().columnTab, session) === 'shares' && isPanelOpen('capacity', session)
   if (isTabShown && decisionsShownStore.getState()) return decisionsShownStore.setState(false)
   showColumnTab(app, 'shares', 'high')
   decisionsShownStore.setState(true)

@@ -23,5 +23,9 @@ export function resetRunState({ highlight, panels, playback }: App): void {
   machineChoice.setState(machineChoice.getInitialState())
   timelineView.setState({ zoom: null, chosen: {} })
   playback.status.setState(playback.status.getInitialState())
-  panels.setState(({ dialog }) => ({ menu: null, columnTab: null, dialog: dialog && RUN_DIALOGS.has(dialog.name) ? null : dialog }))
+  panels.setState(({ dialog }) => ({
+    menu: null,
+    columnTab: null,
+    dialog: dialog && RUN_DIALOGS.has(dialog.name) ? null : dialog,
+  }))
 }

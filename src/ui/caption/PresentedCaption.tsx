@@ -16,7 +16,9 @@ export function PresentedCaption(): ReactNode {
       <div aria-live="polite">
         <MomentText moment={moment} />
       </div>
-      {isSummary && !isPlaying && chapter && chapter.kind !== 'start' ? <Experiments chapter={chapter} isAtRow={false} /> : null}
+      {isSummary && !isPlaying && chapter && chapter.kind !== 'start' ? (
+        <Experiments chapter={chapter} isAtRow={false} />
+      ) : null}
     </section>
   )
 }

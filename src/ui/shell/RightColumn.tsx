@@ -16,7 +16,8 @@ function useKeepsShares(): boolean {
   const showsShares = useColumnTab() === 'shares' && showsCluster
   const fieldsOf = useOpenPanels((panels) => panels.fieldsOf)
   const isRowClicked = useSession(
-    ({ selection, view }) => view.figure === 'overview' && selection?.kind === 'record' && selection.ordinal !== fieldsOf,
+    ({ selection, view }) =>
+      view.figure === 'overview' && selection?.kind === 'record' && selection.ordinal !== fieldsOf,
   )
   const { store, playback } = useApp()
   const words = useWords()

@@ -43,10 +43,24 @@ function Stops({ stops }: { readonly stops: readonly NamedStop[] }): ReactNode {
     <svg className={styles.line} width={stops.length * STOP_WIDTH} aria-hidden data-picture>
       {looks.slice(1).map((look, n) => (
         // oxlint-disable-next-line react/no-array-index-key -- a state may repeat
-        <line key={n} x1={xOf(n)} x2={xOf(n + 1)} y1="50%" y2="50%" data-to={look['data-failure'] ? 'failure' : look['data-stop']} />
+        <line
+          key={n}
+          x1={xOf(n)}
+          x2={xOf(n + 1)}
+          y1="50%"
+          y2="50%"
+          data-to={look['data-failure'] ? 'failure' : look['data-stop']}
+        />
       ))}
       {stops.map(({ state, phase, name, meaning }, n) => (
-        <circle key={`${n} ${state}`} cx={xOf(n)} cy="50%" r={phase === 'current' ? 5.5 : 3.5} data-tip={name + colon + meaning} {...looks[n]} />
+        <circle
+          key={`${n} ${state}`}
+          cx={xOf(n)}
+          cy="50%"
+          r={phase === 'current' ? 5.5 : 3.5}
+          data-tip={name + colon + meaning}
+          {...looks[n]}
+        />
       ))}
     </svg>
   )

@@ -23,8 +23,11 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   const atCursor = isArriving ? shownMoment(store.getState()) : moment.now
   // The record that a task's state has arrived precedes the machines' reactions to it.
   const { trace, ordinal } = atCursor
-  const now = ordinal >= 0 && trace.typeOf(ordinal) === 'task' ? { ...atCursor, ordinal: endOfEvent(trace, ordinal) } : atCursor
-  const changed = chain.machines.map((machine) => row !== null && isChangedBy(isArriving ? moment.now : now, machine, row, view))
+  const now =
+    ordinal >= 0 && trace.typeOf(ordinal) === 'task' ? { ...atCursor, ordinal: endOfEvent(trace, ordinal) } : atCursor
+  const changed = chain.machines.map(
+    (machine) => row !== null && isChangedBy(isArriving ? moment.now : now, machine, row, view),
+  )
   // One line is always open, so that the list keeps its height: the last that changed, else the scheduler's.
   const open = Math.max(0, changed.lastIndexOf(true))
   return (

@@ -105,7 +105,9 @@ export function Presentation(): ReactNode {
     <>
       <aside ref={ref} tabIndex={-1} className={styles.explanation} aria-label={t('name')}>
         <h1 className="unseen">Mesoscope</h1>
-        <div className={`${styles.scroll} scroll-shadows`}>{lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}</div>
+        <div className={`${styles.scroll} scroll-shadows`}>
+          {lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}
+        </div>
         <Toolbar {...{ notesWindow, showsNotesOverlay, onPress, openNotesWindow }} />
       </aside>
       {hasTimeline ? (

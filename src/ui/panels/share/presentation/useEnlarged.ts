@@ -23,7 +23,10 @@ export function enlargementFor(width: number, height: number, leavesRoomForChart
 /** The diagram is enlarged once more, so that the 13 px of its rows become 20 px on a screen of 1280×720. */
 const LARGE_ROWS = 1.28
 
-export function useEnlarged({ leavesRoomForChart, hasLargeRows }: Record<'leavesRoomForChart' | 'hasLargeRows', boolean>): void {
+export function useEnlarged({
+  leavesRoomForChart,
+  hasLargeRows,
+}: Record<'leavesRoomForChart' | 'hasLargeRows', boolean>): void {
   useLayoutEffect(() => {
     const { style } = document.documentElement
     if (hasLargeRows) style.setProperty('--rows-enlarged', String(LARGE_ROWS))
