@@ -176,3 +176,25 @@ export function subjectToFix(moment: TraceMoment, { owner, outcome }: Chapter): 
   const app = workloadsUntil(historyOf(moment), moment.ordinal).findLast(isWaiting)
   return app ? { app: app.id } : null
 }
+
+interface Suggestions {
+  readonly experiments: readonly Experiment[]
+  /** The waiting app or framework whose fixes are listed. */
+  readonly fixesFor?: Subject
+  /** Whether there may also be a button that compares this run with another one. */
+  readonly mayCompare?: boolean
+}
+
+/** Decides what to suggest. Repairs are always shown, and come first. Within a chapter (`isAtRow`), only they are. */
+export function suggestionsAt(moment: TraceMoment, chapter: Chapter, isAtRow: boolean): Suggestions {
+  const all = experimentsAt(moment)
+  const repairs = all.filter(({ kind }) => kind === 'repair')
+  const others = all.filter(({ kind }) => kind !== 'repair')
+  if (isAtRow) return { experiments: repairs }
+  const waiting = subjectToFix(moment, chapter)
+  if (waiting === null) return { experiments: [...repairs, ...others], mayCompare: true }
+  // A waiting app with nothing to repair gets only fixes. For a batch framework waiting is normal, so it gets both.
+  if ('app' in waiting && repairs.length === 0) return { experiments: [], fixesFor: waiting }
+  // Beside the fixes there is room for only one more experiment.
+  return { experiments: [...repairs, ...others.slice(0, 1)], fixesFor: waiting }
+}

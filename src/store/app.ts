@@ -99,7 +99,7 @@ export function makeApp(browser: BrowserEnvironment): App {
   const opener: Opener = { writer, intents, storage: browser.storage, persistence, openLesson }
   const reducedMotionQuery = browser.window.matchMedia('(prefers-reduced-motion: reduce)')
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? reducedMotionQuery.matches
-  const playback = new Playback({ store, intents, opener, reducedMotion })
+  const playback = new Playback({ store, panels, intents, opener, reducedMotion })
   const page = makePageApi(opener, playback)
   const firstDiagramDrawn = page.ready.then(browser.waitForDiagramFrame)
   const app = {

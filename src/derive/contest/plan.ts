@@ -4,6 +4,7 @@ import type { PlaybackStop } from '../overview/chapter.ts'
 import { groupBy } from '../overview/context.ts'
 import { completionsOf } from '../overview/rows/completion.ts'
 import { planRows, type RowPlan } from '../overview/rows/plan.ts'
+import { rowTopic } from '../overview/rowTopic.ts'
 import type { OfferRound } from '../overview/scan/offers.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import { isStartingOrRunning } from '../overview/scan/taskEvents.ts'
@@ -86,7 +87,7 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   const resultOrdinal = rows.length === 0 && phase.previous ? null : findResult(scan, phase, rows, steadyFromMs)
   const stopAt = (ordinal: number, row: string): PlaybackStop => ({ ordinal, chapterId: id, rowId: `${id}/${row}` })
   const stops = [
-    ...rows.map(({ plan, completeOrdinal }) => stopAt(completeOrdinal, plan.id)),
+    ...rows.map(({ chapter, plan, completeOrdinal }) => ({ ...stopAt(completeOrdinal, plan.id), topic: rowTopic(scan, chapter, plan) })),
     stopAt(resultOrdinal ?? Infinity, 'split'),
   ]
     .filter(({ ordinal }) => ordinal >= visibleFromOrdinal && ordinal < end)

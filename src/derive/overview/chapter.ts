@@ -141,6 +141,8 @@ export interface PlaybackStop {
   readonly rowId: string
   /** A later stop that playback takes instead on its way to a result, because the rows up to there are much alike. */
   readonly shortcut?: PlaybackStop
+  /** What the Overview's row tells (`rowTopic.ts`). */
+  readonly topic?: string | undefined
 }
 
 /** The chapters of one trace. It grows with the trace, but the texts for a cursor never reveal what comes later. */

@@ -7,12 +7,15 @@ import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { PlaybackStop } from './chapter.ts'
 import { completionsOf, isComplete, type RowCompletion } from './rows/completion.ts'
 import { planRows } from './rows/plan.ts'
+import { rowTopic } from './rowTopic.ts'
 import { isKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 
 /** A chapter is dormant if it has not changed for this long, which is far longer than any message takes. */
 const DORMANT_AFTER_MS = 70_000
+
+type Row = RowCompletion & Pick<PlaybackStop, 'topic'>
 
 interface ChapterStops {
   readonly rows: readonly RowCompletion[]
@@ -83,8 +86,12 @@ export function rowsAndStopsOf(scan: Scan, chapter: ChapterLog): ChapterStops {
 }
 
 /** All rows that a chapter shows in the trace so far. */
-function allRowsOf(scan: Scan, chapter: ChapterLog): readonly RowCompletion[] {
-  const rowsAt = (ordinal: number) => completionsOf(scan, planRows(scan, chapter, ordinal))
+function allRowsOf(scan: Scan, chapter: ChapterLog): readonly Row[] {
+  const rowsAt = (ordinal: number): readonly Row[] => {
+    const plans = planRows(scan, chapter, ordinal)
+    const topics = new Map(plans.map((plan) => [plan.id, rowTopic(scan, chapter, plan)]))
+    return completionsOf(scan, plans).map((row) => ({ ...row, topic: topics.get(row.id) }))
+  }
   const rows = rowsAt(scan.trace.count - 1)
   const { next } = chapter
   if (!next?.isBackdated) return rows
@@ -104,10 +111,10 @@ function isWaitAmongOffers(scan: Scan, chapter: ChapterLog, { kind, completeOrdi
   return newest?.kind === 'offer'
 }
 
-function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly RowCompletion[]): readonly PlaybackStop[] {
+function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly Row[]): readonly PlaybackStop[] {
   return rows
     .filter((row) => isComplete(row) && row.completeOrdinal >= chapter.visibleFromOrdinal && !row.isSkippedByNext)
     .filter((row) => !isWaitAmongOffers(scan, chapter, row))
-    .map((row) => ({ ordinal: row.completeOrdinal, chapterId: chapter.id, rowId: `${chapter.id}/${row.id}` }))
+    .map(({ completeOrdinal: ordinal, id, topic }) => ({ ordinal, chapterId: chapter.id, rowId: `${chapter.id}/${id}`, topic }))
     .sort((a, b) => a.ordinal - b.ordinal)
 }

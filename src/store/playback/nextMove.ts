@@ -27,6 +27,8 @@ export type Move =
   | { readonly kind: 'wait' }
   | { readonly kind: 'simulateUpTo'; readonly ordinal: number }
   | { readonly kind: 'animateRow'; readonly stop: PlaybackStop; readonly speedUp: number }
+  /** Plays the Overview's next row, at the pace that `pace.ts` gives it. */
+  | { readonly kind: 'paceRow'; readonly stop: PlaybackStop }
   | { readonly kind: 'pauseAtTarget'; readonly ordinal: number }
   | { readonly kind: 'jumpToPresent'; readonly cursor: Cursor }
   /** Jumps to the last simulated record, to search for a row from there. */
@@ -36,7 +38,7 @@ export type Move =
 
 const WAIT: Move = { kind: 'wait' }
 
-export function nextMove(session: Session, stopsIn: (session: Session) => DiagramStops): Move {
+export function nextMove(session: Session, stopsIn: (session: Session) => DiagramStops, isLesson: boolean): Move {
   const { playing, playUntil, cursor, view } = session
   const branch = currentBranch(session)
   if (!isWorkerAhead(branch, cursor)) return WAIT
@@ -51,9 +53,10 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   const followsLiveCluster = playing && liveStore.getState().followsPresent && isLive(session)
   if (followsLiveCluster) return moveInLiveRun(branch, cursor, backlogOf(stops, stop, Infinity))
   if (!stop) return moveWithoutRow(branch, cursor)
+  // The text of a lesson may point at any row, so its rows all get the same time.
+  if (playing && view.figure === 'overview' && !isLesson) return { kind: 'paceRow', stop }
   if (stop.shortcut && stop.shortcut.ordinal <= (target ?? -1))
     return { kind: 'animateRow', stop: stop.shortcut, speedUp: 1 }
-  // The Overview, the least detailed diagram, never speeds up: it has few rows, and all of them matter.
   if (target === null || view.figure === 'overview') return { kind: 'animateRow', stop, speedUp: 1 }
   return hurryThrough(stop, backlogOf(stops, stop, target))
 }

@@ -18,6 +18,7 @@ export class Playback {
   /** For the UI: which arrow is being animated, why playback has paused itself, and which app the diagram is about. */
   readonly status = createStore<PlaybackStatus>(() => ({
     flight: null,
+    isRepeating: false,
     pause: null,
     clickedRow: null,
     visited: null,

@@ -13,13 +13,11 @@ import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import { followInstanceAtCursor, stopsIn } from '../session/shownDiagram.ts'
-import { currentBranch, type Cursor, type Session } from '../session/session.ts'
+import { currentBranch, type Cursor, type Session, shownMoment } from '../session/session.ts'
 import { type Move, nextMove } from './nextMove.ts'
+import { type Beat, EVEN, Pace } from './pace.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
 
-/** Real ms at speed 1 in the Overview (the least detailed diagram): an arrow is animated, then playback waits. */
-export const FLIGHT_MS = 700
-export const REST_MS = 350
 /** Speed factor by level of detail (`depth`), relative to the Overview: a detailed row has less to read. */
 const SPEED_BY_DEPTH = { 1: 1.25, 2: 2, 3: 2 } as const
 /** Virtual ms that each press of Play skips in a quiet run, which is one in which nothing happens any more. */
@@ -27,7 +25,7 @@ const QUIET_SKIP_MS = 120_000
 /** The cursor's ordinal before the first record. */
 const START = -1
 
-export type Host = Pick<App, 'store' | 'intents' | 'playback' | 'opener' | 'reducedMotion'>
+export type Host = Pick<App, 'store' | 'panels' | 'intents' | 'playback' | 'opener' | 'reducedMotion'>
 
 type Timer = ReturnType<typeof setTimeout>
 
@@ -60,7 +58,7 @@ function speedFactor({ speed, view }: Session): number {
 
 /** Real ms for which playback shows a row. */
 export function msPerRow(session: Session): number {
-  return (FLIGHT_MS + REST_MS) / speedFactor(session)
+  return (EVEN.flightMs + EVEN.restMs) / speedFactor(session)
 }
 
 export class RowPlayer {
@@ -68,6 +66,8 @@ export class RowPlayer {
   /** Set while the player itself moves the cursor, which is no interruption. */
   private isOwnSeek = false
   private lastRequestCursor: Cursor | null = null
+  /** Null until the Overview plays, and again after any pause or interruption. */
+  private pace: Pace | null = null
   private readonly app: Host
 
   constructor(app: Host) {
@@ -103,7 +103,7 @@ export class RowPlayer {
     const stop = stopsIn(session).previousStop(session.cursor.ordinal + 1) // At or before the cursor.
     if (!stop) return
     this.seekToStopBefore(stop.ordinal)
-    this.animateRow(stop, speedFactor(session))
+    this.animateRow({ stop, ...EVEN }, speedFactor(session))
   }
 
   private onChange(session: Session, before: Session): void {
@@ -111,6 +111,7 @@ export class RowPlayer {
     const isViewChanged = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
     if (session.playing && !before.playing) this.app.playback.deselectRow()
     const hasPaused = before.playing && !session.playing
+    if (hasPaused || isViewChanged || isInterrupted(session, before)) this.endPace()
     // An interruption abandons the row that is being animated. A pause or another view completes it at once.
     if (isInterrupted(session, before)) this.setPhase({ name: 'idle' })
     else if (hasPaused || isViewChanged) this.finishAnimation()
@@ -161,10 +162,27 @@ export class RowPlayer {
     this.setPhase({ name: 'resting', timer: setTimeout(resume, ms) })
   }
 
-  private animateRow(stop: PlaybackStop, speed: number): void {
-    if (this.app.reducedMotion()) return this.arrive(stop, (FLIGHT_MS + REST_MS) / speed)
-    const durationMs = FLIGHT_MS / speed
-    this.setPhase({ name: 'animating', stop, timer: setTimeout(() => this.arrive(stop, REST_MS / speed), durationMs) })
+  private nextBeat(stop: PlaybackStop, session: Session): Beat {
+    const course = { now: shownMoment(session), stops: stopsIn(session), target: session.playUntil }
+    this.pace ??= new Pace(course)
+    return this.pace.next(stop, course)
+  }
+
+  private endPace(): void {
+    this.pace = null
+    this.setRepeating(false)
+  }
+
+  private setRepeating(isRepeating: boolean): void {
+    const { status } = this.app.playback
+    if (status.getState().isRepeating !== isRepeating) status.setState({ isRepeating })
+  }
+
+  private animateRow({ stop, flightMs, restMs, isRepetition }: Beat, speed: number): void {
+    this.setRepeating(isRepetition)
+    if (this.app.reducedMotion()) return this.arrive(stop, (flightMs + restMs) / speed)
+    const durationMs = flightMs / speed
+    this.setPhase({ name: 'animating', stop, timer: setTimeout(() => this.arrive(stop, restMs / speed), durationMs) })
     this.app.playback.status.setState({ flight: { stop, durationMs } })
   }
 
@@ -182,7 +200,7 @@ export class RowPlayer {
     const session = this.app.store.getState()
     const wantsMove = this.phase.name === 'stepRequested' || (this.phase.name === 'idle' && session.playing)
     if (!wantsMove || !hasRun(session)) return
-    const move = nextMove(session, stopsIn)
+    const move = nextMove(session, stopsIn, this.app.panels.getState().lesson !== null)
     const awaitsRecords = move.kind === 'wait' || move.kind === 'simulateUpTo'
     // The phase `stepRequested` stays while we wait, so that the step is tried again when records arrive.
     if (!awaitsRecords) this.setPhase({ name: 'idle' })
@@ -199,14 +217,16 @@ export class RowPlayer {
       case 'simulateUpTo':
         return this.requestRecords(move.ordinal, cursor)
       case 'animateRow':
-        return this.animateRow(move.stop, speedFactor(session) * move.speedUp)
+        return this.animateRow({ stop: move.stop, ...EVEN }, speedFactor(session) * move.speedUp)
+      case 'paceRow':
+        return this.animateRow(this.nextBeat(move.stop, session), speedFactor(session))
       case 'pauseAtTarget':
         return playback.jumpToRecord(move.ordinal) // This also pauses.
       case 'jumpToPresent': // Catches up with a live cluster.
         return this.seek(move.cursor.ordinal, move.cursor.at)
       case 'skipRecordsWithoutRows':
         this.seek(trace.count - 1)
-        if (session.playing) this.rest(REST_MS)
+        if (session.playing) this.rest(EVEN.restMs)
         return
       case 'pauseInQuietRun':
         // If we have already paused at this cursor, the user has pressed Play again, so we skip ahead.

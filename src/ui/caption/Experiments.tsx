@@ -5,10 +5,9 @@
  * - Fixes are edits of the scenario that let a waiting app or framework launch. A worker finds them by simulation.
  */
 import { asObject, sameJson } from '#base/json.ts'
-import { type Experiment, experimentsAt, subjectToFix } from '#derive/experiments.ts'
+import { type Experiment, suggestionsAt } from '#derive/experiments.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { UntimedAction } from '#derive/repairs.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -56,28 +55,6 @@ function TestedFixes({ subject, shown }: { readonly subject: Subject; readonly s
   )
 }
 
-interface Suggestions {
-  readonly experiments: readonly Experiment[]
-  /** The waiting app or framework whose fixes are listed. */
-  readonly fixesFor?: Subject
-  /** Whether there may also be a button that compares this run with another one. */
-  readonly mayCompare?: boolean
-}
-
-/** Decides what to suggest. Repairs are always shown, and come first. */
-function suggestionsAt(moment: TraceMoment, { chapter, isAtRow }: ExperimentsProps): Suggestions {
-  const all = experimentsAt(moment)
-  const repairs = all.filter(({ kind }) => kind === 'repair')
-  const others = all.filter(({ kind }) => kind !== 'repair')
-  if (isAtRow) return { experiments: repairs }
-  const waiting = subjectToFix(moment, chapter)
-  if (waiting === null) return { experiments: [...repairs, ...others], mayCompare: true }
-  // A waiting app with nothing to repair gets only fixes. For a batch framework waiting is normal, so it gets both.
-  if ('app' in waiting && repairs.length === 0) return { experiments: [], fixesFor: waiting }
-  // Beside the fixes there is room for only one more experiment.
-  return { experiments: [...repairs, ...others.slice(0, 1)], fixesFor: waiting }
-}
-
 interface ExperimentsProps {
   readonly chapter: Chapter
   /** Whether the caption explains one row of the sequence diagram instead of the whole chapter. */
@@ -91,7 +68,7 @@ export function Experiments(props: ExperimentsProps): ReactNode {
   const controls = useRef<HTMLDivElement>(null)
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
   useRefocusOnRemoval(controls)
-  const { experiments, fixesFor, mayCompare = false } = suggestionsAt(moment, props)
+  const { experiments, fixesFor, mayCompare = false } = suggestionsAt(moment, props.chapter, props.isAtRow)
   const entries = experimentEntries(app, words, moment, experiments, { mayCompare })
   return (
     <div ref={controls} className={styles.controls} data-controls>

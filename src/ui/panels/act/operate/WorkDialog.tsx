@@ -2,6 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { withLateFramework } from '#derive/cluster/additions.ts'
 import type { App } from '#store/app.ts'
+import { afterSettling } from '#store/playback/settling.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -25,14 +26,15 @@ import {
   type WorkKind,
 } from './workForm.ts'
 
-/** Adds a batch framework with the job; it starts right after the cursor. */
+/** Adds a batch framework with the job. */
 function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { readonly do: 'submitTasks' }>): void {
-  const session = app.store.getState()
-  const { document } = currentBranch(session)
-  const startAtMs = Math.floor(session.cursor.at) + 1
-  const framework = { id: draft.framework, kind: 'batch', startAtMs, tasks: draft.tasks } as const
-  app.intents.edit(withLateFramework(document, framework), branchNameFromAction(words, draft))
-  showOutcome(app, startAtMs)
+  afterSettling(app, words, (startAtMs) => {
+    const { document } = currentBranch(app.store.getState())
+    const framework = { id: draft.framework, kind: 'batch', startAtMs, tasks: draft.tasks } as const
+    const issues = app.intents.edit(withLateFramework(document, framework), branchNameFromAction(words, draft))
+    if (issues.length === 0) showOutcome(app, startAtMs)
+    return issues.length === 0
+  })
 }
 
 export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {

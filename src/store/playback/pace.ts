@@ -1,0 +1,139 @@
+/**
+ * Decides how long Play shows each row of the Overview. A beat is one move of the cursor, with its times at speed 1.
+ *
+ *     a row with a new topic           gets the time to read its headline
+ *     a row that ends a long wait      gets a longer flight, in which the wait fills up
+ *     a topic that was shown before    passes quickly
+ *     a round of many such rows        is one beat, such as the offers to 50 frameworks
+ *
+ * On the way to a result, all beats shrink alike until they fit into `MAX_WATCH_MS`.
+ */
+import type { DiagramStops } from '#derive/diagram/types.ts'
+import type { PlaybackStop } from '#derive/overview/chapter.ts'
+import { DECISION } from '#derive/overview/rowTopic.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { sum } from 'd3'
+
+export interface Beat {
+  readonly stop: PlaybackStop
+  /** The row's arrow is animated for this long. Then the cursor moves, and playback rests. */
+  readonly flightMs: number
+  readonly restMs: number
+  readonly isRepetition: boolean
+}
+
+/** Also the pace of Next, of lessons, of a live cluster and of the detailed diagrams. */
+export const EVEN = { flightMs: 700, restMs: 350, isRepetition: false }
+const NEW = { flightMs: 700, restMs: 700, isRepetition: false }
+const AFTER_WAIT = { flightMs: 1200, restMs: 700, isRepetition: false }
+const REPETITION = { flightMs: 140, restMs: 110, isRepetition: true }
+const ROUND = { flightMs: 140, restMs: 900, isRepetition: true }
+
+const MAX_WATCH_MS = 12_000
+/** A result that is found late still gets this much time. */
+const MIN_WATCH_MS = 2000
+/** With more beats than this before a result, only some of them are played. */
+const MAX_BEATS = 60
+/** Virtual ms without a row. */
+const LONG_WAIT_MS = 30_000
+/** It takes a few decisions to see the rule of DRF. */
+const NEW_DECISIONS = 4
+/** More than a launch has. */
+const MIN_ROWS_OF_ROUND = 16
+/** These two bound the work for a beat in a large run. */
+const [MAX_ROWS_BEHIND, MAX_ROWS_AHEAD] = [60, 400]
+
+/** How often each topic has been shown. */
+type Topics = Map<string, number>
+
+function countTopic(topics: Topics, { topic }: PlaybackStop): void {
+  if (topic !== undefined) topics.set(topic, (topics.get(topic) ?? 0) + 1)
+}
+
+function isRepetition(topics: Topics, { topic }: PlaybackStop): boolean {
+  return topic !== undefined && (topics.get(topic) ?? 0) >= (topic === DECISION ? NEW_DECISIONS : 1)
+}
+
+/** The run at the cursor, its stops, and the record at which playback will pause; null if it plays on. */
+export interface Course {
+  readonly now: TraceMoment
+  readonly stops: DiagramStops
+  readonly target: number | null
+}
+
+/** The repetitions from `first` on that fall into one allocation interval. */
+function repetitionsFrom(first: PlaybackStop, topics: Topics, { now, stops, target }: Course): PlaybackStop[] {
+  const { trace, scenario } = now
+  const endMs = (trace.at[first.ordinal] ?? 0) + scenario.master.allocationIntervalMs
+  const found = [first]
+  for (let stop = stops.nextStop(first.ordinal); stop; stop = stops.nextStop(stop.ordinal)) {
+    const isInRound = stop.ordinal <= (target ?? Infinity) && (trace.at[stop.ordinal] ?? Infinity) < endMs
+    if (!isInRound || !isRepetition(topics, stop) || found.push(stop) === MAX_ROWS_AHEAD) break
+  }
+  return found
+}
+
+function beatAt(next: PlaybackStop, fromMs: number, topics: Topics, course: Course): Beat {
+  const stop = next.shortcut && next.shortcut.ordinal <= (course.target ?? -1) ? next.shortcut : next
+  if ((course.now.trace.at[stop.ordinal] ?? 0) - fromMs >= LONG_WAIT_MS) return { stop, ...AFTER_WAIT }
+  if (!isRepetition(topics, stop)) return { stop, ...NEW }
+  const round = repetitionsFrom(stop, topics, course)
+  return round.length < MIN_ROWS_OF_ROUND ? { stop, ...REPETITION } : { stop: round.at(-1) ?? stop, ...ROUND }
+}
+
+function beatsUpTo(target: number, first: PlaybackStop, shown: Topics, course: Course): readonly Beat[] {
+  const { now, stops } = course
+  const topics = new Map(shown)
+  const beats: Beat[] = []
+  let [stop, fromMs]: [PlaybackStop | null, number] = [first, now.at]
+  while (stop && stop.ordinal <= target && beats.length < MAX_ROWS_AHEAD) {
+    const beat = beatAt(stop, fromMs, topics, course)
+    beats.push(beat)
+    countTopic(topics, beat.stop)
+    fromMs = now.trace.at[beat.stop.ordinal] ?? fromMs
+    stop = stops.nextStop(beat.stop.ordinal)
+  }
+  const last = stop && stop.ordinal <= target ? stops.previousStop(target + 1) : null
+  return last ? [...beats, { stop: last, ...ROUND }] : beats
+}
+
+const durationOf = ({ flightMs, restMs }: Beat): number => flightMs + restMs
+
+function fitInto(budgetMs: number, all: readonly Beat[]): Beat[] {
+  const stride = Math.ceil(all.length / MAX_BEATS)
+  const beats = all.filter((beat, n) => !beat.isRepetition || (all.length - 1 - n) % stride === 0)
+  const factor = Math.min(1, budgetMs / sum(beats, durationOf))
+  return beats.map((beat) => ({ ...beat, flightMs: beat.flightMs * factor, restMs: beat.restMs * factor }))
+}
+
+/** The pace of one uninterrupted playback. */
+export class Pace {
+  private readonly shown: Topics = new Map()
+  private watchedMs = 0
+  private plan: { readonly target: number; readonly beats: Beat[] } | null = null
+
+  /** The rows before the cursor count as shown, so a link plays as it did for its sender. */
+  constructor({ now, stops }: Course) {
+    let stop = stops.previousStop(now.ordinal + 1)
+    for (let n = 0; stop && n < MAX_ROWS_BEHIND; n += 1, stop = stops.previousStop(stop.ordinal))
+      countTopic(this.shown, stop)
+  }
+
+  /** The beat that begins with the stop after the cursor. */
+  next(stop: PlaybackStop, course: Course): Beat {
+    const beat = this.planned(stop, course) ?? beatAt(stop, course.now.at, this.shown, course)
+    countTopic(this.shown, beat.stop)
+    this.watchedMs += durationOf(beat)
+    return beat
+  }
+
+  private planned(stop: PlaybackStop, course: Course): Beat | undefined {
+    const { target } = course
+    if (target === null) return undefined
+    if (this.plan?.target !== target) {
+      const budgetMs = Math.max(MIN_WATCH_MS, MAX_WATCH_MS - this.watchedMs)
+      this.plan = { target, beats: fitInto(budgetMs, beatsUpTo(target, stop, this.shown, course)) }
+    }
+    return this.plan.beats.shift()
+  }
+}
