@@ -4,7 +4,7 @@
  *     after a launch         ship a broken version, power off its host, let two teams compete
  *     after the bad version  roll back
  *     after the power-off    restart the agent, crash the master
- *     with two frameworks    raise a weight, set a limit
+ *     in a contest           raise a weight, set a limit; if no task ever ends, add an agent
  *
  * `moment` is the playback position. A workload is an app or job; `stepAt` finds the current entry of its history.
  * A repair undoes a fault that the user caused. A fix is different: it changes the scenario so that a waiting app runs.
@@ -13,9 +13,11 @@
 import { asList, asObject } from '#base/json.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Subject } from '#model/explanation.ts'
-import { contestOf } from './contest/contest.ts'
+import { nextAgent } from './cluster/additions.ts'
+import { contestOf, queuedAt, type Team } from './contest/contest.ts'
 import { teamSizes } from './contest/teams.ts'
-import { type DrfOrder, drfOrderAfter } from './drf/order.ts'
+import { drfOrderAfter } from './drf/order.ts'
+import { quotaAt } from './drf/quota.ts'
 import { roleSettingAction, canHaveQuota } from './drf/settings.ts'
 import { historyOf } from './history/history.ts'
 import { workloadOwner, stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
@@ -28,14 +30,12 @@ import type { TraceMoment } from './trace/moment.ts'
 import { appAt } from './trace/seriesIndex.ts'
 
 export const MAX_EXPERIMENTS = 3
-const MAX_WEIGHT = 10
 const TILT_FACTOR = 3
-const ROUNDING_TOLERANCE = 1e-9
 
 /** `name`: the action's target. `amount`: the new weight, or the CPU limit. */
 export type Experiment = Readonly<
   | { kind: 'repair'; action: UntimedAction }
-  | { kind: 'crash'; action: UntimedAction }
+  | { kind: 'crash' | 'addAgent'; action: UntimedAction }
   | { kind: 'brokenVersion' | 'cutLink'; action: UntimedAction; name: string }
   | { kind: 'weight' | 'limit'; action: UntimedAction; name: string; amount: number }
   | { kind: 'compete' }
@@ -45,8 +45,9 @@ export type Experiment = Readonly<
 const FALLBACK_HEALTH_CHECK = {
   protocol: 'COMMAND',
   command: { value: './healthy' },
-  intervalSeconds: 5,
-  timeoutSeconds: 2,
+  delaySeconds: 1,
+  intervalSeconds: 2,
+  timeoutSeconds: 1,
   gracePeriodSeconds: 7200,
 }
 
@@ -64,7 +65,7 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
 
 /** The experiments for a cluster whose master and schedulers work, best first. */
 function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonly Experiment[] {
-  const { trace, ordinal, scenario } = moment
+  const { ordinal, scenario } = moment
   const workloads = workloadsUntil(historyOf(moment), ordinal).toReversed()
   const agent = agentOfRunningTask(workloads, ordinal)
   if (agent === undefined) return [] // Nothing runs that an experiment could disturb.
@@ -73,10 +74,7 @@ function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonl
   // While an earlier fault is in effect, we suggest no further change to agents, apps or roles.
   if (needsRepair) return [crashMaster, ...compete]
 
-  const drfOrder = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
-  const experiments = drfOrder
-    ? (tilts(moment, drfOrder) ?? [...higherWeight(drfOrder), ...cpuLimit(moment, drfOrder)])
-    : []
+  const experiments = contestExperiments(moment)
   const app = workloads.find((workload) => isStableApp(workload, ordinal))
   const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
   if (app && !wasRolledBack) experiments.push(brokenVersion(moment, app))
@@ -96,43 +94,32 @@ function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workl
   return { kind: 'brokenVersion', name: id, action: { do: 'updateApp', framework, app } }
 }
 
-/** In a contest of short tasks: a weight that favours the first team, and a limit at a third of its tasks. */
-function tilts(moment: TraceMoment, { entries }: DrfOrder): Experiment[] | null {
-  const phases = contestOf(scanOf(moment.trace, moment.scenario))?.phases
-  const phase = phases?.findLast(({ firstOrdinal }) => firstOrdinal <= moment.ordinal)
-  const job = phase?.teams[0]?.workload
-  const entry = entries.find(({ framework }) => framework === job?.framework)
-  if (!job || !entry || phase?.plan().steadyFromMs === null) return null
+/** Mesos shares out only what is free, so a weight or a limit moves the split only while tasks end and others wait. */
+function contestExperiments(moment: TraceMoment): Experiment[] {
+  const { trace, scenario, ordinal } = moment
+  const phase = contestOf(scanOf(trace, scenario))?.phases.findLast(({ firstOrdinal }) => firstOrdinal <= ordinal)
+  const waiting = phase?.teams.filter((team) => queuedAt(team, ordinal) > 0) ?? []
+  if (!phase || waiting.length < 2) return []
+  const tasksEnd = phase.plan().steadyFromMs !== null
+  return tasksEnd ? tilts(moment, waiting) : [{ kind: 'addAgent', action: { do: 'addAgent', agent: nextAgent(scenario) } }]
+}
+
+/** A weight that favours the first team, and a limit at a third of its tasks. No weight overrides a limit. */
+function tilts(moment: TraceMoment, teams: readonly Team[]): Experiment[] {
+  const { trace, ordinal } = moment
+  const entries = drfOrderAfter(trace, ordinal)?.entries ?? []
+  const ranked = teams.flatMap(({ workload }) => entries.find(({ framework }) => framework === workload.framework) ?? [])
+  const [job, entry] = [teams[0]?.workload, ranked[0]]
+  const hasLimit = ranked.some(({ role }) => Object.keys(quotaAt(trace, ordinal, role)?.limits ?? {}).length > 0)
+  if (!job || entry?.framework !== job.framework || hasLimit || ranked.every(({ role }) => role === entry.role)) return []
   const { framework: name, role } = entry
   const weight = TILT_FACTOR * entry.weight
   const raise: Experiment = { kind: 'weight', name, amount: weight, action: { do: 'setWeight', role, weight } }
   const taskCpus = job.jobParts[0]?.spec.cpus
-  if (!taskCpus || !canHaveQuota(role)) return [raise]
-  const running = job.tasks.filter(({ steps }) => stepAt(steps, moment.ordinal)?.state === 'running').length
-  const amount = taskCpus * Math.max(1, Math.round(running / TILT_FACTOR))
+  const running = job.tasks.filter(({ steps }) => stepAt(steps, ordinal)?.state === 'running').length
+  if (!taskCpus || !canHaveQuota(role) || running < 2) return [raise]
+  const amount = taskCpus * Math.round(running / TILT_FACTOR)
   return [raise, { kind: 'limit', name, amount, action: roleSettingAction(moment, role, 'limit', amount) }]
-}
-
-/** The smallest whole weight that puts the last framework in DRF order first. Failing that, twice its weight. */
-function higherWeight({ entries }: DrfOrder): Experiment[] {
-  const [first, last] = [entries[0], entries.at(-1)]
-  if (!first || !last || first.role === last.role || last.share === 0) return []
-  // DRF sorts by `share / weight`, so we need `last.share / weight < first.share / first.weight`.
-  const weightToLead = Math.floor(last.share / (first.share / first.weight) + ROUNDING_TOLERANCE) + 1
-  const weight = weightToLead > last.weight && weightToLead <= MAX_WEIGHT ? weightToLead : 2 * last.weight
-  const action = { do: 'setWeight', role: last.role, weight } as const
-  return [{ kind: 'weight', name: last.framework, amount: weight, action }]
-}
-
-/** A limit at what the framework with the largest share holds, so that it gets no more CPUs. */
-function cpuLimit(moment: TraceMoment, { entries }: DrfOrder): Experiment[] {
-  const largest = entries.filter(({ role }) => canHaveQuota(role)).sort((a, b) => b.share - a.share)[0]
-  const workloads = workloadsUntil(historyOf(moment), moment.ordinal)
-  const amount = Math.floor(largest?.amounts.find(({ resource }) => resource === 'cpus')?.held ?? 0)
-  const hasWorkload = workloads.some(({ framework }) => framework === largest?.framework)
-  if (!largest || amount < 1 || !hasWorkload) return []
-  const action = roleSettingAction(moment, largest.role, 'limit', amount)
-  return [{ kind: 'limit', name: largest.framework, amount, action }]
 }
 
 /** The agent of a task that runs both in the master's view and in fact. Earlier `workloads` are preferred. */

@@ -1,10 +1,12 @@
 /** Chooses the rows of a phase, where Next stops, and when its split is stated. */
 import { max } from 'd3'
+import { indexedAllocationAt } from '../drf/allocationIndex.ts'
+import { drfOrderForGrant } from '../drf/order.ts'
 import type { PlaybackStop } from '../overview/chapter.ts'
 import { groupBy } from '../overview/context.ts'
 import { completionsOf } from '../overview/rows/completion.ts'
 import { planRows, type RowPlan } from '../overview/rows/plan.ts'
-import { rowTopic } from '../overview/rowTopic.ts'
+import { DECISION, isDecision, rowTopic } from '../overview/rowTopic.ts'
 import type { OfferRound } from '../overview/scan/offers.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import { isStartingOrRunning } from '../overview/scan/taskEvents.ts'
@@ -86,14 +88,21 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
 
   const resultOrdinal = rows.length === 0 && phase.previous ? null : findResult(scan, phase, rows, steadyFromMs)
   const stopAt = (ordinal: number, row: string): PlaybackStop => ({ ordinal, chapterId: id, rowId: `${id}/${row}` })
+  // A new weight or quota makes the decisions new again.
+  const topicOf = (chapter: ChapterLog, plan: RowPlan): string => {
+    const topic = rowTopic(scan, chapter, plan)
+    return topic === DECISION && phase.roleChange ? `${topic} ${id}` : topic
+  }
+  const rounds = new Map(rows.map(({ plan }) => [`${id}/${plan.id}`, plan.events[0].round]))
+  const isPlainDecision = (stop: PlaybackStop) => isDecision(stop) && followsPlainRule(scan, rounds.get(stop.rowId))
   const stops = [
-    ...rows.map(({ chapter, plan, completeOrdinal }) => ({ ...stopAt(completeOrdinal, plan.id), topic: rowTopic(scan, chapter, plan) })),
+    ...rows.map(({ chapter, plan, completeOrdinal }) => ({ ...stopAt(completeOrdinal, plan.id), topic: topicOf(chapter, plan) })),
     stopAt(resultOrdinal ?? Infinity, 'split'),
   ]
     .filter(({ ordinal }) => ordinal >= visibleFromOrdinal && ordinal < end)
     .sort((a, b) => a.ordinal - b.ordinal)
     .filter(({ ordinal }, n, all) => ordinal !== all[n + 1]?.ordinal)
-  return { rows, unused, stops: withShortcuts(stops, resultOrdinal), steadyFromMs, resultOrdinal }
+  return { rows, unused, stops: withShortcuts(stops, resultOrdinal, isPlainDecision), steadyFromMs, resultOrdinal }
 }
 
 /** Short tasks have their result after a period, and long ones once a round launches no more. */
@@ -121,14 +130,34 @@ function findResult(
   return endsEarlier ? null : Math.min(trace.ordinalAt(atMs), end - 1)
 }
 
-/** The hops land on decisions, so that Fair shares has one to show. */
-function withShortcuts(stops: readonly PlaybackStop[], resultOrdinal: number | null): readonly PlaybackStop[] {
+/** Whether the offer that a team uses first went to it by its share, and not because a filter held a rival back. */
+function followsPlainRule({ trace, history }: Scan, round: OfferRound | undefined): boolean {
+  if (!round) return false
+  const [task] = round.accepts.flatMap((accept) => history.launchedBy(accept))
+  const name = history.frameworkName(round.framework)
+  const grants = indexedAllocationAt(trace, round.allocation.ordinal)?.record.grants ?? []
+  const grant = grants.findIndex(({ agent, framework }) => agent === task?.agent && framework === name)
+  const order = drfOrderForGrant(trace, round.allocation.ordinal, grant)
+  return order !== null && order.entries.every(({ skipReason }) => skipReason !== 'Filtered')
+}
+
+/**
+ * The hops land on decisions, so that Fair shares has one to show. They pass over the exceptions to the rule of DRF,
+ * which would puzzle someone who has not seen the rule yet. Next still stops at those.
+ */
+function withShortcuts(
+  stops: readonly PlaybackStop[],
+  resultOrdinal: number | null,
+  isPlainDecision: (stop: PlaybackStop) => boolean,
+): readonly PlaybackStop[] {
   const resultIndex = stops.findIndex(({ ordinal }) => ordinal === resultOrdinal)
   const stride = Math.ceil((resultIndex + 1 - ROWS_PLAYED) / HOPS)
   if (stride < 2) return stops
+  const plain = stops.slice(0, resultIndex).map(isPlainDecision)
+  const firstException = stops.slice(0, ROWS_PLAYED).findIndex((stop, n) => isDecision(stop) && !plain[n])
   return stops.map((stop, n) => {
-    if (n < ROWS_PLAYED || n >= resultIndex) return stop
-    const decision = stops.slice(n + stride - 1, resultIndex).find(({ rowId }) => rowId.includes('/offer-'))
-    return { ...stop, shortcut: decision ?? (stops[resultIndex] as PlaybackStop) }
+    if (n < (firstException < 0 ? ROWS_PLAYED : firstException) || n >= resultIndex) return stop
+    const index = plain.indexOf(true, n === firstException ? n : n + stride - 1)
+    return { ...stop, shortcut: stops[index < 0 ? resultIndex : index] as PlaybackStop }
   })
 }

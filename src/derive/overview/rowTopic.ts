@@ -1,10 +1,13 @@
 /** What a row tells, without its names and figures. Playback passes quickly over a topic that it has shown before. */
+import type { PlaybackStop } from './chapter.ts'
 import type { RowPlan } from './rows/plan.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 
 /** The topic of an offer for which frameworks have competed. */
 export const DECISION = 'decision'
+
+export const isDecision = ({ topic }: PlaybackStop): boolean => topic?.startsWith(DECISION) ?? false
 
 /** For example `app status TASK_RUNNING`, or `action powerOff`. */
 export function rowTopic(scan: Scan, { action, workload }: ChapterLog, { kind, events }: RowPlan): string {

@@ -10,7 +10,7 @@
  */
 import type { DiagramStops } from '#derive/diagram/types.ts'
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
-import { DECISION } from '#derive/overview/rowTopic.ts'
+import { isDecision } from '#derive/overview/rowTopic.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { sum } from 'd3'
 
@@ -27,7 +27,7 @@ export const EVEN = { flightMs: 700, restMs: 350, isRepetition: false }
 const NEW = { flightMs: 700, restMs: 700, isRepetition: false }
 const AFTER_WAIT = { flightMs: 1200, restMs: 700, isRepetition: false }
 const REPETITION = { flightMs: 140, restMs: 110, isRepetition: true }
-const ROUND = { flightMs: 140, restMs: 900, isRepetition: true }
+const ROUND = { flightMs: 140, restMs: 560, isRepetition: true }
 
 const MAX_WATCH_MS = 12_000
 /** A result that is found late still gets this much time. */
@@ -38,8 +38,8 @@ const MAX_BEATS = 60
 const LONG_WAIT_MS = 30_000
 /** It takes a few decisions to see the rule of DRF. */
 const NEW_DECISIONS = 4
-/** More than a launch has. */
-const MIN_ROWS_OF_ROUND = 16
+/** More than a launch or an upgrade has in that time. */
+const MIN_ROWS_OF_ROUND = 24
 /** These two bound the work for a beat in a large run. */
 const [MAX_ROWS_BEHIND, MAX_ROWS_AHEAD] = [60, 400]
 
@@ -50,35 +50,40 @@ function countTopic(topics: Topics, { topic }: PlaybackStop): void {
   if (topic !== undefined) topics.set(topic, (topics.get(topic) ?? 0) + 1)
 }
 
-function isRepetition(topics: Topics, { topic }: PlaybackStop): boolean {
-  return topic !== undefined && (topics.get(topic) ?? 0) >= (topic === DECISION ? NEW_DECISIONS : 1)
+function isRepetition(topics: Topics, stop: PlaybackStop): boolean {
+  return stop.topic !== undefined && (topics.get(stop.topic) ?? 0) >= (isDecision(stop) ? NEW_DECISIONS : 1)
 }
 
-/** The run at the cursor, its stops, and the record at which playback will pause; null if it plays on. */
 export interface Course {
+  /** The run at the cursor. */
   readonly now: TraceMoment
+  /** Only those that are simulated. */
   readonly stops: DiagramStops
+  /** The record at which playback will pause; null if it plays on. */
   readonly target: number | null
 }
 
-/** The repetitions from `first` on that fall into one allocation interval. */
-function repetitionsFrom(first: PlaybackStop, topics: Topics, { now, stops, target }: Course): PlaybackStop[] {
+/** If many rows follow a repetition within one allocation interval: the last of them before a new topic. */
+function endOfRound(first: PlaybackStop, topics: Topics, { now, stops, target }: Course): PlaybackStop | null {
   const { trace, scenario } = now
   const endMs = (trace.at[first.ordinal] ?? 0) + scenario.master.allocationIntervalMs
-  const found = [first]
+  let [last, count, isRepeating] = [first, 1, true]
   for (let stop = stops.nextStop(first.ordinal); stop; stop = stops.nextStop(stop.ordinal)) {
-    const isInRound = stop.ordinal <= (target ?? Infinity) && (trace.at[stop.ordinal] ?? Infinity) < endMs
-    if (!isInRound || !isRepetition(topics, stop) || found.push(stop) === MAX_ROWS_AHEAD) break
+    if (stop.ordinal > (target ?? Infinity) || (trace.at[stop.ordinal] ?? Infinity) >= endMs) break
+    isRepeating &&= isRepetition(topics, stop)
+    if (isRepeating) last = stop
+    count += 1
+    if (count >= (isRepeating ? MAX_ROWS_AHEAD : MIN_ROWS_OF_ROUND)) break
   }
-  return found
+  return count >= MIN_ROWS_OF_ROUND && last !== first ? last : null
 }
 
 function beatAt(next: PlaybackStop, fromMs: number, topics: Topics, course: Course): Beat {
   const stop = next.shortcut && next.shortcut.ordinal <= (course.target ?? -1) ? next.shortcut : next
   if ((course.now.trace.at[stop.ordinal] ?? 0) - fromMs >= LONG_WAIT_MS) return { stop, ...AFTER_WAIT }
   if (!isRepetition(topics, stop)) return { stop, ...NEW }
-  const round = repetitionsFrom(stop, topics, course)
-  return round.length < MIN_ROWS_OF_ROUND ? { stop, ...REPETITION } : { stop: round.at(-1) ?? stop, ...ROUND }
+  const last = endOfRound(stop, topics, course)
+  return last ? { stop: last, ...ROUND } : { stop, ...REPETITION }
 }
 
 function beatsUpTo(target: number, first: PlaybackStop, shown: Topics, course: Course): readonly Beat[] {

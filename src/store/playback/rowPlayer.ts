@@ -16,6 +16,7 @@ import { followInstanceAtCursor, stopsIn } from '../session/shownDiagram.ts'
 import { currentBranch, type Cursor, type Session, shownMoment } from '../session/session.ts'
 import { type Move, nextMove } from './nextMove.ts'
 import { type Beat, EVEN, Pace } from './pace.ts'
+import { isRecordSimulated } from '../session/simulated.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
 
 /** Speed factor by level of detail (`depth`), relative to the Overview: a detailed row has less to read. */
@@ -163,7 +164,11 @@ export class RowPlayer {
   }
 
   private nextBeat(stop: PlaybackStop, session: Session): Beat {
-    const course = { now: shownMoment(session), stops: stopsIn(session), target: session.playUntil }
+    const { nextStop, previousStop } = stopsIn(session)
+    const ifSimulated = (found: PlaybackStop | null) =>
+      found && isRecordSimulated(currentBranch(session), found.ordinal) ? found : null
+    const stops = { previousStop, nextStop: (ordinal: number) => ifSimulated(nextStop(ordinal)) }
+    const course = { now: shownMoment(session), stops, target: session.playUntil }
     this.pace ??= new Pace(course)
     return this.pace.next(stop, course)
   }

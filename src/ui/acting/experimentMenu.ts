@@ -24,6 +24,8 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
       return repairEntry(app, words, experiment.action)
     case 'crash':
       return actionMenuEntry(app, words, experiment.action)
+    case 'addAgent':
+      return actionMenuEntry(app, words, experiment.action, t('addAgent'))
     case 'compete':
       return { label: t('compete'), run: () => addTeams(app, words) }
     case 'brokenVersion': {

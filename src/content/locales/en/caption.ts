@@ -6,6 +6,7 @@ export default {
   cutLink: 'Cut {name} off from the master',
   weight: 'Raise the weight of {name} to {amount}',
   limit: 'Limit {name} to {amount}',
+  addAgent: 'Give them one more agent',
   compare: 'Compare with before',
   compareWithout: 'Compare with a run without faults',
   withoutFaults: 'Without faults',

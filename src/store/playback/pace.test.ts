@@ -1,0 +1,108 @@
+import { dataCentre } from '#content/scenarios/large.ts'
+import { withTeams } from '#derive/contest/teams.ts'
+import { drfOrderForGrant } from '#derive/drf/order.ts'
+import { expect, it, vi } from 'vitest'
+import { cursorAtRecord, shownMoment } from '../session/session.ts'
+import { stopsIn } from '../session/shownDiagram.ts'
+import { momentOf } from './moment.ts'
+import { playToOutcome } from './outcome.ts'
+import { WORDS, watching } from './watching.fixture.ts'
+
+/** The flights that Play animates, in their order. */
+function flightsOf({ playback }) {
+  const flights = []
+  playback.status.subscribe(({ flight, isRepeating }, before) => {
+    if (flight && flight !== before.flight) flights.push({ ...flight, isRepeating })
+  })
+  return flights
+}
+
+async function playground() {
+  const user = await watching()
+  const launch = (id: string, more = {}): Promise<number> => {
+    const app = { id, cmd: 'serve', cpus: 1, mem: 64, instances: 2, ...more }
+    user.app.intents.act({ do: 'submitApp', framework: 'marathon', app }, id)
+    playToOutcome(user.app)
+    return user.watch()
+  }
+  return { ...user, launch }
+}
+
+function stopsBetween({ store }, from: number, to: number): readonly number[] {
+  const { nextStop } = stopsIn(store.getState())
+  const ordinals = []
+  for (let stop = nextStop(from); stop && stop.ordinal <= to; stop = nextStop(stop.ordinal)) ordinals.push(stop.ordinal)
+  return ordinals
+}
+
+it('passes quickly over a second launch, in which Next still stops at every row', async () => {
+  const { app, launch } = await playground()
+  const firstMs = await launch('/web')
+  const start = app.store.getState().cursor
+  expect(await launch('/api')).toBeLessThan(firstMs / 2)
+  expect(app.playback.status.getState().isRepeating).toBe(false)
+  const rows = stopsBetween(app, start.ordinal, app.store.getState().cursor.ordinal)
+  expect(rows.length).toBeGreaterThan(6)
+  app.playback.pauseAt(start)
+  for (const ordinal of rows) {
+    app.playback.step(1)
+    await vi.advanceTimersByTimeAsync(2000)
+    expect(app.store.getState().cursor.ordinal).toBe(ordinal)
+  }
+})
+
+it('gives the time to what is new: the decline of an app that is too big', async () => {
+  const { app, launch } = await playground()
+  await launch('/web')
+  const flights = flightsOf(app)
+  await launch('/big', { cpus: 6 })
+  const repeats = (kind: string) => flights.find(({ stop }) => stop.rowId.includes(`/${kind}-`)).isRepeating
+  expect([repeats('offer'), repeats('decline')]).toEqual([true, false])
+})
+
+it('plays a launch as slowly again after a jump back to its start', async () => {
+  const { app, launch, watch } = await playground()
+  const start = app.store.getState().cursor
+  const firstMs = await launch('/web')
+  const { ordinal } = app.store.getState().cursor
+  app.playback.pauseAt(start)
+  app.intents.playUntil(ordinal)
+  expect(Math.abs((await watch()) - firstMs)).toBeLessThan(1500)
+})
+
+it('reaches the result of a long rolling upgrade within 15 s', async () => {
+  const { app, launch, watch, branch } = await playground()
+  const upgradeStrategy = { minimumHealthCapacity: 1, maximumOverCapacity: 0 }
+  await launch('/web', { cpus: 0.25, instances: 20, upgradeStrategy })
+  app.intents.act({ do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'serve 2' } }, 'upgrade')
+  playToOutcome(app)
+  expect(await watch()).toBeLessThanOrEqual(15_000)
+  expect([app.playback.status.getState().pause?.reason, branch().scenario.actions.length]).toEqual(['outcome', 2])
+})
+
+it('plays a round of offers to 30 frameworks in a few steps', async () => {
+  const { app, work, watch } = await watching()
+  app.intents.openDocument({ ...dataCentre(60, 30, 1), untilMs: 1900 }, { name: '', base: null })
+  work()
+  const flights = flightsOf(app)
+  app.intents.setPlaying(true)
+  await watch()
+  expect(flights.length).toBeLessThan(stopsBetween(app, -1, Infinity).length / 4)
+})
+
+it('plays only decisions that follow the plain rule when two teams begin to compete', async () => {
+  const { app, launch, watch, branch, work } = await playground()
+  await launch('/web', { mem: 512, instances: 3 })
+  app.intents.edit(withTeams(branch().document, shownMoment(app.store.getState())), 'teams')
+  work()
+  const flights = flightsOf(app)
+  playToOutcome(app)
+  await watch()
+  const { trace } = branch()
+  const skipReasons = flights
+    .filter(({ stop }) => stop.topic === 'decision')
+    .map(({ stop }) => momentOf(app.store.getState(), WORDS, cursorAtRecord(trace, stop.ordinal)).decision)
+    .map(({ allocation, grant }) => drfOrderForGrant(trace, allocation, grant).entries.map((one) => one.skipReason))
+  expect(skipReasons.length).toBeGreaterThan(3)
+  expect(skipReasons.flat()).not.toContain('Filtered')
+})
