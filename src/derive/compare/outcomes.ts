@@ -6,6 +6,7 @@
 import { sameJson } from '#base/json.ts'
 import { sum } from 'd3'
 import { historyOf } from '../history/history.ts'
+import { serviceAt, serviceSince, type ServiceSummary } from '../history/service.ts'
 import { troubledComponentsUntil, stepAt, stepsUntil, tasksUntil, workloadsUntil } from '../history/steps.ts'
 import type { ComponentState, InstanceCounts, Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -13,16 +14,18 @@ import { type Both, forBothSides, SIDES } from './chapters.ts'
 
 export interface WorkloadOutcome {
   readonly workload: Workload
+  /** What the master believes. */
   readonly counts: InstanceCounts
+  /** The instances that really serve at the end; for a job, its running tasks. */
+  readonly serving: number
   /** Start and end of the last period in which fewer instances ran than were wanted; the end is null if it lasts. */
   readonly shortfallFromMs: number
   readonly shortfallUntilMs: number | null
   /** Whether that period is the wait for its first start. */
   readonly isFirstShortfall: boolean
-  /** Whether that period was over before the runs diverged. The next three fields count only from then on. */
-  readonly isShortfallShared: boolean
-  /** Total time in which instances were missing, and in which some were cut off or dead without the master knowing. */
-  readonly missingMs: number
+  /** The next three fields count only from the time at which the runs diverge. */
+  readonly service: ServiceSummary
+  /** Total time in which instances were cut off or dead without the master knowing. */
   readonly outOfContactMs: number
   /** Number of tasks with an unplanned end. */
   readonly failures: number
@@ -33,19 +36,20 @@ export interface WorkloadOutcome {
 
 /**
  * The ways in which a workload can differ, the most important first. `presence`: it exists in one run only.
- * `unconfirmed`: instances that count as running, but are cut off or dead. `contact` and `missing`: the total times
- * above. `time`: the end of a shortfall that both runs have.
+ * `unconfirmed`: instances that count as running, but are cut off or dead. `down`, `missing` and `contact`: the
+ * total times above. `time`: the end of a shortfall that both runs have.
  */
 const KINDS = [
   'presence',
   'running',
+  'down',
   'wanted',
   'unconfirmed',
   'version',
+  'missing',
   'contact',
   'failures',
   'time',
-  'missing',
   'agents',
 ] as const
 export type DifferenceKind = (typeof KINDS)[number]
@@ -98,7 +102,7 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
 }
 
 function outcomeOf(
-  { ordinal }: TraceMoment,
+  { ordinal, at }: TraceMoment,
   workload: Workload,
   [fromMs, untilMs]: readonly [number, number],
 ): WorkloadOutcome | null {
@@ -122,11 +126,11 @@ function outcomeOf(
   return {
     workload,
     counts,
+    serving: workload.kind === 'job' ? counts.running : serviceAt(workload, ordinal),
     shortfallFromMs: (steps[shortfallStartIndex] as InstanceCounts).atMs,
     shortfallUntilMs,
     isFirstShortfall: shortfallStartIndex === steps.findIndex(hasShortfall),
-    isShortfallShared: (shortfallUntilMs ?? Infinity) < fromMs,
-    missingMs: totalMs(({ serving, wanted }) => serving < wanted),
+    service: serviceSince(workload, fromMs, { ordinal, at }),
     outOfContactMs: totalMs(({ unconfirmed }) => unconfirmed > 0),
     failures: tasks.filter(({ step }) => step?.state === 'ended' && !step.end.planned && step.atMs >= fromMs).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
@@ -140,14 +144,17 @@ function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Diff
   const isSameWait =
     (left.isFirstShortfall && right.isFirstShortfall) || !areApart(left.shortfallFromMs, right.shortfallFromMs)
   const differs: Partial<Record<DifferenceKind, boolean>> = {
-    running: left.counts.running !== right.counts.running,
+    // During an upgrade, more instances may serve than are wanted.
+    running: Math.min(left.serving, left.counts.wanted) !== Math.min(right.serving, right.counts.wanted),
+    // One run may end earlier, which says nothing about a trouble that lasts in both.
+    down: !(left.service.isDown && right.service.isDown) && areApart(left.service.downMs, right.service.downMs),
     wanted: left.counts.wanted !== right.counts.wanted,
     unconfirmed: left.counts.unconfirmed !== right.counts.unconfirmed,
     version: left.version !== right.version,
     failures: left.failures !== right.failures,
     contact: areApart(left.outOfContactMs, right.outOfContactMs),
     time: isSameWait && areApart(left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0),
-    missing: areApart(left.missingMs, right.missingMs),
+    missing: !(left.service.isShort && right.service.isShort) && areApart(left.service.shortMs, right.service.shortMs),
     agents: !sameJson(left.agents, right.agents),
   }
   return KINDS.find((kind) => differs[kind]) ?? null

@@ -1,8 +1,10 @@
-/** While two branches (variants of a scenario) are compared, has the worker simulate the second as far as the first. */
+/** While two branches (variants of a scenario) are compared, has the worker simulate the second as far as is needed. */
+import { combineCallbacks } from '#base/collections.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '../app.ts'
 import { LOOK_AHEAD_MS } from '../session/lookAhead.ts'
 import { type Branch, currentBranch } from '../session/session.ts'
+import { comparisonStore } from './comparing.ts'
 
 /** A goal is a time and a record count; the worker stops at either. This many records past the cursor are allowed. */
 const AHEAD_RECORDS = 20_000
@@ -19,7 +21,7 @@ function openInWorker({ store, client, opener: { writer } }: App, { id, document
 /** Keeps the goal of branch `id` up to date. The returned function ends the updates; the last goal stays in force. */
 export function simulateComparedBranch(app: App, id: string): () => void {
   const { store, client } = app
-  let requested: { readonly epoch: number; readonly untilMs: number } | null = null
+  let requested: { readonly epoch: number; readonly untilMs: number; readonly isNeeded: boolean } | null = null
   const updateGoal = (): void => {
     const session = store.getState()
     const branch = session.branches[id]
@@ -29,13 +31,16 @@ export function simulateComparedBranch(app: App, id: string): () => void {
       openInWorker(app, branch)
       return updateGoal()
     }
-    const untilMs = Math.max(session.cursor.at + LOOK_AHEAD_MS, currentBranch(session).simulatedUntilMs)
-    if (requested?.epoch === branch.epoch && Math.abs(requested.untilMs - untilMs) < SLACK_MS) return
-    requested = { epoch: branch.epoch, untilMs }
+    const { neededMs } = comparisonStore.getState()
+    const isNeeded = branch.simulatedUntilMs < neededMs
+    const untilMs = isNeeded ? neededMs + SLACK_MS : session.cursor.at + LOOK_AHEAD_MS
+    const isSameKind = requested?.epoch === branch.epoch && requested.isNeeded === isNeeded
+    if (requested && isSameKind && Math.abs(requested.untilMs - untilMs) < SLACK_MS) return
+    requested = { epoch: branch.epoch, untilMs, isNeeded }
     const cursorOrdinal = branch.trace.ordinalAt(session.cursor.at)
     const records = Math.max(currentBranch(session).trace.count, cursorOrdinal + AHEAD_RECORDS)
-    client.setGoal(id, untilMs, records, /* at lower priority */ true)
+    client.setGoal(id, untilMs, isNeeded ? Number.MAX_SAFE_INTEGER : records, /* at lower priority */ true)
   }
   updateGoal()
-  return store.subscribe(updateGoal)
+  return combineCallbacks(store.subscribe(updateGoal), comparisonStore.subscribe(updateGoal))
 }

@@ -11,6 +11,8 @@ export interface ComparisonState {
   readonly side: 'left' | 'right'
   /** Whether the cursor is still to move to the outcomes. A comparison from a link stays at the link's moment. */
   readonly seeksOutcome: boolean
+  /** The compared branch must be simulated up to this virtual time, however many records that takes. */
+  readonly neededMs: number
   /** Moves to the next (1) or previous (-1) difference; null outside comparison mode. */
   readonly goToDifference: ((by: 1 | -1) => void) | null
   /** The selection in the compared branch; the session has that of the current one. At most one of them is set. */
@@ -24,6 +26,7 @@ export const comparisonStore = createStore<ComparisonState>(() => ({
   origin: null,
   side: 'left',
   seeksOutcome: false,
+  neededMs: 0,
   goToDifference: null,
   selection: null,
   appWithSelection: null,

@@ -12,7 +12,7 @@ import type { DiagramStops } from '#derive/diagram/types.ts'
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import { isLive, liveStore } from '../live/live.ts'
 import { type Branch, currentBranch, type Cursor, cursorAtRecord, type Session } from '../session/session.ts'
-import { isRecordSimulated, isSimulatedPast } from '../session/simulated.ts'
+import { isCatchingUpTo, isRecordSimulated, isSimulatedPast } from '../session/simulated.ts'
 
 /** How many records the worker simulates ahead of the cursor in search of the next row. */
 const SEARCH_RECORDS = 20_000
@@ -63,6 +63,8 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
 
 /** Comparing times is not enough, because the worker may have sent further records of the cursor's own millisecond. */
 function isWorkerAhead(branch: Branch, cursor: Cursor): boolean {
+  // A cursor that is ahead of the worker has a time, but not yet its record.
+  if (isCatchingUpTo(branch, Math.floor(cursor.at))) return false
   return isSimulatedPast(branch, cursor.at) || isRecordSimulated(branch, cursor.ordinal + 1)
 }
 

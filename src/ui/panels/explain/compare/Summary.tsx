@@ -1,17 +1,24 @@
 /** The text beside two compared runs: their outcomes, the edit between them, their differences, the apps. */
 import { forBothSides } from '#derive/compare/chapters.ts'
-import type { WorkloadComparison } from '#derive/compare/outcomes.ts'
-import { workloadOwner } from '#derive/history/steps.ts'
+import type { Outcomes as ComparedOutcomes, WorkloadComparison } from '#derive/compare/outcomes.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
-import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './compare.module.css'
-import { differenceText, editText, summaryOf, workloadName } from './sentences.ts'
+import { Figures } from './Figures.tsx'
+import { differenceText, editText, MAX_LISTED, summaryOf } from './sentences.ts'
 import type { Comparison } from './useComparison.ts'
 import type { Navigation } from './useNavigation.ts'
 
 const MAX_APPS = 20
+
+const keyOf = ({ workload }: WorkloadComparison): string => `${workload.framework} ${workload.id}`
+
+/** The summary begins with the figures of the apps that differ, or else of the first. The others follow the buttons. */
+function leadingCount({ workloads }: ComparedOutcomes): number {
+  const differing = workloads.filter(({ mainDifference }) => mainDifference !== null)
+  return Math.min(Math.max(1, differing.length), MAX_LISTED)
+}
 
 export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly comparison: Comparison }): ReactNode {
   const words = useWords('compare')
@@ -20,6 +27,9 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
     <div data-caption>
       <div className={styles.outcomes} aria-live="polite">
         <h2>{headline}</h2>
+        {outcomes.workloads.slice(0, leadingCount(outcomes)).map((app) => (
+          <Figures key={keyOf(app)} app={app} runs={runs} />
+        ))}
         {paragraphs.map((text) => (
           <p key={text}>{text}</p>
         ))}
@@ -51,32 +61,14 @@ export function DifferenceSteps({ comparison, marked, isChosen, step, goTo }: Na
   )
 }
 
-function AppLine(comparison: WorkloadComparison): ReactNode {
-  const { t } = useWords('compare')
-  const colorOf = useOwnerColor()
-  const { left, right } = forBothSides((side) => {
-    const counts = comparison[side]?.counts
-    return counts ? t('app.running', { running: counts.running, wanted: counts.wanted }) : t('app.absent')
-  })
-  return (
-    <li>
-      <i style={{ background: colorOf(workloadOwner(comparison.workload)) }} />
-      <b>{workloadName(comparison.workload)}</b>
-      <small>{left === right ? t('app.both', { state: left }) : t('app.each', { left, right })}</small>
-    </li>
-  )
-}
-
 export function Totals({ comparison: { outcomes, runs, untilMs } }: { readonly comparison: Comparison }): ReactNode {
   const { t, seconds, number } = useWords('compare')
   const recordCounts = forBothSides((side) => number(runs[side].ordinal + 1))
   return (
     <>
-      <ul className={styles.apps}>
-        {outcomes.workloads.slice(0, MAX_APPS).map((app) => (
-          <AppLine key={`${app.workload.framework} ${app.workload.id}`} {...app} />
-        ))}
-      </ul>
+      {outcomes.workloads.slice(leadingCount(outcomes), MAX_APPS).map((app) => (
+        <Figures key={keyOf(app)} app={app} runs={runs} />
+      ))}
       <small>{t('until', { s: seconds(untilMs), ...recordCounts })}</small>
     </>
   )

@@ -19,14 +19,16 @@ import { causeText } from '../../inspect/apps/causeText.ts'
 
 export type CompareWords = FeatureWords<'compare'>
 type Outcome = NonNullable<WorkloadComparison[SideName]>
-type NameAndSide = { readonly name: string; readonly side: string }
 
-/** Number of differing workloads that get sentences, and of names in a list. */
-const MAX_LISTED = 3
-const MIN_WAIT_MS = 1000
+/** Number of differing workloads that the summary begins with, and of names in a list. */
+export const MAX_LISTED = 3
 
 export function workloadName({ id, framework }: Workload): string {
   return id === '' ? frameworkName(framework) : id
+}
+
+function troubleMsOf({ service, outOfContactMs }: Outcome) {
+  return { down: service.downMs, missing: service.shortMs, contact: outOfContactMs }
 }
 
 /** Names a workload's main difference, and the run that has more of it: more instances, more failures, a longer wait. */
@@ -37,18 +39,18 @@ function headlineOf({ t, duration }: CompareWords, comparison: WorkloadCompariso
   const sideWithMore = (inLeft: number, inRight: number) => ({ name, side: t(inLeft > inRight ? 'left' : 'right') })
   switch (mainDifference) {
     case 'running': {
-      const key = left.counts.running === 0 || right.counts.running === 0 ? 'headline.only' : 'headline.running'
-      return t(key, sideWithMore(left.counts.running, right.counts.running))
+      const key = left.serving === 0 || right.serving === 0 ? 'headline.only' : 'headline.running'
+      return t(key, sideWithMore(left.serving, right.serving))
     }
     case 'wanted':
     case 'unconfirmed':
       return t(`headline.${mainDifference}`, sideWithMore(left.counts[mainDifference], right.counts[mainDifference]))
     case 'failures':
       return t('headline.failures', sideWithMore(left.failures, right.failures))
-    case 'contact':
-    case 'missing': {
-      const field = mainDifference === 'contact' ? 'outOfContactMs' : 'missingMs'
-      const [leftMs, rightMs] = [left[field], right[field]]
+    case 'down':
+    case 'missing':
+    case 'contact': {
+      const [leftMs, rightMs] = [troubleMsOf(left)[mainDifference], troubleMsOf(right)[mainDifference]]
       const params = { ...sideWithMore(leftMs, rightMs), span: duration(Math.abs(leftMs - rightMs)) }
       return t(leftMs > 0 && rightMs > 0 ? `headline.${mainDifference}Longer` : `headline.${mainDifference}`, params)
     }
@@ -61,35 +63,22 @@ function headlineOf({ t, duration }: CompareWords, comparison: WorkloadCompariso
   }
 }
 
-/** "In B, /big has 0 of 2 instances running. By 60 s it has waited 48 s: no agent has 6 CPUs." */
-function countSentences(words: CompareWords, moment: TraceMoment, outcome: Outcome, subject: NameAndSide): string[] {
-  const { t, duration, number } = words
-  const { counts, shortfallFromMs, shortfallUntilMs, workload } = outcome
-  if (counts.wanted === 0) return [t('outcome.none', subject)]
-  const untilMs = shortfallUntilMs ?? moment.at
-  const waitedMs = untilMs - shortfallFromMs
-  const wait = { s: number(untilMs / 1000, 1), span: duration(waitedMs) }
-  const facts = { ...subject, ...wait, running: counts.running, count: counts.wanted }
-  const isWaitOver = shortfallUntilMs !== null
-  if (isWaitOver)
-    return [
-      t('outcome.running', facts),
-      ...(waitedMs >= MIN_WAIT_MS && !outcome.isShortfallShared ? [t('outcome.took', wait)] : []),
-    ]
+/** "By 60 s it has waited 48 s: no agent has 6 CPUs." */
+function waitSentence(words: CompareWords, moment: TraceMoment, { shortfallFromMs, workload }: Outcome): string {
+  const wait = { s: words.number(moment.at / 1000, 1), span: words.duration(moment.at - shortfallFromMs) }
   const why = causeText(words, moment, workload)
-  return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
+  return why === null ? words.t('outcome.waited', wait) : words.t('outcome.why', { ...wait, why })
 }
 
-/** The paragraph about one workload in one run: its count of instances, then whatever else is notable. */
-function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, sideName: SideName) {
+/** What the table of figures does not show about one workload in one run. Empty if there is nothing. */
+function sideParagraph(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, sideName: SideName) {
   const { t } = words
   const { mainDifference, [sideName]: outcome } = comparison
-  const subject = { name: workloadName(comparison.workload), side: t(sideName) }
-  if (!outcome) return [t('outcome.absent', subject)]
-  const { counts, failures, version, agents, outOfContactMs } = outcome
+  if (!outcome) return ''
+  const { counts, failures, version, agents, outOfContactMs, shortfallUntilMs } = outcome
   const hasMoved = mainDifference === 'contact' && !sameJson(comparison.left?.agents, comparison.right?.agents)
-  return [
-    ...countSentences(words, moment, outcome, subject),
+  const sentences = [
+    shortfallUntilMs === null && waitSentence(words, moment, outcome),
     counts.unconfirmed > 0 && t('outcome.unconfirmed', { count: counts.unconfirmed }),
     mainDifference === 'contact' &&
       outOfContactMs > 0 &&
@@ -100,6 +89,8 @@ function sideSentences(words: CompareWords, moment: TraceMoment, comparison: Wor
       agents.length > 0 &&
       t('outcome.agents', { agents: shortList(words, agents) }),
   ].filter((sentence) => sentence !== false)
+  const subject = { name: workloadName(comparison.workload), side: t(sideName) }
+  return sentences.length === 0 ? '' : t('outcome.in', { ...subject, text: sentences.join(words.gap) })
 }
 
 function shortList({ t, list }: CompareWords, names: readonly string[]): string {
@@ -129,7 +120,7 @@ export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outco
   const paragraphs = [
     ...differing
       .slice(0, MAX_LISTED)
-      .flatMap((workload) => SIDES.map((side) => sideSentences(words, moments[side], workload, side).join(gap))),
+      .flatMap((workload) => SIDES.map((side) => sideParagraph(words, moments[side], workload, side))),
     unlisted.length > 0 ? t('outcome.more', nameParams(unlisted)) : '',
     troubles.join(gap),
     same.length > 0 ? t('outcome.same', nameParams(same)) : '',

@@ -15,10 +15,11 @@ import { editsBetween } from '#derive/compare/edits.ts'
 import { type Outcomes, compareOutcomes } from '#derive/compare/outcomes.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
+import { simulatedEndMs, watchComparisonEnd } from '#store/compare/comparisonEnd.ts'
 import type { Branch } from '#store/session/session.ts'
-import { useMemo } from 'react'
-import { useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
-import { simulatedEndMs, useComparisonEndMs } from './useComparisonEnd.ts'
+import { useEffect, useMemo } from 'react'
+import { useApp, useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
+import { useKeyedState } from '../../../widgets/useKeyedState.ts'
 
 export type Comparison = NonNullable<ReturnType<typeof useComparison>>
 
@@ -56,6 +57,17 @@ export function useComparison(ids: Both<string>) {
     const mostDifferentPair = findMostDifferentPair(pairs, outcomes)
     return { ids, runs, untilMs, view, edits, outcomes, pairs, mostDifferentPair, differences }
   }, [ids, left, right, untilMs, chosenView, words])
+}
+
+/** The end of the comparison. Null until both branches are simulated that far. */
+function useComparisonEndMs(ids: Both<string>): number | null {
+  const [app, words] = [useApp(), useWords()]
+  // A branch's `epoch` rises with each edit. `useKeyedState` then forgets the end and returns a new setter, which
+  // restarts the effect.
+  const epochs = useSession(({ branches }) => `${branches[ids.left]?.epoch} ${branches[ids.right]?.epoch}`)
+  const [endMs = null, setEndMs] = useKeyedState<number>(epochs)
+  useEffect(() => watchComparisonEnd(app, words, ids, setEndMs), [app, words, ids, setEndMs])
+  return endMs
 }
 
 /** A branch up to a time. The same object while later records arrive. */

@@ -1,0 +1,55 @@
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { expect, it, onTestFinished } from 'vitest'
+import { WORDS, watching } from '../playback/watching.fixture.ts'
+import { addBranch } from '../session/branches.ts'
+import { simulateComparedBranch } from './comparedRun.ts'
+import { startComparison } from './comparing.ts'
+import { watchComparisonEnd } from './comparisonEnd.ts'
+
+const submit = (more = {}) => ({
+  atMs: 10_001,
+  do: 'submitApp',
+  framework: 'marathon',
+  app: { id: '/web', cmd: 'serve', cpus: 1, mem: 512, instances: 3, ...more },
+})
+const lose = (from: string, to: string, name: string) => ({ atMs: 10_000, do: 'loseNext', from, to, name })
+const LOSE_ACCEPT = lose('marathon', 'master', 'ACCEPT')
+const LOSE_OFFERS = lose('master', 'marathon', 'ResourceOffersMessage')
+
+/** The ends that are reported when the runs with these actions are compared from 12 s on. */
+async function endsOf(left: readonly object[], right: readonly object[]) {
+  const { app, work, at } = await watching()
+  app.intents.openDocument({ ...PLAYGROUND, actions: left }, { name: 'left', base: null })
+  work()
+  app.playback.seekTime(12_000)
+  const ids = { left: 'b0', right: addBranch(app.opener.writer, { ...PLAYGROUND, actions: right }, 'right') }
+  startComparison(app, ids.right)
+  const ends = []
+  onTestFinished(simulateComparedBranch(app, ids.right))
+  onTestFinished(watchComparisonEnd(app, WORDS, ids, (ms) => ends.push(ms)))
+  for (let round = 0; round < 100; round += 1) work()
+  expect(ends).toEqual([at()])
+  return { endS: at() / 1000, simulatedS: app.store.getState().branches[ids.right].simulatedUntilMs / 1000 }
+}
+
+it.each([
+  ['left', [LOSE_ACCEPT], [LOSE_OFFERS]],
+  ['right', [LOSE_OFFERS], [LOSE_ACCEPT]],
+])('runs until the app recovers on the %s, five minutes after a lost ACCEPT', async (_, left, right) => {
+  const { endS } = await endsOf([...left, submit()], [...right, submit()])
+  expect(endS).toBeGreaterThan(310)
+  expect(endS).toBeLessThan(345)
+})
+
+it('searches for an hour if an app never runs, and then ends with the other result', async () => {
+  const { endS, simulatedS } = await endsOf([submit()], [submit({ cpus: 6 })])
+  expect(endS).toBeLessThan(100)
+  expect(simulatedS).toBeGreaterThan(3600)
+  expect(simulatedS).toBeLessThan(3900)
+})
+
+it('runs until a power-off is noticed and its tasks are replaced', async () => {
+  const { endS } = await endsOf([submit(), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }], [submit()])
+  expect(endS).toBeGreaterThan(95)
+  expect(endS).toBeLessThan(115)
+})

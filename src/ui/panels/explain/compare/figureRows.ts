@@ -1,0 +1,47 @@
+/** The rows of the table in which a workload's figures of both runs stand side by side. */
+import { type Both, forBothSides, SIDES } from '#derive/compare/chapters.ts'
+import type { WorkloadComparison, WorkloadOutcome } from '#derive/compare/outcomes.ts'
+import type { CompareWords } from './sentences.ts'
+
+interface Cell {
+  readonly text: string
+  readonly isTrouble: boolean
+}
+
+type Row = Both<Cell> & { readonly label: string }
+
+export function figureRows({ t, duration, number }: CompareWords, app: WorkloadComparison): readonly Row[] {
+  const outcomes = SIDES.flatMap((side) => app[side] ?? [])
+  const row = (label: string, cellOf: (outcome: WorkloadOutcome) => Cell, absent = '–'): Row => ({
+    label,
+    ...forBothSides((side) => (app[side] ? cellOf(app[side]) : { text: absent, isTrouble: false })),
+  })
+  const timeCell = (ms: number, lasts: boolean): Cell => ({
+    text: ms === 0 ? t('figure.never') : lasts ? t('figure.soFar', { span: duration(ms) }) : duration(ms),
+    isTrouble: ms > 0,
+  })
+  const isJob = app.workload.kind === 'job'
+  const serving = row(
+    t(isJob ? 'figure.running' : 'figure.serving'),
+    ({ serving: count, counts: { wanted } }) => ({
+      text: t('figure.ofWanted', { count, wanted }),
+      isTrouble: !isJob && count < wanted,
+    }),
+    t('figure.absent'),
+  )
+  const down = row(t('figure.down'), ({ service }) => timeCell(service.downMs, service.isDown))
+  const short = row(t('figure.short'), ({ service }) => timeCell(service.shortMs, service.isShort))
+  const since = row(t('figure.since'), ({ shortfallUntilMs: ms }) => ({
+    text: ms === null ? t('figure.notYet') : t('figure.at', { s: number(ms / 1000, 1) }),
+    isTrouble: ms === null,
+  }))
+  if (isJob) return [serving]
+  // An app that has not served yet is waiting, not down.
+  const hasServed = outcomes.every(({ service }) => service.most > 0)
+  return [
+    serving,
+    ...(hasServed || outcomes.some(({ service }) => service.downMs > 0) ? [down] : []),
+    ...(outcomes.some(({ service }) => service.shortMs > service.downMs) ? [short] : []),
+    ...(outcomes.length === 2 && since.left.text !== since.right.text ? [since] : []),
+  ]
+}
