@@ -29,9 +29,11 @@ const AFTER_RESULT_MS = 1000
 const STALLED_MS = 1500
 const NO_SEARCH: ResultTime = { atMs: 0, isFinal: true }
 
-/** Virtual ms up to which a branch is simulated. */
-export const simulatedEndMs = ({ halted, trace, simulatedUntilMs }: Branch): number =>
-  halted ? (trace.at[trace.count - 1] ?? 0) : simulatedUntilMs
+/** Virtual ms up to which a branch is known. A `quiet` run has ended because nothing happens any more. */
+export function simulatedEndMs({ halted, trace, simulatedUntilMs }: Branch): number {
+  if (halted === 'quiet') return Infinity
+  return halted ? (trace.at[trace.count - 1] ?? 0) : simulatedUntilMs
+}
 
 const branchesOf = ({ branches }: Session, ids: Both<string>): Both<Branch> =>
   forBothSides((side) => branches[ids[side]] as Branch)

@@ -6,6 +6,7 @@ import { editsBetween } from '#derive/compare/edits.ts'
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { expect, it } from 'vitest'
+import { figureRows } from './figureRows.ts'
 import { editText, summaryOf } from './sentences.ts'
 
 type Run = ReturnType<typeof marathonRun>
@@ -19,6 +20,11 @@ function told(left: Run, right: Run, words = makeWords('en', en).with('compare')
   return [headline, ...paragraphs, editText(words, editsBetween(left.document, right.document))]
 }
 
+function figures(left: Run, right: Run) {
+  const [first] = compareOutcomes({ left, right }, identicalUntilMs(left.document, right.document)).workloads
+  return figureRows(makeWords('en', en).with('compare'), first).map((row) => [row.label, row.left.text, row.right.text])
+}
+
 const plain = marathonRun()
 
 it('says that an app runs in one branch, and why it waits in the other', () => {
@@ -26,10 +32,7 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
   const runs = [marathonRun(big, { agents: agents(13) }), marathonRun(big)] as const
   expect(told(...runs)).toEqual([
     '/big is running only in A',
-    expect.stringMatching(
-      /^In A, \/big has had 2 of 2 instances running since 1\d[\d.]* s\. It had to wait [\d.]+ s\.$/,
-    ),
-    expect.stringMatching(/^In B, \/big has 0 of 2 instances running\. By 40 s it has waited 28 s: .*6 CPUs/),
+    expect.stringMatching(/^\/big in B: By 40 s it has waited 28 s: .*6 CPUs/),
     '/web is the same in both.',
     'The scenarios differ from the start: agents.',
   ])
@@ -54,12 +57,33 @@ it('tells only what differs after the branch: a time out of contact, and the mov
   const [headline, inA, inB] = told(run({ atMs: 31_000, do: 'crashAgent', agent: 'agent-1' }), run())
   expect(headline).toMatch(/^\/web was out of contact for [78]\d(\.\d)? s in A$/)
   expect(inA).toMatch(/It runs on agent-2\.$/)
-  expect(inB).toMatch(/running since [\d.]+ s\. It runs on agent-1\.$/)
+  expect(inB).toBe('/web in B: It runs on agent-1.')
 })
 
 it('says that an app exists in one branch only', () => {
-  const sentences = told(plain, marathonRun([submit(9000, { id: '/db' })]))
-  expect(sentences.slice(0, 2)).toEqual(['/db exists only in B', 'In A, there is no /db.'])
+  const runs = [plain, marathonRun([submit(9000, { id: '/db' })])] as const
+  expect(told(...runs)[0]).toBe('/db exists only in B')
+  expect(figures(...runs)[0]).toEqual(['Serving', 'does not exist', '1 of 1'])
+})
+
+it('begins with how long an app was down, not with what the master believed', () => {
+  const start = [{ atMs: 10_000, do: 'addAgent', agent: agents(4, 4)[1] }]
+  const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
+  const runs = [run({ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }), run()] as const
+  const [, span] = /^\/web was down for ([78]\d(?:\.\d)? s) only in A$/.exec(told(...runs)[0])
+  expect(figures(...runs).slice(0, 2)).toEqual([
+    ['Serving', '1 of 1', '1 of 1'],
+    ['Down', span, 'never'],
+  ])
+})
+
+it('says that an app does not serve on a dead host, although the master still counts it', () => {
+  const runs = [marathonRun([{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]), plain] as const
+  expect(told(...runs)[0]).toBe('/web is running only in B')
+  expect(figures(...runs)).toEqual([
+    ['Serving', '0 of 1', '1 of 1'],
+    ['Down', '20 s so far', 'never'],
+  ])
 })
 
 it('says that equal runs end the same way', () => {
