@@ -3,7 +3,7 @@
  *
  *     after a launch         ship a broken version, power off its host, let two teams compete
  *     after the bad version  roll back
- *     after the power-off    restart the agent, crash the master
+ *     after the power-off    restart the agent, replay with the app spread out, crash the master
  *     in a contest           raise a weight, set a limit; if no task ever ends, add an agent
  *
  * `moment` is the playback position. A workload is an app or job; `stepAt` finds the current entry of its history.
@@ -13,6 +13,7 @@
 import { asList, asObject } from '#base/json.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Subject } from '#model/explanation.ts'
+import type { HostOutage, SpreadTrial } from '#model/spread.ts'
 import { nextAgent } from './cluster/additions.ts'
 import { contestOf, queuedAt, type Team } from './contest/contest.ts'
 import { teamSizes } from './contest/teams.ts'
@@ -38,6 +39,7 @@ export type Experiment = Readonly<
   | { kind: 'crash' | 'addAgent'; action: UntimedAction }
   | { kind: 'brokenVersion' | 'cutLink'; action: UntimedAction; name: string }
   | { kind: 'weight' | 'limit'; action: UntimedAction; name: string; amount: number }
+  | { kind: 'spread'; outage: HostOutage; trial: SpreadTrial }
   | { kind: 'compete' }
 >
 
@@ -143,7 +145,7 @@ function isStableApp({ kind, counts }: Workload, ordinal: number): boolean {
 /** Whether the run has had an action of the experiment's kind. */
 function wasTried(moment: TraceMoment, experiment: Experiment): boolean {
   // `possibleExperiments` itself omits `compete` with two frameworks, and `brokenVersion` after a rollback.
-  if (experiment.kind === 'compete' || experiment.kind === 'brokenVersion') return false
+  if (!('action' in experiment) || experiment.kind === 'brokenVersion') return false
   return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ action }) => action.do === experiment.action.do)
 }
 
@@ -172,14 +174,23 @@ interface Suggestions {
   readonly mayCompare?: boolean
 }
 
-/** Decides what to suggest. Repairs are always shown, and come first. Within a chapter (`isAtRow`), only they are. */
-export function suggestionsAt(moment: TraceMoment, chapter: Chapter, isAtRow: boolean): Suggestions {
+/**
+ * Decides what to suggest. Repairs are always shown, and come first. Within a chapter (`isAtRow`), only they are.
+ * `tested` are the experiments that a worker has tried. While it still does (null), the later ones wait, so that no
+ * button moves from under the pointer.
+ */
+export function suggestionsAt(
+  moment: TraceMoment,
+  chapter: Chapter,
+  isAtRow: boolean,
+  tested: readonly Experiment[] | null,
+): Suggestions {
   const all = experimentsAt(moment)
   const repairs = all.filter(({ kind }) => kind === 'repair')
-  const others = all.filter(({ kind }) => kind !== 'repair')
+  const others = tested ? [...tested, ...all.slice(repairs.length)].slice(0, MAX_EXPERIMENTS - repairs.length) : []
   if (isAtRow) return { experiments: repairs }
   const waiting = subjectToFix(moment, chapter)
-  if (waiting === null) return { experiments: [...repairs, ...others], mayCompare: true }
+  if (waiting === null) return { experiments: [...repairs, ...others], mayCompare: tested !== null }
   // A waiting app with nothing to repair gets only fixes. For a batch framework waiting is normal, so it gets both.
   if ('app' in waiting && repairs.length === 0) return { experiments: [], fixesFor: waiting }
   // Beside the fixes there is room for only one more experiment.

@@ -52,7 +52,7 @@ export function nearApp(browser: Browser = FORGETFUL): NearApp {
   const deliver = (): void => {
     for (const message of said.splice(0)) {
       if (message.type === 'open') runManager.open(message)
-      if (message.type === 'goal') runManager.setGoal(message.run, message.untilMs, message.records)
+      if (message.type === 'goal') runManager.setGoal(message.run, message.untilMs, message.records, message.beside)
     }
   }
   const work = (): void => {

@@ -13,8 +13,8 @@ const submit = (more = {}) => ({
   app: { id: '/web', cmd: 'serve', cpus: 1, mem: 512, instances: 3, ...more },
 })
 const lose = (from: string, to: string, name: string) => ({ atMs: 10_000, do: 'loseNext', from, to, name })
-const LOSE_ACCEPT = lose('marathon', 'master', 'ACCEPT')
-const LOSE_OFFERS = lose('master', 'marathon', 'ResourceOffersMessage')
+const LOSE_ACCEPT = lose('driver:marathon', 'master', 'ACCEPT')
+const LOSE_OFFERS = lose('master', 'driver:marathon', 'ResourceOffersMessage')
 
 /** The ends that are reported when the runs with these actions are compared from 12 s on. */
 async function endsOf(left: readonly object[], right: readonly object[]) {

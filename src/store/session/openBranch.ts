@@ -17,6 +17,8 @@ export type BranchPosition =
   | { readonly position: LinkPosition }
   /** The branch plays up to this virtual time, such as the time at which a fix lets a task launch. */
   | { readonly atMs: number }
+  /** The branch plays from just before the action at this time to its outcome. */
+  | { readonly actionAtMs: number }
 
 /** A cursor with only a time. Its record (`ordinal`) is filled in once the worker has simulated that far. */
 const cursorAtTime = (at: number): Cursor => ({ ordinal: -1, at })
@@ -38,6 +40,12 @@ function playbackStart(parent: Branch, cursor: Cursor, divergesAtMs: number, tar
   return divergesAtMs === 0 ? cursorAtTime(0) : { ordinal: parent.trace.ordinalAt(lastSharedMs), at: lastSharedMs }
 }
 
+function openingCursor(parent: Branch, cursor: Cursor, divergesAtMs: number, target: BranchPosition): Cursor {
+  if ('position' in target) return { ordinal: target.position.ordinal, at: target.position.at }
+  if ('actionAtMs' in target) return cursorAtTime(target.actionAtMs - 1)
+  return playbackStart(parent, cursor, divergesAtMs, target.atMs)
+}
+
 /** Opens the document as a child of the current branch. An invalid one changes nothing; its issues are returned. */
 export function openBranch(app: App, document: ScenarioDocument, name: BranchName, target: BranchPosition) {
   const { writer } = app.opener
@@ -45,10 +53,7 @@ export function openBranch(app: App, document: ScenarioDocument, name: BranchNam
   return ifValid(document, (parsed) => {
     const parent = currentBranch(session)
     const divergesAtMs = identicalUntilMs(parent.document, document)
-    const cursor =
-      'position' in target
-        ? { ordinal: target.position.ordinal, at: target.position.at }
-        : playbackStart(parent, session.cursor, divergesAtMs, target.atMs)
+    const cursor = openingCursor(parent, session.cursor, divergesAtMs, target)
     const branch: Branch = {
       ...createBranch(unusedBranchId(writer), name, parsed),
       // The parent's records stay on the screen until the worker replaces them.
@@ -59,6 +64,7 @@ export function openBranch(app: App, document: ScenarioDocument, name: BranchNam
     }
     switchToNewChild(writer, branch, PAUSED_AND_DESELECTED)
     if ('position' in target) void seekToLinkPosition(app.opener, target.position)
+    else if ('actionAtMs' in target) playToOutcome(app, { atMs: target.actionAtMs })
     else if (target.atMs >= divergesAtMs) playToOutcome(app, { worksAtMs: target.atMs })
   })
 }

@@ -16,6 +16,7 @@ import { frameworkName } from '../widgets/names.ts'
 import { addTeams } from './additionMenu.ts'
 import { actionMenuEntry } from './perform.ts'
 import { repairEntry } from './repairMenu.ts'
+import { replayedOutageOf, replaySpreadOut } from './spreadReplay.ts'
 
 function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experiment): MenuAction {
   const { t } = words.with('caption')
@@ -26,6 +27,10 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
       return actionMenuEntry(app, words, experiment.action)
     case 'addAgent':
       return actionMenuEntry(app, words, experiment.action, t('addAgent'))
+    case 'spread': {
+      const { outage, trial } = experiment
+      return { label: t('spread', { app: outage.app }), run: () => replaySpreadOut(app, words, outage, trial) }
+    }
     case 'compete':
       return { label: t('compete'), run: () => addTeams(app, words) }
     case 'brokenVersion': {
@@ -77,8 +82,11 @@ export function experimentEntries(
 ): readonly MenuAction[] {
   const entriesOf = (list: readonly Experiment[]) => list.map((experiment) => entryOf(app, words, moment, experiment))
   const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
+  const branch = currentBranch(app.store.getState())
+  const isFreshReplay = replayedOutageOf(branch) !== null && branch.undo.length === 0
+  if (isFreshReplay) return [...comparison, ...entriesOf(experiments)].slice(0, MAX_EXPERIMENTS)
   if (experiments.length + comparison.length <= MAX_EXPERIMENTS) return [...entriesOf(experiments), ...comparison]
-  const replaceable = experiments.findLast(({ kind }) => kind !== 'compete' && kind !== 'repair')
+  const replaceable = experiments.findLast(({ kind }) => kind !== 'compete' && kind !== 'repair' && kind !== 'spread')
   if (!replaceable || !prefersComparison(app, experiments)) return entriesOf(experiments)
   return [...entriesOf(experiments.filter((experiment) => experiment !== replaceable)), ...comparison]
 }
