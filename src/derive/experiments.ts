@@ -103,17 +103,22 @@ function contestExperiments(moment: TraceMoment): Experiment[] {
   const waiting = phase?.teams.filter((team) => queuedAt(team, ordinal) > 0) ?? []
   if (!phase || waiting.length < 2) return []
   const tasksEnd = phase.plan().steadyFromMs !== null
-  return tasksEnd ? tilts(moment, waiting) : [{ kind: 'addAgent', action: { do: 'addAgent', agent: nextAgent(scenario) } }]
+  return tasksEnd
+    ? tilts(moment, waiting)
+    : [{ kind: 'addAgent', action: { do: 'addAgent', agent: nextAgent(scenario) } }]
 }
 
 /** A weight that favours the first team, and a limit at a third of its tasks. No weight overrides a limit. */
 function tilts(moment: TraceMoment, teams: readonly Team[]): Experiment[] {
   const { trace, ordinal } = moment
   const entries = drfOrderAfter(trace, ordinal)?.entries ?? []
-  const ranked = teams.flatMap(({ workload }) => entries.find(({ framework }) => framework === workload.framework) ?? [])
+  const ranked = teams.flatMap(
+    ({ workload }) => entries.find(({ framework }) => framework === workload.framework) ?? [],
+  )
   const [job, entry] = [teams[0]?.workload, ranked[0]]
   const hasLimit = ranked.some(({ role }) => Object.keys(quotaAt(trace, ordinal, role)?.limits ?? {}).length > 0)
-  if (!job || entry?.framework !== job.framework || hasLimit || ranked.every(({ role }) => role === entry.role)) return []
+  if (!job || entry?.framework !== job.framework || hasLimit || ranked.every(({ role }) => role === entry.role))
+    return []
   const { framework: name, role } = entry
   const weight = TILT_FACTOR * entry.weight
   const raise: Experiment = { kind: 'weight', name, amount: weight, action: { do: 'setWeight', role, weight } }

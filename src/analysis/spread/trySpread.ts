@@ -33,7 +33,10 @@ function* costOfFault(run: Replay, outage: HostOutage, notBeforeMs: number): Gen
     const isOver = !goesOn || atMs >= faultMs + MAX_TRIAL_MS || run.events > MAX_EVENTS_PER_RUN
     // Some faults, such as a drain, take a while to stop the first instance.
     if (isOver || (isComplete && (endMs !== undefined || atMs >= notBeforeMs)))
-      return { downMs: serviceSince(workload, faultMs, now).downMs, recoveredAtMs: isComplete ? (endMs ?? faultMs) : null }
+      return {
+        downMs: serviceSince(workload, faultMs, now).downMs,
+        recoveredAtMs: isComplete ? (endMs ?? faultMs) : null,
+      }
   }
 }
 
@@ -41,7 +44,12 @@ function* costOfFault(run: Replay, outage: HostOutage, notBeforeMs: number): Gen
 function spreadPatch(document: ScenarioDocument, run: Replay, outage: HostOutage, perHost: number) {
   const { app, faultMs } = outage
   const isPod = workloadIn(run, outage)?.kind === 'pod'
-  const settings = (isPod ? findPodSettings : findAppSettings)(document, app, faultMs, actionsRefusedByLock(document, run.momentAt(faultMs)))
+  const settings = (isPod ? findPodSettings : findAppSettings)(
+    document,
+    app,
+    faultMs,
+    actionsRefusedByLock(document, run.momentAt(faultMs)),
+  )
   if (!settings) return null
   const path = settings.pathOf('constraints')
   const value = String(perHost)

@@ -96,7 +96,10 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   const rounds = new Map(rows.map(({ plan }) => [`${id}/${plan.id}`, plan.events[0].round]))
   const isPlainDecision = (stop: PlaybackStop) => isDecision(stop) && followsPlainRule(scan, rounds.get(stop.rowId))
   const stops = [
-    ...rows.map(({ chapter, plan, completeOrdinal }) => ({ ...stopAt(completeOrdinal, plan.id), topic: topicOf(chapter, plan) })),
+    ...rows.map(({ chapter, plan, completeOrdinal }) => ({
+      ...stopAt(completeOrdinal, plan.id),
+      topic: topicOf(chapter, plan),
+    })),
     stopAt(resultOrdinal ?? Infinity, 'split'),
   ]
     .filter(({ ordinal }) => ordinal >= visibleFromOrdinal && ordinal < end)

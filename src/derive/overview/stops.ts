@@ -115,6 +115,11 @@ function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly Row[]): rea
   return rows
     .filter((row) => isComplete(row) && row.completeOrdinal >= chapter.visibleFromOrdinal && !row.isSkippedByNext)
     .filter((row) => !isWaitAmongOffers(scan, chapter, row))
-    .map(({ completeOrdinal: ordinal, id, topic }) => ({ ordinal, chapterId: chapter.id, rowId: `${chapter.id}/${id}`, topic }))
+    .map(({ completeOrdinal: ordinal, id, topic }) => ({
+      ordinal,
+      chapterId: chapter.id,
+      rowId: `${chapter.id}/${id}`,
+      topic,
+    }))
     .sort((a, b) => a.ordinal - b.ordinal)
 }

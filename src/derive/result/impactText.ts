@@ -10,10 +10,8 @@ import type { Impact } from './impacts.ts'
 /** From this length on, a headline gives whole seconds. */
 const WHOLE_SECONDS_MS = 10_000
 
-export const roundedMs = (ms: number): number => (ms < WHOLE_SECONDS_MS ? ms : Math.round(ms / 1000) * 1000)
-
 function roundedTime(phrases: Phrases, ms: number): string {
-  return phrases.duration(roundedMs(ms))
+  return phrases.duration(ms < WHOLE_SECONDS_MS ? ms : Math.round(ms / 1000) * 1000)
 }
 
 /** The periods that the headline measures: the outages, or else the shortfalls. */

@@ -17,12 +17,12 @@ const LOSE_ACCEPT = lose('driver:marathon', 'master', 'ACCEPT')
 const LOSE_OFFERS = lose('master', 'driver:marathon', 'ResourceOffersMessage')
 
 /** The ends that are reported when the runs with these actions are compared from 12 s on. */
-async function endsOf(left: readonly object[], right: readonly object[]) {
+async function endsOf(left: readonly object[], right: readonly object[], end = {}) {
   const { app, work, at } = await watching()
-  app.intents.openDocument({ ...PLAYGROUND, actions: left }, { name: 'left', base: null })
+  app.intents.openDocument({ ...PLAYGROUND, ...end, actions: left }, { name: 'left', base: null })
   work()
   app.playback.seekTime(12_000)
-  const ids = { left: 'b0', right: addBranch(app.opener.writer, { ...PLAYGROUND, actions: right }, 'right') }
+  const ids = { left: 'b0', right: addBranch(app.opener.writer, { ...PLAYGROUND, ...end, actions: right }, 'right') }
   startComparison(app, ids.right)
   const ends = []
   onTestFinished(simulateComparedBranch(app, ids.right))
@@ -36,7 +36,7 @@ it.each([
   ['left', [LOSE_ACCEPT], [LOSE_OFFERS]],
   ['right', [LOSE_OFFERS], [LOSE_ACCEPT]],
 ])('runs until the app recovers on the %s, five minutes after a lost ACCEPT', async (_, left, right) => {
-  const { endS } = await endsOf([...left, submit()], [...right, submit()])
+  const { endS } = await endsOf([...left, submit()], [...right, submit()], { untilMs: 400_000 })
   expect(endS).toBeGreaterThan(310)
   expect(endS).toBeLessThan(345)
 })

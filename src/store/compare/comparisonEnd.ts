@@ -50,7 +50,8 @@ function resultSearch(words: Words, { scenario }: Branch, changesUntilMs: number
     searchedRevision = revision
     const run = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
     const { atMs, isFinal } = resultTimeOf(pageOverviewOf(trace, scenario, words), run, changeMs)
-    const isLongEnough = run.at > changeMs + MAX_SEARCH_MS || trace.count > trace.ordinalAt(changeMs) + MAX_SEARCH_RECORDS
+    const isLongEnough =
+      run.at > changeMs + MAX_SEARCH_MS || trace.count > trace.ordinalAt(changeMs) + MAX_SEARCH_RECORDS
     // Until the worker has answered, the trace may be that of the parent.
     const isKnown = run.at >= atMs
     result = {
@@ -85,8 +86,10 @@ export function watchComparisonEnd(app: App, words: Words, ids: Both<string>, on
     if (branches.left.trace.count === 0 || branches.right.trace.count === 0) return
     const results = forBothSides((side) => searches[side](branches[side]))
     const resultsMs = Math.max(results.left.atMs, results.right.atMs) + AFTER_RESULT_MS
-    const nextStepMs = (branch: Branch): number => (Math.floor(simulatedEndMs(branch) / SEARCH_STEP_MS) + 1) * SEARCH_STEP_MS
-    if (!isLarge) simulation.need(forBothSides((side) => (results[side].isFinal ? resultsMs : nextStepMs(branches[side]))))
+    const nextStepMs = (branch: Branch): number =>
+      (Math.floor(simulatedEndMs(branch) / SEARCH_STEP_MS) + 1) * SEARCH_STEP_MS
+    if (!isLarge)
+      simulation.need(forBothSides((side) => (results[side].isFinal ? resultsMs : nextStepMs(branches[side]))))
     const wantedMs = Math.max(lastEditMs + MIN_SPAN_MS, resultsMs, session.cursor.at)
     const { endMs, isGrowing } = comparableRange(branches, wantedMs)
     if (reportedMs !== null && endMs <= reportedMs) return

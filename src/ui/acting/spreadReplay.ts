@@ -32,7 +32,9 @@ export function replaySpreadOut(app: App, words: Words, outage: HostOutage, tria
   const { faultMs } = outage
   const earlierReplay = findBranchByDocument(session, document)
   if (earlierReplay === null) {
-    openBranch(app, document, branchNameFromFeatureText(words, 'caption', 'spread.branch', { ...outage }), { actionAtMs: faultMs })
+    openBranch(app, document, branchNameFromFeatureText(words, 'caption', 'spread.branch', { ...outage }), {
+      actionAtMs: faultMs,
+    })
     return
   }
   app.intents.switchBranch(earlierReplay)

@@ -1,6 +1,5 @@
 /** In a replay with an app spread out: what the same fault cost before, beside what it costs now. */
 import { lastChangeMs } from '#derive/compare/resultTime.ts'
-import { roundedMs } from '#derive/result/impactText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { FaultCost } from '#model/spread.ts'
@@ -17,7 +16,7 @@ function Cost({ label, cost: { downMs, recoveredAtMs } }: Readonly<{ label: stri
   return (
     <div data-trouble={downMs > 0 || undefined}>
       <dt>{label}</dt>
-      <dd>{t(key, { time: duration(roundedMs(downMs)) })}</dd>
+      <dd>{t(key, { time: duration(downMs) })}</dd>
     </div>
   )
 }
@@ -31,7 +30,8 @@ export function SpreadResult({ now }: { readonly now: TraceMoment }): ReactNode 
   const asked = useWorkerAnswer(outage && parent && isAfterFault ? spreadQuestion(parent, outage) : null)
   const trial = asked.state === 'answered' ? asked.answer : null
   // After an edit of either branch, the trial is about other runs.
-  if (!trial || !parent || identicalUntilMs(spreadDocument(parent.document, trial), branch.document) < now.at) return null
+  if (!trial || !parent || identicalUntilMs(spreadDocument(parent.document, trial), branch.document) < now.at)
+    return null
   return (
     <dl className={styles.costs} data-spread>
       <Cost label={t('spread.before')} cost={trial.before} />

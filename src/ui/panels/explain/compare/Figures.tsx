@@ -26,7 +26,9 @@ function Track({ workload, run, period: [fromMs, toMs], height }: TrackProps): R
   const color = useOwnerColor()(workloadOwner(workload))
   const spans = serviceSpansOf(workload, run)
   const outline = (level: 'instances' | 'expected'): string =>
-    spans.map((span) => `M${span.fromMs - fromMs},${height}v${-span.step[level]}H${span.toMs - fromMs}V${height}z`).join('')
+    spans
+      .map((span) => `M${span.fromMs - fromMs},${height}v${-span.step[level]}H${span.toMs - fromMs}V${height}z`)
+      .join('')
   return (
     <svg viewBox={`0 0 ${Math.max(1, toMs - fromMs)} ${height}`} preserveAspectRatio="none" aria-hidden>
       <path d={outline('expected')} className={styles.missing} />
