@@ -43,7 +43,7 @@ const isLaunchDetail = ({ kind, update }: ChapterEvent): boolean =>
   kind === 'launch' || kind === 'start' || (update !== undefined && isStartingOrRunning(update.state))
 
 export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
-  const { id, teams, firstOrdinal, visibleFromOrdinal, end } = phase
+  const { teams, firstOrdinal, end } = phase
   const roundMs = scan.scenario.master.allocationIntervalMs
   const longestMs =
     max(
@@ -87,6 +87,11 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   unused.sort((a, b) => a.sentOrdinal - b.sentOrdinal)
 
   const resultOrdinal = rows.length === 0 && phase.previous ? null : findResult(scan, phase, rows, steadyFromMs)
+  return { rows, unused, stops: planStops(scan, phase, rows, resultOrdinal), steadyFromMs, resultOrdinal }
+}
+
+function planStops(scan: Scan, phase: Bounds, rows: readonly PlannedRow[], resultOrdinal: number | null) {
+  const { id, visibleFromOrdinal, end } = phase
   const stopAt = (ordinal: number, row: string): PlaybackStop => ({ ordinal, chapterId: id, rowId: `${id}/${row}` })
   // A new weight or quota makes the decisions new again.
   const topicOf = (chapter: ChapterLog, plan: RowPlan): string => {
@@ -105,7 +110,7 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
     .filter(({ ordinal }) => ordinal >= visibleFromOrdinal && ordinal < end)
     .sort((a, b) => a.ordinal - b.ordinal)
     .filter(({ ordinal }, n, all) => ordinal !== all[n + 1]?.ordinal)
-  return { rows, unused, stops: withShortcuts(stops, resultOrdinal, isPlainDecision), steadyFromMs, resultOrdinal }
+  return withShortcuts(stops, resultOrdinal, isPlainDecision)
 }
 
 /** Short tasks have their result after a period, and long ones once a round launches no more. */
