@@ -12,7 +12,6 @@ import type { DiagramStops } from '#derive/diagram/types.ts'
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import { isDecision } from '#derive/overview/rowTopic.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { sum } from 'd3'
 
 export interface Beat {
   readonly stop: PlaybackStop
@@ -107,7 +106,7 @@ const durationOf = ({ flightMs, restMs }: Beat): number => flightMs + restMs
 function fitInto(budgetMs: number, all: readonly Beat[]): Beat[] {
   const stride = Math.ceil(all.length / MAX_BEATS)
   const beats = all.filter((beat, n) => !beat.isRepetition || (all.length - 1 - n) % stride === 0)
-  const factor = Math.min(1, budgetMs / sum(beats, durationOf))
+  const factor = Math.min(1, budgetMs / beats.reduce((sum, beat) => sum + durationOf(beat), 0))
   return beats.map((beat) => ({ ...beat, flightMs: beat.flightMs * factor, restMs: beat.restMs * factor }))
 }
 
