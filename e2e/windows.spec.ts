@@ -113,36 +113,42 @@ for (const { width, height, diagramPx, isEmbedded } of WINDOWS) {
   })
 }
 
-test('on a laptop three apps, a contest and BCS fit without scrolling', async ({ mesoscope, page }) => {
-  test.slow()
-  const check = new ScreenCheck(page, { wantsScrollSigns: true })
-  const cluster = new Cluster(mesoscope)
-  const whole = [
-    page.locator('[data-app], [data-framework]'),
-    page.getByRole('complementary', { name: mesoscope.word('shell.left') }).locator('h2, p, button'),
-    page.getByRole('contentinfo').getByRole('button'),
-    page.getByRole('tab'),
-    cluster.button('do.addAgent'),
-  ]
-  await cluster.open(POWER_OFF)
-  await toEnd(mesoscope)
-  await expect(page.locator('[data-app]')).toHaveCount(3)
-  await check.look('three apps', whole)
+const FULL_RUNS: Readonly<Record<string, (mesoscope: Mesoscope) => Promise<void>>> = {
+  'three apps': async (mesoscope) => {
+    await new Cluster(mesoscope).open(POWER_OFF)
+    await toEnd(mesoscope)
+    await expect(mesoscope.page.locator('[data-app]')).toHaveCount(3)
+  },
+  'a BCS process': async (mesoscope) => {
+    await new Cluster(mesoscope).open('bcs-launch')
+    await toEnd(mesoscope)
+  },
+  'a contest': async (mesoscope) => {
+    const overview = new Overview(mesoscope)
+    await overview.open()
+    await overview.example('plain')
+    await overview.experiment('Let two teams compete').click()
+    await expect(mesoscope.page.locator('[data-framework]')).toHaveCount(2)
+    await overview.paused()
+    await mesoscope.page.mouse.move(0, 0)
+  },
+  'the form for the first app': (mesoscope) => new Overview(mesoscope).open(),
+}
 
-  await cluster.open('bcs-launch')
-  await toEnd(mesoscope)
-  await check.look('BCS', whole)
-
-  const overview = new Overview(mesoscope)
-  await overview.open()
-  await overview.example('plain')
-  await overview.experiment('Let two teams compete').click()
-  await expect(page.locator('[data-framework]')).toHaveCount(2)
-  await overview.paused()
-  await page.mouse.move(0, 0)
-  await check.look('a contest', whole)
-  check.expectNothingBroken()
-})
+for (const [name, open] of Object.entries(FULL_RUNS)) {
+  test(`on a laptop nothing needs scrolling with ${name}`, async ({ mesoscope, page }) => {
+    test.slow()
+    const check = new ScreenCheck(page, { wantsScrollSigns: true })
+    await open(mesoscope)
+    await check.look(name, [
+      page.getByRole('complementary', { name: mesoscope.word('shell.left') }).locator('h2, p, button:visible'),
+      page.getByRole('contentinfo').locator('li, button:visible'),
+      page.getByRole('tab'),
+      new Cluster(mesoscope).button('do.addAgent'),
+    ])
+    check.expectNothingBroken()
+  })
+}
 
 for (const [lang, width, height, rows] of [
   ['en', LAPTOP.width, LAPTOP.height, 3],

@@ -45,7 +45,8 @@ function actionText(run: SeenRun, actionIndex: number): ItemText {
     return { labels: [noEffect], detail: noEffect }
   }
   const appId = action.do === 'submitApp' ? action.app['id'] : undefined
-  const short = typeof appId === 'string' ? canonicalPath(appId) : run.words.t('mark.short.submit')
+  // Of an id with groups, the last part tells most.
+  const short = typeof appId === 'string' ? `/${appId.split('/').at(-1)}` : run.words.t('mark.short.submit')
   const labels = TRAITS[action.do].kind === 'launch' ? [what, short] : [what]
   return versionText(run, actionIndex) ?? { labels, detail: what }
 }

@@ -108,14 +108,20 @@ export interface HeadFacts {
   readonly hasWhy: boolean
 }
 
-/** The state stands beside the name, or below a long one. Trouble may take two lines beside a short name. */
+/**
+ * The state stands beside the name, for which a long id is cut to its last part. Only if that is still too long does
+ * the state go below it. Trouble may take two lines beside a short name.
+ */
 function useTextRoom({ headWidth }: HeadItem, { name, status, state, hasWhy }: HeadFacts) {
   const { t } = useWords()
-  const namePx = headWidth - CHROME_PX.head - (hasWhy ? textWidth(t('apps.why')) + CHROME_PX.why : 0)
-  const besidePx = namePx - NAME_SCALE * textWidth(name) - CHROME_PX.gap
-  const isBelow = textWidth(state.short) > besidePx
-  const wrappedPx = status === 'unhealthy' ? 2 * WRAPPED_FILL * besidePx : besidePx
-  return { namePx, isBelow, statePx: isBelow ? namePx : wrappedPx }
+  const textPx = headWidth - CHROME_PX.head - (hasWhy ? textWidth(t('apps.why')) + CHROME_PX.why : 0)
+  const shortName = name.includes('/', 1) ? `…${name.slice(name.lastIndexOf('/'))}` : name
+  const besidePx = [name, shortName]
+    .map((text) => textPx - CHROME_PX.gap - Math.ceil(NAME_SCALE * textWidth(text)))
+    .find((px) => px >= textWidth(state.short))
+  if (besidePx === undefined) return { shortName, namePx: textPx, isBelow: true, statePx: textPx }
+  const statePx = status === 'unhealthy' ? 2 * WRAPPED_FILL * besidePx : besidePx
+  return { shortName, namePx: textPx - CHROME_PX.gap - besidePx, isBelow: false, statePx }
 }
 
 /** Whether a head says why its owner waits: not if the learner is to find that out, or the caption says it. */
@@ -135,9 +141,7 @@ export function OwnerHead({ item, owner, facts, children, ...head }: OwnerHeadPr
   const { name, status, state, hasWhy } = facts
   const { highlight } = useApp()
   const isSelected = isHighlighted(useHighlight().owner, owner)
-  const { namePx, isBelow, statePx } = useTextRoom(item, facts)
-  // Long ids mostly differ in their last part.
-  const lastPart = name.includes('/', 1) ? `…${name.slice(name.lastIndexOf('/'))}` : name
+  const { shortName, namePx, isBelow, statePx } = useTextRoom(item, facts)
   return (
     <li
       {...head}
@@ -155,7 +159,7 @@ export function OwnerHead({ item, owner, facts, children, ...head }: OwnerHeadPr
           aria-pressed={isSelected}
           onClick={() => highlight.toggleOwner(owner)}
         >
-          <ShortenedText text={name} short={lastPart} width={namePx} isStrong />
+          <ShortenedText text={name} short={shortName} width={namePx} isStrong />
         </button>
         <p>
           <ShortenedText text={state.full} short={state.short} width={statePx} />
