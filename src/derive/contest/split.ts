@@ -69,13 +69,14 @@ function limitText(scan: Scan, phrases: Phrases, phase: Phase, { tasks }: Split,
   for (const [k, team] of phase.teams.entries()) {
     const spec = team.workload.jobParts[0]?.spec
     if (!spec || !isInChangedRole(scan, phase, team)) continue
+    const limitOf = (name: string): number => (limits[name] ?? Infinity) / 1000
     const isReached = (name: 'cpus' | 'mem'): boolean =>
-      ((tasks[k] ?? 0) + 1) * (spec[name] ?? 0) > (limits[name] ?? Infinity)
+      ((tasks[k] ?? 0) + 1) * (spec[name] ?? 0) > limitOf(name)
     const resource = (['cpus', 'mem'] as const).find(isReached)
     if (resource)
       return phrases.t('split.limit', {
         name: phrases.nameOf(team.workload),
-        limit: phrases.amount(resource, limits[resource] ?? 0),
+        limit: phrases.amount(resource, limitOf(resource)),
       })
   }
   return null

@@ -10,6 +10,8 @@ import type { ChapterLog } from '../overview/scan/types.ts'
 
 /** Frameworks that start earlier are a part of the cluster's start. */
 const MIN_LATE_START_MS = 5000
+/** Actions that follow each other so closely are one change. */
+const SAME_CHANGE_MS = 10
 
 export interface Change extends RecordStamp {
   /** The chapters of the actions at that time. Empty for the start of the run or of frameworks. */
@@ -26,13 +28,14 @@ export function lastChangeAt(scan: Scan, ordinal: number): Change {
   const late = scenario.frameworks.filter(
     ({ startAtMs }) => startAtMs > Math.max(actionMs, MIN_LATE_START_MS) && startAtMs <= scan.timeOf(ordinal),
   )
-  const atMs = late.reduce((last, { startAtMs }) => Math.max(last, startAtMs), actionMs)
-  const actions = chapters.filter((chapter) => isAction(chapter) && scan.timeOf(chapter.firstOrdinal) === atMs)
+  const lastMs = late.reduce((last, { startAtMs }) => Math.max(last, startAtMs), actionMs)
+  const actions = chapters.filter((chapter) => isAction(chapter) && scan.timeOf(chapter.firstOrdinal) >= lastMs - SAME_CHANGE_MS)
+  const firstOrdinal = actions[0]?.firstOrdinal ?? trace.ordinalAt(lastMs - 1) + 1
   return {
-    ordinal: actions[0]?.firstOrdinal ?? trace.ordinalAt(atMs - 1) + 1,
-    atMs,
+    ordinal: firstOrdinal,
+    atMs: actions[0] ? scan.timeOf(firstOrdinal) : lastMs,
     actions,
-    frameworks: late.filter(({ startAtMs }) => startAtMs === atMs).map(({ id }) => id),
+    frameworks: late.filter(({ startAtMs }) => startAtMs === lastMs).map(({ id }) => id),
   }
 }
 

@@ -9,6 +9,7 @@ import type { Impact } from './impacts.ts'
 
 /** From this length on, a headline gives whole seconds. */
 const WHOLE_SECONDS_MS = 10_000
+const JUST_NOW_MS = 100
 
 function roundedTime(phrases: Phrases, ms: number): string {
   return phrases.duration(ms < WHOLE_SECONDS_MS ? ms : Math.round(ms / 1000) * 1000)
@@ -75,13 +76,10 @@ export function impactDetail(phrases: Phrases, impact: Impact, now: TraceMoment)
   }
   const gaps = gapsOf(impact, now)
   const last = greatest(gaps, ({ fromMs }) => fromMs)
-  const time = roundedTime(phrases, (last?.toMs ?? 0) - (last?.fromMs ?? 0))
-  let text = phrases.t('impact.onlyServe', figures.now)
-  if (severity === 'isDown')
-    text =
-      gaps.length > 1
-        ? phrases.t('impact.downAgain', { count: gaps.length, time: figures.down })
-        : phrases.t('impact.downSince', { time })
+  const lastMs = (last?.toMs ?? 0) - (last?.fromMs ?? 0)
+  let text = phrases.t(lastMs < JUST_NOW_MS ? 'impact.downJustNow' : 'impact.downSince', { time: roundedTime(phrases, lastMs) })
+  if (gaps.length > 1) text = phrases.t('impact.downAgain', { count: gaps.length, time: figures.down })
+  if (severity !== 'isDown') text = phrases.t('impact.onlyServe', figures.now)
   const believed = stepAt(workload.counts, now.ordinal)?.serving ?? 0
   return believed > figures.now.count ? text + gap + phrases.t('impact.believed', { count: believed }) : text
 }

@@ -64,7 +64,8 @@ export function otherApps(
   const serving = apps.filter((workload) => serviceAt(workload, now.ordinal) > 0)
   if (!actions.some(isFault) || serving.length === 0) return { others: lines, rest: '' }
   if (impacts.length === 0) {
-    const isAllWell = lines.length === 0 && (main === null || troubleLine(phrases, now, main) === null)
+    const { wanted = 0, running = 0 } = (main && stepAt(main.counts, now.ordinal)) ?? {}
+    const isAllWell = lines.length === 0 && running >= wanted && (!main || serviceAt(main, now.ordinal) <= wanted)
     return { others: lines, rest: phrases.t(isAllWell ? 'other.noneAffected' : 'other.noneInterrupted') }
   }
   const well = serving.filter(({ id }) => id !== main?.id && !lines.some(({ name }) => name === id))
@@ -73,15 +74,18 @@ export function otherApps(
   return { others: [...lines, ...well.map((workload) => lineOf(workload, phrases.t('other.well'), false))], rest: '' }
 }
 
-/** An outage of the master or of a scheduler that began before the change and still lasts. It keeps any repair from working. */
+/** A crash of the master or of the apps' scheduler before the change that still lasts, and keeps any repair from working. */
 export function standingOutageTexts(phrases: Phrases, now: TraceMoment, change: Change): readonly string[] {
   if (phrases.words.hidesCauses) return []
-  return historyOf(now).components.flatMap(({ id, kind, steps }) => {
+  const history = historyOf(now)
+  const isStillDown = (id: string): boolean => {
+    const steps = history.component(id)?.steps ?? []
     const hasCrashed = (ordinal: number): boolean => stepAt(steps, ordinal)?.down === 'crash'
-    if (kind === 'agent' || !hasCrashed(change.ordinal - 1) || !hasCrashed(now.ordinal)) return []
-    if (change.actions.some(({ subject }) => subject === id)) return []
-    return kind === 'master'
-      ? phrases.t('still.master')
-      : phrases.t('still.scheduler', { scheduler: phrases.framework(id) })
-  })
+    return hasCrashed(change.ordinal - 1) && hasCrashed(now.ordinal) && !change.actions.some(({ subject }) => subject === id)
+  }
+  const schedulers = now.scenario.frameworks.filter(({ id, kind }) => (kind === 'marathon' || kind === 'bcs') && isStillDown(id))
+  return [
+    ...(isStillDown('master') ? [phrases.t('still.master')] : []),
+    ...schedulers.map(({ id }) => phrases.t('still.scheduler', { scheduler: phrases.framework(id) })),
+  ]
 }

@@ -8,7 +8,7 @@
  *     the result            |--notice--|---room----|--pulling--|-starting-|
  */
 import type { Why } from '#model/explanation.ts'
-import { rollup, sum } from 'd3'
+import { greatest, rollup, sum } from 'd3'
 import { launchOfTask, type Phase as LaunchPhase } from '../cluster/launch.ts'
 import { isObstacle } from '../history/causeClasses.ts'
 import { stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
@@ -28,7 +28,8 @@ const WAITING_KINDS = [
   'stopping',
   'blocked',
 ] as const
-const STARTING_KINDS = ['starting', 'pulling', 'fetching', 'health', 'readiness', 'grace', 'polling'] as const
+/** In the order in which a launch goes through them. */
+const STARTING_KINDS = ['pulling', 'fetching', 'starting', 'grace', 'polling', 'health', 'readiness'] as const
 export type PhaseKind = 'notice' | 'unhealthy' | (typeof WAITING_KINDS)[number] | (typeof STARTING_KINDS)[number]
 
 export interface Phase {
@@ -47,6 +48,8 @@ interface Part extends Period {
 
 /** A phase with a smaller part of the whole time is counted with the largest one of its group. */
 const MIN_SHARE = 0.03
+/** If there are more phases, the small ones are left out. */
+const USUAL_PHASES = 3
 
 const KIND_BY_CAUSE: Readonly<Partial<Record<Why, PhaseKind>>> = {
   Backoff: 'backoff',
@@ -113,18 +116,27 @@ function piecesOf({ fromMs, toMs }: Period, allParts: readonly Part[]): readonly
   }))
 }
 
-/** Adds up the pieces of each kind, in the order in which the kinds first occur. */
+/** The loss comes first, then the waits in the order in which they first occur, and then the start. */
+function rankOf({ kind }: Phase): number {
+  if (kind === 'notice' || kind === 'unhealthy') return -3
+  return kind === 'stopping' ? -2 : STARTING_KINDS.findIndex((one) => one === kind)
+}
+
+function totalsBy(pieces: readonly Phase[], kindOf: (piece: Phase) => PhaseKind): readonly Phase[] {
+  const totals = rollup(pieces, (group) => sum(group, ({ ms }) => ms), kindOf)
+  return [...totals].flatMap(([kind, ms]) => (ms > 0 ? [{ kind, ms }] : []))
+}
+
+/** Adds up the pieces of each kind. */
 function joined(pieces: readonly Phase[]): readonly Phase[] {
-  const totalsBy = (kindOf: (piece: Phase) => PhaseKind): readonly Phase[] =>
-    [...rollup(pieces, (group) => sum(group, ({ ms }) => ms), kindOf)].map(([kind, ms]) => ({ kind, ms }))
-  const exact = totalsBy(({ kind }) => kind).toSorted((a, b) => b.ms - a.ms)
+  const exact = totalsBy(pieces, ({ kind }) => kind)
   const minMs = MIN_SHARE * sum(exact, ({ ms }) => ms)
-  const isSmall = (kind: PhaseKind): boolean => (exact.find((phase) => phase.kind === kind)?.ms ?? 0) < minMs
-  const largest = (isInGroup: (kind: PhaseKind) => boolean) => exact.find(({ kind }) => isInGroup(kind))?.kind
-  return totalsBy(({ kind }) => {
-    if (!isSmall(kind)) return kind
-    return (isWaiting(kind) && largest(isWaiting)) || (isStarting(kind) && largest(isStarting)) || kind
-  }).filter(({ ms }) => ms > 0)
+  const largestOfGroup = ({ kind }: Phase): PhaseKind => {
+    const isInGroup = [isWaiting, isStarting].find((isIn) => isIn(kind))
+    return greatest(exact.filter((other) => isInGroup?.(other.kind)), ({ ms }) => ms)?.kind ?? kind
+  }
+  const phases = totalsBy(exact, (phase) => (phase.ms < minMs ? largestOfGroup(phase) : phase.kind))
+  return phases.filter(({ ms }) => phases.length <= USUAL_PHASES || ms >= minMs).sort((a, b) => rankOf(a) - rankOf(b))
 }
 
 /** The task that has ended a gap in the service, or else the newest that is being launched to end it. */

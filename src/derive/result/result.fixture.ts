@@ -1,6 +1,7 @@
 /** A user who acts at each result, as the page times it. */
 import { withAction } from '#model/scenario/edit.ts'
-import { simulate } from '#sim/simulate.ts'
+import { TraceStore } from '#model/trace/store.ts'
+import { startRun } from '#sim/simulate.ts'
 import { pageOverviewOf } from '../contest/pageOverview.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { momentAt } from '../moment/moment.ts'
@@ -11,6 +12,8 @@ import { DEFAULT_VIEW } from '../view.ts'
 import { resultLines } from './resultText.ts'
 
 const SETTLE_MS = 5000
+const STEP_MS = 30_000
+const MAX_WAIT_MS = 3_600_000
 
 export function resultOf(now, words = WORDS) {
   const { result } = momentAt(now, { ...DEFAULT_VIEW, figure: 'overview' }, words)
@@ -20,13 +23,15 @@ export function resultOf(now, words = WORDS) {
 /** The result at which playback pauses after a change at `atMs`. */
 export function pauseAfter(document, atMs: number) {
   const scenario = scenarioOf(document)
-  for (let aheadMs = 60_000; ; aheadMs *= 4) {
-    const { trace } = simulate(scenario, { untilMs: atMs + aheadMs })
+  const [run, trace] = [startRun(scenario), new TraceStore()]
+  for (let untilMs = atMs + STEP_MS; untilMs < atMs + MAX_WAIT_MS; untilMs += STEP_MS) {
+    run.advance({ untilMs })
+    trace.append(run.takeChunk())
     const overview = pageOverviewOf(trace, scenario, WORDS)
-    const ordinal = findOutcomeRecord(overview, { trace, scenario, at: atMs + aheadMs }, { atMs })
+    const ordinal = findOutcomeRecord(overview, { trace, scenario, at: run.halted ? Infinity : untilMs }, { atMs })
     if (ordinal !== null) return { document, ...resultOf({ trace, scenario, ordinal, at: trace.at[ordinal] }) }
-    if (aheadMs > 3_600_000) throw new Error('no result within an hour')
   }
+  throw new Error('no result within an hour')
 }
 
 export const nextActionMs = ({ at }): number => Math.ceil(at / SETTLE_MS + 1) * SETTLE_MS

@@ -1,6 +1,6 @@
 /**
  * Builds the timeline's row for one workload (an app or job), or for the sum of several. Its bars show how many of the
- * wanted instances serve, and its marks show failed tasks. `SeenRun` is the run as far as the user has played it.
+ * wanted instances really serve, and its marks show failed tasks. `SeenRun` is the run as far as the user has played it.
  *
  * The run's history has the instance counts and the causes of waiting as two separate lists. We cut the time wherever
  * either changes, and draw one bar for each of the resulting segments:
@@ -14,22 +14,15 @@ import type { Why } from '#model/explanation.ts'
 import { isTransient } from '../history/causeClasses.ts'
 import { LASTING_MS, QUEUE_FACTOR } from '../history/thresholds.ts'
 import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
-import type { InstanceCounts, Span, RecordStamp, Wait, Workload } from '../history/types.ts'
+import type { Span, Wait, Workload } from '../history/types.ts'
 import { stretchesOf } from '../history/waits.ts'
+import { type ServingStep, servingStepsOf, summedSteps } from './servingSteps.ts'
 import { barTextOf } from './servingText.ts'
 import { endMark, taskEndAsOf } from './taskBars.ts'
 import type { Bar, BarVariant, Mark, RowContent, SeenRun } from './types.ts'
 
-/**
- * The numbers of instances from one trace record on (its index is `ordinal`, and its time `atMs`):
- * - `serving` counts those of any version that run and have passed their checks.
- * - `running` is the part of these that has the newest version, and `old` counts live instances of earlier versions.
- * - `unconfirmed` instances are believed to serve, but are in fact cut off or dead.
- */
-type CountsStep = RecordStamp & Pick<InstanceCounts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
-
 /** A period with the same numbers and the same `wait`: the reason why instances are missing, if known. */
-export interface Segment extends CountsStep {
+export interface Segment extends ServingStep {
   readonly toMs: number
   readonly wait: Wait | null
 }
@@ -43,7 +36,7 @@ const endMsOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (
 const NO_WAIT = { wait: null, untilMs: Infinity }
 
 export function workloadContent(run: SeenRun, workload: Workload): RowContent {
-  const segments = splitIntoSegments(run, workload.counts, stretchesOf(run, workload))
+  const segments = splitIntoSegments(run, servingStepsOf(workload, run), stretchesOf(run, workload))
   const failures = tasksUntil(workload, run.ordinal)
     .flatMap((task) => endMark(run, task))
     .filter(({ variant }) => variant === 'failed')
@@ -53,7 +46,7 @@ export function workloadContent(run: SeenRun, workload: Workload): RowContent {
 }
 
 /** Splits the counts into periods wherever the cause of a shortage changes, and merges equal neighbours. */
-function splitIntoSegments(run: SeenRun, countSteps: readonly CountsStep[], waits: readonly Span<Wait>[]): Segment[] {
+function splitIntoSegments(run: SeenRun, countSteps: readonly ServingStep[], waits: readonly Span<Wait>[]): Segment[] {
   const segments: Segment[] = []
   for (const span of stepsToSpans(countSteps, run)) {
     const counts = span.step
@@ -80,7 +73,7 @@ function waitAt(waits: readonly Span<Wait>[], atMs: number): { wait: Wait | null
 }
 
 function canMerge(a: Segment, b: Segment): boolean {
-  return (['wanted', 'running', 'serving', 'unconfirmed', 'wait'] as const).every((key) => a[key] === b[key])
+  return (['wanted', 'serving', 'believed', 'unconfirmed', 'outgoing', 'upgraded', 'wait'] as const).every((key) => a[key] === b[key])
 }
 
 /**
@@ -111,15 +104,14 @@ function barsOf(
   const countFailuresBefore = (ms: number) =>
     partitionPoint(0, failures.length, (k) => (failures[k] as Mark).fromMs < ms)
   const bars: Bar[] = []
-  let peakServing = 0 // The most instances that have served so far; a scale-down lowers it.
   let shortageStartMs = 0
   const mostServing = segments.reduce((most, { serving }) => Math.max(most, serving), 0)
   for (const segment of segments) {
-    const { toMs, serving, wanted, unconfirmed, wait } = segment
-    peakServing = Math.min(wanted, Math.max(peakServing, serving))
+    const { toMs, serving, wanted, expected, believed, unconfirmed, wait } = segment
     if (serving >= wanted) {
       shortageStartMs = toMs // The next shortage begins here at the earliest.
-      if (serving > 0) bars.push(barOf(run, segment, unconfirmed > 0 ? 'unconfirmed' : 'serving', workload))
+      const isInDoubt = unconfirmed > 0 || believed !== serving
+      if (serving > 0) bars.push(barOf(run, segment, isInDoubt ? 'unconfirmed' : 'serving', workload))
       continue
     }
     const isQueue = workload?.kind === 'job' && wanted > QUEUE_FACTOR * mostServing
@@ -128,10 +120,8 @@ function barsOf(
       shortageStartMs = toMs
       continue
     }
-    // Fewer instances than before mean a loss, except for a job, whose tasks are meant to end.
-    const hasLostInstances = serving < peakServing && workload?.kind !== 'job'
     const failuresInShortage = countFailuresBefore(toMs) - countFailuresBefore(shortageStartMs)
-    const isTrouble = hasLostInstances || failuresInShortage > 0 || (wait !== null && isStuck(wait))
+    const isTrouble = serving < expected || failuresInShortage > 0 || (wait !== null && isStuck(wait))
     const bar = barOf(run, segment, isTrouble ? 'missing' : 'starting', workload)
     const last = bars.at(-1)
     // Until its first instance serves, the label of a starting app names no cause, so one bar covers all of them.
@@ -158,24 +148,8 @@ function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Wo
   return { variant, fromMs: atMs, toMs, ordinal, text, level }
 }
 
-/** The row that sums up several workloads. Each change of one's counts adds its difference to the totals. */
+/** The row that sums up several workloads. */
 export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowContent {
-  const contributions = new Map(workloads.map((workload) => [workload, { wanted: 0, serving: 0, unconfirmed: 0 }]))
-  const countSteps: CountsStep[] = []
-  const total = { wanted: 0, serving: 0, unconfirmed: 0 }
-  for (const event of run.history.events) {
-    if (event.step.ordinal > run.ordinal) break
-    if (event.kind !== 'counts') continue
-    const { step, workload } = event
-    const before = contributions.get(workload)
-    if (!before) continue
-    // One workload's surplus must not hide another's shortage, so `serving` is capped.
-    const after = { wanted: step.wanted, serving: Math.min(step.serving, step.wanted), unconfirmed: step.unconfirmed }
-    contributions.set(workload, after)
-    for (const key of ['wanted', 'serving', 'unconfirmed'] as const) total[key] += after[key] - before[key]
-    // Of several changes in one millisecond, only the last can be seen.
-    if (countSteps.at(-1)?.atMs === step.atMs) countSteps.pop()
-    countSteps.push({ ordinal: step.ordinal, atMs: step.atMs, ...total, running: total.serving, old: 0 })
-  }
-  return { bars: barsOf(run, splitIntoSegments(run, countSteps, []), /* workload */ null, /* failures */ []) }
+  const segments = splitIntoSegments(run, summedSteps(workloads, run), [])
+  return { bars: barsOf(run, segments, /* workload */ null, /* failures */ []) }
 }

@@ -1,12 +1,8 @@
 /**
  * Labels a timeline bar that counts the instances of a workload (an app or job), as in "2 of 4 for 30 s: no agent has 3
  * CPUs free". A bar gets several labels, longest first, and shows the first that fits its width. Its `segment` is a
- * period in which these counts stay the same:
- *
- * - `serving`: instances of any version that run and have passed their checks
- * - `running`: the serving instances that have the newest version and are not about to be killed
- * - `unconfirmed`: the serving instances that are in fact cut off or dead, which the master does not know yet
- * - `old`: live instances of older versions, whether they serve or not
+ * period in which the counts (`ServingStep`) stay the same. A label gives the fact, and then the master's belief if
+ * that differs.
  *
  * A `SeenRun` is the simulated run as far as the user has played it, with the translated texts (`words`, `names`).
  */
@@ -45,20 +41,20 @@ function jobLabels({ words: { t, colon } }: SeenRun, { serving, wanted }: Segmen
 /** The alternative labels of an app's bar, longest first. */
 function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: readonly string[], durationMs: number) {
   const { t } = run.words
-  const { serving, running, wanted, unconfirmed, old } = segment
-  const counts = t('count.short', { serving, wanted }) // “2 of 4”
-  if (unconfirmed > 0) {
-    const params = { counted: counts, count: unconfirmed, who: whoCountsAsRunning(run, segment.toMs) }
-    return [t('count.doubted', params), t('count.doubtedShort', params)] // “the master counts 4 of 4; 1 out of contact”
+  const { serving, expected, wanted, believed, unconfirmed, outgoing, upgraded } = segment
+  const counts = serving === 0 && expected > 0 ? t('count.down') : t('count.short', { serving, wanted }) // “2 of 4”
+  if (believed !== serving) {
+    const fact = serving < wanted ? counts : t('count.serve', { count: serving })
+    const params = { fact, believed, who: whoCountsAsRunning(run, segment.toMs) }
+    // “down; the master still counts 3”
+    return [t(believed > serving ? 'count.believesMore' : 'count.believesFewer', params), fact]
   }
-  // These instances still serve, but an upgrade or a kill is about to stop them.
-  const outgoing = serving - running
-  const isUpgrading = old > 0
-  if (outgoing > 0 && isUpgrading) {
-    const params = { old: outgoing, running, wanted }
+  if (unconfirmed > 0) return [t('count.doubted', { counts, count: unconfirmed }), t('count.doubtedShort', { count: unconfirmed })]
+  if (upgraded !== null) {
+    const params = { old: outgoing, running: upgraded, wanted }
     return [t('count.old', params), t('count.oldShort', params)] // “old version: 3 serving; new: 1 of 4”
   }
-  if (outgoing > 0 || serving > wanted) return [t('count.surplus', { serving, wanted })] // “5 serving, 4 wanted”
+  if (serving > wanted) return [t('count.surplus', { serving, wanted })] // “5 serving, 4 wanted”
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // The bar stays visible after the app has started, when “0 of 4” could be mistaken for the current count.
   if (serving === 0 && variant === 'starting') return [t('count.starting')] // “not serving yet”

@@ -2,6 +2,8 @@
 import type { Failures } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
 import { type AppSnapshot, servingConditionSince } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { importedFacts, importedFailure } from './reported.ts'
@@ -34,8 +36,20 @@ export function isCrashLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { trace, ordinal, at } = moment
   const series = trace.series.get(appSeries(app.framework, app.point.id))
   const allServingSince = servingConditionSince(trace, series, ordinal, 'all')
-  const uptimeMs = allServingSince === null ? 0 : at - (trace.at[allServingSince] ?? at)
-  return !hasRecovered(uptimeMs, failures.ranMs)
+  if (allServingSince === null) return true
+  return !hasRecovered(at - (trace.at[allServingSince] ?? at), failures.ranMs) && hasReplacementFailed(moment, app)
+}
+
+/** Instances that failed together, and whose replacements all run, have failed only once. */
+function hasReplacementFailed(moment: TraceMoment, { framework, point }: AppSnapshot): boolean {
+  let firstFailureOrdinal = Infinity
+  for (const { steps, acceptOrdinal } of historyOf(moment).workload(point.id, framework)?.tasks ?? []) {
+    const step = stepAt(steps, moment.ordinal)
+    if (step?.state !== 'ended' || step.end.planned) continue
+    if (acceptOrdinal > firstFailureOrdinal) return true
+    firstFailureOrdinal = Math.min(firstFailureOrdinal, step.ordinal)
+  }
+  return false
 }
 
 /** The failures in this run, or the one that a real Marathon `reported` in the imported app (`lastTaskFailure`). */

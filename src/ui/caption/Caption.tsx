@@ -48,7 +48,7 @@ function Text(): ReactNode {
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
         <MomentText moment={moment} />
         {endsWithPremise ? <PremiseText /> : null}
-        {isResult && !isPlaying ? <small>{t('paused.outcome')}</small> : null}
+        {isResult && !isPlaying ? <small data-not-exported>{t('paused.outcome')}</small> : null}
       </div>
       {isAtRest && !isSummary ? <StepFields moment={moment} /> : null}
       {isAtRest ? <IfLost moment={moment} /> : null}

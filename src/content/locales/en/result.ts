@@ -45,6 +45,15 @@ export default {
   'impact.wasDownOften': '{name} was down {count} times, for {time} in all',
   'impact.isShort': '{name} is short of instances',
   'impact.wasShort': '{name} was short of instances for {time}',
+  'impact.unseen': '{name} serves, but the master has lost track of it',
+  'impact.doubled': '{name} has {count} instances instead of {wanted}',
+  'impact.givenUp': {
+    one: 'One still runs on {agents}, where the master has given it up.',
+    other: '{count} still run on {agents}, where the master has given them up.',
+  },
+  'round.headline': 'One round dealt out {agents} to {frameworks} frameworks',
+  'round.each': 'Each framework got {offers} of them.',
+  'impact.downJustNow': 'Its last instance has just stopped serving.',
   'impact.downSince': 'No instance has served for {time}.',
   'impact.downAgain': 'It has gone down {count} times, for {time} in all.',
   'impact.onlyServe': {

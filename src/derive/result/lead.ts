@@ -1,0 +1,152 @@
+/** The lead of a result: its headline, and the sentences and phases that belong to that. */
+import type { AllocationRecord } from '#model/trace/records.ts'
+import { extent, greatest, rollup } from 'd3'
+import { serviceAt } from '../history/service.ts'
+import { stepAt, tasksUntil, workloadOwner } from '../history/steps.ts'
+import type { Task } from '../history/types.ts'
+import { waitCauseAt } from '../history/waits.ts'
+import type { Chapter, Overview } from '../overview/chapter.ts'
+import { instanceCount } from '../overview/facts.ts'
+import { actionTextParams } from '../overview/lines/actionParams.ts'
+import { nonEmptyTexts, type Phrases } from '../overview/phrases.ts'
+import { isFault } from '../overview/scan/actions.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import { whyText } from '../text/whyText.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { Change } from './change.ts'
+import type { Impact } from './impacts.ts'
+import { gapsOf, impactDetail, impactHeadline } from './impactText.ts'
+import { type Phase, phasesOfGaps, phasesOfLaunch } from './phases.ts'
+import type { Result } from './types.ts'
+
+const MANY_FRAMEWORKS = 10
+
+export interface Context {
+  readonly now: TraceMoment
+  readonly scan: Scan
+  readonly overview: Overview
+  readonly phrases: Phrases
+  readonly change: Change
+}
+
+/** What playback does not show is computed on demand. */
+export interface Lead extends Pick<Result, 'headline' | 'affected' | 'isTrouble' | 'owner' | 'waiting'> {
+  readonly detail: () => string
+  readonly phases: () => readonly Phase[]
+  readonly notes: () => readonly string[]
+}
+
+/** Why the app still lacks instances; else what a fault of this kind does. */
+function impactNotes(context: Context, { workload, isOpen }: Impact): readonly string[] {
+  const { now, overview, phrases } = context
+  if (phrases.words.hidesCauses) return []
+  if (isOpen) {
+    const chapter = overview.chaptersAt(now.ordinal).findLast(({ owner }) => owner?.app === workload.id)
+    if (chapter?.outcome === 'failing') {
+      const { headline, sentences, rule } = overview.captionAt(chapter.id, now.ordinal)
+      return nonEmptyTexts([phrases.sentence(headline), sentences[0], rule])
+    }
+    const { why, facts = {} } = waitCauseAt(now, workload) ?? {}
+    if (why) return [whyText(phrases.words, why, facts, workload.framework)]
+  }
+  return faultRule(context)
+}
+
+function faultRule({ now, scan, phrases, change }: Context): readonly string[] {
+  const chapter = change.actions.find(isFault)
+  if (!chapter?.action) return []
+  const params = actionTextParams({ scan, phrases, chapter, cursor: now.ordinal }, chapter.action)
+  return nonEmptyTexts([phrases.tOrEmpty(`about.${chapter.action.do}`, params)])
+}
+
+function impactLead(context: Context, impact: Impact): Lead {
+  const { now, phrases } = context
+  const { workload, downMs, isOpen } = impact
+  return {
+    headline: impactHeadline(phrases, impact, now),
+    affected: { id: workload.id, downMs },
+    isTrouble: true,
+    owner: workloadOwner(workload),
+    waiting: isOpen ? { app: workload.id } : null,
+    detail: () => impactDetail(phrases, impact, now),
+    phases: () => phasesOfGaps(now, workload, gapsOf(impact, now)),
+    notes: () => impactNotes(context, impact),
+  }
+}
+
+/** Empty unless the chapter has brought new instances of an app to run. */
+function launchPhases({ now, scan }: Context, { id, outcome, toMs }: Chapter): readonly Phase[] {
+  const log = scan.chaptersById.get(id)
+  const workload = log?.workload?.isAppOrBcsProcess ? log.workload.history : null
+  if (!log || !workload || outcome !== 'running' || log.root.origin === 'loss') return []
+  const { firstOrdinal } = log.root
+  const runningSince = (task: Task): number => {
+    const step = stepAt(task.steps, now.ordinal)
+    return step?.state === 'running' && step.atMs <= toMs ? step.ordinal : -1
+  }
+  const launched = tasksUntil(workload, now.ordinal).filter(
+    (task) => task.acceptOrdinal >= firstOrdinal && runningSince(task) >= 0,
+  )
+  const last = greatest(launched, runningSince)
+  return last ? phasesOfLaunch(now, last, { fromMs: scan.timeOf(firstOrdinal), toMs }) : []
+}
+
+/** For an app that has lost instances only in the master's view: they serve on behind a cut link. */
+function givenUpTexts({ now, scan, phrases }: Context, { id }: Chapter) {
+  const workload = scan.chaptersById.get(id)?.workload?.history
+  if (!workload || phrases.words.hidesCauses) return null
+  const { wanted = 0, serving = 0, old = 0 } = stepAt(workload.counts, now.ordinal) ?? {}
+  const count = serviceAt(workload, now.ordinal)
+  if (old > 0 || wanted === 0 || count < wanted || count <= serving) return null
+  const givenUp = workload.tasks.filter(({ steps }) => stepAt(steps, now.ordinal)?.discrepancy === 'stillRunning')
+  if (givenUp.length === 0) return null
+  return {
+    headline: phrases.t(count > wanted ? 'impact.doubled' : 'impact.unseen', { name: workload.id, count, wanted }),
+    detail: phrases.t('impact.givenUp', { count: instanceCount(givenUp), agents: phrases.agentsOf(givenUp) }),
+  }
+}
+
+function chapterLead(context: Context, chapter: Chapter): Lead {
+  const { headline, sentences, rule } = context.overview.captionAt(chapter.id, context.now.ordinal)
+  const [first = '', ...others] = sentences
+  const givenUp = givenUpTexts(context, chapter)
+  return {
+    headline: givenUp?.headline ?? headline,
+    affected: null,
+    isTrouble: chapter.isResultTrouble || givenUp !== null,
+    owner: chapter.owner,
+    waiting: null,
+    detail: () => givenUp?.detail ?? first,
+    phases: () => launchPhases(context, chapter),
+    notes: () => {
+      if (!givenUp) return nonEmptyTexts([...others, rule])
+      return chapter.outcome === 'waiting' ? [first] : faultRule(context)
+    },
+  }
+}
+
+/** Among very many frameworks, the fate of the last one says nothing about a run in which the user has not acted. */
+function largestRoundLead({ now, scan, phrases, change }: Context): Lead | null {
+  const { trace, scenario, ordinal } = now
+  if (change.actions.length > 0 || scenario.frameworks.length < MANY_FRAMEWORKS || !scan.isEndOfRun(ordinal)) return null
+  const rounds = scan.history.allocations.map((round) => (trace.body(round.ordinal) as AllocationRecord).grants)
+  const grants = greatest(rounds, ({ length }) => length) ?? []
+  const [least = 0, most = 0] = extent(rollup(grants, ({ length }) => length, ({ framework }) => framework).values())
+  const frameworks = new Set(grants.map(({ framework }) => framework)).size
+  if (frameworks < MANY_FRAMEWORKS) return null
+  const agents = phrases.t('agents', { count: new Set(grants.map(({ agent }) => agent)).size })
+  return {
+    headline: phrases.t('round.headline', { agents, frameworks }),
+    affected: null,
+    isTrouble: false,
+    owner: null,
+    waiting: null,
+    detail: () => phrases.t('round.each', { offers: least === most ? most : phrases.t('range', { least, most }) }),
+    phases: () => [],
+    notes: () => [phrases.t('tell.drf')],
+  }
+}
+
+export function leadOf(context: Context, impact: Impact | null, open: Chapter): Lead {
+  return impact ? impactLead(context, impact) : (largestRoundLead(context) ?? chapterLead(context, open))
+}

@@ -1,0 +1,68 @@
+/** Joins what really serves (`Workload.service`) with what the master counts (`Workload.counts`) into one list of steps. */
+import { IN_FLIGHT_MS, stepsUntil } from '../history/steps.ts'
+import type { InstanceCounts, RecordStamp, ServiceStep, Workload } from '../history/types.ts'
+import type { Cursor } from '../view.ts'
+
+/** The numbers of instances from one trace record on. */
+export interface ServingStep extends RecordStamp {
+  readonly wanted: number
+  /** The instances of any version that really serve. Fewer than `expected` are a shortfall. */
+  readonly serving: number
+  readonly expected: number
+  /** How many serve in the master's view. It equals `serving` while the news is merely on its way. */
+  readonly believed: number
+  /** Of those: the ones that are cut off or dead, and the ones that an upgrade or a kill is about to stop. */
+  readonly unconfirmed: number
+  readonly outgoing: number
+  /** In an upgrade, the serving instances of the new version; otherwise null. */
+  readonly upgraded: number | null
+}
+
+function stepOf({ ordinal, atMs }: RecordStamp, counts: InstanceCounts, service?: ServiceStep): ServingStep {
+  const { wanted, serving: believed, running, unconfirmed, old } = counts
+  const { instances: serving = believed, expected = 0 } = service ?? {}
+  const outgoing = believed - running
+  const upgraded = old > 0 && outgoing > 0 ? running : null
+  return { ordinal, atMs, wanted, serving, expected, believed, unconfirmed, outgoing, upgraded }
+}
+
+/** A job has no service: its tasks are meant to end, and it wants each until the master has heard of that end. */
+export function servingStepsOf({ kind, counts, service }: Workload, { ordinal, at }: Cursor): readonly ServingStep[] {
+  const pastCounts = stepsUntil(counts, ordinal)
+  if (kind === 'job' || kind === 'tasks') return pastCounts.map((step) => stepOf(step, step))
+  const changes = [...pastCounts, ...stepsUntil(service, ordinal)].sort((a, b) => a.ordinal - b.ordinal)
+  const steps: ServingStep[] = []
+  let [lastCounts, lastService] = [pastCounts[0], service[0]]
+  for (const [index, change] of changes.entries()) {
+    if ('wanted' in change) lastCounts = change
+    else lastService = change
+    const nextMs = changes[index + 1]?.atMs
+    if (!lastCounts || nextMs === change.atMs) continue
+    const step = stepOf(change, lastCounts, lastService)
+    const isBrief = (nextMs ?? at) - change.atMs < IN_FLIGHT_MS && step.unconfirmed === 0
+    const isKnownToDiffer = steps.at(-1)?.believed !== steps.at(-1)?.serving
+    steps.push(isBrief && !isKnownToDiffer ? { ...step, believed: step.serving } : step)
+  }
+  return steps
+}
+
+const SUMMED = ['wanted', 'serving', 'expected', 'unconfirmed'] as const
+
+/** The steps of several workloads together. Each change of one adds its difference to the totals. */
+export function summedSteps(workloads: readonly Workload[], cursor: Cursor): readonly ServingStep[] {
+  // One workload's surplus must not hide another's shortage, so `serving` is capped.
+  const valueOf = (step: ServingStep | undefined, key: (typeof SUMMED)[number]): number =>
+    key === 'serving' ? Math.min(step?.serving ?? 0, step?.wanted ?? 0) : (step?.[key] ?? 0)
+  const changes = workloads
+    .flatMap((workload) => servingStepsOf(workload, cursor).map((step, k, all) => ({ step, before: all[k - 1] })))
+    .sort((a, b) => a.step.ordinal - b.step.ordinal)
+  const total = { wanted: 0, serving: 0, expected: 0, unconfirmed: 0 }
+  const steps: ServingStep[] = []
+  for (const [index, { step, before }] of changes.entries()) {
+    for (const key of SUMMED) total[key] += valueOf(step, key) - valueOf(before, key)
+    // Of several changes in one millisecond, only the last can be seen.
+    if (changes[index + 1]?.step.atMs === step.atMs) continue
+    steps.push({ ordinal: step.ordinal, atMs: step.atMs, ...total, believed: total.serving, outgoing: 0, upgraded: null })
+  }
+  return steps
+}
