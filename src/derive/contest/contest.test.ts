@@ -55,6 +55,13 @@ describe('two teams', () => {
     expect('action' in limit && act(even, limit.action).chapter.result).toContain(`${even.chapter.result} → 2 tasks to`)
   })
 
+  it('are held by that limit, whatever their weight', () => {
+    const limited = act(even, { do: 'setQuota', role: 'builds', limits: 'cpus:2' })
+    const { chapter, text } = act(limited, { do: 'setWeight', role: 'builds', weight: 3 })
+    expect(chapter.result).not.toContain('→')
+    expect(text).toMatch(/The limit of 2.CPUs holds builds.*No weight overrides a limit/)
+  })
+
   it('step back while an app recovers from a fault', () => {
     const { chapter, overview: later } = act(even, { do: 'powerOff', agent: 'agent-1' }, 170_000)
     expect(chapter.subject).toBe('/web')

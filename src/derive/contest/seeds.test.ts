@@ -1,7 +1,9 @@
 // @module-tag long
 import { mean, quantile, range } from 'd3'
 import { describe, expect, it } from 'vitest'
+import { scanOf } from '../overview/overview.ts'
 import { act, compete } from './contest.fixture.ts'
+import { contestOf } from './contest.ts'
 
 const CLUSTERS = {
   'three equal agents': range(3).map(() => [4, 4096]),
@@ -12,19 +14,19 @@ const CLUSTERS = {
 const MAX_ROWS = 17
 
 /** Compares a result with the master's task machines, sampled every 20 ms. Returns the mean number of builds. */
-function checkedMean({ trace, text, rowsPlayed, isResult }): number {
+function checkedMean({ trace, scenario, at: toMs, chapter, result, rowsPlayed, isResult }): number {
   expect([isResult, rowsPlayed <= MAX_ROWS]).toEqual([true, true])
-  const [builds, reports, from, to, ...means] = text.match(/\d+(?:\.\d)?/g).map(Number)
+  const [builds, reports] = result.headline.match(/usually (\d+) tasks? to (\d+)/).slice(1).map(Number)
+  const phase = contestOf(scanOf(trace, scenario)).phases.find(({ id }) => id === chapter.id)
   const changes = range(trace.count).filter((i) => trace.typeOf(i) === 'state')
-  const measured = Object.entries({ build: builds, report: reports }).map(([name, usual], n) => {
+  const measured = Object.entries({ build: builds, report: reports }).map(([name, usual]) => {
     const own = changes.filter((i) => trace.machineAt(i).startsWith(`master/task:${name}-`))
     const starts = own.filter((i) => trace.newStateAt(i) === 'live.running')
     const ends = own.filter((i) => trace.oldStateAt(i) === 'live.running')
     const countBy = (records: number[], at: number) => records.filter((i) => trace.at[i] <= at).length
-    const samples = range(from * 1000, to * 1000, 20).map((at) => countBy(starts, at) - countBy(ends, at))
+    const samples = range(phase.plan().steadyFromMs, toMs, 20).map((at) => countBy(starts, at) - countBy(ends, at))
     expect(usual).toBeGreaterThanOrEqual(quantile(samples, 0.48))
     expect(usual).toBeLessThanOrEqual(quantile(samples, 0.52))
-    expect(Math.abs(mean(samples) - means[n])).toBeLessThan(0.08)
     return mean(samples)
   })
   return measured[0]
@@ -35,6 +37,6 @@ describe.each(Object.entries(CLUSTERS))('a contest on %s', (_, sizes) => {
     const even = compete(sizes, seed)
     const tilted = act(even, { do: 'setWeight', role: 'builds', weight: 3 })
     expect(checkedMean(tilted)).toBeGreaterThan(checkedMean(even))
-    expect(tilted.text).toContain(`Before, it was ${even.chapter.result}.`)
+    expect(tilted.result.splits[0].parts).toEqual(even.result.splits[0].parts)
   })
 })

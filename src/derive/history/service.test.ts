@@ -1,26 +1,68 @@
-import { expect, it } from 'vitest'
-import { cluster, read, submit } from '../overview/chapters.fixture.ts'
+import { describe, expect, it } from 'vitest'
+import { act, cluster, read, submit } from '../overview/chapters.fixture.ts'
 import { historyOf } from './history.ts'
-import { serviceOutagesOf } from './service.ts'
+import { serviceOutagesOf, shortfallsOf } from './service.ts'
+import { timelineOf } from './timeline.ts'
 
-const cut = (from: string) => ({ atMs: 30_000, do: 'cutLink', between: [from, 'agent-1'] })
+const cut = (from: string, atMs = 30_000) => ({ atMs, do: 'cutLink', between: [from, 'agent-1'] })
+const check = (protocol: string) => [{ protocol, portIndex: 0, delaySeconds: 1, intervalSeconds: 10, timeoutSeconds: 2 }]
+const UNHEALTHY = { atMs: 40_000, do: 'setHealth', task: '/web', healthy: false }
 
-function outagesOf(app: object, actions: readonly object[]) {
-  const { trace, scenario, end } = read({
-    ...cluster([submit(2000, { id: '/web', instances: 1, ...app }), ...actions]),
-    agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
-    untilMs: 150_000,
-  })
-  const moment = { trace, scenario, ordinal: end, at: 150_000 }
-  return serviceOutagesOf(historyOf(moment).workload('/web'), moment)
+function runOf(actions: readonly object[]) {
+  const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
+  const run = read({ ...cluster(actions, 60_000), agents })
+  const end = { ordinal: run.end, at: 60_000 }
+  const workload = historyOf(run).workload('/web')
+  const [{ service }] = timelineOf(run).workloads
+  const counts = service.map(({ instances }) => instances)
+  return { service, counts, outages: serviceOutagesOf(workload, end), shortfalls: shortfallsOf(workload, end) }
 }
 
-it('an instance serves while its probes are lost', () => {
-  const healthChecks = [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 10, timeoutSeconds: 2 }]
-  expect(outagesOf({ healthChecks }, [cut('master'), cut('marathon')])).toEqual([])
+const web = (app: object, ...actions: object[]) => runOf([submit(2000, { id: '/web', instances: 1, ...app }), ...actions])
+
+describe('an instance', () => {
+  it('stops serving when its host loses power, long before the master notices', () => {
+    const { service, outages } = web({}, { atMs: 30_000, do: 'powerOff', agent: 'agent-1' })
+    expect(service).toMatchObject([{ instances: 0 }, { instances: 1 }, { fromMs: 30_000, instances: 0 }])
+    expect(outages).toMatchObject([{ fromMs: 30_000, open: true }])
+  })
+
+  it('serves while its probes are lost', () => {
+    expect(web({ healthChecks: check('HTTP') }, cut('master'), cut('marathon')).counts).toEqual([0, 1])
+  })
+
+  it('serves while a kill cannot reach it', () => {
+    expect(web({}, cut('master'), act(40_000, 'killTask', { task: '/web' })).counts).toEqual([0, 1])
+  })
+
+  it('stops serving when it fails a check that the master does not hear of', () => {
+    const { outages } = web({ healthChecks: check('MESOS_HTTP') }, cut('master'), UNHEALTHY)
+    expect(outages).toHaveLength(1)
+    expect(outages[0].fromMs).toBeGreaterThan(40_000)
+    expect(outages[0].fromMs).toBeLessThanOrEqual(50_000)
+  })
+
+  it('has not served if its process ends at once', () => {
+    expect(web({ cmd: 'exit 1' })).toMatchObject({ counts: [0], shortfalls: [] })
+  })
 })
 
-it('a kill that cannot reach the agent begins no outage', () => {
-  const kill = { atMs: 40_000, do: 'killTask', framework: 'marathon', task: '/web' }
-  expect(outagesOf({}, [cut('master'), kill])).toEqual([])
+it('scaling is no shortfall', () => {
+  const scale = (atMs: number, instances: number) => act(atMs, 'scaleApp', { app: '/web', instances })
+  const { counts, shortfalls } = web({}, scale(20_000, 3), scale(30_000, 0), scale(40_000, 1))
+  expect([Math.max(...counts), counts.at(-1), shortfalls]).toEqual([3, 1, []])
+})
+
+it.each([
+  ['goes on without a container that has finished', 'sleep 5', false],
+  ['is down when a container fails', 'sleep 5; exit 1', true],
+])('a pod %s', (_, shell, isDown) => {
+  const containers = ['serve', shell].map((command, k) => ({
+    name: `c${k}`,
+    resources: { cpus: 0.1, mem: 32 },
+    exec: { command: { shell: command } },
+  }))
+  const request = act(2000, 'request', { method: 'POST', path: '/v2/pods', body: { id: '/web', containers } })
+  const { counts, outages } = runOf([request])
+  expect([Math.max(...counts), outages.length > 0]).toEqual([1, isDown])
 })

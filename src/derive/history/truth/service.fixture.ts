@@ -130,7 +130,7 @@ export function runWithChecks(seed: number) {
       [{ do: 'setHealth', task, healthy: false }, { do: 'setHealth', task, healthy: true }],
       [{ do: 'crashScheduler', framework }, { do: 'restartScheduler', framework }],
       [{ do: 'failTask', task }],
-      [{ do: 'crashExecutor', task }],
+      [{ do: 'drainAgent', agent }, { do: 'reactivateAgent', agent }],
     ])
     const atMs = startMs + nextInt(rng, 0, 9000)
     return [{ atMs, ...fault }, ...(repair && chance(rng, 75) ? [{ atMs: atMs + nextInt(rng, 1000, 20_000), ...repair }] : [])]

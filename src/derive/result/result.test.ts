@@ -1,0 +1,161 @@
+import { BCS_LAUNCH } from '#content/scenarios/bcs.ts'
+import { dataCentre } from '#content/scenarios/large.ts'
+import { sum } from 'd3'
+import { describe, expect, it } from 'vitest'
+import { WORDS } from '../diagram/diagram.fixture.ts'
+import { appStateAt } from '../history/appState.ts'
+import { read } from '../overview/chapters.fixture.ts'
+import { appAt } from '../trace/seriesIndex.ts'
+import { after, pauseAfter, resultOf, START, submit } from './result.fixture.ts'
+
+const MARATHON = { framework: 'marathon' }
+const powerOff = (n: number) => ({ do: 'powerOff', agent: `agent-${n}` })
+const RESTART = { do: 'restartAgent', agent: 'agent-1' }
+const CRASH_MASTER = { do: 'crashMaster' }
+
+const web = after(START, submit('/web', { mem: 512, instances: 3 }))
+const replaced = after(web, powerOff(1))
+
+const kindsOf = ({ result }) => result.phases.map(({ kind }) => kind)
+const atTime = (run, at: number) => resultOf({ ...run, ordinal: run.trace.ordinalAt(at), at })
+const appStateOf = (now, id: string) => appStateAt(now, appAt(now.trace, 'marathon', id, now.ordinal))
+
+function atEnd(document) {
+  const { trace, scenario, end } = read(document)
+  return resultOf({ trace, scenario, ordinal: end, at: trace.at[end] })
+}
+
+describe('the result of a launch', () => {
+  it('is its outcome, and where the time went', () => {
+    expect(web.lines).toMatchInlineSnapshot()
+  })
+
+  it('names the grace period and the polls of BCS', () => {
+    const { result } = atEnd(BCS_LAUNCH)
+    expect(kindsOf({ result })).toEqual(['offer', 'starting', 'grace', 'polling'])
+    expect(result.phases[2].ms).toBeGreaterThan(10_000)
+  })
+
+  it('calls an app that has not served waiting, not down', () => {
+    expect(after(web, submit('/big', { cpus: 6 })).result).toMatchObject({ headline: '/big is waiting', affected: null })
+  })
+})
+
+describe('the result of a power-off', () => {
+  it('is the outage, whose phases add up to it', () => {
+    const { affected, phases } = replaced.result
+    expect(replaced.lines).toMatchInlineSnapshot()
+    expect(sum(phases, ({ ms }) => ms)).toBe(affected.downMs)
+  })
+
+  it('names the belief of the master while the outage lasts', () => {
+    expect(atTime(replaced, 60_000).lines.slice(1, 3)).toEqual([
+      '/web is down',
+      'No instance has served for 40 s. The master still counts 3.',
+    ])
+  })
+
+  it('stays until the next row', () => {
+    expect(atTime(replaced, replaced.at + 3000).lines).toEqual(replaced.lines)
+  })
+
+  it('is not blamed on the repair', () => {
+    expect(after(replaced, RESTART).lines).toMatchInlineSnapshot()
+  })
+
+  it('reveals neither the fault nor its phases in an exercise', () => {
+    const { result } = resultOf(replaced, { ...WORDS, hidesCauses: true })
+    expect(result).toMatchObject({ after: '', phases: [], notes: [], affected: { id: '/web' } })
+  })
+})
+
+describe('among several apps', () => {
+  const full = after(web, submit('/api', { cpus: 2, instances: 2 }), submit('/db', { cpus: 4 }))
+  const bothDown = after(full, powerOff(2), powerOff(3))
+
+  it('a fault is judged by what it has changed', () => {
+    expect(bothDown.result.headline).toBe('/db is down')
+    expect(bothDown.result.others.map(({ name, affected }) => [name, affected !== null])).toEqual([
+      ['/api', true],
+      ['/web', false],
+    ])
+  })
+
+  it('a repair is judged by the app that is worst off', () => {
+    const agent = { id: 'agent-4', resources: 'cpus:2;mem:4096;ports:[31000-32000]' }
+    const { result } = after(bothDown, { do: 'addAgent', agent })
+    expect(result).toMatchObject({ headline: '/db is down', waiting: { app: '/db' }, others: [{ name: '/api' }] })
+    expect(kindsOf({ result })).toEqual(['notice', 'room'])
+  })
+
+  it('trouble that an action has not changed is a line', () => {
+    const { result } = after(bothDown, submit('/new', { cpus: 0.5 }))
+    expect(result).toMatchObject({ headline: '/new is running', others: [{ name: '/api' }, { name: '/db' }] })
+  })
+
+  it('a crash loop does not take the headline of a later action', () => {
+    expect(after(START, submit('/x', { cmd: 'sleep 3; exit 1' }), submit('/y')).result.headline).toBe('/y is running')
+  })
+
+  it('three others get a line, and the rest a count', () => {
+    const five = after(START, ...['/a', '/b', '/c', '/d', '/e'].map((id) => submit(id, { constraints: [['hostname', 'CLUSTER', 'agent-1']], cpus: 0.5 })))
+    const { others, rest } = after(five, powerOff(1)).result
+    expect([others.length, rest]).toEqual([3, '1 more app was affected.'])
+  })
+})
+
+describe('a fault that interrupts no service', () => {
+  it('says so', () => {
+    expect(after(web, CRASH_MASTER).result).toMatchObject({ affected: null, rest: 'No app was affected.' })
+  })
+
+  it('tells of the instances that run on behind a cut link', () => {
+    const { result } = after(web, { do: 'cutLink', between: ['master', 'agent-1'] })
+    expect(result).toMatchObject({ headline: '/web has 6 instances instead of 3', affected: null })
+  })
+
+  it('has its consequences in the order of time', () => {
+    expect(after(web, CRASH_MASTER, { do: 'restartMaster' }).lines).toMatchInlineSnapshot()
+  })
+
+  it.each([
+    [CRASH_MASTER, 'No master leads'],
+    [{ do: 'crashScheduler', ...MARATHON }, 'Marathon is still down'],
+  ])('is named by a later repair of something else: %o', (fault, text) => {
+    expect(after(replaced, fault, RESTART).result.notes[0]).toContain(text)
+  })
+})
+
+it('a drain is a shortfall, not an outage', () => {
+  const { result } = after(web, { do: 'scaleApp', ...MARATHON, app: '/web', instances: 5 }, { do: 'drainAgent', agent: 'agent-1' })
+  expect(result.headline).toMatch(/^\/web was short of instances for/)
+  expect(result.affected).toEqual({ id: '/web', downMs: 0 })
+})
+
+it('a rollback says why it replaces the healthy instances', () => {
+  const healthChecks = [{ protocol: 'TCP', portIndex: 0, gracePeriodSeconds: 900 }]
+  const broken = { do: 'updateApp', ...MARATHON, app: { id: '/web', env: { MESOSCOPE_HEALTHY_AFTER: 'never' }, healthChecks } }
+  const { lines } = after(web, broken, { do: 'cancelDeployment', ...MARATHON, app: '/web' })
+  expect(lines).toMatchInlineSnapshot()
+})
+
+it('one launch that timed out is no crash loop, and its kill names no executor', () => {
+  const lose = { atMs: 9000, do: 'loseNext', from: 'marathon', to: 'master', name: 'ACCEPT' }
+  const run = read({ ...web.document, actions: [lose, ...web.document.actions], untilMs: 318_000 })
+  const end = resultOf({ ...run, ordinal: run.end, at: 318_000 })
+  expect([end.result.headline, kindsOf(end)[0]]).toEqual(['/web is running', 'lostLaunch'])
+  expect(appStateOf(end, '/web').isCrashLooping).toBe(false)
+  const kill = run.of('/web').flatMap((chapter) => run.body(chapter).rows).find(({ label }) => label.startsWith('kill'))
+  expect(kill.caption.sentences.join()).not.toContain('to the executor')
+})
+
+it('an app has all its tasks, however many', () => {
+  const agents = [{ id: 'agent', count: 30, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
+  const actions = [{ atMs: 10_000, ...submit('/many', { instances: 120 }) }]
+  const { tasks } = appStateOf(pauseAfter({ ...START.document, agents, actions }, 10_000), '/many')
+  expect([tasks.length, new Set(tasks.map(({ agent }) => agent)).size]).toEqual([120, 30])
+})
+
+it('a run of many frameworks ends on its largest round', () => {
+  expect(atEnd(dataCentre(48, 12, 2)).lines).toMatchInlineSnapshot()
+})
