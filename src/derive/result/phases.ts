@@ -30,7 +30,7 @@ const WAITING_KINDS = [
 ] as const
 /** In the order in which a launch goes through them. */
 const STARTING_KINDS = ['pulling', 'fetching', 'starting', 'grace', 'polling', 'health', 'readiness'] as const
-export type PhaseKind = 'notice' | 'unhealthy' | (typeof WAITING_KINDS)[number] | (typeof STARTING_KINDS)[number]
+export type PhaseKind = 'notice' | 'unhealthy' | 'relaunch' | (typeof WAITING_KINDS)[number] | (typeof STARTING_KINDS)[number]
 
 export interface Phase {
   readonly kind: PhaseKind
@@ -65,12 +65,14 @@ const KIND_BY_CAUSE: Readonly<Partial<Record<Why, PhaseKind>>> = {
   NotReady: 'readiness',
 }
 
-export const isStarting = (kind: PhaseKind): boolean => STARTING_KINDS.some((one) => one === kind)
+export const isStarting = (kind: PhaseKind): boolean => kind === 'relaunch' || STARTING_KINDS.some((one) => one === kind)
 export const isWaiting = (kind: PhaseKind): boolean => WAITING_KINDS.some((one) => one === kind)
 
 function kindOfWait({ why, facts }: Wait): PhaseKind {
   if (why === null) return 'offer'
   if (facts.how === 'acceptLost' || (why === 'Starting' && facts.how === 'unheard')) return 'lostLaunch'
+  // The news that the master has given up an agent is on its way to the scheduler.
+  if (why === 'Unreachable' && facts.how === 'justLost') return 'notice'
   if (isResourceShortage(why)) return 'room'
   return KIND_BY_CAUSE[why] ?? (isObstacle(why) ? 'blocked' : 'offer')
 }
@@ -119,6 +121,7 @@ function piecesOf({ fromMs, toMs }: Period, allParts: readonly Part[]): readonly
 /** The loss comes first, then the waits in the order in which they first occur, and then the start. */
 function rankOf({ kind }: Phase): number {
   if (kind === 'notice' || kind === 'unhealthy') return -3
+  if (kind === 'relaunch') return STARTING_KINDS.length
   return kind === 'stopping' ? -2 : STARTING_KINDS.findIndex((one) => one === kind)
 }
 
@@ -131,6 +134,10 @@ function totalsBy(pieces: readonly Phase[], kindOf: (piece: Phase) => PhaseKind)
 function joined(pieces: readonly Phase[]): readonly Phase[] {
   const exact = totalsBy(pieces, ({ kind }) => kind)
   const minMs = MIN_SHARE * sum(exact, ({ ms }) => ms)
+  const afterLoss = exact.filter(({ kind }) => isWaiting(kind) || isStarting(kind))
+  // Beside a long wait for the master, the parts of a quick relaunch are of no interest.
+  if (sum(afterLoss, ({ ms }) => ms) < minMs && afterLoss.some(({ kind }) => isStarting(kind)))
+    return totalsBy(exact, (phase) => (afterLoss.includes(phase) ? 'relaunch' : phase.kind))
   const largestOfGroup = ({ kind }: Phase): PhaseKind => {
     const isInGroup = [isWaiting, isStarting].find((isIn) => isIn(kind))
     return greatest(exact.filter((other) => isInGroup?.(other.kind)), ({ ms }) => ms)?.kind ?? kind

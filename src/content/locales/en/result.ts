@@ -60,6 +60,10 @@ export default {
     one: 'Only {count} of {expected} instances serves.',
     other: 'Only {count} of {expected} instances serve.',
   },
+  'impact.backInPart': {
+    one: 'It runs again, but only {count} of {expected} instances serves.',
+    other: 'It runs again, but only {count} of {expected} instances serve.',
+  },
   'impact.believed': 'The master still counts {count}.',
   'impact.lowest': 'At the worst, {count} of {expected} served.',
   'impact.runsAgain': 'It runs again, on {agents}.',
@@ -78,6 +82,7 @@ export default {
   'spent.lostLaunch': 'waiting for a lost launch',
   'spent.stopping': 'until the old task was gone',
   'spent.blocked': 'unable to launch',
+  'spent.relaunch': 'to relaunch',
   'spent.starting': 'starting',
   'spent.pulling': 'pulling the image',
   'spent.fetching': 'fetching files',
