@@ -16,7 +16,10 @@ const MAX_ROWS = 17
 /** Compares a result with the master's task machines, sampled every 20 ms. Returns the mean number of builds. */
 function checkedMean({ trace, scenario, at: toMs, chapter, result, rowsPlayed, isResult }): number {
   expect([isResult, rowsPlayed <= MAX_ROWS]).toEqual([true, true])
-  const [builds, reports] = result.headline.match(/usually (\d+) tasks? to (\d+)/).slice(1).map(Number)
+  const [builds, reports] = result.headline
+    .match(/usually (\d+) tasks? to (\d+)/)
+    .slice(1)
+    .map(Number)
   const phase = contestOf(scanOf(trace, scenario)).phases.find(({ id }) => id === chapter.id)
   const changes = range(trace.count).filter((i) => trace.typeOf(i) === 'state')
   const measured = Object.entries({ build: builds, report: reports }).map(([name, usual]) => {

@@ -70,8 +70,7 @@ function limitText(scan: Scan, phrases: Phrases, phase: Phase, { tasks }: Split,
     const spec = team.workload.jobParts[0]?.spec
     if (!spec || !isInChangedRole(scan, phase, team)) continue
     const limitOf = (name: string): number => (limits[name] ?? Infinity) / 1000
-    const isReached = (name: 'cpus' | 'mem'): boolean =>
-      ((tasks[k] ?? 0) + 1) * (spec[name] ?? 0) > limitOf(name)
+    const isReached = (name: 'cpus' | 'mem'): boolean => ((tasks[k] ?? 0) + 1) * (spec[name] ?? 0) > limitOf(name)
     const resource = (['cpus', 'mem'] as const).find(isReached)
     if (resource)
       return phrases.t('split.limit', {

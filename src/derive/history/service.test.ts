@@ -5,7 +5,9 @@ import { serviceOutagesOf, shortfallsOf } from './service.ts'
 import { timelineOf } from './timeline.ts'
 
 const cut = (from: string, atMs = 30_000) => ({ atMs, do: 'cutLink', between: [from, 'agent-1'] })
-const check = (protocol: string) => [{ protocol, portIndex: 0, delaySeconds: 1, intervalSeconds: 10, timeoutSeconds: 2 }]
+const check = (protocol: string) => [
+  { protocol, portIndex: 0, delaySeconds: 1, intervalSeconds: 10, timeoutSeconds: 2 },
+]
 const UNHEALTHY = { atMs: 40_000, do: 'setHealth', task: '/web', healthy: false }
 
 function runOf(actions: readonly object[]) {
@@ -18,7 +20,8 @@ function runOf(actions: readonly object[]) {
   return { service, counts, outages: serviceOutagesOf(workload, end), shortfalls: shortfallsOf(workload, end) }
 }
 
-const web = (app: object, ...actions: object[]) => runOf([submit(2000, { id: '/web', instances: 1, ...app }), ...actions])
+const web = (app: object, ...actions: object[]) =>
+  runOf([submit(2000, { id: '/web', instances: 1, ...app }), ...actions])
 
 describe('an instance', () => {
   it('stops serving when its host loses power, long before the master notices', () => {
@@ -62,7 +65,11 @@ it.each([
     resources: { cpus: 0.1, mem: 32 },
     exec: { command: { shell: command } },
   }))
-  const request = act(2000, 'request', { method: 'POST', path: '/v2/pods', body: { id: '/web', containers } })
+  const request = act(2000, 'request', {
+    method: 'POST',
+    path: '/v2/pods',
+    body: { id: '/web', scaling: { kind: 'fixed', instances: 1 }, containers },
+  })
   const { counts, outages } = runOf([request])
   expect([Math.max(...counts), outages.length > 0]).toEqual([1, isDown])
 })

@@ -29,7 +29,9 @@ export function lastChangeAt(scan: Scan, ordinal: number): Change {
     ({ startAtMs }) => startAtMs > Math.max(actionMs, MIN_LATE_START_MS) && startAtMs <= scan.timeOf(ordinal),
   )
   const lastMs = late.reduce((last, { startAtMs }) => Math.max(last, startAtMs), actionMs)
-  const actions = chapters.filter((chapter) => isAction(chapter) && scan.timeOf(chapter.firstOrdinal) >= lastMs - SAME_CHANGE_MS)
+  const actions = chapters.filter(
+    (chapter) => isAction(chapter) && scan.timeOf(chapter.firstOrdinal) >= lastMs - SAME_CHANGE_MS,
+  )
   const firstOrdinal = actions[0]?.firstOrdinal ?? trace.ordinalAt(lastMs - 1) + 1
   return {
     ordinal: firstOrdinal,

@@ -77,9 +77,12 @@ export function impactDetail(phrases: Phrases, impact: Impact, now: TraceMoment)
   const gaps = gapsOf(impact, now)
   const last = greatest(gaps, ({ fromMs }) => fromMs)
   const lastMs = (last?.toMs ?? 0) - (last?.fromMs ?? 0)
-  let text = phrases.t(lastMs < JUST_NOW_MS ? 'impact.downJustNow' : 'impact.downSince', { time: roundedTime(phrases, lastMs) })
+  let text = phrases.t(lastMs < JUST_NOW_MS ? 'impact.downJustNow' : 'impact.downSince', {
+    time: roundedTime(phrases, lastMs),
+  })
   if (gaps.length > 1) text = phrases.t('impact.downAgain', { count: gaps.length, time: figures.down })
-  if (severity !== 'isDown') text = phrases.t(severity === 'wasDown' ? 'impact.backInPart' : 'impact.onlyServe', figures.now)
+  if (severity !== 'isDown')
+    text = phrases.t(severity === 'wasDown' ? 'impact.backInPart' : 'impact.onlyServe', figures.now)
   const believed = stepAt(workload.counts, now.ordinal)?.serving ?? 0
   return believed > figures.now.count ? text + gap + phrases.t('impact.believed', { count: believed }) : text
 }

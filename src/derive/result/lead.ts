@@ -128,10 +128,17 @@ function chapterLead(context: Context, chapter: Chapter): Lead {
 /** Among very many frameworks, the fate of the last one says nothing about a run in which the user has not acted. */
 function largestRoundLead({ now, scan, phrases, change }: Context): Lead | null {
   const { trace, scenario, ordinal } = now
-  if (change.actions.length > 0 || scenario.frameworks.length < MANY_FRAMEWORKS || !scan.isEndOfRun(ordinal)) return null
+  if (change.actions.length > 0 || scenario.frameworks.length < MANY_FRAMEWORKS || !scan.isEndOfRun(ordinal))
+    return null
   const rounds = scan.history.allocations.map((round) => (trace.body(round.ordinal) as AllocationRecord).grants)
   const grants = greatest(rounds, ({ length }) => length) ?? []
-  const [least = 0, most = 0] = extent(rollup(grants, ({ length }) => length, ({ framework }) => framework).values())
+  const [least = 0, most = 0] = extent(
+    rollup(
+      grants,
+      ({ length }) => length,
+      ({ framework }) => framework,
+    ).values(),
+  )
   const frameworks = new Set(grants.map(({ framework }) => framework)).size
   if (frameworks < MANY_FRAMEWORKS) return null
   const agents = phrases.t('agents', { count: new Set(grants.map(({ agent }) => agent)).size })

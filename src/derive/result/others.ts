@@ -81,9 +81,13 @@ export function standingOutageTexts(phrases: Phrases, now: TraceMoment, change: 
   const isStillDown = (id: string): boolean => {
     const steps = history.component(id)?.steps ?? []
     const hasCrashed = (ordinal: number): boolean => stepAt(steps, ordinal)?.down === 'crash'
-    return hasCrashed(change.ordinal - 1) && hasCrashed(now.ordinal) && !change.actions.some(({ subject }) => subject === id)
+    return (
+      hasCrashed(change.ordinal - 1) && hasCrashed(now.ordinal) && !change.actions.some(({ subject }) => subject === id)
+    )
   }
-  const schedulers = now.scenario.frameworks.filter(({ id, kind }) => (kind === 'marathon' || kind === 'bcs') && isStillDown(id))
+  const schedulers = now.scenario.frameworks.filter(
+    ({ id, kind }) => (kind === 'marathon' || kind === 'bcs') && isStillDown(id),
+  )
   return [
     ...(isStillDown('master') ? [phrases.t('still.master')] : []),
     ...schedulers.map(({ id }) => phrases.t('still.scheduler', { scheduler: phrases.framework(id) })),

@@ -30,7 +30,12 @@ const WAITING_KINDS = [
 ] as const
 /** In the order in which a launch goes through them. */
 const STARTING_KINDS = ['pulling', 'fetching', 'starting', 'grace', 'polling', 'health', 'readiness'] as const
-export type PhaseKind = 'notice' | 'unhealthy' | 'relaunch' | (typeof WAITING_KINDS)[number] | (typeof STARTING_KINDS)[number]
+export type PhaseKind =
+  | 'notice'
+  | 'unhealthy'
+  | 'relaunch'
+  | (typeof WAITING_KINDS)[number]
+  | (typeof STARTING_KINDS)[number]
 
 export interface Phase {
   readonly kind: PhaseKind
@@ -65,7 +70,8 @@ const KIND_BY_CAUSE: Readonly<Partial<Record<Why, PhaseKind>>> = {
   NotReady: 'readiness',
 }
 
-export const isStarting = (kind: PhaseKind): boolean => kind === 'relaunch' || STARTING_KINDS.some((one) => one === kind)
+export const isStarting = (kind: PhaseKind): boolean =>
+  kind === 'relaunch' || STARTING_KINDS.some((one) => one === kind)
 export const isWaiting = (kind: PhaseKind): boolean => WAITING_KINDS.some((one) => one === kind)
 
 function kindOfWait({ why, facts }: Wait): PhaseKind {
@@ -140,7 +146,12 @@ function joined(pieces: readonly Phase[]): readonly Phase[] {
     return totalsBy(exact, (phase) => (afterLoss.includes(phase) ? 'relaunch' : phase.kind))
   const largestOfGroup = ({ kind }: Phase): PhaseKind => {
     const isInGroup = [isWaiting, isStarting].find((isIn) => isIn(kind))
-    return greatest(exact.filter((other) => isInGroup?.(other.kind)), ({ ms }) => ms)?.kind ?? kind
+    return (
+      greatest(
+        exact.filter((other) => isInGroup?.(other.kind)),
+        ({ ms }) => ms,
+      )?.kind ?? kind
+    )
   }
   const phases = totalsBy(exact, (phase) => (phase.ms < minMs ? largestOfGroup(phase) : phase.kind))
   return phases.filter(({ ms }) => phases.length <= USUAL_PHASES || ms >= minMs).sort((a, b) => rankOf(a) - rankOf(b))

@@ -37,7 +37,10 @@ describe('the result of a launch', () => {
   })
 
   it('calls an app that has not served waiting, not down', () => {
-    expect(after(web, submit('/big', { cpus: 6 })).result).toMatchObject({ headline: '/big is waiting', affected: null })
+    expect(after(web, submit('/big', { cpus: 6 })).result).toMatchObject({
+      headline: '/big is waiting',
+      affected: null,
+    })
   })
 })
 
@@ -98,7 +101,12 @@ describe('among several apps', () => {
   })
 
   it('three others get a line, and the rest a count', () => {
-    const five = after(START, ...['/a', '/b', '/c', '/d', '/e'].map((id) => submit(id, { constraints: [['hostname', 'CLUSTER', 'agent-1']], cpus: 0.5 })))
+    const five = after(
+      START,
+      ...['/a', '/b', '/c', '/d', '/e'].map((id) =>
+        submit(id, { constraints: [['hostname', 'CLUSTER', 'agent-1']], cpus: 0.5 }),
+      ),
+    )
     const { others, rest } = after(five, powerOff(1)).result
     expect([others.length, rest]).toEqual([3, '1 more app was affected.'])
   })
@@ -127,14 +135,22 @@ describe('a fault that interrupts no service', () => {
 })
 
 it('a drain is a shortfall, not an outage', () => {
-  const { result } = after(web, { do: 'scaleApp', ...MARATHON, app: '/web', instances: 5 }, { do: 'drainAgent', agent: 'agent-1' })
+  const { result } = after(
+    web,
+    { do: 'scaleApp', ...MARATHON, app: '/web', instances: 5 },
+    { do: 'drainAgent', agent: 'agent-1' },
+  )
   expect(result.headline).toMatch(/^\/web was short of instances for/)
   expect(result.affected).toEqual({ id: '/web', downMs: 0 })
 })
 
 it('a rollback says why it replaces the healthy instances', () => {
   const healthChecks = [{ protocol: 'TCP', portIndex: 0, gracePeriodSeconds: 900 }]
-  const broken = { do: 'updateApp', ...MARATHON, app: { id: '/web', env: { MESOSCOPE_HEALTHY_AFTER: 'never' }, healthChecks } }
+  const broken = {
+    do: 'updateApp',
+    ...MARATHON,
+    app: { id: '/web', env: { MESOSCOPE_HEALTHY_AFTER: 'never' }, healthChecks },
+  }
   const { lines } = after(web, broken, { do: 'cancelDeployment', ...MARATHON, app: '/web' })
   expect(lines).toMatchInlineSnapshot()
 })
@@ -145,7 +161,10 @@ it('one launch that timed out is no crash loop, and its kill names no executor',
   const end = resultOf({ ...run, ordinal: run.end, at: 318_000 })
   expect([end.result.headline, kindsOf(end)[0]]).toEqual(['/web is running', 'lostLaunch'])
   expect(appStateOf(end, '/web').isCrashLooping).toBe(false)
-  const kill = run.of('/web').flatMap((chapter) => run.body(chapter).rows).find(({ label }) => label.startsWith('kill'))
+  const kill = run
+    .of('/web')
+    .flatMap((chapter) => run.body(chapter).rows)
+    .find(({ label }) => label.startsWith('kill'))
   expect(kill.caption.sentences.join()).not.toContain('to the executor')
 })
 

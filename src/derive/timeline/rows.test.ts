@@ -38,7 +38,7 @@ describe('the rows of the timeline', () => {
   it('tell a failed upgrade and its rollback', () => {
     expect(read(upgrade)).toMatchInlineSnapshot(`
       "Your actions: submitApp | Update /shop to v2 | Roll back /shop (v3)
-      /shop: not serving yet | 3 of 3 | old version: 3 serving; new: 0 of 3 | 3 of 3 serving
+      /shop:
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version
@@ -51,14 +51,14 @@ describe('the rows of the timeline', () => {
 
   it('tell an outage as it was, and as the master saw it', () => {
     expect(read(cutOff)).toMatchInlineSnapshot(`
-      "Your actions: Submit × 2 | cutLink | healLink
+      "Your actions: submitApp | cutLink | healLink
       agent-1: cut off; the master has not noticed · 76 s | cut off, marked unreachable · 64 s
-      /shop: 3 of 3 serving | the master counts 3 of 3; 1 out of contact | 2 of 3 for 69 s: UnfulfilledConstraint | 3 of 3 serving
+      /shop: 3 of 3 serving; 1 out of contact | 3 serve; the master counts only 2
         agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
         agent-2:
         agent-3:
         agent-1:
-      /cache: 2 of 2 | the master counts 2 of 2; 2 out of contact | 2 of 2 serving
+      /cache: 2 of 2 serving; 2 out of contact | 4 serve; the master counts only 2
         agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
         agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
         agent-2:

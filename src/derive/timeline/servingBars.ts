@@ -73,7 +73,9 @@ function waitAt(waits: readonly Span<Wait>[], atMs: number): { wait: Wait | null
 }
 
 function canMerge(a: Segment, b: Segment): boolean {
-  return (['wanted', 'serving', 'believed', 'unconfirmed', 'outgoing', 'upgraded', 'wait'] as const).every((key) => a[key] === b[key])
+  return (['wanted', 'serving', 'believed', 'unconfirmed', 'outgoing', 'upgraded', 'wait'] as const).every(
+    (key) => a[key] === b[key],
+  )
 }
 
 /**

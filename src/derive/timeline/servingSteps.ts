@@ -62,7 +62,14 @@ export function summedSteps(workloads: readonly Workload[], cursor: Cursor): rea
     for (const key of SUMMED) total[key] += valueOf(step, key) - valueOf(before, key)
     // Of several changes in one millisecond, only the last can be seen.
     if (changes[index + 1]?.step.atMs === step.atMs) continue
-    steps.push({ ordinal: step.ordinal, atMs: step.atMs, ...total, believed: total.serving, outgoing: 0, upgraded: null })
+    steps.push({
+      ordinal: step.ordinal,
+      atMs: step.atMs,
+      ...total,
+      believed: total.serving,
+      outgoing: 0,
+      upgraded: null,
+    })
   }
   return steps
 }

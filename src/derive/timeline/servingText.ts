@@ -49,7 +49,8 @@ function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: 
     // “down; the master still counts 3”
     return [t(believed > serving ? 'count.believesMore' : 'count.believesFewer', params), fact]
   }
-  if (unconfirmed > 0) return [t('count.doubted', { counts, count: unconfirmed }), t('count.doubtedShort', { count: unconfirmed })]
+  if (unconfirmed > 0)
+    return [t('count.doubted', { counts, count: unconfirmed }), t('count.doubtedShort', { count: unconfirmed })]
   if (upgraded !== null) {
     const params = { old: outgoing, running: upgraded, wanted }
     return [t('count.old', params), t('count.oldShort', params)] // “old version: 3 serving; new: 1 of 4”

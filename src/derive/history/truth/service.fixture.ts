@@ -63,7 +63,10 @@ class Observer {
     if (info.healthCheck && (awaitsFirstSuccess || consecutiveFailures > 0)) return false
     if (marathon && app && !isInDeployment(marathon, app.id)) this.ready.add(id)
     if (app?.readinessChecks.length > 0 && !this.ready.has(id)) return false
-    return this.passesProbes(id, app?.healthChecks.filter(({ protocol }) => /^(?:HTTPS?|TCP)$/.test(protocol)).length ?? 0)
+    return this.passesProbes(
+      id,
+      app?.healthChecks.filter(({ protocol }) => /^(?:HTTPS?|TCP)$/.test(protocol)).length ?? 0,
+    )
   }
 
   /** The executors' records of their tasks. */
@@ -86,7 +89,9 @@ class Observer {
     }
     return [...launches.values()].filter((all) => {
       const needed = all.filter((task) => kind !== 'pod' || !this.hasFinished(task))
-      const serving = needed.filter((task) => (kind === 'process' ? this.processServes(view, task) : this.taskServes(view, task)))
+      const serving = needed.filter((task) =>
+        kind === 'process' ? this.processServes(view, task) : this.taskServes(view, task),
+      )
       return needed.length > 0 && serving.length === needed.length
     }).length
   }
@@ -97,14 +102,35 @@ const AGENTS = ['agent-1', 'agent-2', 'agent-3']
 function workloadsOf(rng) {
   const check = { intervalSeconds: 3, timeoutSeconds: 1, gracePeriodSeconds: 10, maxConsecutiveFailures: 3 }
   const env = { MESOSCOPE_HEALTHY_AFTER: String(nextInt(rng, 0, 6)) }
-  const app = { id: '/one', cmd: 'serve', cpus: 0.5, env, healthChecks: [{ ...check, protocol: pick(rng, ['HTTP', 'TCP', 'MESOS_HTTP']), delaySeconds: 1 }] }
-  const container = (name: string, shell: string) => ({ name, resources: { cpus: 0.2, mem: 64 }, exec: { command: { shell } } })
-  const main = { ...container('main', 'serve'), environment: env, healthCheck: { ...check, delaySeconds: 2, exec: { command: { shell: 'true' } } } }
+  const app = {
+    id: '/one',
+    cmd: 'serve',
+    cpus: 0.5,
+    env,
+    healthChecks: [{ ...check, protocol: pick(rng, ['HTTP', 'TCP', 'MESOS_HTTP']), delaySeconds: 1 }],
+  }
+  const container = (name: string, shell: string) => ({
+    name,
+    resources: { cpus: 0.2, mem: 64 },
+    exec: { command: { shell } },
+  })
+  const main = {
+    ...container('main', 'serve'),
+    environment: env,
+    healthCheck: { ...check, delaySeconds: 2, exec: { command: { shell: 'true' } } },
+  }
   const side = container('side', pick(rng, ['serve', 'sleep 20', 'sleep 30; exit 1']))
   const pod = { id: '/duo', scaling: { kind: 'fixed', instances: 2 }, containers: [main, side] }
-  const healthChecks = [{ type: 'COMMAND', intervalSeconds: 4, timeoutSeconds: 1, consecutiveFailures: 3, command: { value: 'true' } }]
+  const healthChecks = [
+    { type: 'COMMAND', intervalSeconds: 4, timeoutSeconds: 1, consecutiveFailures: 3, command: { value: 'true' } },
+  ]
   const spec = { instance: 1, procName: 'game', startCmd: './start.sh', stopCmd: './stop.sh', pidFile: '/run/game.pid' }
-  const process = { kind: 'process', metadata: { name: 'game' }, restartPolicy: { policy: 'Always', interval: 2 }, spec: { ...spec, ...(chance(rng, 60) && { healthChecks }) } }
+  const process = {
+    kind: 'process',
+    metadata: { name: 'game' },
+    restartPolicy: { policy: 'Always', interval: 2 },
+    spec: { ...spec, ...(chance(rng, 60) && { healthChecks }) },
+  }
   return chance(rng, 60)
     ? [
         { do: 'submitApp', framework: 'marathon', app },
@@ -124,16 +150,37 @@ export function runWithChecks(seed: number) {
     const agent = pick(rng, AGENTS)
     const link = { between: [pick(rng, ['master', framework]), agent] }
     const [fault, repair] = pick(rng, [
-      [{ do: 'powerOff', agent }, { do: 'restartAgent', agent }],
-      [{ do: 'crashAgent', agent }, { do: 'restartAgent', agent }],
-      [{ do: 'cutLink', ...link }, { do: 'healLink', ...link }],
-      [{ do: 'setHealth', task, healthy: false }, { do: 'setHealth', task, healthy: true }],
-      [{ do: 'crashScheduler', framework }, { do: 'restartScheduler', framework }],
+      [
+        { do: 'powerOff', agent },
+        { do: 'restartAgent', agent },
+      ],
+      [
+        { do: 'crashAgent', agent },
+        { do: 'restartAgent', agent },
+      ],
+      [
+        { do: 'cutLink', ...link },
+        { do: 'healLink', ...link },
+      ],
+      [
+        { do: 'setHealth', task, healthy: false },
+        { do: 'setHealth', task, healthy: true },
+      ],
+      [
+        { do: 'crashScheduler', framework },
+        { do: 'restartScheduler', framework },
+      ],
       [{ do: 'failTask', task }],
-      [{ do: 'drainAgent', agent }, { do: 'reactivateAgent', agent }],
+      [
+        { do: 'drainAgent', agent },
+        { do: 'reactivateAgent', agent },
+      ],
     ])
     const atMs = startMs + nextInt(rng, 0, 9000)
-    return [{ atMs, ...fault }, ...(repair && chance(rng, 75) ? [{ atMs: atMs + nextInt(rng, 1000, 20_000), ...repair }] : [])]
+    return [
+      { atMs, ...fault },
+      ...(repair && chance(rng, 75) ? [{ atMs: atMs + nextInt(rng, 1000, 20_000), ...repair }] : []),
+    ]
   })
   return scenarioOf({
     version: 1,
