@@ -90,7 +90,7 @@ function chapterOfPhase(
     return {
       label: change?.label ?? phrases.t('contest.label', { names }),
       result,
-      title: caption.headline,
+      title: phrases.paragraph([change?.label, caption.headline]),
       outcome,
       toMs,
       caption: () => caption,

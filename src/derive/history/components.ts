@@ -98,6 +98,10 @@ export class ComponentWriter {
     return this.entries.get(agent)?.downReason === 'powerOff'
   }
 
+  hasSeveralProcesses(scheduler: string): boolean {
+    return (this.entries.get(scheduler)?.processes.size ?? 0) > 1
+  }
+
   hasOutage(id: string): boolean {
     return this.statesOf(id).length > 0
   }

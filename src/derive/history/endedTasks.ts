@@ -21,6 +21,8 @@ export interface EndedTasks {
   readonly toMs: number
   /** From when on the master had all of them as ended; null while it has not. */
   readonly knownMs: number | null
+  /** The time of the question. */
+  readonly asOfMs: number
 }
 
 /** Groups those of `tasks` that have ended by their cause, and by whether they had started. */
@@ -28,7 +30,7 @@ export function endedTasksAt(moment: TraceMoment, tasks: readonly Task[]): reado
   const history = historyOf(moment)
   const groups = new Map<string, EndedTasks[]>()
   for (const task of tasks) {
-    const end = endOf(history, task, moment.ordinal)
+    const end = endOf(history, task, moment)
     if (end) pushTo(groups, `${end.cause} ${end.hadStarted}`, end)
   }
   return [...groups.values()].map(joined)
@@ -45,7 +47,7 @@ function joined(ends: readonly EndedTasks[]): EndedTasks {
   return { ...all, tasks: ends.flatMap(({ tasks }) => tasks) }
 }
 
-function endOf(history: History, task: Task, ordinal: number): EndedTasks | null {
+function endOf(history: History, task: Task, { ordinal, at }: TraceMoment): EndedTasks | null {
   const change = stepAt(task.processChanges, ordinal)
   if (change?.isAlive) return null
   const known = knownEnd(stepsUntil(task.steps, ordinal))
@@ -60,6 +62,7 @@ function endOf(history: History, task: Task, ordinal: number): EndedTasks | null
     fromMs: atMs,
     toMs: atMs,
     knownMs: known?.atMs ?? null,
+    asOfMs: at,
   }
 }
 

@@ -83,16 +83,18 @@ function summaryOf(spans: readonly ServiceSpan[], fromMs: number): ServiceSummar
   return spans.length > 0 ? summary : { ...summary, fewest: 0 }
 }
 
+function shortfallOf(group: readonly ServiceSpan[]): Shortfall {
+  const { fewest, expected, downMs } = summaryOf(group, 0)
+  return { ...joined(group), fewest, expected, downMs }
+}
+
 export function shortfallsOf(workload: Workload, cursor: Cursor): readonly Shortfall[] {
-  return groupsOf(serviceSpansOf(workload, cursor), isShort).map((group) => {
-    const { fewest, expected, downMs } = summaryOf(group, 0)
-    return { ...joined(group), fewest, expected, downMs }
-  })
+  return groupsOf(serviceSpansOf(workload, cursor), isShort).map(shortfallOf)
 }
 
 /** The periods in which an app is down: it has served, is still wanted, and no instance serves. */
-export function serviceOutagesOf(workload: Workload, cursor: Cursor): readonly ServiceSpan[] {
-  return groupsOf(serviceSpansOf(workload, cursor), isDown).map(joined)
+export function serviceOutagesOf(workload: Workload, cursor: Cursor): readonly Shortfall[] {
+  return groupsOf(serviceSpansOf(workload, cursor), isDown).map(shortfallOf)
 }
 
 export function serviceSince(workload: Workload, fromMs: number, cursor: Cursor): ServiceSummary {

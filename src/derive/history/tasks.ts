@@ -71,7 +71,11 @@ export class TaskWriter {
     if (note.note === 'workload') return framework.ensureWorkload(note.id, note.kind).setDesiredState(note)
     if (note.note === 'job') return framework.ensureWorkload(note.id, 'job').setUnlaunched(note.unlaunched)
     // `fresh`: the scheduler has started without its stored state, so it wants nothing any more.
-    if (note.note === 'fresh') return framework.workloads.forEach((workload) => workload.clearDesiredState())
+    if (note.note === 'fresh') {
+      // A second scheduler without that state registers as another framework, and the first carries on.
+      if (this.components.hasSeveralProcesses(note.framework)) return
+      return framework.workloads.forEach((workload) => workload.clearDesiredState())
+    }
     const tracked = framework.tasks.get(note.task)
     if (!tracked) return pushTo(framework.notesOfUntrackedTasks, note.task, note)
     applyNote(tracked.known, note)

@@ -127,6 +127,15 @@ export function runningTasks(workload: WorkloadLog, ordinal: number): readonly T
   return hasTooFewRunning(workload, ordinal) ? all : all.filter((task) => isServing(taskStepAt(task, ordinal)))
 }
 
+/** Leaves out the containers of a pod's instance unless all of them are among `tasks` or have finished. */
+export function wholeInstances(workload: WorkloadLog, tasks: readonly Task[], ordinal: number): readonly Task[] {
+  if (tasks[0]?.workload.kind !== 'pod') return tasks
+  const listed = new Set(tasks)
+  const missing = workload.tasks.filter((task) => !listed.has(task) && endCauseOf(task, ordinal) !== 'finished')
+  const incomplete = new Set(missing.map(launchKey))
+  return tasks.filter((task) => !incomplete.has(launchKey(task)))
+}
+
 /** Number of instances that wait for an offer. For a job, this is as of the last scanned record, not `ordinal`. */
 export function unplacedCountAt({ trace }: Scan, workload: WorkloadLog, ordinal: number): number {
   if (workload.kind === 'job') {

@@ -8,8 +8,8 @@ import { diagnose, explain } from '../why/explain.ts'
 import type { Chapter, Overview } from './chapter.ts'
 import { eventsUntil } from './context.ts'
 import { oneTaskPerInstance } from './facts.ts'
-import { minServingCount, oldServingTasks } from './lines/versions.ts'
-import { tasksShownAsRunning, workloadContext } from './lines/workloadStatus.ts'
+import { minServingCount, oldInstances } from './lines/versions.ts'
+import { runningInstances, workloadContext } from './lines/workloadStatus.ts'
 import { scanOf } from './overview.ts'
 
 interface Run {
@@ -79,8 +79,8 @@ function factsOf({ trace, scenario }: Run, { id }: Chapter) {
   const { counts, chapter, cursor } = context
   return {
     wanted: counts.wanted,
-    agents: oneTaskPerInstance(tasksShownAsRunning(context)).map(({ agent }) => agent),
-    oldServing: oldServingTasks(context).length,
+    agents: oneTaskPerInstance(runningInstances(context).tasks).map(({ agent }) => agent),
+    oldServing: oldInstances(context).tasks.length,
     leastServing: minServingCount(context),
     setbacks: eventsUntil(chapter.failures, cursor).length + eventsUntil(chapter.losses, cursor).length,
   }

@@ -252,7 +252,7 @@ describe('offers among competing frameworks', () => {
 
 it.each([
   ['idea-3-hoarding', /hoarder holds/],
-  ['idea-6-two-acknowledgements', /repeated a status update after 10 s/],
+  ['idea-6-two-acknowledgements', /repeats the update after 10 s/],
   ['idea-10-crashes', /After 10 s the master removes the framework/],
   ['bcs-orphan', /an orphan/],
   ['half-the-cluster-free', /3 CPUs free in total, but a task cannot span machines/],

@@ -12,6 +12,8 @@ import type { Formats } from '../text/whyText.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
 import { ChapterLineCache, ownerOfChapter } from './lines/lineCache.ts'
+import { type ShortfallsByChapter, shortfallsByChapter } from './lines/service.ts'
+import { shortfallsText } from './lines/wording.ts'
 import { defaultOpenChapter } from './openChapter.ts'
 import { Phrases, nonEmptyTexts, truncateCaption } from './phrases.ts'
 import { buildChapterRows } from './rows/rows.ts'
@@ -28,6 +30,7 @@ class ScanCache {
   starts: readonly ChapterStart[] | null = null
   readonly linesByWording = new Map<string, ChapterLineCache>()
   readonly memoizeBody = lastValueCache<ChapterBody>()
+  readonly memoizeShortfalls = lastValueCache<ShortfallsByChapter>()
 
   resume(trace: TraceStore, keptCount: number): boolean {
     if (!this.scanner?.resume(trace, keptCount)) return false
@@ -105,7 +108,12 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     captionAt,
     detailsAt: (id, ordinal) => {
       const line = lineAt(id, ordinal)
-      return nonEmptyTexts(line?.details?.() ?? line?.caption().sentences ?? [])
+      const scan = scanOf(trace, scenario)
+      const { phrases } = lineCacheOf(scan, words)
+      const service = [...shortfallsOfChapter(scan, id, clampToTrace(ordinal))].map(([app, shortfalls]) =>
+        shortfallsText(phrases, app.id, shortfalls),
+      )
+      return nonEmptyTexts([...service, ...(line?.details?.() ?? line?.caption().sentences ?? [])])
     },
     defaultChapterAt: (ordinal) => defaultOpenChapter(scanOf(trace, scenario), clampToTrace(ordinal)),
     ...overviewStops(trace, scenario),
@@ -115,6 +123,23 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       return chapter ? settledAt(scan, chapter) : null
     },
   }
+}
+
+function shortfallsOfChapter(scan: Scan, id: string, ordinal: number) {
+  const { memoizeShortfalls } = scanCacheOf(scan.trace)
+  const all = memoizeShortfalls([scan, scan.history, ordinal], () => shortfallsByChapter(scan, ordinal))
+  return all.get(scan.chaptersById.get(id) ?? scan.startChapter) ?? []
+}
+
+/** @internal For the test of truth: the typed facts behind the texts of each chapter. */
+export function chapterFacts(trace: TraceStore, scenario: Scenario, words: Formats, ordinal: number) {
+  const scan = scanOf(trace, scenario)
+  const chapters = scan.chapters.filter(({ visibleFromOrdinal }) => visibleFromOrdinal <= ordinal)
+  return chapters.map((chapter) => ({
+    id: chapter.id,
+    facts: lineCacheOf(scan, words).lineAt(chapter, ordinal).facts?.() ?? [],
+    shortfalls: [...shortfallsOfChapter(scan, chapter.id, ordinal)],
+  }))
 }
 
 /** Like React's `useMemo`: computes a value again only if its inputs differ from those of the last call. */

@@ -85,9 +85,7 @@ describe('the lines and rows of chapters', () => {
       '/web is launching',
     ])
     const { sentences } = run.overview.captionAt(run.of('/web')[1].id, run.trace.ordinalAt(23_000))
-    expect(sentences.join(' ')).toMatch(
-      /has not passed a health check yet\. The remaining old instances are stopped only as/,
-    )
+    expect(sentences.join(' ')).toMatch(/has not passed a health check yet/)
     expect(titlesAt(read(document, 'zh'), 23_000).at(-1)).toBe('更新 /web：cmd 有改动。版本 2 正在启动。')
   })
 

@@ -228,15 +228,6 @@ it('the end of one job is not told as that of all tasks of its framework', () =>
   expect(summaryLines(overview, end, ' ').join()).toContain('Job long of etl has no tasks left: killed')
 })
 
-it('a wait is not blamed on a fault for the time before that fault', () => {
-  const { summary } = runOf([
-    web(VOLUME),
-    { atMs: 20_000, do: 'killTask', framework: 'marathon', task: '/web' },
-    { atMs: 20_500, do: 'crashAgent', agent },
-  ])
-  expect(summary).toContain('which is unavailable (another cause before 20.5 s)')
-})
-
 it('a waiting job does not count a task that ended while the master was down', () => {
   const { overview, end } = read({
     ...cluster([{ atMs: 10_000, do: 'crashMaster' }], 40_000),

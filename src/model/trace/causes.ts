@@ -18,6 +18,12 @@ import type { EndStatus } from '../failureKind.ts'
  */
 export type KillReason = 'upgrade' | 'scale' | 'surplus' | 'destroy' | 'user' | 'health' | 'overdue' | 'givenUp'
 
+/**
+ * What lets an upgrade kill an old instance: a new one has become `ready`, or at its beginning `minimumHealthCapacity`
+ * (`capacity`), or more instances than the app wants (`surplus`).
+ */
+export type UpgradeTrigger = 'ready' | 'capacity' | 'surplus'
+
 /** Why an app has a new version. A `restart` does not change the app's document. */
 export type VersionCause = 'created' | 'update' | 'rollback' | 'restart'
 
@@ -80,7 +86,12 @@ export type Note =
   /** The process of a pod's container exits with 0, so that the pod goes on without it. */
   | { readonly note: 'finished'; readonly task: string }
   /** The scheduler decides to kill a task or, with `sibling`, the executor of its group does. */
-  | { readonly note: 'kill'; readonly task: string; readonly reason: KillReason | 'sibling' }
+  | {
+      readonly note: 'kill'
+      readonly task: string
+      readonly reason: KillReason | 'sibling'
+      readonly trigger?: UpgradeTrigger
+    }
   /** The scheduler no longer tries to kill a task, because it has become unreachable. */
   | { readonly note: 'killAbandoned'; readonly task: string }
   /** The master receives the kill of a task. */

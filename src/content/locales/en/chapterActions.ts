@@ -48,6 +48,7 @@ export default {
   'do.crashScheduler': '{scheduler} crashes',
   'do.restartScheduler': '{scheduler} restarts',
   'do.restartScheduler.yes': 'A second scheduler takes over {scheduler}',
+  'do.restartScheduler.forgets': 'A second scheduler of {scheduler} starts without the stored data',
   'do.crashMaster': 'The master crashes',
   'do.restartMaster': 'The master restarts',
   'do.addAgent': { one: '{agent} is added', other: '{agent} are added' },

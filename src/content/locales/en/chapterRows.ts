@@ -117,7 +117,7 @@ export default {
   'row.download': 'the process daemon downloads the package of {what}',
   'head.download': 'The package has to be downloaded',
   'tell.download': 'The host has no copy that it may use, and the task stays staging meanwhile.',
-  'row.orphan': 'the process daemon starts {what} although its task has ended',
+  'row.orphan': 'the process daemon starts {what} although its task has ended: an orphan',
   'head.orphan': 'Nobody manages this process',
   'tell.orphan': 'Mesos counts its resources as free, because the process runs outside the container.',
   'tell.daemonStarts':
@@ -159,6 +159,11 @@ export default {
   'tell.unhealthy.limit': {
     one: 'One failure after the grace period is enough to kill the instance.',
     other: 'After {count} failures in a row, the instance is killed and replaced.',
+  },
+  'tell.unhealthy.grace': {
+    one: 'Until a check has passed, failures in the grace period of {time} do not count; after it, one kills the instance.',
+    other:
+      'Until a check has passed, failures in the grace period of {time} do not count; after it, {count} in a row kill the instance.',
   },
   'tell.unhealthy.never': 'With maxConsecutiveFailures 0, Marathon never kills the instance for that.',
   'row.kill': 'kill {what} on {agents}',

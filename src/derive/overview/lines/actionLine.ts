@@ -15,11 +15,17 @@ import type { LineContext } from '../context.ts'
 import { isServing, taskStepAt } from '../facts.ts'
 import { isFault } from '../scan/actions.ts'
 import { isKind } from '../scan/eventKinds.ts'
+import { SAME_FAULT_MS } from '../scan/incidentStart.ts'
 import { actionTextParams } from './actionParams.ts'
 import { actionText } from './actionText.ts'
 import { clusterConsequences } from './consequences.ts'
 import type { ChapterLine, Consequence } from './line.ts'
-import { duplicateProcessSentences, returnedTaskConsequences, taskFateConsequences } from './outages.ts'
+import {
+  duplicateProcesses,
+  duplicateProcessSentences,
+  returnedTaskConsequences,
+  taskFateConsequences,
+} from './outages.ts'
 import { joinText } from './startLine.ts'
 import { statusConsequences } from './taskConsequences.ts'
 
@@ -52,16 +58,23 @@ export function actionLine(context: LineContext): ChapterLine {
     .sort((a, b) => a.ordinal - b.ordinal)
   const whatWasDone = whatWasDoneText(context)
   const main = mainConsequence(consequences)
+  const toMs = scan.timeOf(consequences.at(-1)?.ordinal ?? chapter.firstOrdinal)
   return {
     label: whatWasDone ?? labelWithoutAction(context, consequences),
     result: main ? main.brief : resultWithoutConsequence(context),
     isResultTrouble: main?.isTrouble ?? false,
     title: phrases.paragraph([whatWasDone, ...consequences.map(({ text }) => text)]),
-    toMs: scan.timeOf(consequences.at(-1)?.ordinal ?? chapter.firstOrdinal),
+    toMs,
+    // The facts about its tasks are complete only a moment after the last event.
+    dependsOnTime: scan.timeOf(context.cursor) - toMs < SAME_FAULT_MS,
     outcome: outcomeOf(context),
     isTrouble: isFault(chapter),
     caption: () => captionOf(context, consequences),
     details: () => [...duplicateProcessSentences(context), generalExplanation(context)],
+    facts: () => [
+      ...consequences.flatMap(({ facts = [] }) => facts),
+      ...duplicateProcesses(context).map(({ fact }) => fact),
+    ],
   }
 }
 

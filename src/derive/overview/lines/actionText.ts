@@ -86,7 +86,9 @@ function variantTextKey({ scan, chapter }: OverviewContext, action: ActionBody) 
     case 'setHealth':
       return action['healthy'] ? 'do.setHealth.yes' : null // "Make … healthy"
     case 'restartScheduler':
-      return action['takeover'] ? 'do.restartScheduler.yes' : null // "A second scheduler takes over …"
+      if (!action['takeover']) return null
+      // Without the stored framework id, the second scheduler registers as another framework, and takes over nothing.
+      return action['forgets'] ? 'do.restartScheduler.forgets' : 'do.restartScheduler.yes'
     case 'killTask': {
       // An HTTP request (it has a `method`) can kill all tasks of an app. `task` is then the app's path.
       const targetsWholeApp = action['method'] !== undefined && String(action['task']).startsWith('/')

@@ -10,26 +10,25 @@
  * The origin never changes, whereas `context.state` says how the workload is doing at the described moment.
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of that moment.
  */
-import type { EndCause } from '../../history/types.ts'
+import { instancesInMaster, masterStateOf } from '../../history/instances.ts'
+import type { TaskStep } from '../../history/types.ts'
 import { acceptedTasks, eventsUntil, tasksOf } from '../context.ts'
 import { endCauseOfStep, instanceCount, taskStepAt } from '../facts.ts'
 import { notServingReason } from '../rows/endings.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import { newRunningTasks } from './launchTime.ts'
+import type { TaskFact } from './line.ts'
 import { isDeploymentHanging } from './waiting.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
-
-/** Ends that a task has not brought about itself. */
-const EXTERNAL_CAUSES: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
 
 interface LossTexts {
   /** `/web loses 2 instances on agent-1` */
   readonly label: string
-  /** Why, for the caption; empty while the instances only fail their health check. */
-  readonly sentence: string
+
   /** The label followed by the cause, for the chapter's long title. */
   readonly labelWithCause: string
+  readonly facts: readonly TaskFact[]
 }
 
 /** The first part of the chapter's summary, such as "Scale /web from 2 to 4". `name` names the workload. */
@@ -72,7 +71,8 @@ function findMainLoss(context: WorkloadContext) {
   })
   // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its pod.
   const main = losses.find(({ step }) => endCauseOfStep(step) !== 'sibling') ?? losses[0]
-  return main && { ...main, tasks: tasksOf(losses.filter(({ causeText }) => causeText === main.causeText)) }
+  const all = losses.filter(({ causeText }) => causeText === main?.causeText)
+  return main && { ...main, all, tasks: tasksOf(all) }
 }
 
 /** Null if the chapter has lost nothing. */
@@ -85,26 +85,28 @@ export function describeLoss(context: WorkloadContext): LossTexts | null {
   const isUnhealthyButNotKilled = step?.state === 'unhealthy' && step.stopping === null
   if (isUnhealthyButNotKilled) {
     const label = phrases.t('line.unhealthy', params)
-    return { label, sentence: '', labelWithCause: label }
+    return { label, labelWithCause: label, facts: [] }
   }
   const countText = phrases.t(workload.isAppOrBcsProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
   const label = phrases.t('line.loss', { ...params, what: countText })
-  const hasExternalCause = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
-  // "It lost 2 instances on agent-1 when the agent was drained", or "An earlier instance ended: exited with code 1".
-  const sentence = hasExternalCause
-    ? phrases.t('tell.loss', { what: countText, cause: causeText, agents: params.agents })
-    : phrases.t('tell.failedBefore', { cause: causeText })
-  return { label, sentence, labelWithCause: phrases.withDetail(label, causeText) }
+  // Their steps differ in time, so each task is a fact of its own.
+  const facts = loss.all.flatMap(({ task, step: own }) =>
+    own ? instancesInMaster([task], masterStateOf(own), own.atMs) : [],
+  )
+  return { label, labelWithCause: phrases.withDetail(label, causeText), facts }
 }
 
 /**
- * The step (a state in a task's history) that best explains its loss. If a task turned unhealthy and has since been
- * killed, that is the kill. An unreachable task was lost by being unreachable, however it ends later.
+ * The step (a state in a task's history) that best explains its loss. A later step counts only if it
+ * completes the same story: the kill that follows a failed check, or the end of a task that was being stopped.
  */
 export function stepExplainingLoss({ cursor }: WorkloadContext, { task, ordinal }: TaskIncident) {
-  const [stepAtLoss, stepNow] = [taskStepAt(task, ordinal), taskStepAt(task, cursor)]
+  const stepAtLoss = taskStepAt(task, ordinal)
   if (stepAtLoss?.state === 'unreachable') return stepAtLoss
-  return endCauseOfStep(stepNow) === null ? stepAtLoss : stepNow
+  const cause = stepAtLoss?.state === 'unhealthy' ? 'health' : endCauseOfStep(stepAtLoss)
+  const continues = (step: TaskStep): boolean =>
+    step.ordinal >= ordinal && step.state !== 'unreachable' && (endCauseOfStep(step) === cause || cause === 'killed')
+  return eventsUntil(task.steps, cursor).findLast(continues) ?? stepAtLoss
 }
 
 /** The first sentence of the chapter's long title: the action or the loss. Null if the title has only the outcome. */

@@ -48,6 +48,7 @@ function describeEvents(context: LineContext, event: ChapterEvent, sameKind: rea
   const params = {
     ...clusterEventParams(context, event, subjectsOf(sameKind)),
     what: phrases.tasks(tasksOf(sameKind)),
+    subject: kind === 'sigkill' ? phrases.tasksAsSubject(tasksOf(sameKind)) : '',
     at: phrases.timestamp(scan.timeOf(event.ordinal)),
   }
   // Some texts have a variant `.later`, which mentions the delay since the action, `params.ms`.

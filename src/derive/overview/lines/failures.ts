@@ -4,24 +4,25 @@
  *     part        text keys   example
  *     result      brief.*     "4 failures: exited with code 1"
  *     statement   line.*      "/web keeps failing: exited with code 1", followed by the `remark` in parentheses
- *     headline    head.*      "/web keeps failing"
+ *     headline    line.*      "/web keeps failing"
  *     sentences   tell.*      the explanation below the headline
  *
  * The summary describes the app at `moment`. `diagnoseAt` finds why the app lacks instances, and `explainAt` also
  * analyses its failures. Both are costly, so `why` and `sentences` are functions, to be called on demand.
  */
-import { asList, listOf } from '#base/json.ts'
+
 import { isLaunchFailure } from '#model/failureKind.ts'
 import { isLaunchPhase, isObstacle } from '../../history/causeClasses.ts'
+import { endedTasksAt } from '../../history/endedTasks.ts'
 import { brokenText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
-import { eventsUntil, unique } from '../context.ts'
+import { eventsUntil, tasksOf, unique } from '../context.ts'
 import { endCauseOf, endCauseOfStep, taskStepAt } from '../facts.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import { backoffDelaysText } from '../rows/crashLoop.ts'
 import { notServingReason, quoteTaskEnd } from '../rows/endings.ts'
-import { backoffRuleText, definitionOf } from '../rows/rules.ts'
-import { demandAt, isLargeEnough } from '../scan/offers.ts'
+import { backoffRuleText } from '../rows/rules.ts'
+
 import type { TaskIncident } from '../scan/types.ts'
 import { diagnoseAt, explainAt } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
@@ -42,11 +43,8 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
     outcome: 'failing',
     isTrouble: true,
     why: () => diagnoseAt(scan, workload, moment).why,
-    sentences: () => [
-      faultyAgent && faultyAgentText(context, lastFailure, count),
-      ...lastFailureSentences(context, lastFailure),
-      ...(count > 1 ? backoffSentences(context) : []),
-    ],
+    facts: () => endedTasksAt(scan.traceMomentAt(moment), tasksOf(failures)),
+    sentences: () => [...lastFailureSentences(context, lastFailure), ...(count > 1 ? backoffSentences(context) : [])],
   } as const
   // An app must run forever, so a clean exit is a failure too.
   if (endCauseOf(lastFailure.task, lastFailure.ordinal) === 'finished')
@@ -54,20 +52,18 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
       ...commonParts,
       result: phrases.t('brief.finishes', { count }),
       statement: (name) => phrases.t('line.finishes', { name }),
-      headline: (name) => phrases.t('head.finishes', { name }),
+
       remark: phrases.t('remark.times', { count }),
     }
   // More failures than instances means that a replacement has failed too.
-  const keepsFailing = faultyAgent !== null || count > counts.wanted
-  const key = keepsFailing ? 'failing' : 'failed'
+  const key = count > counts.wanted ? 'line.failing' : 'line.failed'
+  const headline = (name: string): string =>
+    faultyAgent ? phrases.t('line.failingOn', { name, agent: faultyAgent }) : phrases.t(key, { name })
   return {
     ...commonParts,
     result: phrases.t('brief.failures', { count, cause }),
-    statement: (name) =>
-      faultyAgent
-        ? phrases.t('line.failingOn', { name, agent: faultyAgent, cause })
-        : phrases.t(`line.${key}`, { name, cause }),
-    headline: (name) => phrases.t(`head.${key}`, { name }),
+    statement: (name) => phrases.withDetail(headline(name), cause),
+    headline,
     remark: phrases.t('repeat.failures', { count }),
   }
 }
@@ -86,29 +82,6 @@ function findFaultyAgent(context: WorkloadContext, failures: readonly TaskIncide
   const analysis = explainAt(scan, workload, moment).failures
   // `broken`: the app's own program, image or files are the cause, so it would fail on any agent.
   return agent && analysis && !analysis.broken && isLaunchFailure(analysis.kind) ? agent : null
-}
-
-/** "All 4 failures are on agent-1", and why the launches keep going there. */
-function faultyAgentText(context: WorkloadContext, lastFailure: TaskIncident, count: number): string {
-  const { phrases } = context
-  const observation = phrases.t('tell.oneAgent', { count, agent: lastFailure.task.agent })
-  return observation + phrases.words.gap + placementReasonText(context, lastFailure)
-}
-
-/** Why a task went to its agent: a constraint, the lack of other fitting offers, or the scheduler's choice. */
-function placementReasonText(context: WorkloadContext, { task }: TaskIncident): string {
-  const { scan, phrases, workload, events } = context
-  const { agent, acceptOrdinal } = task
-  const demand = demandAt(scan, workload, acceptOrdinal)
-  const constraints = listOf(definitionOf(context, workload, acceptOrdinal), 'constraints').map((parts) =>
-    asList(parts).join(':'),
-  )
-  if (constraints.length > 0)
-    return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
-  const offerRound = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === acceptOrdinal)?.round
-  const hadChoice = offerRound?.offers.some((offer) => offer.agent !== agent && demand && isLargeEnough(offer, demand))
-  const scheduler = phrases.framework(workload.framework)
-  return phrases.t(hadChoice ? 'tell.oneAgent.choice' : 'tell.oneAgent.only', { scheduler })
 }
 
 function lastFailureSentences(context: WorkloadContext, { task, ordinal }: TaskIncident): OptionalTexts {
@@ -134,8 +107,7 @@ function outlookText(context: WorkloadContext): string | null {
   const { phrases, scan, workload, moment, isChapterOver } = context
   if (isChapterOver) return null
   const { why, facts } = diagnoseAt(scan, workload, moment)
-  // All instances run at the moment, though not for long enough to call the app recovered.
-  if (why === null) return phrases.t('tell.upForNow')
+  if (why === null) return null
   const hasDelayPassed = facts.how === 'over' // `how` is the variant of the cause.
   if (why === 'Backoff' && !hasDelayPassed)
     return phrases.t('tell.nextLaunch', { at: phrases.timestamp(Number(facts.untilMs)) })

@@ -4,7 +4,7 @@
  * we combine the members' lines. `cursor` is the playback position.
  */
 import type { LineContext } from '../context.ts'
-import type { ChapterLog } from '../scan/types.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
 
@@ -13,8 +13,10 @@ const MAX_TROUBLED_APPS_IN_CAPTION = 3
 /** Null if the chapter has no members so far. The chapter of a member begins with a `member` event. */
 export function groupLine(context: LineContext, lineOf: (member: ChapterLog) => ChapterLine): ChapterLine | null {
   const { phrases, cursor, chapter } = context
+  const isRequestedHere = (first?: ChapterEvent) =>
+    first?.kind === 'member' && first.sinceOrdinal === chapter.firstOrdinal
   const members = chapter.affectedChapters
-    .filter(({ visibleFromOrdinal, events }) => visibleFromOrdinal <= cursor && events[0]?.kind === 'member')
+    .filter(({ visibleFromOrdinal, events }) => visibleFromOrdinal <= cursor && isRequestedHere(events[0]))
     .map((member) => chapterWithOutcome(member, cursor))
   if (!chapter.action || members.length === 0) return null
   const lines = members.map(lineOf)

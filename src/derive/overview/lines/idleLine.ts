@@ -14,10 +14,10 @@ import type { Scan } from '../scan/scan.ts'
 import type { ChapterLine } from './line.ts'
 
 /** `Unused offers: a and b decline 6 offers` */
-export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
+export function idleLine(context: OverviewContext, rounds: readonly OfferRound[], toMs: number): ChapterLine {
   const { phrases, cursor, scan } = context
-  const { heldRounds, decliners, lastDeclined, declineCount, rescindCount } = tallyAnswers(scan, rounds, cursor)
-  const offers = phrases.t('offers', { count: declineCount })
+  const { heldRounds, decliners, lastDeclined, rescindCount } = tallyAnswers(scan, rounds, cursor)
+  const offers = phrases.t('offers', { count: declineCount(context, decliners, toMs) })
   const parts = nonEmptyTexts([
     heldRounds.length > 0 && phrases.t('line.holds', frameworkParams(phrases, heldRounds)),
     decliners.length > 0 && phrases.t('line.declineAll', { ...frameworkParams(phrases, decliners), offers }),
@@ -47,23 +47,31 @@ function tallyAnswers(scan: Scan, rounds: readonly OfferRound[], cursor: number)
   const heldRounds: OfferRound[] = []
   const firstDeclinedBy = new Map<string, OfferRound>()
   let lastDeclined: OfferRound | undefined
-  let [lastOrdinal, rescindCount] = [0, 0]
+  let rescindCount = 0
   for (const round of rounds) {
     rescindCount += lastAtMost(round.rescinds, cursor) + 1
-    const declineOrdinal = latestUntil(round.declines, cursor)
-    if (declineOrdinal > 0) {
+    if (latestUntil(round.declines, cursor) > 0) {
       if (!firstDeclinedBy.has(round.framework)) firstDeclinedBy.set(round.framework, round)
       lastDeclined = round
-      lastOrdinal = Math.max(lastOrdinal, declineOrdinal)
     } else if (round.count('accepts', cursor) === 0 && mayHoldOffers(scan, round)) heldRounds.push(round)
   }
-  const decliners = [...firstDeclinedBy.values()]
-  const firstOrdinal = decliners[0]?.sentOrdinal ?? 0
-  // All declines of these frameworks count, from the first round to the last, also while nobody competed.
-  const declineCount = decliners
+  return { heldRounds, decliners: [...firstDeclinedBy.values()], lastDeclined, rescindCount }
+}
+
+/** All declines of these frameworks in the period that the line names, also while nobody competed. */
+function declineCount(
+  { scan, chapter, cursor }: OverviewContext,
+  decliners: readonly OfferRound[],
+  toMs: number,
+): number {
+  const { trace } = scan
+  const [before, last] = [
+    trace.ordinalAt(scan.timeOf(chapter.firstOrdinal) - 1),
+    Math.min(cursor, trace.ordinalAt(toMs)),
+  ]
+  return decliners
     .map(({ framework }) => scan.declineOrdinals.get(framework) ?? [])
-    .reduce((sum, declines) => sum + lastAtMost(declines, lastOrdinal) - lastAtMost(declines, firstOrdinal), 0)
-  return { heldRounds, decliners, lastDeclined, declineCount, rescindCount }
+    .reduce((sum, declines) => sum + lastAtMost(declines, last) - lastAtMost(declines, before), 0)
 }
 
 /** The last of some ascending ordinals that is not after the cursor, or 0. */

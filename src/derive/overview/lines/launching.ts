@@ -8,14 +8,14 @@
  */
 import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
-import { endCauseOf, instanceCount, runningTasks, taskStepAt } from '../facts.ts'
+import { endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import { stillPullingText } from '../rows/pullRows.ts'
 import { currentObstacle, diagnoseAt } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
 import { shortCauseText } from './why.ts'
-import { tasksInStates, type WorkloadContext } from './workloadStatus.ts'
+import { confirmedInstances, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 /** Returns the same news in several lengths: `result` is a few words, and `statement` is a whole sentence. */
 export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
@@ -27,16 +27,18 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
     statement: (name) => phrases.t(`line.${situation}`, { name }),
     remark: progress,
     sentences: () => progressSentences(context),
+    facts: () => [confirmedInstances(context)],
   }
   // If it is already clear that no offer will fit, we say why.
   const obstacle = situation === 'awaitsOffer' ? currentObstacle(scan, workload, moment) : null
   if (!obstacle) return parts
+  const headline = (name: string): string => phrases.t('head.waiting', { name })
   const causeText = shortCauseText(phrases, obstacle, workload)
   return {
     ...parts,
     result: phrases.t('brief.waiting', { why: causeText }),
-    statement: (name) => phrases.t('line.waiting', { name, why: causeText }),
-    headline: (name) => phrases.t('head.waiting', { name }),
+    statement: (name) => phrases.withDetail(headline(name), causeText),
+    headline,
   }
 }
 
@@ -79,23 +81,20 @@ export function failsHealthCheck(context: WorkloadContext): boolean {
 
 /** "Running so far: 2 on agent-1.", followed by what holds up the others. Entries that are `false` are left out. */
 function progressSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, workload, moment, isChapterOver } = context
+  const { phrases, isChapterOver } = context
   if (isChapterOver) return []
-  const running = runningTasks(workload, moment.ordinal)
+  const running = confirmedInstances(context).tasks
   return [
     running.length > 0 && phrases.t('tell.sofar', { places: phrases.placement(running) }),
     stillPullingText(context),
-    ...pendingCheckSentences(context),
+    pendingCheckText(context),
   ]
 }
 
 /** Explains which health or readiness check keeps started instances from counting as running. */
-function pendingCheckSentences(context: WorkloadContext): OptionalTexts {
-  const { scan, phrases, workload, counts, moment } = context
-  if (workload.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return []
+function pendingCheckText(context: WorkloadContext): string | false {
+  const { scan, phrases, workload, moment } = context
+  if (workload.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return false
   const { why: cause, facts } = diagnoseAt(scan, workload, moment)
-  if (cause !== 'Unhealthy' && cause !== 'NotReady') return []
-  // During an upgrade, we add that the old instances are stopped only as new ones pass.
-  const isUpgrade = counts.old > 0
-  return [whyText(phrases.words, cause, facts, workload.framework), isUpgrade && phrases.t('tell.oldStay')]
+  return (cause === 'Unhealthy' || cause === 'NotReady') && whyText(phrases.words, cause, facts, workload.framework)
 }

@@ -7,9 +7,14 @@
  *     on the command line   title (remark)    /api is running: 2 on agent-2 (took 7.1 s)
  *     beside the diagram    caption           a headline and a few sentences
  */
+import type { EndedTasks } from '../../history/endedTasks.ts'
+import type { Instances } from '../../history/instances.ts'
 import type { Caption, OrderEntry, Outcome } from '../chapter.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
+
+/** What a line says about tasks. `wording.ts` puts it into words, and the test of truth checks it. */
+export type TaskFact = Instances | EndedTasks
 
 /** The expensive parts are functions, so that they are computed only if shown. */
 export interface ChapterLine {
@@ -34,10 +39,12 @@ export interface ChapterLine {
   readonly why?: () => string | null
   /** Whether the line can change as time passes, even if nothing happens in the chapter. */
   readonly dependsOnTime?: boolean
+  /** The facts behind the texts. */
+  readonly facts?: () => readonly TaskFact[]
 }
 
 /** What the state of a workload (an app or job) adds to its chapter's line. */
-export interface WorkloadLineParts extends Pick<ChapterLine, 'remark' | 'outcome' | 'isTrouble' | 'why'> {
+export interface WorkloadLineParts extends Pick<ChapterLine, 'remark' | 'outcome' | 'isTrouble' | 'why' | 'facts'> {
   readonly result: string
   /** A sentence for the title: "/api is running: 2 on agent-2". `name` is the workload, its version, or a pronoun. */
   readonly statement: (name: string) => string
@@ -51,7 +58,14 @@ export interface WorkloadLineParts extends Pick<ChapterLine, 'remark' | 'outcome
 
 /** One consequence of an action on the cluster, such as tasks that survive the crash of their agent. */
 export interface Consequence {
-  readonly kind: EventKind | 'tasksSurvive' | 'tasksDie' | 'returnedTasksKilled' | 'tasksEnd' | 'tasksChangeState'
+  readonly kind:
+    | EventKind
+    | 'tasksSurvive'
+    | 'tasksDie'
+    | 'returnedTasksKilled'
+    | 'tasksEnd'
+    | 'tasksChangeState'
+    | 'earlierEnd'
   /** A sentence for the line's `title`. */
   readonly text: string
   /** A few words for the line's `result`. */
@@ -63,4 +77,5 @@ export interface Consequence {
   readonly isTrouble?: boolean
   /** The index of the trace record at which the consequence occurred. */
   readonly ordinal: number
+  readonly facts?: readonly TaskFact[]
 }

@@ -38,8 +38,8 @@ export function offerLine(context: LineContext): ChapterLine {
   for (const { kind, round } of known) if (kind === 'offer' && round) rounds.push(round)
   // The chapter begins with a run of the allocator. The line lists the frameworks as they stood at its first grant.
   const initialOrder = firstOrderOf(context, chapter.firstOrdinal)
-  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, initialOrder)
   const toMs = scan.timeOf(rounds.reduce((latest, round) => Math.max(latest, latestMessageOf(round, cursor)), 0))
+  const line = chapter.origin === 'idle' ? idleLine(context, rounds, toMs) : contestLine(context, rounds, initialOrder)
   return { ...line, toMs, ...(initialOrder && { order: activeOrderEntries(initialOrder) }) }
 }
 
@@ -58,7 +58,7 @@ function contestLine(
   const winnerTasks = acceptedTasks(chapter, cursor).filter(({ framework }) => framework === winner)
   const hasLaunched = winnerTasks.length > 0
   const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
-  const shares = order && hasLaunched ? shareChange(context, order, round) : null
+  const shares = order && hasLaunched && outcome !== 'launchRefused' ? shareChange(context, order, round) : null
 
   // Each outcome has a long and a short text, which take what they need from `params`. For example, `line.starts` is
   // "{clause} and starts {what} on {agents}", and `brief.share` is "starts {what}; share {before} → {after}".
@@ -72,7 +72,7 @@ function contestLine(
     title: phrases.paragraph([quotaText, statement, othersStartText(context, round)]),
     remark: shares ? phrases.t('remark.share', { ...shares, after: shares.afterInFull }) : '',
     // The line may still change while it waits for the share after a launch, or for the answers to the offers.
-    dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),
+    dependsOnTime: hasLaunched ? shares === null && outcome !== 'launchRefused' : round.hasOpenOffers(cursor),
     caption: () => ({
       ...phrases.caption(clause || statement, ...sentences),
       decision: decisionOfRound(context, round),

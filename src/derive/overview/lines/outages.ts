@@ -12,42 +12,47 @@
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import { isKind } from '../scan/eventKinds.ts'
-import { isProcessRunning } from '../../history/steps.ts'
-import type { Task } from '../../history/types.ts'
+import { endedTasksAt } from '../../history/endedTasks.ts'
+import { instancesOnHosts, isAlive, whileAllRun } from '../../history/instances.ts'
 import { eventsUntil, type LineContext, type OverviewContext, tasksOf, unique } from '../context.ts'
-import { countsAt, endCauseOf, instanceCount, isKilledOnReturn, NO_COUNTS, taskStepAt } from '../facts.ts'
+import { countsAt, endCauseOf, hasEnded, instanceCount, isKilledOnReturn, NO_COUNTS, taskStepAt } from '../facts.ts'
 import { SAME_FAULT_MS } from '../scan/incidentStart.ts'
 import type { ChapterEvent, WorkloadLog } from '../scan/types.ts'
-import type { Consequence } from './line.ts'
+import type { Consequence, TaskFact } from './line.ts'
+import { duplicatesText, fateWords } from './wording.ts'
 
 /** Maximum number of apps for which a caption reports duplicate processes. */
 const MAX_APPS_WITH_DUPLICATES = 2
 
-/** `its 2 tasks keep running`, `its task dies`: the fate of the tasks that the chapter's fault has hit (`losses`). */
+/** `its 2 tasks keep running`, `its task dies`: the fate of the tasks on the agent that the chapter's fault has hit. */
 export function taskFateConsequences({ phrases, cursor, scan, chapter }: LineContext): readonly Consequence[] {
-  const losses = eventsUntil(chapter.losses, cursor)
-  const ordinal = losses[0]?.ordinal
+  const { action, firstOrdinal } = chapter
+  const isPowerOff = action?.do === 'powerOff'
+  const ordinal = isPowerOff ? firstOrdinal : eventsUntil(chapter.losses, cursor)[0]?.ordinal
   if (ordinal === undefined) return []
   // A fault hits all its tasks within `SAME_FAULT_MS`. We look at them then, because later changes have other causes.
-  const faultOverMs = scan.timeOf(chapter.firstOrdinal) + SAME_FAULT_MS
-  const afterFaultOrdinal = Math.min(cursor, scan.trace.ordinalAt(faultOverMs - 1))
+  const faultOverMs = scan.timeOf(firstOrdinal) + SAME_FAULT_MS
+  const nextAction = scan.history.actions.find((other) => other.atMs > scan.timeOf(firstOrdinal))?.ordinal ?? Infinity
+  const afterFault = scan.momentOfRecord(Math.min(cursor, nextAction - 1, scan.trace.ordinalAt(faultOverMs - 1)))
   // Tasks that the master knows to have ended by then are reported with their status updates instead.
-  const steps = unique(tasksOf(losses))
-    .flatMap((task) => taskStepAt(task, afterFaultOrdinal) ?? [])
-    .filter(({ state }) => state !== 'ended')
-  const deadCount = steps.filter(({ discrepancy }) => discrepancy === 'dead').length
-  const aliveCount = steps.length - deadCount
-  const textAndBrief = (key: 'keepRunning' | 'dead', count: number) => ({
-    text: phrases.t(`result.${key}`, { count }),
-    brief: phrases.t(`brief.${key}`, { count }),
-  })
+  const hit = scan.history
+    .tasksOn(chapter.subject ?? '')
+    .filter((task) => isAlive(task, firstOrdinal) && (isPowerOff || !hasEnded(task, afterFault.ordinal)))
+  const alive = instancesOnHosts(hit, afterFault, { versions: 'any', scope: 'agent' })
   // A cut link kills no task, so a death behind one is a coincidence, and we do not report it.
-  const isCutLink = chapter.action !== null && TRAITS[chapter.action.do].fault === 'cut'
-  const consequences: Consequence[] = []
-  if (aliveCount > 0) consequences.push({ kind: 'tasksSurvive', ...textAndBrief('keepRunning', aliveCount), ordinal })
-  if (deadCount > 0 && !isCutLink)
-    consequences.push({ kind: 'tasksDie', ...textAndBrief('dead', deadCount), isTrouble: true, ordinal })
-  return consequences
+  const isCutLink = action !== null && TRAITS[action.do].fault === 'cut'
+  const dead = isCutLink ? [] : endedTasksAt(scan.traceMomentAt(afterFault.ordinal), hit)
+  const consequenceOf = (fact: TaskFact): Consequence => {
+    const isTrouble = fact.kind === 'ended'
+    return {
+      kind: isTrouble ? 'tasksDie' : 'tasksSurvive',
+      ...fateWords(phrases, fact),
+      isTrouble,
+      ordinal,
+      facts: [fact],
+    }
+  }
+  return [...(isPowerOff || alive.tasks.length === 0 ? [] : [alive]), ...dead].map(consequenceOf)
 }
 
 /** Once a scheduler kills a task for having returned, its other kills count too: they were held up by the outage. */
@@ -74,46 +79,35 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
   return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: lastKill.ordinal }]
 }
 
-/** Sentences about the apps whose tasks ran beside their replacements while an agent was unreachable. */
 export function duplicateProcessSentences(context: LineContext): readonly string[] {
+  const texts = duplicateProcesses(context).map(({ fact, wanted }) => duplicatesText(context.phrases, fact, wanted))
+  return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
+}
+
+/** The apps whose tasks ran beside their replacements while an agent was unreachable. */
+export function duplicateProcesses(context: LineContext) {
   const { events } = context
   // An agent has returned if it asked to reregister, and the master took it back. `subject` is the agent's id.
   const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>
     kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
   const agentReturns = events.filter(isAgentReturn)
   const workloads = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.taskLog(task).workload] : [])))
-  const texts: string[] = []
+  const found = []
   for (const workload of workloads) {
     // Several agents may return with tasks of one app, which still gets only one sentence.
-    const text = agentReturns.map(({ ordinal }) => duplicateProcessText(context, workload, ordinal)).find(Boolean)
-    if (text) texts.push(text)
-    if (texts.length === MAX_APPS_WITH_DUPLICATES) break
+    const duplicates = agentReturns.map(({ ordinal }) => duplicatesAt(context, workload, ordinal)).find(Boolean)
+    if (duplicates) found.push(duplicates)
+    if (found.length === MAX_APPS_WITH_DUPLICATES) break
   }
-  return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
+  return found
 }
 
-/** `For 69 s, /cache had 4 processes instead of 2`, if lost tasks still ran when their agent returned. */
-function duplicateProcessText(context: OverviewContext, workload: WorkloadLog, returnOrdinal: number): string | null {
-  const { phrases } = context
-  const running = workload.tasks.filter((task) => isProcessRunning(task, returnOrdinal))
-  if (!running.some((task) => taskStepAt(task, returnOrdinal)?.discrepancy === 'stillRunning')) return null
+/** All processes of an app, if lost tasks still ran beside their replacements when their agent returned. */
+function duplicatesAt({ scan, cursor }: OverviewContext, workload: WorkloadLog, ordinal: number) {
+  const running = instancesOnHosts(workload.tasks, scan.momentOfRecord(ordinal))
+  if (!running.tasks.some((task) => taskStepAt(task, ordinal)?.discrepancy === 'stillRunning')) return null
   // During a stop or an upgrade, extra processes are normal and prove no duplicate.
-  const { wanted, old: oldVersionCount } = countsAt(workload, returnOrdinal) ?? NO_COUNTS
-  const count = instanceCount(running)
-  const isStoppingOrUpgrading = wanted === 0 || oldVersionCount > 0
-  if (count <= wanted || isStoppingOrUpgrading) return null
-  const time = phrases.duration(overlapMs(context, running, returnOrdinal))
-  return phrases.t('tell.doubled', { time, name: phrases.nameOf(workload), count, wanted })
-}
-
-/** For how long the processes that run at a record all ran together: from the latest start to the earliest end. */
-function overlapMs({ scan, cursor }: OverviewContext, tasks: readonly Task[], ordinal: number): number {
-  let [latestStartOrdinal, earliestEndOrdinal] = [0, cursor]
-  for (const task of tasks) {
-    const start = task.steps.find((step) => isProcessRunning(task, step.ordinal))
-    const end = task.steps.find((step) => step.ordinal > ordinal && !isProcessRunning(task, step.ordinal))
-    latestStartOrdinal = Math.max(latestStartOrdinal, start?.ordinal ?? ordinal)
-    earliestEndOrdinal = Math.min(earliestEndOrdinal, end?.ordinal ?? cursor)
-  }
-  return scan.timeOf(earliestEndOrdinal) - scan.timeOf(latestStartOrdinal)
+  const { wanted, old } = countsAt(workload, ordinal) ?? NO_COUNTS
+  if (instanceCount(running.tasks) <= wanted || wanted === 0 || old > 0) return null
+  return { fact: whileAllRun(running, ordinal, scan.momentOfRecord(cursor)), wanted }
 }

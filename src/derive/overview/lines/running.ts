@@ -6,9 +6,9 @@
  *     result         brief.*    running after 7.1 s
  *     statement      line.*     /web is running: 3 instances on agent-1
  *     remark         remark.*   took 7.1 s, mostly pulling nginx
- *     headline       head.*     /web is running
- *     captionIntro   tell.*     3 instances on agent-1. Most of the launch was spent pulling nginx.
- *     sentences      tell.*     An earlier instance ended: exited with code 1.   (`false` entries are left out)
+ *     headline       line.*     /web is running
+ *     captionIntro              3 instances on agent-1.
+ *     sentences      tell.*     It replaces version 1.   (`false` entries are left out)
  *
  * A chapter begins with the user's `action`, or has another `origin`, such as the loss of a running task. After a long
  * wait, its story goes on in a new chapter, a sequel, whose `root` is the story's first chapter. The texts describe the
@@ -17,75 +17,84 @@
 import { fieldOf, listOf } from '#base/json.ts'
 import { definitionOf } from '../rows/rules.ts'
 import { killOptionOf } from './actionText.ts'
-import { outOfServiceText } from './service.ts'
-import type { Task } from '../../history/types.ts'
-import { eventsUntil } from '../context.ts'
-import { endCauseOfStep, instanceCount, versionCreatedBy } from '../facts.ts'
-import { nonEmptyTexts } from '../phrases.ts'
+import { type Instances, instancesInMaster, instancesOnHosts } from '../../history/instances.ts'
+import { schedulerDisconnectionCause } from '../../why/connections.ts'
+import { eventsUntil, tasksOf } from '../context.ts'
+import { endCauseOfStep, instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { stepExplainingLoss } from './beginning.ts'
-import { earlierEndText } from './earlierEnd.ts'
-import { incidentSentences, returnedInstancesText, describeUndeliveredKills } from './incidents.ts'
+
+import { failureText } from './failures.ts'
 import { describeLaunchTime, type LaunchTime, newRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { upgradeSentences } from './versions.ts'
-import { endCountsText, tasksShownAsRunning, type WorkloadContext } from './workloadStatus.ts'
-
-/** The last part of a text key: "/web is running", "is running again", "keeps running", "was stopped and started". */
-type Wording = 'running' | 'runningAgain' | 'keepsRunning' | 'restarted'
+import { processEventSentences } from './stopped.ts'
+import { replacementWords, type RunningManner, runningWords } from './wording.ts'
+import { endCountsText, runningInstances, type WorkloadContext } from './workloadStatus.ts'
 
 export function describeRunning(context: WorkloadContext): WorkloadLineParts {
-  const tasks = tasksShownAsRunning(context)
-  const places = context.phrases.placement(tasks)
-  // Repeated failures or a replaced instance are the bigger news, so their texts replace some of the usual ones.
-  const overrides = describeRelaunches(context, places) ?? describeReplacement(context)
-  return { ...describeUsualLaunch(context, tasks, places), ...overrides }
-}
-
-function describeUsualLaunch(context: WorkloadContext, tasks: readonly Task[], places: string): WorkloadLineParts {
-  const { phrases } = context
-  const wording = chooseWording(context)
+  const { phrases, chapter, cursor, moment } = context
+  const running = runningInstances(context)
+  const launched = instancesInMaster(newRunningTasks(context), 'TASK_RUNNING', moment.atMs)
+  const spared = sparedInstances(context)
+  const manner = chooseManner(context)
+  const { headline, statement, sentence } = runningWords(phrases, running, manner)
   const timing = describeLaunchTime(context)
-  const undeliveredKillTexts = describeUndeliveredKills(context)
-  const sentences = () => [
-    reloadText(context),
-    wipeText(context),
-    undeliveredKillTexts?.sentence,
-    returnedInstancesText(context),
-    earlierEndText(context),
-    ...incidentSentences(context),
-    ...upgradeSentences(context),
-  ]
-  return {
+  const parts: WorkloadLineParts = {
     outcome: 'running',
-    // Instances that could not be killed matter more than the launch.
-    result: undeliveredKillTexts ? undeliveredKillTexts.remark : launchResult(context, wording, timing),
-    statement: (name) => phrases.t(`line.${wording}`, { name, places }),
-    remark: undeliveredKillTexts?.remark || endCountsText(context) || timing?.remark || '',
-    headline: (name) => phrases.t(`head.now.${wording}`, { name }),
-    // A caption shows three sentences, so the timing is left out if two others follow.
-    captionIntro: () => [
-      placesSentence(context, tasks),
-      nonEmptyTexts([outOfServiceText(context), ...sentences()]).length < 2 && timing?.sentence(),
+    result: launchResult(context, { running, launched }, manner, timing),
+    statement,
+    remark: endCountsText(context) || timing?.remark || '',
+    headline,
+    captionIntro: () => [sentence],
+    sentences: () => [
+      reloadText(context),
+      wipeText(context),
+      earlierFailureText(context),
+      ...processEventSentences(context),
+      ...upgradeSentences(context),
     ],
-    sentences,
+    facts: () => [running, launched, ...(spared ? [spared] : [])],
   }
-}
-
-/** "/web is relaunched each time it ends, and is running now". Returns null unless instances failed repeatedly. */
-function describeRelaunches({ phrases, chapter, cursor }: WorkloadContext, places: string) {
-  if (!chapter.hasFailedRepeatedly(cursor)) return null
-  const count = eventsUntil(chapter.failures, cursor).length
+  // Repeated failures, instances that cannot be killed, or a replaced instance are bigger news than the launch.
+  if (manner === 'relaunched') {
+    const count = eventsUntil(chapter.failures, cursor).length
+    return { ...parts, result: phrases.t('brief.relaunched', { count }), remark: phrases.t('remark.times', { count }) }
+  }
+  const notKilled = spared && phrases.t('remark.notKilled', { count: instanceCount(spared.tasks) })
   return {
-    statement: (name: string) => phrases.t('line.relaunched', { name, places }),
-    result: phrases.t('brief.relaunched', { count }),
-    remark: phrases.t('remark.times', { count }),
+    ...parts,
+    ...(notKilled && { result: notKilled, remark: notKilled }),
+    ...describeReplacement(context, launched),
   }
 }
 
-function chooseWording(context: WorkloadContext): Wording {
+/** The instances that run on because their kill is lost, or because their scheduler cannot reach the master. */
+function sparedInstances({ scan, workload, moment, events }: WorkloadContext): Instances | null {
+  const doomed = workload.tasks.filter((task) => {
+    const step = taskStepAt(task, moment.ordinal)
+    return step?.state === 'running' && step.stopping !== null
+  })
+  const isCutOff = doomed.length > 0 && schedulerDisconnectionCause(scan.traceMomentAt(moment), workload.framework)
+  // The delay of a dropped message is NaN.
+  const lostKills = tasksOf(
+    events.filter(({ kind, ordinal }) => kind === 'kill' && Number.isNaN(scan.delayMs(ordinal))),
+  )
+  const fact = instancesOnHosts(isCutOff ? doomed : doomed.filter((task) => lostKills.includes(task)), moment)
+  return fact.tasks.length > 0 ? fact : null
+}
+
+/** A launch that has succeeded may have failed first. A loss that began the chapter is in its label. */
+function earlierFailureText(context: WorkloadContext): string | false {
+  const { phrases, chapter, cursor } = context
+  const failure = chapter.origin !== 'loss' && eventsUntil(chapter.failures, cursor).at(-1)
+  return failure ? phrases.t('tell.failedBefore', { cause: failureText(context, failure) }) : false
+}
+
+function chooseManner(context: WorkloadContext): RunningManner {
   const { chapter, workload, cursor } = context
   const { root } = chapter
+  if (chapter.hasFailedRepeatedly(cursor)) return 'relaunched'
   if (root.action?.do === 'reloadProcess') return 'keepsRunning'
   const hasLaunched = newRunningTasks(context).length > 0
   // BCS restarts a process through a daemon on the agent, without launching a new task.
@@ -100,11 +109,9 @@ function chooseWording(context: WorkloadContext): Wording {
   return hasLostTask && workload.isAppOrBcsProcess ? 'runningAgain' : 'running'
 }
 
-function hasDaemonStartedProcess({ scan, workload, chapter, cursor }: WorkloadContext): boolean {
-  return eventsUntil(scan.history.processChanges, cursor).some(
-    ({ ordinal, task, isAlive }) =>
-      isAlive && ordinal > chapter.root.firstOrdinal && task.workload === workload.history,
-  )
+function hasDaemonStartedProcess({ workload, chapter, cursor }: WorkloadContext): boolean {
+  const changes = workload.tasks.flatMap(({ processChanges }) => eventsUntil(processChanges, cursor))
+  return changes.some(({ ordinal, isAlive }) => isAlive && ordinal > chapter.root.firstOrdinal)
 }
 
 /** Says that the replacement of a wiped instance has lost the data of its persistent volume. */
@@ -128,36 +135,28 @@ function reloadText({ phrases, chapter, events }: WorkloadContext): string | fal
   return phrases.t('tell.reloaded', { agents: phrases.agents(agents) })
 }
 
-/** `3 instances on agent-1.`, or `3 instances: 2 on agent-1, 1 on agent-2.` */
-function placesSentence({ phrases, workload }: WorkloadContext, tasks: readonly Task[]): string {
-  const places = phrases.placement(tasks)
-  const totalText = phrases.t(workload.isAppOrBcsProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
-  // `places` is either "3 instances on agent-1" or "2 on agent-1, 1 on agent-2". Only the second form needs the total.
-  const includesTotal = places.includes(totalText)
-  return phrases.t(includesTotal ? 'tell.places' : 'tell.placesOfAll', { all: totalText, places })
-}
-
 /** "replaced on agent-2". Returns null unless the chapter is about replacing a lost or killed instance. */
-function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 'statement' | 'result'> | null {
+function describeReplacement(context: WorkloadContext, launched: Instances) {
   const { phrases, chapter, workload, cursor } = context
   const losses = eventsUntil(chapter.losses, cursor)
-  const launched = newRunningTasks(context)
   const isAboutLostTask = chapter.origin === 'loss' || beginsWithTaskEvent(chapter)
-  if (!isAboutLostTask || chapter.isSequel || !workload.isAppOrBcsProcess || launched.length === 0) return null
+  if (!isAboutLostTask || chapter.isSequel || !workload.isAppOrBcsProcess || launched.tasks.length === 0) return null
   // If the user made a task exceed its memory limit, the chapter's label names only that action, so we add the kill.
   const hasUserCausedOomKill =
     chapter.action !== null && losses.some((loss) => endCauseOfStep(stepExplainingLoss(context, loss)) === 'memory')
-  const params = { agents: phrases.agentsOf(launched), count: instanceCount(launched) }
-  const statement = (): string => phrases.t(hasUserCausedOomKill ? 'line.killedForMemory' : 'line.replaced', params)
-  return { statement, result: phrases.t('brief.replaced', params) }
+  return replacementWords(phrases, launched, hasUserCausedOomKill ? 'killedForMemory' : 'replaced')
 }
 
 /** "running on agent-1", "running after 7.1 s", "restarted in place" or "3 running". Only a launch has a `timing`. */
-function launchResult(context: WorkloadContext, wording: Wording, timing: LaunchTime | null): string {
-  const { phrases, chapter, counts } = context
-  if (timing && chapter.isSequel)
-    return phrases.t('brief.runningOn', { agents: phrases.agentsOf(newRunningTasks(context)) })
+function launchResult(
+  { phrases }: WorkloadContext,
+  { running, launched }: Record<'running' | 'launched', Instances>,
+  manner: RunningManner,
+  timing: LaunchTime | null,
+): string {
   if (timing) return phrases.t('brief.running', { time: timing.time })
-  if (wording === 'restarted') return phrases.t('brief.restarted')
-  return phrases.t('brief.count', { count: counts.running })
+  if (launched.tasks.length > 0) return phrases.t('brief.runningOn', { agents: phrases.agentsOf(launched.tasks) })
+  return manner === 'restarted'
+    ? phrases.t('brief.restarted')
+    : phrases.t('brief.count', { count: instanceCount(running.tasks) })
 }

@@ -1,73 +1,49 @@
-/** Says that an app is or was out of service, and why an upgrade has killed or spared the old instances. */
-import { fieldOf, listOf } from '#base/json.ts'
-import { serviceAt, serviceOutagesOf } from '../../history/service.ts'
-import { IN_FLIGHT_MS, stepAt, stepsUntil } from '../../history/steps.ts'
-import type { TaskStep } from '../../history/types.ts'
-import { endCauseOfStep, versionAt } from '../facts.ts'
-import { definitionOf } from '../rows/rules.ts'
-import { oldServingTasks } from './versions.ts'
-import type { WorkloadContext } from './workloadStatus.ts'
+/** Gives each shortfall of service to one chapter, so that a summary tells every outage, and tells it once. */
+import { getOrAdd, pushTo } from '#base/collections.ts'
+import { isPlannedOutage, serviceOutagesOf, type Shortfall, shortfallsOf } from '../../history/service.ts'
+import type { Workload } from '../../history/types.ts'
+import type { Cursor } from '../../view.ts'
+import { groupBy } from '../context.ts'
+import type { Scan } from '../scan/scan.ts'
+import type { ChapterLog } from '../scan/types.ts'
 
-/** Empty if the app has served throughout the chapter and those that it continues. */
-export function outOfServiceText({ scan, phrases, workload, chapter, moment, state }: WorkloadContext): string {
-  // A new app that keeps failing has never been in service.
-  const isFailingLaunch = chapter.kind === 'launch' && state === 'failing'
-  if (!workload.isAppOrBcsProcess || !workload.history || isFailingLaunch) return ''
-  const startMs = scan.timeOf(chapter.root.firstOrdinal)
-  const outages = serviceOutagesOf(workload.history, scan.traceMomentAt(moment)).filter(({ toMs }) => toMs >= startMs)
-  const [name, last] = [phrases.nameOf(workload), outages.at(-1)]
-  if (last?.open) return phrases.t('tell.outOfService', { name, at: phrases.timestamp(last.fromMs) })
-  const totalMs = outages.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0)
-  return totalMs > 0 ? phrases.t('tell.outage', { name, time: phrases.duration(totalMs) }) : ''
-}
+/** An app that still has instances may lack some for this long without a word. */
+const MIN_SHORTFALL_MS = 1000
 
-/** For the title of an upgrade that has killed all old instances, and has no new one that serves. */
-export function upgradeOutageText(context: WorkloadContext): string {
-  const { phrases, workload, cursor } = context
-  const isOut = workload.history && serviceAt(workload.history, cursor) === 0 && lastOldKill(context) !== undefined
-  return isOut ? phrases.t('line.outOfService', { name: phrases.nameOf(workload) }) : ''
-}
+export type ShortfallsByChapter = ReadonlyMap<ChapterLog, ReadonlyMap<Workload, readonly Shortfall[]>>
 
-/** While the new version fails or waits: why the old instances are gone, or why they are not. */
-export function oldInstancesFateText(context: WorkloadContext): string {
-  const { phrases, counts, state, diagnosis, cursor } = context
-  if (phrases.words.hidesCauses) return ''
-  const kill = lastOldKill(context)
-  if (kill) return phrases.t(oldGoneKey(context, kill), { at: phrases.timestamp(kill.atMs) })
-  const awaitsCheck = state === 'failing' || diagnosis?.why === 'Unhealthy' || diagnosis?.why === 'NotReady'
-  const doOldServe = counts.deploying && oldServingTasks(context).length > 0
-  return awaitsCheck && doOldServe && hasChecks(context, cursor) ? phrases.t('tell.oldProtected') : ''
-}
-
-/** The decision to kill the last old instance, if the new version fails or waits. */
-function lastOldKill({ workload, chapter, cursor, counts, state }: WorkloadContext): TaskStep | undefined {
-  if ((state !== 'failing' && state !== 'waiting') || counts.old > 0 || counts.running >= counts.wanted)
-    return undefined
-  const kills = workload.tasks.flatMap(({ steps }) => steps.find((step) => endCauseOfStep(step) === 'upgrade') ?? [])
-  const own = kills.filter(({ ordinal }) => ordinal >= chapter.root.firstOrdinal && ordinal <= cursor)
-  return own.sort((a, b) => a.ordinal - b.ordinal).at(-1)
-}
-
-function oldGoneKey(context: WorkloadContext, { ordinal, atMs }: TaskStep) {
-  const { scan, workload } = context
-  const version = versionAt(workload, ordinal)
-  const newTasks = workload.tasks.filter((task) => task.version === version?.number && stepAt(task.steps, ordinal))
-  const schedulerSteps = stepsUntil(scan.history.component(workload.framework)?.steps ?? [], ordinal)
-  const hasRestarted = schedulerSteps.some((step) => step.down && step.ordinal > (version?.ordinal ?? 0))
-  if (hasRestarted && atMs - (schedulerSteps.at(-1)?.atMs ?? 0) < IN_FLIGHT_MS) return 'tell.oldGone.restart'
-  const hasNewRun = newTasks.some(({ steps }) => stepsUntil(steps, ordinal).some(({ state }) => state === 'running'))
-  if (hasNewRun) return hasChecks(context, ordinal) ? 'tell.oldGone' : 'tell.oldGone.unchecked'
-  const strategy = fieldOf(definitionOf(context, workload, context.cursor), 'upgradeStrategy')
-  return Number(fieldOf(strategy, 'minimumHealthCapacity')) < 1 ? 'tell.oldGone.strategy' : 'tell.oldGone'
-}
-
-function hasChecks(context: WorkloadContext, ordinal: number): boolean {
-  const { workload } = context
-  const definition = definitionOf(context, workload, ordinal)
-  if (['healthChecks', 'readinessChecks'].some((key) => listOf(definition, key).length > 0)) return true
-  // The checks of a pod belong to its containers, and show in their tasks.
-  const version = versionAt(workload, ordinal)?.number
-  return workload.tasks.some(
-    (task) => task.version === version && stepsUntil(task.steps, ordinal).some(({ state }) => state === 'checking'),
+/** A chapter that has outages of an app tells these alone. */
+export function shortfallsByChapter(scan: Scan, ordinal: number): ShortfallsByChapter {
+  const cursor = scan.traceMomentAt(ordinal)
+  const visible = scan.chapters.filter(
+    ({ visibleFromOrdinal, kind }) => visibleFromOrdinal <= ordinal && kind !== 'offer',
   )
+  const chaptersByApp = groupBy(visible, ({ workload }) => workload?.history ?? null)
+  const told = new Map<ChapterLog, Map<Workload, Shortfall[]>>()
+  for (const app of scan.history.workloads) {
+    const own = chaptersByApp.get(app)?.filter(({ takeoverOrdinal }) => takeoverOrdinal <= ordinal) ?? []
+    for (const shortfall of [...serviceOutagesOf(app, cursor), ...partialShortfallsOf(app, cursor)]) {
+      const chapter = ownChapterOf(scan, own, shortfall, ordinal) ?? chapterOfCause(visible, shortfall)
+      const byApp = getOrAdd(told, chapter ?? scan.startChapter, () => new Map<Workload, Shortfall[]>())
+      if (shortfall.fewest === 0 || byApp.get(app)?.[0]?.fewest !== 0) pushTo(byApp, app, shortfall)
+    }
+  }
+  return told
+}
+
+/** An upgrade that stops some instances first is told by what kept serving, unless it stays so. */
+function partialShortfallsOf(app: Workload, cursor: Cursor): readonly Shortfall[] {
+  const isNews = (one: Shortfall) => one.toMs - one.fromMs >= MIN_SHORTFALL_MS && (one.open || !isPlannedOutage(one))
+  return shortfallsOf(app, cursor).filter((one) => one.fewest > 0 && isNews(one))
+}
+
+/** The app's chapter in which a shortfall ends, unless that had its outcome before the shortfall began. */
+function ownChapterOf(scan: Scan, chapters: readonly ChapterLog[], { fromMs, toMs }: Shortfall, ordinal: number) {
+  const chapter = chapters.findLast(({ firstOrdinal }) => scan.timeOf(firstOrdinal) <= toMs)
+  return (chapter?.endAt(ordinal)?.atMs ?? Infinity) < fromMs ? undefined : chapter
+}
+
+/** The newest chapter that is about no app, such as a power-off that nobody has noticed yet. */
+function chapterOfCause(chapters: readonly ChapterLog[], { step }: Shortfall): ChapterLog | undefined {
+  return chapters.findLast(({ workload, firstOrdinal }) => !workload && firstOrdinal <= step.ordinal)
 }

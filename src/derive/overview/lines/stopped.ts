@@ -4,9 +4,11 @@
  *
  * `moment` is the point of the run that is described, and an ordinal is the index of a trace record.
  */
+import { endedTasksAt } from '../../history/endedTasks.ts'
+import { tasksOf } from '../context.ts'
 import { isServing, taskStepAt } from '../facts.ts'
 import { quoteTaskEnd } from '../rows/endings.ts'
-import { incidentSentences } from './incidents.ts'
+
 import type { WorkloadLineParts } from './line.ts'
 import { endCountsText, taskEnds, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
@@ -20,6 +22,15 @@ type Wording =
 /** Whether the scheduler has restarted without its stored state, so that nobody stops the app's tasks. */
 function isForgotten({ counts: app, workload, moment }: WorkloadContext): boolean {
   return app.presence === 'gone' && workload.tasks.some((task) => isServing(taskStepAt(task, moment.ordinal)))
+}
+
+/** A summary has no rows, so it repeats those that tell of a process which did not stop as it should. */
+export function processEventSentences({ phrases, events }: WorkloadContext): readonly string[] {
+  return (['destroyed', 'sigkill', 'orphan'] as const).flatMap((kind) => {
+    const tasks = tasksOf(events.filter((event) => event.kind === kind))
+    const params = { what: phrases.tasks(tasks), agents: phrases.agentsOf(tasks) }
+    return tasks.length === 0 ? [] : phrases.sentence(phrases.t(`row.${kind}`, params))
+  })
 }
 
 function textsFor({ phrases }: WorkloadContext, wording: Wording) {
@@ -45,13 +56,13 @@ export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts 
     remark: lastEndInChapter && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
     sentences: () => [
       lastEndInChapter?.status === 'TASK_FAILED' && quoteTaskEnd(context, lastEndInChapter),
-      ...incidentSentences(context),
+      ...processEventSentences(context),
     ],
   }
 }
 
 export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
-  const { phrases, chapter, moment } = context
+  const { scan, phrases, chapter, moment } = context
   const endings = taskEnds(context)
   const hasFailed = endings.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
   const outcomeWithoutFailure = endings.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped'
@@ -59,14 +70,19 @@ export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
   // The chapter must include the launch (ACCEPT), and must not be a sequel, which continues an earlier chapter.
   const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !chapter.isSequel
   const countsByEndText = endCountsText(context)
-  const params = { places: phrases.placement(tasksInStates(context, 'ended')), ends: countsByEndText }
+  const tasks = tasksInStates(context, 'ended')
+  const headline = (name: string): string => phrases.t('head.ended', { name })
   return {
     result: countsByEndText,
-    statement: (name) => phrases.t(coversWholeJob ? 'line.ended' : 'line.noTasksLeft', { name, ...params }),
-    headline: (name) => phrases.t('head.ended', { name }),
+    statement: (name) =>
+      coversWholeJob
+        ? phrases.t('line.ended', { name, places: phrases.placement(tasks), ends: countsByEndText })
+        : phrases.withDetail(headline(name), countsByEndText),
+    headline,
+    facts: () => endedTasksAt(scan.traceMomentAt(moment), tasks),
     outcome: hasFailed ? 'failing' : outcomeWithoutFailure,
     remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.timestamp(moment.atMs) }) : '',
     isTrouble: hasFailed,
-    sentences: () => [unplannedEnd && quoteTaskEnd(context, unplannedEnd), ...incidentSentences(context)],
+    sentences: () => [unplannedEnd && quoteTaskEnd(context, unplannedEnd), ...processEventSentences(context)],
   }
 }

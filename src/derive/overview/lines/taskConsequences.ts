@@ -1,109 +1,94 @@
 /**
- * Describes what a user's action did to tasks: "2 instances of /web are unreachable". The Overview has a chapter
- * (a section) for each action, and summarizes it by its consequences. We read the status updates among the chapter's
- * events. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
+ * Describes what a user's action did to tasks: "2 instances of /web are unreachable". The status updates in the
+ * action's chapter say which tasks it concerns, and the history says what holds for them.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { hasDied } from '../../history/steps.ts'
+import { type EndedTasks, endedTasksAt } from '../../history/endedTasks.ts'
+import { type Instances, instancesInMaster, masterStateOf } from '../../history/instances.ts'
 import type { Task } from '../../history/types.ts'
-import { groupBy, type LineContext, type OverviewContext, tasksOf } from '../context.ts'
-import { endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
-import { mesosStateText, updateCauseText } from '../rows/endings.ts'
-import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
+import { groupBy, type LineContext, ordinalsUntil, type OverviewContext, tasksOf, unique } from '../context.ts'
+import { taskStepAt } from '../facts.ts'
+import { notServingReason } from '../rows/endings.ts'
+import type { ChapterEvent } from '../scan/types.ts'
 import type { Consequence } from './line.ts'
 import { killsOfReturnedTasks } from './outages.ts'
+import { earlierEndWords, stateWords } from './wording.ts'
 
-const HARMLESS_STATE = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING|KILLED|FINISHED)$/
+const HARMLESS_STATE = /^TASK_(?:STARTING|RUNNING|KILLING|KILLED|FINISHED)$/
+/** These states say that a process has exited, and so would date an earlier exit wrongly. */
+const EXIT_STATE = /^TASK_(?:FAILED|KILLED|FINISHED)$/
 
-interface StateChange {
-  readonly task: Task
-  /** The Mesos task state to show. */
-  readonly state: string
-  readonly ordinal: number
-  readonly update?: TrackedUpdate
-}
-
-/**
- * Sums up the last state that the schedulers were told of each task. Returns a single consequence, or none if no task
- * has changed. Its `text` has a clause for each state, its `headline` is the first clause, and `brief` is a few words.
- */
+/** One consequence for what has changed, and one for each end that lay before the action and is reported only now. */
 export function statusConsequences(context: LineContext): readonly Consequence[] {
-  const { phrases } = context
-  const latest = latestChanges(context)
-  const lastChangeOrdinal = latest.reduce((last, change) => Math.max(last, change.ordinal), 0)
-  // The master repeats the last acknowledged state, so it may say TASK_RUNNING of a task that has died. We omit that.
-  const isStale = ({ task, state }: StateChange): boolean =>
-    state === 'TASK_RUNNING' && hasDied(taskStepAt(task, lastChangeOrdinal))
-  const changes = latest.filter((change) => !isStale(change))
-  // The brief text has room for one state, and prefers a terminal one.
-  const states = changes.map(({ state }) => state)
-  const mainState = states.find(isTerminal) ?? states[0]
-  if (mainState === undefined) return []
-  const clauses = clausesOf(context, changes)
-  const countText = phrases.t('tasks', { count: states.filter((state) => state === mainState).length })
+  const { scan, phrases, chapter, events, cursor } = context
+  // The kills of tasks that have returned after an outage are a consequence of their own.
+  const killedOnReturn = new Set(tasksOf(killsOfReturnedTasks(events)))
+  const reports = events.filter((event) => isNews(context, event) && !killedOnReturn.has(event.task as Task))
+  const lastOf = ({ ordinal, messages }: ChapterEvent): number => ordinalsUntil(messages, cursor).at(-1) ?? ordinal
+  const lastSent = reports.reduce((last, event) => Math.max(last, lastOf(event)), 0)
+  // The master may send an update before it changes its own record, in the same millisecond.
+  const ordinal = Math.min(cursor, scan.trace.ordinalAt(scan.timeOf(lastSent)))
+  const stateOf = (task: Task): string => {
+    const step = taskStepAt(task, ordinal)
+    // The master may still have a task as running that has died. The line already calls the agent unreachable.
+    const isStale = step?.discrepancy === 'dead' && step.state !== 'unreachable'
+    return !step || isStale || (step.state === 'unreachable' && chapter.losses.length > 0) ? '' : masterStateOf(step)
+  }
+  const tasks = unique(tasksOf(reports)).filter((task) => stateOf(task) !== '')
+  const earlier = earlierEnds(
+    context,
+    tasks.filter((task) => EXIT_STATE.test(stateOf(task))),
+    ordinal,
+  )
+  const endedEarlier = new Set(earlier.flatMap((fact) => fact.tasks))
+  const changed = tasks.filter((task) => !endedEarlier.has(task))
+  const facts = [...groupBy(changed, stateOf)].map(([state, all]) =>
+    instancesInMaster(all, state, scan.timeOf(ordinal)),
+  )
   return [
-    {
-      kind: isTerminal(mainState) ? 'tasksEnd' : 'tasksChangeState',
-      text: clauses.join(phrases.t('semicolon')),
-      headline: clauses[0] ?? '',
-      brief: phrases.t('brief.tasks', { tasks: countText, state: mesosStateText(context, mainState) }),
-      isTrouble: !HARMLESS_STATE.test(mainState),
-      ordinal: lastChangeOrdinal,
-    },
+    ...stateConsequence(context, facts, ordinal),
+    ...earlier.map((fact) => ({
+      kind: 'earlierEnd' as const,
+      ...earlierEndWords(phrases, fact),
+      ordinal,
+      facts: [fact],
+    })),
   ]
 }
 
-/** The latest change of each task, unless another of the chapter's consequences covers it. */
-function latestChanges(context: LineContext): StateChange[] {
-  const { chapter, events } = context
-  const latestByTask = new Map<Task, StateChange>()
-  for (const event of events) {
-    const change = stateChangeOf(context, event)
-    if (change) latestByTask.set(change.task, change)
-  }
-  // The kills of tasks that have returned after an outage are a consequence of their own.
-  for (const task of tasksOf(killsOfReturnedTasks(events))) latestByTask.delete(task)
-  const changes = [...latestByTask.values()]
-  // `losses` are the running tasks that the action has cut off. The summary already calls their agent unreachable.
-  return chapter.losses.length > 0 ? changes.filter(({ state }) => state !== 'TASK_UNREACHABLE') : changes
-}
-
-/** Null if the event tells the scheduler nothing new about a task. */
-function stateChangeOf({ scan, cursor }: OverviewContext, event: ChapterEvent): StateChange | null {
-  const { kind, task, update, messages } = event
-  if (!task) return null
+/** Whether an event tells the scheduler something about a task. */
+function isNews({ scan, cursor }: OverviewContext, { kind, task, update, messages }: ChapterEvent): boolean {
   // When the master removes a framework, it kills the tasks without sending any update.
-  const isRemovedWithFramework = kind === 'removedWith'
-  if (isRemovedWithFramework) return { task, state: 'TASK_KILLED', ordinal: event.ordinal }
-  if (!update || !scan.isSentToScheduler(messages, cursor)) return null
-  // In a `confirm` event the master repeats a state that it already knew, as in a reconciliation. If that state is
-  // terminal, the task had ended before, and so not because of this action.
-  const confirmsLiveTask = kind === 'confirm' && !isTerminal(update.state)
-  const reportsNewState = kind === 'status'
-  if (!reportsNewState && !confirmsLiveTask) return null
-  // An old instance may be reported as running although an upgrade is about to kill it. We show it as being killed.
-  const isStoppedByUpgrade = endCauseOf(task, event.ordinal) === 'upgrade'
-  const state = update.state === 'TASK_RUNNING' && isStoppedByUpgrade ? 'TASK_KILLING' : update.state
-  return { task, state, ordinal: event.ordinal, update }
+  if (kind === 'removedWith') return true
+  if (!task || !update || !scan.isSentToScheduler(messages, cursor)) return false
+  // In a `confirm` event the master repeats a state that it already knew, as in a reconciliation.
+  return kind === 'status' || (kind === 'confirm' && !isTerminal(update.state))
 }
 
-/** One clause for each state. A single failed task also gets its cause. */
-function clausesOf(context: OverviewContext, changes: readonly StateChange[]): readonly string[] {
-  return [...groupBy(changes, ({ state }) => state)].map(([state, group]) => {
-    const clause = stateClause(context, state, tasksOf(group))
-    const [{ task, update }] = group
-    const isSingleFailure = changes.length === 1 && state === 'TASK_FAILED' && update
-    return isSingleFailure ? context.phrases.withDetail(clause, updateCauseText(context, task, update)) : clause
-  })
+function earlierEnds({ scan, chapter }: LineContext, tasks: readonly Task[], ordinal: number): readonly EndedTasks[] {
+  const before = endedTasksAt(scan.traceMomentAt(chapter.firstOrdinal), tasks).flatMap((fact) => fact.tasks)
+  const byFramework = [...groupBy(before, ({ framework }) => framework).values()]
+  return byFramework.flatMap((own) => endedTasksAt(scan.traceMomentAt(ordinal), own))
 }
 
-/** `2 instances of /web are unreachable` */
-function stateClause(context: OverviewContext, state: string, tasks: readonly Task[]): string {
+/** The text has a clause for each state. The brief text has room for one, and prefers an end. */
+function stateConsequence(context: LineContext, facts: readonly Instances[], ordinal: number): readonly Consequence[] {
   const { phrases } = context
-  const count = instanceCount(tasks) // The tasks of a pod count as one instance.
-  const app = tasks[0]?.app
-  const who = count === 1 && app ? phrases.t('instancesOf', { count, name: app }) : phrases.tasksAsSubject(tasks)
-  const params = { who, count, state: mesosStateText(context, state) }
-  // Some states have a verb of their own, such as "fails".
-  return phrases.tOrEmpty(`result.${state}`, params) || phrases.t('result.tasks', params)
+  const main = facts.find(({ state }) => isTerminal(state)) ?? facts[0]
+  if (!main) return []
+  const [task, ...otherTasks] = facts.flatMap(({ tasks }) => tasks)
+  const isSingleFailure = task && otherTasks.length === 0 && main.state === 'TASK_FAILED'
+  const cause = isSingleFailure ? notServingReason(context, task, taskStepAt(task, ordinal)) : ''
+  const clauses = facts.map((fact) => phrases.withDetail(stateWords(phrases, fact).text, cause))
+  return [
+    {
+      kind: isTerminal(main.state) ? 'tasksEnd' : 'tasksChangeState',
+      text: clauses.join(phrases.t('semicolon')),
+      headline: clauses[facts.indexOf(main)] ?? '',
+      brief: stateWords(phrases, main).brief,
+      isTrouble: !HARMLESS_STATE.test(main.state),
+      ordinal,
+      facts,
+    },
+  ]
 }

@@ -3,7 +3,7 @@
  *
  *     at the request   "mem 128 → 256"
  *     under way        "2 of 5 replaced"
- *     if it stalls     "Version 1 keeps serving", "There is room for 2 of 5 new instances beside the old ones"
+ *     if it stalls     "Version 1 keeps serving"
  *     afterwards       "At least 3 instances of /web kept serving throughout."
  *
  * The request is the user's API call that creates the new version. The texts describe the app (`workload`) at `cursor`,
@@ -12,17 +12,19 @@
  * An instance "serves" if it runs and has passed its checks, as far as the master knows. It is "confirmed" if the
  * master is right, that is, if the instance is not in fact cut off or dead.
  */
-import { insufficientResource } from '#model/shortages.ts'
+
 import { changedFields } from '../../history/changes.ts'
+import { type Instances, instancesOnHosts } from '../../history/instances.ts'
 import { serviceDuring } from '../../history/service.ts'
 import type { Task, Version } from '../../history/types.ts'
-import { pendingWorkloadOf } from '../../why/explain.ts'
+
 import { type OverviewContext, unique } from '../context.ts'
-import { instanceCount, isServing, taskStepAt, versionAt, versionCreatedBy } from '../facts.ts'
+import { instanceCount, isServing, taskStepAt, versionAt, versionCreatedBy, wholeInstances } from '../facts.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { WorkloadLog } from '../scan/types.ts'
-import { explainSubjectOf } from '../waits.ts'
-import type { WorkloadContext } from './workloadStatus.ts'
+
+import { oldInstancesText } from './wording.ts'
+import { confirmedInstances, type WorkloadContext } from './workloadStatus.ts'
 
 /** `mem 128 → 256, MODE changed`. Only numeric fields come with `values`, because other values may be secrets. */
 export function changesText({ phrases }: OverviewContext, version: Version): string {
@@ -49,24 +51,9 @@ export function mentionedVersion(context: WorkloadContext): number | null {
   return version && version.cause !== 'restart' ? version.number : null
 }
 
-/**
- * The 2 in "2 of 5 running": the serving instances of the newest version. While a workload waits, this number must
- * agree with the text that explains why it waits, so we count as that explanation does.
- */
-export function shownRunningCount(context: WorkloadContext): number {
-  return context.state === 'waiting' ? runningCountOfExplanation(context) : context.counts.running
-}
-
-/** Counts only confirmed instances: a batch job's as the master sees them, any other's as its scheduler does. */
-function runningCountOfExplanation({ scan, workload, moment, counts }: WorkloadContext): number {
-  if (!workload.isAppOrBcsProcess) return counts.confirmedRunning
-  const appInScheduler = pendingWorkloadOf(scan.traceMomentAt(moment), explainSubjectOf(workload))
-  return appInScheduler?.serving ?? counts.running
-}
-
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
 export function progressText(context: WorkloadContext): string {
-  const [running, wanted] = [shownRunningCount(context), context.counts.wanted]
+  const [running, wanted] = [instanceCount(confirmedInstances(context).tasks), context.counts.wanted]
   // With fewer old instances than are wanted, some of the new ones replace nothing, so we say "running".
   if (instanceCount(tasksToReplace(context)) >= wanted) return context.phrases.t('remark.replaced', { running, wanted })
   return running > 0 ? context.phrases.t('remark.running', { running, wanted }) : ''
@@ -85,37 +72,23 @@ function tasksToReplace({ workload, chapter, cursor }: WorkloadContext): readonl
 /** `2 old instances keep serving` or `Version 1 keeps serving`, while the new instances fail or wait. */
 export function oldVersionServesText(context: WorkloadContext): string {
   if (context.state !== 'failing' && context.state !== 'waiting') return ''
-  const tasks = oldServingTasks(context)
-  if (tasks.length === 0) return ''
-  if (mentionedVersion(context) === null) return context.phrases.t('line.oldServe', { count: instanceCount(tasks) })
-  return context.phrases.t('line.oldVersionServes', versionParams(context, tasks))
+  const old = oldInstances(context)
+  if (old.tasks.length === 0) return ''
+  const isWholeVersion =
+    mentionedVersion(context) !== null && instanceCount(old.tasks) >= instanceCount(tasksToReplace(context))
+  return oldInstancesText(context.phrases, old, isWholeVersion)
 }
 
-/** The confirmed serving tasks of older versions. */
-export function oldServingTasks({ workload, cursor }: WorkloadContext): readonly Task[] {
-  return oldTasks(workload, cursor).filter((task) => {
-    const step = taskStepAt(task, cursor)
-    const isCutOffOrDead = Boolean(step?.discrepancy)
-    return isServing(step) && !isCutOffOrDead
+/** The instances of older versions that serve, where the master is right about that. */
+export function oldInstances({ workload, moment }: WorkloadContext): Instances {
+  const serving = oldTasks(workload, moment.ordinal).filter((task) => {
+    const step = taskStepAt(task, moment.ordinal)
+    return isServing(step) && !step?.discrepancy
   })
-}
-
-/** The text parameters that name the tasks' versions, such as "1 and 2". `count` selects the plural. */
-function versionParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
-  const numbers = unique(tasks.map(({ version }) => version)).sort((a, b) => a - b)
-  return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
-}
-
-/** For an upgrade that lacks resources: how many new instances have found room beside the old ones. */
-export function blockedByOldText({ phrases, workload, cursor, counts, diagnosis }: WorkloadContext): string {
-  const lacksResources = insufficientResource(diagnosis?.why ?? '') !== undefined
-  const agentFilledByOld = diagnosis?.facts.oldOn
-  if (!lacksResources || counts.old === 0 || agentFilledByOld === undefined) return ''
-  const newestVersion = versionAt(workload, cursor)?.number
-  const isPlaced = (task: Task): boolean =>
-    ['launching', 'checking', 'running'].includes(taskStepAt(task, cursor)?.state ?? '')
-  const count = instanceCount(workload.tasks.filter((task) => task.version === newestVersion && isPlaced(task)))
-  return count > 0 ? phrases.t('tell.roomBeside', { count, wanted: counts.wanted }) : ''
+  return instancesOnHosts(wholeInstances(workload, serving, moment.ordinal), moment, {
+    versions: 'old',
+    scope: 'workload',
+  })
 }
 
 /** After an upgrade: whether the app stayed available, which version a rollback restored, which were replaced. */
@@ -124,11 +97,12 @@ export function upgradeSentences(context: WorkloadContext): OptionalTexts {
   const version = versionCreatedBy(chapter, cursor)
   if (!version) return []
   const { number, restores, cause } = version
-  const replaced = tasksToReplace(context)
+  const replaced = unique(tasksToReplace(context).map((task) => task.version)).sort((a, b) => a - b)
+  const versions = phrases.words.list(replaced.map(String))
   return [
     availabilityText(context),
     restores !== undefined && phrases.t('tell.restores', { number, restores }),
-    cause !== 'restart' && replaced.length > 0 && phrases.t('tell.replaces', versionParams(context, replaced)),
+    cause !== 'restart' && replaced.length > 0 && phrases.t('tell.replaces', { versions, count: replaced.length }),
   ]
 }
 

@@ -8,40 +8,48 @@
  * The summary comes in several lengths: a short `result` (text keys `brief.*`), a full `statement` (`line.*`), and a
  * `headline` (`head.*`) with explaining `sentences` (`tell.*`).
  */
-import { TRAITS } from '#model/actions/traits.ts'
+
 import type { Explanation } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
+
 import { whyText } from '../../text/whyText.ts'
 import { agentsAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
+import { instanceCount } from '../facts.ts'
 import { type OptionalTexts, nonEmptyTexts, sumResourcesMilli } from '../phrases.ts'
 import { healthCheckRuleText } from '../rows/rules.ts'
-import { diagnoseAt, explainAt } from '../waits.ts'
+import { explainAt } from '../waits.ts'
 import { newRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { blockedByOldText, progressText, shownRunningCount } from './versions.ts'
+import { progressText } from './versions.ts'
 import { shortCauseText } from './why.ts'
-import { endCountsText, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
+import { confirmedInstances, endCountsText, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis): WorkloadLineParts {
   const { phrases, counts, workload } = context
   const causeText = shortCauseText(phrases, diagnosis, workload)
-  const progress = { count: shownRunningCount(context), wanted: counts.wanted }
+  const running = confirmedInstances(context)
+  const progress = { count: instanceCount(running.tasks), wanted: counts.wanted }
   const situation = situationOf(context)
+  const headKey = situation === 'unmanaged' ? 'line.unmanaged' : (`head.${situation}` as const)
   return {
     result: shortResult(context, causeText, progress.count),
-    statement: (name) => phrases.t(`line.${situation}`, { name, why: causeText, ...progress }),
+    statement: (name) =>
+      situation === 'waiting' || situation === 'unmanaged'
+        ? phrases.withDetail(phrases.t(headKey, { name, ...progress }), causeText)
+        : phrases.t(`line.${situation}`, { name, why: causeText, ...progress }),
     headline: (name) => {
       if (hasFailedCheck(context)) return phrases.t('head.notServing', { name })
-      return phrases.t(`head.${awaitedCheck(context) ?? situation}`, { name, ...progress })
+      const check = awaitedCheck(context)
+      return phrases.t(check ? `head.${check}` : headKey, { name, ...progress })
     },
     outcome: 'waiting',
     why: () => diagnosis.why,
     isTrouble: true,
     remark: remarkOf(context),
     sentences: () => waitSentences(context),
+    facts: () => [running],
   }
 }
 
@@ -71,7 +79,7 @@ export function isDeploymentHanging({ diagnosis }: WorkloadContext): boolean {
 function isPartlyLaunched(context: WorkloadContext): boolean {
   // A sequel is a chapter that continues an earlier one, so it is not the first launch.
   const isFirstLaunch = context.chapter.kind === 'launch' && !context.chapter.isSequel
-  return isFirstLaunch && shownRunningCount(context) > 0 && newRunningTasks(context).length > 0
+  return isFirstLaunch && confirmedInstances(context).tasks.length > 0 && newRunningTasks(context).length > 0
 }
 
 /** The cause `Unhealthy` also covers instances that still await their first check, so we look at the tasks. */
@@ -96,22 +104,7 @@ function shortResult(context: WorkloadContext, causeText: string, running: numbe
 function remarkOf(context: WorkloadContext): string {
   const statementSaysWhatRuns = isPartlyLaunched(context) || isDeploymentHanging(context)
   const progress = !statementSaysWhatRuns && context.counts.wanted > 0 && progressText(context)
-  return context.phrases.words.series(nonEmptyTexts([progress, earlierCauseText(context), endCountsText(context)]))
-}
-
-/**
- * If a fault in the chapter's first seconds changed the cause of the wait, returns "another cause before 12 s", so that
- * the user does not blame the fault for the whole wait. Otherwise the text is empty.
- */
-function earlierCauseText({ scan, chapter, workload, moment, phrases, diagnosis }: WorkloadContext): string {
-  const startMs = scan.timeOf(chapter.firstOrdinal)
-  const untilMs = Math.min(moment.atMs, startMs + NORMAL_WAIT_MS)
-  const fault = scan.history.actions.find(
-    ({ action, atMs }) => atMs > startMs && atMs <= untilMs && TRAITS[action.do].kind === 'fault',
-  )
-  if (!fault) return ''
-  const beforeFault = diagnoseAt(scan, workload, { ordinal: fault.ordinal - 1, atMs: fault.atMs })
-  return beforeFault.why === diagnosis?.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
+  return context.phrases.words.series(nonEmptyTexts([progress, endCountsText(context)]))
 }
 
 /** The longer explanation, most important sentence first. Entries that are not texts are left out. */
@@ -119,11 +112,12 @@ function waitSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, scan, workload, moment, cursor } = context
   const explanation = explainAt(scan, workload, moment) // The diagnosis, plus details about agents and filters.
   return [
-    blockedByOldText(context),
     explanation.why && whyText(phrases.words, explanation.why, explanation.facts, workload.framework),
     fragmentationText(context, explanation),
     nextOfferText(context, explanation),
-    hasFailedCheck(context) && !phrases.words.hidesCauses && healthCheckRuleText(context, workload, cursor),
+    hasFailedCheck(context) &&
+      !phrases.words.hidesCauses &&
+      healthCheckRuleText(context, tasksInStates(context, 'unhealthy'), cursor),
   ]
 }
 

@@ -10,12 +10,12 @@
  *
  *     caption         /web is running                   headline
  *                     3 instances on agent-1.           captionIntro
- *                     An earlier instance ended: …      sentences
+ *                     It replaces version 1.                 sentences
  *
  * The label and the opening tell how the chapter began. The other parts tell the workload's state, and come from the
  * `describe…` function for that state. This file joins the parts so that nothing is said twice.
  */
-import { oldInstancesFateText, outOfServiceText, upgradeOutageText } from './service.ts'
+import { serviceAt } from '../../history/service.ts'
 import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import { nonEmptyTexts } from '../phrases.ts'
@@ -25,7 +25,8 @@ import { describeLaunching, failsHealthCheck } from './launching.ts'
 import type { ChapterLine, WorkloadLineParts } from './line.ts'
 import { describeRunning } from './running.ts'
 import { describeEndedJob, describeStoppedApp, describeStoppingApp } from './stopped.ts'
-import { oldVersionServesText } from './versions.ts'
+import { upgradeKills, upgradeKillSentences } from './upgradeKills.ts'
+import { oldInstances, oldVersionServesText } from './versions.ts'
 import { describeWaiting } from './waiting.ts'
 import { nameAfterOpening, nameWithVersion, workloadName } from './workloadNames.ts'
 import { workloadContext, type WorkloadContext } from './workloadStatus.ts'
@@ -54,7 +55,8 @@ export function workloadLine(overview: OverviewContext): ChapterLine {
     toMs: context.moment.atMs,
     caption: () => captionOf(context, parts),
     // The command line prints these below the title.
-    details: () => [...(parts.sentences?.() ?? []), outOfServiceText(context), oldInstancesFateText(context)],
+    details: () => [...(parts.sentences?.() ?? []), ...upgradeKillSentences(context)],
+    facts: () => [...(parts.facts?.() ?? []), oldInstances(context), ...(describeLoss(context)?.facts ?? [])],
     dependsOnTime: !context.isChapterOver,
   }
 }
@@ -79,6 +81,16 @@ function isUnhealthyButNotKilled(context: WorkloadContext): boolean {
   return context.chapter.origin === 'loss' && context.state === 'launching' && failsHealthCheck(context)
 }
 
+/** For an upgrade that has killed the old instances, and has no new one that serves. */
+function upgradeOutageText(context: WorkloadContext): string {
+  const { phrases, workload, cursor, state } = context
+  const isDown =
+    workload.history && (state === 'failing' || state === 'waiting') && serviceAt(workload.history, cursor) === 0
+  return isDown && upgradeKills(context).length > 0
+    ? phrases.t('line.outOfService', { name: phrases.nameOf(workload) })
+    : ''
+}
+
 function titleOf(context: WorkloadContext, opening: string | null, { statement }: WorkloadLineParts): string {
   const { phrases, chapter, state } = context
   const service = oldVersionServesText(context) || upgradeOutageText(context)
@@ -90,21 +102,19 @@ function titleOf(context: WorkloadContext, opening: string | null, { statement }
 }
 
 function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption {
-  const { phrases, chapter, state } = context
+  const { phrases, state } = context
   const { statement, headline = statement, captionIntro = () => [], sentences = () => [] } = parts
   const name = nameWithVersion(context)
   if (state === 'requested') return phrases.caption(phrases.t('head.asked', { name }))
   const [mainSentence, ...otherSentences] = [...captionIntro(), ...nonEmptyTexts(sentences()).map(shortenQuotation)]
-  // The sentences about a failing app already say why it loses instances, so we do not repeat that.
-  const needsCauseOfLoss = chapter.origin === 'loss' && state !== 'failing'
+
   const oldVersionText = oldVersionServesText(context)
   return phrases.caption(
     isUnhealthyButNotKilled(context) ? phrases.t('head.notServing', { name }) : headline(name),
     mainSentence,
-    needsCauseOfLoss && describeLoss(context)?.sentence,
+
     oldVersionText && phrases.sentence(oldVersionText),
-    outOfServiceText(context),
-    oldInstancesFateText(context),
+    ...upgradeKillSentences(context),
     ...otherSentences,
   )
 }

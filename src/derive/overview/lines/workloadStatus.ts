@@ -5,15 +5,18 @@
  * the user is. The reported moment is what the summary describes. They differ once the chapter is over: if /web was
  * running after 7 s, its chapter still says so when playback is at 60 s, even if /web has failed since.
  */
-import type { Task } from '../../history/types.ts'
+import { type Instances, instancesInMaster } from '../../history/instances.ts'
+import type { Task, TaskStep } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { acceptedTasks, eventsUntil, groupBy, type LineContext, type OverviewContext } from '../context.ts'
-import { type Counts, countsAt, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
+import { type Counts, countsAt, isServing, NO_COUNTS, runningTasks, taskStepAt, wholeInstances } from '../facts.ts'
 import { mesosStateText } from '../rows/endings.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from '../scan/types.ts'
 import { reportedWait, type ChapterQuery } from './reportedWait.ts'
+
+const NEWEST = { versions: 'newest', scope: 'workload' } as const
 
 /** `requested`: the action has had no effect yet. `ended` is for a job, and `stopped` for an app. */
 type State = 'requested' | 'launching' | 'stopping' | 'running' | 'waiting' | 'failing' | 'ended' | 'stopped'
@@ -105,10 +108,17 @@ export function tasksInStates({ workload, cursor }: WorkloadContext, ...states: 
 }
 
 /** The tasks that run as far as the master knows, minus those that have died unnoticed, unless all of them have. */
-export function tasksShownAsRunning({ workload, cursor }: WorkloadContext): readonly Task[] {
-  const all = runningTasks(workload, cursor)
-  const alive = all.filter((task) => taskStepAt(task, cursor)?.discrepancy !== 'dead')
-  return alive.length > 0 ? alive : all
+export function runningInstances({ workload, moment }: WorkloadContext): Instances {
+  const all = runningTasks(workload, moment.ordinal)
+  const alive = all.filter((task) => taskStepAt(task, moment.ordinal)?.discrepancy !== 'dead')
+  return instancesInMaster(alive.length > 0 ? alive : all, 'TASK_RUNNING', moment.atMs, NEWEST)
+}
+
+/** The 2 in "2 of 5 running": the instances of the newest version that serve, where the master is right about that. */
+export function confirmedInstances({ workload, moment }: WorkloadContext): Instances {
+  const isConfirmed = (step: TaskStep | undefined): boolean => isServing(step) && step?.discrepancy === null
+  const running = runningTasks(workload, moment.ordinal).filter((task) => isConfirmed(taskStepAt(task, moment.ordinal)))
+  return instancesInMaster(wholeInstances(workload, running, moment.ordinal), 'TASK_RUNNING', moment.atMs, NEWEST)
 }
 
 /** How each task has ended, for those that have by the reported moment. */

@@ -1,5 +1,7 @@
 /** Explains rules of Marathon and Mesos in the Overview, with the settings in force at the trace record `ordinal`. */
 import { asObjects, fieldOf } from '#base/json.ts'
+import { stepsUntil } from '../../history/steps.ts'
+import type { Task } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { stateIndex } from '../../trace/stateIndex.ts'
 import type { OverviewContext } from '../context.ts'
@@ -32,8 +34,9 @@ export function scaleDownRuleText(
 }
 
 /** What follows from a failed health check. With `maxConsecutiveFailures: 0`, Marathon's own checks never kill. */
-export function healthCheckRuleText(context: OverviewContext, workload: WorkloadLog, ordinal: number): string {
-  const { phrases } = context
+export function healthCheckRuleText(context: OverviewContext, tasks: readonly Task[], ordinal: number): string {
+  const { phrases, scan } = context
+  const { workload } = scan.taskLog(tasks[0] as Task)
   const checks = asObjects(fieldOf(definitionOf(context, workload, ordinal), 'healthChecks'))
   const failuresUntilKill = checks.map(({ protocol = 'HTTP', maxConsecutiveFailures: limit }) => {
     if (!MARATHON_PROTOCOL.test(String(protocol))) return Math.max(1, Number(limit))
@@ -43,7 +46,13 @@ export function healthCheckRuleText(context: OverviewContext, workload: Workload
   const [count] = failuresUntilKill
   const doChecksAgree = count !== undefined && failuresUntilKill.every((limit) => limit === count)
   if (!doChecksAgree) return phrases.t('tell.unhealthy')
-  return count === Infinity ? phrases.t('tell.unhealthy.never') : phrases.t('tell.unhealthy.limit', { count })
+  if (count === Infinity) return phrases.t('tell.unhealthy.never')
+  // Source: HealthCheckActor.scala, ignoreFailures; health_checker.cpp, failure.
+  const graceSeconds = Math.min(...checks.map(({ gracePeriodSeconds }) => Number(gracePeriodSeconds ?? 0)))
+  const hasPassed = ({ steps }: Task) => stepsUntil(steps, ordinal).some(({ state }) => state === 'running')
+  const isInGrace = graceSeconds > 0 && !tasks.every(hasPassed)
+  const time = phrases.timestamp(graceSeconds * 1000)
+  return isInGrace ? phrases.t('tell.unhealthy.grace', { count, time }) : phrases.t('tell.unhealthy.limit', { count })
 }
 
 /** Why an agent is unreachable: it missed its pings, or did not reregister with a new master that had recovered it. */

@@ -63,8 +63,8 @@ export function plainTaskRow(context: RowContext<PlainKind>): RowTexts {
 }
 
 function unhealthyRow(context: RowContext): RowTexts {
-  const { phrases, scan, firstEvent } = context
-  const rule = healthCheckRuleText(context, scan.taskLog(firstEvent.task as Task).workload, firstEvent.ordinal)
+  const { phrases, tasks, firstEvent } = context
+  const rule = healthCheckRuleText(context, tasks, firstEvent.ordinal)
   return rowTexts(phrases, 'unhealthy', taskTextParams(context), [rule])
 }
 

@@ -13,13 +13,20 @@ import type { TaskIncident, WorkloadLog } from './types.ts'
 /** `finished` is among them because the task of an app is meant to run for ever. */
 const FAILURE_CAUSES = new Set<EndCause | null>(['failed', 'memory', 'health', 'overdue', 'invalid', 'finished'])
 
+/** An agent drops a launch for these reasons. Mesos reports it like a loss, but the next launch will fail as well. */
+const AGENT_REFUSALS = new Set<string | null>(['REASON_RESOURCES_UNKNOWN', 'REASON_TASK_INVALID'])
+
 /** Whether a task has ended by itself although it should run, or fails its health check. */
 export function isFailure(scan: Scan, task: Task, step: TaskStep): boolean {
   const { workload, actionChapter } = scan.taskLog(task)
   const isCausedByUser = actionChapter !== null
   const isOldVersion = task.version < (versionAt(workload, step.ordinal)?.number ?? 0)
   if (isCausedByUser || isOldVersion || (step.state === 'ended' && step.end.planned)) return false
-  return step.state === 'unhealthy' || FAILURE_CAUSES.has(endCauseOfStep(step))
+  return step.state === 'unhealthy' || FAILURE_CAUSES.has(endCauseOfStep(step)) || isRefusedByAgent(step)
+}
+
+function isRefusedByAgent(step: TaskStep): boolean {
+  return step.state === 'ended' && AGENT_REFUSALS.has(step.end.reason)
 }
 
 /** Whether the task fails, or is stopped because another container of its pod (a sibling) has failed. */

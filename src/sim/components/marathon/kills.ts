@@ -7,7 +7,7 @@ import { isLive } from './conditions.ts'
 import { type MarathonApi, type MarathonData, endMachine, subjectIdOf } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { unfinishedTaskIds } from './podState.ts'
-import type { KillReason } from '#model/trace/causes.ts'
+import type { KillReason, UpgradeTrigger } from '#model/trace/causes.ts'
 import { recordCause } from '../causes.ts'
 
 /** The kill of one task. It waits while `killChunkSize` kills are unanswered, then is sent repeatedly. */
@@ -27,9 +27,14 @@ function killMachineId(data: MarathonData, taskId: string): string {
 }
 
 /** Records why the task of an instance is to end. The first reason counts. */
-export function noteKillReason(api: MarathonApi, { task }: InstanceRecord, reason: KillReason): void {
-  const { framework } = api.data
-  for (const id of task ? unfinishedTaskIds(task) : []) recordCause(api, { note: 'kill', framework, task: id, reason })
+export function noteKillReason(
+  api: MarathonApi,
+  { task }: InstanceRecord,
+  reason: KillReason,
+  trigger?: UpgradeTrigger,
+): void {
+  const about = { framework: api.data.framework, reason, ...(trigger && { trigger }) }
+  for (const id of task ? unfinishedTaskIds(task) : []) recordCause(api, { note: 'kill', task: id, ...about })
 }
 
 /** Kills an instance's task, or a pod's unfinished tasks. A kill in flight is not repeated here. */

@@ -10,6 +10,7 @@
  * Source: TaskReplaceActor.scala; docs/reference/marathon.md#rolling-upgrade.
  */
 import type { App } from '#model/marathon/shape.ts'
+import type { UpgradeTrigger } from '#model/trace/causes.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
 import { dropBackoff } from './backoff.ts'
@@ -19,6 +20,7 @@ import type { InstanceRecord } from './store.ts'
 import { countsAsHealthy, isEndedOrUnreachable } from './conditions.ts'
 import { endAction } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
+import { noteKillReason } from './kills.ts'
 import { refreshLauncher } from './launcher.ts'
 import { type ActionOnSpec, FIRST_CHECK, runningAction } from './progress.ts'
 import { isResident } from './resident.ts'
@@ -86,7 +88,7 @@ function beginReplacing(api: MarathonApi): void {
   for (const { id } of [...unhealthy, ...old.filter(isConsideredHealthy).toReversed()]) action.killQueue.push(id)
   adoptStartedInstances(api, action)
   startMore(api, action)
-  for (let n = 0; n < killNow; n += 1) killNext(api, action)
+  for (let n = 0; n < killNow; n += 1) killNext(api, action, n < all.length - app.instances ? 'surplus' : 'capacity')
   api.sendEvent(api.id, { type: FIRST_CHECK }) // There may be nothing to wait for, so that no instance ever changes.
 }
 
@@ -111,9 +113,11 @@ function startMore(api: MarathonApi, action: ActionOnSpec): void {
   if (count > 0) schedule(api, action.spec, count)
 }
 
-function killNext(api: MarathonApi, { killQueue }: ActionOnSpec): void {
+function killNext(api: MarathonApi, { killQueue }: ActionOnSpec, trigger: UpgradeTrigger): void {
   const next = api.data.store.instances.get(killQueue.shift() ?? '')
-  if (next) retire(api, next, 'upgrade')
+  if (!next) return
+  noteKillReason(api, next, 'upgrade', trigger)
+  retire(api, next, 'upgrade')
 }
 
 /** Runs once after `beginReplacing` (`FIRST_CHECK`), and then whenever an instance changes. */
@@ -131,7 +135,7 @@ function onInstanceChanged(api: MarathonApi, action: ActionOnSpec, id: string): 
   if (action.awaitingEnd.has(id)) return onOldChanged(api, action, id, instance)
   if (instance?.goal !== 'Running') return uncountGivenUp(api, action, id)
   const hasBecomeReady = trackReadiness(api, action, instance, /* hasEnded */ isEndedOrUnreachable(instance))
-  if (hasBecomeReady) killNext(api, action)
+  if (hasBecomeReady) killNext(api, action, 'ready')
 }
 
 function mayStillRun(instance: InstanceRecord): boolean {

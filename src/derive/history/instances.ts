@@ -1,0 +1,58 @@
+/** Which instances there are, in whose view, and when. A count that a chapter prints is the length of such a list. */
+import { stepAt } from './steps.ts'
+import type { RecordStamp, Task, TaskStep } from './types.ts'
+
+export interface Instances {
+  readonly kind: 'instances'
+  /** An instance of a pod has several. */
+  readonly tasks: readonly Task[]
+  /** `master`: it has the tasks in `state`. `host`: their processes run, whatever the master believes. */
+  readonly view: 'master' | 'host'
+  /** A Mesos state. TASK_STARTING includes staging, and TASK_KILLING every task whose kill has been decided. */
+  readonly state: string
+  /** Which versions of their app they have. */
+  readonly versions: 'newest' | 'old' | 'any'
+  /** What the list leaves nothing out of; `some` makes no such claim. */
+  readonly scope: 'workload' | 'agent' | 'some'
+  /** The period throughout which this holds; equal for a single moment. */
+  readonly fromMs: number
+  readonly toMs: number
+}
+
+type Selection = Pick<Instances, 'versions' | 'scope'>
+
+const SOME: Selection = { versions: 'any', scope: 'some' }
+
+/** The master's view of a task, as `Instances.state` has it. */
+export function masterStateOf(step: TaskStep): string {
+  if (step.state === 'ended') return step.end.status
+  if (step.state === 'unreachable') return 'TASK_UNREACHABLE'
+  if (step.state === 'stopping' || step.stopping !== null) return 'TASK_KILLING'
+  return step.state === 'launching' ? 'TASK_STARTING' : 'TASK_RUNNING'
+}
+
+/** `tasks` must be in that state at that time. */
+export function instancesInMaster(tasks: readonly Task[], state: string, atMs: number, selection = SOME): Instances {
+  return { kind: 'instances', tasks, view: 'master', state, ...selection, fromMs: atMs, toMs: atMs }
+}
+
+/** Those of `candidates` whose processes run at a record. */
+export function instancesOnHosts(candidates: readonly Task[], at: RecordStamp, selection = SOME): Instances {
+  const tasks = candidates.filter((task) => isAlive(task, at.ordinal))
+  return { kind: 'instances', tasks, view: 'host', state: 'TASK_RUNNING', ...selection, fromMs: at.atMs, toMs: at.atMs }
+}
+
+export function isAlive({ processChanges }: Task, ordinal: number): boolean {
+  return stepAt(processChanges, ordinal)?.isAlive === true
+}
+
+/** Extends a moment at which processes run to the period in which they all ran together, up to `now`. */
+export function whileAllRun(fact: Instances, ordinal: number, now: RecordStamp): Instances {
+  let [fromMs, toMs] = [0, now.atMs]
+  for (const { processChanges } of fact.tasks) {
+    const exit = processChanges.find((change) => change.ordinal > ordinal && change.ordinal <= now.ordinal)
+    fromMs = Math.max(fromMs, stepAt(processChanges, ordinal)?.atMs ?? fact.fromMs)
+    toMs = Math.min(toMs, exit?.atMs ?? toMs)
+  }
+  return { ...fact, fromMs, toMs }
+}

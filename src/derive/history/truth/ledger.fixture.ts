@@ -1,0 +1,110 @@
+/** Runs a scenario event by event, and notes the simulator's own state of each task. Nothing here reads the trace. */
+import { getOrAdd } from '#base/collections.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { TraceStore } from '#model/trace/store.ts'
+import type { MarathonData } from '#sim/components/marathon/data.ts'
+import type { MasterData } from '#sim/components/master/data.ts'
+import type { WorldView } from '#sim/kernel/definition.ts'
+import { startRun } from '#sim/simulate.ts'
+import { isAlive } from './world.fixture.ts'
+
+export interface TaskState {
+  readonly atMs: number
+  readonly isAlive: boolean
+  /** The state in the master's last record of the task. */
+  readonly master: string
+  /** The master has crashed, or dropped the record, since. */
+  readonly isForgotten: boolean
+  /** The master has received a kill, or drains the agent. */
+  readonly isKilled: boolean
+  readonly isAgentAway: boolean
+  /** Marathon's last record of the instance; null for other schedulers. */
+  readonly marathon: { readonly isNewest: boolean; readonly isWanted: boolean; readonly hasChecks: boolean } | null
+}
+
+export interface Ledger {
+  readonly scenario: Scenario
+  readonly endMs: number
+  /** By the task's id. A state holds until the next. */
+  readonly tasks: ReadonlyMap<string, readonly TaskState[]>
+  /** The instances that Marathon wants, by app. */
+  readonly wanted: ReadonlyMap<string, readonly { readonly atMs: number; readonly count: number }[]>
+}
+
+function masterRecords(view: WorldView) {
+  const master = view.stateOf('master') === 'leading' ? (view.dataOf('master') as MasterData) : null
+  const frameworks = [...(master?.frameworks.values() ?? []), ...(master?.completedFrameworks.values() ?? [])]
+  const recordOf = (id: string) => {
+    for (const { tasks, unreachable, completed } of frameworks) {
+      const record = tasks.get(id) ?? unreachable.get(id) ?? completed.get(id)
+      if (record) return record
+    }
+    return undefined
+  }
+  return { master, recordOf, ids: frameworks.flatMap(({ tasks }) => [...tasks.keys()]) }
+}
+
+function marathonRecords(marathon: MarathonData | null) {
+  const records = new Map<string, NonNullable<TaskState['marathon']>>()
+  for (const { task, spec, goal } of marathon?.store.instances.values() ?? []) {
+    const isNewest = spec.configVersion === marathon?.store.apps.get(spec.app.id)?.configVersion
+    const hasChecks = spec.app.healthChecks.length + spec.app.readinessChecks.length > 0
+    if (task) records.set(task.id, { isNewest, isWanted: goal === 'Running', hasChecks })
+  }
+  return records
+}
+
+export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore; readonly ledger: Ledger } {
+  const run = startRun(scenario)
+  const tasks = new Map<string, TaskState[]>()
+  const agents = new Map<string, string>()
+  const wanted = new Map<string, { atMs: number; count: number }[]>()
+  const note = (view: WorldView): void => {
+    const { master, recordOf, ids } = masterRecords(view)
+    const marathon = view.dataOf('marathon') as MarathonData | null
+    const instances = marathonRecords(marathon)
+    const cuts = run['sim'].world.faults.cuts
+    for (const id of ids) getOrAdd(tasks, id, () => [])
+    for (const [id, states] of tasks) {
+      const [last, record] = [states.at(-1), recordOf(id)]
+      if (record) agents.set(id, master?.agentNames.get(record.slaveId) ?? '')
+      const agent = agents.get(id) ?? ''
+      const hasKill = record && master?.agents.get(record.slaveId)?.killed.get(record.frameworkId)?.has(id)
+      const now = {
+        atMs: last?.atMs ?? -1,
+        isAlive: isAlive(view, id),
+        master: record?.state ?? last?.master ?? '',
+        isForgotten: !record,
+        isKilled: record ? hasKill === true || master?.draining.has(record.slaveId) === true : last?.isKilled === true,
+        isAgentAway: view.stateOf(agent) === null || cuts.has(`${agent}>master`) || cuts.has(`master>${agent}`),
+        marathon: instances.get(id) ?? last?.marathon ?? null,
+      }
+      if (!isSame(now, last)) states.push({ ...now, atMs: view.now })
+    }
+    for (const id of marathon ? [...marathon.store.apps.keys(), ...wanted.keys()] : []) {
+      const [counts, count] = [getOrAdd(wanted, id, () => []), marathon?.store.apps.get(id)?.app.instances ?? 0]
+      if (counts.at(-1)?.count !== count) counts.push({ atMs: view.now, count })
+    }
+  }
+  while (run.advance({ events: 1 })) note(run.view())
+  const trace = new TraceStore()
+  trace.append(run.takeChunk())
+  return { trace, ledger: { scenario, endMs: trace.at[trace.count - 1] as number, tasks, wanted } }
+}
+
+function isSame<T>(a: T, b: T | undefined): boolean {
+  if (a === b) return true
+  if (!a || !b || typeof a !== 'object') return false
+  for (const key in a) if (!isSame(a[key], b[key])) return false
+  return true
+}
+
+/** The states that held at some point of a millisecond. */
+export function statesAt<State extends { atMs: number }>(states: readonly State[], ms: number): readonly State[] {
+  return states.filter(({ atMs }, k) => atMs <= ms && (states[k + 1]?.atMs ?? Infinity) >= ms)
+}
+
+/** The state at the end of a millisecond. */
+export function stateAfter<State extends { atMs: number }>(states: readonly State[], ms: number): State | undefined {
+  return states.findLast(({ atMs }) => atMs <= ms)
+}

@@ -1,0 +1,87 @@
+/**
+ * Seeded runs with every action that the page offers: apps, two teams and sometimes BCS, then four actions. An action
+ * comes 1 ms after the result of the one before, some seconds after it, or before that result.
+ */
+import { makeRng, nextInt, type RngState } from '#base/rng.ts'
+import type { ActionName } from '#model/actions/actions.ts'
+import { TRAITS } from '#model/actions/traits.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { simulate } from '#sim/simulate.ts'
+import { drawAction } from '#verification/fuzz/actions.ts'
+import { findActionTargets } from '#verification/fuzz/seen.ts'
+import { overviewIn, scenarioOf } from '../../overview/overview.fixture.ts'
+import { chance, CHANGES, pick, randomApp, type userRun } from '../userRuns.fixture.ts'
+
+/** Only outside programs cause a `call`. */
+export const PAGE_ACTIONS = (Object.keys(TRAITS) as ActionName[]).filter((name) => name !== 'call')
+
+const AGENTS = ['agent-1', 'agent-2', 'agent-3']
+const APPS = ['/web', '/db']
+const MAX_RESULT_MS = 100_000
+
+function startOf(rng: RngState, seed: number, name: ActionName): ScenarioDocument {
+  const team = (id: string) => {
+    const tasks = [{ id, count: nextInt(rng, 2, 10), cpus: 1, mem: 256, runMs: 20_000, atMs: 4000 }]
+    return { id, kind: 'batch', role: id, tasks, failoverTimeoutMs: 30_000 } as const
+  }
+  const needsBcs = /Process|Daemon/.test(name)
+  const needsTeams = /^(?:submitTasks|answerOffer|suppress|revive|setWeight|setQuota)$/.test(name)
+  const actions = APPS.map((id, k): Action => ({
+    atMs: 2000 + k,
+    do: 'submitApp',
+    framework: 'marathon',
+    app: randomApp(rng, id),
+  }))
+  return {
+    version: 1,
+    seed,
+    master: chance(rng, 70) ? { agentPingTimeoutMs: 5000, maxAgentPingTimeouts: 2 } : {},
+    agents: AGENTS.map((id) => ({ id, resources: 'cpus:4;mem:4096;disk:10000;ports:[31000-32000]' })),
+    frameworks: [
+      { id: 'marathon', kind: 'marathon' },
+      ...(needsTeams || chance(rng, 20) ? [team('builds'), team('reports')] : []),
+      // BCS keeps all offers, so it joins when the apps have started.
+      ...(needsBcs || chance(rng, 10) ? [{ id: 'bcs', kind: 'bcs', startAtMs: 9000 } as const] : []),
+    ],
+    actions,
+  }
+}
+
+/** The time of the next action, by the result of the last one. */
+function nextTime(rng: RngState, document: ScenarioDocument): number {
+  const lastMs = document.actions?.at(-1)?.atMs ?? 0
+  if (chance(rng, 25)) return lastMs + nextInt(rng, 1, 20_000)
+  const scenario = scenarioOf({ ...document, untilMs: lastMs + MAX_RESULT_MS })
+  const { trace } = simulate(scenario)
+  const overview = overviewIn('en', trace, scenario)
+  const chapter = overview
+    .chaptersAt(trace.count - 1)
+    .find(({ id, fromMs }) => id.startsWith('action') && fromMs === lastMs)
+  const resultMs = trace.at[(chapter && overview.settledAt(chapter.id)) ?? 0] as number
+  return Math.max(lastMs, resultMs) + (chance(rng, 50) ? 1 : nextInt(rng, 5000, 10_000))
+}
+
+/** The document stays as it is if the action has no target. */
+function withAction(rng: RngState, document: ScenarioDocument, name: ActionName | null): ScenarioDocument {
+  const at = Math.max(nextTime(rng, document), name === 'submitProcess' ? 10_000 : 0)
+  const seen = () => findActionTargets(simulate(scenarioOf({ ...document, untilMs: at - 1 })).trace)
+  const draw = { rng, atMs: at, laterMs: at, app: pick(rng, APPS), agent: pick(rng, AGENTS) }
+  const action = name ? drawAction(name, { rng, document, seen: seen(), at }) : pick(rng, CHANGES)(draw)[0]
+  const extended = { ...document, actions: [...(document.actions ?? []), action as Action] }
+  return action && parseScenario(extended).ok ? extended : document
+}
+
+/** Each action comes up in turn, after the fault that it repairs. */
+export function pageRun(seed: number): ReturnType<typeof userRun> {
+  const rng = makeRng(seed, 'page run')
+  const name = PAGE_ACTIONS[seed % PAGE_ACTIONS.length] as ActionName
+  const faults = PAGE_ACTIONS.filter((other) => TRAITS[other].repair === name)
+  let document = startOf(rng, seed, name)
+  if (document.frameworks.some(({ kind }) => kind === 'bcs')) document = withAction(rng, document, 'submitProcess')
+  const before = faults.length > 0 ? pick(rng, faults) : null
+  for (const next of [before, name, chance(rng, 50) ? pick(rng, PAGE_ACTIONS) : null, TRAITS[name].repair ?? null])
+    document = withAction(rng, document, next)
+  document = { ...document, untilMs: (document.actions?.at(-1)?.atMs ?? 0) + nextInt(rng, 1, 60) * 1000 }
+  return { document, scenario: scenarioOf(document) }
+}

@@ -1,0 +1,63 @@
+/** Says why a stalled upgrade has killed or spared the old instances, by the reason that Marathon recorded. */
+import { listOf } from '#base/json.ts'
+import type { CausePoint, UpgradeTrigger } from '#model/trace/causes.ts'
+import { causesSeries } from '#model/trace/series.ts'
+import { isAlive } from '../../history/instances.ts'
+import { stepsUntil } from '../../history/steps.ts'
+import type { Task } from '../../history/types.ts'
+import { groupBy, tasksOf } from '../context.ts'
+import { endCauseOfStep, instanceCount, versionAt } from '../facts.ts'
+import type { OptionalTexts } from '../phrases.ts'
+import { definitionOf } from '../rows/rules.ts'
+import type { Scan } from '../scan/scan.ts'
+import { oldInstances } from './versions.ts'
+import type { WorkloadContext } from './workloadStatus.ts'
+
+export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
+  const { phrases, counts, state, diagnosis } = context
+  if (phrases.words.hidesCauses || (state !== 'failing' && state !== 'waiting')) return []
+  if (counts.running >= counts.wanted) return []
+  const isChecked = hasChecks(context)
+  // An old instance that made way for a new one which had passed its checks is what everybody expects.
+  const surprises = upgradeKills(context).flatMap(({ task, trigger }) =>
+    trigger && (trigger !== 'ready' || !isChecked) ? { task, trigger } : [],
+  )
+  const done = surprises.filter(({ task }) => !isAlive(task, context.cursor))
+  if (surprises.length > 0)
+    return [...groupBy(done, ({ trigger }) => trigger)].map(([trigger, kills]) =>
+      phrases.t(`tell.oldGone.${trigger}`, { count: instanceCount(tasksOf(kills)) }),
+    )
+  const awaitsCheck = state === 'failing' || diagnosis?.why === 'Unhealthy' || diagnosis?.why === 'NotReady'
+  const doOldServe = counts.deploying && oldInstances(context).tasks.length > 0
+  return [awaitsCheck && doOldServe && isChecked && phrases.t('tell.oldProtected')]
+}
+
+/** The running tasks that the chapter's upgrade has decided to kill. */
+export function upgradeKills({ scan, workload, chapter, cursor }: WorkloadContext) {
+  return workload.tasks.flatMap((task) => {
+    const ordinal = task.steps.find((step) => endCauseOfStep(step) === 'upgrade')?.ordinal ?? -1
+    const isOwn = ordinal >= chapter.root.firstOrdinal && ordinal <= cursor && isAlive(task, ordinal)
+    return isOwn ? { task, trigger: triggerOf(scan, task, ordinal) } : []
+  })
+}
+
+/** The note lies at the record of the decision. An instance that had ended by itself has none. */
+function triggerOf({ trace }: Scan, task: Task, ordinal: number): UpgradeTrigger | undefined {
+  const notes = trace.series.get(causesSeries())
+  for (let k = notes ? trace.pointIndexAt(notes, ordinal) : -1; notes?.ordinals[k] === ordinal; k -= 1) {
+    const note = trace.pointBody(notes, k) as CausePoint
+    if (note.note === 'kill' && note.task === task.id && note.trigger) return note.trigger
+  }
+  return undefined
+}
+
+function hasChecks(context: WorkloadContext): boolean {
+  const { workload, cursor } = context
+  const definition = definitionOf(context, workload, cursor)
+  if (['healthChecks', 'readinessChecks'].some((key) => listOf(definition, key).length > 0)) return true
+  // The checks of a pod belong to its containers, and show in their tasks.
+  const version = versionAt(workload, cursor)?.number
+  return workload.tasks.some(
+    (task) => task.version === version && stepsUntil(task.steps, cursor).some(({ state }) => state === 'checking'),
+  )
+}

@@ -1,0 +1,171 @@
+/** Statements of a summary that are easily false, each with its right value. */
+import { describe, expect, it } from 'vitest'
+import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { wordsFor } from '#content/locales/allLanguages.ts'
+import { act, cluster, read, submit } from './chapters.fixture.ts'
+import { summaryLines } from './summary.ts'
+
+const web = (app = {}) => submit(3000, { id: '/web', cpus: 1, mem: 256, instances: 2, ...app })
+const update = (atMs, app) => act(atMs, 'updateApp', { app: { id: '/web', ...app } })
+const onAgent = (atMs, name, agent = 'agent-1') => ({ atMs, do: name, agent })
+const VOLUME = {
+  container: { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 200 } }] },
+}
+const QUICK_PINGS = { master: { agentPingTimeoutMs: 5000, maxAgentPingTimeouts: 2 } }
+const WITH_ROLE = { frameworks: [{ id: 'marathon', kind: 'marathon', role: 'data' }] }
+const NEVER_HEALTHY = { env: { MESOSCOPE_HEALTHY_AFTER: 'never' } }
+
+function summary(actions, untilMs, keys = {}) {
+  const { overview, end } = read({ ...cluster(actions, untilMs), ...keys })
+  return summaryLines(overview, end, ' ').join('\n').replaceAll('\u00a0', ' ')
+}
+
+describe('an outage', () => {
+  it('of a crash loop is told from its first time, with their number', () => {
+    const text = summary([web({ instances: 1 }), update(20_000, { cmd: 'sleep 2; exit 1' })], 119_000)
+    expect(text).toContain('/web went out of service 14 times, first at 23.1 s, for 69.9 s in all.')
+  })
+
+  it('is told once if the host dies at the moment of the launch’s result', () => {
+    const text = summary([web(), onAgent(7101, 'powerOff')], 40_000, QUICK_PINGS)
+    expect(text.match(/out of service.*/g)).toEqual([expect.stringMatching(/for 1\d(\.\d)? s, from 7.1 s on/)])
+  })
+
+  it('that nobody has noticed stands below its fault', () => {
+    const { overview, trace, of } = read(cluster([web(), onAgent(20_000, 'powerOff')], 60_000))
+    const details = overview.detailsAt(of('agent-1')[0].id, trace.ordinalAt(30_000))
+    expect(details[0]).toMatch(/^\/web went out of service at 20\ss\./)
+  })
+
+  it('of some instances is told with their number', () => {
+    const spread = web({ constraints: [['hostname', 'UNIQUE']], instances: 3 })
+    expect(summary([spread, onAgent(20_000, 'powerOff')], 50_000, QUICK_PINGS)).toContain(
+      '/web has been short of instances since 20 s, down to 2 of 3.',
+    )
+  })
+})
+
+describe('an upgrade that has killed old instances', () => {
+  it('does not claim that the check protects them', () => {
+    const upgradeStrategy = { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 }
+    const healthChecks = [{ protocol: 'COMMAND', command: { value: './healthy' }, gracePeriodSeconds: 7200 }]
+    const app = web({ cpus: 0.5, instances: 4, upgradeStrategy })
+    const text = summary([app, update(20_000, { ...NEVER_HEALTHY, healthChecks })], 60_000)
+    expect(text).toContain('2 old instances keep serving')
+    expect(text).toContain('The upgrade strategy let Marathon kill 2 old instances before a new one was ready.')
+    expect(text).not.toContain('protects')
+  })
+
+  it('does not blame a missing check for a resident instance that stopped first', () => {
+    const app = web({ cpus: 2.5, ...VOLUME, constraints: [['hostname', 'LIKE', 'agent-[12]']] })
+    const actions = [app, onAgent(20_000, 'powerOff'), update(50_000, { env: { VERSION: '2' } })]
+    const text = summary(actions, 80_000, { ...WITH_ROLE, ...QUICK_PINGS })
+    expect(text).toContain('The upgrade strategy let Marathon kill 1 old instance before a new one was ready.')
+    expect(text).not.toContain('Without a health check')
+  })
+})
+
+describe('a host that loses power', () => {
+  it('reports after its reboot when its tasks had ended', () => {
+    const text = summary([web(), onAgent(20_000, 'powerOff'), onAgent(60_000, 'restartAgent')], 80_000, QUICK_PINGS)
+    expect(text).toContain('agent-1 is back. Marathon learns that 2 instances of /web had ended at 20 s.')
+  })
+
+  it('takes only the tasks that ran there', () => {
+    const actions = [web({ instances: 1, cpus: 0.5 }), onAgent(20_000, 'powerOff')]
+    const text = summary([...actions, act(21_000, 'scaleApp', { app: '/web', instances: 6 })], 50_000, QUICK_PINGS)
+    expect(text).toContain('agent-1 loses power. 1 task dies with the agent.')
+    expect(text).toContain('/web loses 1 instance on agent-1')
+  })
+
+  it('is first missed by the health check, not by the master', () => {
+    const healthChecks = [{ protocol: 'HTTP', portIndex: 0, intervalSeconds: 5, timeoutSeconds: 2 }]
+    const text = summary([web({ instances: 1, healthChecks }), onAgent(20_000, 'powerOff')], 115_000)
+    expect(text).toContain('25.0 s  /web loses 1 instance on agent-1: health check failed.')
+  })
+
+  it('is not told as the deployment of a group when it returns', () => {
+    const apps = [{ id: '/s/web', cpus: 3, instances: 3, container: { type: 'DOCKER', docker: { image: 'nginx' } } }]
+    const actions = [
+      { atMs: 2000, do: 'failLaunches', step: 'pull', agent: 'agent-1' },
+      act(3000, 'submitGroup', { group: { id: '/s', apps } }),
+      onAgent(30_000, 'powerOff', 'agent-2'),
+      onAgent(40_000, 'restartAgent', 'agent-2'),
+    ]
+    expect(summary(actions, 60_000)).toMatch(/agent-2 restarts after a reboot\.[^\n]* agent-2 is back\./)
+  })
+})
+
+it('a kill that was repeated is not said never to arrive', () => {
+  const loss = { atMs: 19_000, do: 'loseNext', from: 'driver:marathon', to: 'master', name: 'KILL' }
+  const text = summary([web({ instances: 3 }), loss, act(20_000, 'scaleApp', { app: '/web', instances: 1 })], 60_000)
+  expect(text).toContain('Marathon repeats the kill after 30 s.')
+  expect(text).not.toContain('never arrives')
+})
+
+it('a version is not said to wait for longer than it exists', () => {
+  const agent = { id: 'big', resources: 'cpus:16;mem:4096;ports:[31000-32000]' }
+  const actions = [
+    web({ cpus: 3, instances: 4 }),
+    { ...update(60_000, { mem: 128 }), force: true },
+    onAgent(80_000, 'addAgent', agent),
+  ]
+  expect(summary(actions, 100_000)).toMatch(/Version 2 of \/web is running: [^(\n]*$/m)
+})
+
+it('launches that an agent keeps dropping are one chapter of failures', () => {
+  const loss = { atMs: 2000, do: 'loseNext', from: 'master', to: 'agent', name: 'ApplyOperationMessage' }
+  const agents = [{ id: 'agent', resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }]
+  const { of } = read({ ...cluster([loss, web({ instances: 1, ...VOLUME })], 80_000), ...WITH_ROLE, agents })
+  expect(of('/web').map(({ title }) => title)).toEqual([
+    '/web keeps failing: its agent does not know its reservation or volume',
+  ])
+})
+
+it('a second Marathon without the stored data takes nothing over', () => {
+  const second = act(20_000, 'restartScheduler', { takeover: true, forgets: true })
+  const task = 'web.instance-674b9de9-bce3-1b29-8d71-da03f0bae2df._app.1'
+  const text = summary([web(), second, { atMs: 40_000, do: 'failTask', task }], 60_000)
+  expect(text).toContain('A second scheduler of Marathon starts without the stored data')
+  expect(text).toContain('A new instance is running')
+  expect(text).not.toMatch(/unknown to its scheduler|takes over/)
+})
+
+it('failed checks are not said to kill an instance during its grace period', () => {
+  const healthChecks = [{ protocol: 'TCP', portIndex: 0, intervalSeconds: 5, maxConsecutiveFailures: 2 }]
+  expect(summary([web({ ...NEVER_HEALTHY, healthChecks })], 60_000)).toContain(
+    'failures in the grace period of 300 s do not count; after it, 3 in a row kill the instance.',
+  )
+})
+
+it('a process that gets SIGKILL in a drain is named', () => {
+  const actions = [web({ instances: 1, cmd: "trap '' TERM; sleep 1000" }), onAgent(20_000, 'drainAgent')]
+  expect(summary(actions, 40_000)).toContain('/web did not stop on SIGTERM, and got SIGKILL after 3 s')
+})
+
+describe('two teams', () => {
+  const team = (id) => ({ id, kind: 'batch', role: id, tasks: [{ id, count: 40, cpus: 1.5, mem: 512, runMs: 7000 }] })
+  const document = { ...cluster([], 45_000), frameworks: [team('builds'), team('reports')] }
+
+  it('compete in one line of the summary, and in many chapters', () => {
+    const { trace, scenario, end, chapters } = read(document)
+    const lines = summaryLines(pageOverviewOf(trace, scenario, wordsFor('en', 'chapters')), end, ' ')
+    expect(lines.filter((line) => /builds and reports: /.test(line))).toHaveLength(1)
+    expect(lines.length).toBeLessThan(8)
+    expect(chapters.filter(({ kind }) => kind === 'offer').length).toBeGreaterThan(8)
+  })
+
+  it('decline as many offers as the trace has in the period of the line', () => {
+    const { trace, chapters } = read(document)
+    const idle = chapters.filter(({ title }) => /declines? \d+ offers?/.test(title))
+    expect(idle).not.toEqual([])
+    for (const { title, fromMs, toMs } of idle) {
+      const declines = Array.from({ length: trace.count }, (_, i) => i).filter(
+        (i) =>
+          trace.typeOf(i) === 'sent' && trace.nameAt(i) === 'DECLINE' && trace.at[i] >= fromMs && trace.at[i] <= toMs,
+      )
+      const named = declines.filter((i) => title.includes(trace.fromAt(i).replace('driver:', '')))
+      expect(Number(/(\d+) offers?/.exec(title)[1]), title).toBe(named.length)
+    }
+  })
+})
