@@ -5,21 +5,20 @@ import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
 import { CHUNKS, preloadsOf, sharedWorker } from './tools/chunks.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
-import { firstRecords } from './tools/firstRecords.mjs'
 
 const bundled = licenses({ serviceWorker: true })
 
 /** Configuration of the page: build, development server and preview. */
 export default defineConfig({
   base: './',
-  plugins: [react(), sharedWorker(), firstPaint(), firstRecords(), contentPolicy(), offline(), bundled.write],
+  plugins: [react(), sharedWorker(), firstPaint(), contentPolicy(), offline(), bundled.write],
   worker: { format: 'es', plugins: () => [bundled.collect] },
   build: {
     target: 'es2023',
     sourcemap: true,
     modulePreload: { resolveDependencies: preloadsOf },
     // Few large files are intended (tools/chunks.mjs); `bench size` measures them.
-    chunkSizeWarningLimit: 700,
+    chunkSizeWarningLimit: 1000,
     rollupOptions: { output: { codeSplitting: { groups: CHUNKS } }, checks: { pluginTimings: false } },
   },
 })

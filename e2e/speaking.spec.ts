@@ -13,16 +13,6 @@ async function installClock(page: Page): Promise<void> {
   })
 }
 
-test('a step that the user takes before the live region is loaded is announced', async ({ page, mesoscope }) => {
-  let release = (): void => undefined
-  const stepped = new Promise<void>((resolve) => (release = resolve))
-  await page.route('**/Speaker-*.js', (route) => stepped.then(() => route.continue()))
-  await mesoscope.open()
-  await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 1 }))
-  release()
-  await expect(page.locator('output[aria-live=polite]').last()).toContainText(mesoscope.word('message.init'))
-})
-
 test('the messages in view are listed while a run plays', async ({ page, mesoscope }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await installClock(page)

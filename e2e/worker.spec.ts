@@ -26,43 +26,43 @@ test('a crashed simulation worker is reported and restarted; scenario and positi
   expect((await mesoscope.state()).records).toBeGreaterThan(10)
 })
 
-test('a link to a built-in scenario plays before the worker is loaded, and the worker continues its run', async ({
-  mesoscope,
-  page,
-}) => {
-  const release = await held(page.context(), '**/host-*.js')
-  await page.goto('/#/s/first-app')
-  await mesoscope.ready()
-  await expect(page.locator('[data-row]').first()).toBeVisible()
-  await expect(page.locator('[data-room]').first()).toHaveCSS('display', 'grid')
-  const early = await mesoscope.state()
-  release()
-  await mesoscope.computed()
-  expect((await mesoscope.state()).records).toBeGreaterThan(early.records)
-  const lines = () => page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
-  const continued = await lines()
-  await page.evaluate(() => window.mesoscope.load('first-app'))
-  expect(await lines()).toBe(continued)
-})
+for (const [lang, other] of [
+  ['en', 'zh'],
+  ['zh', 'en'],
+])
+  test(`a link to a step asks for its whole first screen at once, in ${lang} alone, and shows the progress`, async ({
+    page,
+    context,
+  }) => {
+    const scripts = new Set<string>()
+    context.on('request', (request) => {
+      const name = /assets\/(.+)-.{8}\.js$/.exec(request.url())?.[1]
+      if (name) scripts.add(name)
+    })
+    const release = await held(context, '**/assets/lab-*.js')
+    await page.goto(`/#/s/first-app?v=1&view=overview&at=235&lang=${lang}`, { waitUntil: 'commit' })
+    await expect(page.getByRole('progressbar')).toHaveAttribute('value', /^0\.\d+$/)
+    await expect.poll(() => [...scripts]).toEqual(expect.arrayContaining(['lab', 'host', 'simulator', lang]))
+    const atOnce = [...scripts]
+    release()
+    await expect(page.locator('[data-why]')).toBeVisible()
+    // "If it were lost" is simulated by the worker's analysis, which loads with the first question.
+    const later = [...scripts].filter((name) => !atOnce.includes(name))
+    expect(later.filter((name) => /^[A-Z]/.test(name) || name === other)).toEqual([])
+    expect(atOnce).not.toContain(other)
+  })
 
 for (const [name, fragment] of [
   ['a built-in scenario', '#/s/first-app'],
   ['its own scenario', OWN_SCENARIO],
 ])
-  test(`a link with ${name} keeps what the user does before the address can be written`, async ({
-    mesoscope,
-    page,
-    context,
-  }) => {
+  test(`a link with ${name} keeps what the user does at once in the browser’s history`, async ({ mesoscope, page }) => {
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))
-    const release = await held(context, '**/assets/saving-*.js')
     await page.goto(`/${fragment}`)
     await mesoscope.ready()
     await mesoscope.goto(20)
     await page.evaluate(() => window.mesoscope.load('playground'))
-    expect(new URL(page.url()).hash).toBe(fragment)
-    release()
     await expect(page).toHaveURL(/playground/)
     await page.goBack()
     await expect.poll(async () => (await mesoscope.state()).record).toBe(20)

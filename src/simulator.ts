@@ -1,11 +1,11 @@
-/** Starts the simulator's worker. The story's starts before the page's script, so that both are loaded in parallel. */
+/** Starts the simulator's worker. The first starts before the page's script, so that both are loaded in parallel. */
 export function makeSimulator(): Worker {
   return new Worker(new URL('./worker/host.ts', import.meta.url), { type: 'module', name: 'simulator' })
 }
 
 let waiting: Worker | null = null
 
-/** Starts the story's worker. Called once, by the first script. */
+/** Called once, by the first script. */
 export function startFirstWorker(): void {
   waiting = makeSimulator()
 }

@@ -2,6 +2,7 @@
  * Starts the story, the introductory page that shows the launch of one app step by step. On request it hands over to
  * the lab, the full simulator page. A `LabHandover` says where the lab continues.
  */
+import { loadWords } from '#content/locales/index.ts'
 import type { PageApi } from '#store/api/pageApi.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { giveSimulator, takeSimulator } from './simulator.ts'
@@ -28,7 +29,7 @@ function labAddress({ isPlayground, record, actionAtMs, lesson }: LabHandover): 
 /** Opens the lab. Its address is a new entry in the browser's history, so that Back returns to the story. */
 async function leave(story: StoryPage, removeListeners: () => void, handover: LabHandover): Promise<PageApi> {
   story.stopTimers()
-  const { openLab } = await import('./main.tsx')
+  const [{ openLab }, words] = await Promise.all([import('./main.tsx'), loadWords(currentLang())])
   removeListeners()
   // From now on an address without a fragment opens the lab, so the opening needs its own.
   if (!isStoryAddress(location.hash)) history.replaceState(null, '', '#/story')
@@ -37,7 +38,7 @@ async function leave(story: StoryPage, removeListeners: () => void, handover: La
   if (worker) giveSimulator(worker)
   document.documentElement.dataset['opens'] = 'lab'
   story.host.remove()
-  const page = openLab(handover)
+  const page = openLab(words, handover)
   // A program may be waiting for the story's `ready`.
   void page.ready.then(story.run.markReady)
   return page

@@ -5,17 +5,6 @@ import path from 'node:path'
 
 const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
-const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$/
-/** What every visit loads after the first chapter. A phone shows the cluster as a strip. */
-const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
-const STRIP = /\/ClusterStrip\.tsx$/
-const CLUSTER = /\/Cluster\.tsx$/
-const COLUMN = /\/ClusterColumn\.tsx$/
-const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|BreakMenu|Caption|Definition)\.tsx$/
-const SAVING = /\/src\/store\/.*\/(writeLink|autosave|workspaceStore|indexedDb|offline|startAgain)\.ts$/
-/** Later parts of the lab that share a module with the story, and must not load the rest of it. */
-const SHARING = /\/DropOverlay\.tsx$|\/locales\/\w+\/index\.ts$/
-const SCENARIOS = /\/src\/content\/scenarios\/index\.ts$/
 const PAGE = /\/src\/start\.ts$/
 const SIMULATOR = /\/src\/worker\/host\.ts$/
 /** Small modules that are kept separate from the page's chunks: those of start.ts. */
@@ -37,12 +26,8 @@ function isPartOf(entry, id, build, isLazy) {
   return false
 }
 
-const either = (entries) => new RegExp(entries.map(({ source }) => source).join('|'))
-/** The modules that one of the entries needs at once. */
-const neededBy = (...entries) => {
-  const entry = either(entries)
-  return (id, build) => isPartOf(entry, id, build, false)
-}
+/** The modules that an entry needs at once. */
+const neededBy = (entry) => (id, build) => isPartOf(entry, id, build, false)
 /** The modules that an entry needs at once or later. */
 const usedBy = (entry) => (id, build) => isPartOf(entry, id, build, true)
 
@@ -52,8 +37,6 @@ function chunk(name, ...conditions) {
   return { name: (id, build) => (isIn(id, build) ? name : null) }
 }
 
-const AFTER_VIEW = [TIMELINE, STRIP, CLUSTER, COLUMN, PANELS, SAVING]
-
 /**
  * Groups for `codeSplitting`: earlier ones take their modules first. Whatever the worker uses comes first, so that no
  * file that it imports touches the DOM.
@@ -61,29 +44,18 @@ const AFTER_VIEW = [TIMELINE, STRIP, CLUSTER, COLUMN, PANELS, SAVING]
 export const CHUNKS = [
   { name: 'start', test: BEFORE },
   chunk('base', usedBy(SIMULATOR), neededBy(STORY)),
-  chunk('model', neededBy(SIMULATOR), neededBy(LAB, DIAGRAM)),
-  chunk('appModel', neededBy(SIMULATOR), usedBy(PAGE)),
-  chunk('workerCore', neededBy(SIMULATOR)),
-  chunk('history', usedBy(SIMULATOR), neededBy(LAB, DIAGRAM)),
-  chunk('panelModel', usedBy(SIMULATOR), neededBy(...AFTER_VIEW)),
-  chunk('common', neededBy(STORY), neededBy(LAB, DIAGRAM)),
-  chunk('commonLater', neededBy(STORY), neededBy(SHARING, SCENARIOS, ...AFTER_VIEW)),
+  chunk('model', neededBy(SIMULATOR), usedBy(PAGE)),
+  chunk('simulator', neededBy(SIMULATOR)),
+  chunk('history', usedBy(SIMULATOR), neededBy(LAB)),
+  chunk('common', neededBy(STORY), neededBy(LAB)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
-  chunk('first', neededBy(LAB)),
-  chunk('scenarios', neededBy(SCENARIOS)),
-  chunk('diagram', neededBy(DIAGRAM)),
-  chunk('strip', neededBy(STRIP)),
-  chunk('cluster', neededBy(CLUSTER)),
-  chunk('column', neededBy(COLUMN)),
-  chunk('timeline', neededBy(TIMELINE)),
-  chunk('saving', neededBy(SAVING)),
-  chunk('panels', neededBy(PANELS)),
+  chunk('lab', neededBy(LAB)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 
 /** Vite preloads the files of an `import()` with `<link>` elements, which a worker cannot create. */
 export function preloadsOf(_file, dependencies, { hostId }) {
-  return /\/(host|workerCore|questions)-/.test(hostId) ? [] : dependencies
+  return /\/(host|simulator|questions)-/.test(hostId) ? [] : dependencies
 }
 
 /** Builds the simulator's worker as an entry of the page's build. Vite would give it a build of its own. */

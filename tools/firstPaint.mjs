@@ -5,8 +5,6 @@ import path from 'node:path'
 import { runnerImport } from 'vite'
 
 const root = path.resolve(import.meta.dirname, '..')
-/** A file of firstRecords.mjs, with the id of its scenario. */
-const RUN = /\/run\.(.+)-.{8}\.json$/
 
 /** The story's style sheets: shared styles first, then those of each scene. */
 const STORY_STYLES = ['frame', 'map', 'arrows', 'opening', 'told', 'end'].map((name) => `src/ui/story/${name}.css`)
@@ -44,26 +42,28 @@ function withImports(bundle, names) {
   return [...found]
 }
 
-/** The files that each kind of visit needs at once. `early.js` requests them without waiting for any script. */
+/**
+ * The files that each kind of visit needs at once, as `[rel, href, kB]`. `early.js` requests them without waiting for
+ * any script, and shows the progress by their sizes.
+ */
 function filesOf(bundle = {}, languages) {
+  const entry = (rel, file) => {
+    const { code, source } = bundle[file]
+    return [rel, `./${file}`, Math.ceil((code ?? source).length / 1000)]
+  }
   const preloads = (names, earlier = []) => {
     const loaded = withImports(bundle, earlier)
     const chunks = withImports(bundle, names).filter((chunk) => !loaded.includes(chunk))
     return [
-      ...chunks.map(({ fileName }) => ['modulepreload', `./${fileName}`]),
-      ...chunks.flatMap(({ viteMetadata }) => [...viteMetadata.importedCss]).map((file) => ['preload', `./${file}`]),
+      ...chunks.map(({ fileName }) => entry('modulepreload', fileName)),
+      ...chunks.flatMap(({ viteMetadata }) => [...viteMetadata.importedCss]).map((file) => entry('preload', file)),
     ]
   }
-  const lab = ['first']
-  const runs = Object.keys(bundle).flatMap((file) => (RUN.test(file) ? [[RUN.exec(file)[1], `./${file}`]] : []))
   return {
     story: preloads(['story']),
-    lab: preloads(lab),
-    dictionaries: Object.fromEntries(languages.map((code) => [code, preloads([code], lab)])),
-    scenarios: preloads(['scenarios'], lab),
-    diagram: preloads(['diagram'], lab),
-    worker: withImports(bundle, ['host']).map(({ fileName }) => `./${fileName}`),
-    runs: Object.fromEntries(runs),
+    lab: preloads(['lab']),
+    dictionaries: Object.fromEntries(languages.map((code) => [code, preloads([code], ['lab'])])),
+    worker: withImports(bundle, ['host']).map(({ fileName }) => entry('prefetch', fileName)),
   }
 }
 

@@ -58,7 +58,6 @@ function storyList() {
 const isInDocuments = (lang) => lang === 'en' || lang === 'zh'
 
 function loader(lang) {
-  if (lang === 'en') return '  en: async () => en,'
   const texts = `(await import('./${lang}/index.ts')).${lang}`
   if (isInDocuments(lang)) return `  ${lang}: async () => ${texts},`
   const documents = `documents: (await import('./${lang}/documents.ts')).default`

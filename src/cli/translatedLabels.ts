@@ -1,6 +1,6 @@
 /** Sequence diagram labels for `--lang`. The "figure" is the DC/OS documentation's numbered diagram of a launch. */
-import { loadDictionary } from '#content/locales/index.ts'
-import { makeWords, type Lang } from '#content/locales/words.ts'
+import { loadWords } from '#content/locales/index.ts'
+import type { Lang } from '#content/locales/words.ts'
 import type { Participant } from '#derive/text/participants.ts'
 import { stepLabel } from '#model/messages/catalogue.ts'
 
@@ -13,7 +13,7 @@ export interface TranslatedLabels {
 }
 
 export async function translatedLabels(lang: Lang): Promise<TranslatedLabels> {
-  const { t, maybe } = makeWords(lang, await loadDictionary(lang))
+  const { t, maybe } = await loadWords(lang)
   return {
     step: (step) => t('message.withStep', { n: step, name: t(`message.${stepLabel(step)}`) }),
     words: (figure) => maybe(`message.${figure}`, {}, figure),

@@ -1,4 +1,5 @@
 /** Creates and connects the parts of the simulator page: its state (the session), the worker, playback and storage. */
+import type { Words } from '#content/locales/words.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { makeWorkerHandlers } from './session/workerHandlers.ts'
 import { SessionWriter, START_CURSOR } from './session/sessionWriter.ts'
@@ -32,8 +33,6 @@ export interface App {
   readonly opener: Opener
   /** The API for scripts, `window.mesoscope`. */
   readonly page: PageApi
-  /** Resolves when the diagram is first drawn. Downloads that can wait start then. */
-  readonly firstDiagramDrawn: Promise<void>
   /** Creates another simulation worker, for runs that are not on the screen. */
   readonly makeWorker: () => Worker
   /** Whether animations are off, by the page's setting or the system's. */
@@ -44,8 +43,8 @@ export interface App {
 export interface BrowserEnvironment extends PersistenceOptions {
   readonly makeWorker: () => Worker
   readonly window: Window
-  /** Resolves when the diagram is loaded and has had a frame to draw in. */
-  readonly waitForDiagramFrame?: () => Promise<void>
+  /** The texts with which the page opens. */
+  readonly words: Words
 }
 
 /** Media query for screens, such as an upright tablet, that fit both the diagram and the open bottom sheet. */
@@ -69,6 +68,7 @@ function initialSession(browser: BrowserEnvironment): Session {
     view: { ...DEFAULT_VIEW, figure, dialect: settings.dialect },
     selection: null,
     lang,
+    words: browser.words,
     settings,
     base: null, // The id of the built-in scenario that is open.
     workspace: '', // The id under which the user's work is stored.
@@ -101,7 +101,6 @@ export function makeApp(browser: BrowserEnvironment): App {
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? reducedMotionQuery.matches
   const playback = new Playback({ store, panels, intents, opener, reducedMotion })
   const page = makePageApi(opener, playback)
-  const firstDiagramDrawn = page.ready.then(browser.waitForDiagramFrame)
   const app = {
     store,
     panels,
@@ -112,7 +111,6 @@ export function makeApp(browser: BrowserEnvironment): App {
     workers: new QuestionWorkers(browser.makeWorker),
     opener,
     page,
-    firstDiagramDrawn,
     makeWorker: browser.makeWorker,
     reducedMotion,
   }

@@ -1,4 +1,6 @@
 /** The page's store with the real simulator in the same thread; it runs when the test calls `work`. */
+import { en } from '#content/locales/en/index.ts'
+import { makeWords } from '#content/locales/words.ts'
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import { RunManager } from '#worker/runManager.ts'
@@ -45,6 +47,7 @@ export function nearApp(browser: Browser = FORGETFUL): NearApp {
   const app = makeApp({
     makeWorker: () => worker as unknown as Worker,
     ...browser,
+    words: makeWords('en', en),
     window: WINDOW as unknown as Window,
   })
   app.client.start()

@@ -1,13 +1,13 @@
 /**
- * Starts the simulator page (the "lab") in two stages, so that the diagram appears early:
- * 1. Open the scenario that the URL names.
- * 2. Once the diagram is drawn, load the code that saves the user's work.
+ * Starts the simulator page (the "lab"): opens the scenario that the URL names, and then begins to save the user's work.
  *
  * The user may come from the "story", the introductory page. The session is the page's state. A workspace is a scenario
  * with the user's changes. It is stored locally, and each browser history entry holds a workspace's id.
  */
 import { type App, type BrowserEnvironment, mayAutoplay } from './app.ts'
 import { saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
+import { keepLessonThroughReload } from './authoring/leaving.ts'
+import { startAutosave } from './persistence/autosave.ts'
 import { writeSettings } from './persistence/settings.ts'
 import type { SessionStore } from './session/session.ts'
 import { clearSavedPosition, readSavedPosition, savePosition } from './links/reloadPosition.ts'
@@ -38,8 +38,9 @@ export async function startApp(
   })
   saveSettingsOnChange(app) // Only now, because the language of a link is not the user's choice.
   if (continueFromStory) addressBar.scheduleUrlWrite() // The story's address does not name the run.
-  await app.firstDiagramDrawn
-  await startSaving(app, window)
+  await app.page.ready
+  startAutosave(store, await app.opener.persistence.workspaceStore(), window)
+  keepLessonThroughReload(app, window)
 }
 
 /** Remembers that the user has seen the lab and its playground scenario. That decides what a bare URL opens later. */
@@ -50,7 +51,7 @@ function recordVisits(store: SessionStore, storage: LocalStorage): void {
   })
 }
 
-/** The first stage. `app.opener` bundles what opening a scenario needs, such as the browser's storage. */
+/** `app.opener` bundles what opening a scenario needs, such as the browser's storage. */
 function openInitialLink(
   app: App,
   window: Window,
@@ -85,15 +86,4 @@ async function navigate(app: App, window: Window, hash: string, workspace: strin
     return openLink(app.opener, hash, { restore: true, workspace, autoplay: workspace === null && mayAutoplay(app) })
   window.location.reload() // The story is a separate page.
   return new Promise(() => undefined) // Until this page is gone, the address must not be written.
-}
-
-/** The second stage. */
-async function startSaving(app: App, window: Window): Promise<void> {
-  const [{ startAutosave }, { keepLessonThroughReload }, workspaceStore] = await Promise.all([
-    import('./persistence/autosave.ts'),
-    import('./authoring/leaving.ts'),
-    app.opener.persistence.workspaceStore(),
-  ])
-  startAutosave(app.store, workspaceStore, window)
-  keepLessonThroughReload(app, window)
 }

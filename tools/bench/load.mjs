@@ -1,25 +1,30 @@
 // Measures first paint, first moving message and first interaction on a throttled mid-range phone: 4× CPU, 1.6 Mbit/s,
 // 150 ms round trip, compressed files.
 import { gzipSync } from 'node:zlib'
+import { serve } from './serve.mjs'
 
 const REPETITIONS = 5
 /** Two agents, Marathon, and one app that is submitted at 5 s. */
 const OWN_SCENARIO =
   '#/d/hZBLDsIwDESvgmYdibYCRM2KA3AC1EVoDUSQj-IUFqh3R2kBwYrlWG_GHj9w4yjGO1CpoE_skoD2D5gOBFdCIbL4PrYsILShF1psLFtal3WFQb3J6h_ZKByjtnz38TKtuBiXrVZHnc7eQU1RH50tuk3Gu4nXaSegZVEUCp0HQfqDNWkbAr6yfxN1CKDXjXM5-4y2Niu5ModZXdd5EnoZH2DZgqrlSsE4SdqNXaphaIYn?v=1'
+/** The step in which Marathon accepts the offer. */
+const STEP = '#/s/first-app?v=1&view=overview&at=235'
+const NETWORK = { roundTripMs: 150, bytesPerSecond: (1.6 * 1024 * 1024) / 8 }
 const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1]
 
-async function phone(browser) {
+async function phone(browser, { isServerSlow = false } = {}) {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } })
   const page = await context.newPage()
   const client = await context.newCDPSession(page)
+  await client.send('Emulation.setCPUThrottlingRate', { rate: 4 })
+  if (isServerSlow) return page
   await client.send('Network.enable')
   await client.send('Network.emulateNetworkConditions', {
     offline: false,
-    latency: 150,
-    downloadThroughput: (1.6 * 1024 * 1024) / 8,
+    latency: NETWORK.roundTripMs,
+    downloadThroughput: NETWORK.bytesPerSecond,
     uploadThroughput: (0.75 * 1024 * 1024) / 8,
   })
-  await client.send('Emulation.setCPUThrottlingRate', { rate: 4 })
   return page
 }
 
@@ -46,6 +51,23 @@ async function untilFirstChapter(browser, url) {
   return { drawn, bytes: files.reduce((sum, file) => sum + gzipSync(file, { level: 9 }).length, 0) }
 }
 
+/** The time at which a link to a step shows the step's reason. `url`: a slow server. */
+async function untilReason(browser, url) {
+  const page = await phone(browser, { isServerSlow: true })
+  await page.addInitScript(() => {
+    const observer = new MutationObserver(() => {
+      if (!document.querySelector('[data-why]')?.textContent) return
+      observer.disconnect()
+      requestAnimationFrame(() => setTimeout(() => (window.shownMs = performance.now())))
+    })
+    observer.observe(document, { childList: true, subtree: true })
+  })
+  await page.goto(url + STEP, { waitUntil: 'commit' })
+  const shownMs = await (await page.waitForFunction(() => window.shownMs, null, { polling: 200 })).jsonValue()
+  await page.context().close()
+  return shownMs
+}
+
 async function once(browser, url) {
   const page = await phone(browser)
   await page.goto(url)
@@ -68,18 +90,25 @@ async function once(browser, url) {
   return found
 }
 
-/** Visits the builds at `urls` in turn. Returns the rows of the first build, then those of the second. */
-export async function benchLoad(browser, urls) {
-  // A first visit fills the server's cache of compressed files.
-  for (const url of urls) await once(browser, url)
-  const builds = urls.map((url) => ({ url, stories: [], labs: [], links: [] }))
+/** Visits the builds in `folders` in turn. Returns the rows of the first build, then those of the second. */
+export async function benchLoad(browser, folders) {
+  const builds = []
+  for (const folder of folders) {
+    const [fast, slow] = [await serve(folder), await serve(folder, { network: NETWORK })]
+    builds.push({ url: fast.url, fast, slow, stories: [], labs: [], links: [], steps: [] })
+    // A first visit fills the server's cache of compressed files.
+    await once(browser, fast.url)
+    await untilReason(browser, slow.url)
+  }
   for (let k = 0; k < REPETITIONS; k += 1) {
     for (const { url, stories } of builds) stories.push(await once(browser, url))
     for (const { url, labs } of builds) labs.push(await once(browser, `${url}#/s/first-app`))
     for (const { url, links } of builds) links.push(await untilFirstChapter(browser, url))
+    for (const { slow, steps } of builds) steps.push(await untilReason(browser, slow.url))
   }
+  for (const { fast, slow } of builds) for (const server of [fast, slow]) server.close()
   const row = (name, values, unit = 'ms') => ({ bench: 'load', case: name, unit, value: median(values) })
-  return builds.flatMap(({ stories, labs, links }) => [
+  return builds.flatMap(({ stories, labs, links, steps }) => [
     row(
       'first paint, mid phone',
       stories.map(({ paint }) => paint),
@@ -105,5 +134,6 @@ export async function benchLoad(browser, urls) {
       links.map(({ bytes }) => bytes / 1000),
       'kB gzip',
     ),
+    row('link to a step: its reason shown, mid phone, gzip', steps),
   ])
 }

@@ -30,11 +30,10 @@ const print = (rows) => {
 }
 
 /** `baseline`: the folder of another checkout, or empty. Its rows follow those of this checkout. */
-async function benchLoadBeside(browser, url, baseline) {
-  if (baseline === '') return benchLoad(browser, [url])
+async function benchLoadBeside(browser, baseline) {
+  if (baseline === '') return benchLoad(browser, [dist])
   spawnSync(process.execPath, ['tools/build.mjs'], { cwd: baseline, stdio: ['ignore', 'ignore', 'inherit'] })
-  const other = await serve(path.join(baseline, 'dist'))
-  return benchLoad(browser, [url, other.url]).finally(other.close)
+  return benchLoad(browser, [dist, path.join(baseline, 'dist')])
 }
 
 if (names.includes('size')) print(benchSize(dist))
@@ -50,7 +49,7 @@ if (names.some((name) => name !== 'size')) {
   const server = await serve(dist)
   try {
     if (names.includes('machines')) print(await benchMachines(browser))
-    if (names.includes('load')) print(await benchLoadBeside(browser, server.url, readFileSync(0, 'utf8')))
+    if (names.includes('load')) print(await benchLoadBeside(browser, readFileSync(0, 'utf8')))
     if (names.includes('drawing')) print(await benchDrawing(browser, server.url))
     if (names.includes('overview')) print(await benchOverview(browser, server.url))
   } finally {

@@ -35,7 +35,7 @@ export function benchSize(dist) {
   const all = readdirSync(dist, { recursive: true })
     .map((file) => path.join(dist, String(file)))
     .filter((file) => file.endsWith('.js'))
-  const worker = filesOf(dist).worker.map((href) => path.join(dist, href))
+  const worker = filesOf(dist).worker.map(([, href]) => path.join(dist, href))
   const later = all.filter((file) => !first.includes(file) && !worker.includes(file))
   const styles = readdirSync(dist, { recursive: true })
     .map((file) => path.join(dist, String(file)))

@@ -1,11 +1,10 @@
-/** Loads the dictionary of a language. English is part of the lab's script; the others are loaded on demand. */
+/** Loads the dictionary of a language. The page downloads only the one that it shows. */
 import { addDocumentTexts, type DocumentTexts } from './documentText.ts'
-import { en } from './en/index.ts'
-import type { Dictionary, Lang } from './words.ts'
+import { type Dictionary, type Lang, makeWords, type Words } from './words.ts'
 
 /** Written by `npm run texts`. */
 const LOADERS: Readonly<Record<Lang, () => Promise<Dictionary & { readonly documents?: DocumentTexts }>>> = {
-  en: async () => en,
+  en: async () => (await import('./en/index.ts')).en,
   zh: async () => (await import('./zh/index.ts')).zh,
 }
 
@@ -13,4 +12,8 @@ export async function loadDictionary(lang: Lang): Promise<Dictionary> {
   const dictionary = await LOADERS[lang]()
   if (dictionary.documents) addDocumentTexts(lang, dictionary.documents)
   return dictionary
+}
+
+export async function loadWords(lang: Lang): Promise<Words> {
+  return makeWords(lang, await loadDictionary(lang))
 }

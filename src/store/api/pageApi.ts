@@ -100,7 +100,7 @@ async function load(opener: Opener, scenario: unknown): Promise<void> {
 async function loadText(opener: Opener, text: string): Promise<void> {
   const fragment = findLinkFragment(text)
   if (fragment !== null) return loadLink(opener, fragment)
-  if ((await openBuiltIn(opener, text)) !== 'missing') return
+  if (openBuiltIn(opener, text) !== 'missing') return
   if (STARTS_LIKE_JSON.test(text)) return loadDocument(opener, text)
   throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON') // `/`: the root's JSON pointer.
 }

@@ -29,10 +29,8 @@ import { lessonEditorStore, type EditorState } from './editorState.ts'
 export async function openScenario(app: App, document: ScenarioDocument): Promise<OpeningResult> {
   const { writer } = app.opener
   const isOpen = switchToDocument(app.opener, document)
-  const origin = await writer.lifetimes.loadForOpening(isOpen ? Promise.resolve(null) : findBuiltInOrigin(document))
-  if (origin === 'superseded') return origin
   const name = titleOf(document, writer.session.lang)
-  if (!isOpen) app.intents.openDocument(document, { name, base: origin?.id ?? null })
+  if (!isOpen) app.intents.openDocument(document, { name, base: findBuiltInOrigin(document)?.id ?? null })
   return 'opened'
 }
 

@@ -11,6 +11,8 @@ import { closeComparison, comparisonStore } from '../compare/comparing.ts'
 import { isSingleRun } from './compareCommands.ts'
 import { LANE_COMMANDS, showsSequenceDiagram } from './laneCommands.ts'
 import { preferredFigure } from '../links/preferredView.ts'
+import { isLocalAddress, readPublicAddress, sharedAddress } from '../links/publicAddress.ts'
+import { isRedacted, linkOf } from '../links/writeLink.ts'
 import { copyPendingText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
@@ -91,13 +93,9 @@ function toggleArchitecture({ intents, store, opener: { storage } }: App): void 
   intents.setView({ figure: view.figure === 'concept' ? preferredFigure(storage, isEmbedded) : 'concept' })
 }
 
-/** The link to the current moment of the run; null if it is too large. The code for links loads on demand. */
+/** The link to the current moment of the run; null if it is too large. */
 async function currentLink({ store, panels, opener: { storage } }: App) {
   const [session, openPanels] = [store.getState(), panels.getState()]
-  const [{ isRedacted, linkOf }, { isLocalAddress, readPublicAddress, sharedAddress }] = await Promise.all([
-    import('../links/writeLink.ts'),
-    import('../links/publicAddress.ts'),
-  ])
   const lesson = lessonForSharedLink(openPanels)
   const fragment = await linkOf(session, lesson)
   const pageUrl = sharedAddress(readPublicAddress(storage), globalThis.location)

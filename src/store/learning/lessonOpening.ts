@@ -10,7 +10,7 @@ import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson, LessonDocument } from '#model/lesson/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
-import { builtIn as builtInScenario, loadAllBuiltIns as loadBuiltInScenarios } from '../links/builtIn.ts'
+import { builtIn as builtInScenario } from '../links/builtIn.ts'
 import { openStoredWorkspace } from '../links/opening.ts'
 import { currentBranch } from '../session/session.ts'
 import { learnerProgressStore } from './learning.ts'
@@ -42,7 +42,6 @@ export async function withScenarioLoaded(document: LessonDocument): Promise<Less
     const isEditedCopy = id !== undefined && !sameJson(await loadBuiltInLesson(id), document)
     return isEditedCopy ? { ...withoutId, scenario: scenarioOrId } : (document as Lesson)
   }
-  if (!builtInScenario(scenarioOrId)) await loadBuiltInScenarios()
   const scenario = builtInScenario(scenarioOrId)
   return scenario ? { ...withoutId, scenario } : null
 }

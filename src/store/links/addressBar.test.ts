@@ -42,13 +42,11 @@ it('adds a history entry for another scenario, even if a notice appears before i
   bar.stop()
 })
 
-it('writes nothing before the first drawing, and then an entry for each run that was open', async () => {
+it('writes an entry for each of several runs that open at once', async () => {
   const { app, work } = nearApp()
-  let draw: () => void
-  const firstDiagramDrawn = new Promise<void>((resolve) => (draw = resolve))
   const entries: string[] = []
   const page = windowOf(entries)
-  const bar = new AddressBar({ ...app, firstDiagramDrawn }, page, () => undefined)
+  const bar = new AddressBar(app, page, () => undefined)
   onTestFinished(() => bar.stop())
   const workspaces: string[] = []
   const open = async (title: string) => {
@@ -62,9 +60,6 @@ it('writes nothing before the first drawing, and then an entry for each run that
   await open('Third')
   app.intents.setView({ figure: 'concept' })
   const pushState = vi.spyOn(page.history, 'pushState')
-  await new Promise((resolve) => setTimeout(resolve, 20))
-  expect(entries).toHaveLength(1)
-  draw()
   await vi.waitFor(() => expect(entries).toEqual(workspaces), { timeout: 30_000 })
   expect(pushState.mock.lastCall[2]).toContain('view=concept')
 })

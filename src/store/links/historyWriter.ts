@@ -10,13 +10,13 @@ import type { App } from '../app.ts'
 import { currentBranch, isAwaitingLink, type Session } from '../session/session.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
 import { workspaceIdInFragment, workspaceIdInHistory } from './workspaceAddress.ts'
+import { addressBarFragment, hasPrivateData } from './writeLink.ts'
 
 /** Safari refuses more than 100 changes of the history in 30 s. */
 const MIN_INTERVAL_MS = 1000
 const DEBOUNCE_MS = 250
 const RETRY_MS = 50
 
-type Encoder = typeof import('./writeLink.ts')
 type WriteKind = 'add' | 'rewrite'
 
 export class HistoryWriter {
@@ -68,11 +68,7 @@ export class HistoryWriter {
     this.entry = { ...this.entry, workspace }
     this.page.history.replaceState({ workspace }, '')
     if (workspaceIdInFragment(this.entry.fragment) !== null) return
-    this.enqueue(
-      async (encoder) => (encoder.hasPrivateData(session, null) ? encoder.addressBarFragment(session) : null),
-      workspace,
-      'rewrite',
-    )
+    this.enqueue(async () => (hasPrivateData(session, null) ? addressBarFragment(session) : null), workspace, 'rewrite')
   }
 
   dropWrites(): void {
@@ -99,7 +95,7 @@ export class HistoryWriter {
     const { ordinal } = session.cursor
     const recordMs = trace.at[ordinal]
     this.lastWriteMs = this.page.performance.now()
-    const encode = async ({ addressBarFragment }: Encoder): Promise<string | null> => {
+    const encode = async (): Promise<string | null> => {
       // The trace changes in place. If an edit has since replaced the cursor's record, the older address is better.
       const isOutdated = kind === 'rewrite' && trace.at[ordinal] !== recordMs
       return isOutdated ? null : addressBarFragment(session, lesson)
@@ -108,11 +104,10 @@ export class HistoryWriter {
   }
 
   /** `encode` gives null to keep the address. */
-  private enqueue(encode: (encoder: Encoder) => Promise<string | null>, workspace: string, kind: WriteKind): void {
+  private enqueue(encode: () => Promise<string | null>, workspace: string, kind: WriteKind): void {
     const { signal } = this.queued
     const run = async (): Promise<void> => {
-      await this.app.firstDiagramDrawn
-      const fragment = await encode(await import('./writeLink.ts'))
+      const fragment = await encode()
       if (!signal.aborted && fragment !== null) this.commit(fragment, workspace, kind)
     }
     this.queue = this.queue.then(run, run)

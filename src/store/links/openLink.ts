@@ -8,7 +8,7 @@
  * the state of the page (`writer.session`) and to storage. A branch's `document` is its scenario as JSON.
  */
 import { workspaceIdInFragment } from './workspaceAddress.ts'
-import { FIRST_APP_ID, loadAllBuiltIns, PLAYGROUND } from './builtIn.ts'
+import { FIRST_APP_ID, PLAYGROUND } from './builtIn.ts'
 import { decodeFragment } from './link.ts'
 import { START_CURSOR } from '../session/sessionWriter.ts'
 import { switchBranch, undoOrRedoTo } from '../session/branches.ts'
@@ -45,11 +45,10 @@ function openDefaultScenario(opener: Opener): Promise<OpeningResult> {
 }
 
 async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<OpeningResult> {
-  // Built-in scenarios are downloaded only if the link may name one, or a stored workspace may be based on one.
-  const containsScenario = fragment.startsWith('#/d/')
-  const needsBuiltIn = !containsScenario || opener.persistence.mayHaveWorkspaces()
-  const decoding = needsBuiltIn ? loadAllBuiltIns().then(() => decodeFragment(fragment)) : decodeFragment(fragment)
-  const loading = Promise.all([decoding, options.workspace ? currentIdOf(opener, options.workspace) : null])
+  const loading = Promise.all([
+    decodeFragment(fragment),
+    options.workspace ? currentIdOf(opener, options.workspace) : null,
+  ])
   const loaded = await opener.writer.lifetimes.loadForOpening(loading)
   if (loaded === 'superseded') return loaded
   const [link, workspace] = loaded
@@ -66,8 +65,8 @@ async function currentIdOf({ persistence }: Opener, id: string): Promise<string>
 }
 
 async function openWorkspace(opener: Opener, id: string, fragment: string, options: OpenLinkOptions) {
-  const loaded = await opener.writer.lifetimes.loadForOpening(Promise.all([currentIdOf(opener, id), loadAllBuiltIns()]))
-  const result = loaded === 'superseded' ? loaded : await openStoredWorkspace(opener, loaded[0])
+  const loaded = await opener.writer.lifetimes.loadForOpening(currentIdOf(opener, id))
+  const result = loaded === 'superseded' ? loaded : await openStoredWorkspace(opener, loaded)
   if (result === 'missing') opener.writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
   if (result !== 'opened') return result
   const query = parseWorkspaceQuery(fragment)

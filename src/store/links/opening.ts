@@ -10,7 +10,7 @@ import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { Workspace } from '../persistence/workspace.ts'
-import { builtIn, loadAllBuiltIns, initialCursorOf, titleOf } from './builtIn.ts'
+import { builtIn, initialCursorOf, titleOf } from './builtIn.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { openDocument, switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import type { Intents } from '../session/intents.ts'
@@ -35,8 +35,7 @@ export interface Opener {
 export type OpeningResult = 'opened' | 'missing' | 'superseded'
 
 /** Opens a built-in scenario at its start, without the user's stored work. */
-export async function openBuiltIn({ writer }: Opener, id: string): Promise<OpeningResult> {
-  if (!builtIn(id) && (await writer.lifetimes.loadForOpening(loadAllBuiltIns())) === 'superseded') return 'superseded'
+export function openBuiltIn({ writer }: Opener, id: string): OpeningResult {
   const document = builtIn(id)
   if (!document) return 'missing'
   openDocument(writer, document, { name: titleOf(document, writer.session.lang), base: id, at: initialCursorOf(id) })
@@ -45,14 +44,9 @@ export async function openBuiltIn({ writer }: Opener, id: string): Promise<Openi
 
 /** Continues the user's stored work on a built-in scenario, or else opens the scenario at its start. */
 export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<OpeningResult> {
-  const findStored = async (): Promise<Workspace | null> => {
-    if (!builtIn(id)) await loadAllBuiltIns()
-    const document = builtIn(id)
-    const found = document && (await findWorkspace(opener, document, id))
-    // One that began with a link would start again at the sender's example.
-    return found && (!found.opened || sameDocument(found.opened, document)) ? found : null
-  }
-  const stored = await opener.writer.lifetimes.loadForOpening(findStored())
+  const document = builtIn(id)
+  if (!document) return 'missing'
+  const stored = await opener.writer.lifetimes.loadForOpening(findWorkspace(opener, document, id))
   if (stored === 'superseded') return stored
   return stored && restoreWorkspace(opener.writer, stored) ? 'opened' : openBuiltIn(opener, id)
 }

@@ -114,7 +114,7 @@ async function encodeFragment(parts: LinkParts, skipsRedaction: boolean): Promis
 /** The fragment that opens a lesson at its start, or null if it is too large. Redacted unless `skipsRedaction`. */
 export async function linkOfLesson(lesson: Lesson, skipsRedaction: boolean): Promise<string | null> {
   const { scenario: document } = lesson
-  const base = await findBuiltInOrigin(document)
+  const base = findBuiltInOrigin(document)
   const firstPart = 0 // A lesson is a sequence of parts, which have nothing to do with `LinkParts`.
   const { figure: diagramKind } = viewOfPart(lesson, firstPart)
   const viewParams = diagramKind ? { view: diagramKind } : {}

@@ -4,15 +4,12 @@ import { randomStorageId } from '../session/branches.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import type { Notice } from '../session/session.ts'
-import type { WorkspaceStore, StorageProblem } from './workspaceStore.ts'
+import { indexedDbStorage } from './indexedDb.ts'
+import { WorkspaceStore, type StorageProblem } from './workspaceStore.ts'
 import type { KeyValueStorage } from './storage.ts'
 import type { LocalStorage } from './versioned.ts'
 import { tryStorage } from './failure.ts'
-
-/** Key in `localStorage` that is set if there are stored workspaces. */
-export const HAS_WORKSPACES_KEY = 'mesoscope.kept'
-/** Legacy key, under which an earlier release stored its single workspace. It is read, never written. */
-export const LEGACY_WORKSPACE_KEY = 'mesoscope.branches'
+import { HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY } from './workspaceKeys.ts'
 
 export type Persistence = ReturnType<typeof makePersistence>
 
@@ -40,13 +37,13 @@ export function makePersistence(writer: SessionWriter, panels: OpenPanelsStore, 
     const notice = { key: `notice.keep.${problem}`, params: { count }, tone, ...buttonFor(problem, panels) } as const
     queueMicrotask(() => writer.notify(notice))
   }
-  const entries = once(() => import('./indexedDb.ts').then((it) => options.entryStorage ?? it.indexedDbStorage(window)))
-  const loadWorkspaceStore = async (): Promise<WorkspaceStore> => {
-    const [{ WorkspaceStore }, entryStorage] = await Promise.all([import('./workspaceStore.ts'), entries()])
+  const entries = once(async () => options.entryStorage ?? indexedDbStorage(window))
+  const openWorkspaceStore = async (): Promise<WorkspaceStore> => {
+    const entryStorage = await entries()
     return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId: randomStorageId, reportProblem })
   }
   return {
-    workspaceStore: once(loadWorkspaceStore),
+    workspaceStore: once(openWorkspaceStore),
     /** Opens the underlying key-value storage, which also holds the user's own lessons. */
     entries,
     /** Whether there may be stored workspaces; a first visit does not wait for storage. */

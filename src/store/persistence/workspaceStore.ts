@@ -15,7 +15,7 @@
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { sameDocument } from '../links/opening.ts'
 import type { Session } from '../session/session.ts'
-import { HAS_WORKSPACES_KEY } from './persistence.ts'
+import { HAS_WORKSPACES_KEY } from './workspaceKeys.ts'
 import type { KeyValueStorage } from './storage.ts'
 import { isSameWork, isWorthKeeping, type UserWork, userWork } from './userWork.ts'
 import { type StorageFailure, failureOf, tryStorage } from './failure.ts'

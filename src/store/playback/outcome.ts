@@ -7,27 +7,11 @@
  * playback where to pause as soon as the outcome is found. A `Branch` is a scenario with its trace; its `epoch` rises
  * with each edit, and its `revision` whenever the trace changes. The cursor is the playback position.
  */
-import { loadDictionary } from '#content/locales/index.ts'
-import { type Lang, makeWords } from '#content/locales/words.ts'
-import type { Change } from '#derive/outcome.ts'
+import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { type Change, findOutcomeRecord } from '#derive/outcome.ts'
 import type { App } from '../app.ts'
 import { isLive, liveStore } from '../live/live.ts'
 import { type Branch, currentBranch } from '../session/session.ts'
-
-/** The search reads the Overview (the run's summary diagram), which needs the translated `words` for its labels. */
-async function loadSearchModules(lang: Lang) {
-  const [{ pageOverviewOf }, { findOutcomeRecord }, dictionary] = await Promise.all([
-    import('#derive/contest/pageOverview.ts'),
-    import('#derive/outcome.ts'),
-    loadDictionary(lang),
-  ])
-  return { pageOverviewOf, findOutcomeRecord, words: makeWords(lang, dictionary) }
-}
-
-type SearchModules = Awaited<ReturnType<typeof loadSearchModules>>
-
-/** Even a repeated `import()` is asynchronous, and playback could pass the outcome meanwhile. So we keep the result. */
-let cachedModules: SearchModules | null = null
 
 /** `change` has the time of the user's change. By default that is 1 ms after the cursor, where new actions go. */
 export function playToOutcome(
@@ -41,17 +25,11 @@ export function playToOutcome(
   intents.setPlaying(true)
   // A live cluster runs in real time and cannot pause, so playback keeps up with it instead.
   if (isLive(store.getState())) return liveStore.setState({ followsPresent: true })
-  const editedBranch = currentBranch(store.getState())
-  const { lang } = store.getState()
-  if (cachedModules?.words.lang === lang) return pauseAtOutcome(app, cachedModules, change, editedBranch)
-  void loadSearchModules(lang).then((modules) => {
-    cachedModules = modules
-    pauseAtOutcome(app, modules, change, editedBranch)
-  })
+  pauseAtOutcome(app, change, currentBranch(store.getState()))
 }
 
 /** Watches the store until playback pauses or the user edits the scenario again. */
-function pauseAtOutcome(app: App, modules: SearchModules, change: Change, editedBranch: Branch): void {
+function pauseAtOutcome(app: App, change: Change, editedBranch: Branch): void {
   let outcomeOrdinal: number | null = null
   const startOrdinal = app.store.getState().cursor.ordinal
   let searchedRevision: number | null = null
@@ -72,8 +50,8 @@ function pauseAtOutcome(app: App, modules: SearchModules, change: Change, edited
     searchedRevision = revision
     const hasEnded = halted !== null
     const knownUntilMs = hasEnded ? Infinity : simulatedUntilMs
-    const overview = modules.pageOverviewOf(trace, scenario, modules.words)
-    const found = modules.findOutcomeRecord(overview, { trace, scenario, at: knownUntilMs }, change)
+    const overview = pageOverviewOf(trace, scenario, app.store.getState().words)
+    const found = findOutcomeRecord(overview, { trace, scenario, at: knownUntilMs }, change)
     if (found === null) return
     outcomeOrdinal = Math.max(found, startOrdinal)
     // With a slow worker, playback may have passed the outcome already.

@@ -2,6 +2,7 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
+import { runCommand } from '../commands/commands.ts'
 import { openScenarioInput } from '../links/opening.ts'
 import { playToOutcome } from '../playback/outcome.ts'
 import { openDialog, type DialogName } from './openPanels.ts'
@@ -46,8 +47,5 @@ export async function applyHandover(app: App, handover: LabHandover): Promise<vo
   if (opensForm && matchMedia('(min-width: 1101px)').matches) app.panels.setState({ isFormFocusRequested: true })
   else if (opensForm) openDialog(app.panels, 'newApp')
   if (dialog) openDialog(app.panels, dialog.name, dialog.about)
-  if (command !== undefined) {
-    const { runCommand } = await import('../commands/commands.ts')
-    runCommand(app, command)
-  }
+  if (command !== undefined) runCommand(app, command)
 }

@@ -4,7 +4,7 @@
  * trace record. The UI changes the session through the functions of `intents.ts`.
  */
 import type { GeneratedName } from './branchName.ts'
-import type { Lang, Key } from '#content/locales/words.ts'
+import type { Lang, Words, Key } from '#content/locales/words.ts'
 import type { Cursor, ViewOptions } from '#derive/view.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { CodedError } from '#model/errors/coded.ts'
@@ -134,6 +134,8 @@ export interface Session {
   /** The selected record or component, or null. */
   readonly selection: Selection | null
   readonly lang: Lang
+  /** The texts of `lang`, or of the previous language until they are loaded. */
+  readonly words: Words
   readonly settings: Settings
   /** Id of the built-in scenario that the document came from, or null. */
   readonly base: string | null

@@ -10,8 +10,6 @@
  * - `view.depth` is the sequence diagram's level of detail, from 1 (least) to 3.
  */
 import { sameJson } from '#base/json.ts'
-import { en } from '#content/locales/en/index.ts'
-import { makeWords } from '#content/locales/words.ts'
 import { diagramModelOf, instanceToFollowAt, diagramStopsOf } from '#derive/diagram/diagram.ts'
 import { launchStepStop } from '#derive/diagram/detailStops.ts'
 import { Sections } from '#derive/diagram/sections.ts'
@@ -20,9 +18,6 @@ import type { ViewOptions } from '#derive/view.ts'
 import type { Intents } from './intents.ts'
 import { currentBranch, type Session } from './session.ts'
 
-/** Building a diagram needs a dictionary. No caller shows the labels, so English, which is always loaded, will do. */
-const WORDS = makeWords('en', en)
-
 /** The open chapter is the one with the selected record, or else with the cursor. Null before the first record. */
 export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
   const { trace, scenario } = currentBranch(session)
@@ -30,7 +25,7 @@ export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewO
   const cursor = Math.min(session.cursor.ordinal, trace.count - 1) // The user may be ahead of the simulation.
   const selected = selection?.kind === 'record' && selection.ordinal <= cursor ? selection.ordinal : null
   const revealed = selected === null ? [] : [selected] // These records get a row even if the view would hide them.
-  const diagram = diagramModelOf(trace, scenario, { ...view, revealed, ...viewOverrides }, WORDS)
+  const diagram = diagramModelOf(trace, scenario, { ...view, revealed, ...viewOverrides }, session.words)
   const chapterId = selected === null ? diagram.defaultChapterAt(cursor) : diagram.chapterOf(selected, cursor)
   return chapterId === null ? null : diagram.bodyAt(chapterId, cursor)
 }

@@ -2,7 +2,6 @@
  * "Start again": returns to the start of the scenario as it was opened, but on the cluster that the user has built.
  * Undo brings back the user's actions, and the moment that they left.
  */
-import shellTexts from '#content/locales/en/shell.ts'
 import { agentIdsOf } from '#model/scenario/agent.ts'
 import { withoutOrphans } from '#model/scenario/orphans.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -10,7 +9,7 @@ import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/do
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import { initialCursorOf } from '../links/builtIn.ts'
-import { currentBranch } from './session.ts'
+import { currentBranch, type Session } from './session.ts'
 import { sameDocument } from '../links/opening.ts'
 import { crossRestart } from './branches.ts'
 import { branchNameFields } from './branchName.ts'
@@ -60,12 +59,10 @@ function withAgentsOf(edited: ScenarioDocument, opened: ScenarioDocument): Scena
   return sameDocument(document, opened) ? opened : document
 }
 
-/** The page translates a generated name into its language. */
-const RESTARTED = branchNameFields({
-  text: shellTexts['branch.restarted'],
-  lang: 'en',
-  from: { is: 'key', key: 'branch.restarted', params: {} },
-})
+function restartedName({ words }: Session) {
+  const key = 'branch.restarted'
+  return branchNameFields({ text: words.t(key), lang: words.lang, from: { is: 'key', key, params: {} } })
+}
 
 export function startAgain(app: App): void {
   const { store, intents, opener, panels } = app
@@ -88,6 +85,6 @@ export function startAgain(app: App): void {
   const details = intents.edit(restarted, name, /* inPlaceId */ id)
   if (details.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
   // The run no longer has the change that it was named after, nor a "before" in its parent.
-  const naming = parent === null ? { name, made } : RESTARTED
+  const naming = parent === null ? { name, made } : restartedName(app.store.getState())
   crossRestart(opener.writer, { editCount: undo.length + 1, ...naming, parent: null, forkedAtMs: null, cursor })
 }

@@ -15,7 +15,6 @@
 import type { FromWorker, Halt, ToWorker } from '#model/protocol.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
-import type { FirstRecords } from '#model/trace/firstRecords.ts'
 import { createWatchdog } from './watchdog.ts'
 
 export interface SimHandlers {
@@ -111,9 +110,7 @@ export class SimClient {
     const resumedRun = resumeFrom === null ? undefined : this.runs.get(resumeFrom)
     const receivedRecords = Math.min(sharedRecords, resumedRun?.receivedRecords ?? 0)
     this.runs.set(run, { epoch, text, receivedRecords, goalMessage: null })
-    if (resumeFrom === null && this.prebuilt?.text === text) this.openWithPrebuilt(run, epoch, this.prebuilt)
-    else this.post({ type: 'open', run, epoch, text, from: resumeFrom, have: receivedRecords })
-    this.prebuilt = null // Only the first run may use it.
+    this.post({ type: 'open', run, epoch, text, from: resumeFrom, have: receivedRecords })
   }
 
   /** Delivers a replay up to a virtual time in one go, so that the page does not flash an empty run in between. */
@@ -226,29 +223,5 @@ export class SimClient {
     openRun.isStuck = true
     this.handlers.onStuck?.(shownRunId, atRecord)
     return true
-  }
-
-  // Prebuilt records: a scenario's beginning can be simulated at build time, so the page draws it without a worker.
-
-  private prebuilt: FirstRecords | null = null
-
-  /** Keeps the prebuilt records for the first run, and delays the worker's start until `ready`. */
-  startWithPrebuilt(prebuilt: FirstRecords, ready: Promise<unknown>): void {
-    this.prebuilt = prebuilt
-    const start = (): void => {
-      if (!this.worker) this.start()
-    }
-    ready.then(start, start)
-  }
-
-  /** Tells the worker to skip the prebuilt records, and passes them to the handlers as if it had sent them. */
-  private openWithPrebuilt(run: string, epoch: number, { text, chunk, aheadMs }: FirstRecords): void {
-    const records = recordCountAfter(chunk)
-    this.post({ type: 'open', run, epoch, text, from: null, have: records })
-    // Like real messages, they must arrive only after `open` has returned.
-    queueMicrotask(() => {
-      this.onRunMessage({ type: 'chunk', run, epoch, chunk })
-      this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records, halted: null })
-    })
   }
 }

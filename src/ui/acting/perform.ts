@@ -4,6 +4,7 @@
  */
 import { translatedError } from '#content/locales/errorText.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
+import { translatedRefusal } from '#content/locales/refusalText.ts'
 import type { Words } from '#content/locales/words.ts'
 import { refusalOfAction, RESPONDS_WITHIN_MS } from '#derive/actionRefusal.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -83,13 +84,10 @@ function showOutcomeInShares(app: App, atMs: number): void {
 
 /** Waits until the run has reached an action that was just added at `atMs`, and tells the user if it is refused. */
 async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: number): Promise<void> {
-  const { lifetime } = app.store.getState()
   const branch = await waitForRecords(app.opener.writer, { atMs: atMs + RESPONDS_WITHIN_MS }, { endsOnEdit: true })
   const refusal = branch && refusalOfAction(branch.trace, branch.document, { ...draft, atMs })
   if (!refusal) return
   const { status: httpStatus, reasons } = refusal
-  const { translatedRefusal } = await import('#content/locales/refusalText.ts')
-  if (lifetime.aborted) return
   const texts = reasons.map((reason) =>
     typeof reason === 'string' ? explainErrorKeys(words, reason) : translatedRefusal(words, reason),
   )

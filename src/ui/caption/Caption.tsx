@@ -12,12 +12,11 @@ import { lazily } from '../widgets/lazily.tsx'
 import { useMoment } from '../widgets/useMoment.ts'
 import styles from './caption.module.css'
 import { MomentText } from './MomentText.tsx'
+import { StepFields } from './Step.tsx'
+import { PremiseText, Premise } from './Premise.tsx'
+import { Experiments } from './Experiments.tsx'
+import { IfLost } from '../panels/explain/loss/IfLost.tsx'
 
-const StepFields = lazily(async () => (await import('./Step.tsx')).StepFields)
-const PremiseText = lazily(async () => (await import('./Premise.tsx')).PremiseText)
-const Premise = lazily(async () => (await import('./Premise.tsx')).Premise)
-const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
-const IfLost = lazily(async () => (await import('../panels/explain/loss/IfLost.tsx')).IfLost)
 const MapCaption = lazily(async () => (await import('../panels/explain/loss/MapCaption.tsx')).MapCaption)
 
 /** Whether playback is paused on the normal page: not embedded, not presenting, and not dragging the timeline. */

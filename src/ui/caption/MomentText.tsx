@@ -2,13 +2,11 @@
 import type { Moment } from '#derive/moment/moment.ts'
 import { msPerRow } from '#store/playback/rowPlayer.ts'
 import type { Session } from '#store/session/session.ts'
-import { type ReactNode, useEffect } from 'react'
+import type { ReactNode } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'
-import { lazily } from '../widgets/lazily.tsx'
 import { CaptionText } from './CaptionText.tsx'
 import { ResultView } from './ResultView.tsx'
-
-const StepText = lazily(async () => (await import('./Step.tsx')).StepText)
+import { StepText } from './Step.tsx'
 
 const MIN_READING_MS = 2000
 
@@ -31,9 +29,7 @@ function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
 }
 
 export function MomentText({ moment }: { readonly moment: Moment }): ReactNode {
-  // The first step should not wait for the download. If that fails, `StepText` reports it when it is needed.
-  useEffect(() => void import('./Step.tsx').catch(() => undefined), [])
   const isTooFast = useSession(isTooFastToRead)
   if (isTooFast || (moment.isSummary && !isBareLoss(moment))) return <OverviewText moment={moment} />
-  return <StepText moment={moment} fallback={<CaptionText headline={moment.row?.label ?? ''} text="" />} />
+  return <StepText moment={moment} />
 }

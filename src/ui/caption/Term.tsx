@@ -3,11 +3,10 @@
  * Base UI's tooltip would add too much to the first download (docs/adr/0006-widgets.md).
  */
 import { type ReactNode, useId, useState } from 'react'
-import { lazily } from '../widgets/lazily.tsx'
 import styles from './term.module.css'
+import { Definition } from './Definition.tsx'
 
 /** Loaded on demand: the diagram's column headings are terms, and its first paint must not wait for the glossary. */
-const Definition = lazily(async () => (await import('./Definition.tsx')).Definition)
 
 /** Half of the tooltip's maximum width, plus a margin: its centre stays this far from the window's edges. */
 const HALF_PX = 136

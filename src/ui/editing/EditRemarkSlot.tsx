@@ -3,10 +3,8 @@ import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
-import { lazily } from '../widgets/lazily.tsx'
 import { lastEditStore } from './lastEdit.ts'
-
-const EditRemark = lazily(async () => (await import('./EditRemark.tsx')).EditRemark)
+import { EditRemark } from './EditRemark.tsx'
 
 export function EditRemarkSlot(): ReactNode {
   const edit = useStore(lastEditStore)

@@ -1,6 +1,7 @@
 /** Renders the open dialog, if there is one. Each dialog is loaded on demand. */
 import { closeDialog, type DialogName } from '#store/session/openPanels.ts'
 import { type ReactNode, Suspense, useEffect } from 'react'
+import { NewAppDialog } from '../panels/act/submit/NewApp.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { type Lazy, lazily } from '../widgets/lazily.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
@@ -18,7 +19,7 @@ const PRELOAD_DELAY_MS = 1000
 
 const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   submit: lazily(loadSubmit),
-  newApp: lazily(async () => (await import('../panels/act/submit/NewApp.tsx')).NewAppDialog),
+  newApp: NewAppDialog,
   logs: lazily(async () => (await import('../panels/explain/logs/Logs.tsx')).Logs),
   palette: lazily(loadPalette),
   help: lazily(async () => (await import('../panels/configure/help/Help.tsx')).Help),

@@ -1,9 +1,8 @@
 /** Provides the app and the translations, which change with the language, and runs the page-wide effects. */
-import { loadDictionary } from '#content/locales/index.ts'
-import { type Dictionary, type Lang, makeWords, type Words } from '#content/locales/words.ts'
+import { loadWords } from '#content/locales/index.ts'
 import { LANGUAGES } from '#content/locales/languages.ts'
 import type { App } from '#store/app.ts'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { AppContext, useApp, useSession, WordsContext } from '../widgets/context.ts'
 import { Shell } from './Shell.tsx'
@@ -34,20 +33,14 @@ function PageEffects(): ReactNode {
   return null
 }
 
-interface RootProps {
-  readonly app: App
-  /** The language in which the page opens. */
-  readonly first: { readonly lang: Lang; readonly dictionary: Dictionary }
-}
-
-export function Root({ app, first }: RootProps): ReactNode {
+export function Root({ app }: { readonly app: App }): ReactNode {
   const lang = useStore(app.store, (session) => session.lang)
-  const [words, setWords] = useState<Words>(() => makeWords(first.lang, first.dictionary))
+  const words = useStore(app.store, (session) => session.words)
   useEffect(() => {
     if (words.lang === lang) return
     // The user may switch again while the dictionary loads.
-    void loadDictionary(lang).then((dictionary) => {
-      if (app.store.getState().lang === lang) setWords(makeWords(lang, dictionary))
+    void loadWords(lang).then((loaded) => {
+      if (app.store.getState().lang === lang) app.opener.writer.set({ words: loaded })
     })
   }, [app, lang, words.lang])
   return (

@@ -1,13 +1,13 @@
 /** Menu that opens a stored run (workspace), a file or a built-in scenario. Those are grouped by their question. */
 import { translatedText } from '#content/locales/documentText.ts'
-import type { BuiltInScenario } from '#content/scenarios/index.ts'
-import { loadAllBuiltIns, titleOf } from '#store/links/builtIn.ts'
+import { BUILT_IN } from '#content/scenarios/index.ts'
+import { titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { resumeOrOpenBuiltIn, openStoredWorkspace } from '#store/links/opening.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { Dropdown, type MenuGroup } from '../widgets/Menu.tsx'
 import { runNote, runTitle } from '../panels/navigate/runs/runText.ts'
@@ -49,9 +49,6 @@ export function ScenarioMenu(): ReactNode {
   const openBuiltInId = useSession((session) => session.base)
   const document = useBranch((branch) => branch.document)
   const title = titleOf(document, lang) || t('scenario.untitled')
-  const [builtIns, setBuiltIns] = useState<readonly BuiltInScenario[]>([])
-  // Loaded after the first diagram is drawn, so that they do not delay it.
-  useEffect(() => void app.firstDiagramDrawn.then(loadAllBuiltIns).then(setBuiltIns), [app])
   const [runs, refreshRuns] = useRecentRuns()
   const groups = (): readonly MenuGroup[] => [
     ...(runs.length === 0 ? [] : [recentGroup(app, words, runs)]),
@@ -65,15 +62,13 @@ export function ScenarioMenu(): ReactNode {
         ...commandEntry(app, words, 'logs'),
       ],
     },
-    ...[...new Set(builtIns.map((scenario) => scenario.asks))].map((question) => ({
+    ...[...new Set(BUILT_IN.map((scenario) => scenario.asks))].map((question) => ({
       label: translatedText(question, lang),
-      items: builtIns
-        .filter((scenario) => scenario.asks === question)
-        .map(({ id, document: builtInDocument }) => ({
-          label: titleOf(builtInDocument, lang) || id,
-          chosen: id === openBuiltInId,
-          run: () => void resumeOrOpenBuiltIn(app.opener, id),
-        })),
+      items: BUILT_IN.filter((scenario) => scenario.asks === question).map(({ id, document: builtInDocument }) => ({
+        label: titleOf(builtInDocument, lang) || id,
+        chosen: id === openBuiltInId,
+        run: () => void resumeOrOpenBuiltIn(app.opener, id),
+      })),
     })),
   ]
   return (

@@ -13,6 +13,14 @@ import { CaptionOrLesson } from './CaptionOrLesson.tsx'
 import { DeferUntilDiagramDrawn, DeferUntilRecordsArrive } from './DeferUntilDiagramDrawn.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
+import { ClusterStrip } from '../panels/inspect/cluster/ClusterStrip.tsx'
+import { LiveDiagram } from '../diagram/LiveDiagram.tsx'
+import { ContextMenu } from '../acting/ContextMenu.tsx'
+import { Sheet } from './Sheet.tsx'
+import { DropOverlay } from './DropOverlay.tsx'
+import { ScreenReaderAnnouncer } from './Speaker.tsx'
+import { Tips } from '../widgets/Tip.tsx'
+import { LiveBar } from './LiveBar.tsx'
 import * as Lazy from './lazyComponents.tsx'
 import { LeftColumn } from './LeftColumn.tsx'
 import { Notices } from './Notices.tsx'
@@ -31,14 +39,14 @@ function LessonEditorOr({ children }: { readonly children: ReactNode }): ReactNo
 
 function BottomSheet(): ReactNode {
   const isHidden = useOpenPanels(({ sheet, editor }) => sheet.size === 'closed' && editor !== 'writing')
-  return <LessonEditorOr>{isHidden ? null : <Lazy.Sheet />}</LessonEditorOr>
+  return <LessonEditorOr>{isHidden ? null : <Sheet />}</LessonEditorOr>
 }
 
 function Strip(): ReactNode {
   const { t } = useWords()
   return (
     <section className={styles.strip} aria-label={t('shell.strip')} data-strip>
-      <Lazy.ClusterStrip />
+      <ClusterStrip />
     </section>
   )
 }
@@ -57,7 +65,7 @@ function Figure(): ReactNode {
         </div>
       ) : (
         <DeferUntilRecordsArrive>
-          <Lazy.LiveDiagram fallback={<div aria-busy="true" />} />
+          <LiveDiagram />
         </DeferUntilRecordsArrive>
       )}
     </div>
@@ -85,8 +93,8 @@ function Centre({ comparedId, hasRightColumn }: CentreProps): ReactNode {
         <Progress />
         <Notices />
       </div>
-      {isShownLive ? <Lazy.LiveBar /> : null}
-      {hasContextMenu ? <Lazy.ContextMenu /> : null}
+      {isShownLive ? <LiveBar /> : null}
+      {hasContextMenu ? <ContextMenu /> : null}
     </main>
   )
 }
@@ -155,11 +163,11 @@ export function Shell(): ReactNode {
           {hasSheet ? <BottomSheet /> : null}
         </DeferUntilDiagramDrawn>
         {presenting ? <Lazy.Presentation /> : null}
-        <Lazy.ScreenReaderAnnouncer />
-        {embed ? null : <Lazy.DropOverlay />}
+        <ScreenReaderAnnouncer />
+        {embed ? null : <DropOverlay />}
         <Dialogs />
       </div>
-      <Lazy.Tips />
+      <Tips />
     </>
   )
 }

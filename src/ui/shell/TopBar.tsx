@@ -15,7 +15,7 @@ import { ShareMenu } from '../panels/share/dialog/ShareMenu.tsx'
 import { BranchMenu } from './BranchMenu.tsx'
 import { commandEntry } from './commandEntry.ts'
 import { ScenarioMenu } from './ScenarioMenu.tsx'
-import { SearchBar } from './lazyComponents.tsx'
+import { SearchBar } from './SearchBar.tsx'
 import styles from './topbar.module.css'
 
 /** The menu “View”: all panels and views of the run, with check marks for the open ones. */

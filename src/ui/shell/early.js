@@ -31,38 +31,33 @@ const isStory = /^#\/story(\/|$)/.test(location.hash)
 const isPlain = /^#?\/?$/.test(location.hash)
 const opens = query.has('embed') || query.has('lesson') || !(isStory || (isPlain && !hasUsedLab)) ? 'lab' : 'story'
 dataset.opens = opens
-// A guess at the link's view, which only decides what is loaded early.
-const isDetailed =
-  /[?&](at|depth|view)=/.test(location.hash) || query.has('embed') || readStored('mesoscope.view') === 'sequence'
-const isOverview = !isDetailed || location.hash.includes('view=overview')
 const preload = ([rel, href]) => {
   const link = Object.assign(document.createElement('link'), { rel, href, crossOrigin: '' })
   if (rel === 'preload') link.as = 'style'
   document.head.append(link)
   return new Promise((resolve) => link.addEventListener('load', resolve))
 }
-// A link without a moment or changes opens at the start of its run.
-const [, id] = /^#\/s\/([\w-]+)(?:[?&](?:v|view|lang)=\w+)*$/.exec(location.hash) ?? []
-// Such a link to a built-in scenario starts with records from the build, unless the worker is stored for offline use.
-const hasRecords = Object.hasOwn(FILES.runs, id) && isOverview && !navigator.serviceWorker?.controller
-if (hasRecords) dataset.firstRecords = FILES.runs[id]
-const labFiles = [
-  ...FILES.lab,
-  ...FILES.dictionaries[language],
-  ...(location.hash.startsWith('#/d/') ? [] : FILES.scenarios),
-]
-const firstFiles = opens === 'lab' ? labFiles : FILES.story
 // The worker finds its files in the browser's cache, and saves the round trip between them.
-const prefetch = (href) =>
+const prefetch = ([, href]) =>
   fetch(href, { priority: 'low' })
     .then((response) => response.blob())
     .catch(() => null)
-const loadWorker = () => FILES.worker.filter((file) => !firstFiles.some(([, href]) => href === file)).map(prefetch)
-// The worker comes last: the page can start without it, and does so while it loads.
-const loadNext = async () => {
-  if (opens === 'lab') await Promise.all(FILES.diagram.map(preload))
-  if (opens === 'story' || !hasRecords) void loadWorker()
+// A link's language replaces the user's.
+const linked = /[?&]lang=(\w+)/.exec(location.hash)?.[1]
+dataset.dictionary = Object.hasOwn(TAGS, linked) ? linked : language
+const pageFiles = opens === 'lab' ? [...FILES.lab, ...FILES.dictionaries[dataset.dictionary]] : FILES.story
+const workerFiles = FILES.worker.filter(([, file]) => !pageFiles.some(([, href]) => href === file))
+if (opens === 'lab') {
+  const files = [...pageFiles, ...workerFiles]
+  const totalKb = files.reduce((sum, [, , kb]) => sum + kb, 0)
+  let loadedKb = 0
+  for (const file of files)
+    void (workerFiles.includes(file) ? prefetch : preload)(file).then(() => {
+      loadedKb += file[2]
+      document.querySelector('.skeleton progress')?.setAttribute('value', loadedKb / totalKb)
+    })
+} else {
+  // The story moves without the worker, whose files follow when only one of the story's is pending.
+  let missing = pageFiles.length
+  for (const loaded of pageFiles.map(preload)) void loaded.then(() => (missing -= 1) === 1 && workerFiles.map(prefetch))
 }
-// Request the next files when only one of the first is pending, so that the page starts while they load.
-let missing = firstFiles.length
-for (const loaded of firstFiles.map(preload)) void loaded.then(() => (missing -= 1) === 1 && loadNext())

@@ -1,6 +1,7 @@
 /** Translates generated branch names after a language switch. A branch's `made` has its name's origin and language. */
 import { useEffect } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { derivedBranchName } from './derivedBranchName.ts'
 
 export function useBranchLanguage(): void {
   const { store, intents } = useApp()
@@ -10,16 +11,10 @@ export function useBranchLanguage(): void {
     Object.values(branches).some(({ made }) => made !== undefined && made.lang !== lang),
   )
   useEffect(() => {
-    if (!needsTranslation) return
-    const translate = async (): Promise<void> => {
-      const { derivedBranchName } = await import('./derivedBranchName.ts')
-      if (store.getState().lang !== lang) return
-      const names = Object.values(store.getState().branches).flatMap(({ id, made }) =>
-        made && made.lang !== lang ? [[id, derivedBranchName(words, made.from)] as const] : [],
-      )
-      intents.translateBranches(Object.fromEntries(names), lang)
-    }
-    // Without a network, the branches keep their names.
-    translate().catch(() => {})
+    if (!needsTranslation || store.getState().lang !== lang) return
+    const names = Object.values(store.getState().branches).flatMap(({ id, made }) =>
+      made && made.lang !== lang ? [[id, derivedBranchName(words, made.from)] as const] : [],
+    )
+    intents.translateBranches(Object.fromEntries(names), lang)
   }, [needsTranslation, store, intents, words, lang])
 }

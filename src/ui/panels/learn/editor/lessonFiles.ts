@@ -17,7 +17,7 @@ export function lessonFileName({ title }: Lesson): string {
 
 /** An unchanged built-in scenario is saved as its id. */
 export async function saveLessonFile(lesson: Lesson): Promise<void> {
-  const base = await findBuiltInOrigin(lesson.scenario)
+  const base = findBuiltInOrigin(lesson.scenario)
   const scenario = base && sameJson(base.document, lesson.scenario) ? base.id : lesson.scenario
   const json = JSON.stringify({ ...lesson, scenario }, null, 2)
   saveText(`${lessonFileName(lesson)}.lesson.json`, 'application/json', `${json}\n`)
