@@ -9,7 +9,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { Button, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
-import { useShownMoment } from '../../../widgets/moment.ts'
+import { useCursorMoment } from '../../../widgets/moment.ts'
 import styles from './editor.module.css'
 import { addPartHere } from './newParts.ts'
 import { findDraftProblems } from './problems.ts'
@@ -26,7 +26,7 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
-  const moment = useShownMoment()
+  const moment = useCursorMoment()
   // What the author last clicked on the page; the new part will highlight it.
   const pickedSubject = useEditor((state) => state.pickedSubject)
   const nameOf = (subject: Subject): string =>
