@@ -1,22 +1,29 @@
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { withAgent } from '#model/scenario/agentEdits.ts'
+import { withAction } from '#model/scenario/edit.ts'
 import { withoutOrphans } from '#model/scenario/orphans.ts'
+import { withEntryMoved } from '#model/scenario/timedEntries.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { closeComparison, startComparison } from '../compare/comparing.ts'
-import { openBuiltIn, openScenarioInput } from '../links/opening.ts'
+import { openBuiltIn, openScenarioInput, resumeOrOpenBuiltIn } from '../links/opening.ts'
 import { openLink } from '../links/openLink.ts'
+import { linkOf } from '../links/writeLink.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
+import { memoryStorage } from '../persistence/storage.fixture.ts'
 import { parseWorkspace, savedWork } from '../persistence/workspace.ts'
 import { openDialog } from './openPanels.ts'
 import { revise } from './revise.ts'
 import { currentBranch } from './session.ts'
 import { startAgain } from './startAgain.ts'
 import { timelineView } from './timelineView.ts'
+import { editInNewBranch } from './userEdits.ts'
 import { waitForRecords } from './waitForRecords.ts'
 
 const SUBMIT = { do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 600' } }
 
-async function opened(id = 'playground') {
-  const near = nearApp()
+async function opened(id = 'playground', browser?) {
+  const near = nearApp(browser)
   const { app } = near
   const work = (): void => {
     near.work()
@@ -111,6 +118,58 @@ describe('Start again', () => {
     expect(branch().document).toEqual({ ...original, agents: [...agents, { id: 'mine' }] })
   })
 
+  const reload = ({ writer, session }) =>
+    restoreWorkspace(writer, parseWorkspace(JSON.parse(JSON.stringify({ version: 1, ...savedWork(session()) })), 'w'))
+
+  it('returns to the example of a received link, but empties the sender’s own playground, also after a reload', async () => {
+    const [sender, receiver] = [await opened(), await opened('first-app')]
+    const empty = sender.branch().document
+    sender.app.intents.edit({ ...empty, seed: 7 }, 'edit')
+    sender.app.intents.act(SUBMIT, 'submit')
+    const example = sender.branch().document
+    await openLink(receiver.app.opener, await linkOf(sender.session()), { restore: true })
+    receiver.app.intents.act({ do: 'crashMaster' }, 'crash')
+    for (const page of [sender, receiver]) {
+      reload(page)
+      startAgain(page.app)
+    }
+    expect([sender.branch().document, receiver.branch().document]).toEqual([empty, example])
+    expect(receiver.session().cursor.at).toBe(10_000)
+  })
+
+  it('leaves the empty playground to the menu, even if the receiver has emptied the example', async () => {
+    const { app, branch, session } = await opened('first-app', { storage: { getItem: () => '1', setItem() {}, removeItem() {} }, entryStorage: memoryStorage() })
+    app.intents.openDocument({ ...PLAYGROUND, seed: 7 }, { name: '', base: 'playground' })
+    app.intents.edit(PLAYGROUND, 'edit')
+    const stored = await app.opener.persistence.workspaceStore()
+    await stored.save(session())
+    const { workspace } = session()
+    expect((await stored.open(workspace)).opened.seed).toBe(7)
+    await resumeOrOpenBuiltIn(app.opener, 'playground')
+    startAgain(app)
+    expect([branch().document, session().workspace === workspace]).toEqual([PLAYGROUND, false])
+  })
+
+  it('removes the action of a fork whose first branch is closed', async () => {
+    const { app, branch } = await opened()
+    const own = { version: 1, agents: [{ id: 'a' }], frameworks: [{ id: 'marathon', kind: 'marathon' }] }
+    openScenarioInput(app.opener, own)
+    editInNewBranch(app.opener.writer, withAction(own, { ...SUBMIT, atMs: 5000 }), 'fork')
+    app.intents.closeBranch('b0')
+    startAgain(app)
+    expect(branch().document).toEqual(own)
+  })
+
+  it('keeps the time of an added group of which one agent was resized, and which was moved', async () => {
+    const { app, branch, writer } = await opened()
+    const own = { version: 1, agents: [], frameworks: [], actions: [{ atMs: 5000, do: 'addAgent', agent: { id: 'n', count: 3 } }] }
+    openScenarioInput(app.opener, own)
+    const resized = withAgent(own, 'n-2', { id: 'n-2', resources: 'cpus:9' })
+    revise(writer, withEntryMoved(resized, { list: 'actions', index: 0 }, 9000))
+    startAgain(app)
+    expect(branch().document).toEqual(resized)
+  })
+
   it('restores a removed framework with its tasks and executors, where they still fit', async () => {
     const { app, branch } = await opened()
     const agentOf = (id: string) => ({
@@ -156,7 +215,7 @@ describe('Start again', () => {
     startAgain(app)
     work()
     expect(place()).toEqual(['New start', null, 10_000])
-    restoreWorkspace(writer, parseWorkspace(JSON.parse(JSON.stringify({ version: 1, ...savedWork(session()) })), 'w'))
+    reload({ writer, session })
     app.intents.undo()
     work()
     expect(place()).toEqual(['A fix', 'b0', 15_000])
