@@ -6,8 +6,6 @@
 import { asList, asObject, asText, fieldOf, type Fields, isPlainObject, listOf } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTIONS, type ActionName } from '../actions/actions.ts'
-import { actsOnOneMessage } from '../actions/messagePattern.ts'
-import { ownerOf } from '../roles.ts'
 import { MAX_AGENTS, agentIdsOf } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'
 import { RESERVED_IDS } from './leaves.ts'
@@ -199,9 +197,7 @@ function checkAction(action: unknown, path: string, known: KnownIds, issues: Iss
   }
   for (const key of ['from', 'to']) {
     const id = textOf(action, key)
-    // A child machine, such as `master/offer:O7`, can send a message too.
-    const component = id && actsOnOneMessage({ do: name }) ? (ownerOf(id) ?? id) : id
-    if (component) report(issues, childPath(path, key), componentError(component, known))
+    if (id) report(issues, childPath(path, key), componentError(id, known))
   }
 }
 

@@ -8,6 +8,7 @@ import type { Moment } from '#derive/moment/moment.ts'
 import { shownMoment } from '#store/session/session.ts'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { runAtMarkedRow } from '../../../widgets/moment.ts'
 import { useMoment } from '../../../widgets/useMoment.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { MachineList } from './MachineList.tsx'
@@ -20,7 +21,7 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   const color = useOwnerColor()(chain.owner)
   const { row, isArriving } = moment
   // A state changes when the row's arrow has arrived, not when it sets off.
-  const atCursor = isArriving ? shownMoment(store.getState()) : moment.now
+  const atCursor = isArriving ? shownMoment(store.getState()) : runAtMarkedRow(moment)
   // The record that a task's state has arrived precedes the machines' reactions to it.
   const { trace, ordinal } = atCursor
   const now =
@@ -62,7 +63,7 @@ export function Strips(): ReactNode {
       <ChainStrips chain={chainAt(moment, view)} moment={moment} />
       <details className={styles.list} onToggle={({ currentTarget }) => setListOpen(currentTarget.open)}>
         <summary className="muted">{t('machine.list')}</summary>
-        {isListOpen ? <MachineList now={moment.now} /> : null}
+        {isListOpen ? <MachineList now={runAtMarkedRow(moment)} /> : null}
       </details>
     </>
   )
