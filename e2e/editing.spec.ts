@@ -84,7 +84,10 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
         await user.step(user.editor, 'CPUs', by)
         await user.type(user.editor.getByLabel('Attributes'), `rack:${rack}`)
       }
-      expect(JSON.stringify(await scenario())).toMatch(/cpus:2;.*"rack":"a".*cpus:4;.*"rack":"a".*cpus:8;.*"rack":"b"/)
+      const sized = (cpus: number, rack: string) => ({ resources: expect.stringContaining(`cpus:${cpus};`), attributes: { rack } })
+      expect(await scenario()).toMatchObject({
+        agents: [{ count: 3, overrides: { 1: sized(2, 'a'), 2: { attributes: { rack: 'a' } }, 3: sized(8, 'b') } }],
+      })
       // Only the card's panel: on a phone its raised sheet hides `main`, which axe reports for the page.
       expect(await violationsOf(axeOn(page).include('aside:has([data-agent-editor])'))).toEqual([])
       await user.press(user.editor.locator('header button'))

@@ -9,7 +9,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { recordedStateAt } from '#derive/why/connections.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels } from '../../../widgets/context.ts'
-import { useShownMoment } from '../../../widgets/moment.ts'
+import { runAtMarkedRow, useShownMoment } from '../../../widgets/moment.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useMoment } from '../../../widgets/useMoment.ts'
 import styles from '../cluster/cluster.module.css'
@@ -106,13 +106,16 @@ function Shares({ now, decision, hasControls, isBrief = false }: SharesProps): R
 
 export function FairShares(): ReactNode {
   const { t } = useDrfWords()
-  const { now, decision } = useMoment()
+  const moment = useMoment()
+  const { decision } = moment
+  // A decision has the shares of its own time.
+  const now = decision ? moment.now : runAtMarkedRow(moment)
   // A lesson's text quotes the shares before the latest offer, wherever the part stops.
   const isQuoted = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
   const shown = decision ?? (isQuoted ? latestDecision(now.trace, now.ordinal) : null)
   return (
     <section className={styles.section} aria-label={t('order.title')}>
-      <Shares now={now} decision={shown} hasControls />
+      <Shares now={now} decision={shown} hasControls={now === moment.now} />
       <Decisions {...now} ordinal={shown?.allocation ?? now.ordinal} />
     </section>
   )
