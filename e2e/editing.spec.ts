@@ -84,7 +84,10 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
         await user.step(user.editor, 'CPUs', by)
         await user.type(user.editor.getByLabel('Attributes'), `rack:${rack}`)
       }
-      const sized = (cpus: number, rack: string) => ({ resources: expect.stringContaining(`cpus:${cpus};`), attributes: { rack } })
+      const sized = (cpus: number, rack: string) => ({
+        resources: expect.stringContaining(`cpus:${cpus};`),
+        attributes: { rack },
+      })
       expect(await scenario()).toMatchObject({
         agents: [{ count: 3, overrides: { 1: sized(2, 'a'), 2: { attributes: { rack: 'a' } }, 3: sized(8, 'b') } }],
       })

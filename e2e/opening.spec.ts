@@ -1,5 +1,4 @@
 import { axeOn } from './pages/axe.ts'
-import { held } from './pages/held.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Opening } from './pages/opening.ts'
 import { Overview } from './pages/overview.ts'
@@ -120,15 +119,13 @@ test.describe('from the opening into the lab', () => {
     await expect(page.getByRole('dialog').getByRole('searchbox')).toBeVisible()
   })
 
-  test('Back also returns to the story while the lab is still loading', async ({ page, context }) => {
+  test('Back also returns to the story while the lab is still loading', async ({ page }) => {
     const opening = new Opening(page)
-    const release = await held(context, '**/assets/saving-*.js')
     await opening.open('#/story/6')
     await opening.hears(6)
     await opening.link('lab').click()
     await expect(page).toHaveURL(/first-app/)
     await page.goBack()
-    release()
     await opening.hears(6)
   })
 

@@ -9,10 +9,12 @@ const SLOW = { timeout: 30_000 }
 
 /** The kinds of the scenario's actions. Null while the page reloads. */
 const actionsIn = (page: Page) =>
-  page.evaluate(async () => {
-    await window.mesoscope.ready
-    return (window.mesoscope.getState().scenario.actions ?? []).map((action) => action.do)
-  }).catch(() => null)
+  page
+    .evaluate(async () => {
+      await window.mesoscope.ready
+      return (window.mesoscope.getState().scenario.actions ?? []).map((action) => action.do)
+    })
+    .catch(() => null)
 
 async function submitApp({ page, caption }: Mesoscope): Promise<void> {
   await page.locator('form [type=submit]').click()
@@ -20,7 +22,10 @@ async function submitApp({ page, caption }: Mesoscope): Promise<void> {
   await expect(page).toHaveURL(/[?&]x=/)
 }
 
-test('Back passes through the edits to the opening page, and Forward returns to the work', async ({ page, mesoscope }) => {
+test('Back passes through the edits to the opening page, and Forward returns to the work', async ({
+  page,
+  mesoscope,
+}) => {
   test.slow()
   const opening = new Opening(page)
   await opening.open()
@@ -42,20 +47,34 @@ test('Back passes through the edits to the opening page, and Forward returns to 
   await expect.poll(() => actionsIn(page)).toEqual([])
 })
 
-test('Start again returns to the example of a received link, and the menu to the empty playground', async ({ page, mesoscope, browser }) => {
+test('Start again returns to the example of a received link, and the menu to the empty playground', async ({
+  page,
+  mesoscope,
+  browser,
+}) => {
   test.slow()
   await mesoscope.open('#/s/playground?v=1')
   await submitApp(mesoscope)
-  const receiver = new Mesoscope(await browser.newPage({ locale: 'en-US', serviceWorkers: 'block', reducedMotion: 'reduce' }))
+  const receiver = new Mesoscope(
+    await browser.newPage({ locale: 'en-US', serviceWorkers: 'block', reducedMotion: 'reduce' }),
+  )
   await receiver.page.goto(page.url())
   await receiver.ready()
-  await receiver.breakIt({ label: 'Crash the master' })
+  await receiver.breakIt('act.crash')
+  await receiver
+    .menuItem(/master/i)
+    .first()
+    .click()
   await receiver.kept('crashMaster')
   await receiver.page.reload()
   await expect.poll(() => actionsIn(receiver.page), SLOW).toEqual(['submitApp', 'crashMaster'])
   await receiver.run('command.startAgain')
   await expect.poll(() => actionsIn(receiver.page)).toEqual(['submitApp'])
-  await receiver.page.getByRole('banner').getByRole('button', { name: /Playground/ }).first().click()
+  await receiver.page
+    .getByRole('banner')
+    .getByRole('button', { name: /Playground/ })
+    .first()
+    .click()
   await receiver.menuItem(/^Playground/).click()
   await expect.poll(() => actionsIn(receiver.page)).toEqual([])
   await receiver.page.close()

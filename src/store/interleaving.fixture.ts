@@ -59,17 +59,8 @@ function screenOf({ app }: Tab) {
   }
 }
 
-/** What a user can do. An opening returns the scenario that must be open afterwards, or null if that is unknown. */
-function movesIn({ app, go, type }: Tab, below: (limit: number) => number) {
-  const { intents, playback, page, store } = app
-  const opening = (open: (id: string) => unknown) => (): string => {
-    const id = SCENARIOS[below(SCENARIOS.length)]
-    open(id)
-    return id
-  }
-  const act = (action: object): void => {
-    if (intents.act(action, 'edit').length === 0) playToOutcome(app)
-  }
+function editsOfThePast(app: Tab['app'], below: (limit: number) => number) {
+  const { store } = app
   const editPast = (change: (document: ScenarioDocument) => ScenarioDocument): void => {
     const branch = currentBranch(store.getState())
     const anchors = anchorsOf(branch, branch.trace.ordinalAt(branch.simulatedUntilMs))
@@ -83,6 +74,31 @@ function movesIn({ app, go, type }: Tab, below: (limit: number) => number) {
     if (sent === undefined) return
     const loss = lossOf(trace, sent)
     void playLoss(app, words, { loss, launch: null, known: { resultAtMs: loss.atMs + 1000 } as LossAnswer }, 'loss')
+  }
+  return {
+    move: () =>
+      editPast((document) =>
+        withEntryMoved(document, { list: 'actions', index: below(document.actions?.length ?? 0) }, 5000 + below(9000)),
+      ),
+    resize: () =>
+      editPast((document) => {
+        const { agent } = findAgent(document, 'agent-1') ?? {}
+        return agent ? withAgent(document, agent.id, withResource(agent, 'cpus', String(1 + below(4)))) : document
+      }),
+    lose,
+  }
+}
+
+/** What a user can do. An opening returns the scenario that must be open afterwards, or null if that is unknown. */
+function movesIn({ app, go, type }: Tab, below: (limit: number) => number) {
+  const { intents, playback, page, store } = app
+  const opening = (open: (id: string) => unknown) => (): string => {
+    const id = SCENARIOS[below(SCENARIOS.length)]
+    open(id)
+    return id
+  }
+  const act = (action: object): void => {
+    if (intents.act(action, 'edit').length === 0) playToOutcome(app)
   }
   const travel = (by: number) => (): null => {
     go(by)
@@ -98,14 +114,7 @@ function movesIn({ app, go, type }: Tab, below: (limit: number) => number) {
     crash: () => act({ do: 'crashAgent', agent: 'agent-1' }),
     undo: () => intents.undo(),
     redo: () => intents.redo(),
-    move: () =>
-      editPast((document) => withEntryMoved(document, { list: 'actions', index: below(document.actions?.length ?? 0) }, 5000 + below(9000))),
-    resize: () =>
-      editPast((document) => {
-        const { agent } = findAgent(document, 'agent-1') ?? {}
-        return agent ? withAgent(document, agent.id, withResource(agent, 'cpus', String(1 + below(4)))) : document
-      }),
-    lose,
+    ...editsOfThePast(app, below),
     select: () => intents.select({ kind: 'record', ordinal: below(Math.max(0, store.getState().cursor.ordinal)) }),
     startAgain: () => startAgain(app),
     play: () => intents.setPlaying(true),

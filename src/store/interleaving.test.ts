@@ -8,4 +8,6 @@ vi.mock('./links/deflate.ts', () => ({
   inflate: async (bytes) => inflateRawSync(bytes),
 }))
 
-it('a session at rest equals a fresh one from its address, after edits', { timeout: 120_000 }, () => checkInterleaving(1, EDITS))
+it('a session at rest equals a fresh one from its address, after edits', { timeout: 120_000 }, () =>
+  checkInterleaving(1, EDITS),
+)

@@ -44,8 +44,10 @@ export function nearApp(browser: Browser = FORGETFUL): NearApp {
     nowMs: () => (clock += clockTickMs),
     post: (data) => worker.onmessage?.({ data }),
   })
+  // Further workers, which components start for their questions, never answer.
+  const unused: unknown[] = [worker]
   const app = makeApp({
-    makeWorker: () => worker as unknown as Worker,
+    makeWorker: () => (unused.pop() ?? { postMessage: () => undefined, terminate: () => undefined }) as Worker,
     ...browser,
     words: makeWords('en', en),
     window: WINDOW as unknown as Window,

@@ -74,7 +74,9 @@ it('a link of 0.5.0 with a split group, a moved arrival and a loss by id opens a
 it('a workspace of 0.5.0 is saved again unchanged, and starts again as it did', () => {
   const { app } = nearApp()
   restoreWorkspace(app.opener.writer, parseWorkspace(V05.workspace, 'w'))
-  expect({ version: 1, id: 'w', edition: 1, savedAtMs: 1, unread: [], ...savedWork(app.store.getState()) }).toEqual(V05.workspace)
+  expect({ version: 1, id: 'w', edition: 1, savedAtMs: 1, unread: [], ...savedWork(app.store.getState()) }).toEqual(
+    V05.workspace,
+  )
   startAgain(app)
   const { agents, actions } = currentBranch(app.store.getState()).document
   expect([agents, actions]).toEqual([V05.workspace.branches[1].document.agents, undefined])

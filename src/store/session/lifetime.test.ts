@@ -138,7 +138,10 @@ describe('Start again', () => {
   })
 
   it('leaves the empty playground to the menu, even if the receiver has emptied the example', async () => {
-    const { app, branch, session } = await opened('first-app', { storage: { getItem: () => '1', setItem() {}, removeItem() {} }, entryStorage: memoryStorage() })
+    const { app, branch, session } = await opened('first-app', {
+      storage: { getItem: () => '1', setItem() {}, removeItem() {} },
+      entryStorage: memoryStorage(),
+    })
     app.intents.openDocument({ ...PLAYGROUND, seed: 7 }, { name: '', base: 'playground' })
     app.intents.edit(PLAYGROUND, 'edit')
     const stored = await app.opener.persistence.workspaceStore()
@@ -162,7 +165,12 @@ describe('Start again', () => {
 
   it('keeps the time of an added group of which one agent was resized, and which was moved', async () => {
     const { app, branch, writer } = await opened()
-    const own = { version: 1, agents: [], frameworks: [], actions: [{ atMs: 5000, do: 'addAgent', agent: { id: 'n', count: 3 } }] }
+    const own = {
+      version: 1,
+      agents: [],
+      frameworks: [],
+      actions: [{ atMs: 5000, do: 'addAgent', agent: { id: 'n', count: 3 } }],
+    }
     openScenarioInput(app.opener, own)
     const resized = withAgent(own, 'n-2', { id: 'n-2', resources: 'cpus:9' })
     revise(writer, withEntryMoved(resized, { list: 'actions', index: 0 }, 9000))

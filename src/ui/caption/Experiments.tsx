@@ -23,7 +23,7 @@ import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { useRefocusOnRemoval } from '../widgets/focus.ts'
 import { lazily } from '../widgets/lazily.tsx'
-import { useShownMoment } from '../widgets/moment.ts'
+import { useCursorMoment } from '../widgets/moment.ts'
 import { useWorkerAnswer } from '../widgets/useWorkerAnswer.ts'
 import styles from './caption.module.css'
 import { SpreadResult } from './SpreadResult.tsx'
@@ -81,7 +81,7 @@ interface ExperimentsProps {
 export function Experiments(props: ExperimentsProps): ReactNode {
   const app = useApp()
   const words = useWords('caption')
-  const moment = useShownMoment()
+  const moment = useCursorMoment()
   const controls = useRef<HTMLDivElement>(null)
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
   useRefocusOnRemoval(controls)

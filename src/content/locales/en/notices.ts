@@ -8,7 +8,7 @@ export default {
   'notice.edit.removed': 'Removed with it: {list}. Undo brings everything back.',
   'notice.edit.noSubject': 'Kept, but with nothing left to act on: {list}.',
   'notice.edit.refused': 'Now refused or without effect: {list}.',
-  'notice.edit.noMessage': 'Up to {s} s, no message matches {list}.',
+  'notice.edit.noMessage': 'Now without a matching message, at least up to {s} s: {list}.',
   'notice.crashed': 'The simulation stopped here: {message}. Everything up to this point is kept.',
   'notice.loadFailed': 'A file that this run needs could not be loaded. Check the network and reload the page.',
   'notice.restarting': 'The simulator stopped responding and is restarting. Your scenario and position are kept.',

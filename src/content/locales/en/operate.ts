@@ -45,7 +45,7 @@ export default {
   'key.count': 'Count',
   'key.byMs': 'Delay, ms',
   'key.message': 'Message ID',
-  'key.nth': 'Which match (1 for the first)',
+  'key.nth': 'Number among the matching messages',
   'key.deliverMs': 'Arrives at, ms',
   invalid: 'Check “{field}”: {why}.',
   notNow: '{name} (not possible now)',

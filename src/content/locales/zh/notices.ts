@@ -7,7 +7,7 @@ export default {
   'notice.edit.removed': '一并移除：{list}。撤销可全部恢复。',
   'notice.edit.noSubject': '已保留，但不再有作用对象：{list}。',
   'notice.edit.refused': '现在被拒绝或没有作用：{list}。',
-  'notice.edit.noMessage': '到 {s} 秒为止，没有消息与{list}匹配。',
+  'notice.edit.noMessage': '现在没有匹配的消息（至少到 {s} 秒为止）：{list}。',
   'notice.crashed': '模拟在此处停止：{message}。已计算的部分保留。',
   'notice.loadFailed': '无法加载本次运行所需的文件。请检查网络，然后重新加载页面。',
   'notice.restarting': '模拟器没有响应，正在重新启动。场景和位置都保留。',
