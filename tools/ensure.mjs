@@ -15,7 +15,9 @@ if (!((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 
 function npm(args) {
   const cli = process.env.npm_execpath // set by npm itself: no npm.cmd or shell trouble on Windows
   const env = { ...process.env, npm_config_audit: 'false', npm_config_fund: 'false' }
-  for (const key of Object.keys(env)) if (/^npm_(lifecycle|package)_/.test(key)) delete env[key]
+  // During `npm install -g` of a Git URL, the outer command's settings would make this install a global one too.
+  const inherited = /^npm_(?:lifecycle_|package_|config_(?:global|location)$)/i
+  for (const key of Object.keys(env)) if (inherited.test(key)) delete env[key]
   const stdio = ['inherit', process.stderr, 'inherit']
   return cli && cli.endsWith('npm-cli.js')
     ? spawnSync(process.execPath, [cli, ...args], { cwd: root, stdio, env })

@@ -8,6 +8,13 @@ import { ensureDeps, root } from './ensure.mjs'
 import { buildIfChanged } from './fingerprint.mjs'
 import { buildPage, PAGE_SOURCES } from './page.mjs'
 
+// npm 10 and 11 would report success, and leave a link to their temporary clone, which they then delete.
+const { _PACOTE_NO_PREPARE_: gitUrl, npm_config_global: isGlobal, npm_config_install_links: copiesLinks } = process.env
+if (gitUrl && isGlobal === 'true' && copiesLinks !== 'true') {
+  console.error('To install Mesoscope globally from a Git URL, add --install-links to the command.')
+  process.exit(1)
+}
+
 ensureDeps()
 buildPage()
 buildIfChanged('lib', { sources: [...PAGE_SOURCES, 'vite.cli.config.ts'], outputs: ['lib'] }, () => {
