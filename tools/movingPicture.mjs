@@ -1,4 +1,4 @@
-import { crc32 } from 'node:zlib'
+import { crc32, deflateSync, inflateSync } from 'node:zlib'
 
 /** A chunk of a PNG file: length, name, content, checksum of name and content. */
 function chunk(name, content) {
@@ -25,8 +25,43 @@ const numbered = (number, content) => {
   return Buffer.concat([head, content])
 }
 
-/** Joins PNG files of equal size and colour type into one animated PNG that repeats; `frames` holds `{ png, ms }`. */
-export function movingPicture(frames) {
+/** Runs in a page. Makes each pixel transparent that the picture before has too; null if no pixel is left. */
+async function withoutRepeatedPixels(pictures) {
+  const changes = []
+  let before = null
+  for (const base64 of pictures) {
+    const image = Object.assign(new Image(), { src: `data:image/png;base64,${base64}` })
+    await image.decode()
+    const canvas = Object.assign(document.createElement('canvas'), { width: image.width, height: image.height })
+    const context = canvas.getContext('2d')
+    context.drawImage(image, 0, 0)
+    const data = context.getImageData(0, 0, image.width, image.height)
+    const pixels = new Uint32Array(data.data.buffer)
+    const whole = pixels.slice()
+    for (let i = 0; before && i < pixels.length; i += 1) if (pixels[i] === before[i]) pixels[i] = 0
+    before = whole
+    context.putImageData(data, 0, 0)
+    changes.push(pixels.some(Boolean) ? canvas.toDataURL().split(',')[1] : null)
+  }
+  return changes
+}
+
+/** Joins screenshots `{ png, ms }` of equal size into one animated PNG that repeats. `page` decodes them. */
+export async function movingPicture(page, screenshots) {
+  const changes = await page.evaluate(
+    withoutRepeatedPixels,
+    screenshots.map(({ png }) => png.toString('base64')),
+  )
+  const frames = []
+  for (const [index, { ms }] of screenshots.entries()) {
+    if (changes[index] === null) frames.at(-1).ms += ms
+    else frames.push({ png: Buffer.from(changes[index], 'base64'), ms })
+  }
+  return animatedPng(frames)
+}
+
+/** Each frame is drawn over the one before. */
+function animatedPng(frames) {
   const header = [...chunks(frames[0].png)].find((it) => it.name === 'IHDR').content
   const control = Buffer.alloc(8)
   control.writeUInt32BE(frames.length)
@@ -39,8 +74,10 @@ export function movingPicture(frames) {
     header.copy(frame, 0, 0, 8)
     frame.writeUInt16BE(ms, 16)
     frame.writeUInt16BE(1000, 18)
+    frame.writeUInt8(1, 21) // APNG_BLEND_OP_OVER
     parts.push(chunk('fcTL', numbered(order++, frame)))
-    for (const { content } of own.filter((it) => it.name === 'IDAT'))
+    const packed = Buffer.concat(own.filter((it) => it.name === 'IDAT').map((it) => it.content))
+    const content = deflateSync(inflateSync(packed), { level: 9 })
       parts.push(index === 0 ? chunk('IDAT', content) : chunk('fdAT', numbered(order++, content)))
   }
   return Buffer.concat([...parts, chunk('IEND', Buffer.alloc(0))])

@@ -13,13 +13,13 @@ buildPage()
 
 /** Name, size, theme, steps before the picture is taken, address within the page, language. */
 const PICTURES = [
-  ['twelve-steps', [1440, 900], 'light', (page) => jump(page, 'RunTaskMessage')],
-  ['inside', [1440, 900], 'light', (page) => jump(page, 'RunTaskMessage', 'p')],
-  ['dark', [1440, 900], 'dark', (page) => jump(page, 'status_update_event'), '', 'zh-CN'],
-  ['submit', [1440, 900], 'light', submit],
-  ['phone', [390, 844], 'light', (page) => jump(page, 'RunTaskMessage')],
-  ['why', [1440, 900], 'light', why],
-  ['lesson', [1440, 900], 'light', (page) => parts(page, 3), '?lesson=who-is-next'],
+  ['twelve-steps', [1366, 650], 'light', (page) => jump(page, 'RunTaskMessage')],
+  ['inside', [1366, 650], 'light', (page) => jump(page, 'RunTaskMessage', 'p')],
+  ['dark', [1366, 650], 'dark', (page) => jump(page, 'status_update_event'), '', 'zh-CN'],
+  ['submit', [1366, 650], 'light', submit],
+  ['phone', [390, 664], 'light', (page) => jump(page, 'RunTaskMessage')],
+  ['why', [1366, 650], 'light', why],
+  ['lesson', [1366, 650], 'light', (page) => parts(page, 3), '?lesson=who-is-next'],
   ['presentation', [1280, 720], 'dark', present, '?lesson=twelve-steps'],
 ]
 
@@ -103,7 +103,7 @@ async function playTo(page, name) {
 /** Opens the playground and launches its app. `take` lets the panels follow, and takes a picture. */
 async function launchInPlayground() {
   const page = await browser.newPage({
-    viewport: { width: 1366, height: 768 },
+    viewport: { width: 1366, height: 650 },
     locale: 'en-US',
     reducedMotion: 'reduce',
   })
@@ -119,23 +119,35 @@ async function launchInPlayground() {
   return { page, take }
 }
 
-/** A finished launch, and then one frame for each of the README's three things to try. */
-async function readmeFrames() {
-  const { page, take } = await launchInPlayground()
-  const launched = await take()
-  const { record } = await page.evaluate(() => window.mesoscope.getState())
-  await jump(page, 'RunTaskMessage')
-  const step = await take()
-  await page.evaluate((ordinal) => window.mesoscope.goto(ordinal), record)
-  await press(page, 'What if a message is lost?')
-  await page.locator('[data-delay-ms]').first().waitFor()
-  const losses = await take()
-  await page.keyboard.press('Escape')
-  await playTo(page, 'Let two teams compete')
-  await playTo(page, /^Raise the weight/)
-  const contest = await take()
+const FRAME_MS = 80
+
+/** The launch of the playground's app as it plays, on a clock that moves only between two frames. */
+async function launchPicture() {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 600 }, locale: 'en-US' })
+  await page.clock.install()
+  await page.goto(`${server.url}#/s/playground`)
+  const submitButton = page.getByRole('button', { name: /^Submit app$/ })
+  await submitButton.waitFor()
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2000)
+  await submitButton.dispatchEvent('click')
+  const frames = []
+  do {
+    await page.clock.runFor(FRAME_MS)
+    frames.push({ png: await page.screenshot({ animations: 'disabled' }), ms: FRAME_MS })
+  } while (frames.length < 10 || (await page.evaluate(() => window.mesoscope.getState().playing)))
+  await page.clock.resume()
+  await page.getByRole('button', { name: /^Power off/ }).waitFor()
+  frames.push({ png: await page.screenshot({ animations: 'disabled' }), ms: 4000 })
   await page.close()
-  return [launched, step, losses, contest].map((png) => ({ png, ms: 5000 }))
+  return movingPicture(await browser.newPage(), frames)
+}
+
+async function resultPicture() {
+  const { page, take } = await launchInPlayground()
+  await playTo(page, /^Power off agent/)
+  const png = await take()
+  await page.close()
+  return png
 }
 
 async function timelinePicture() {
@@ -189,7 +201,8 @@ try {
     await page.screenshot({ path: path.join(folder, `${name}.png`) })
     await page.close()
   }
-  if (isWanted('launch')) writeFileSync(path.join(folder, 'launch.png'), movingPicture(await readmeFrames()))
+  if (isWanted('launch')) writeFileSync(path.join(folder, 'launch.png'), await launchPicture())
+  if (isWanted('result')) writeFileSync(path.join(folder, 'result.png'), await resultPicture())
   if (isWanted('timeline')) writeFileSync(path.join(folder, 'timeline.png'), await timelinePicture())
 } finally {
   await browser.close()
