@@ -21,5 +21,5 @@ test('a dialog returns the focus to its button without checkVisibility, as in Sa
 test('a browser without popovers is told the oldest supported versions', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(HTMLElement.prototype, 'popover'))
   await page.goto('/')
-  await expect(page.getByRole('alert')).toContainText('Chrome or Edge 114, Firefox 125 or Safari 17')
+  await expect(page.getByRole('alert')).toContainText('Chrome or Edge 117, Firefox 125 or Safari 17')
 })

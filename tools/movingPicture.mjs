@@ -78,7 +78,7 @@ function animatedPng(frames) {
     parts.push(chunk('fcTL', numbered(order++, frame)))
     const packed = Buffer.concat(own.filter((it) => it.name === 'IDAT').map((it) => it.content))
     const content = deflateSync(inflateSync(packed), { level: 9 })
-      parts.push(index === 0 ? chunk('IDAT', content) : chunk('fdAT', numbered(order++, content)))
+    parts.push(index === 0 ? chunk('IDAT', content) : chunk('fdAT', numbered(order++, content)))
   }
   return Buffer.concat([...parts, chunk('IEND', Buffer.alloc(0))])
 }

@@ -34,8 +34,8 @@ const reload = async () => {
 }
 addEventListener('vite:preloadError', () => void showLoadError())
 addEventListener('error', ({ target }) => target instanceof HTMLScriptElement && void showLoadError(), true)
-// Popovers are the newest browser feature that the page needs.
-const isOld = !('popover' in HTMLElement.prototype)
+// Popovers and subgrids are the newest browser features that the page needs.
+const isOld = !('popover' in HTMLElement.prototype) || !CSS.supports('grid-template-rows', 'subgrid')
 if (isOld) addEventListener('DOMContentLoaded', () => showCard('old'))
 setTimeout(() => {
   if (window.mesoscope || card) return
