@@ -24,3 +24,7 @@ export function failedChecksOf(trace: TraceStore, taskId: string, ordinal: numbe
   const count = partitionPoint(0, points.length, (index) => (ordinals[points[index] as number] as number) <= ordinal)
   return points.slice(0, count)
 }
+
+export function firstFailedCheckOf(trace: TraceStore, taskId: string): number | undefined {
+  return indexOf(trace).pointsByTask.get(taskId)?.[0]
+}

@@ -19,6 +19,7 @@ import {
   type RankedFramework,
   type SorterNodeShare,
 } from '../../drf/order.ts'
+import { skipReasonOf } from '../../drf/skips.ts'
 import { memoizePerTrace } from '../../trace/perTrace.ts'
 import type { Caption, OrderEntry } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
@@ -76,7 +77,7 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
   const holdings = [holdingsSentence(phrases, winnerNode, winner), holdingsSentence(phrases, rivalNode, rival)]
   if (criterion === 'share') {
     const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
-    return { clause: phrases.t('share.by.share', { who, figures }), figures, sentences: [...holdings, rule] }
+    return { clause: phrases.t('share.by.share', { who, figures }), figures, sentences: [rule, ...holdings] }
   }
   const alphabeticalTieBreaker = winnerNode.kind === 'role' ? 'roleName' : 'frameworkId'
   const tieBreaker = criterion === 'count' ? 'count' : alphabeticalTieBreaker
@@ -149,7 +150,13 @@ export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): re
 export function orderForGrant({ scan }: OverviewContext, allocationOrdinal: number, index: number): GrantOrder | null {
   const order = drfOrderForGrant(scan.trace, allocationOrdinal, index)
   if (!order) return null
-  const entries = order.entries.map((rank) => ({ ...rank, framework: scan.history.frameworkIdOfName(rank.framework) }))
+  const skipped = order.entries.slice(0, order.winner).filter((rank) => !isIdle(rank))
+  const explained = new Set(skipped.slice(0, MAX_EXPLAINED_SKIPS))
+  const entries = order.entries.map((rank) => ({
+    ...rank,
+    framework: scan.history.frameworkIdOfName(rank.framework),
+    skipReason: explained.has(rank) ? skipReasonOf(scan.trace, allocationOrdinal, order.grant.agent, rank) : rank.skipReason,
+  }))
   return { ...order, entries }
 }
 

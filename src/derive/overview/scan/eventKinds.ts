@@ -47,6 +47,8 @@ const TASK_EVENTS = {
   /** Marathon's event for a passed or a failed health check. */
   healthy: { lane: 'scheduler' },
   unhealthy: { onRepeat: 'fold', explainsPause: true, isTrouble: true, lane: 'scheduler' },
+  /** A health check fails for the first time, in its grace period. No message says so. */
+  checkFails: { onRepeat: 'fold', explainsPause: true, isTrouble: true, lane: 'executors' },
   /** A status update is stuck on its way to the scheduler. */
   unheard: { isTrouble: true, lane: 'agents' },
   kill: {},

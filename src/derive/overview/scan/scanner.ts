@@ -6,6 +6,7 @@
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
+import { failedChecksSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { hasHistoryCheckpoint } from '../../history/history.ts'
 import { CHECKPOINT_RECORDS, ReaderCheckpoints } from '../../trace/readerCheckpoints.ts'
@@ -23,7 +24,7 @@ import { scanDownload, scanProcessEvent, scanProcessExit } from './processEvents
 import { ChapterProgress } from './progress.ts'
 import { scanHttpAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
 import { Scan } from './scan.ts'
-import { beginJob, type Job, jobsOf, scanBackoffTimer, scanHealthEvent, scanLauncher } from './schedulers.ts'
+import { beginJob, type Job, jobsOf, scanBackoffTimer, scanFailedCheck, scanHealthEvent, scanLauncher } from './schedulers.ts'
 import { scanStatusMessage } from './statuses.ts'
 
 type Rule = readonly [names: readonly string[] | RegExp, handler: Handler]
@@ -44,6 +45,7 @@ export class Scanner {
   private readonly progress: ChapterProgress
   private dispatch: ReturnType<typeof newDispatchers>
   private readonly checkpoints = new ReaderCheckpoints(this, isConstant)
+  private failedChecksRead = 0
   recordsRead = 0
 
   constructor(trace: TraceStore, scenario: Scenario, history: History) {
@@ -73,6 +75,7 @@ export class Scanner {
       const isImportedCluster = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
       createChapter(scan, 0, { kind: isImportedCluster ? 'import' : 'start', origin: 'start', subject: null })
     }
+    const failedChecks = trace.series.get(failedChecksSeries())
     for (let ordinal = this.recordsRead; ordinal < trace.count; ordinal += 1) {
       // The scan refers to the history's tasks, so it can only go back to where the history can.
       if (ordinal % CHECKPOINT_RECORDS === 0 && hasHistoryCheckpoint(trace, ordinal)) {
@@ -82,6 +85,8 @@ export class Scanner {
       progress.beforeRecord(ordinal)
       while (jobs[0] && jobs[0].dueMs <= scan.timeOf(ordinal)) beginJob(scan, jobs.shift() as Job, ordinal)
       this.readRecord(ordinal)
+      for (; failedChecks && (failedChecks.ordinals[this.failedChecksRead] ?? Infinity) <= ordinal; this.failedChecksRead += 1)
+        scanFailedCheck(scan, ordinal, failedChecks, this.failedChecksRead)
       progress.afterRecord(ordinal)
     }
     this.recordsRead = trace.count

@@ -8,7 +8,9 @@
  */
 import { baseComponentOf } from '#model/roles.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
+import type { Series } from '#model/trace/store.ts'
 import { stateChangeAt } from '../../history/records.ts'
+import { firstFailedCheckOf } from '../../trace/failedChecks.ts'
 import { groupBy } from '../context.ts'
 import { hasEnded, versionAt } from '../facts.ts'
 import { beginNextChapter, resolveCurrentChapter } from './chapters.ts'
@@ -70,6 +72,14 @@ export function scanHealthEvent(scan: Scan, ordinal: number): void {
   const instanceId = trace.bodyString(ordinal, 'instanceId') ?? trace.bodyString(ordinal, 'taskId') ?? ''
   const task = workload.tasks.findLast(({ id }) => id.startsWith(instanceId)) // A task's id extends its instance's.
   if (task) addMinorTaskEvent(scan, { ordinal, kind: isHealthy ? 'healthy' : 'unhealthy', task })
+}
+
+/** A point of the series `failedChecks`. Of a task's failures in the grace period, only the first is an event. */
+export function scanFailedCheck(scan: Scan, ordinal: number, series: Series, point: number): void {
+  if (series.values[point] !== 0) return
+  const id = scan.trace.pointMember(series, point, 'taskId') ?? ''
+  const task = firstFailedCheckOf(scan.trace, id) === point ? scan.history.tasksWithId(id, ordinal).at(-1) : undefined
+  if (task && !hasEnded(task, ordinal)) addMinorTaskEvent(scan, { ordinal, kind: 'checkFails', task })
 }
 
 /** The tasks that the scenario gives to a batch scheduler at one time. */

@@ -1,0 +1,175 @@
+import { describe, expect, it } from 'vitest'
+import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
+import { cardOf } from './cardOf.ts'
+import { contentsAtStops, OVERVIEW, playground, submit, WEB } from './contents.fixture.ts'
+import { contentsOf, openWaitAfter } from './contents.ts'
+
+const textsOf = (run, kind, depth = OVERVIEW) =>
+  contentsAtStops(run, depth).flatMap(({ contents, text }) => (contents?.kind === kind ? text : []))
+const update = (app, atMs = 20_000) => ({ atMs, do: 'updateApp', framework: 'marathon', app })
+const NEVER_HEALTHY = { MESOSCOPE_HEALTHY_AFTER: 'never' }
+
+/** What the diagram shows below a row once the cursor has moved on to a time. */
+function textAt(run, { request, row }, at) {
+  const contents = openWaitAfter({ ...request, ordinal: run.trace.ordinalAt(at), at }, row)
+  return contents && cardOf(WORDS, contents, at).text
+}
+
+describe('a launch', () => {
+  const run = playground([submit(WEB)])
+
+  it('carries a request, offers, an accept with its rest, tasks and their status', () => {
+    const texts = contentsAtStops(run).flatMap(({ request, text }) => (request.at > 10_000 && text) || [])
+    expect(texts).toEqual([
+      'The request: add /web × 3; 1 CPU, 512 MB each',
+      'On offer: agent-1: 4 CPUs, 4 GB; agent-2: 4 CPUs, 4 GB; agent-3: 4 CPUs, 4 GB',
+      'Accepted: /web × 3 on agent-1, and 1 CPU goes back',
+      'Declined: agent-2: 4 CPUs, 4 GB; agent-3: 4 CPUs, 4 GB',
+      'To launch: /web × 3; to agent-1',
+      'To launch: /web × 3; to agent-1',
+      'The status of /web × 3; TASK_STARTING; on agent-1',
+      'The status of /web × 3; TASK_RUNNING; on agent-1',
+    ])
+  })
+
+  it.each([1, 2, 3])('has these kinds at depth %i too', (depth) => {
+    const kinds = new Set(contentsAtStops(run, { depth }).map(({ contents }) => contents?.kind))
+    expect([...kinds]).toEqual(expect.arrayContaining(['request', 'offer', 'accept', 'decline', 'launch', 'status']))
+  })
+
+  it('shows nothing at its result', () => {
+    expect(textAt(run, contentsAtStops(run).at(-1), 20_000)).toBeNull()
+  })
+
+  it('counts the containers of a pod as one instance, with its executor', () => {
+    const container = (name) => ({ name, resources: { cpus: 1, mem: 64 }, exec: { command: { shell: 'serve' } } })
+    const body = { id: '/pair', containers: ['a', 'b'].map(container) }
+    const pod = playground([{ atMs: 10_000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body }])
+    expect(textsOf(pod, 'request')).toEqual(['The request: add /pair; 2.1 CPUs, 160 MB'])
+    expect(textsOf(pod, 'accept')).toEqual(['Accepted: /pair on agent-1, and 1.9 CPUs go back'])
+    expect(textsOf(pod, 'launch')).toContain('To launch: /pair; to agent-1')
+  })
+
+  it('shows the tasks that are submitted to a batch framework', () => {
+    const tasks = [{ id: 'etl', cpus: 2, mem: 256, count: 3 }]
+    const frameworks = [{ id: 'jobs', kind: 'batch', tasks: [] }]
+    const job = playground([{ atMs: 5000, do: 'submitTasks', framework: 'jobs', tasks }], 20_000, { frameworks })
+    expect(textsOf(job, 'request')).toEqual(['The request: add etl × 3; 2 CPUs, 256 MB each'])
+  })
+
+  it('says what scaling keeps and removes, in at most eight blocks', () => {
+    const scaled = playground([submit({ ...WEB, instances: 12 }), update({ id: '/web', instances: 2 })])
+    const { contents, text } = contentsAtStops(scaled).findLast((stop) => stop.contents?.kind === 'request')
+    expect(text).toBe('The request: keep /web × 2, remove /web × 10; 1 CPU, 512 MB each')
+    const { pieces, note } = cardOf(WORDS, contents, 0).lines[1]
+    expect([pieces.length, pieces.filter(({ isStruck }) => isStruck).length, note]).toEqual([8, 6, '12 in all'])
+    expect(textsOf(scaled, 'kill')).toEqual(['To kill: /web × 10; on 3 agents'])
+  })
+
+  it('shows three of many agents, and their total', () => {
+    const agents = [{ id: 'agent', count: 40, resources: 'cpus:4;mem:4096' }]
+    expect(textsOf(playground([submit(WEB)], 12_000, { agents }), 'offer').at(-1)).toMatch(
+      /agent-3: 4 CPUs, 4 GB; 40 agents: 160 CPUs, 160 GB in all$/,
+    )
+  })
+})
+
+describe('a decline', () => {
+  it.each([
+    [{ cpus: 6 }, 'best offer: 4 CPUs; /web needs: 6 CPUs; 2 CPUs short'],
+    [{ mem: 5120 }, 'best offer: 4 GB; /web needs: 5 GB; 1 GB short'],
+    [{ constraints: [['rack', 'IS', 'a']] }, '3 agents: /web has the constraint rack:IS:a'],
+    [{ requirePorts: true, portDefinitions: [{ port: 80 }] }, '3 agents: /web needs port 80'],
+  ])('names what is unmet for %j, also at the result', (app, text) => {
+    const run = playground([submit({ ...WEB, ...app })])
+    const stop = contentsAtStops(run).findLast(({ contents }) => contents?.kind === 'decline')
+    expect([stop.text, textAt(run, stop, 20_000)]).toEqual([`Declined: ${text}`, `Declined: ${text}`])
+    expect(contentsOf({ ...stop.request, hidesCauses: true }, stop.row).unmet).toBeNull()
+  })
+
+  it('names a role', () => {
+    const frameworks = [{ id: 'marathon', kind: 'marathon', roles: ['web'] }]
+    const run = playground([submit({ ...WEB, acceptedResourceRoles: ['web'] })], 20_000, { frameworks })
+    expect(textsOf(run, 'decline').at(-1)).toBe('Declined: 3 agents: /web accepts only the role web')
+  })
+})
+
+describe('shares', () => {
+  it('are divided by their weights, and name open offers', () => {
+    const texts = textsOf(runOf('weighted-roles'), 'shares')
+    expect(texts[1]).toMatch(/fwB: 0 % ✓ gets agent-2, holds nothing; fwA: 50 %, 50 % of the CPUs \(all in open offers\)/)
+    expect(texts[2]).toMatch(/fwB: 17 % ✓ gets agent-3, 33 % of the CPUs ÷ weight 2; fwA: 33 %, 33 % of the CPUs$/)
+  })
+
+  it('say of a skipped rival whether it has declined, or has left the rest of an accept', () => {
+    const team = (id, cpus, count) => ({ id, kind: 'batch', refuseSeconds: 60, tasks: [{ id, cpus, mem: 64, count }] })
+    const agents = [{ id: 'agent', resources: 'cpus:9;mem:4096' }]
+    const skipsIn = (frameworks) => {
+      const stops = contentsAtStops(playground([], 8000, { agents, frameworks }), { depth: 1, follow: { kind: 'all' } })
+      return new Set(stops.flatMap(({ contents }) => contents?.rivals?.flatMap((one) => one.skipReason ?? []) ?? []))
+    }
+    expect(skipsIn([team('small', 1, 20), team('large', 3, 20), team('last', 4, 20)])).toContain('UnusedRest')
+  })
+})
+
+describe('a wait', () => {
+  const pingsOf = (run) => contentsAtStops(run).find(({ row }) => row.events?.kind === 'ping')
+
+  it('counts missed pings until the agent is unreachable', () => {
+    const run = playground([submit(WEB), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }], 140_000)
+    expect(textsOf(run, 'wait')).toEqual([
+      'Waiting: waiting for ping 1 of 5, 15 s each',
+      'Waiting: 5 of 5 pings missed, 15 s each',
+    ])
+    expect(textAt(run, pingsOf(run), 80_000)).toBe('Waiting: 3 of 5 pings missed, 15 s each')
+    expect(textsOf(run, 'wait', { depth: 3, follow: { kind: 'all' } }).length).toBeGreaterThan(0)
+  })
+
+  it('ends when the agent answers again', () => {
+    const link = { between: ['master', 'agent-1'] }
+    const run = playground([{ atMs: 20_000, do: 'cutLink', ...link }, { atMs: 50_000, do: 'healLink', ...link }], 100_000)
+    expect(textAt(run, pingsOf(run), 49_000)).toBe('Waiting: 1 of 5 pings missed, 15 s each')
+    expect(textAt(run, pingsOf(run), 70_000)).toBeNull()
+  })
+
+  it('fills the timeout of a launch that was lost', () => {
+    const lose = { atMs: 9000, do: 'loseNext', from: 'driver:marathon', to: 'master', name: 'ACCEPT' }
+    const run = playground([lose, submit(WEB)], 330_000)
+    const stop = contentsAtStops(run).find(({ contents }) => contents?.kind === 'wait')
+    expect(textAt(run, stop, 161_005)).toBe('Waiting: launch timeout: 150 of 300 s')
+  })
+
+  it('fills a backoff, and the grace period of BCS', () => {
+    const run = playground([submit({ ...WEB, cmd: 'exit 1', instances: 1, backoffSeconds: 20 })], 25_000)
+    const stop = contentsAtStops(run).find(({ contents }) => contents?.kind === 'wait')
+    expect([stop.text, textAt(run, stop, stop.request.at + 5000)]).toEqual([
+      'Waiting: backoff: 0 of 20 s',
+      'Waiting: backoff: 5 of 20 s',
+    ])
+    expect(textsOf(runOf('bcs-launch'), 'wait')).toContainEqual(expect.stringMatching(/start grace period: \d+ of 10 s/))
+  })
+})
+
+describe('a failing health check', () => {
+  it.each([
+    [{ protocol: 'COMMAND', command: { value: './healthy' }, delaySeconds: 1 }, 3],
+    [{ protocol: 'HTTP' }, 4],
+  ])('of %j is one note in the grace period, and then counts up to its limit', (check, limit) => {
+    const healthChecks = [{ ...check, intervalSeconds: 5, timeoutSeconds: 2, gracePeriodSeconds: 30 }]
+    const run = playground([submit({ ...WEB, env: NEVER_HEALTHY, healthChecks })], 50_000)
+    const stops = contentsAtStops(run).filter(({ contents }) => contents?.kind === 'check')
+    const notes = stops.filter(({ row }) => row.events.kind === 'checkFails')
+    expect(notes.map(({ row, text }) => [row.label, text])).toEqual([
+      ['/web × 3 fail their health checks in the grace period', 'The health check of /web: 1 failure, not counted: grace period'],
+    ])
+    expect(textAt(run, notes[0], notes[0].request.at + 16_000)).toMatch(/4 failures, not counted/)
+    expect(stops.at(-1).text).toBe(`The health check of /web: 1 failure, ${limit} in a row kill it`)
+  })
+
+  it('is no longer shown once it has passed', () => {
+    const healthChecks = [{ protocol: 'HTTP', intervalSeconds: 5, timeoutSeconds: 2 }]
+    const run = playground([submit({ ...WEB, env: { MESOSCOPE_HEALTHY_AFTER: '12s' }, healthChecks })], 50_000)
+    const note = contentsAtStops(run).find(({ row }) => row.events?.kind === 'checkFails')
+    expect(textAt(run, note, 45_000)).toBeNull()
+  })
+})
