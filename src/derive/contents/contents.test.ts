@@ -102,7 +102,7 @@ describe('shares', () => {
   })
 
   it('say of a skipped rival whether it has declined, or has left the rest of an accept', () => {
-    const team = (id, cpus, count) => ({ id, kind: 'batch', refuseSeconds: 60, tasks: [{ id, cpus, mem: 64, count }] })
+    const team = (id, cpus, count) => ({ id, kind: 'batch', refuseMs: 60_000, tasks: [{ id, cpus, mem: 64, count }] })
     const agents = [{ id: 'agent', resources: 'cpus:9;mem:4096' }]
     const skipsIn = (frameworks) => {
       const stops = contentsAtStops(playground([], 8000, { agents, frameworks }), { depth: 1, follow: { kind: 'all' } })
@@ -168,7 +168,7 @@ describe('a failing health check', () => {
 
   it('is no longer shown once it has passed', () => {
     const healthChecks = [{ protocol: 'HTTP', intervalSeconds: 5, timeoutSeconds: 2 }]
-    const run = playground([submit({ ...WEB, env: { MESOSCOPE_HEALTHY_AFTER: '12s' }, healthChecks })], 50_000)
+    const run = playground([submit({ ...WEB, env: { MESOSCOPE_HEALTHY_AFTER: '12' }, healthChecks })], 50_000)
     const note = contentsAtStops(run).find(({ row }) => row.events?.kind === 'checkFails')
     expect(textAt(run, note, 45_000)).toBeNull()
   })

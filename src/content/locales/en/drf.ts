@@ -30,7 +30,7 @@ export default {
   roleShare: 'Role {role}: {share}',
   'quota.guarantees': 'Guarantee of {role}: {amount}',
   'quota.limits': 'Limit of {role} (red mark): {amount}',
-  'skip.Filtered': 'Skipped: it declined these resources, and that filter still holds',
+  'skip.Filtered': 'Skipped: it declined these resources or left them unused in an accept, and that filter still holds',
   'skip.Suppressed': 'Skipped: it wants no offers now (suppressed)',
   'skip.Served': 'Was offered another part of this agent first',
   'skip.NoGuarantee': 'Skipped: its role has no unmet guarantee',
