@@ -76,7 +76,7 @@ test.describe('at rest', () => {
     await openBefore(mesoscope, 'ACCEPT', { frameworks, actions: [] })
     await stepTo(mesoscope, 'accept')
     await expect(contentsIn(page)).toContainText(id)
-    await mesoscope.button('share.title').click()
+    await mesoscope.openExports()
     const download = page.waitForEvent('download')
     await mesoscope.button('share.svg').click()
     const svg = await readFile(await (await download).path(), 'utf8')
@@ -88,7 +88,7 @@ test.describe('at rest', () => {
 /** Presses Next, and notes the contents in each frame until the cursor has moved. */
 function framesOfNext(mesoscope: Mesoscope) {
   return mesoscope.button('narration.next').evaluate(async (next: HTMLElement) => {
-    const cursorOf = () => JSON.stringify(window.mesoscope.getState().cursor)
+    const cursorOf = () => window.mesoscope.getState().record
     const [start, frames] = [cursorOf(), []]
     next.click()
     while (cursorOf() === start) {

@@ -25,7 +25,7 @@ export default {
   roleShare: '角色 {role}：{share}',
   'quota.guarantees': '{role} 的保证量：{amount}',
   'quota.limits': '{role} 的上限（红线）：{amount}',
-  'skip.Filtered': '跳过：它拒绝过这些资源，过滤器仍然有效',
+  'skip.Filtered': '跳过：它拒绝过这些资源，或在接受邀约时没有用完，过滤器仍然有效',
   'skip.Suppressed': '跳过：它暂时不需要邀约（已暂停接收）',
   'skip.Served': '已先得到此代理节点另一部分的邀约',
   'skip.NoGuarantee': '跳过：它的角色没有未满足的保证量',

@@ -10,7 +10,7 @@ const MIN_TRAVEL_MS = 150
 /** Less virtual time fills no visible part of a wait. */
 const MIN_FILLED_MS = 500
 /** The part of a flight in which the wait before its row fills up. */
-const WAIT_PART = 0.5
+const WAIT_PART = 0.6
 
 /** Where playback is, as far as the contents care. */
 export interface ContentsCursor {
