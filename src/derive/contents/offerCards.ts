@@ -119,6 +119,9 @@ function shortageCard(words: CardWords, decline: DeclineContents, unmet: Unmet, 
   const text = (amount: number): string =>
     amountText(words, resource, Math.round(amount * 1000) / 1000, { exact: true })
   const [part, short] = [offered / needed, words.t('short', { amount: text(needed - offered) })]
+  // A number of CPUs or GPUs may do without its unit, which stands beside the bar. A size has two units to choose from.
+  const isNumber = resource === 'cpus' || resource === 'gpus'
+  const bare = words.t('short', { amount: words.number(needed - offered) })
   const isBestOfAll = decline.unread === 0 && unmet.agents.length > 1 && unmet.agents.length === decline.offers.length
   const name = isBestOfAll ? words.t('bestOffer') : (unmet.agents[0] ?? '')
   const hatching = onOffer(decline.framework, 0, part)
@@ -128,7 +131,7 @@ function shortageCard(words: CardWords, decline: DeclineContents, unmet: Unmet, 
     { name, pieces: hatching, note: text(offered), style: 'quiet' },
     {
       name: words.t('needs', { name: unmet.name }),
-      pieces: [...fitting, { ...missing, labels: [short] }],
+      pieces: [...fitting, { ...missing, labels: isNumber ? [short, bare] : [short] }],
       note: text(needed),
       style: 'quiet',
     },

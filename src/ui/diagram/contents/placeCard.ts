@@ -17,7 +17,7 @@ const EDGE_PX = 6
 const CORNER_PX = 16
 const DROP_PX = 8
 /** The part of a flight in which the card appears. */
-const APPEAR_PART = 0.12
+const APPEAR_PART = 0.04
 
 export interface CardPlace {
   readonly left: number
