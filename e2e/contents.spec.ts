@@ -37,20 +37,29 @@ test.describe('at rest', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
   for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
-    test(`each step of a launch shows its contents whole, below its label, on a ${name}`, async ({ mesoscope, page }) => {
+    test(`each step of a launch shows its contents whole, below its label, on a ${name}`, async ({
+      mesoscope,
+      page,
+    }) => {
       await page.setViewportSize(viewport)
       await openBefore(mesoscope, 'POST /v2/apps')
       for (const kind of ['request', 'offer', 'accept', 'decline', 'launch', 'status']) {
         await stepTo(mesoscope, kind)
         await expect(contentsIn(page)).toHaveCount(1)
         await expect(contentsIn(page)).toBeInViewport({ ratio: 0.99 })
-        const [label, card] = [await page.locator('.row.current [data-row-label]').boundingBox(), await contentsIn(page).boundingBox()]
+        const [label, card] = [
+          await page.locator('.row.current [data-row-label]').boundingBox(),
+          await contentsIn(page).boundingBox(),
+        ]
         expect(card.y, kind).toBeGreaterThan(label.y + label.height)
       }
       await expect(mesoscope.caption).not.toContainText('It carries')
     })
 
-  test('a selected row has its contents, which let a click through, and a result has none', async ({ mesoscope, page }) => {
+  test('a selected row has its contents, which let a click through, and a result has none', async ({
+    mesoscope,
+    page,
+  }) => {
     await openBefore(mesoscope, 'ACCEPT')
     const accept = await mesoscope.find({ type: 'sent', name: 'ACCEPT' })
     await mesoscope.goto(accept + 450)

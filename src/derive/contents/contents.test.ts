@@ -44,7 +44,9 @@ describe('a launch', () => {
   it('counts the containers of a pod as one instance, with its executor', () => {
     const container = (name) => ({ name, resources: { cpus: 1, mem: 64 }, exec: { command: { shell: 'serve' } } })
     const body = { id: '/pair', containers: ['a', 'b'].map(container) }
-    const pod = playground([{ atMs: 10_000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body }])
+    const pod = playground([
+      { atMs: 10_000, do: 'request', framework: 'marathon', method: 'POST', path: '/v2/pods', body },
+    ])
     expect(textsOf(pod, 'request')).toEqual(['The request: add /pair; 2.1 CPUs, 160 MB'])
     expect(textsOf(pod, 'accept')).toEqual(['Accepted: /pair on agent-1, and 1.9 CPUs go back'])
     expect(textsOf(pod, 'launch')).toContain('To launch: /pair; to agent-1')
@@ -97,7 +99,9 @@ describe('a decline', () => {
 describe('shares', () => {
   it('are divided by their weights, and name open offers', () => {
     const texts = textsOf(runOf('weighted-roles'), 'shares')
-    expect(texts[1]).toMatch(/fwB: 0 % ✓ gets agent-2, holds nothing; fwA: 50 %, 50 % of the CPUs \(all in open offers\)/)
+    expect(texts[1]).toMatch(
+      /fwB: 0 % ✓ gets agent-2, holds nothing; fwA: 50 %, 50 % of the CPUs \(all in open offers\)/,
+    )
     expect(texts[2]).toMatch(/fwB: 17 % ✓ gets agent-3, 33 % of the CPUs ÷ weight 2; fwA: 33 %, 33 % of the CPUs$/)
   })
 
@@ -127,7 +131,13 @@ describe('a wait', () => {
 
   it('ends when the agent answers again', () => {
     const link = { between: ['master', 'agent-1'] }
-    const run = playground([{ atMs: 20_000, do: 'cutLink', ...link }, { atMs: 50_000, do: 'healLink', ...link }], 100_000)
+    const run = playground(
+      [
+        { atMs: 20_000, do: 'cutLink', ...link },
+        { atMs: 50_000, do: 'healLink', ...link },
+      ],
+      100_000,
+    )
     expect(textAt(run, pingsOf(run), 49_000)).toBe('Waiting: 1 of 5 pings missed, 15 s each')
     expect(textAt(run, pingsOf(run), 70_000)).toBeNull()
   })
@@ -146,7 +156,9 @@ describe('a wait', () => {
       'Waiting: backoff: 0 of 20 s',
       'Waiting: backoff: 5 of 20 s',
     ])
-    expect(textsOf(runOf('bcs-launch'), 'wait')).toContainEqual(expect.stringMatching(/start grace period: \d+ of 10 s/))
+    expect(textsOf(runOf('bcs-launch'), 'wait')).toContainEqual(
+      expect.stringMatching(/start grace period: \d+ of 10 s/),
+    )
   })
 })
 
@@ -160,7 +172,10 @@ describe('a failing health check', () => {
     const stops = contentsAtStops(run).filter(({ contents }) => contents?.kind === 'check')
     const notes = stops.filter(({ row }) => row.events.kind === 'checkFails')
     expect(notes.map(({ row, text }) => [row.label, text])).toEqual([
-      ['/web × 3 fail their health checks in the grace period', 'The health check of /web: 1 failure, not counted: grace period'],
+      [
+        '/web × 3 fail their health checks in the grace period',
+        'The health check of /web: 1 failure, not counted: grace period',
+      ],
     ])
     expect(textAt(run, notes[0], notes[0].request.at + 16_000)).toMatch(/4 failures, not counted/)
     expect(stops.at(-1).text).toBe(`The health check of /web: 1 failure, ${limit} in a row kill it`)

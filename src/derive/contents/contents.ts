@@ -96,7 +96,8 @@ function waitOfRow(context: ContentsContext, row: DiagramRow): Contents | null {
   const { trace, ordinal } = context
   const kind = row.events?.kind
   if (kind === 'longWait' || kind === 'unheard') return lastingWait(context)
-  if (kind === 'checkFails' || kind === 'unhealthy' || kind === 'unhealthyUpdate') return checkOfTasks(context, tasksOfRow(context, row, []))
+  if (kind === 'checkFails' || kind === 'unhealthy' || kind === 'unhealthyUpdate')
+    return checkOfTasks(context, tasksOfRow(context, row, []))
   // Of repeated pings and backoffs, the newest counts.
   const record = kind === 'ping' || kind === 'backoff' ? row.records.findLast((i) => i <= ordinal) : row.records[0]
   if (record === undefined) return null

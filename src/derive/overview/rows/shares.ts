@@ -77,7 +77,7 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
   const holdings = [holdingsSentence(phrases, winnerNode, winner), holdingsSentence(phrases, rivalNode, rival)]
   if (criterion === 'share') {
     const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
-    return { clause: phrases.t('share.by.share', { who, figures }), figures, sentences: [rule, ...holdings] }
+    return { clause: phrases.t('share.by.share', { who, figures }), figures, sentences: [...holdings, rule] }
   }
   const alphabeticalTieBreaker = winnerNode.kind === 'role' ? 'roleName' : 'frameworkId'
   const tieBreaker = criterion === 'count' ? 'count' : alphabeticalTieBreaker
@@ -155,7 +155,9 @@ export function orderForGrant({ scan }: OverviewContext, allocationOrdinal: numb
   const entries = order.entries.map((rank) => ({
     ...rank,
     framework: scan.history.frameworkIdOfName(rank.framework),
-    skipReason: explained.has(rank) ? skipReasonOf(scan.trace, allocationOrdinal, order.grant.agent, rank) : rank.skipReason,
+    skipReason: explained.has(rank)
+      ? skipReasonOf(scan.trace, allocationOrdinal, order.grant.agent, rank)
+      : rank.skipReason,
   }))
   return { ...order, entries }
 }

@@ -24,7 +24,15 @@ import { scanDownload, scanProcessEvent, scanProcessExit } from './processEvents
 import { ChapterProgress } from './progress.ts'
 import { scanHttpAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
 import { Scan } from './scan.ts'
-import { beginJob, type Job, jobsOf, scanBackoffTimer, scanFailedCheck, scanHealthEvent, scanLauncher } from './schedulers.ts'
+import {
+  beginJob,
+  type Job,
+  jobsOf,
+  scanBackoffTimer,
+  scanFailedCheck,
+  scanHealthEvent,
+  scanLauncher,
+} from './schedulers.ts'
 import { scanStatusMessage } from './statuses.ts'
 
 type Rule = readonly [names: readonly string[] | RegExp, handler: Handler]
@@ -85,7 +93,11 @@ export class Scanner {
       progress.beforeRecord(ordinal)
       while (jobs[0] && jobs[0].dueMs <= scan.timeOf(ordinal)) beginJob(scan, jobs.shift() as Job, ordinal)
       this.readRecord(ordinal)
-      for (; failedChecks && (failedChecks.ordinals[this.failedChecksRead] ?? Infinity) <= ordinal; this.failedChecksRead += 1)
+      for (
+        ;
+        failedChecks && (failedChecks.ordinals[this.failedChecksRead] ?? Infinity) <= ordinal;
+        this.failedChecksRead += 1
+      )
         scanFailedCheck(scan, ordinal, failedChecks, this.failedChecksRead)
       progress.afterRecord(ordinal)
     }

@@ -83,7 +83,9 @@ export function drawCard(
     const isWaiting = fraction < waitPart
     const filled = Math.min(1, fraction / fillPart)
     const isFilling = isWaiting || (filled < 1 && atRest?.isCarried === false)
-    const drawing = isFilling ? drawingOf(setting, isWaiting ? awaited : own, fromMs + (atMs - fromMs) * filled) : atRest
+    const drawing = isFilling
+      ? drawingOf(setting, isWaiting ? awaited : own, fromMs + (atMs - fromMs) * filled)
+      : atRest
     svg.style.display = drawing ? '' : 'none'
     setAttributes(svg, { 'data-contents': drawing?.kind ?? null, 'aria-label': drawing?.text ?? null })
     if (!drawing) return
