@@ -77,7 +77,7 @@ async function takeTour(mesoscope: Mesoscope, press: (button: Locator) => Promis
     expect.soft(await repeatedSentences(page)).toEqual([])
     await counts.expectAgreement(button.toString())
   }
-  await expect(overview.caption).toContainText(/builds and reports: \d tasks to \d.*Before, it was \d tasks to \d/)
+  await expect(overview.caption).toContainText(/builds and reports: usually \d tasks to \d.*Before.*Now/)
   return diagram.boundingBox()
 }
 

@@ -11,7 +11,7 @@ const check = (protocol: string) => [
 const UNHEALTHY = { atMs: 40_000, do: 'setHealth', task: '/web', healthy: false }
 
 function runOf(actions: readonly object[]) {
-  const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
+  const agents = [{ id: 'agent-1', resources: 'cpus:4;mem:4096;disk:1000;ports:[31000-32000]' }]
   const run = read({ ...cluster(actions, 60_000), agents })
   const end = { ordinal: run.end, at: 60_000 }
   const workload = historyOf(run).workload('/web')
@@ -68,7 +68,7 @@ it.each([
   const request = act(2000, 'request', {
     method: 'POST',
     path: '/v2/pods',
-    body: { id: '/web', scaling: { kind: 'fixed', instances: 1 }, containers },
+    body: { id: '/web', containers },
   })
   const { counts, outages } = runOf([request])
   expect([Math.max(...counts), outages.length > 0]).toEqual([1, isDown])

@@ -42,12 +42,11 @@ function impactNotes(context: Context, { workload, isOpen }: Impact): readonly s
   if (phrases.words.hidesCauses) return []
   if (isOpen) {
     const chapter = overview.chaptersAt(now.ordinal).findLast(({ owner }) => owner?.app === workload.id)
-    if (chapter?.outcome === 'failing') {
-      const { headline, sentences, rule } = overview.captionAt(chapter.id, now.ordinal)
-      return nonEmptyTexts([phrases.sentence(headline), sentences[0], rule])
-    }
+    const caption = chapter && overview.captionAt(chapter.id, now.ordinal)
+    if (caption && chapter.outcome === 'failing')
+      return nonEmptyTexts([phrases.sentence(caption.headline), caption.sentences[0], caption.rule])
     const { why, facts = {} } = waitCauseAt(now, workload) ?? {}
-    if (why) return [whyText(phrases.words, why, facts, workload.framework)]
+    if (why) return nonEmptyTexts([whyText(phrases.words, why, facts, workload.framework), caption?.rule])
   }
   return faultRule(context)
 }
@@ -108,7 +107,7 @@ function givenUpTexts({ now, scan, phrases }: Context, { id }: Chapter) {
 
 function chapterLead(context: Context, chapter: Chapter): Lead {
   const { headline, sentences, rule } = context.overview.captionAt(chapter.id, context.now.ordinal)
-  const [first = '', ...others] = sentences
+  const [first = '', ...others] = nonEmptyTexts([...sentences, rule])
   const givenUp = givenUpTexts(context, chapter)
   return {
     headline: givenUp?.headline ?? headline,
@@ -119,7 +118,7 @@ function chapterLead(context: Context, chapter: Chapter): Lead {
     detail: () => givenUp?.detail ?? first,
     phases: () => launchPhases(context, chapter),
     notes: () => {
-      if (!givenUp) return nonEmptyTexts([...others, rule])
+      if (!givenUp) return others
       return chapter.outcome === 'waiting' ? [first] : faultRule(context)
     },
   }

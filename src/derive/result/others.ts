@@ -23,6 +23,12 @@ const lineOf = (workload: Workload, text: string, isTrouble: boolean): ResultLin
   isTrouble,
 })
 
+/** Whether an app has the instances that it should have, in fact and in the master's view. */
+function isComplete({ ordinal }: TraceMoment, workload: Workload): boolean {
+  const { wanted = 0, running = 0 } = stepAt(workload.counts, ordinal) ?? {}
+  return running >= wanted && serviceAt(workload, ordinal) === wanted
+}
+
 /** For an app without a shortfall that has waited long for more instances, or has more than it should. */
 function troubleLine(phrases: Phrases, now: TraceMoment, workload: Workload): ResultLine | null {
   const { wanted = 0, deploying = false } = stepAt(workload.counts, now.ordinal) ?? {}
@@ -62,10 +68,14 @@ export function otherApps(
     }
 
   const serving = apps.filter((workload) => serviceAt(workload, now.ordinal) > 0)
-  if (!actions.some(isFault) || serving.length === 0) return { others: lines, rest: '' }
+  if (serving.length === 0) return { others: lines, rest: '' }
+  if (!actions.some(isFault)) {
+    const isRepair = main === null && actions.some(({ kind }) => kind === 'recovery')
+    const isAllWell = isRepair && impacts.length === 0 && apps.every((workload) => isComplete(now, workload))
+    return { others: lines, rest: isAllWell ? phrases.t('other.allWell') : '' }
+  }
   if (impacts.length === 0) {
-    const { wanted = 0, running = 0 } = (main && stepAt(main.counts, now.ordinal)) ?? {}
-    const isAllWell = lines.length === 0 && running >= wanted && (!main || serviceAt(main, now.ordinal) <= wanted)
+    const isAllWell = lines.length === 0 && (!main || isComplete(now, main))
     return { others: lines, rest: phrases.t(isAllWell ? 'other.noneAffected' : 'other.noneInterrupted') }
   }
   const well = serving.filter(({ id }) => id !== main?.id && !lines.some(({ name }) => name === id))

@@ -4,6 +4,7 @@ import type { Moment } from '#derive/moment/moment.ts'
 import { type Step, stepAt } from '#derive/steps/step.ts'
 import { isPanelOpen, togglePanel } from '#store/session/sidePanels.ts'
 import { Fragment, type ReactNode } from 'react'
+import { useStore } from 'zustand'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 import styles from './caption.module.css'
@@ -27,7 +28,10 @@ interface StepProps {
 /** Where we are, what happens, and why. */
 export function StepText({ moment, fallback }: StepProps): ReactNode {
   const step = useStep(moment)
+  const isRepeating = useStore(useApp().playback.status, (status) => status.isRepeating)
   if (!step) return fallback
+  // Repeated rows pass too quickly for their headlines to be read.
+  if (isRepeating) return <CaptionText headline={step.chapter} text="" />
   const isChapterShown = step.chapter !== step.headline && step.chapter.length <= MAX_CHAPTER_LENGTH
   const place = [isChapterShown && step.chapter, step.place].filter(Boolean).join(' · ')
   return (

@@ -150,4 +150,8 @@ export default {
   'after.setWeight': 'Role {role} has a new weight',
   'after.setQuota': 'Role {role} has a new quota',
   // Sentences that only the page needs
+  'tell.rollback':
+    'Marathon stores a rollback as a new version, so it also replaces the healthy instances of the version that returns.',
+  'tell.kill.unknown': 'The master has not heard of this launch, so there is nothing to kill.',
+  'tell.kill.unstarted': 'No executor has reported the task yet.',
 } as const

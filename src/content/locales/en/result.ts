@@ -102,6 +102,7 @@ export default {
   'other.moreAffected': { one: '{count} more app was affected.', other: '{count} more apps were affected.' },
   'other.moreInTrouble': { one: '{count} more app is in trouble.', other: '{count} more apps are in trouble.' },
   'other.moreWell': { one: '{count} other app was not affected.', other: '{count} other apps were not affected.' },
+  'other.allWell': 'Every app has all its instances.',
   'other.noneAffected': 'No app was affected.',
   'other.noneInterrupted': 'No app’s service was interrupted.',
   'still.master': 'No master leads, so agents cannot register and nothing is launched.',

@@ -135,4 +135,7 @@ export default {
   'after.revive': '{scheduler} 又能收到邀约了',
   'after.setWeight': '角色 {role} 有了新的权重',
   'after.setQuota': '角色 {role} 有了新的配额',
+  'tell.rollback': 'Marathon 把回滚保存为一个新版本，所以连被恢复的那个版本的健康实例也会替换掉。',
+  'tell.kill.unknown': '管理节点并不知道这次启动，所以没有什么可终止的。',
+  'tell.kill.unstarted': '还没有执行器报告过这个任务。',
 }

@@ -88,6 +88,7 @@ export default {
   'other.moreAffected': { other: '另有 {count} 个应用受到影响。' },
   'other.moreInTrouble': { other: '另有 {count} 个应用存在问题。' },
   'other.moreWell': { other: '其他 {count} 个应用未受影响。' },
+  'other.allWell': '所有应用的实例都是齐全的。',
   'other.noneAffected': '没有应用受到影响。',
   'other.noneInterrupted': '没有应用的服务被中断。',
   'still.master': '仍没有主导的管理节点，所以代理节点无法注册，也不会启动任何任务。',

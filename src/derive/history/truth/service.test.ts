@@ -23,7 +23,12 @@ function untoldOutages({ trace, scenario }): readonly string[] {
       const at = open ? toMs : toMs - 1
       const { affected, others } = resultAt({ trace, scenario, ordinal: trace.ordinalAt(at), at }, WORDS)
       const told = [affected, ...others.map((line) => line.affected)].find((app) => app?.id === workload.id)
-      const isInSummary = new RegExp(`${workload.id} [^.]*out of service`).test(summary)
+      // A chapter with several outages of an app gives the time of the first.
+      const sentences = [...summary.matchAll(new RegExp(`${workload.id} (?:was|went) out of service.*`, 'g'))]
+      const isInSummary = sentences.some(([text]) => {
+        const toldMs = 1000 * Number(/(?:from|at) ([\d,.]+)\ss/.exec(text)?.[1].replaceAll(',', ''))
+        return text.includes('times') ? toldMs <= fromMs + 50 : Math.abs(toldMs - fromMs) <= 50
+      })
       const lacking = [!(told?.downMs >= at - fromMs) && 'result', !isInSummary && 'summary'].filter(Boolean)
       return lacking.map((place) => `the ${place} lacks the outage of ${workload.id} from ${fromMs} to ${toMs} ms`)
     }),

@@ -5,7 +5,7 @@
  *     label     what was done           agent-1 crashes
  *     result    its main consequence    marked unreachable after 75 s
  *     title     the label and all consequences, as sentences
- *     caption   a headline and an explanation of the main consequence, and then the other consequences
+ *     caption   the main consequence, the others, and a general rule
  *
  * A consequence has a full `text` and a `brief` one. A chapter's `origin` says what began it.
  */
@@ -48,6 +48,7 @@ const OUTCOME_BY_TASK_STATE: Readonly<Record<string, Outcome>> = {
   TASK_FINISHED: 'finished',
   TASK_FAILED: 'failing',
 }
+const MAX_OTHER_CONSEQUENCES = 2
 /** Until an action has a consequence, general texts about it stand in. Their keys are `PREFIX.ACTION`. */
 const GENERAL_TEXT_PREFIXES = { result: 'brief', headline: 'after', explanation: 'about' }
 
@@ -122,28 +123,20 @@ function outcomeOf({ events }: LineContext): Outcome | null {
   return lastUpdate ? (OUTCOME_BY_TASK_STATE[lastUpdate.state] ?? null) : null
 }
 
+/** The main consequence is the headline. The latest others follow in the order of time, and then a general rule. */
 function captionOf(context: LineContext, consequences: readonly Consequence[]): Caption {
   const { phrases } = context
   const main = mainConsequence(consequences)
+  // When agents return to a restarted master, the bigger news is that the cluster has a leader again.
+  const masterLeads = main?.kind === 'agentBack' ? consequences.find(({ kind }) => kind === 'masterLeads') : undefined
   // If we say that a returned agent's tasks were killed, we need not also say that the agent is back.
   const isRedundant = ({ kind }: Consequence): boolean => kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
-  // The page cuts a caption after three sentences, so the newest consequences come first.
-  const others = consequences.filter((other) => other !== main && !isRedundant(other)).toReversed()
-  return phrases.caption(
-    headlineOf(context, consequences) || phrases.t('after.other'), // "The change takes effect"
-    ...duplicateProcessSentences(context), // "For 69 s, /cache had 4 processes instead of 2."
-    main?.explanation || generalExplanation(context),
-    ...others.map(({ text }) => phrases.sentence(text)),
-  )
-}
-
-/** Empty if there is no suitable text. */
-function headlineOf(context: LineContext, consequences: readonly Consequence[]): string {
-  const main = mainConsequence(consequences)
-  // When agents return to a restarted master, the bigger news is that the cluster has a leader again.
-  const masterLeads = consequences.find(({ kind }) => kind === 'masterLeads')
-  if (main?.kind === 'agentBack' && masterLeads?.headline) return masterLeads.headline
-  return main?.headline ?? generalText(context, 'headline')
+  const others = consequences.filter((other) => other !== main && other !== masterLeads && !isRedundant(other))
+  const [duplicatesRule, ...duplicates] = duplicateProcessSentences(context)
+  const sentences = [...others.map(({ text }) => phrases.sentence(text)), ...duplicates].slice(-MAX_OTHER_CONSEQUENCES)
+  const headline = (masterLeads ?? main)?.headline || generalText(context, 'headline') || phrases.t('after.other')
+  const rule = duplicatesRule ?? ((!masterLeads && main?.explanation) || generalExplanation(context))
+  return { ...phrases.caption(headline, sentences.join(phrases.words.gap)), ...(rule && { rule }) }
 }
 
 /** What this kind of action does in general; may be empty. */

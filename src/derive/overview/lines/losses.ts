@@ -31,7 +31,8 @@ export function withLossEffects(context: LineContext, line: ChapterLine): Chapte
   const caption = () => {
     const own = line.caption()
     const { effects, launch, sentences } = describe()
-    return phrases.caption(completionText(phrases, effects, launch) ?? own.headline, ...sentences, ...own.sentences)
+    const headline = completionText(phrases, effects, launch) ?? own.headline
+    return sentences.length === 0 ? { ...own, headline } : phrases.caption(headline, ...sentences, ...own.sentences)
   }
   return {
     ...line,
@@ -70,16 +71,16 @@ export function withLossInLaunch(context: LineContext, line: ChapterLine): Chapt
     .findLast((message) => isPartOfLaunch(scan, chapter.root, message))
   if (sent === undefined || phrases.words.hidesCauses) return line
   const caption = () => {
-    const { headline, sentences: own } = line.caption()
+    const own = line.caption()
     const { effects, launch } = describeLoss(context, sent, chapter.root)
     const { stall, repair, name } = effects
     // The line has the cause of a wait itself, and tells of a repeated update.
     const news =
       stall?.kind === 'waits' ? { ...effects, stall: { ...stall, cause: { why: null, facts: {} } } } : effects
     const [first, ...others] = lossSentences(phrases, news, launch)
-    if (!first || repair?.kind === 'updateRetry') return { headline, sentences: own }
+    if (!first || repair?.kind === 'updateRetry') return own
     const opening = lossText(phrases, 'wasLost', { name }) + phrases.words.gap + first
-    return phrases.caption(headline, opening, ...others, ...own)
+    return phrases.caption(own.headline, opening, ...others, ...own.sentences)
   }
   return { ...line, caption, ...(line.outcome === 'running' && remarkOnRepair(context, sent)) }
 }

@@ -15,9 +15,12 @@
  * The label and the opening tell how the chapter began. The other parts tell the workload's state, and come from the
  * `describe…` function for that state. This file joins the parts so that nothing is said twice.
  */
+import { isAlive } from '../../history/instances.ts'
 import { serviceAt } from '../../history/service.ts'
+import type { Task } from '../../history/types.ts'
 import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
+import { versionCreatedBy } from '../facts.ts'
 import { nonEmptyTexts } from '../phrases.ts'
 import { chapterLabel, describeLoss, openingSentence } from './beginning.ts'
 import { describeFailing } from './failures.ts'
@@ -106,17 +109,22 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   const { statement, headline = statement, captionIntro = () => [], sentences = () => [] } = parts
   const name = nameWithVersion(context)
   if (state === 'requested') return phrases.caption(phrases.t('head.asked', { name }))
-  const [mainSentence, ...otherSentences] = [...captionIntro(), ...nonEmptyTexts(sentences()).map(shortenQuotation)]
-
+  const [mainSentence, nextSentence] = [...captionIntro(), ...nonEmptyTexts(sentences()).map(shortenQuotation)]
   const oldVersionText = oldVersionServesText(context)
-  return phrases.caption(
+  const rule = nonEmptyTexts(upgradeKillSentences(context)).join(phrases.words.gap) || rollbackRule(context)
+  const caption = phrases.caption(
     isUnhealthyButNotKilled(context) ? phrases.t('head.notServing', { name }) : headline(name),
     mainSentence,
-
-    oldVersionText && phrases.sentence(oldVersionText),
-    ...upgradeKillSentences(context),
-    ...otherSentences,
+    oldVersionText ? phrases.sentence(oldVersionText) : nextSentence,
   )
+  return rule ? { ...caption, rule } : caption
+}
+
+/** For a rollback that replaces instances of the very version that it restores. */
+function rollbackRule({ phrases, chapter, workload, cursor }: WorkloadContext): string {
+  const version = versionCreatedBy(chapter, cursor)
+  const isReplaced = (task: Task): boolean => task.version === version?.restores && isAlive(task, version.ordinal)
+  return version && workload.tasks.some(isReplaced) ? phrases.t('tell.rollback') : ''
 }
 
 /** For example “… image not found”. */

@@ -7,6 +7,7 @@
  * those `sentences` that are not `false`. A task's workload is its app or job. An ordinal is the index of a trace
  * record.
  */
+import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
 import { countsAt, endCauseOf, instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
@@ -68,12 +69,20 @@ function unhealthyRow(context: RowContext): RowTexts {
   return rowTexts(phrases, 'unhealthy', taskTextParams(context), [rule])
 }
 
+function killExplanation({ phrases, scan, firstEvent: { ordinal } }: RowContext<'kill'>, task: Task): string {
+  const hasExecutor = task.records.some((record) => record <= ordinal && scan.trace.seenBy(record) === 'executor')
+  if (!taskStepAt(task, ordinal)) return phrases.t('tell.kill.unknown')
+  if (!hasExecutor && task.acceptOrdinal >= 0) return phrases.t('tell.kill.unstarted')
+  const isRestored = stepAt(task.workload.versions, ordinal)?.restores === task.version
+  return phrases.t(isRestored && endCauseOf(task, ordinal) === 'upgrade' ? 'tell.rollback' : 'tell.kill')
+}
+
 /** A kill with its reason; in an upgrade, with the number of new instances that run. */
 function killRow(context: RowContext<'kill'>): RowTexts {
   const { phrases, firstEvent, plan } = context
-  const texts = rowTexts(phrases, 'kill', taskTextParams(context))
   const task = firstEvent.task as Task
   const cause = endCauseOf(task, firstEvent.ordinal)
+  const texts = rowTexts(phrases, 'kill', taskTextParams(context), [killExplanation(context, task)])
   const isReasonUnknown = cause === null || cause === 'killed' // 'killed' says no more than the label does.
   if (isReasonUnknown) return texts
   const { running = 0, wanted = 0 } = countsAt(context.scan.taskLog(task).workload, lastEventOf(plan).ordinal) ?? {}
