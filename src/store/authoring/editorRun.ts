@@ -29,6 +29,8 @@ import { lessonEditorStore, type EditorState } from './editorState.ts'
 export async function openScenario(app: App, document: ScenarioDocument): Promise<OpeningResult> {
   const { writer } = app.opener
   const isOpen = switchToDocument(app.opener, document)
+  // Ends an opening that is under way, such as that of a link, and gives way to one that begins meanwhile.
+  if ((await writer.lifetimes.loadForOpening(Promise.resolve())) === 'superseded') return 'superseded'
   const name = titleOf(document, writer.session.lang)
   if (!isOpen) app.intents.openDocument(document, { name, base: findBuiltInOrigin(document)?.id ?? null })
   return 'opened'
