@@ -35,6 +35,8 @@ export interface DiagramProps extends ContentRequest, Highlights, Pick<RowsProps
   readonly colorOf?: ((owner: Owner | null) => string) | undefined
   /** Replaces the text at the right of a chapter's line. */
   readonly remarkOf?: ((chapter: Chapter) => string | undefined) | undefined
+  /** The record as of which the lane heads show their status, if that is earlier than `ordinal`. */
+  readonly statusOrdinal?: number | undefined
   /** The message that is being animated. */
   readonly flight?: Flight | null | undefined
   /** If given, the strong row shows its contents. */
@@ -88,7 +90,7 @@ export function Diagram(props: DiagramProps): ReactNode {
       fixedWidth={image?.width}
       headers={{
         ...(isOverview ? {} : headerHandlers(props)),
-        statusOf: laneStatuses(words, props, ordinal),
+        statusOf: laneStatuses(words, props, props.statusOrdinal ?? ordinal),
         subjects: lessonLanes,
         activeLanes: emphasis?.activeLanes,
         states: body ? lessonStates.map(body.markOf) : [],

@@ -6,6 +6,7 @@ import { isAwaitingLink } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { runAtMarkedRow } from '../widgets/moment.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useFlight, useUnthrottledMoment } from '../widgets/useMoment.ts'
 import { useSize } from '../widgets/useSize.ts'
@@ -53,6 +54,7 @@ export function LiveDiagram(): ReactNode {
       <Diagram
         {...{ trace, scenario, ordinal, flight, isQuiet, contentsCursor }}
         view={moment.view}
+        statusOrdinal={runAtMarkedRow(moment).ordinal}
         {...highlights}
         chapter={openId}
         isAside={openId !== chapter?.id}
