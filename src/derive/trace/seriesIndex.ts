@@ -7,9 +7,9 @@ import { getOrAdd } from '#base/collections.ts'
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from './perTrace.ts'
-import { appDocument, readAppSummary } from '#model/trace/appPoints.ts'
+import { appDocument, readAppPoint, readAppSummary } from '#model/trace/appPoints.ts'
 
-const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'filter', 'suppressed', 'updates'] as const
+const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'filter', 'suppressed', 'updates', 'quota'] as const
 type Topic = (typeof TOPICS)[number]
 
 /** The series of a trace by topic. Memoized; rebuilt when an edit truncates the trace. */
@@ -80,7 +80,7 @@ function cachedAppAt(trace: TraceStore, series: Series, ordinal: number): AppSna
 }
 
 function decodeApp(trace: TraceStore, series: Series, pointIndex: number): AppSnapshot | null {
-  const body = pointIndex < 0 ? null : (trace.pointBody(series, pointIndex) as AppPoint | null)
+  const body = pointIndex < 0 ? null : readAppPoint(trace, series, pointIndex)
   if (!body) return null
   const definition = definitionAt(trace, series, pointIndex)
   const framework = series.name.split('/')[1] as string // The name begins with `app/FRAMEWORK/`.

@@ -10,7 +10,7 @@ import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { SCALARS, type ScalarName } from '#model/shortages.ts'
 import type { Demand } from '#model/demand.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
-import { appsAt } from '../trace/seriesIndex.ts'
+import { appsAt, seriesIndex } from '../trace/seriesIndex.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
 import type { Cause } from './cause.ts'
 
@@ -18,10 +18,9 @@ import type { Cause } from './cause.ts'
 export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<string, QuotaPoint> => {
   const prefix = quotaSeries('') // A series is named by this prefix and its role.
   const byRole = new Map<string, QuotaPoint>()
-  for (const [name, series] of trace.series) {
-    if (!name.startsWith(prefix)) continue
+  for (const series of seriesIndex(trace).withTopic('quota')) {
     const index = trace.pointIndexAt(series, ordinal)
-    if (index >= 0) byRole.set(name.slice(prefix.length), trace.pointBody(series, index) as QuotaPoint)
+    if (index >= 0) byRole.set(series.name.slice(prefix.length), trace.pointBody(series, index) as QuotaPoint)
   }
   return byRole
 })

@@ -12,7 +12,8 @@ import type { InstanceRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { failuresOf } from './failures.ts'
 import { agentsFailingGroupBy, placementsAndOutdatedSpec, offerStatistics } from './offerDetails.ts'
-import { appTaskCounts, awaitsStop, countServing, isGone, unpassedCheck } from './appStatus.ts'
+import { awaitsStop, isGone, unpassedCheck } from './appStatus.ts'
+import { countsOf } from './instanceCounts.ts'
 
 export function appPoint(api: MarathonApi, id: string): AppPoint {
   const { data } = api
@@ -46,17 +47,17 @@ function constraintDetails(data: MarathonData, id: string) {
 
 function appSummary(api: MarathonApi, id: string) {
   const { data } = api
-  const counts = appTaskCounts(data, id)
-  const queued = launchQueueSummary(api, id)
+  const counts = countsOf(api, id)
+  const queued = launchQueueSummary(api, counts)
   const spec = data.store.apps.get(id)
   return {
     id,
     wanted: spec?.app.instances ?? 0,
-    staged: counts.tasksStaged,
-    running: counts.tasksRunning,
-    healthy: counts.tasksHealthy,
-    unhealthy: counts.tasksUnhealthy,
-    serving: countServing(api, id),
+    staged: counts.staged,
+    running: counts.running,
+    healthy: counts.healthy,
+    unhealthy: counts.unhealthy,
+    serving: counts.serving,
     queued: queued.count,
     unmatched: data.launchers.get(id)?.scheduled.size ?? 0, // Queued instances that still wait for an offer.
     since: queued.since,
@@ -76,20 +77,11 @@ function needsDetails({ focus }: MarathonApi, serving: number, wanted: number): 
 }
 
 /** How many instances are queued and since when. If all are in backoff, `delayUntilMs` is when the first may launch. */
-function launchQueueSummary({ data, now }: MarathonApi, app: string) {
-  const scheduled = data.launchers.get(app)?.scheduled
-  const delayEndByVersion = new Map<number, number>() // Instances of one version share a backoff: look it up once.
-  let count = 0
-  let since = Infinity
-  for (const { id, condition, spec, since: changedAt } of eachInstanceOf(data, app)) {
-    // An instance is queued while it waits for an offer, and until Mesos confirms its launch (`Provisioned`).
-    if (condition !== 'Provisioned' && !scheduled?.has(id)) continue
-    count += 1
-    since = Math.min(since, changedAt)
-    if (!delayEndByVersion.has(spec.version)) delayEndByVersion.set(spec.version, delayedUntil(data, spec) ?? now)
-  }
-  if (count === 0) return { count, since: null, delayUntilMs: null }
-  const firstDelayEnd = Math.min(...delayEndByVersion.values())
+function launchQueueSummary({ data, now }: MarathonApi, { queuedSince, queuedSpecs }: ReturnType<typeof countsOf>) {
+  if (queuedSpecs.size === 0) return { count: 0, since: null, delayUntilMs: null }
+  const count = [...queuedSpecs.values()].reduce((sum, ofSpec) => sum + ofSpec)
+  const since = [...queuedSince.keys()].reduce((a, b) => Math.min(a, b))
+  const firstDelayEnd = Math.min(...[...queuedSpecs.keys()].map((spec) => delayedUntil(data, spec) ?? now))
   return { count, since, delayUntilMs: firstDelayEnd > now ? firstDelayEnd : null }
 }
 

@@ -4,6 +4,7 @@
  * To explain why an app does not run, the simulator reruns the scenario, unchanged or with a fix such as a new agent.
  * These reruns set `api.focus` to that app, and write less in order to be fast.
  */
+import { instancesSeries } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import { type MarathonApi, type MarathonData, isInDeployment } from './data.ts'
 import { documentOf } from './offerDetails.ts'
@@ -20,13 +21,17 @@ export function writeAppPoints(api: MarathonApi): void {
 function writeIfChanged(api: MarathonApi, id: string): void {
   const { store, writtenPoints, framework } = api.data
   const point = appPoint(api, id)
-  const text = JSON.stringify(point)
+  // A large app lists only its first instances, which most events leave alone. They get a series of their own.
+  const tasks = point.tasksOmitted > 0 && point.tasks.length > 0 ? JSON.stringify(point.tasks) : null
+  const tasksSeries = instancesSeries(api.data.id, id)
+  const text = JSON.stringify(tasks === null ? point : { ...point, tasks: tasksSeries })
   const spec = store.apps.get(id)
   const version = spec?.version ?? null
   const previous = writtenPoints.get(id)
   const isNewVersion = previous?.version !== version
-  if (previous?.text === text && !isNewVersion) return
-  writtenPoints.set(id, { text, version })
+  if (previous?.text === text && previous.tasks === tasks && !isNewVersion) return
+  if (tasks !== null && tasks !== previous?.tasks) api.recordJsonPoint(tasksSeries, point.tasks.length, tasks)
+  writtenPoints.set(id, { text, tasks, version })
   // `appPoint` carries this time over to the next point. It is stored, because a deletion outlasts a restart.
   if (point.stopSinceMs === undefined) store.stopAwaitedSince.delete(id)
   else store.stopAwaitedSince.set(id, point.stopSinceMs)

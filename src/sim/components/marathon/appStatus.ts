@@ -19,7 +19,7 @@ export function appTaskCounts(data: MarathonData, app: string) {
 }
 
 /** Staged: without a status from Mesos yet, or TASK_STAGING. TASK_STARTING counts as neither staged nor running. */
-function isStaged({ condition, task }: InstanceRecord): boolean {
+export function isStaged({ condition, task }: InstanceRecord): boolean {
   return condition === 'Provisioned' || (task?.state === 'TASK_STAGING' && condition === 'Staging')
 }
 
@@ -29,18 +29,6 @@ export function queuedInstances(data: MarathonData, app: string): readonly Insta
   return instancesOf(data, app).filter(
     ({ id, condition }) => condition === 'Provisioned' || (scheduled?.has(id) ?? false),
   )
-}
-
-/** Number of serving instances: running with the current configuration, not told to stop, and passing all checks. */
-export function countServing(api: MarathonApi, app: string): number {
-  const version = api.data.store.apps.get(app)?.configVersion
-  let count = 0
-  for (const instance of eachInstanceOf(api.data, app)) {
-    const { condition, goal, spec } = instance
-    if (condition !== 'Running' || goal !== 'Running' || spec.configVersion !== version) continue
-    if (unpassedCheck(api, instance) === undefined) count += 1
-  }
-  return count
 }
 
 /** The check that a running instance has not passed yet. */
@@ -67,7 +55,10 @@ export function awaitsStop(data: MarathonData, app: string): boolean {
     for (const instance of eachInstanceOf(data, app)) if (instance.goal !== 'Running' && isLive(instance)) return true
     return false
   }
-  const stopping = instancesOf(data, app).filter((instance) => instance.goal !== 'Running' && isLive(instance))
-  if (stopping.length === 0) return false
-  return [...data.deploymentActions.values()].some(({ awaitingEnd }) => stopping.some(({ id }) => awaitingEnd.has(id)))
+  const isStopping = (id: string): boolean => {
+    const instance = data.instancesByApp.get(app)?.get(id)
+    return instance !== undefined && instance.goal !== 'Running' && isLive(instance)
+  }
+  for (const { awaitingEnd } of data.deploymentActions.values()) for (const id of awaitingEnd) if (isStopping(id)) return true
+  return false
 }

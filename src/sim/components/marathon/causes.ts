@@ -10,7 +10,8 @@ import { isConfigChange } from '#model/marathon/update.ts'
 import { appJson } from '#model/marathon/write.ts'
 import type { Checker, CheckResult, DefinitionNote, FieldChange, WorkloadNote } from '#model/trace/causes.ts'
 import { recordCause } from '../causes.ts'
-import { eachInstanceOf, isInDeployment, type MarathonApi } from './data.ts'
+import { isInDeployment, type MarathonApi } from './data.ts'
+import { updateCounts } from './instanceCounts.ts'
 import type { InstanceRecord, RunSpec, TaskRecord } from './store.ts'
 import { isGone, unpassedCheck } from './appStatus.ts'
 
@@ -129,11 +130,11 @@ function noteMarathonChecks(api: MarathonApi, instance: InstanceRecord): void {
   recordCause(api, { note: 'check', framework: api.data.framework, task: task.id, by: 'scheduler', result })
 }
 
-/** Called at the end of an event, for the apps that it has changed. */
+/** Called at the end of an event, for the apps that it has changed. It also updates their counts. */
 export function noteChangedApps(api: MarathonApi): void {
   if (!api.recordsSeries) return
   for (const id of api.data.changedApps) {
     noteWorkload(api, id)
-    for (const instance of eachInstanceOf(api.data, id)) noteMarathonChecks(api, instance)
+    for (const instance of updateCounts(api.data, id)) noteMarathonChecks(api, instance)
   }
 }

@@ -11,6 +11,7 @@ import type { UnusedOffer } from '#model/trace/series.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { OfferAnswers } from '../offerAnswers.ts'
 import { emptyFunnel } from './funnel.ts'
+import type { InstanceCounts } from './instanceCounts.ts'
 import type { ActionEntry } from './progress.ts'
 import type { RunSpec, InstanceRecord, MarathonStore } from './store.ts'
 
@@ -81,6 +82,7 @@ export class MarathonData {
   // The trace (the simulation's recording) gets only changes, so we remember what was last written to it.
   /** By app: the last point (sample) of its time series. */
   readonly writtenPoints = new Map<string, WrittenPoint>()
+  readonly instanceCounts = new Map<string, InstanceCounts>()
   /** By app: its target count and deployment status, joined into one string for comparison. */
   readonly writtenNotes = new Map<string, string>()
   /** Whether the trace last said that the launch tokens are used up. */
@@ -220,6 +222,8 @@ export interface ReadinessResult {
 interface WrittenPoint {
   /** The point as JSON. */
   readonly text: string
+  /** The list of instances as JSON, if it stands in a series of its own. */
+  readonly tasks: string | null
   readonly version: SimTime | null
 }
 

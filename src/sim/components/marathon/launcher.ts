@@ -22,6 +22,7 @@ import {
   markAppChanged,
   nextOfferRequestNumber,
 } from './data.ts'
+import { markInstanceChanged } from './instanceCounts.ts'
 import type { InstanceRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { emptyFunnel } from './funnel.ts'
@@ -73,6 +74,7 @@ export function syncLaunchQueue(api: MarathonApi, instance: InstanceRecord, isEx
   const isQueuedWithThisVersion = launcher.scheduled.get(instance.id) === instance.spec.version
   if (!waits || !isQueuedWithThisVersion) dequeue(data, launcher, instance.id)
   if (waits) enqueue(api, launcher, instance)
+  markInstanceChanged(data, instance)
   refreshLauncher(api, instance.spec.app.id)
   addRoleAndUpdateDemand(api, instance)
 }
@@ -123,6 +125,7 @@ export function dropLauncher(api: MarathonApi, app: string): void {
   const { data } = api
   if (!data.launchers.delete(app)) return
   data.instancesByApp.delete(app)
+  data.instanceCounts.delete(app)
   endMachine(api, launcherMachineId(data, app), 'remove')
 }
 
