@@ -3,7 +3,6 @@
  * agent. On three agents, it compares two parts of `explain`: simulating up to an hour ahead to say what happens next
  * (`next`), and rerunning the scenario with one change that might end the wait (a fix).
  */
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -21,15 +20,11 @@ import { LOSS_HORIZON_MS } from '#model/loss.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { BenchRow } from './bench.ts'
-import { CliError } from './cliError.ts'
+import { measureProgram } from './benchProcess.ts'
 import { parseScenarioOrFail } from './scenario.ts'
 
 const TASKS_PER_AGENT = 10
 const INSTANCES_PER_APP = 5
-/** Makes a process write its use of resources to descriptor 3 when it exits. */
-const USAGE_HOOK = `data:text/javascript,${encodeURIComponent(
-  "import { writeSync } from 'node:fs'; process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage())))",
-)}`
 
 /** The answer to `GET /state` of a cluster in which each agent has one of its 16 CPUs free. */
 function dumpOf(agents: number): object {
@@ -51,16 +46,7 @@ function dumpOf(agents: number): object {
   return { slaves, frameworks: [{ id: 'bench-0000', name: 'marathon', tasks }] }
 }
 
-function measureCommand(...args: readonly string[]) {
-  const { status, output } = spawnSync(process.execPath, ['--import', USAGE_HOOK, process.argv[1] ?? '', ...args], {
-    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-    encoding: 'utf8',
-    maxBuffer: 2 ** 30,
-  })
-  if (status !== 0) throw new CliError(`${args[0]} failed: ${output[2]}`)
-  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(output[3] ?? '') as NodeJS.ResourceUsage
-  return { seconds: (userCPUTime + systemCPUTime) / 1e6, mib: maxRSS / 1024, output: output[1] ?? '' }
-}
+const measureCommand = (...args: readonly string[]) => measureProgram(process.argv[1] ?? '', ...args)
 
 function importedClusterRows(agents: number, file: string): readonly BenchRow[] {
   const app = { id: '/big', cmd: 'sleep 999', cpus: 4, mem: 1024 }

@@ -7,6 +7,7 @@ import { benchKernel } from './benchKernel.ts'
 import { benchLive } from './benchLive.ts'
 import { benchLogs } from './benchLogs.ts'
 import { benchMachines, benchPage } from './benchPage.ts'
+import { benchSummary } from './benchSummary.ts'
 import type { CliContext } from './io.ts'
 
 type Rows = readonly BenchRow[]
@@ -51,6 +52,11 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
   },
   explain: { run: benchExplain, headlines: matching(/of explain to state/, /of next to/) },
   chapters: { run: benchChapters, headlines: matching(/^1000 agents.*(÷|per record)/, /^250 agents.*per record/) },
+  summary: {
+    run: ({ root }) => benchSummary(root),
+    runInTurn: ({ root }, baseline) => withBaseline(benchSummary(root), benchSummary(baseline)),
+    headlines: matching(/processor time/),
+  },
   logs: { run: benchLogs, headlines: matching(/ratio/) },
   live: { run: benchLive, headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
   drawing: {
@@ -69,7 +75,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
       // The first half of the rows measures this checkout, the second half the baseline.
       return withBaseline(rows.slice(0, rows.length / 2), rows.slice(rows.length / 2))
     },
-    headlines: matching(/^first message/, /^lab by a link/),
+    headlines: matching(/^first message/, /^link to a step/),
   },
   size: { run: (context) => benchPage(context, 'size'), headlines: matching(/^script (until|for) the first/) },
 }

@@ -56,7 +56,9 @@ function listedTasksText(trace: TraceStore, series: Series, index: number, name:
 
 /** The whole point. Null for the empty last point of an app that was removed. */
 export function readAppPoint(trace: TraceStore, series: Series, index: number): AppPoint | null {
-  const point = trace.pointBody(series, index) as (Omit<AppPoint, 'tasks'> & { tasks: AppPoint['tasks'] | string }) | null
+  const point = trace.pointBody(series, index) as
+    | (Omit<AppPoint, 'tasks'> & { tasks: AppPoint['tasks'] | string })
+    | null
   if (typeof point?.tasks !== 'string') return point as AppPoint | null
   return { ...point, tasks: JSON.parse(listedTasksText(trace, series, index, point.tasks)) as AppTask[] }
 }

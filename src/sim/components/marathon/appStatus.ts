@@ -59,6 +59,7 @@ export function awaitsStop(data: MarathonData, app: string): boolean {
     const instance = data.instancesByApp.get(app)?.get(id)
     return instance !== undefined && instance.goal !== 'Running' && isLive(instance)
   }
-  for (const { awaitingEnd } of data.deploymentActions.values()) for (const id of awaitingEnd) if (isStopping(id)) return true
+  for (const { awaitingEnd } of data.deploymentActions.values())
+    for (const id of awaitingEnd) if (isStopping(id)) return true
   return false
 }

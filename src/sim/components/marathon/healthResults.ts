@@ -11,6 +11,7 @@ import { recordFailedCheck } from '../causes.ts'
 import { CheckHealth, type MarathonApi, type MarathonData, markAppChanged } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { publish, publishHealth } from './events.ts'
+import { markInstanceChanged } from './instanceCounts.ts'
 
 /** Whether the last success is later than the last failure. */
 export function isAlive({ lastSuccess, lastFailure }: CheckHealth): boolean {
@@ -103,6 +104,7 @@ export function refreshInstanceHealth(api: MarathonApi, instance: InstanceRecord
   const healthy = instance.condition === 'Running' ? combinedHealth(api.data, instance) : null
   if (healthy === instance.healthy) return false
   instance.healthy = healthy
+  markInstanceChanged(api.data, instance)
   if (instance.condition === 'Running') publishHealth(api, instance, healthy)
   markAppChanged(api.data, instance.spec.app.id)
   return true

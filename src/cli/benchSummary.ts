@@ -1,0 +1,63 @@
+/** Benchmarks `run --format summary`, each in a new process, on an app with many instances and on two long queues. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { BenchRow } from './bench.ts'
+import { measureProgram } from './benchProcess.ts'
+
+const marathon = { id: 'marathon', kind: 'marathon' } as const
+
+function submit(atMs: number, mem: number, instances: number) {
+  const app = { id: '/web', cmd: 'serve', cpus: 1, mem, instances }
+  return { atMs, do: 'submitApp', framework: marathon.id, app } as const
+}
+
+function team(role: string, task: string, mem: number, runMs: number) {
+  const tasks = [{ id: task, count: 1000, cpus: 1, mem, runMs, atMs: 12_000, perOffer: 1 }]
+  return { id: role, kind: 'batch', role, refuseMs: 1000, tasks } as const
+}
+
+const DOCUMENTS: Readonly<Record<string, ScenarioDocument>> = {
+  // A launch, an upgrade and a lost host.
+  'app-3000': {
+    version: 1,
+    seed: 1,
+    agents: [{ id: 'agent', count: 1000, resources: 'cpus:8;mem:16384;disk:20000;ports:[31000-32000]' }],
+    frameworks: [marathon],
+    actions: [
+      submit(5000, 256, 3000),
+      { atMs: 130_000, do: 'updateApp', framework: marathon.id, app: { id: '/web', cmd: 'serve2' } },
+      { atMs: 300_000, do: 'powerOff', agent: 'agent-1' },
+    ],
+    untilMs: 400_000,
+  },
+  'contest-20min': {
+    version: 1,
+    seed: 1,
+    agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }],
+    frameworks: [marathon, team('builds', 'build', 256, 17_000), team('reports', 'report', 1536, 23_000)],
+    actions: [submit(10_000, 512, 3), { atMs: 60_000, do: 'setWeight', role: 'builds', weight: 3 }],
+    untilMs: 1_200_000,
+  },
+}
+
+/** `checkout`: the folder whose command is measured, so that an earlier commit gets the same files. */
+export function benchSummary(checkout: string): readonly BenchRow[] {
+  const program = path.join(checkout, 'tools', 'mesoscope.mjs')
+  measureProgram(program, '--version') // Builds the command.
+  const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-summary-'))
+  try {
+    return Object.entries(DOCUMENTS).flatMap(([name, document]) => {
+      const file = path.join(folder, `${name}.json`)
+      writeFileSync(file, JSON.stringify(document))
+      const { seconds, mib } = measureProgram(program, 'run', file, '--format', 'summary')
+      return [
+        { bench: 'summary', case: `${name}: processor time`, unit: 's', value: seconds },
+        { bench: 'summary', case: `${name}: most memory`, unit: 'MiB', value: mib },
+      ]
+    })
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
