@@ -70,7 +70,8 @@ for (const lang of ['en', 'zh'] as const) {
     await page.keyboard.press('u')
     await expect(dialog).toContainText(word('waits').replace('{name}', '/big'), { timeout: 20_000 })
     expect(await faults(mesoscope)).toEqual([])
-    // The dialog repeats neither the caption, nor the app as its framework.
+    await expect(dialog.locator('h3 + p').first()).toContainText(/CPU/)
+    // The dialog says why, but repeats neither the caption's fixes, nor the app as its framework.
     await expect(dialog.locator('[data-next], output')).toHaveCount(0)
     await expect(dialog.getByRole('radio', { name: word('subject.framework') })).toHaveCount(0)
     await page.keyboard.press('Escape')

@@ -142,7 +142,8 @@ export class Simulation {
     if (!(atMs >= 0 && atMs <= this.endMs)) throw new RangeError(`atMs: the run goes from 0 to ${this.endMs}`)
     const { trace } = this
     const subject = appSubject(app, this.scenario)
-    if (!isKnown(subject, this.scenario, trace)) throw new RangeError(unknownSubject({ app: formatArg(subject.app) }))
+    if (!isKnown(subject, this.scenario, trace))
+      throw new RangeError(unknownSubject(subject, this.scenario, trace, formatArg))
     const moment = { trace, scenario: parseOrThrow(this.scenario), ordinal: trace.ordinalAt(atMs), at: atMs }
     return explainWithFixes(this.scenario, moment, subject)
   }

@@ -89,6 +89,9 @@ export const FIX_KINDS = [
   'removeAbandoned', // Tear down a framework that has no scheduler.
   'rootVolume', // Put the volume on the root disk.
   'addAgentWithDisk',
+  'masterDomain', // Give the master the fault domain of an agent that it ignores.
+  'mesosChecks', // Let Mesos make the health checks instead of Marathon.
+  'killOld', // Kill an old instance, so that a stalled upgrade goes on.
 ] as const
 export type FixKind = (typeof FIX_KINDS)[number]
 
@@ -146,6 +149,10 @@ export interface Fix extends FixLabel {
   readonly price: Price
   /** Set if the app waits only for an instance to stop. `launchesAtMs` is then the end of that wait. */
   readonly endsStop?: true
+  /** Set if no instance is missing, as when only the scheduler is gone, or the app is up between two failures. */
+  readonly addsNoInstance?: true
+  /** For a batch queue that moves: how many of its tasks run at once with the fix. */
+  readonly tasksAtOnce?: number
 }
 
 /** The result of the search. A fix is a change that was tried and has helped. */
@@ -157,9 +164,13 @@ export interface Remedies {
   readonly next?: Next | null
   /** Set if `next` is null because the app stays in this loop for the whole hour. */
   readonly endlessLoop?: Loop
+  /** Set for a batch queue that moves, because its tasks start as others end: how many of them run at once. */
+  readonly tasksAtOnce?: number
   readonly fixes: readonly Fix[]
   /** Virtual time at which additional instances start without any change; null if none do in the simulated time. */
   readonly launchesAnywayAtMs: number | null
+  /** Set if the scenario has actions between the question and that time. */
+  readonly followsActions?: true
   /** Set instead of `launchesAnywayAtMs` if the wait ends only because the scenario scales the app down. */
   readonly scaledDown?: { readonly wanted: number; readonly waitEndsAtMs: number }
   /** Number of changes that were tried. */

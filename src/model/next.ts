@@ -38,7 +38,10 @@ export const SAME_EVENT_MS = 1000
 
 /** The next change in the app's wait, found by simulating on without the scenario's later actions. */
 export interface Next {
-  /** When more instances run, the wait ends, or another cause begins that holds for more than 4 s. */
+  /**
+   * When more instances run, the wait ends, or another cause begins that holds for more than 4 s. Instances that are
+   * already starting when an obstacle begins come first.
+   */
   readonly atMs: number
   /** The cause from then on. */
   readonly why: Why | null
@@ -50,6 +53,8 @@ export interface Next {
    * runs again. `cause`: only the cause of the wait changes.
    */
   readonly outcome: 'ends' | 'more' | 'retries' | 'cause'
+  /** With `more`: set if the remaining instances wait for an obstacle other than the present cause. */
+  readonly hasNewCause?: true
   /** Set if the change is only a phase of this loop. */
   readonly loop?: Loop
   /** This and the following fields have the values that `explain` reports at `atMs`. */

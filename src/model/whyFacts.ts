@@ -15,6 +15,7 @@ export type AgentAvailability =
   | 'down' // It was shut down for maintenance.
   | 'unreachable'
   | 'unlisted' // It is not on the master's whitelist.
+  | 'ignored' // It has a fault domain and the master has none, so the master ignores its registration.
   | 'avoided' // BCS does not use an agent for three minutes after it was lost.
 
 /** Possible values of `WhyFacts.how`, for each cause that has several variants. */
@@ -44,6 +45,7 @@ interface VariantsByCause {
   HeldByOthers: 'passed' // The resources keep being offered to other frameworks first.
   AgentsUnavailable:
     | 'volume' // The instance's persistent volume is on that agent.
+    | 'domain' // The master ignores the agent because of its fault domain.
     | 'soon' // The agent's maintenance is about to begin.
   UnfulfilledConstraint: 'volume' // The instance's reservation is on an agent that violates the constraint.
   QuotaLimit: 'large' // A single instance needs more than the whole limit.
@@ -53,6 +55,8 @@ interface VariantsByCause {
     | 'unheard' // The launch has not reached the agent.
     | 'idle' // The executor has registered, but has not begun the task.
     | 'started' // The executor has reported the task as running, but the scheduler does not know that.
+    | 'daemonDown' // The daemon of BCS that starts processes on the agent is down.
+    | 'daemonLost' // That daemon crashed while it prepared the process, and its successor does not continue.
     | 'restarts' // The process is being stopped and started again.
   Unreachable:
     | 'launching' // A task was assigned to an agent that the master cannot reach.
@@ -69,6 +73,9 @@ interface VariantsByCause {
   KillUnanswered:
     | 'slow' // The old instance has not ended yet.
     | 'stuck' // It has not ended, and the deployment has been hanging since `fromMs`.
+  OldVersion:
+    | 'stalled' // The upgrade may start no extra instance, and has stopped no old one.
+    | 'unchecked' // The same, because Marathon's last release counts only Mesos' checks as proof of health.
   NoOffers:
     | 'recovers' // A restarted master makes no offers until enough agents are back.
     | 'returning' // The agent has not registered with the restarted master yet.
@@ -91,8 +98,11 @@ type GeneralFacts = {
   standing?: AgentAvailability
   /** The waiting framework. For `HeldByOthers`: the frameworks that get the resources instead. */
   framework?: string
-  /** How many agents, frameworks or instances the cause applies to. `agent` and `task` name only one example. */
+  /** One task for each instance that the cause applies to, and their number. `agent` and `task` name one of them. */
+  tasks?: readonly string[]
   count?: number
+  /** For `Unreachable`: the launches that were sent to `agent` after it had lost power. */
+  sentLater?: readonly string[]
   /** For `DeploymentWaits`: the app that must be deployed first. */
   app?: string
   task?: string
@@ -105,7 +115,7 @@ type GeneralFacts = {
     | 'unseen' // The scheduler cannot reach the agent.
     | 'fails' // The health check has failed.
     | 'silent' // It has had no result yet.
-  /** When the cause begins: maintenance starts, the master gives up on the agent, or a deployment starts to hang. */
+  /** When maintenance starts, the agent lost power, the master gave up on it, or a deployment started to hang. */
   fromMs?: number
   /** When the cause ends: a backoff, a decline filter, a maintenance window or an unreachable strategy runs out. */
   untilMs?: number
@@ -151,6 +161,8 @@ type FitFacts = {
   values?: string
   /** An agent that is large enough, but has other tasks. */
   busy?: string
+  /** An agent that is large enough and has no task, but executors that hold its resources. */
+  executorsOn?: string
   /** An agent on which the instance fits once the app's own old instances there have ended. */
   oldOn?: string
   /** An agent that has room, but only in a role that the app does not accept. */

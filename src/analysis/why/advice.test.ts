@@ -134,9 +134,9 @@ it.each([
 })
 
 it('lists a fix last that leaves instances missing, and says so', () => {
-  const { kinds, text } = answerAt(30, [web({ cpus: 5, instances: 5 })])
+  const { kinds, text } = answerAt(30, [web({ cpus: 5, instances: 13 })])
   expect(kinds).toEqual(['addAgent', 'ask'])
-  expect(text).toContain('2 instances are still missing')
+  expect(text).toContain('10 instances are still missing')
 })
 
 describe('the forecast', () => {
@@ -187,7 +187,7 @@ describe('a deletion hangs', () => {
   it('while Marathon is down', () => {
     const { text } = answerAt(50, [stubborn, destroy, ask(44_000, 'crashScheduler', {})], { agents: [agents(1)] })
     expect(text).toContain('/web is still being deleted at 50 s')
-    expect(text).toContain('Restart Marathon; acts now (stopped by')
+    expect(text).toContain('Restart Marathon: if done now, it has stopped by')
   })
 
   it('without a break when Marathon restarts', () => {

@@ -44,9 +44,28 @@ export function isKnown(subject: Subject, document: ScenarioDocument, { series }
   return isBcsProcess || isInTrace || findAppSettings(document, subject.app, /* untilMs */ Infinity) !== null
 }
 
-/** The error message for an unknown app or framework. */
-export function unknownSubject(subject: Subject): string {
-  return 'app' in subject
-    ? `no scheduler of this scenario ever has an app ${subject.app}`
-    : `this scenario has no framework ${subject.framework}`
+/** The apps that a run has had inside a group, or in its subgroups. */
+function appsInGroup(group: string, { frameworks }: ScenarioDocument, { series }: TraceStore): readonly string[] {
+  const path = group.endsWith('/') ? group : `${group}/`
+  const apps = frameworks.flatMap(({ id }) => {
+    const prefix = appSeries(id, path)
+    return [...series.keys()].flatMap((name) => (name.startsWith(prefix) ? path + name.slice(prefix.length) : []))
+  })
+  return [...new Set(apps)].toSorted()
+}
+
+const MAX_NAMED_APPS = 5
+
+/** The error message for an unknown app or framework. `format` may quote an app's id. */
+export function unknownSubject(
+  subject: Subject,
+  document: ScenarioDocument,
+  trace: TraceStore,
+  format: (id: string) => string = String,
+): string {
+  if ('framework' in subject) return `this scenario has no framework ${subject.framework}`
+  const apps = appsInGroup(subject.app, document, trace)
+  if (apps.length === 0) return `no scheduler of this scenario ever has an app ${format(subject.app)}`
+  const named = [...apps.slice(0, MAX_NAMED_APPS).map(format), ...(apps.length > MAX_NAMED_APPS ? ['…'] : [])]
+  return `${format(subject.app)} is a group; name one of its apps: ${named.join(', ')}`
 }

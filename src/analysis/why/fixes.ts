@@ -59,7 +59,7 @@ export function* searchFixes(
   if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
   const prediction = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
   const baseResult = { ...prediction, ...NO_REMEDIES }
-  const plan = planSearch(document, moment, explanation, budget)
+  const plan = planSearch(document, moment, explanation, budget, prediction.tasksAtOnce)
   if (!plan) return baseResult // There is nothing to fix.
   const runs = yield* testRunsFor(plan, { runAtQuestion, paused })
   if (!runs) return baseResult // The scenario is invalid.
@@ -109,13 +109,16 @@ function* resultIfEndsSoon({ plan, unchanged, isBudgetSpent, baseResult }: Searc
 }
 
 /** How the wait ends in the unchanged run. An app that is scaled down stops waiting without any more instances. */
-function outlookWithoutFix({ goal }: Plan, { replay, launchesAtMs }: Trial): Partial<Remedies> {
+function outlookWithoutFix({ goal, problem }: Plan, { replay, launchesAtMs }: Trial): Partial<Remedies> {
   if (launchesAtMs === null) return {}
   const then = 'app' in goal.subject ? pendingWorkloadOf(replay.momentAt(launchesAtMs), goal.subject) : null
   const isScaledDown = then && then.wanted < goal.workload.wanted && then.serving <= goal.workload.serving
+  const followsActions = problem.moment.scenario.actions.some(
+    ({ atMs }) => atMs > goal.questionMs && atMs <= launchesAtMs,
+  )
   return isScaledDown
     ? { scaledDown: { wanted: then.wanted, waitEndsAtMs: launchesAtMs } }
-    : { launchesAnywayAtMs: launchesAtMs }
+    : { launchesAnywayAtMs: launchesAtMs, ...(followsActions && { followsActions }) }
 }
 
 /** Tries the candidates, and then finds out when the wait would end without them. */

@@ -31,8 +31,8 @@ describe('several obstacles', () => {
       { does: 'ask', also: [{ does: 'anyPort' }], fromMs: 20_000, displaces: [] },
     ])
     expect(text).toContain('2 CPUs needed, 1.5 free; port 80 is not available')
-    expect(text).toContain('- Add an agent with port 80, 2 CPUs, 4 GB; replays the run from the start')
-    expect(text).toContain('- Request 1.5 CPUs, and use any free host port; replays the run from 20 s')
+    expect(text).toContain('- Add an agent with port 80, 2 CPUs, 4 GB: if done from the start')
+    expect(text).toContain('- Request 1.5 CPUs, and use any free host port: if done at 20 s')
   })
 
   it('may be two constraints and the memory; a constraint that is met stays', () => {
@@ -77,7 +77,7 @@ describe('a change that harms another app', () => {
       ['ask'],
       ['anyPort', '/db'],
     ])
-    expect(text).toContain('replays the run from 2 s (runs at 7.1 s); /db loses instances')
+    expect(text).toContain('if done at 2 s, more instances run at 7.1 s; /db loses instances')
   })
 
   it('is not one that lets the upgrade of another app finish', () => {
@@ -104,7 +104,7 @@ describe('a change that harms a batch framework', () => {
       ['ask', [], []],
       ['anyPort', [], ['queue']],
     ])
-    expect(text).toContain('replays the run from 2 s (runs at 7.1 s); queue runs fewer tasks')
+    expect(text).toContain('if done at 2 s, more instances run at 7.1 s; queue runs fewer tasks')
   })
 
   it('is not one after which its tasks have finished sooner', () => {
@@ -123,7 +123,7 @@ it('a repair that acts now comes first, and a lost safeguard last', () => {
     { does: 'addAgentLike', fromMs: 0 },
     { does: 'dropConstraint', fromMs: 5000 },
   ])
-  expect(text).toContain('- Restart agent-1; acts now')
+  expect(text).toContain('- Restart agent-1: if done now')
 })
 
 it('a pod without an executable gets no fix, although its last task in a test run is only dropped', () => {

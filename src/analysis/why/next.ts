@@ -5,8 +5,10 @@
  */
 import type { Explanation } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
+import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
+import { tasksAtOnceInMovingQueue } from './batchQueue.ts'
 import type { Budget } from './budget.ts'
 import { loopAt } from './loop.ts'
 import { Replay } from './replay.ts'
@@ -15,6 +17,9 @@ import { WaitObserver } from './waitObserver.ts'
 export const NEXT_HORIZON_MS = 3_600_000
 /** The run advances in slices, each twice as long as the one before, up to this. */
 const MAX_SLICE_MS = 256_000
+
+/** `tasksAtOnce` is set for a batch queue that moves. */
+type Forecast = Pick<Remedies, 'next' | 'endlessLoop' | 'tasksAtOnce'>
 
 /**
  * `next` is null if nothing waits or nothing changes within an hour, and absent if the budget ends first. A given
@@ -25,29 +30,53 @@ export function* searchNext(
   original: Explanation,
   budget: Budget,
   runAtQuestion?: Replay,
-): Generator<void, Pick<Remedies, 'next' | 'endlessLoop'>> {
+): Generator<void, Forecast> {
   if (!original.waiting) return { next: null }
   if (budget.nextEvents === 0) return {}
   const actions = scenario.actions.filter(({ atMs }) => atMs <= original.at)
   const unattended = { ...scenario, actions, untilMs: original.at + NEXT_HORIZON_MS + 2 * LASTING_MS }
   const replay = runAtQuestion?.fork(unattended, { focus: runAtQuestion.focus }) ?? Replay.start(unattended)
+  yield* replay.advance(Math.floor(original.at))
+  const forecast = yield* watchWait(replay, original, budget)
+  const tasksAtOnce = tasksAtOnceInMovingQueue(replay, original, forecast.next)
+  return { ...forecast, ...(tasksAtOnce !== null && { tasksAtOnce }) }
+}
+
+function* watchWait(replay: Replay, original: Explanation, budget: Budget): Generator<void, Forecast> {
   const observer = new WaitObserver(replay, original)
   let examinedMs = Math.floor(original.at)
-  yield* replay.advance(examinedMs)
   const horizonMs = examinedMs + NEXT_HORIZON_MS
   const eventLimit = replay.events + budget.nextEvents
+  const isBudgetSpent = (): boolean => replay.events > eventLimit
   // In a large cluster (`fromMoment`), a long slice would overshoot the event limit by far.
   const maxSliceMs = budget.fromMoment ? LASTING_MS : MAX_SLICE_MS
   for (let sliceMs = LASTING_MS; examinedMs < horizonMs; sliceMs = Math.min(2 * sliceMs, maxSliceMs)) {
-    if (replay.events > eventLimit) return {}
+    if (isBudgetSpent()) return {}
     const untilMs = Math.min(examinedMs + sliceMs, horizonMs)
     // A new cause counts only if it holds for `LASTING_MS`, so the run stays that far ahead of the observer.
     const canContinue = yield* replay.advance(untilMs + LASTING_MS)
     const next = observer.findChange(examinedMs, untilMs)
-    if (next) return { next }
+    if (next && !observer.mayPrecedeProgress(next)) return { next }
+    if (next) return { next: (yield* progressAfter(replay, observer, next, budget, isBudgetSpent)) ?? next }
     if (!canContinue) return {}
     examinedMs = untilMs
   }
   const loop = loopAt(replay.momentAt(horizonMs), original)
   return { next: null, ...(loop && loop.failures > original.instances.wanted && { endlessLoop: loop }) }
+}
+
+/** Runs on until the instances are up that were starting when the rest met an obstacle. Null if they do not come. */
+function* progressAfter(
+  replay: Replay,
+  observer: WaitObserver,
+  obstacle: Next,
+  { horizonMs }: Budget,
+  isBudgetSpent: () => boolean,
+): Generator<void, Next | null> {
+  for (let afterMs = LASTING_MS; afterMs <= horizonMs && !isBudgetSpent(); afterMs *= 2) {
+    yield* replay.advance(obstacle.atMs + afterMs + SAME_EVENT_MS)
+    const progress = observer.findProgressAfter(obstacle, obstacle.atMs + afterMs)
+    if (progress) return progress
+  }
+  return null
 }

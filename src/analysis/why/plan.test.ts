@@ -34,7 +34,7 @@ it.each([
 
 it.each([
   [{ do: 'crashMaster' }, 40_000, ['restartMaster']],
-  [{ do: 'crashScheduler', framework: 'batch' }, 15_000, ['restartScheduler', 'addAgent']],
+  [{ do: 'crashScheduler', framework: 'batch' }, 15_000, ['restartScheduler', 'addAgentLike']],
 ])('restarts what %j took from a queue of batch tasks', (crash, at, parts) => {
   const tasks = [{ id: 'job', count: 12, cpus: 1, mem: 64, runMs: 25_000 }]
   const frameworks = [{ id: 'batch', kind: 'batch', failoverTimeoutMs: 600_000, tasks }]

@@ -37,6 +37,8 @@ export interface Candidate {
 export interface Plan {
   readonly problem: WaitProblem
   readonly goal: TrialGoal
+  /** Whether the subject is a batch queue that moves. The goal's `workload.serving` is then its tasks at once. */
+  readonly isMovingQueue: boolean
   readonly budget: Budget
   /** The apps or batch frameworks of the problem and its root. Tasks that they lose are no side effect of a fix. */
   readonly helped: readonly string[]
@@ -52,6 +54,7 @@ export function planSearch(
   moment: TraceMoment,
   explanation: Explanation,
   budget: Budget,
+  tasksAtOnce?: number,
 ): Plan | null {
   if (!explanation.waiting && !explanation.failures) return null
   const problem = problemOf(document, moment, explanation)
@@ -74,8 +77,9 @@ export function planSearch(
   const helped = [problem, root].map((wait) =>
     ownerKey(wait.workload.framework, waitingAppId(wait.explanation, wait.workload)),
   )
-  const goal = goalOf(problem, root, budget)
-  return { problem, goal, budget, helped, candidates, skipped: proposed.length - chosen.length }
+  const goal = goalOf(problem, root, budget, tasksAtOnce)
+  const isMovingQueue = tasksAtOnce !== undefined
+  return { problem, goal, isMovingQueue, budget, helped, candidates, skipped: proposed.length - chosen.length }
 }
 
 /** The scheduler knows nothing of an app that it has rejected, so an empty workload stands in for that app. */
@@ -121,13 +125,13 @@ function rootProblemOf(problem: WaitProblem): WaitProblem {
   return problemOf(document, moment, explain(moment, { app: dependency })) ?? problem
 }
 
-function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget): TrialGoal {
+function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget, tasksAtOnce?: number): TrialGoal {
   const { explanation, workload } = problem
   const { at, since, failures } = explanation
   const app = waitingAppId(explanation, workload)
   return {
     subject: app === undefined ? { framework: workload.framework } : { app },
-    workload,
+    workload: tasksAtOnce === undefined ? workload : { ...workload, serving: tasksAtOnce },
     // An app that does not exist counts as wanted from the start.
     waitStartMs: since ?? failures?.atMs ?? 0,
     questionMs: at,

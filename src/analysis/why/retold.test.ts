@@ -8,9 +8,10 @@ import { LIFE } from './retold/life.fixture.ts'
 import { MIXED } from './retold/mixed.fixture.ts'
 import { OFFERS } from './retold/offers.fixture.ts'
 import { ROOM } from './retold/capacity.fixture.ts'
+import { RARE_FACTS } from './retold/rareFacts.fixture.ts'
 import { SHAPES } from './retold/shapes.fixture.ts'
 
-describe.each([...ROOM, ...OFFERS, ...LIFE, ...AWAY, ...SHAPES, ...MIXED])(
+describe.each([...ROOM, ...OFFERS, ...LIFE, ...AWAY, ...SHAPES, ...MIXED, ...RARE_FACTS])(
   '$title',
   ({ document: said, subject, at, why, facts, does }) => {
     const atMs = at * 1000

@@ -8,13 +8,14 @@
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { runsMoreAtOnce, tasksAtOnceWith } from './batchQueue.ts'
 import { MAX_EVENTS, MAX_EVENTS_PER_RUN } from './budget.ts'
 import { findSideEffects } from './displaced.ts'
 import type { Candidate, Plan } from './plan.ts'
 import { withoutActionsAfter } from './laterActions.ts'
 import { priceOf } from './price.ts'
 import type { TestRuns } from './testRuns.ts'
-import { Trial } from './trial.ts'
+import { Trial, type TrialGoal } from './trial.ts'
 import { recordsNamed } from '../recordsNamed.ts'
 
 /** A fix must shorten the wait by one allocation interval, and by a tenth. */
@@ -42,20 +43,24 @@ export function* fixOf(
   const { problem, budget, helped } = plan
   const { unchanged, unattended } = controls
   const { operations, label } = candidate.change
-  const { launchesAtMs } = changed
-  if (launchesAtMs === null || isRejected(problem.moment, changed)) return null
-  if (!(yield* launchesEarlier(plan, candidate, changed, unchanged))) return null
+  if (changed.launchesAtMs === null || isRejected(problem.moment, changed)) return null
+  if (!(yield* helps(plan, candidate, changed, unchanged))) return null
   const alone = unattended ? yield* trialIfHelpsAlone(plan, candidate, controls.runs, unattended) : changed
   if (!alone) return null
 
   // A side effect is a lost instance of an app other than those that the change is meant to help (`helped`).
   const { divergedAtMs } = candidate
+  // A change may keep up the pace that a queue had before it, as when it undoes a quota.
+  const launchesAtMs = Math.max(changed.launchesAtMs, divergedAtMs)
   const compareAtMs = comparisonTime(plan, launchesAtMs)
   const confirmMs = budget.horizonMs // The runs may go on for this long, to confirm that a loss lasts.
   const comparison = { changed, unchanged, helped, divergedAtMs, atMs: compareAtMs, confirmMs }
   const { onlyWinsRace, ...sideEffects } = yield* findSideEffects(comparison)
   if (onlyWinsRace) return null
   const price = yield* priceOf(plan, label, alone, unattended ?? unchanged)
+  const { framework, serving, wanted } = problem.workload
+  const paceUntilMs = budget.fromMoment ? 0 : compareAtMs + budget.horizonMs
+  const tasksAtOnce = plan.isMovingQueue && (yield* tasksAtOnceWith(alone, framework, launchesAtMs, paceUntilMs))
   const { how, deleting } = problem.explanation.facts
   const endsStop = how === 'stuck' || deleting === true
   return {
@@ -65,8 +70,16 @@ export function* fixOf(
     ...sideEffects,
     price,
     ...(endsStop && { endsStop }),
+    ...(serving >= wanted && { addsNoInstance: true }),
+    ...(tasksAtOnce && { tasksAtOnce }),
     ...label,
   }
+}
+
+function helps(plan: Plan, candidate: Candidate, changed: Trial, unchanged: Trial): Generator<void, boolean> {
+  return plan.isMovingQueue
+    ? runsMoreAtOnce(plan.goal, changed, unchanged)
+    : launchesEarlier(plan, candidate, changed, unchanged)
 }
 
 function* launchesEarlier(
@@ -79,7 +92,7 @@ function* launchesEarlier(
   if (launchesAtMs === null || launchesAtMs < divergedAtMs) return false
   // The change gains too little if the unchanged run launches before this deadline. A change that prevents failures
   // need not gain any time, so its deadline is 0, which no launch can beat.
-  const deadlineMs = change.preventsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.waitStartMs)
+  const deadlineMs = change.preventsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal)
   const hasSimulatedTooMuch = (): boolean => unchanged.replay.events > MAX_EVENTS
   const unchangedLaunchMs = yield* unchanged.findLaunch(hasSimulatedTooMuch, deadlineMs)
   return unchangedLaunchMs === null || unchangedLaunchMs >= deadlineMs
@@ -91,11 +104,13 @@ function* trialIfHelpsAlone(plan: Plan, candidate: Candidate, runs: TestRuns, un
   if (!run) return null
   const trial = new Trial(run, plan.goal)
   yield* trial.findLaunch(() => run.events > MAX_EVENTS_PER_RUN)
-  return (yield* launchesEarlier(plan, candidate, trial, unattended)) ? trial : null
+  return (yield* helps(plan, candidate, trial, unattended)) ? trial : null
 }
 
 /** A launch after 90 s of waiting, for example, gains enough only if the unchanged run waits for at least 100 s. */
-function minUnchangedLaunchMs(launchesAtMs: number, waitStartMs: number): number {
+function minUnchangedLaunchMs(launchesAtMs: number, { waitStartMs, workload }: TrialGoal): number {
+  // A batch queue counts as waiting since its first task was due, even if it has moved until a moment ago.
+  if (workload.kind === 'batch') return launchesAtMs + MIN_GAIN_MS
   // The second term solves `unchanged - launch = MIN_GAIN_SHARE * (unchanged - waitStart)` for `unchanged`.
   return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - waitStartMs * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
 }

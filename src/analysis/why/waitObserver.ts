@@ -12,10 +12,12 @@
  * B and x are brief. So the forecast (`Next`) has the time at which C starts, and the event that finally ended A.
  */
 import { lastAtMost, partitionPoint } from '#base/search.ts'
+import { isObstacle } from '#derive/history/causeClasses.ts'
 import { type CauseSample, causeStartMs, type Stretch, withSample } from '#derive/history/stretches.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
-import { isWaiting } from '#derive/why/instances.ts'
+import { unreachableSince } from '#derive/why/connections.ts'
+import { isWaiting, type PlacedInstance } from '#derive/why/instances.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import { timesOfAnyChange, timesOfPossibleProgress } from './changeTimes.ts'
@@ -56,12 +58,30 @@ export class WaitObserver {
 
   /** The first progress or new cause in a slice, or null. `LASTING_MS` more must have been simulated already. */
   findChange(afterMs: number, untilMs: number): Next | null {
-    const candidateTimes = timesOfPossibleProgress(this.replay, this.original, afterMs, untilMs)
-    const progressMs = candidateTimes.find((ms) => this.hasProgressAt(ms))
+    const progressMs = this.findProgressMs(afterMs, untilMs)
     // A new cause matters only if it comes before the progress.
     const newCauseMs = this.findNewCauseMs(afterMs, progressMs ?? untilMs)
     if (newCauseMs !== null) return this.describeChange(newCauseMs)
     return progressMs === undefined ? null : this.describeChange(progressMs, this.endOfProgress(progressMs))
+  }
+
+  /** Whether a change only stops some instances, while others are on their way or come up right after it. */
+  mayPrecedeProgress({ outcome, why, atMs, loop }: Next): boolean {
+    if (outcome !== 'cause' || loop || why === null || !isObstacle(why)) return false
+    const moment = this.replay.momentAt(atMs + LASTING_MS)
+    const isOnItsWay = ({ stage, lacks, isOutgoing, agent }: PlacedInstance): boolean =>
+      (stage === 'launching' || lacks !== undefined) && !isOutgoing && unreachableSince(moment, agent) === null
+    return this.hasProgressAt(moment.at) || (pendingWorkloadOf(moment, this.subject)?.placed.some(isOnItsWay) ?? false)
+  }
+
+  /** The first progress after a change of the cause, told with the event of that change; null if there is none. */
+  findProgressAfter({ atMs }: Next, untilMs: number): Next | null {
+    const progressMs = this.findProgressMs(atMs, untilMs)
+    return progressMs === undefined ? null : this.describeChange(atMs, this.endOfProgress(progressMs))
+  }
+
+  private findProgressMs(afterMs: number, untilMs: number): number | undefined {
+    return timesOfPossibleProgress(this.replay, this.original, afterMs, untilMs).find((ms) => this.hasProgressAt(ms))
   }
 
   /** When the last of the instances has come up that belong to the same event as the one at `firstMs`. */
@@ -79,6 +99,12 @@ export class WaitObserver {
     return { ordinal: moment.ordinal, atMs, ...diagnose(moment, this.subject) }
   }
 
+  /** A launch that is given up and repeated passes through the same phases again, but with another task. */
+  private isOriginalCause({ why, facts }: Diagnosis): boolean {
+    const isLaunch = why === 'Starting' || why === 'Pulling'
+    return why === this.original.why && (!isLaunch || facts.task === this.original.facts.task)
+  }
+
   private hasProgressAt(atMs: number): boolean {
     const moment = this.replay.momentAt(atMs)
     const workload = pendingWorkloadOf(moment, this.subject)
@@ -94,12 +120,10 @@ export class WaitObserver {
       const sampleMs = Math.min(previousMs + SAMPLE_MS, untilMs)
       this.lastActivityMs = activityTimes[lastAtMost(activityTimes, sampleMs)] ?? this.lastActivityMs
       if (sampleMs - this.lastActivityMs > QUIET_MS) continue
-      const { why } = this.diagnoseAt(sampleMs)
-      if (why === this.original.why) {
-        this.originalCauseSeenMs = sampleMs
-        continue
-      }
-      const startMs = this.startIfLasting(why, previousMs, sampleMs)
+      const sample = this.diagnoseAt(sampleMs)
+      if (this.isOriginalCause(sample)) this.originalCauseSeenMs = sampleMs
+      if (sample.why === this.original.why) continue
+      const startMs = this.startIfLasting(sample.why, previousMs, sampleMs)
       if (startMs !== null) return startMs
     }
     return null
@@ -141,7 +165,7 @@ export class WaitObserver {
   /** The event that ended the original cause. A brief cause (x above) may lie between it and `changeMs`. */
   private findEndingEvent(changeMs: number) {
     const { replay, original } = this
-    const hasOriginalCause = (ms: number): boolean => this.diagnoseAt(ms).why === original.why
+    const hasOriginalCause = (ms: number): boolean => this.isOriginalCause(this.diagnoseAt(ms))
     const earliestEndMs = Math.min(this.originalCauseSeenMs + 1, changeMs)
     const endMs = partitionPoint(earliestEndMs, changeMs, hasOriginalCause)
     const lastDiagnosis = this.diagnoseAt(endMs - 1)
@@ -156,11 +180,13 @@ export class WaitObserver {
     const { framework = null, serving = 0, wanted = 0 } = pendingWorkloadOf(replay.momentAt(atMs), subject) ?? {}
     const outcome = outcomeOf(original, why === null || facts.how === 'deleted', serving)
     const loop = outcome === 'cause' || outcome === 'retries' ? loopAt(replay.momentAt(atMs), original) : null
+    const hasNewCause = outcome === 'more' && why !== null && why !== original.why && isObstacle(why)
     return {
       atMs,
       why,
       ...event,
       outcome,
+      ...(hasNewCause && { hasNewCause }),
       ...(loop && { loop }),
       scheduler: framework,
       running: serving,

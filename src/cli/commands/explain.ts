@@ -41,7 +41,7 @@ async function computeExplanation(args: Args, document: ScenarioDocument, subjec
   const warnAndCheckSubject = (trace: TraceStore): void => {
     printWarnings(document, scenario, new RunWarnings(document).addRecords(trace, 0, trace.count).found)
     if (!isKnown(subject, document, trace))
-      throw new CliError(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject)}`)
+      throw new CliError(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject, document, trace)}`)
   }
   const budget = args.flags.has('thorough') ? FULL_BUDGET : budgetOf(scenario)
   // A large cluster is simulated only up to the requested time, and fixes are tried on copies of that paused run.

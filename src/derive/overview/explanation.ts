@@ -4,7 +4,7 @@
  *     /web has been waiting since 2 s: 1 of 3 running at 60 s.
  *     (the cause, and what happens next)
  *     Any of these changes helps; each was tried on this run:
- *     - (a change to the scenario) (runs at 62 s)
+ *     - (a change to the scenario): if done now, more instances run at 62 s
  *
  * `Findings` describe the wait at the time `at`: `since` is its start, `why` the code of its cause, and `facts` are the
  * details. `Remedies` are the results of simulating the future, with and without changes to the scenario.
@@ -17,9 +17,9 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
-import { priceText, fixText, joinClauses, timingText } from '../text/fixText.ts'
+import { priceText, fixText, joinClauses, effectText } from '../text/fixText.ts'
 import { frameworkName } from '../text/names.ts'
-import { unmentionedLaunchMs, nextText, scaledDownText } from '../text/nextText.ts'
+import { hasForecast, nextText, withoutFixText } from '../text/nextText.ts'
 import { type Formats, obstaclesText, whyText, factsWithoutFailureMessage } from '../text/whyText.ts'
 import { type OptionalTexts, Phrases, nonEmptyTexts } from './phrases.ts'
 
@@ -38,8 +38,8 @@ export function explanationLines(
     findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
     obstaclesText(words, findings), // All unmet needs on the agent that comes closest.
     findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap),
-    hasWaitBegun && findings.next !== undefined && nextText(words, findings),
-    outlookWithoutFixText(words, findings),
+    hasWaitBegun && hasForecast(findings) && nextText(words, findings),
+    withoutFixText(words, findings, findings.instances.running < findings.instances.wanted),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
     // Warnings about the app's constraints.
@@ -48,17 +48,16 @@ export function explanationLines(
 }
 
 function statusText(words: Formats, subject: Subject, name: string, findings: Findings): string {
-  const { waiting, since, instances, at, why, facts } = findings
-  const { running, wanted, unready, old: oldVersionCount } = instances
+  const { waiting, since, instances, at, facts } = findings
+  const { running, wanted, unready = 0, old: oldVersionCount } = instances
   if (hasNoTasksLeft(findings)) return words.say(words.sentencesOf('why').noTasksLeft, { name })
   const params = { name, running, wanted, at: timeText(words, at) }
   if (!waiting) return translate(words, 'running', params)
   if (facts.deleting && 'app' in subject) return translate(words, 'deleting', params)
   // Instances are missing, but we do not know since when.
   if (since === null) return translate(words, 'missing', params)
-  const sentences = [translate(words, 'waiting', { ...params, since: timeText(words, since) })]
-  const isUnreadyCountInCause = (why === 'Unhealthy' || why === 'NotReady') && facts.count === unready
-  if (unready && !isUnreadyCountInCause) sentences.push(translate(words, 'unready', { count: unready }))
+  const counts = { ...params, since: timeText(words, since), all: running + unready }
+  const sentences = [translate(words, unready > 0 ? 'waitingUnready' : 'waiting', counts)]
   if (oldVersionCount) sentences.push(translate(words, 'old', { count: oldVersionCount }))
   return sentences.join(words.gap)
 }
@@ -71,24 +70,10 @@ function translate(words: Formats, key: keyof TextsOf<'explain'>, params: Params
   return maskCredentials(words.say(words.sentencesOf('explain')[key], params))
 }
 
-/** Says when the app launches without a fix. Null if it never does, or if `nextText` has already named that time. */
-function outlookWithoutFixText(words: Formats, findings: Findings & Remedies): string | null {
-  const launchMs = unmentionedLaunchMs(findings)
-  if (launchMs === null) return scaledDownText(words, findings)
-  const at = timeText(words, launchMs)
-  const { running, wanted } = findings.instances
-  if (running < wanted) return translate(words, 'anyway', { at }) // "… more instances are running at 70 s."
-  return translate(words, 'endsAnyway', { at }) // "… the wait ends at 70 s."
-}
-
 /** Lists the changes that helped in a trial run: what each does, from when on, and at what price. */
-function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & Remedies): OptionalTexts {
+function fixLines(words: Formats, { fixes, why, facts, at }: Findings & Remedies): OptionalTexts {
   const items = fixes.map((fix) => {
-    const clauses = [fixText(words, fix), timingText(words, fix, at)]
-    const avoidsWholeWait = fix.launchesAtMs === since
-    const params = { fix: joinClauses(words, clauses), at: timeText(words, fix.launchesAtMs) }
-    const launchKey = avoidsWholeWait ? 'fix.avoids' : 'fix'
-    const item = translate(words, fix.endsStop ? 'fix.endsStop' : launchKey, params)
+    const item = translate(words, 'fix', { fix: fixText(words, fix), effect: effectText(words, fix, at) })
     return `- ${joinClauses(words, [item, priceText(words, fix)])}`
   })
   // If the deployment waits for another app, the fixes are for that app.

@@ -26,7 +26,7 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
   const text = String(value)
   switch (name) {
     case 'agent':
-    case 'busy': // the agent that would fit if it were free
+    case 'executorsOn':
     case 'leftOn': // the agent on which a departed framework holds resources
       return [name, formats.names?.agent(text) ?? text]
     case 'one': // the two ends of a network link

@@ -58,16 +58,19 @@ function partText(words: NamingFormats, { does, facts }: FixLabel): string {
   return words.say(template, factsToParams(words, facts))
 }
 
-/** Says whether the fix applies at `atMs`, the time that the user asked about, or rewinds the run to apply it. */
-export function timingText(words: NamingFormats, { fromMs }: Fix, atMs: number): string {
-  if (fromMs >= Math.floor(atMs)) return say(words, 'now')
-  return fromMs === 0 ? say(words, 'fromStart') : say(words, 'replays', { from: words.number(fromMs / 1000, 1) })
+/** "if done at 3 s, more instances run at 7.1 s". `atMs` is the time that the user asked about. */
+export function effectText(words: NamingFormats, fix: Fix, atMs: number): string {
+  const { fromMs } = fix
+  const result = resultText(words, fix)
+  if (fromMs >= Math.floor(atMs)) return say(words, 'now', { result })
+  return say(words, fromMs === 0 ? 'fromStart' : 'replays', { from: words.number(fromMs / 1000, 1), result })
 }
 
-/** Says when the app runs with the fix, or "would have run" if that is before `atMs`. */
-export function launchText(words: NamingFormats, { launchesAtMs, endsStop }: Fix, atMs: number): string {
-  const launchKey = launchesAtMs < atMs ? 'wouldHaveRun' : 'runs'
-  return say(words, endsStop ? 'stoppedBy' : launchKey, { at: words.number(launchesAtMs / 1000, 1) })
+function resultText(words: NamingFormats, { launchesAtMs, endsStop, addsNoInstance, tasksAtOnce }: Fix): string {
+  if (tasksAtOnce !== undefined) return say(words, 'atOnce', { count: tasksAtOnce })
+  const at = words.number(launchesAtMs / 1000, 1)
+  if (endsStop) return say(words, 'stoppedBy', { at })
+  return say(words, addsNoInstance ? 'isUp' : 'runs', { at })
 }
 
 /** Names the fix's price, and the apps and batch frameworks that lose tasks to it. Null if it costs nothing. */

@@ -22,14 +22,14 @@ export interface NamingFormats extends Formats {
   readonly names?: { readonly agent: (id: string) => string; readonly component: (id: string) => string }
 }
 
-/** The cause, followed by a sentence for each secondary (side) fact: "agent-2 is large enough, but has other tasks". */
+/** The cause, followed by a sentence for each secondary (side) fact: "agent-2 has room, but is ruled out". */
 export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waitingFramework: string): string {
   const say = whyTranslator(words)
   // If no agent fits, `facts.near` may be the code of what rules out the agent that comes closest.
   const resource = insufficientResource(facts.near ?? why)
   // The cause may name another framework, such as one that holds an offer. Side facts always mean the waiting one.
   const params = factsToParams(words, { framework: waitingFramework, ...(resource && { resource }), ...facts })
-  const sideParams = { ...params, framework: frameworkName(waitingFramework) }
+  const sideParams = { ...params, framework: frameworkName(waitingFramework), count: facts.sentLater?.length ?? 1 }
   const sideSentences = sideFactNames(facts).map((name) => say(`why.${name}`, sideParams))
   return [...causeSentences(words, why, facts, params), ...sideSentences].join(words.gap) // A space in English.
 }

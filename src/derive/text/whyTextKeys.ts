@@ -58,7 +58,7 @@ const OCCUPANT_FACTS = [
   'orphaned', // the reservations of a role without a framework
   'abandoned', // the tasks of a framework without a scheduler
   'reservedOn', // a reservation
-  'busy', // other tasks
+  'executorsOn', // executors without tasks
 ] as const
 
 const OTHER_SIDE_FACTS = [
@@ -69,6 +69,7 @@ const OTHER_SIDE_FACTS = [
   'outdated', // The waiting instance has an older definition.
   'factor', // Each failure lengthens the backoff by this factor.
   'gaveUp', // Tencent's scheduler BCS has stopped looking for offers.
+  'sentLater', // Launches went to the agent after it had lost power.
   'returned', // The agent is back with a new id.
   'reported', // In an imported cluster, the real Marathon gave these reasons.
 ] as const

@@ -7,6 +7,7 @@ import { parseAttribute, type Site } from '#model/marathon/constraints.ts'
 import type { AgentAvailability } from '#model/whyFacts.ts'
 import { addResources, NO_RESOURCES, type Resources, resourcesOf, subtractResources } from '#model/resources.ts'
 import { addedAgent } from '#model/scenario/action.ts'
+import { isIgnoredByMaster } from '#model/scenario/domains.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { agentSeries, type AgentPoint } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
@@ -80,7 +81,10 @@ const agentFactsAt = memoizePerMoment((moment): readonly AgentFacts[] => {
     const hadOutage = history.component(spec.id) !== undefined
     // We omit an agent that has left, unless it left for maintenance: that one is to be reported as 'down'.
     if (hadOutage && hasLeftCluster(moment, spec.id) && !maintenanceOf(moment, spec.id).isDown) return []
-    const mustReregister = isMasterBack && !stateInMaster(moment, 'agent', spec.id).state?.startsWith('registered')
+    const mustReregister =
+      isMasterBack &&
+      !isIgnoredByMaster(moment.scenario, spec) &&
+      !stateInMaster(moment, 'agent', spec.id).state?.startsWith('registered')
     const { point, isActive } = newestPointOf(moment, spec.id)
     const isActiveInMaster = isActive && !mustReregister // The point may date from before the master's outage.
     const heldOffers = heldOffersOf(moment, spec.id, point)
@@ -112,6 +116,7 @@ const sumResources = (texts: readonly string[]): Resources =>
 /** 'down' means shut down for maintenance. 'maintenance' means still up, but avoided by Marathon ahead of it. */
 function availabilityOf(moment: TraceMoment, facts: AgentFacts, framework: string): AgentAvailability | 'registering' {
   const agent = facts.spec.id
+  if (isIgnoredByMaster(moment.scenario, facts.spec)) return 'ignored'
   const mayBeOffline = facts.hadOutage || !facts.isActiveInMaster
   if (mayBeOffline && maintenanceOf(moment, agent).isDown) return 'down'
   if (mayBeOffline && unreachableSince(moment, agent) !== null) return 'unreachable'

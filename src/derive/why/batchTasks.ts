@@ -5,6 +5,7 @@ import { isTerminal } from '#model/taskState.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
+import { taskAt } from '../history/steps.ts'
 import { offersOfMessage } from '../loss/offers.ts'
 import { recordedStateAt, unreachableSince } from './connections.ts'
 import { restartsWithoutData } from './forgetting.ts'
@@ -20,7 +21,7 @@ export interface LostAccept {
 
 /** A job is one `TaskSpec`. If 1 of its 5 tasks has ended and 2 are `placed`, 2 are `missing` and 4 are `wanted`. */
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJobId?: string) {
-  const taskInMaster = masterTaskLookup(moment, spec.id)
+  const taskInMaster = launchLookup(moment, spec.id)
   const knownToMaster = (ids: readonly string[]) => ids.flatMap((id) => taskInMaster(id) ?? [])
   const jobs = dueJobs(moment, spec).filter(({ id }) => onlyJobId === undefined || id === onlyJobId)
   const launchedByJob = jobs.map((job) => ({ job, tasks: knownToMaster(taskIdsOf(job)) }))
@@ -37,10 +38,26 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJo
   return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone, lostAccept }
 }
 
+type Launch = Pick<TaskPoint, 'task' | 'agent' | 'state'>
+
+/** The master's view of the tasks, with those that it has rejected: it keeps no entry for them, but they have ended. */
+function launchLookup(moment: TraceMoment, framework: string): (id: string) => Launch | null {
+  const taskInMaster = masterTaskLookup(moment, framework)
+  const history = historyOf(moment)
+  // A scheduler that restarts without its stored data launches its tasks anew.
+  const sinceOrdinal = restartsWithoutData(moment, framework).at(-1)?.ordinal ?? -1
+  const rejected = (id: string): Launch | null => {
+    const task = taskAt(history, framework, id, moment.ordinal)
+    const first = task && task.acceptOrdinal > sinceOrdinal ? task.steps[0] : undefined
+    return task && first?.state === 'ended' ? { task: id, agent: task.agent, state: first.end.status } : null
+  }
+  return (id) => taskInMaster(id) ?? rejected(id)
+}
+
 /** Set if every missing task was in an ACCEPT that the master never got. An agent that is still on offer is preferred. */
 function lostAcceptOf(moment: TraceMoment, spec: BatchSpec, missing: readonly { readonly task: TaskSpec }[]) {
   const { trace, ordinal } = moment
-  const taskInMaster = masterTaskLookup(moment, spec.id)
+  const taskInMaster = launchLookup(moment, spec.id)
   let found: LostAccept | undefined
   for (const { task: job } of missing)
     // Tasks launch in order, so a long queue shows at its end.
@@ -95,7 +112,7 @@ export function taskIdsOf(job: TaskSpec): readonly string[] {
   return Array.from({ length: job.count ?? 1 }, (_, n) => taskIdOf(job, n))
 }
 
-function placedTask({ task, agent, state }: TaskPoint): PlacedInstance {
+function placedTask({ task, agent, state }: Launch): PlacedInstance {
   const isLost = state === 'TASK_UNREACHABLE' || state === 'TASK_UNKNOWN'
   const stageIfReachable = state === 'TASK_RUNNING' || state === 'TASK_KILLING' ? 'running' : 'launching'
   return { task, agent, isOutgoing: false, stage: isLost ? 'lost' : stageIfReachable }

@@ -10,6 +10,11 @@ export interface Cause {
   readonly since?: number
 }
 
+/** The only source of `count`, so that it is always the length of a list of tasks. */
+export function countedTasks(instances: readonly { readonly task: string }[]): Pick<WhyFacts, 'tasks' | 'count'> {
+  return { count: instances.length, tasks: instances.map(({ task }) => task) }
+}
+
 /** The result of the first check that finds a cause. */
 export function firstCause<A extends unknown[]>(checks: readonly ((...args: A) => Cause | null)[], ...args: A) {
   return checks.reduce<Cause | null>((found, check) => found ?? check(...args), null)

@@ -13,6 +13,9 @@ import type { WhyFacts } from '#model/whyFacts.ts'
 import { type Resources, portRanges, toMilli } from '#model/resources.ts'
 import { type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
+import type { Task } from '../history/types.ts'
 import { acceptingAnyRole, fitsWhenEmpty, isActive, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
 
 const MAX_SHOWN_VALUES = 5
@@ -44,7 +47,7 @@ function shortageFacts(search: FitSearch, reason: NoMatchReason, agents: readonl
   const best = bestAgentFacts(reason, agents)
   const takenPort = reason === 'InsufficientPorts' ? takenPortFacts(agents, search) : null
   const scalar = insufficientResource(reason) // Undefined for ports.
-  const hints = { ...(scalar && busyAgentFacts(search, agents)), ...unacceptedRoleFacts(search, agents) }
+  const hints = { ...(scalar && occupantFacts(search, agents)), ...unacceptedRoleFacts(search, agents) }
   const someAgentHasEnough = agents.some((fit) => !misfitFor(fit, reason))
   if (someAgentHasEnough) {
     // "No agent offers 2 CPUs and 2 GB together." The better example overwrites the agent and the amounts of `best`.
@@ -89,11 +92,19 @@ function takenPortFacts(agents: readonly AgentFit[], { demand: { fixedPorts } }:
   return { agent: found.snapshot.agent, needed: fixedPorts.join(', '), how: 'taken' }
 }
 
-/** `busy`: an agent that would have room without its running tasks. */
-function busyAgentFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFacts {
-  const isLarge = ({ snapshot }: AgentFit): boolean => insufficientScalars(search.demand, snapshot.total).length === 0
-  const found = agents.find((fit) => isActive(fit) && isLarge(fit) && fitsWhenEmpty(search, fit))
-  return found ? { busy: found.snapshot.agent } : {}
+/** What takes the room of an agent that is large enough: tasks of others (`busy`), or only executors (`executorsOn`). */
+function occupantFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFacts {
+  const { moment, workload, demand } = search
+  const isLarge = ({ snapshot }: AgentFit): boolean => insufficientScalars(demand, snapshot.total).length === 0
+  const snapshot = agents.find((fit) => isActive(fit) && isLarge(fit) && fitsWhenEmpty(search, fit))?.snapshot
+  if (!snapshot) return {}
+  const { agent, used } = snapshot
+  const tasks = historyOf(moment).tasksOn(agent)
+  const isLive = ({ steps }: Task): boolean => (stepAt(steps, moment.ordinal)?.state ?? 'ended') !== 'ended'
+  const isOwn = ({ framework, app }: Task): boolean =>
+    framework === workload.framework && app === (workload.appState?.id ?? '')
+  if (tasks.some((task) => !isOwn(task) && isLive(task))) return { busy: agent }
+  return Object.keys(used).length > 0 && !tasks.some(isLive) ? { executorsOn: agent } : {}
 }
 
 /** `unaccepted`: an agent on which the instance would fit if the app accepted the role of its resources. */

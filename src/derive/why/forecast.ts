@@ -94,8 +94,8 @@ function causeAfterPacking({ moment, workload, demand, agentFits }: FitSearch, p
   const candidates = agentFits.map((tested) => afterLaunches(demand, tested, packing.get(tested.snapshot) ?? 0))
   const placedOn = agentPerInstance(packing).map(({ agent: id }) => id)
   const cause = noRoomCause(makeFitSearch(moment, { ...workload, placedOn }, demand, candidates))
-  // `busy` would blame other tasks for filling a large enough agent, but here they are the app's own instances.
-  const { busy: _busy, ...facts } = cause?.facts ?? {}
+  // These facts would blame others for filling a large enough agent, but here the app's own instances fill it.
+  const { busy: _busy, executorsOn: _executorsOn, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
 }
 

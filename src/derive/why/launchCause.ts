@@ -8,7 +8,7 @@ import type { TimerRecord } from '#model/trace/records.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { registrationTimeoutFacts } from './failures.ts'
-import { recordedStateAt, unreachableSince } from './connections.ts'
+import { hasExited, recordedStateAt, unreachableSince } from './connections.ts'
 import type { PlacedInstance } from './instances.ts'
 import { isExecutorIdle, isLaunchUndelivered, isStartUnreported, launchedTask } from './launchHops.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
@@ -16,11 +16,14 @@ import { slowestContainer } from './nested.ts'
 import { slowSchedulerCause } from './slow.ts'
 import type { Cause } from './cause.ts'
 
-export function launchCause(moment: TraceMoment, { placed: instances, framework }: PendingWorkload): Cause | null {
+export function launchCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
+  const { placed: instances, framework, kind } = workload
   // An outgoing instance has an older version or is being stopped, so nobody waits for it.
   const starting = instances.filter(
     ({ stage, isOutgoing, agent }) => stage === 'launching' && !isOutgoing && unreachableSince(moment, agent) === null,
   )
+  const inDaemon = kind === 'bcs' ? daemonCause(moment, starting) : null
+  if (inDaemon) return inDaemon
   const downloading = starting.find((instance) => isDownloading(moment, instance))
   const instance = downloading ?? starting[0]
   if (!instance) return null
@@ -79,9 +82,25 @@ function timesOutDuringDownload(moment: TraceMoment, instance: PlacedInstance): 
 /** Whether a download is under way: for the executor, for a pod's container, or in BCS (Tencent's framework). */
 function isDownloading(moment: TraceMoment, instance: PlacedInstance): boolean {
   const { agent, task } = instance
-  const bcsState = recordedStateAt(moment, `daemon:${agent}/process:${task}`).state ?? ''
+  const bcsState = stateInDaemon(moment, instance)
   if (isDownloadState(lastExecutorChange(moment, instance)?.state) || /download|unpack/.test(bcsState)) return true
   const pod = parsePodTaskId(task)
   const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
   return slowest !== null && isDownloadState(recordedStateAt(moment, slowest.machine).state)
+}
+
+/** The state of a task's process in BCS' daemon. It stays as it was while the daemon is down. */
+function stateInDaemon(moment: TraceMoment, { agent, task }: PlacedInstance): string {
+  return recordedStateAt(moment, `daemon:${agent}/process:${task}`).state ?? ''
+}
+
+/** Cause for a launch of BCS whose daemon is down, or has crashed while it prepared the process. */
+function daemonCause(moment: TraceMoment, starting: readonly PlacedInstance[]): Cause | null {
+  for (const instance of starting) {
+    const { agent, task } = instance
+    if (hasExited(moment, `daemon:${agent}`)) return { why: 'Starting', facts: { agent, task, how: 'daemonDown' } }
+    if (stateInDaemon(moment, instance) === 'staging.lost')
+      return { why: 'Starting', facts: { agent, task, how: 'daemonLost' } }
+  }
+  return null
 }

@@ -10,7 +10,7 @@ import { independentMisfits } from './declined.ts'
 import { preferActiveAgents, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
 import type { Cause } from './cause.ts'
 
-const MAX_AGENTS = 100
+export const MAX_LISTED_AGENTS = 100
 
 /** The explanation's table of agents: first those that the wait's cause names, then active ones, then others. */
 export function bestFittingAgents(search: FitSearch, cause: Cause | null): readonly AgentCapacity[] {
@@ -22,7 +22,7 @@ export function bestFittingAgents(search: FitSearch, cause: Cause | null): reado
     return snapshot.availability === 'active' ? 2 : 3
   }
   const ranked = search.agentFits.toSorted((a, b) => rankOf(a) - rankOf(b) || shortfallScore(a) - shortfallScore(b))
-  return ranked.slice(0, MAX_AGENTS).map(({ snapshot, free: freeInOwnRoles, ifOffersReturn }) => {
+  return ranked.slice(0, MAX_LISTED_AGENTS).map(({ snapshot, free: freeInOwnRoles, ifOffersReturn }) => {
     const reservedForOthers = subtractResources(snapshot.freeInAnyRole, freeInOwnRoles)
     // If the agent meets all needs, the table shows why the allocator does not offer it.
     const refusalReason = ifOffersReturn.misfits.length === 0 && search.allocatorVeto(snapshot.agent)

@@ -123,7 +123,7 @@ function customAgent(demand: Demand, traits: Traits, count: number, scenario: Sc
 }
 
 /** A constraint or a static port may limit the number of instances on one agent. */
-function instancesPerAgent({ demand, missing }: Shortage): number {
+export function instancesPerAgent({ demand, missing }: Pick<Shortage, 'demand' | 'missing'>): number {
   if (demand.fixedPorts.length > 0) return 1
   const perHost = demand.constraints.filter(({ field }) => isHostField(field))
   if (perHost.some(({ operator }) => operator === 'UNIQUE')) return 1

@@ -8,20 +8,33 @@
  * - `lacks`: the check, 'health' or 'readiness', that the instance has yet to pass
  * - `hold`: the scheduler's reason for not replacing the instance
  */
+import { fieldOf, listOf } from '#base/json.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { hasNewAgentId } from './registrations.ts'
 import { historyOf } from '../history/history.ts'
-import { IN_FLIGHT_MS, hasDied, stepAt } from '../history/steps.ts'
-import { stateInMaster, recordedStateAt, unreachableSince } from './connections.ts'
+import { hasDied } from '../history/steps.ts'
+import { recordedStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { launchCause } from './launchCause.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { taskHistoryStepAt } from './taskReality.ts'
-import { type Cause, firstCause } from './cause.ts'
+import { unreachableCause } from './unreachableCause.ts'
+import { type Cause, countedTasks, firstCause } from './cause.ts'
 
 /** The first that applies wins. The caller has already tested `notRescheduled` and `stuckStopCause`. */
-const CAUSES = [launchCause, bcsStop, pendingCheck, unreachableCause, killUnanswered, oldVersion, missedUpdate]
+const CAUSES = [
+  launchCause,
+  bcsStop,
+  pendingCheck,
+  unreachableCause,
+  killUnanswered,
+  oldVersion,
+  missedUpdate,
+  stalledUpgrade,
+]
+
+/** The health checks that Marathon makes itself. Mesos makes all others. */
+export const MARATHON_PROTOCOLS: readonly string[] = ['HTTP', 'HTTPS', 'TCP']
 
 export function placedCause(moment: TraceMoment, workload: PendingWorkload): Cause | null {
   return firstCause(CAUSES, moment, workload)
@@ -61,47 +74,8 @@ export function pendingCheck(moment: TraceMoment, { placed, framework }: Pending
   const { agent, task, lacks } = instance
   const reason = whyCheckIsPending(moment, framework, instance)
   const alike = staying.filter((peer) => peer.lacks === lacks && whyCheckIsPending(moment, framework, peer) === reason)
-  const facts = { framework, agent, task, count: alike.length, ...(reason && { check: reason }) }
+  const facts = { framework, agent, task, ...countedTasks(alike), ...(reason && { check: reason }) }
   return { why: lacks === 'health' ? 'Unhealthy' : 'NotReady', facts }
-}
-
-/** Who knows that an instance's agent is unreachable, and why the scheduler does not replace the instance. */
-function unreachableFacts(moment: TraceMoment, instance: PlacedInstance): WhyFacts {
-  const { agent, stage, hold, holdUntilMs: untilMs = 0 } = instance
-  // Marathon waits for the end of `inactiveAfterSeconds` ('strategy') or of `expungeAfterSeconds` ('expunge').
-  if (hold === 'strategy' || hold === 'expunge') return { how: untilMs > moment.at ? hold : 'overdue', untilMs }
-  const isNeverReplaced = hold !== undefined && hold !== 'reservation' // For example, its 'volume' is on that agent.
-  if (isNeverReplaced) return { how: hold }
-  if (stage === 'lost') return { how: 'lost' }
-  // The scheduler does not know yet. If the master does, its update is on the way ('justLost') or never arrived.
-  const { state, since } = stateInMaster(moment, 'agent', agent)
-  if (state === 'unreachable' || state === 'gone' || state === 'removed')
-    return { how: moment.at - since <= IN_FLIGHT_MS ? 'justLost' : 'unreported', fromMs: since }
-  if (stage === 'launching') return { how: 'launching' }
-  const outage = stepAt(historyOf(moment).component(agent)?.steps ?? [], moment.ordinal)
-  return outage?.down === 'powerOff' ? { how: 'poweredOff' } : {}
-}
-
-function unreachableCause(moment: TraceMoment, { placed, appState }: PendingWorkload): Cause | null {
-  const unreachable = placed.filter(
-    ({ agent, stage, isOutgoing }) => !isOutgoing && (stage === 'lost' || unreachableSince(moment, agent) !== null),
-  )
-  // An instance that only waits to be expunged has a replacement already, so it matters only during a deployment.
-  const isDeploying = appState !== null && appState.deployments.length > 0
-  const instance = unreachable.find(({ hold }) => hold !== 'expunge') ?? (isDeploying ? unreachable[0] : undefined)
-  if (!instance) return null
-  const { agent, task, hold } = instance
-  const { unreachableStrategy } = (appState?.app ?? {}) as { unreachableStrategy?: { inactiveAfterSeconds?: number } }
-  const launchOrdinal = historyOf(moment).tasksWithId(task, moment.ordinal).at(-1)?.steps[0]?.ordinal ?? Infinity
-  const facts: WhyFacts = {
-    agent,
-    task,
-    count: unreachable.filter((peer) => peer.agent === agent).length,
-    ...unreachableFacts(moment, instance),
-    ...(hasNewAgentId(moment.trace, agent, launchOrdinal, moment.ordinal) && { returned: true }),
-    ...(hold === 'strategy' && { ms: (unreachableStrategy?.inactiveAfterSeconds ?? 0) * 1000 }),
-  }
-  return { why: 'Unreachable', facts, since: unreachableSince(moment, agent) ?? moment.at }
 }
 
 /** BCS does not launch a taskgroup again: its restart 'policy' does not cover this end, or 'maxtimes' is used up. */
@@ -159,4 +133,23 @@ function missedUpdate(_moment: TraceMoment, workload: PendingWorkload): Cause | 
   // The code names the link that lost the update: from the master to the scheduler, or from the agent to the master.
   const why = endMissedByScheduler ? 'MasterUnreachable' : 'Unreachable'
   return { why, facts: { framework, agent, task, how: 'missed' } }
+}
+
+/**
+ * Marathon decides once, at the start of an upgrade, how many old instances it can spare. If that is none, and the
+ * upgrade strategy allows no extra instance, nothing ever happens. Source: TaskReplaceActor.scala.
+ */
+function stalledUpgrade(moment: TraceMoment, workload: PendingWorkload): Cause | null {
+  const { framework, spec, appState, placed, awaitingOfferCount } = workload
+  if (spec?.kind !== 'marathon' || !appState || awaitingOfferCount > 0 || appState.tasksOmitted > 0) return null
+  const old = placed.filter(({ isOutgoing }) => isOutgoing)
+  const isLeftAlone = ({ task, stage }: PlacedInstance): boolean =>
+    stage === 'running' && recordedStateAt(moment, `${framework}/kill:${task}`).state === null
+  const [first] = old
+  const isReplacing = recordedStateAt(moment, `${framework}/replace:${appState.id}`).state === 'replacing'
+  if (!first || !isReplacing || !old.every(isLeftAlone)) return null
+  const protocols = listOf(appState.app, 'healthChecks').map((check) => String(fieldOf(check, 'protocol')))
+  const isUnchecked = spec.asImplemented && protocols.every((protocol) => MARATHON_PROTOCOLS.includes(protocol))
+  const { agent, task } = first
+  return { why: 'OldVersion', facts: { framework, agent, task, how: isUnchecked ? 'unchecked' : 'stalled' } }
 }

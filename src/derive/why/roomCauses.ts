@@ -10,7 +10,14 @@ import { SCALARS } from '#model/shortages.ts'
 import { declinedOffersCause } from './declined.ts'
 import { unmetNeedsFacts, withheldFacts } from './declineFacts.ts'
 import { windowFacts } from './maintenance.ts'
-import { allocatableToRoles, fitsIfOffersReturn, isOpenToRoles, isActive, canTakeInstance } from './search.ts'
+import {
+  acceptingAnyRole,
+  allocatableToRoles,
+  fitsIfOffersReturn,
+  isOpenToRoles,
+  isActive,
+  canTakeInstance,
+} from './search.ts'
 import type { AgentFit, FitSearch } from './search.ts'
 import { type Cause, firstCause } from './cause.ts'
 
@@ -58,10 +65,11 @@ function agentsUnavailable(search: FitSearch): Cause | null {
   const excludedAgent = active.find((fit) => failsOnly(fit, 'UnfulfilledConstraint'))?.snapshot.agent
   if (excludedAgent && availability === 'unreachable' && SPREAD_CONSTRAINT.test(constraint))
     return { why: 'UnfulfilledConstraint', facts: { agent: excludedAgent, needed: constraint, unreachable: agent } }
-  const facts = { agent, standing: availability, framework: workload.framework, count: withRoom.length }
+  const facts = { agent, standing: availability, framework: workload.framework }
   const maintenance = availability === 'maintenance' ? windowFacts(moment, agent) : {}
+  const variant = availability === 'ignored' ? ({ how: 'domain' } as const) : {}
   const exclusion = excludedAgent ? { excluded: excludedAgent } : {}
-  return { why: 'AgentsUnavailable', facts: { ...facts, ...unmetOnActive, ...maintenance, ...exclusion } }
+  return { why: 'AgentsUnavailable', facts: { ...facts, ...unmetOnActive, ...maintenance, ...variant, ...exclusion } }
 }
 
 /** Cause if an agent is short of resources, but would have room if the reservations of other roles could be used. */
@@ -77,12 +85,21 @@ function otherRole(search: FitSearch): Cause | null {
   return { why: 'OtherRole', facts: { agent, role: roles.join(', '), others: otherRoles.join(', ') } }
 }
 
+/** Whether the framework's roles have too little of a scalar or too few ports, whichever of them the app accepts. */
+function isShortInOwnRoles({ demand, misfitsOn }: FitSearch, { snapshot, ifOffersReturn }: AgentFit): boolean {
+  const { free, misfits } = ifOffersReturn
+  const lacksPorts = (list: typeof misfits): boolean => list.some(({ reason }) => reason === 'InsufficientPorts')
+  if (insufficientScalars(demand, free).length > 0) return true
+  return lacksPorts(misfits) && lacksPorts(misfitsOn(snapshot, free, acceptingAnyRole(demand)))
+}
+
 /** Whether the instance fits on this agent only if it may also use what is reserved for other roles. */
-function needsOtherRoles({ demand, workload, misfitsOn }: FitSearch, fit: AgentFit): boolean {
+function needsOtherRoles(search: FitSearch, fit: AgentFit): boolean {
+  const { demand, workload, misfitsOn } = search
   const { freeInAnyRole, held: offeredToOthers } = fit.snapshot
   // `fit.free` is the subset of `freeInAnyRole` that our roles may use, so equal lengths mean equal lists.
   const isAllOurs = fit.free.length === freeInAnyRole.length && offeredToOthers.length === 0
-  if (isAllOurs || insufficientScalars(demand, fit.ifOffersReturn.free).length === 0) return false
+  if (isAllOurs || !isShortInOwnRoles(search, fit)) return false
   // A reservation with labels in one of our own roles belongs to another of Marathon's instances, so it stays excluded.
   const isUsable = ({ labels, role, revocable }: Resource) =>
     !revocable && !(labels && isOpenToRoles(workload.roles, role))

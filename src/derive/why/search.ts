@@ -101,11 +101,12 @@ function fitOf(snapshot: AgentSnapshot, { workload, misfitsOn }: FitSearch): Age
 /** Tests resources and constraints. The latter compare the agent's site (host, zone…) with the other instances'. */
 function makeMisfitTest(moment: TraceMoment, workload: PendingWorkload, demand: Demand): FitSearch['misfitsOn'] {
   const placed = once(() => sitesOfAgents(moment, workload.placedOn))
-  const mastersRegion = moment.scenario.master.domain?.region ?? null
   const hosts = once(() => hostnamesAt(moment.scenario, moment.at))
   // Agents that the scheduler itself has ruled out, each with the constraint that it fails.
   const excluded = new Map(Object.entries(workload.appState?.excluded ?? {}))
   return ({ agent, site }, free, testedDemand = demand) => {
+    // An agent with a region is of use only once the master has one too. We assume that it gets the same.
+    const mastersRegion = moment.scenario.master.domain?.region ?? site.region
     const misfits = misfitsOf(testedDemand, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
     const constraint = excluded.get(agent)
     if (constraint === undefined || misfits.some(({ reason }) => reason === 'UnfulfilledConstraint')) return misfits

@@ -68,7 +68,7 @@ export function taskHistoryStepAt(moment: TraceMoment, framework: string, taskId
 const endedDueTo = (cause: EndCause, step?: TaskStep): boolean => step?.state === 'ended' && step.end.cause === cause
 
 /** The task that represents an instance. A pod outlives a container that finishes, so we then pick another one. */
-function representativeTask(moment: TraceMoment, framework: string, taskId: string): string {
+export function representativeTask(moment: TraceMoment, framework: string, taskId: string): string {
   const history = historyOf(moment)
   const task = history.task(taskId, framework)
   if (task?.workload.kind !== 'pod') return taskId

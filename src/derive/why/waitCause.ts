@@ -11,7 +11,14 @@ import { runningScheduler, schedulerDisconnectionCause } from './connections.ts'
 import { offerCause } from './offerCauses.ts'
 import { frameworksNotAnswering, frameworksServedFirst } from './offerHistory.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
-import { canStillPassCheck, notRescheduled, pendingCheck, placedCause, stuckStopCause } from './placedCauses.ts'
+import {
+  canStillPassCheck,
+  MARATHON_PROTOCOLS,
+  notRescheduled,
+  pendingCheck,
+  placedCause,
+  stuckStopCause,
+} from './placedCauses.ts'
 import { canTakeInstance, type FitSearch } from './search.ts'
 import { slowSchedulerCause } from './slow.ts'
 import { noRoomCause } from './roomCauses.ts'
@@ -77,7 +84,7 @@ function marathonCheckCause(moment: TraceMoment, workload: PendingWorkload): Cau
   if (!cause || !canStillPassCheck(cause.facts)) return null
   if (cause.why === 'NotReady') return cause // Marathon makes all readiness checks itself.
   const { healthChecks = [] } = (appState?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }
-  const checksHealthItself = healthChecks.every(({ protocol }) => ['HTTP', 'HTTPS', 'TCP'].includes(protocol))
+  const checksHealthItself = healthChecks.every(({ protocol }) => MARATHON_PROTOCOLS.includes(protocol))
   return checksHealthItself ? cause : null
 }
 
@@ -97,8 +104,7 @@ function unusedRoomCause({ moment, workload, agentFits, misfitsOn }: FitSearch):
   if (slow && (hasOpenOffer || slow.facts.how === 'expires')) return { ...slow, facts: { ...slow.facts, agent } }
   const fitsInstance = (offered: Resources): boolean => misfitsOn(firstAgent, offered).length === 0
   const rivals = frameworksServedFirst(moment, agent, framework, fitsInstance)
-  if (rivals.length > 0)
-    return { why: 'HeldByOthers', facts: { agent, framework: rivals.join(', '), how: 'passed', count: rivals.length } }
+  if (rivals.length > 0) return { why: 'HeldByOthers', facts: { agent, framework: rivals.join(', '), how: 'passed' } }
   const ignored = agentsWithRoom.find((snapshot) => hasIgnoredOffer(moment, workload, snapshot.agent))
   return { why: 'NoOffers', facts: ignored ? { agent: ignored.agent, framework, how: 'unanswered' } : { agent } }
 }

@@ -4,16 +4,21 @@
  * A misfit is a need that an agent does not meet. `settings` has the app's values and their paths in the scenario, and
  * `podPath` is set only for a pod. Amounts named `…Milli` are in thousandths of a CPU or of a MB.
  */
+import { sameJson } from '#base/json.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
 import { SCALARS, type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { type WaitProblem, type Change, makeChange } from './change.ts'
 import type { AppSettings } from './settings.ts'
+import { largestRequestForAll } from './largestRequest.ts'
 import { shrinkContainers } from './pod.ts'
 import { setValueOp } from './patchOps.ts'
 
 /** No demand is lowered below this fraction. Few CPUs only slow a program down, but too little memory kills it. */
 const MIN_FRACTIONS: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
+
+/** To take resources from instances that run is as drastic as to add an agent. */
+const SHRINKS_RUNNING_COST = 1.5
 
 export function lowerDemands(problem: WaitProblem): readonly Change[] {
   const { settings, explanation } = problem
@@ -22,7 +27,18 @@ export function lowerDemands(problem: WaitProblem): readonly Change[] {
     ({ standing, misfits }) =>
       standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => insufficientResource(reason)),
   )
-  return agentsShortOfScalars.flatMap(({ free }) => lowerDemandToFit(problem, settings, free))
+  const forOneMore = agentsShortOfScalars.flatMap(({ free }) => lowerDemandToFit(problem, settings, free))
+  const largest = largestRequestForAll(problem, agentsShortOfScalars)
+  const [lowered] = largest === null ? [] : lowerDemandToFit(problem, settings, largest)
+  if (!lowered) return forOneMore
+  const forAll = { ...lowered, cost: lowered.cost + (problem.workload.serving > 0 ? SHRINKS_RUNNING_COST : 0) }
+  // The others are tried after the request with which all run, and only if that has a price.
+  const isOther = ({ operations }: Change): boolean => !sameJson(operations, forAll.operations)
+  const others = forOneMore.filter(isOther)
+  return [
+    forAll,
+    ...others.map((other): Change => ({ ...other, cost: forAll.cost + other.cost, supersededBy: ['ask'] })),
+  ]
 }
 
 /** Lowers the demand of one instance to what an agent has free (`cpus:1;mem:512`), unless that is too little. */

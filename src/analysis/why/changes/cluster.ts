@@ -5,7 +5,11 @@
  * that the user asks about. `callbackMs` is the time that a scheduler takes to process a message.
  */
 import { designAgent } from '#derive/why/newAgent.ts'
-import { sitesOfAgents } from '#derive/why/agentSnapshots.ts'
+import { agentsStartedBy, sitesOfAgents } from '#derive/why/agentSnapshots.ts'
+import type { Demand } from '#model/demand.ts'
+import { scalarMilli } from '#model/resources.ts'
+import type { AgentSpec } from '#model/scenario/types.ts'
+import { SCALARS } from '#model/shortages.ts'
 import { FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
 import {
   addActionOp,
@@ -25,7 +29,7 @@ const LONG_RUN_RECORDS = 150_000
 const COSTS = { fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
 
 /**
- * Adds agents with room for all waiting instances, normally from the start of the run. In two cases they join only now:
+ * Adds agents with room for the waiting instances, normally from the start of the run. In two cases they join only now:
  * if batch tasks wait, because with earlier room those might be over by now, and if the run is too long to repeat.
  */
 export function anotherAgent(problem: WaitProblem): readonly Change[] {
@@ -36,7 +40,9 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const missingTasks = Math.min(awaitingOfferCount, Math.max(1, wanted - serving))
   // The demand of a task group covers all of its tasks.
   const tasksPerGroup = demand.taskCount
-  const missingLaunches = Math.ceil(missingTasks / tasksPerGroup)
+  const allLaunches = Math.ceil(missingTasks / tasksPerGroup)
+  // A batch queue need not run all at once, so it gets no more than another agent of the usual size.
+  const missingLaunches = kind === 'batch' ? Math.min(allLaunches, mostLaunchesPerAgent(moment, demand)) : allLaunches
   const { agents, does, facts } = designAgent(
     { demand, missing: missingLaunches, placed: sitesOfAgents(moment, workload.placedOn), roles: workload.roles },
     moment.scenario,
@@ -48,6 +54,13 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
       : ({ op: 'add', path: '/agents/-', value: agent } as const),
   )
   return [makeChange(operations, does, facts, { cost: COSTS.anotherAgent })]
+}
+
+/** How many launches fit on the largest agent if it is empty; at least 1. */
+function mostLaunchesPerAgent(moment: WaitProblem['moment'], { scalars }: Demand): number {
+  const launchesOn = ({ resources }: AgentSpec): number =>
+    Math.min(...SCALARS.map((name) => (scalars[name] > 0 ? scalarMilli(resources, name) / scalars[name] : Infinity)))
+  return agentsStartedBy(moment).reduce((most, agent) => Math.max(most, Math.floor(launchesOn(agent))), 1)
 }
 
 /** Combines a change with the addition of an agent. `does`, the key of its label, then names both. */

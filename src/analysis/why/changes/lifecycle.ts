@@ -21,6 +21,7 @@ const SHORT_KILL_GRACE_S = 3
 const DEFAULT_HEALTH_GRACE_S = 300
 
 interface HealthCheck {
+  readonly protocol?: string
   readonly gracePeriodSeconds?: number
 }
 
@@ -89,6 +90,20 @@ function replaceAtOnce({ document, settings, explanation, workload }: WaitProble
   return [makeChange([operation], 'replaceAtOnce', { app: appIdOf(workload) })]
 }
 
+/** Turns HTTP into MESOS_HTTP, and so on. */
+function mesosChecks({ document, settings, workload }: WaitProblem): readonly Change[] {
+  const operations = (settings ? healthChecksOf(settings) : []).map(({ protocol = 'HTTP', path }) =>
+    setValueOp(document, [...path, 'protocol'], `MESOS_${protocol}`),
+  )
+  return operations.length === 0 ? [] : [makeChange(operations, 'mesosChecks', { app: appIdOf(workload) })]
+}
+
+/** The end of one old instance makes room for a new one, and from then on the upgrade goes on by itself. */
+function killOldInstance(problem: WaitProblem): readonly Change[] {
+  const { framework = '', task = '', agent = '' } = problem.explanation.facts
+  return [makeChange([addActionOp(problem, { do: 'killTask', framework, task })], 'killOld', { agent }, { cost: 2 })]
+}
+
 /** By the cause of the wait, or `cause.variant`. */
 export const LIFECYCLE_CHANGES: ChangesByCause = {
   Backoff: [resetOrDisableBackoff],
@@ -97,4 +112,6 @@ export const LIFECYCLE_CHANGES: ChangesByCause = {
   'KillUnanswered.slow': [shorterShutdown],
   'KillUnanswered.stuck': [shorterShutdown],
   Unreachable: [replaceAtOnce],
+  'OldVersion.stalled': [killOldInstance],
+  'OldVersion.unchecked': [mesosChecks, killOldInstance],
 }

@@ -3,9 +3,10 @@
  * the user and a cost for sorting (default 1). A `WaitProblem` holds the app or job that waits (`workload`), the
  * diagnosed cause (`explanation`), and the `moment` of the simulated run that the user asks about.
  */
+import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { quotasAt } from '#derive/why/quota.ts'
 import type { Demand } from '#model/demand.ts'
-import { formatMilli } from '#model/resources.ts'
+import { formatMilli, scalarMilli } from '#model/resources.ts'
 import { type WaitProblem, type Change, makeChange, namesIn, type ChangesByCause } from './change.ts'
 import { setValueOp } from './patchOps.ts'
 import { anotherAgent, withAddedAgent } from './cluster.ts'
@@ -34,8 +35,19 @@ function waitingDemandMilli({ workload }: WaitProblem, resource: string): number
   return (workload.demand?.scalars[resource as keyof Demand['scalars']] ?? 0) * workload.awaitingOfferCount
 }
 
-/** Raises the role's limits to what it uses plus what waits. If no limit was diagnosed, tries the first role. */
+/** Raises the role's limits. The cluster may be too small for that, so we also propose it together with a new agent. */
 export function raiseLimit(problem: WaitProblem): readonly Change[] {
+  const isQueue = problem.workload.kind === 'batch'
+  const agents = agentsStartedBy(problem.moment)
+  const inCluster = (name: string): number => agents.reduce((sum, agent) => sum + scalarMilli(agent.resources, name), 0)
+  // A batch queue need not run all at once, so a limit above the cluster's size would be of no use.
+  const [capped] = isQueue ? raisedLimit(problem, inCluster) : []
+  const [raise] = capped ? [capped] : raisedLimit(problem, () => Infinity)
+  return raise ? [raise, ...anotherAgent(problem).map((agent) => withAddedAgent(raise, agent))] : []
+}
+
+/** What the role uses plus what waits, up to `mostMilli`. If no limit was diagnosed, tries the first role. */
+function raisedLimit(problem: WaitProblem, mostMilli: (resource: string) => number): readonly Change[] {
   const { moment, workload, document, explanation } = problem
   const role = (explanation.why === 'QuotaLimit' ? explanation.facts.role : workload.roles[0]) ?? ''
   const quota = quotasAt(moment).get(role)
@@ -43,7 +55,7 @@ export function raiseLimit(problem: WaitProblem): readonly Change[] {
   const raised: Amounts = {}
   let cost = 0
   for (const [name, limit] of Object.entries(quota.limits)) {
-    const needed = (quota.allocated[name] ?? 0) + waitingDemandMilli(problem, name)
+    const needed = Math.min(mostMilli(name), (quota.allocated[name] ?? 0) + waitingDemandMilli(problem, name))
     if (waitingDemandMilli(problem, name) === 0 || needed <= limit) continue
     raised[name] = needed
     // Doubling a limit costs 1. We divide by at least one unit, because a limit may be 0.
@@ -52,9 +64,7 @@ export function raiseLimit(problem: WaitProblem): readonly Change[] {
   if (Object.keys(raised).length === 0) return []
   const limits = formatAmounts({ ...quota.limits, ...raised })
   const operations = [setValueOp(document, [...quotaPath(problem, role), 'limits'], limits)]
-  const raise = makeChange(operations, 'raiseLimit', { role, resources: formatAmounts(raised) }, { cost })
-  // The cluster may be too small for the higher limit, so we also propose it together with a new agent.
-  return [raise, ...anotherAgent(problem).map((agent) => withAddedAgent(raise, agent))]
+  return [makeChange(operations, 'raiseLimit', { role, resources: formatAmounts(raised) }, { cost })]
 }
 
 /** Lowers the guarantee of another role by what waits, but not below what that role uses. */

@@ -60,7 +60,7 @@ function setOwnRole(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.workload
   const role = 'apps'
   const operations = [setInFrameworkOp(problem, ['role'], role)]
-  return [makeChange(operations, 'joinRole', { framework, role })]
+  return [makeChange(operations, 'joinRole', { framework, role, how: 'volumes' })]
 }
 
 /** Enables GPUs or sets a role if the refusal asks for that. Otherwise removes a key that it names. */

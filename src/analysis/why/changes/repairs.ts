@@ -10,6 +10,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { stateInMaster, runningScheduler, hasExited } from '#derive/why/connections.ts'
 import { maintenanceOf } from '#derive/why/maintenance.ts'
 import { agentsStartedBy, hasLeftCluster, agentSnapshots } from '#derive/why/agentSnapshots.ts'
+import type { Site } from '#model/marathon/constraints.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import {
   addActionOp,
@@ -152,11 +153,17 @@ function cancelMaintenance(problem: WaitProblem, agent: string): Change {
   return makeChange([cancel, restart], 'cancelMaintenance', { agent, app })
 }
 
+/** Gives the master the fault domain of an agent, which it then no longer ignores. */
+function adoptDomain({ document }: WaitProblem, { region, zone }: Site): Change {
+  const domain = { region: region ?? '', zone: zone ?? '' }
+  return makeChange([setValueOp(document, ['master', 'domain'], domain)], 'masterDomain', domain)
+}
+
 /** Repairs agents that are not offered, or that have instances but are unreachable. */
 function makeAgentsAvailable(problem: WaitProblem): readonly Change[] {
   const { moment, workload, document } = problem
   const agentsInUse = new Set(workload.placed.map(({ agent }) => agent))
-  return agentSnapshots(moment, workload.framework, 'registered').flatMap(({ agent, availability }) => {
+  return agentSnapshots(moment, workload.framework, 'registered').flatMap(({ agent, availability, site }) => {
     const couldHelp = workload.awaitingOfferCount > 0 || agentsInUse.has(agent)
     if (!couldHelp) return []
     if (availability === 'deactivated' || availability === 'draining')
@@ -165,6 +172,7 @@ function makeAgentsAvailable(problem: WaitProblem): readonly Change[] {
     if (availability === 'maintenance') return [cancelMaintenance(problem, agent)]
     if (availability === 'down') return [endMaintenance(problem, agent)]
     if (availability === 'unreachable' && hasExited(moment, agent)) return [restartAgent(problem, agent)]
+    if (availability === 'ignored') return [adoptDomain(problem, site)]
     const isMissingFromWhitelist = availability === 'unlisted'
     if (!isMissingFromWhitelist) return []
     const whitelist = [...(moment.scenario.master.whitelist ?? []), agent]

@@ -13,6 +13,9 @@ import type { AppSettings } from './settings.ts'
 
 export const ROLLBACKS: readonly FixKind[] = ['cancelUpgrade', 'rollBack']
 
+/** A program such as `sleep 1000` ends too, but only one that finishes sooner than this counts as failing. */
+const MIN_GOOD_RUN_MS = 30_000
+
 const historyOfApp = ({ moment, workload }: WaitProblem) =>
   historyOf(moment).workload(appIdOf(workload), workload.framework)
 
@@ -40,7 +43,9 @@ function lastGoodVersion(problem: WaitProblem): { readonly version: number; read
     const app = appAt(moment.trace, workload.framework, appIdOf(workload), successor.ordinal - 1)?.point
     const definition = asObject(app?.app)
     if (!app?.serving || !definition || successor.changes.length === 0) continue
-    if (instanceBehavior(moment, app).exit === null) return { version: successor.number - 1, definition }
+    const { exit } = instanceBehavior(moment, app)
+    const staysUp = exit === null || (exit.exitCode === 0 && exit.afterMs > MIN_GOOD_RUN_MS)
+    if (staysUp) return { version: successor.number - 1, definition }
   }
   return null
 }

@@ -2,23 +2,17 @@
 export default {
   running: '{name} does not wait: {running} of {wanted} running at {at}.',
   waiting: '{name} has been waiting since {since}: {running} of {wanted} running at {at}.',
+  waitingUnready:
+    '{name} has been waiting since {since}: {all} of {wanted} running at {at}, {running} of them healthy and ready.',
   old: { one: '{count} old instance is still running.', other: '{count} old instances are still running.' },
-  unready: {
-    one: '{count} instance is up, but has not passed its checks.',
-    other: '{count} instances are up, but have not passed their checks.',
-  },
   missing: '{name} is not running at {at}.',
   deleting: '{name} is still being deleted at {at}.',
-  anyway: 'In the scenario as it is, more instances are running at {at}.',
   ofBlocker: 'The changes below are for {name}.',
-  endsAnyway: 'In the scenario as it is, the wait ends at {at}.',
   fixes: {
     one: 'This change helps; it was tried on this run:',
     other: 'Any of these changes helps; each was tried on this run:',
   },
-  fix: '{fix} (runs at {at})',
-  'fix.avoids': '{fix} (already running at {at})',
-  'fix.endsStop': '{fix} (stopped by {at})',
+  fix: '{fix}: {effect}',
   noFix: {
     one: 'The one change that was tried does not get more instances running.',
     other: 'None of the {count} changes that were tried gets more instances running.',

@@ -27,6 +27,10 @@ export default {
     'The restart policy is used up (maxtimes: {maxtimes}), so {framework} does not replace the taskgroup on {agent}.',
   'why.NotRescheduled': 'The missing instance would fit now, but no offer for it came in time.',
   'why.returned': '{agent} is back as a new agent, with a new id: the instance belongs to the old one.',
+  'why.sentLater': {
+    one: 'One more launch was sent there afterwards.',
+    other: '{count} more launches were sent there afterwards.',
+  },
   'why.gaveUp': '{framework} has given up the launch and does not try again.',
   'why.Backoff': 'It lost an instance, and the next launch is delayed until {until} s.',
   'why.Backoff.message': 'It failed: “{message}”. The next launch is delayed until {until} s.',
@@ -49,6 +53,8 @@ export default {
   'why.AgentsUnavailable.draining': '{agent} has room, but was deactivated for draining.',
   'why.AgentsUnavailable.unreachable': 'An instance would fit on {agent}, but the master cannot reach that agent.',
   'why.AgentsUnavailable.unlisted': '{agent} has room, but is not on the master’s whitelist.',
+  'why.AgentsUnavailable.ignored':
+    '{agent} has room, but the master ignores it: the agent has a fault domain, and the master has none.',
   'why.AgentsUnavailable.maintenance':
     '{agent} has room, but {framework} avoids that agent during its maintenance, which began at {from} s.',
   'why.AgentsUnavailable.soon':
@@ -63,6 +69,7 @@ export default {
   'standing.down': 'that agent was shut down for maintenance',
   'standing.unreachable': 'the master cannot reach that agent',
   'standing.unlisted': 'that agent is not on the master’s whitelist',
+  'standing.ignored': 'the master ignores that agent',
   'why.AgentsUnavailable.down': '{agent} has room, but was shut down for maintenance.',
   'why.OtherRole': '{agent} has room, but only for role {others}. {framework} has role {role}.',
   'why.OtherRole.plain': '{agent} has room, but only for role {others}, and {framework} has no role of its own.',
@@ -109,6 +116,7 @@ export default {
   'why.orphaned':
     'On {leftOn}, unused resources are still reserved for role {orphaned}, which no running framework has.',
   'why.abandoned': 'On {leftOn}, tasks of {abandoned} take the room, although its scheduler is down.',
+  'why.executorsOn': '{executorsOn} has no task, but executors there hold the room.',
   'why.InsufficientDisk.typed': 'Its volume needs a {disk} disk of {size}, and no agent offers a suitable one.',
   failing: '{name} keeps failing',
   failures: { one: 'It failed once: {how}.', other: 'It failed {count} times. The last time, {how}.' },
@@ -148,12 +156,11 @@ export default {
   'broken.health': 'It never becomes healthy, so a longer grace period does not help. Fix the program or its check.',
   'broken.finished': 'Marathon restarts every process that ends. The command must keep running in the foreground.',
   'why.reported': 'The real Marathon reported: {reported}.',
-  'why.oldOn': 'It fits on {oldOn} only after its own old instances there have stopped.',
+  'why.oldOn': 'On {oldOn}, its own old instances hold the room that it needs.',
   'why.outdated': 'The waiting instance was queued before the last change, and still has the older definition.',
   'why.unaccepted': '{unaccepted} has room, but only in a role that the app does not accept.',
   'why.excluded': '{excluded} has room, but is ruled out by the constraint {constraint}.',
   'why.unreachable': 'An instance would fit on {unreachable}, which the master cannot reach.',
-  'why.busy': '{busy} is large enough, but other tasks were placed there first.',
   'why.reservedOn': '{reservedOn} has more unused, but that is reserved for a volume or for another role.',
   'why.InsufficientPorts': 'It needs port {needed}, and {agent} has {offered}.',
   'why.InsufficientPorts.taken': 'It needs port {needed}, which is in use on {agent}.',
@@ -173,6 +180,9 @@ export default {
   'why.Starting': 'An offer was accepted, and it is starting on {agent}.',
   'why.Starting.unheard': 'An offer was accepted, but the launch has not reached {agent}.',
   'why.Starting.idle': 'An offer was accepted, but the executor on {agent} has not begun the task.',
+  'why.Starting.daemonDown': 'An offer was accepted, but the process daemon on {agent} is down.',
+  'why.Starting.daemonLost':
+    'The process daemon on {agent} crashed while it prepared the process, and does not continue that launch after its restart.',
   'why.Starting.started': 'It has started on {agent}, but {framework} does not know that yet.',
   'why.Starting.restarts': 'Its process on {agent} is being stopped and started again.',
   'why.Unhealthy.fails': {
@@ -201,9 +211,9 @@ export default {
     'The master cannot reach {agent}, which has {instances}. The master has not given up on the agent yet, so {framework} has not been told.',
   'why.Unreachable.poweredOff':
     'When {agent} lost power, {instances} died. The master has not given up on the agent yet, so {framework} does not know.',
-  'why.Unreachable.justLost': 'The master has just given up on {agent}, which has {instances}.',
+  'why.Unreachable.justLost': 'The master has just given up on {agent}, where {framework} still counts {instances}.',
   'why.Unreachable.unreported':
-    '{agent} had {instances}. The master gave up on that agent at {from} s, but {framework} has not been told.',
+    'The master gave up on {agent} at {from} s, but {framework} has not been told, and still counts {instances} there.',
   'why.Unreachable.strategy':
     '{framework} counts {instances} on {agent} as unreachable, and by the app’s unreachable strategy starts no replacement before {until} s.',
   'why.Unreachable.overdue':
@@ -231,6 +241,10 @@ export default {
     'Its instance on {agent} must stop, but the master cannot reach that agent, so the deletion has been hanging since {from} s. Until it ends, the app is locked against changes.',
   'why.OldVersion':
     'Its update was interrupted. Old instances keep running, and nothing replaces them until it is restarted.',
+  'why.OldVersion.stalled':
+    'Its upgrade has stalled: the upgrade strategy allows no extra instance, and {framework} has stopped no old one to make room.',
+  'why.OldVersion.unchecked':
+    'Its upgrade has stalled: the upgrade strategy allows no extra instance, and {framework} stops no old one. Marathon 1.11 counts an old instance as healthy only if it has passed a check that Mesos runs.',
   'why.NoOffers.recovers': 'The master has restarted, and makes no offers until enough agents are back.',
   'why.NoOffers.returning': 'The master has restarted, and {agent} has not registered with it yet.',
   'why.NoOffers.unscheduled': '{framework} is not looking for offers for the missing instances yet.',
@@ -240,7 +254,7 @@ export default {
     'The master offered {agent} to {framework} and has had no response, so it does not offer those resources again.',
   'why.NoOffers.acceptLost':
     '{framework} accepted an offer of {agent}, but the ACCEPT never reached the master. It does not launch those tasks again.',
-  'why.NoOffers.agent': '{agent} has room: its next offer will fit.',
+  'why.NoOffers.agent': '{agent} has room, but its offer has not come yet.',
   'why.NoOffers': 'There is no agent to offer.',
   subject: 'Subject',
   'subject.app': 'An app',
@@ -271,7 +285,6 @@ export default {
   },
   stop: 'Stop',
   stopped: 'The search was stopped.',
-  byItself: 'In the scenario as it is, more instances are running at {s} s.',
   failed: 'The search failed: {why}',
   openOf: '{fix}: open it as a branch',
   'picture.missing': '{amount} missing',

@@ -88,6 +88,7 @@ const STANDINGS: Readonly<Record<AgentAvailability, (world: World, agent: string
     view.scenario.actions.some((one) => one.do === 'startMaintenance' && one.agent === agent),
   unreachable: (world, agent) => !world.isReachable(agent),
   unlisted: ({ view }, agent) => view.scenario.master.whitelist?.includes(agent) === false,
+  ignored: (world, agent) => Boolean(world.specOf(agent)?.domain) && !recordOf(world, agent),
   avoided: (world, agent) => world.bcs?.lostAt.has(agent) === true,
   maintenance: (world, agent, { how, fromMs, untilMs = Infinity }) => {
     const [startMs = NaN, endMs] = world.windowOf(agent) ?? []
@@ -138,6 +139,9 @@ function executorStates({ view }: World, { agent = '', task = '' }: WhyFacts): r
   )
   return own.map(({ key }) => view.stateOf(executorMachineId(key, agent)) ?? '')
 }
+
+const stateInDaemon = ({ view }: World, { agent, task }: WhyFacts): string =>
+  view.stateOf(`daemon:${agent}/process:${task}`) ?? ''
 
 /** The scheduler has launched the whole job, and the master has never had one of its tasks on this agent. */
 function hasLostAccept({ batch, workload, registration, now }: World, agent?: string): boolean {
@@ -272,10 +276,14 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
   DeclinedScarceResources: (world, facts) => isDeclined(world, 'DeclinedScarceResources', facts),
   Pulling: (world, facts) =>
     !isAlive(world.view, facts.task) &&
-    (world.bcs !== null || executorStates(world, facts).some((state) => /pulling|fetching/.test(state))),
+    [...executorStates(world, facts), stateInDaemon(world, facts)].some((state) =>
+      /pulling|fetching|download|unpack/.test(state),
+    ),
   Starting: (world, { agent, task, how }) =>
     how === 'restarts' ||
-    ((how !== 'unheard' || executorStates(world, { agent, task }).length === 0) &&
+    ((how !== 'daemonDown' || world.view.stateOf(`daemon:${agent}`) === null) &&
+      (how === 'daemonLost') === (stateInDaemon(world, { agent, task }) === 'staging.lost') &&
+      (how !== 'unheard' || executorStates(world, { agent, task }).length === 0) &&
       (how !== 'idle' || (executorStates(world, { agent, task }).includes('running') && !isAlive(world.view, task))) &&
       (world.marathon
         ? /^(?:Provisioned|Staging|Starting)$/.test(instanceWith(world, task)?.condition ?? '')
@@ -292,12 +300,20 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
       (how !== 'stuck' || world.marathon.store.locks.has(world.workload.id))
     )
   },
-  OldVersion: ({ marathon, workload: { id }, instances }) =>
-    marathon?.store.locks.has(id) === false &&
+  OldVersion: ({ marathon, workload: { id }, instances }, { how }) =>
+    marathon?.store.locks.has(id) === (how !== undefined) &&
+    // A stalled upgrade has neither queued an instance, nor told one to stop.
+    (how === undefined || instances.every((one) => !isScheduled(one) && (one.goal === 'Running' || !isLive(one)))) &&
     instances.some(({ spec }) => spec.configVersion !== marathon.store.apps.get(id)?.configVersion),
   NoOffers: (world, { agent, how }) => {
     if (how === 'unscheduled') return world.bcs === null && !world.instances.some(isScheduled)
     if (how === 'acceptLost') return hasLostAccept(world, agent)
+    const { master, frameworks } = world.view.scenario
+    const callbackMs = frameworks.find(({ id }) => id === world.workload.framework)?.callbackMs ?? 0
+    if (how === 'expires') return callbackMs >= (master.offerTimeoutMs ?? Infinity)
+    if (how === 'slow') return callbackMs >= 1000
+    // A batch scheduler whose ACCEPT was lost wants no offer any more.
+    if (how === 'unanswered' && hasLostAccept(world, agent)) return true
     if (how === 'recovers') return /aused/.test(world.view.stateOf('allocator') ?? '')
     if (agent === undefined) return world.agents.every(({ name }) => !world.isUsable(name))
     return how === 'returning' ? !world.isUsable(agent) : world.fitsOn(agent)

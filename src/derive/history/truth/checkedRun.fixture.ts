@@ -13,6 +13,8 @@ import { waitCauseAt, waitsOf } from '../waits.ts'
 import { isTrueCause } from './causes.fixture.ts'
 import { falseEnds } from './ends.fixture.ts'
 import { falsehoods } from './states.fixture.ts'
+import { falseFields } from './fieldChecks.fixture.ts'
+import { WAIT_FACTS } from './waitFacts.fixture.ts'
 import { cutsOf, World } from './world.fixture.ts'
 
 /** Causes are checked this often while anything changes, which is at least twice in every wait. */
@@ -29,6 +31,8 @@ export interface Checked {
   readonly facts: WhyFacts
   readonly atMs: number
   readonly isTrue: boolean
+  /** The names of the false facts, or `why`. */
+  readonly falseFacts: readonly string[]
 }
 
 export function subjectOf({ id, framework, kind }: World['workload']): Subject {
@@ -41,13 +45,9 @@ function checkCauses(run: Run, moment: TraceMoment): readonly Checked[] {
   const checked = (workload: World['workload'], found: ReturnType<typeof waitCauseAt>): Checked | [] => {
     if (!found?.why) return []
     const { why, facts } = found
-    return {
-      workload,
-      why,
-      facts,
-      atMs: moment.at,
-      isTrue: isTrueCause(new World(run, workload, moment.at), why, facts),
-    }
+    const world = new World(run, workload, moment.at)
+    const falseFacts = isTrueCause(world, why, facts) ? falseFields(WAIT_FACTS, facts, { world, why }) : ['why']
+    return { workload, why, facts, atMs: moment.at, isTrue: falseFacts.length === 0, falseFacts }
   }
   const missing = moment.scenario.actions.flatMap((action) => {
     const isJustSent =
@@ -142,9 +142,9 @@ export function checkedRun(scenario: Scenario) {
     checked.push(...(last = now))
     if (now.every(({ isTrue }) => isTrue)) continue
     advanceTo(atMs + IN_FLIGHT_MS)
-    for (const { workload, why, facts, isTrue } of checkCauses(run, momentAt(atMs + IN_FLIGHT_MS)))
+    for (const { workload, why, facts, isTrue, falseFacts } of checkCauses(run, momentAt(atMs + IN_FLIGHT_MS)))
       if (!isTrue && now.some((one) => !one.isTrue && one.workload.id === workload.id))
-        found.push(`${atMs} ms: ${workload.id} waits for ${why} ${JSON.stringify(facts)}`)
+        found.push(`${atMs} ms: ${workload.id} waits for ${why} ${JSON.stringify(facts)}: false ${falseFacts.join()}`)
   }
   if (found.length === 0)
     found.push(...falseWaits(momentAt(run.now), checked), ...falseEnds(historyOf({ trace, scenario }), scenario))

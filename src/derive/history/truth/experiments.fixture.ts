@@ -11,7 +11,12 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { TraceMoment } from '../../trace/moment.ts'
 import { explain } from '../../why/explain.ts'
+import { isObstacle } from '../causeClasses.ts'
+import { subjectOf } from './checkedRun.fixture.ts'
+import { falseFields } from './fieldChecks.fixture.ts'
+import { FORECAST_FACTS, futureOf } from './forecastFacts.fixture.ts'
 import { REMOVALS } from './removals.fixture.ts'
+import type { World } from './world.fixture.ts'
 
 /** `next` is looked for in the first minutes. */
 const BUDGET = { ...FULL_BUDGET, horizonMs: 30_000, nextEvents: 600 }
@@ -42,7 +47,9 @@ function isTrueNext({ atMs, why, outcome }: Next, asked: Explanation, alone: Ans
     [fromMs, ...times(fromMs, fromMs + LASTING_MS, samples)].every((ms) => alone(ms).why === cause)
   const hasChanged = (ms: number, samples = 8): boolean => {
     const now = alone(ms)
-    return isBetter(now, asked) || (now.why !== asked.why && holdsFrom(ms, now.why, samples))
+    // An obstacle for the rest is told together with the instances that were already starting when it began.
+    const mayBeToldLater = outcome !== 'cause' && now.why !== null && isObstacle(now.why)
+    return isBetter(now, asked) || (now.why !== asked.why && !mayBeToldLater && holdsFrom(ms, now.why, samples))
   }
   return (
     alone(atMs).why === why &&
@@ -78,6 +85,23 @@ function isTrueFix(
     (now.why !== 'NotDeployed' || asked.instances.wanted === 0) &&
     !(now.why === 'SchedulerGone' && now.facts.how !== 'restarting')
   return helps(changed(launchesAtMs)) && (launchesAtMs <= (asked.since ?? 0) || !helps(changed(launchesAtMs - 1)))
+}
+
+/** With the fix alone, a moving queue runs more tasks at once than before, and as many as stated. */
+function isTruePace(
+  document: ScenarioDocument,
+  subject: Subject,
+  asked: Explanation,
+  fix: Fix,
+  before: number,
+): boolean {
+  const patched = applyPatch(document, fix.change)
+  if (!patched.ok) return false
+  const untilMs = Math.max(asked.at, fix.launchesAtMs) + EFFECT_MS
+  const alone = answersOf(withoutActionsAfter(document, asked.at, patched.value as ScenarioDocument), subject, untilMs)
+  const counts = [fix.launchesAtMs, ...times(fix.launchesAtMs, untilMs, 200)].map((ms) => alone(ms).instances.running)
+  const most = Math.max(...counts)
+  return most > before && most <= (fix.tasksAtOnce ?? 0)
 }
 
 /** Without the later actions, too, the wait gets better and stays so, and no more instances are missing than stated. */
@@ -122,24 +146,31 @@ export function effectOfRemoval(
 export function failedExperiments(
   document: ScenarioDocument,
   moment: TraceMoment,
-  subject: Subject,
+  workload: World['workload'],
   maxRuns = 1,
 ): readonly string[] {
+  const subject = subjectOf(workload)
   const asked = explain(moment, subject)
   const { at, why, facts } = asked
   if (why === null) return []
-  const { next, fixes } = findFixes(document, moment, asked, { ...BUDGET, maxRuns })
+  const { next, fixes, tasksAtOnce } = findFixes(document, moment, asked, { ...BUDGET, maxRuns })
   const promisedMs = (facts.untilMs ?? 0) > at && (facts.untilMs ?? 0) < at + 130_000 ? facts.untilMs : undefined
   const untilMs = Math.max(at + EFFECT_MS, (next?.atMs ?? 0) + LASTING_MS, (promisedMs ?? 0) + 1)
   const alone = answersOf(withoutActionsAfter(document, at), subject, untilMs)
   return [
     next && !isTrueNext(next, asked, alone) && `next is not ${JSON.stringify(next)}`,
+    ...(next ? falseFields(FORECAST_FACTS, next, futureOf(moment.scenario, workload, asked)) : []).map(
+      (field) => `next has a false ${field}: ${JSON.stringify(next)}`,
+    ),
     next === null && isBetter(alone(untilMs), asked) && 'next is not null',
     promisedMs !== undefined && !keepsPromise(asked, alone) && `it does not end at ${promisedMs} ms`,
     effectOfRemoval(document, subject, asked, alone) === 'none' && 'its removal changes nothing',
     ...fixes.flatMap((fix) => [
-      !isTrueFix(document, subject, asked, fix) && `${fix.does} does not help at ${fix.launchesAtMs} ms`,
-      !helpsAlone(document, subject, asked, fix) && `${fix.does} does not help by itself`,
+      !(tasksAtOnce === undefined
+        ? isTrueFix(document, subject, asked, fix)
+        : isTruePace(document, subject, asked, fix, tasksAtOnce)) &&
+        `${fix.does} does not help at ${fix.launchesAtMs} ms`,
+      tasksAtOnce === undefined && !helpsAlone(document, subject, asked, fix) && `${fix.does} does not help by itself`,
     ]),
   ].flatMap((problem) =>
     problem ? `${at} ms: ${JSON.stringify(subject)} waits for ${why} ${JSON.stringify(facts)}, but ${problem}` : [],

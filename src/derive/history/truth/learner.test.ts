@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import { violations } from '../../overview/laws.fixture.ts'
 import { overviewIn } from '../../overview/overview.fixture.ts'
-import { checkedRun, subjectOf } from './checkedRun.fixture.ts'
+import { checkedRun } from './checkedRun.fixture.ts'
 import { failedExperiments } from './experiments.fixture.ts'
 import { learnerRun } from './learnerRuns.fixture.ts'
 
@@ -28,12 +28,7 @@ it.each([...SEEDS, ...RARE_SEEDS])(
     const waits = checked.filter(({ why, atMs }) => why !== 'NotDeployed' && atMs < lastActionMs)
     const questions = waits.filter((_, k) => k === seed % waits.length || k === waits.length - 1)
     const problems = questions.flatMap(({ atMs: at, workload }) =>
-      failedExperiments(
-        document,
-        { trace, scenario, ordinal: trace.ordinalAt(at), at },
-        subjectOf(workload),
-        CHANGES_TRIED,
-      ),
+      failedExperiments(document, { trace, scenario, ordinal: trace.ordinalAt(at), at }, workload, CHANGES_TRIED),
     )
     expect(problems).toEqual([])
   },

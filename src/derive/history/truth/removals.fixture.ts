@@ -71,7 +71,8 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
     scheduler === 'marathon' && untilMs > at + 2000 && keepAskingForOffers,
   HeldByOthers: ({ framework = '', how }) =>
     how !== 'passed' && !framework.includes(',') && act({ do: 'teardown', framework }),
-  AgentsUnavailable: ({ agent = '', standing }) => (standing === 'unlisted' ? omit('whitelist') : undo(agent)),
+  AgentsUnavailable: ({ agent = '', standing }) =>
+    standing === 'ignored' ? omit('domain') : standing === 'unlisted' ? omit('whitelist') : undo(agent),
   OtherRole: () => dropReservations,
   QuotaLimit: ({ role }) => dropQuota(role),
   Headroom: ({ others }) => dropQuota(others),
@@ -99,7 +100,10 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
   Unreachable: ({ agent = '', how }) => how !== 'missed' && undo(agent),
   KillUnanswered: ({ agent = '', how, check }) =>
     how === undefined || check ? undo(agent) : omit('taskKillGracePeriodSeconds'),
-  OldVersion: (_facts, asked) => 'app' in asked && act({ do: 'restartApp', framework: 'marathon', app: asked.app }),
+  OldVersion: ({ how, task }, asked) =>
+    how
+      ? act({ do: 'failTask', task })
+      : 'app' in asked && act({ do: 'restartApp', framework: 'marathon', app: asked.app }),
   NoOffers: ({ agent, how }, asked) =>
     how === 'unanswered' || how === 'acceptLost'
       ? undo('loseNext', 'loseMessage', 'cutLink', 'cutOneWay')

@@ -32,5 +32,5 @@ export function verdictOf({ document, scenario }: ReturnType<typeof userRun>, ex
   const all = checked.filter((one) => one.why === why)
   const chosen = all[Math.min(seed % 3, all.length - 1)]
   if (!chosen) return { problems: [], causes }
-  return { problems: failedExperiments(document, momentAt(chosen.atMs), subjectOf(chosen.workload)), causes }
+  return { problems: failedExperiments(document, momentAt(chosen.atMs), chosen.workload), causes }
 }

@@ -6,6 +6,8 @@ import { makeRng } from '#base/rng.ts'
 import type { Offer } from '#model/messages/objects.ts'
 import { undedicatedResources, withoutLabels } from '#model/reservations.ts'
 import { formatResources, type Resources, resourcesOf, scalarMilli, subtractResources } from '#model/resources.ts'
+import { addedAgent } from '#model/scenario/action.ts'
+import type { Action, AgentSpec } from '#model/scenario/types.ts'
 import type { NoMatch } from '#model/trace/series.ts'
 import { type BatchData, batchSize } from '#sim/components/batch/data.ts'
 import { firstFit } from '#sim/components/batch/fit.ts'
@@ -20,7 +22,9 @@ import { placementOf, type OfferRound, tryFit } from '#sim/components/marathon/f
 import { isResident, decideResidentOffer } from '#sim/components/marathon/resident.ts'
 import type { AgentRecord, MasterData } from '#sim/components/master/data.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
+import { findEntries } from '#sim/kernel/queue.ts'
 import type { Run } from '#sim/kernel/run.ts'
+import type { Timer } from '#sim/kernel/world.ts'
 import type { Workload } from '../types.ts'
 
 /** The directions of links on which the kernel drops messages. */
@@ -40,12 +44,68 @@ export class World {
   readonly workload: Pick<Workload, 'id' | 'framework' | 'kind'>
   /** The time of the question; `view.now` is that of the last event. */
   readonly now: number
+  private readonly run: Run
 
   constructor(run: Run, workload: World['workload'], now: number) {
+    this.run = run
     this.view = run.view()
     this.cuts = cutsOf(run)
     this.workload = workload
     this.now = now
+  }
+
+  /** The scenario's agents, with those that actions add. */
+  get specs(): readonly AgentSpec[] {
+    const { agents, actions } = this.view.scenario
+    return [...agents, ...actions.flatMap((action) => (action.do === 'addAgent' ? [addedAgent(action)] : []))]
+  }
+
+  specOf(agent = ''): AgentSpec | undefined {
+    return this.specs.find(({ id }) => id === agent)
+  }
+
+  /** When a host that has no power lost it. */
+  powerOffMs(agent: string): number | undefined {
+    const actions = this.view.scenario.actions.filter(({ atMs }) => atMs <= this.now)
+    const isAbout = (name: string) => (action: Action) => action.do === name && action['agent'] === agent
+    const sinceRestart = actions.slice(actions.findLastIndex(isAbout('restartAgent')) + 1)
+    return this.run['sim'].world.poweredOff.has(agent) ? sinceRestart.find(isAbout('powerOff'))?.atMs : undefined
+  }
+
+  /** Whether the process of a task, or of a container of its pod, was ended by its host's present loss of power. */
+  diedInPowerLoss(agent: string, task: string): boolean {
+    const tasks = this.instances.find((one) => one.task?.id === task)?.task?.containers?.map(({ id }) => id) ?? [task]
+    const died = this.run['sim'].world.poweredOff.get(agent) ?? []
+    return tasks.some((id) => died.includes(`task:${id}`) || died.includes(`process:${id}`))
+  }
+
+  restartMsOf(process: string): number | undefined {
+    return this.run['sim'].world.restarts.get(process)
+  }
+
+  /** Whether a framework's scheduler runs, and the master has not removed it. */
+  isSubscribed(framework: string): boolean {
+    return (
+      this.view.stateOf(framework) !== null &&
+      [...this.master.frameworks.values()].some(({ name }) => name === framework)
+    )
+  }
+
+  private get timers() {
+    const live = findEntries(
+      this.run['sim'].world.queue,
+      (entry): entry is Timer => entry.kind === 'timer' && entry.live,
+    )
+    return live.map(({ at, nameId }) => ({ at, name: this.run.strings[nameId] ?? '' }))
+  }
+
+  /** The names of the timers that will fire at a time. */
+  timersDueAt(atMs: number): readonly string[] {
+    return this.timers.flatMap(({ at, name }) => (at === atMs ? name : []))
+  }
+
+  timerDueMs(name: string): number | undefined {
+    return this.timers.find((timer) => timer.name === name)?.at
   }
 
   get master(): MasterData {

@@ -6,6 +6,7 @@
  * `scan` is the state of our pass over the trace, and `ordinal` the index of the message's record. `scan.latest` has
  * the latest chapter about each part of the cluster. Literals such as 'drain' are kinds of events (eventKinds.ts).
  */
+import { ignoredAgents } from '#model/scenario/domains.ts'
 import { pushTo } from '#base/collections.ts'
 import { listOf } from '#base/json.ts'
 import type { ActionName } from '#model/actions/actions.ts'
@@ -47,6 +48,7 @@ function addToAgent(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter
 
 function scanAgentRegistration(scan: Scan, ordinal: number, kind: 'register' | 'reregister' | 'unregister'): void {
   const agent = scan.senderOf(ordinal)
+  if (ignoredAgents(scan.scenario).has(agent)) return // It keeps trying, and never joins.
   // Noted so that the end of the agent's tasks can be explained later.
   if (kind === 'unregister') pushTo(scan.unregisterOrdinals, agent, ordinal)
   addEventToChapter(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), { ordinal, kind, subject: agent })

@@ -6,9 +6,9 @@
  * `next` if nothing is changed, which we show above the list.
  */
 import type { Words } from '#content/locales/words.ts'
-import { joinClauses, priceText, launchText, timingText } from '#derive/text/fixText.ts'
-import { isPassingPhase, nextText, scaledDownText, unmentionedLaunchMs } from '#derive/text/nextText.ts'
-import { diagnose } from '#derive/why/explain.ts'
+import { effectText, priceText } from '#derive/text/fixText.ts'
+import { hasForecast, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
+import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Fix, Remedies } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -68,13 +68,18 @@ function FixSearch(props: FixesProps): ReactNode {
   const { trace, scenario } = currentBranch(useApp().store.getState())
   const { request, remedies, fixes, isStopped, stop } = useFixSearch(props)
   if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
-  const waitCause = diagnose({ trace, scenario, ...cursor }, subject).why
+  const moment = { trace, scenario, ...cursor }
+  const waitCause = diagnose(moment, subject).why
+  const { serving = 0, wanted = 0 } = pendingWorkloadOf(moment, subject) ?? {}
   // The explanation of a launch backoff, above this list, already quotes the message with which the tasks fail.
   const isFailureQuotedAbove = waitCause === 'Backoff'
-  const note = request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove) : ''
+  const note =
+    request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove, serving < wanted) : ''
   return (
     <>
-      {waitCause !== null && remedies?.next !== undefined ? <NextEvent remedies={remedies} atMs={cursor.at} /> : null}
+      {waitCause !== null && remedies && hasForecast(remedies) ? (
+        <NextEvent remedies={remedies} atMs={cursor.at} />
+      ) : null}
       <FixList {...props} found={fixes} />
       {request.state === 'asking' && !isStopped ? <Progress {...remedies} onStop={stop} /> : null}
       {isStopped || note ? <output className="muted">{note || words.t('stopped')}</output> : null}
@@ -92,7 +97,6 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
   const app = useApp()
   const words = useWords('why')
   const text = fixText(words, fix)
-  const timingSentence = joinClauses(words, [timingText(words, fix, cursor.at), launchText(words, fix, cursor.at)])
   const price = priceText(words, fix)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
@@ -116,7 +120,7 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
       >
         <b>{text}</b>
         <span id={descriptionId}>
-          {timingSentence} {price === null ? null : <strong>{price}</strong>}
+          {effectText(words, fix, cursor.at)} {price === null ? null : <strong>{price}</strong>}
         </span>
       </button>
     </li>
@@ -143,7 +147,7 @@ function FixList({ found, ...props }: FixesProps & { readonly found: readonly Fi
 
 /** What happens next after `atMs` if nobody acts, with a button that jumps to its time. */
 function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly atMs: number }): ReactNode {
-  const { next } = remedies
+  const next = toldChange(remedies)
   const app = useApp()
   const words = useWords('fixes')
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
@@ -154,26 +158,22 @@ function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly a
     waitUntil(app, atMs, toMs, branchName)
   }
   return (
-    <div className="stack" data-next={next?.event ?? 'nothing'}>
+    <div className="stack" data-next={remedies.next?.event ?? 'nothing'}>
       <p>
         <Unbroken text={nextText(words, remedies)} />
       </p>
-      {next && !isPassingPhase(next) ? (
-        <Button onClick={() => goTo(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button>
-      ) : null}
+      {next ? <Button onClick={() => goTo(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button> : null}
     </div>
   )
 }
 
 /** Says that the wait ends by itself, or that no change helped. */
-function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: boolean): string {
-  const { t, number, gap } = words.with('why')
+function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: boolean, lacksInstances: boolean): string {
+  const { t, gap } = words.with('why')
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
-  if (launchesAnywayAtMs !== null) {
-    const isShownAsNextEvent = unmentionedLaunchMs(remedies) === null
-    return isShownAsNextEvent ? '' : t('byItself', { s: number(launchesAnywayAtMs / 1000, 1) })
-  }
-  const notes = [scaledDownText(words, remedies)].filter((note) => note !== null)
+  const outlook = withoutFixText(words, remedies, lacksInstances)
+  if (launchesAnywayAtMs !== null) return outlook ?? ''
+  const notes = outlook === null ? [] : [outlook]
   if (fixes.length === 0 && changesTried > 0) {
     const quotesFailure = failureMessage !== undefined && !isFailureQuotedAbove
     notes.push(quotesFailure ? t('noneLasts', { message: failureMessage }) : t('none', { count: changesTried }))

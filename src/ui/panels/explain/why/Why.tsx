@@ -1,7 +1,7 @@
 /**
  * Dialog that explains why an app or framework waits: the main cause, a picture, changes that help, the failed checks;
  * or how an offer was allocated. An `Owner` of tasks is an app, or a framework if its `app` is null.
- * What the caption already says about the same owner is left out.
+ * The fixes are left out if the caption shows them already.
  */
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
@@ -116,8 +116,6 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
   const isFailing = explanation.failures?.looping === true
   const facts = factsWithoutFailureMessage(explanation)
   const obstacles = obstaclesText(words, explanation)
-  // Without a picture of the agents, the cause is all that the dialog has to show.
-  const showsCause = !useIsInCaption(owner) || explanation.agents.length === 0
   if (hasNoTasksLeft(explanation)) return <h3 className={styles.head}>{words.t('noTasksLeft', { name })}</h3>
   const headline = <h3 className={styles.head}>{words.t(isFailing ? 'failing' : 'waits', { name })}</h3>
   if (!explanation.waiting || explanation.why === null)
@@ -126,7 +124,7 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
   return (
     <div className="stack" aria-live="polite">
       {headline}
-      {showsCause ? <p className={styles.first}>{whyText(words, explanation.why, facts, owner.framework)}</p> : null}
+      <p className={styles.first}>{whyText(words, explanation.why, facts, owner.framework)}</p>
       {obstacles === null ? null : <p className={styles.first}>{obstacles}</p>}
       {explanation.since === null || facts.deleting ? null : (
         <p className="muted">{words.t(sinceKey, { s: words.number(explanation.since / 1000, 1), ...counts })} </p>

@@ -22,8 +22,8 @@ describe('the text of a cause', () => {
     ['InsufficientCpus', { needed: '2', offered: '1' }, 'It needs 2 CPUs on one agent, and none has more than 1 free.'],
     [
       'InsufficientCpus',
-      { needed: '2', offered: '1', busy: 'agent-1' },
-      'It needs 2 CPUs on one agent, and none has more than 1 free. agent-1 is large enough, but other tasks were placed there first.',
+      { needed: '2', offered: '1', executorsOn: 'agent-1' },
+      'It needs 2 CPUs on one agent, and none has more than 1 free. agent-1 has no task, but executors there hold the room.',
     ],
     ['InsufficientMemory', { needed: '256', offered: '0' }, 'It needs 256 MB on one agent, and none has any free.'],
     [

@@ -1,0 +1,69 @@
+/**
+ * A batch queue always has tasks that wait, so it is not judged like a waiting app. A queue moves if its tasks start as
+ * others end. What a fix can improve is then the number of tasks that run at once.
+ */
+import { pendingWorkloadOf } from '#derive/why/explain.ts'
+import { isWaiting } from '#derive/why/instances.ts'
+import type { Explanation } from '#model/explanation.ts'
+import { type Next, SAME_EVENT_MS } from '#model/next.ts'
+import { lastRecordMs, runningCountChanges } from './betterCounts.ts'
+import type { Replay } from './replay.ts'
+import type { Trial, TrialGoal } from './trial.ts'
+
+/** Twice the default duration of a decline filter: the gap that one task leaves is filled within this time. */
+const REFILL_MS = 10_000
+
+/** The most tasks of a framework that run together at any time of a period. */
+function mostAtOnce(run: Replay, framework: string, fromMs: number, toMs: number): number {
+  let [running, most] = [0, 0]
+  for (const { atMs, delta } of runningCountChanges(run, framework)) {
+    if (atMs > toMs) break
+    if (atMs > fromMs) most = Math.max(most, running)
+    running += delta
+  }
+  return Math.max(most, running)
+}
+
+/** Null unless the subject is a queue that moves. `run` has gone on without actions until `next`, or as far as it could. */
+export function tasksAtOnceInMovingQueue(run: Replay, asked: Explanation, next: Next | null | undefined) {
+  const { at, scheduler, instances } = asked
+  const spec = run.scenario.frameworks.find(({ id }) => id === scheduler)
+  if (spec?.kind !== 'batch') return null
+  const queuedAt = (ms: number): number => {
+    const { wanted = 0, serving = 0 } = pendingWorkloadOf(run.momentAt(ms), asked) ?? {}
+    return wanted - serving
+  }
+  const untilMs = Math.max(at, next ? next.atMs - SAME_EVENT_MS - 1 : lastRecordMs(run))
+  const recent = mostAtOnce(run, spec.id, at - REFILL_MS, at)
+  // Between the end of one task and the start of the next, the count is lower for a moment.
+  const onlyFillsGap = next?.outcome === 'more' && next.atMs <= at + REFILL_MS && next.running <= recent
+  if (onlyFillsGap) return Math.max(next.running, mostAtOnce(run, spec.id, at, at + REFILL_MS))
+  const hasMoved = instances.running > 0 && queuedAt(untilMs) < queuedAt(at)
+  return hasMoved ? instances.running : null
+}
+
+/** Whether a change lets more tasks of a moving queue run at once, or has emptied the queue by the question. */
+export function* runsMoreAtOnce(goal: TrialGoal, changed: Trial, unchanged: Trial): Generator<void, boolean> {
+  const { questionMs, workload, subject } = goal
+  if (changed.launchesAtMs === null) return false
+  const moment = changed.replay.momentAt(questionMs)
+  const atQuestion = pendingWorkloadOf(moment, subject)
+  if (atQuestion && !isWaiting(moment, workload.framework, atQuestion)) return true
+  const untilMs = Math.max(changed.launchesAtMs, questionMs) + SAME_EVENT_MS
+  yield* changed.runUntil(untilMs)
+  yield* unchanged.runUntil(untilMs)
+  const most = ({ replay }: Trial): number => mostAtOnce(replay, workload.framework, questionMs, untilMs)
+  return most(changed) > Math.max(workload.serving, most(unchanged))
+}
+
+/** Runs on while the number of tasks at once is still rising, but not beyond `untilMs`. */
+export function* tasksAtOnceWith(changed: Trial, framework: string, fromMs: number, untilMs: number) {
+  let most = -1
+  for (;;) {
+    const { at } = changed.moment
+    const soFar = mostAtOnce(changed.replay, framework, fromMs, at)
+    if (soFar === most || at >= untilMs) return soFar
+    most = soFar
+    yield* changed.runUntil(at + REFILL_MS)
+  }
+}

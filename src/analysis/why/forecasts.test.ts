@@ -1,0 +1,90 @@
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { describe, expect, it } from 'vitest'
+import { answerAt } from './answer.fixture.ts'
+import { FULL_BUDGET } from './budget.ts'
+import { cluster, submit } from './incidents.fixture.ts'
+import { act, ask, batch, frameworks } from './retold/table.fixture.ts'
+
+const AGENT = { id: 'agent-1', resources: 'cpus:4;mem:4096;disk:20000' }
+const WEB = { app: '/web' }
+const BUILDS = { framework: 'builds' }
+const powerOff = act(20_000, 'powerOff', { agent: 'agent-1' })
+const IMAGE = { cmd: undefined, container: { type: 'DOCKER', docker: { image: 'nginx' } } }
+
+describe('the forecast for an app', () => {
+  it.each([
+    ['a command', {}, 1],
+    ['an image that takes long to pull', IMAGE, 20_000],
+  ])('tells its recovery before the next obstacle: %s', (_, more, imagePullMs) => {
+    const second = act(15_000, 'addAgent', { agent: { id: 'agent-2', resources: 'cpus:2;mem:4096', imagePullMs } })
+    const document = cluster([AGENT], [submit(3000, { id: '/web', instances: 3, ...more }), second, powerOff])
+    const { next, en } = answerAt(document, 40, WEB)
+    expect(next).toMatchObject({ event: 'markedUnreachable', outcome: 'more', running: 2, why: 'AgentsUnavailable' })
+    expect(en).toContain('2 of 3 are running. The rest then wait: An instance would fit on agent-1')
+  })
+
+  it('names the timeout that ends a lost launch, and not the download of the next one', () => {
+    const lose = act(2000, 'loseNext', { from: 'driver:marathon', to: 'master', name: 'ACCEPT' })
+    const document = cluster([AGENT], [lose, submit(3000, { id: '/web', instances: 2, ...IMAGE })])
+    expect(answerAt(document, 40, WEB).en).toContain('If nobody acts, Marathon gives up the launch at 310 s.')
+  })
+
+  it('says that a later time is due to later actions', () => {
+    const actions = [submit(3000, { id: '/web' }), powerOff, act(60_000, 'restartAgent', { agent: 'agent-1' })]
+    const document = cluster([AGENT], actions, { untilMs: 100_000 })
+    expect(answerAt(document, 40, WEB, FULL_BUDGET).en).toContain('But the scenario has later actions. With them, more')
+  })
+})
+
+describe('a batch queue', () => {
+  const limit = (atMs: number) =>
+    act(atMs, 'setQuota', { role: 'builds', guarantees: '', limits: 'cpus:2', force: true })
+  function queue(count: number, actions: readonly object[], task = {}, more = {}): ScenarioDocument {
+    const tasks = [{ id: 't', count, cpus: 1, mem: 256, runMs: 10_700, perOffer: 1, ...task }]
+    return cluster([AGENT], actions, frameworks(batch('builds', tasks, { role: 'builds', refuseMs: 1000, ...more })))
+  }
+
+  it.each([
+    ['while its quota is used up', 28],
+    ['between the end of one task and the start of the next', 22.9],
+  ])('gets no forecast while it moves: %s', (_, seconds) => {
+    const { tasksAtOnce, en } = answerAt(queue(40, [limit(1000)]), seconds, BUILDS)
+    expect(tasksAtOnce).toBe(2)
+    expect(en).toContain('The queue moves: its tasks start as others end, 2 at a time.')
+    expect(en).not.toContain('If nobody acts')
+  })
+
+  it('gets a forecast if it stands still', () => {
+    const { tasksAtOnce, en } = answerAt(queue(40, [], { runMs: 7_200_000 }), 28, BUILDS)
+    expect([tasksAtOnce, en.includes('nothing changes within an hour')]).toEqual([undefined, true])
+  })
+
+  it.each([80, 24])('is helped by undoing a quota that came later: %i tasks', (count) => {
+    const { fixes, en } = answerAt(queue(count, [limit(20_000)]), 48, BUILDS, FULL_BUDGET)
+    expect(fixes).toMatchObject([{ does: 'raiseLimit', launchesAtMs: 20_000, tasksAtOnce: 4 }])
+    expect(en).toContain('- Raise the limit of builds to 4 CPUs: if done at 20 s, 4 tasks run at once')
+  })
+
+  it('gets one more agent in a full cluster, and not room for all its tasks', () => {
+    const { fixes } = answerAt(queue(100, []), 26.2, BUILDS, FULL_BUDGET)
+    expect(fixes).toMatchObject([{ does: 'addAgentLike', facts: { count: 1 }, tasksAtOnce: 8 }])
+  })
+
+  it('needs only the restart of a crashed master', () => {
+    const actions = [limit(1000), act(20_000, 'crashMaster', {}), act(44_200, 'restartMaster', {})]
+    const { fixes } = answerAt(queue(100, actions), 40, BUILDS, FULL_BUDGET)
+    expect(fixes.map(({ does, also }) => [does, also])).toEqual([['restartMaster', undefined]])
+  })
+
+  it('does not wait for a task that the master has rejected', () => {
+    const rescind = act(20_001, 'setWeight', { role: 'builds', weight: 2 })
+    const document = queue(22, [rescind], { cpus: 0.5, runMs: 2000 }, { refuseMs: 0 })
+    expect(answerAt(document, 80, BUILDS).en).toMatch(/^builds has no tasks left.\n1 of its 22 tasks failed/)
+  })
+})
+
+it('rolls back a crashing update whose deployment has finished, also to a program that ends some day', () => {
+  const update = ask(20_000, 'updateApp', { app: { id: '/web', cmd: 'sleep 5; exit 1' } })
+  const document = cluster([AGENT], [submit(3000, { id: '/web', cmd: 'sleep 100000', instances: 2 }), update])
+  expect(answerAt(document, 80, WEB, FULL_BUDGET).fixes).toMatchObject([{ does: 'rollBack' }])
+})

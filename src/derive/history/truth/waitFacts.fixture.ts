@@ -1,0 +1,261 @@
+/**
+ * Checks each fact of a wait against the simulator's own state. A check applies if its fact is present; what a cause
+ * claims as a whole is in `causes.fixture.ts`. Nothing here reads the trace, or the code that makes the facts.
+ */
+import { windowValues } from '#base/window.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
+import type { AllocatorData } from '#sim/components/allocator/data.ts'
+import { isScheduled } from '#sim/components/marathon/conditions.ts'
+import { isTrueCause } from './causes.fixture.ts'
+import type { FieldChecks } from './fieldChecks.fixture.ts'
+import { isAlive, type World } from './world.fixture.ts'
+import { ROOM_FACTS } from './roomFacts.fixture.ts'
+import {
+  type Situation,
+  type Field,
+  type Context,
+  type Value,
+  check,
+  other,
+  names,
+  recordOf,
+  frameworkOf,
+} from './waitSituation.fixture.ts'
+
+/** A flag is corrupted by setting it where it is missing, in a situation that surely does not have it. */
+function flag(field: Field, holds: (context: Context) => boolean, isSurelyFalse: (context: Context) => boolean) {
+  return {
+    holds: (facts: WhyFacts, state: Situation) => facts[field] === undefined || holds({ ...state, facts }),
+    corrupt: (facts: WhyFacts, state: Situation) =>
+      (facts[field] === undefined && isSurelyFalse({ ...state, facts })) || undefined,
+  }
+}
+
+const later = (ms: number): number => ms + 1001
+const appOf = ({ marathon, workload }: World) => marathon?.store.apps.get(workload.id)?.app
+const policyOf = ({ bcs, workload }: World) => bcs?.store.apps.get(workload.id)?.spec.restartPolicy
+const instanceWith = ({ instances }: World, task = '') => instances.find((one) => one.task?.id === task)
+/** The agent on which the scheduler has one of the workload's tasks. */
+function agentOfTask(world: World, task: string): string | undefined {
+  const group = world.groups.find(({ tasks }) => tasks.has(task))
+  const launched = instanceWith(world, task)?.task?.placement ?? group ?? world.batch?.store.tasks.get(task)
+  return launched?.agent
+}
+
+function launchMsOf(world: World, task: string): number | undefined {
+  return instanceWith(world, task)?.task?.stagedAt ?? world.groups.find(({ tasks }) => tasks.has(task))?.launchedAt
+}
+
+/** Whether a task is in the situation that the cause describes for `facts.task`. */
+function isAlike(task: string, { world, why, facts }: Context): boolean {
+  const instance = instanceWith(world, task)
+  const agent = agentOfTask(world, task)
+  if (agent === undefined) return false
+  if (why !== 'Unreachable') return isTrueCause(world, why, { ...facts, task, agent }) && instance?.goal !== 'Stopped'
+  if (agent !== facts.agent) return false
+  // A process that died with its host has run before, and a launch that came later never did.
+  if (facts.how === 'poweredOff') return world.diedInPowerLoss(agent, task)
+  return isTrueCause(world, why, { ...facts, task })
+}
+
+function isTrueStart(fromMs: number, { world, why, facts: { agent = '', how } }: Context): boolean {
+  if (why === 'AgentsUnavailable') return world.windowOf(agent)?.[0] === fromMs
+  if (why === 'KillUnanswered') return world.marathon?.store.stopAwaitedSince.get(world.workload.id) === fromMs
+  if (how === 'poweredOff') return world.powerOffMs(agent) === fromMs
+  // The master gives up an agent at its ping timeout, or when an operator marks it as gone.
+  const lostMs = [...world.master.unreachable.values()].flatMap(({ name, atMs }) => (name === agent ? atMs : []))
+  return fromMs <= world.now && (lostMs.length === 0 || lostMs.some((ms) => Math.abs(ms - fromMs) < 1000))
+}
+
+function isTrueEnd(untilMs: number, { world, why, facts }: Context): boolean {
+  if (why === 'SchedulerGone') return world.restartMsOf(world.workload.framework) === untilMs
+  if (why !== 'Filtered') return isTrueCause(world, why, facts)
+  const filters = (world.view.dataOf('allocator') as AllocatorData).filters.get(world.registration?.id ?? '')
+  return (filters ? windowValues(filters) : []).some(
+    ({ agent, timer }) => agent === facts.agent && timer?.at === untilMs,
+  )
+}
+
+const failuresOf = ({ marathon, workload }: World) => marathon?.store.failureCounts.get(workload.id)?.failures
+
+export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
+  how: check(
+    'how',
+    (_, { world, why, facts }) => isTrueCause(world, why, facts),
+    (how) =>
+      ({ poweredOff: 'unreported', strategy: 'overdue', cut: 'unheard', ended: 'removed' })[how as 'cut'] as
+        | Value<'how'>
+        | undefined,
+  ),
+  agent: check(
+    'agent',
+    (agent, { world, facts: { task } }) =>
+      task === undefined ? world.specOf(agent) !== undefined : (agentOfTask(world, task) ?? agent) === agent,
+    (_, { world, facts: { task } }) => (task === undefined || agentOfTask(world, task) ? other() : undefined),
+  ),
+  standing: check(
+    'standing',
+    (_, { world, why, facts }) => isTrueCause(world, why, facts),
+    (standing) => (standing === 'deactivated' ? 'unreachable' : 'deactivated'),
+  ),
+  framework: check(
+    'framework',
+    (list, { world, why }) =>
+      why === 'HeldByOthers'
+        ? names(list).every((id) => id !== world.workload.framework && frameworkOf(world, id))
+        : list === world.workload.framework,
+    other,
+  ),
+  task: check('task', (task, { world }) => agentOfTask(world, task) !== undefined, other),
+  tasks: check(
+    'tasks',
+    (tasks, context) =>
+      new Set(tasks).size === tasks.length &&
+      tasks.includes(context.facts.task ?? '') &&
+      tasks.every((task) => isAlike(task, context)),
+    (tasks, { facts }) => [...tasks, facts.sentLater?.[0] ?? other()],
+  ),
+  count: check(
+    'count',
+    (count, { facts }) => count === facts.tasks?.length,
+    (count) => count + 1,
+  ),
+  sentLater: check(
+    'sentLater',
+    (tasks, { world, facts: { agent = '' } }) =>
+      tasks.every(
+        (task) =>
+          agentOfTask(world, task) === agent &&
+          !world.diedInPowerLoss(agent, task) &&
+          (launchMsOf(world, task) ?? Infinity) >= (world.powerOffMs(agent) ?? Infinity),
+      ),
+    (_, { facts }) => facts.tasks,
+  ),
+  app: check('app', (_, { world, why, facts }) => isTrueCause(world, why, facts), other),
+  direction: check(
+    'direction',
+    (_, { world, why, facts }) => isTrueCause(world, why, facts),
+    (direction) => (direction === 'toMaster' ? 'fromMaster' : 'toMaster'),
+  ),
+  check: check(
+    'check',
+    (reason, { world, facts: { agent, task } }) => {
+      if (reason === 'cutOff') return !world.isReachable(agent)
+      if (reason === 'ended') return !isAlive(world.view, task)
+      if (reason === 'unseen') return [...world.cuts].some((cut) => cut.split('>').includes(agent ?? ''))
+      return (instanceWith(world, task)?.healthy === false) === (reason === 'fails')
+    },
+    (reason) => ({ fails: 'silent', silent: 'fails' })[reason as 'fails'] as Value<'check'> | undefined,
+  ),
+  fromMs: check('fromMs', isTrueStart, (ms, { world }) => Math.max(later(ms), later(world.now))),
+  untilMs: check('untilMs', isTrueEnd, (ms, { facts }) => (facts.how === 'over' ? undefined : later(ms))),
+  revivesAtMs: check(
+    'revivesAtMs',
+    (ms, { world }) => [...(world.marathon?.revive.writtenForecasts.values() ?? [])].includes(ms),
+    later,
+  ),
+  ms: check(
+    'ms',
+    (ms, { world, facts: { how } }) => {
+      if (how === 'expires') return ms === world.view.scenario.master.offerTimeoutMs
+      if (how === 'slow') return ms === frameworkOf(world, world.workload.framework)?.callbackMs
+      const strategy = appOf(world)?.unreachableStrategy
+      return typeof strategy === 'object' && ms === strategy.inactiveAfterSeconds * 1000
+    },
+    later,
+  ),
+  factor: check(
+    'factor',
+    (factor, { world }) => factor === appOf(world)?.backoffFactor,
+    (factor) => factor + 1,
+  ),
+  policy: check('policy', (policy, { world }) => policy === policyOf(world)?.policy, other),
+  maxtimes: check(
+    'maxtimes',
+    (maxtimes, { world }) => maxtimes === policyOf(world)?.maxtimes,
+    (maxtimes) => maxtimes + 1,
+  ),
+  state: check('state', (state, { world }) => world.groups.some(({ status }) => status === state), other),
+  outdated: flag(
+    'outdated',
+    ({ world }) => {
+      const newest = world.marathon?.store.apps.get(world.workload.id)?.configVersion
+      return world.instances.some((one) => isScheduled(one) && one.spec.configVersion !== newest)
+    },
+    ({ world }) => !world.view.scenario.actions.some((action) => /update|restart|request|Group/.test(action.do)),
+  ),
+  deleting: flag(
+    'deleting',
+    ({ world }) => world.marathon === null || (appOf(world) === undefined && world.instances.length > 0),
+    ({ world }) => appOf(world) !== undefined,
+  ),
+  gaveUp: flag(
+    'gaveUp',
+    ({ world }) => world.bcs?.store.apps.get(world.workload.id)?.gaveUp === true,
+    ({ world }) => world.bcs === null,
+  ),
+  returned: flag(
+    'returned',
+    ({ world, facts: { agent, task } }) =>
+      world.isReachable(agent) && recordOf(world, agent)?.id !== instanceWith(world, task)?.task?.placement.slaveId,
+    ({ world, why, facts }) => why === 'Unreachable' && !world.isReachable(facts.agent),
+  ),
+
+  ...ROOM_FACTS,
+
+  message: check(
+    'message',
+    (message, { world, why }) =>
+      why === 'NotDeployed' ? message !== '' : world.marathon === null || message === failuresOf(world)?.message,
+    (_, { world, why }) => (why === 'NotDeployed' || world.marathon ? '' : undefined),
+  ),
+  // Marathon keeps nothing of a request that it refuses, so the paths are compared with the message.
+  paths: check(
+    'paths',
+    (paths, { facts }) => paths.split(' ').every((path) => path === '/' || facts.message?.includes(path)),
+    other,
+  ),
+  failures: check(
+    'failures',
+    (count, { world }) => world.marathon === null || count === failuresOf(world)?.count,
+    (count, { world }) => (world.marathon ? count + 1 : undefined),
+  ),
+  lastFailure: check(
+    'lastFailure',
+    (message, { world }) => world.marathon === null || message === failuresOf(world)?.message,
+    (_, { world }) => (world.marathon ? other() : undefined),
+  ),
+  timeout: check(
+    'timeout',
+    (setting, { world }) => {
+      const kind = { executorRegistrationTimeoutMs: 'register', gracePeriodSeconds: 'health' }[
+        setting as 'gracePeriodSeconds'
+      ]
+      const isPending = setting === 'executorRegistrationTimeoutMs' // A download may be heading for it.
+      return (
+        isPending ||
+        world.marathon === null ||
+        failuresOf(world)?.kind === (kind ?? (setting.startsWith('taskLaunch') && 'overdue'))
+      )
+    },
+    (_, { world }) => (world.marathon ? other() : undefined),
+  ),
+  timeoutMs: check(
+    'timeoutMs',
+    (ms, { world, facts: { timeout } }) => {
+      if (timeout === 'executorRegistrationTimeoutMs')
+        return world.specs.some(({ flags }) => flags.executorRegistrationTimeoutMs === ms)
+      if (world.marathon === null) return true
+      if (timeout === 'gracePeriodSeconds')
+        return (appOf(world)?.healthChecks[0]?.gracePeriodSeconds ?? 0) * 1000 === ms
+      return world.marathon.spec.flags[timeout as 'taskLaunchTimeoutMs'] === ms
+    },
+    (ms, { world }) => (world.marathon ? later(ms) : undefined),
+  ),
+  reported: check(
+    'reported',
+    (reasons, { world }) =>
+      names(reasons).every((reason) => JSON.stringify(world.view.scenario).includes(`"${reason}"`)),
+    other,
+  ),
+}
