@@ -9,6 +9,7 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { LaneId } from '../overview/chapter.ts'
+import { isDaemonRole } from '../overview/lanes.ts'
 import { DEPTH } from './depths.ts'
 import { effectsOf, rowEventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
@@ -82,6 +83,7 @@ function belongsToOtherApp({ instance }: TraceParticipant, rowApp: OverviewDiagr
 
 /** Each scheduler has its own lane, while all agents share one, as do all executors. `role` is a component's kind. */
 export function overviewLane({ role, framework }: TraceParticipant): LaneId {
+  if (isDaemonRole(role)) return 'daemons'
   const group = GROUP_BY_ROLE[role]
   if (group === 'scheduler') return `framework:${framework}`
   return group === 'agent' || group === 'executor' ? `${group}s` : group

@@ -126,13 +126,14 @@ function recordOfCausingRow(trace: TraceStore, bodies: readonly DiagramBody[], r
 }
 
 /** The kinds of components that share a lane of the Overview. `exec` covers `executor` and `execdriver`. */
-const EXECUTOR_PREFIXES = ['exec', 'task', 'daemon']
+const EXECUTOR_PREFIXES = ['exec', 'task']
 const MASTER_KINDS = ['master', 'allocator', 'registry', 'observer']
 
 /** The Overview has a lane per framework, and one each for the client, the master, all agents and all executors. */
 function overviewLane(scenario: Scenario, kind: string, name: string): string {
   if (scenario.frameworks.some(({ id }) => id === name)) return `framework:${name}`
   if (EXECUTOR_PREFIXES.some((prefix) => kind.startsWith(prefix))) return 'executors'
+  if (kind === 'daemon') return 'daemons'
   if (MASTER_KINDS.includes(kind)) return 'master'
   return kind === 'client' ? 'client' : 'agents'
 }

@@ -16,8 +16,8 @@ export type Outcome = 'running' | 'waiting' | 'failing' | 'finished' | 'stopped'
 
 export type ChapterKind = 'start' | 'import' | 'launch' | 'change' | 'kill' | 'fault' | 'recovery' | 'offer' | 'other'
 
-/** A lifeline of the diagram. `framework:ID` is the scheduler of a framework. */
-export type LaneId = 'client' | 'master' | 'agents' | 'executors' | `framework:${string}`
+/** A lifeline of the diagram. `framework:ID` is the scheduler of a framework, and `daemons` are BCS' process daemons. */
+export type LaneId = 'client' | 'master' | 'agents' | 'executors' | 'daemons' | `framework:${string}`
 
 /** A headline, and at most three sentences that explain it. */
 export interface Caption {

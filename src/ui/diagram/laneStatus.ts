@@ -54,6 +54,7 @@ export function laneStatuses(
     const downSince = downSinceByOverviewLane.get(lane.id as LaneId) ?? schedulerDownSince
     if (downSince !== undefined && !isShared) return downStatus(downSince)
     if (lane.role === 'client') return { text: t('lane.client.detail') }
+    if (lane.id === 'daemons') return { text: t('lane.daemons.detail') }
     if (lane.role === 'executor') return { text: BCS_SERVICES.includes(lane.id) ? lane.name : executorsText }
     if (lane.id === 'agents') return agentsStatus
     if (isShared) return { text: '' }

@@ -37,6 +37,7 @@ export function overviewLanes(
     laneOf('master', 'master', t('lane.master')),
     laneOf('agents', 'agent', t('lane.agents')),
     laneOf('executors', 'executor', t('lane.executors')),
+    ...(frameworks.some(({ kind }) => kind === 'bcs') ? [laneOf('daemons', 'executor', t('lane.daemons'))] : []),
   ]
 }
 

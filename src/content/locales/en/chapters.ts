@@ -7,6 +7,7 @@ export default {
   'lane.master': 'Master',
   'lane.agents': 'Agents',
   'lane.executors': 'Executors',
+  'lane.daemons': 'Daemons',
   more: '{some} and {count} more',
   changed: '{fields} changed',
   range: '{least} to {most}',

@@ -21,6 +21,8 @@ export default {
   'lane.master': 'Master',
   'lane.agents': 'Agents',
   'lane.agents.detail': '{count} active',
+  'lane.daemons': 'Daemons',
+  'lane.daemons.detail': 'one on each host',
   'lane.executors': 'Executors',
   'lane.executors.detail': { one: '1 task running', other: '{count} tasks running' },
   'lane.executors.outOfContact': '{count} running ({some}\u00a0given\u00a0up)',

@@ -6,6 +6,7 @@ export default {
   'lane.master': '管理节点',
   'lane.agents': '代理节点',
   'lane.executors': '执行器',
+  'lane.daemons': '常驻进程',
   more: '{some} 等，另有 {count} 个',
   changed: '{fields} 有改动',
   range: '{least}至{most}',

@@ -20,6 +20,8 @@ export default {
   'lane.master': '管理节点',
   'lane.agents': '代理节点',
   'lane.agents.detail': '{count} 个可用',
+  'lane.daemons': '常驻进程',
+  'lane.daemons.detail': '每台主机一个',
   'lane.executors': '执行器',
   'lane.executors.detail': '{count} 个任务运行中',
   'lane.executors.outOfContact': '{count} 个在运行（{some} 个被放弃）',

@@ -14,6 +14,7 @@ import { shownStepOf } from '../../trace/launchStep.ts'
 import { getOrAdd } from '#base/collections.ts'
 import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, type OverviewContext } from '../context.ts'
+import { isDaemonRole } from '../lanes.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import { EVENT_TRAITS } from '../scan/eventKinds.ts'
 import { hostOfComponent } from '../scan/latestChapters.ts'
@@ -45,7 +46,9 @@ export function overviewLaneOf({ scan }: OverviewContext, component: string): La
   if (host.kind === 'framework') return `framework:${host.id}`
   if (host.kind === 'master' || host.kind === 'client') return host.kind
   // The component runs on an agent's machine. `updates` is the agent's status update manager.
-  return ['agent', 'updates'].includes(scan.role(component)) ? 'agents' : 'executors'
+  const role = scan.role(component)
+  if (isDaemonRole(role)) return 'daemons'
+  return role === 'agent' || role === 'updates' ? 'agents' : 'executors'
 }
 
 /** An arrow is in flight (`sent`) while any of its messages is. After that it is lost if any of them is. */

@@ -51,8 +51,8 @@ function actionLane(context: OverviewContext, action: ActionBody): LaneId {
   if (typeof framework === 'string') return `framework:${framework}`
   if (task !== undefined || executor !== undefined) return 'executors'
   // A crash hits the agent, or a daemon on its host. A drain names an agent too, but is a call to the master.
-  const happensOnAgentHost = actsOn(action, 'agent', 'daemon')
-  if (agent !== undefined) return happensOnAgentHost ? 'agents' : 'master'
+  if (actsOn(action, 'daemon')) return 'daemons'
+  if (agent !== undefined) return actsOn(action, 'agent') ? 'agents' : 'master'
   // An action on a network link stands at the end that is not the master.
   const linkEnd = endpointsOfAction(action).find((end) => end !== 'master')
   return linkEnd === undefined ? 'master' : overviewLaneOf(context, linkEnd)

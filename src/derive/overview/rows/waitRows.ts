@@ -32,7 +32,8 @@ export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContex
     return {
       label: phrases.t('row.startGrace'),
       caption: phrases.caption(headline, phrases.t('tell.startGrace')),
-      lane: 'executors',
+      drawnLabel: phrases.t('short.startGrace'),
+      lane: 'daemons',
     }
   return {
     label: isNamedInSummary ? phrases.t('row.stalled') : phrases.t('row.wait', { why: causeText }),

@@ -19,7 +19,7 @@ interface EventTraits {
   /** Whether its row is highlighted as a problem. */
   readonly isTrouble?: true
   /** The lifeline on which its row stands if it has no arrow; by default the master's. */
-  readonly lane?: 'scheduler' | 'agents' | 'executors'
+  readonly lane?: 'scheduler' | 'agents' | 'executors' | 'daemons'
 }
 
 /** Events that have a `task`, or belong to a workload's launch. */
@@ -32,7 +32,7 @@ const TASK_EVENTS = {
   pull: { explainsPause: true, lane: 'agents' },
   fetch: { explainsPause: true, lane: 'agents' },
   /** The BCS daemon downloads the package of a process. */
-  download: { explainsPause: true, lane: 'executors' },
+  download: { explainsPause: true, lane: 'daemons' },
   /** A status update with a new state. */
   status: {},
   /** An executor reports an unchanged state, as that of BCS does periodically. */
@@ -62,13 +62,17 @@ const TASK_EVENTS = {
   /** BCS: a command goes from the scheduler to the executor, which asks the daemon, which acts on the process. */
   reloadCommand: {},
   restartCommand: {},
-  daemonAsked: { lane: 'executors' },
-  daemonStarts: { lane: 'executors' },
-  daemonStops: { lane: 'executors' },
-  daemonReloads: { lane: 'executors' },
+  daemonAsked: {},
+  /** BCS: an executor hands its process to the daemon, polls it for the first time, and first hears that it runs. */
+  handOver: {},
+  poll: {},
+  pollAnswer: {},
+  daemonStarts: { lane: 'daemons' },
+  daemonStops: { lane: 'daemons' },
+  daemonReloads: { lane: 'daemons' },
   /** The daemon starts a process although its task has ended. */
-  orphan: { isTrouble: true, lane: 'executors' },
-  processExits: { isTrouble: true, lane: 'executors' },
+  orphan: { isTrouble: true, lane: 'daemons' },
+  processExits: { isTrouble: true, lane: 'daemons' },
   sigkill: { isTrouble: true, lane: 'executors' },
 } as const satisfies Record<string, EventTraits>
 

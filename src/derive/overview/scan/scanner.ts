@@ -20,7 +20,7 @@ import type { TaskEventKind } from './eventKinds.ts'
 import { scanContainerPull, scanExecutorPull, scanRunTask } from './launches.ts'
 import { scanLostMessage, scanMessageFault } from './lostMessages.ts'
 import { OfferScan } from './offerScan.ts'
-import { scanDownload, scanProcessEvent, scanProcessExit } from './processEvents.ts'
+import { scanDaemonCommand, scanHandOver, scanPoll, scanPollAnswer, scanDownload, scanProcessEvent, scanProcessExit } from './processEvents.ts'
 import { ChapterProgress } from './progress.ts'
 import { scanHttpAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
 import { Scan } from './scan.ts'
@@ -181,10 +181,10 @@ function sentMessageRules(offerScan: OfferScan): readonly Rule[] {
     [['health_status_changed_event', 'failed_health_check_event'], scanHealthEvent],
     // Commands of the BCS framework go from its scheduler to the executor, to a daemon on the agent, to the process.
     [['MESSAGE', 'FrameworkToExecutorMessage'], scanFrameworkMessage],
-    [
-      ['PUT /process/{id}/reload', 'PUT /process/{id}/restart'],
-      (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.trace.bodyString(ordinal, 'id') ?? '', 'daemonAsked'),
-    ],
+    [['PUT /process/{id}/reload', 'PUT /process/{id}/restart'], scanDaemonCommand],
+    [['POST /process'], scanHandOver],
+    [['GET /process/{id}/status'], scanPoll],
+    [['200'], scanPollAnswer],
     [['StartCmd'], handlerForProcessMessage('daemonStarts')],
     [['StopCmd'], handlerForProcessMessage('daemonStops')],
     [['ReloadCmd'], handlerForProcessMessage('daemonReloads')],

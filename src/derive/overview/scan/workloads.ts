@@ -62,6 +62,8 @@ export class TaskLog {
   killOrdinals: number[] | null = null
   /** The ordinals of the messages of the newest RELOAD or RESTART of a BCS process. */
   commandOrdinals: number[] | null = null
+  /** Whether the executor of a BCS process has polled the daemon, and has heard that the process runs. */
+  polling: 'asked' | 'answered' | null = null
   /** If frameworks competed for the task's offer, the chapter about that contest. */
   contestChapter: ChapterLog | null = null
   /** The chapter of an action that is aimed at the task. */
