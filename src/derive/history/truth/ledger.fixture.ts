@@ -44,12 +44,14 @@ function masterRecords(view: WorldView) {
   return { master, recordOf, ids: frameworks.flatMap(({ tasks }) => [...tasks.keys()]) }
 }
 
-function marathonRecords(marathon: MarathonData | null) {
+function marathonRecords(view: WorldView, marathon: MarathonData | null) {
   const records = new Map<string, NonNullable<TaskState['marathon']>>()
   for (const { task, spec, goal } of marathon?.store.instances.values() ?? []) {
     const isNewest = spec.configVersion === marathon?.store.apps.get(spec.app.id)?.configVersion
     const hasChecks = spec.app.healthChecks.length + spec.app.readinessChecks.length > 0
-    if (task) records.set(task.id, { isNewest, isWanted: goal === 'Running', hasChecks })
+    // Marathon may kill the task of an instance that it keeps, as on request.
+    const isWanted = goal === 'Running' && view.stateOf(`marathon/kill:${task?.id}`) === null
+    if (task) records.set(task.id, { isNewest, isWanted, hasChecks })
   }
   return records
 }
@@ -62,7 +64,7 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
   const note = (view: WorldView): void => {
     const { master, recordOf, ids } = masterRecords(view)
     const marathon = view.dataOf('marathon') as MarathonData | null
-    const instances = marathonRecords(marathon)
+    const instances = marathonRecords(view, marathon)
     const cuts = run['sim'].world.faults.cuts
     for (const id of ids) getOrAdd(tasks, id, () => [])
     for (const [id, states] of tasks) {
