@@ -59,7 +59,9 @@ export function latestChange(trace: TraceStore, ordinal: number): StateChange | 
 /** The diagram's lanes that stand for all components of a role, and are named after it. */
 const ROLE_LANES: readonly Role[] = ['observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process']
 /** Such lanes whose name differs from their role. */
-const ROLE_BY_LANE = new Map(Object.entries({ agents: 'agent', executors: 'executor', daemons: 'daemon', 'process-executor': 'executor' }))
+const ROLE_BY_LANE = new Map(
+  Object.entries({ agents: 'agent', executors: 'executor', daemons: 'daemon', 'process-executor': 'executor' }),
+)
 
 /** The machine for the id of a component or a lane. For a lane of many components it is the one that changed last. */
 export function resolveLaneToMachine(

@@ -34,7 +34,12 @@ export function overviewDiagram(format: ExportFormat, overview: Overview, cursor
 function lanesOf(rows: readonly OverviewRow[]): readonly LaneId[] {
   const used = new Set(rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to]))))
   const schedulers = [...used].filter(isScheduler)
-  return [...(used.has('client') ? (['client'] as const) : []), ...schedulers, ...FIXED_LANES, ...(used.has('daemons') ? (['daemons'] as const) : [])]
+  return [
+    ...(used.has('client') ? (['client'] as const) : []),
+    ...schedulers,
+    ...FIXED_LANES,
+    ...(used.has('daemons') ? (['daemons'] as const) : []),
+  ]
 }
 
 function rowLines(syntax: DiagramSyntax, rows: readonly OverviewRow[], idOf: (lane: LaneId) => string): string[] {

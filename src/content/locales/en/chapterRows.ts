@@ -119,7 +119,8 @@ export default {
   'row.handOver': 'the executor hands {what} to the process daemon',
   'short.handOver': 'create {what}',
   'head.handOver': 'The executor hands the process to the daemon',
-  'tell.handOver': 'In BCS the executor starts nothing itself. It tells the daemon on its host the packages, the commands and the pid file.',
+  'tell.handOver':
+    'In BCS the executor starts nothing itself. It tells the daemon on its host the packages, the commands and the pid file.',
   'row.poll': 'the executor polls the process daemon for {what}, every second',
   'short.poll': 'polls every second',
   'head.poll': 'The executor polls the daemon',

@@ -30,7 +30,12 @@ export function scanProcessEvent(scan: Scan, ordinal: number, address: string, k
 /** The executor passes a RELOAD or RESTART on to the daemon. */
 export function scanDaemonCommand(scan: Scan, ordinal: number): void {
   const task = taskWithId(scan, ordinal, scan.trace.bodyString(ordinal, 'id') ?? '')
-  if (task) addTaskEvent(scan, { ordinal, kind: 'daemonAsked', task, messages: [ordinal] }, findCauseChapter(scan, task, ordinal))
+  if (task)
+    addTaskEvent(
+      scan,
+      { ordinal, kind: 'daemonAsked', task, messages: [ordinal] },
+      findCauseChapter(scan, task, ordinal),
+    )
 }
 
 export function scanHandOver(scan: Scan, ordinal: number): void {

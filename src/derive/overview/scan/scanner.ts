@@ -20,7 +20,15 @@ import type { TaskEventKind } from './eventKinds.ts'
 import { scanContainerPull, scanExecutorPull, scanRunTask } from './launches.ts'
 import { scanLostMessage, scanMessageFault } from './lostMessages.ts'
 import { OfferScan } from './offerScan.ts'
-import { scanDaemonCommand, scanHandOver, scanPoll, scanPollAnswer, scanDownload, scanProcessEvent, scanProcessExit } from './processEvents.ts'
+import {
+  scanDaemonCommand,
+  scanHandOver,
+  scanPoll,
+  scanPollAnswer,
+  scanDownload,
+  scanProcessEvent,
+  scanProcessExit,
+} from './processEvents.ts'
 import { ChapterProgress } from './progress.ts'
 import { scanHttpAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
 import { Scan } from './scan.ts'
