@@ -76,7 +76,7 @@ test('a link whose run is still being simulated shows that, and explains no wron
   const release = await held(context, '**/assets/host*.js')
   await page.goto('/#/s/first-app?v=1&at=178&t=8405')
   await expect(mesoscope.clock).toContainText(mesoscope.word('dialog.loading'))
-  await expect(mesoscope.caption).toHaveCount(0)
+  await expect(mesoscope.caption).toBeEmpty()
   release()
   await mesoscope.ready()
   await expect(mesoscope.clock).toContainText('8.405')
