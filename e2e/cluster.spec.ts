@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { axeOn, violationsOf } from './pages/axe.ts'
 import { Cluster } from './pages/cluster.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
@@ -112,7 +113,6 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
   const cluster = new Cluster(mesoscope)
   const order = cluster.section('order.title')
   await cluster.open('two-frameworks')
-  await cluster.showTab('shares')
   await cluster.seek(2900)
   await expect(order).toContainText(cluster.word('order.held'))
   await page.getByRole('button', { name: 'Next', exact: true }).click()
@@ -134,6 +134,25 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
     .getByRole('textbox', { name: cluster.word('set.cpus') })
     .fill('6')
   await expect(order).toContainText(/Result with your changes: memory-hungry runs 3 tasks .* cpu-hungry runs 1 task /)
+})
+
+test('a click on an offer keeps the shares, and the saved picture is a slide with them', async ({ mesoscope, page }) => {
+  const cluster = new Cluster(mesoscope)
+  await cluster.open('two-frameworks')
+  await cluster.seek(6900)
+  await mesoscope.rows.filter({ hasText: /offers .* to cpu-hungry/ }).last().click()
+  await expect(page.locator('[data-share=cpu-hungry]')).toContainText('role B gets the offer')
+  await expect(mesoscope.inspector).toHaveCount(0)
+  await mesoscope.openExports()
+  const download = page.waitForEvent('download')
+  await mesoscope.button('share.svg').click()
+  const svg = readFileSync(await (await download).path(), 'utf8')
+  expect(svg).toMatch(/^<svg [^>]*viewBox="0 0 1280 720"/)
+  for (const text of ['cpu-hungry gets the offer', '>role B<', 'CPUs in use', '>agent-1<']) expect(svg).toContain(text)
+  expect(svg).not.toContain(cluster.word('do.addAgent'))
+  await page.keyboard.press('Escape')
+  await mesoscope.caption.getByRole('button', { name: /the source/ }).click()
+  await expect(mesoscope.inspector).toBeVisible()
 })
 
 test.describe('on a phone, in Chinese', () => {

@@ -5,6 +5,7 @@ import { TWELVE_STEPS } from '#content/lessons/twelve-steps.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
+import { Overview } from './pages/overview.ts'
 import { axeOn } from './pages/axe.ts'
 import { settled } from './pages/settled.ts'
 import { expect, test } from './test.ts'
@@ -146,6 +147,21 @@ test('a message is selected at its visible position, although the page is enlarg
   // In the middle of the row is a state, which would open its chart.
   await page.mouse.click((box?.x ?? 0) + (box?.width ?? 0) / 10, (box?.y ?? 0) + (box?.height ?? 0) / 2)
   await expect(offer).toHaveAttribute('aria-pressed', 'true')
+})
+
+test('a run of your own is presented with large rows, its cluster and Try next', async ({ mesoscope, page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  const overview = new Overview(mesoscope)
+  await overview.open()
+  await overview.example('plain')
+  await mesoscope.run('command.present')
+  await expect(bar(mesoscope)).toBeVisible()
+  await settled(page)
+  const label = mesoscope.rows.locator('text').filter({ hasText: 'accepts' }).last()
+  const fontPx = (text: SVGTextElement) => parseFloat(getComputedStyle(text).fontSize) * (text.getBoundingClientRect().width / text.getBBox().width)
+  await expect.poll(() => label.evaluate(fontPx)).toBeGreaterThanOrEqual(19.9)
+  await expect(page.locator('[data-agent=agent-3]')).toBeInViewport({ ratio: 1 })
+  await expect(overview.experiment('Power off agent-1')).toBeInViewport({ ratio: 1 })
 })
 
 test('without a lesson, the twelve steps are presented, from the palette', async ({ mesoscope, page }) => {

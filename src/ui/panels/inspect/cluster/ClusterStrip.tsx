@@ -37,7 +37,7 @@ function agentCell(view: ClusterView, agent: AgentView): Scene {
   )
   const name = truncate(agent.id, width)
   const labels: Label[] = [{ key, x: 0, y: TEXT_Y, text: name, tone: statusTone(agent.status) ?? 'strong' }]
-  const [note] = agentCardNotes(words, view, agent)
+  const note = agentCardNotes(words, view, agent).find(({ isMinor, offeredTo }) => !isMinor || offeredTo !== undefined)
   const text = note?.short?.find((form) => textWidth(name) + GAP + textWidth(form) <= width)
   if (text) labels.push({ key: `${key} state`, x: width, y: TEXT_Y, text, anchor: 'end', tone: note?.tone })
   const ariaLabel = `${agent.id}${words.colon}${agentSummary(view, agent)}`
