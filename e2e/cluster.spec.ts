@@ -136,11 +136,17 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
   await expect(order).toContainText(/Result with your changes: memory-hungry runs 3 tasks .* cpu-hungry runs 1 task /)
 })
 
-test('a click on an offer keeps the shares, and the saved picture is a slide with them', async ({ mesoscope, page }) => {
+test('a click on an offer keeps the shares, and the saved picture is a slide with them', async ({
+  mesoscope,
+  page,
+}) => {
   const cluster = new Cluster(mesoscope)
   await cluster.open('two-frameworks')
   await cluster.seek(6900)
-  await mesoscope.rows.filter({ hasText: /offers .* to cpu-hungry/ }).last().click()
+  await mesoscope.rows
+    .filter({ hasText: /offers .* to cpu-hungry/ })
+    .last()
+    .click()
   await expect(page.locator('[data-share=cpu-hungry]')).toContainText('role B gets the offer')
   await expect(mesoscope.inspector).toHaveCount(0)
   await mesoscope.openExports()

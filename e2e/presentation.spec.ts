@@ -158,7 +158,8 @@ test('a run of your own is presented with large rows, its cluster and Try next',
   await expect(bar(mesoscope)).toBeVisible()
   await settled(page)
   const label = mesoscope.rows.locator('text').filter({ hasText: 'accepts' }).last()
-  const fontPx = (text: SVGTextElement) => parseFloat(getComputedStyle(text).fontSize) * (text.getBoundingClientRect().width / text.getBBox().width)
+  const fontPx = (text: SVGTextElement) =>
+    parseFloat(getComputedStyle(text).fontSize) * (text.getBoundingClientRect().width / text.getBBox().width)
   await expect.poll(() => label.evaluate(fontPx)).toBeGreaterThanOrEqual(19.9)
   await expect(page.locator('[data-agent=agent-3]')).toBeInViewport({ ratio: 1 })
   await expect(overview.experiment('Power off agent-1')).toBeInViewport({ ratio: 1 })

@@ -96,11 +96,7 @@ export const CRASHES = lesson({
     },
     {
       moment: { type: 'state', where: { of: 'marathon', to: 'leading.registered' } },
-      subjects: [
-        lastRowOf(sent('SUBSCRIBE', { from: 'driver:marathon' })),
-        highlight('track', 'marathon'),
-        highlight('track', '/web'),
-      ],
+      subjects: [lastRowOf(sent('SUBSCRIBE', { from: 'driver:marathon' })), highlight('track', 'marathon')],
       title: both('The app never stopped', '应用从未中断'),
       text: both(
         'Marathon was restarted 15 seconds after its exit, and has subscribed to the new master. {app} ran the whole time. What if Marathon itself crashes and stays down?',

@@ -160,7 +160,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
         '{elapsed}后，代理节点重发了这条更新。它会一直重试，间隔逐渐增大，最长 10 分钟。启动消息却没有人重试，试试看。',
       ),
       task: {
-        text: both('Drop the next launch from the master to the agent.', '丢弃管理节点发给代理节点的下一条启动消息。'),
+        text: both('Drop the master’s next launch.', '丢弃管理节点发给代理节点的下一条启动消息。'),
         hint: both(
           'Right-click or long-press the highlighted RunTaskMessage, and choose “{act}”.',
           '右键点击或长按高亮的 RunTaskMessage，选择“{act}”。',

@@ -42,8 +42,8 @@ export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly
         </p>
       ) : null}
       <div className={styles.tools}>
-      {isEmbedded ? null : <MenuButton groups={menuGroups} trigger={<IconButton icon="more" label={t('menu')} />} />}
-      <IconButton icon="cross" label={t('lesson.close')} onClick={() => endLesson(app)} />
+        {isEmbedded ? null : <MenuButton groups={menuGroups} trigger={<IconButton icon="more" label={t('menu')} />} />}
+        <IconButton icon="cross" label={t('lesson.close')} onClick={() => endLesson(app)} />
       </div>
     </div>
   )

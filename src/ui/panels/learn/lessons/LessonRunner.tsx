@@ -95,7 +95,11 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
     </>
   )
   return (
-    <section className={styles.lesson} aria-label={t('lesson.title')} data-steps={!goal && lesson.parts.length > 1 ? '' : undefined}>
+    <section
+      className={styles.lesson}
+      aria-label={t('lesson.title')}
+      data-steps={!goal && lesson.parts.length > 1 ? '' : undefined}
+    >
       <LessonHead lesson={lesson} part={partIndex} />
       <div className={styles.body} aria-live="polite">
         <div key={`${lesson.id} ${partIndex}`} className={styles.part} data-lesson-text>
