@@ -3,7 +3,6 @@ import { submittedTasks } from '#model/scenario/action.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { RECORD } from '#model/trace/records.ts'
-import type { TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
 import { taskAt } from '../history/steps.ts'
 import { offersOfMessage } from '../loss/offers.ts'
@@ -11,6 +10,7 @@ import { recordedStateAt, unreachableSince } from './connections.ts'
 import { restartsWithoutData } from './forgetting.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
+import { type Launch, launchedTasks } from './launchedTasks.ts'
 import { masterTaskLookup, isDeadUnnoticed } from './taskReality.ts'
 
 export interface LostAccept {
@@ -21,24 +21,20 @@ export interface LostAccept {
 
 /** A job is one `TaskSpec`. If 1 of its 5 tasks has ended and 2 are `placed`, 2 are `missing` and 4 are `wanted`. */
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, onlyJobId?: string) {
-  const taskInMaster = launchLookup(moment, spec.id)
-  const knownToMaster = (ids: readonly string[]) => ids.flatMap((id) => taskInMaster(id) ?? [])
-  const jobs = dueJobs(moment, spec).filter(({ id }) => onlyJobId === undefined || id === onlyJobId)
-  const launchedByJob = jobs.map((job) => ({ job, tasks: knownToMaster(taskIdsOf(job)) }))
-  const preexisting = onlyJobId === undefined ? knownToMaster(preexistingTaskIds(moment, spec, jobs)) : []
-  const launched = [...launchedByJob.flatMap(({ tasks }) => tasks), ...preexisting]
+  const { byJob, others } = launchedTasks(moment, spec.id, dueJobs(moment, spec), launchLookup(moment, spec.id))
+  const launchedByJob = byJob.filter(({ job }) => onlyJobId === undefined || job.id === onlyJobId)
+  const launched = [...launchedByJob.flatMap(({ tasks }) => tasks), ...(onlyJobId === undefined ? others : [])]
+  const hasLaunched = launched.length > 0 || launchedByJob.some(({ skipped }) => skipped > 0)
 
   const missing = launchedByJob
-    .map(({ job, tasks }) => ({ task: job, count: (job.count ?? 1) - tasks.length }))
+    .map(({ job, skipped, tasks }) => ({ task: job, count: (job.count ?? 1) - skipped - tasks.length }))
     .filter(({ count }) => count > 0)
   const placed = launched.filter(({ state }) => !isTerminal(state)).map(placedTask)
   const wanted = placed.length + missing.reduce((sum, { count }) => sum + count, 0)
-  const isDone = wanted === 0 && launched.length > 0 && launched.every(({ state }) => state === 'TASK_FINISHED')
+  const isDone = wanted === 0 && hasLaunched && launched.every(({ state }) => state === 'TASK_FINISHED')
   const lostAccept = lostAcceptOf(moment, spec, missing)
   return { wanted, ...countRunning(moment, spec, placed), placed, missing, isDone, lostAccept }
 }
-
-type Launch = Pick<TaskPoint, 'task' | 'agent' | 'state'>
 
 /** The master's view of the tasks, with those that it has rejected: it keeps no entry for them, but they have ended. */
 function launchLookup(moment: TraceMoment, framework: string): (id: string) => Launch | null {
@@ -90,13 +86,6 @@ function countRunning(moment: TraceMoment, spec: BatchSpec, placed: readonly Pla
   const serving = reachable.length - dead.length
   // These fields are shared with apps. A job is never upgraded, so all its tasks have the newest version.
   return { serving, running: running.length, runningNewest: serving, runningOld: 0, endMissedByMaster: dead[0] }
-}
-
-/** Tasks that belong to no job, because they ran on agents before the scenario began. */
-function preexistingTaskIds(moment: TraceMoment, spec: BatchSpec, jobs: readonly TaskSpec[]): readonly string[] {
-  const jobTaskIds = new Set(jobs.flatMap(taskIdsOf))
-  const workloads = historyOf(moment).workloads.filter(({ framework }) => framework === spec.id)
-  return workloads.flatMap(({ tasks }) => tasks.map(({ id }) => id)).filter((id) => !jobTaskIds.has(id))
 }
 
 function dueJobs({ scenario, at }: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
