@@ -88,7 +88,8 @@ test('the timeline is resized and folded by keys, read as a table, and exported'
     page.waitForEvent('download'),
     mesoscope.dialog.getByRole('button', { name: 'SVG' }).click(),
   ])
-  expect(readFileSync(await download.path(), 'utf8')).toContain('unreachable, but still running')
+  const svg = readFileSync(await download.path(), 'utf8')
+  for (const text of ['>/shop<', 'still running']) expect(svg).toContain(text)
   await page.keyboard.press('Escape')
 
   await mesoscope.more('timeline.fold')

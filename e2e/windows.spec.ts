@@ -173,12 +173,16 @@ for (const [lang, width, height, rows] of [
   })
 }
 
-test('on a phone More opens the rest of a caption, and playing closes it', async ({ mesoscope, page }) => {
+test('on a phone a message can be lost at once, More opens the rest, and playing closes it', async ({
+  mesoscope,
+  page,
+}) => {
   await page.setViewportSize(PHONE)
   await new Cluster(mesoscope).open(ONE_APP)
   await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 4 }))
   await mesoscope.button('narration.next').click()
   const before = await diagramHeight(page)
+  await expect(mesoscope.caption.getByRole('button', { name: 'Lose this message' })).toBeInViewport({ ratio: 1 })
   await page
     .locator('[data-words]')
     .getByRole('button', { name: mesoscope.word('shell.more'), exact: true })

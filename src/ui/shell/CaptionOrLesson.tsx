@@ -14,17 +14,17 @@ import styles from './shell.module.css'
 
 function CaptionBox(): ReactNode {
   const { t } = useWords()
-  const box = useRef<HTMLDivElement>(null)
+  const view = useRef<HTMLDivElement>(null)
   const text = useRef<HTMLDivElement>(null)
-  const isCut = useSize(text).height > useSize(box).height
+  const isCut = useSize(text).height > useSize(view).height
   const isPhone = useScreenSize() === 'phone'
   const [isOpen, setOpen] = useState(false)
   // An open caption takes the diagram's room, so it closes when there is something to watch.
   const isPlaying = useSession(({ playing }) => playing)
   if (isOpen && (isPlaying || !isPhone)) setOpen(false)
   return (
-    <div ref={box} className={styles.words} data-words="caption" data-open={isOpen || undefined}>
-      <div className={styles.captionView}>
+    <div className={styles.words} data-words="caption" data-open={isOpen || undefined}>
+      <div ref={view} className={styles.captionView}>
         <div ref={text} className={styles.captionText}>
           <ErrorBoundary>
             <Caption />

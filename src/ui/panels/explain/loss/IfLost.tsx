@@ -31,12 +31,14 @@ export function IfLost({ moment }: { readonly moment: Moment }): ReactNode {
   const message = isSummary ? null : markedMessage(moment, app.store.getState())
   return (
     <div ref={controls} className={styles.controls}>
-      {isSummary ? <WayBack atMs={now.at} /> : null}
+      {isSummary ? <WayBack atMs={now.at} isShortcut /> : null}
       {message ? (
         <div className={styles.box}>
           {message.launch ? <Answer launch={message.launch} loss={message.loss} /> : null}
           {message.isOneOfSeveral ? <MessageName now={now} sent={message.sent} /> : null}
-          <Button onClick={() => loseMessage(app, words, message.loss, message.launch)}>{words.t('lose')}</Button>
+          <Button data-shortcut onClick={() => loseMessage(app, words, message.loss, message.launch)}>
+            {words.t('lose')}
+          </Button>
         </div>
       ) : null}
       {search ? <Progress {...search} /> : null}

@@ -39,7 +39,7 @@ export function MapButton({
     intents.select({ kind: 'losses', chapter: chapter.root.id, instance })
   }
   return (
-    <Button variant="link" onClick={open}>
+    <Button variant="link" data-shortcut onClick={open}>
       {t('map.open')}
     </Button>
   )

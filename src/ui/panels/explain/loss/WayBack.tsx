@@ -8,7 +8,8 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import styles from './loss.module.css'
 
-export function WayBack({ atMs }: { readonly atMs: number }): ReactNode {
+/** `isShortcut`: the way back stays in view below a phone's folded caption. */
+export function WayBack({ atMs, isShortcut }: { readonly atMs: number; readonly isShortcut?: true }): ReactNode {
   const app = useApp()
   const { t } = useWords('loss')
   const { loss, parent } = lossBranchOf(app.store.getState()) ?? {}
@@ -23,7 +24,9 @@ export function WayBack({ atMs }: { readonly atMs: number }): ReactNode {
   return (
     <div className={styles.wayBack}>
       <small>{t(count === 0 ? 'branch.about' : 'branch.without', params)}</small>
-      <Button onClick={goBack}>{t('back')}</Button>
+      <Button data-shortcut={isShortcut} onClick={goBack}>
+        {t('back')}
+      </Button>
       <Button onClick={() => startComparison(app, parent.id)}>{t('compare')}</Button>
     </div>
   )
