@@ -3,7 +3,7 @@ import { escapeControls } from '#base/controls.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import type { Lang } from '#content/locales/words.ts'
 import { overviewDiagram } from '#derive/overview/diagramText.ts'
-import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
+import { summaryOverviewOf } from '#derive/contest/summaryOverview.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { type ChapterRecord, chapterRecords, summaryLines } from '#derive/overview/summary.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -32,7 +32,7 @@ export async function overviewText(
   const overview = overviewOf(trace, scenario, words)
   const end = trace.count - 1
   // A summary tells a contest once, as the page does. The other formats keep its rounds.
-  if (format === 'summary') return plainLines(summaryLines(pageOverviewOf(trace, scenario, words), end, words.gap))
+  if (format === 'summary') return plainLines(summaryLines(summaryOverviewOf(trace, scenario, words), end, words.gap))
   if (format !== 'chapters') return overviewDiagram(format, overview, end, words)
   const jsonLines = chapterRecords(overview, end).map((chapter) => JSON.stringify(chapter))
   return `[\n${jsonLines.join(',\n')}\n]\n`

@@ -85,12 +85,13 @@ function chapterOfPhase(
   const line = once(() => {
     const { result, caption } = describeSplit(scan, phrases, phase, cursor)
     const names = phrases.words.list(teams.map(({ workload }) => phrases.nameOf(workload)))
+    const headline = caption.headline.includes(names) ? caption.headline : phrases.withDetail(names, caption.headline)
     const outcome = cursor >= (phase.plan().resultOrdinal ?? Infinity) ? ('running' as const) : null
     const toMs = scan.timeOf(Math.min(cursor, end))
     return {
       label: change?.label ?? phrases.t('contest.label', { names }),
       result,
-      title: phrases.paragraph([change?.label, caption.headline]),
+      title: phrases.paragraph([change?.label, headline]),
       outcome,
       toMs,
       caption: () => caption,

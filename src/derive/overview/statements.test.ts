@@ -1,6 +1,6 @@
 /** Statements of a summary that are easily false, each with its right value. */
 import { describe, expect, it } from 'vitest'
-import { pageOverviewOf } from '../contest/pageOverview.ts'
+import { summaryOverviewOf } from '../contest/summaryOverview.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { summaryLines } from './summary.ts'
@@ -149,9 +149,10 @@ describe('two teams', () => {
 
   it('compete in one line of the summary, and in many chapters', () => {
     const { trace, scenario, end, chapters } = read(document)
-    const lines = summaryLines(pageOverviewOf(trace, scenario, wordsFor('en', 'chapters')), end, ' ')
+    const lines = summaryLines(summaryOverviewOf(trace, scenario, wordsFor('en', 'chapters')), end, ' ')
     expect(lines.filter((line) => /builds and reports: /.test(line))).toHaveLength(1)
-    expect(lines.length).toBeLessThan(8)
+    expect(lines.length).toBeLessThan(10)
+    expect(lines.join('\n')).toMatch(/reports is waiting: /)
     expect(chapters.filter(({ kind }) => kind === 'offer').length).toBeGreaterThan(8)
   })
 
