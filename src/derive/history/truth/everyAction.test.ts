@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { factsOfRun, falseFacts } from './chapterFacts.fixture.ts'
 import { PAGE_ACTIONS, pageRun } from './pageRuns.fixture.ts'
+import { variedRun } from './variedRuns.fixture.ts'
 
 it.each(PAGE_ACTIONS.map((name, seed) => [name, seed] as const))(
   'the facts of a run with %s are true',
@@ -11,3 +12,8 @@ it.each(PAGE_ACTIONS.map((name, seed) => [name, seed] as const))(
     expect(falseFacts(factsOfRun(scenario))).toEqual([])
   },
 )
+
+// The first variations have volumes, pods, groups and BCS processes.
+it.each([1, 2, 3, 4, 5, 6, 7, 8])('the facts of a run with other workloads are true: seed %i', (seed) => {
+  expect(falseFacts(factsOfRun(variedRun(seed).scenario))).toEqual([])
+})
