@@ -27,7 +27,14 @@ function atEnd(document) {
 
 describe('the result of a launch', () => {
   it('is its outcome, and where the time went', () => {
-    expect(web.lines).toMatchInlineSnapshot()
+    expect(web.lines).toMatchInlineSnapshot(`
+      [
+        "After /web was submitted",
+        "/web is running",
+        "3 instances on agent-1.",
+        "[1 s waiting for an offer] [92 ms starting]",
+      ]
+    `)
   })
 
   it('names the grace period and the polls of BCS', () => {
@@ -47,7 +54,15 @@ describe('the result of a launch', () => {
 describe('the result of a power-off', () => {
   it('is the outage, whose phases add up to it', () => {
     const { affected, phases } = replaced.result
-    expect(replaced.lines).toMatchInlineSnapshot()
+    expect(replaced.lines).toMatchInlineSnapshot(`
+      [
+        "After agent-1 lost power",
+        "/web was down for 86 s",
+        "It runs again, on agent-2.",
+        "[85.9 s until the master noticed] [49 ms to relaunch]",
+        "A dead host closes no connection, so the master notices only when its pings go unanswered.",
+      ]
+    `)
     expect(sum(phases, ({ ms }) => ms)).toBe(affected.downMs)
   })
 
@@ -63,7 +78,15 @@ describe('the result of a power-off', () => {
   })
 
   it('is not blamed on the repair', () => {
-    expect(after(replaced, RESTART).lines).toMatchInlineSnapshot()
+    expect(after(replaced, RESTART).lines).toMatchInlineSnapshot(`
+      [
+        "After agent-1 restarted",
+        "agent-1 has rejoined the cluster",
+        "Marathon learns that 3 instances of /web had ended at 20 s.",
+        "Every app has all its instances.",
+        "The master takes the agent’s word for what still runs there.",
+      ]
+    `)
   })
 
   it('reveals neither the fault nor its phases in an exercise', () => {
@@ -123,7 +146,15 @@ describe('a fault that interrupts no service', () => {
   })
 
   it('has its consequences in the order of time', () => {
-    expect(after(web, CRASH_MASTER, { do: 'restartMaster' }).lines).toMatchInlineSnapshot()
+    expect(after(web, CRASH_MASTER, { do: 'restartMaster' }).lines).toMatchInlineSnapshot(`
+      [
+        "After the master restarted",
+        "The cluster has a leader again",
+        "Marathon exits on purpose, and is restarted. Marathon is connected again.",
+        "Every app has all its instances.",
+        "A new master gets agents, quotas, weights and maintenance from its registry. It learns about tasks only as the agents register again.",
+      ]
+    `)
   })
 
   it.each([
@@ -152,7 +183,16 @@ it('a rollback says why it replaces the healthy instances', () => {
     app: { id: '/web', env: { MESOSCOPE_HEALTHY_AFTER: 'never' }, healthChecks },
   }
   const { lines } = after(web, broken, { do: 'cancelDeployment', ...MARATHON, app: '/web' })
-  expect(lines).toMatchInlineSnapshot()
+  expect(lines).toMatchInlineSnapshot(`
+    [
+      "After /web was rolled back",
+      "Version 3 of /web is running",
+      "3 instances: 2 on agent-1, 1 on agent-2.",
+      "[63 ms until the old task was gone] [0.9 s waiting for an offer] [0.1 s starting]",
+      "At least 3 instances of /web kept serving throughout.",
+      "Marathon stores a rollback as a new version, so it also replaces the healthy instances of the version that returns.",
+    ]
+  `)
 })
 
 it('one launch that timed out is no crash loop, and its kill names no executor', () => {
@@ -176,5 +216,11 @@ it('an app has all its tasks, however many', () => {
 })
 
 it('a run of many frameworks ends on its largest round', () => {
-  expect(atEnd(dataCentre(48, 12, 2)).lines).toMatchInlineSnapshot()
+  expect(atEnd(dataCentre(48, 12, 2)).lines).toMatchInlineSnapshot(`
+    [
+      "One round dealt out 48 agents to 12 frameworks",
+      "Each framework got 4 of them.",
+      "Under Dominant Resource Fairness (DRF), the lowest dominant share gets the offer.",
+    ]
+  `)
 })
