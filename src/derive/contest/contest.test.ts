@@ -56,7 +56,7 @@ describe('two teams', () => {
   })
 
   it('are held by that limit, whatever their weight', () => {
-    const limited = act(even, { do: 'setQuota', role: 'builds', guarantees: '', limits: 'cpus:2' })
+    const limited = act(even, experimentsAt(even).find(({ kind }) => kind === 'limit').action)
     const { chapter, text } = act(limited, { do: 'setWeight', role: 'builds', weight: 3 })
     expect(chapter.result).not.toContain('→')
     expect(text).toMatch(/The limit of 2.CPUs holds builds.*No weight overrides a limit/)

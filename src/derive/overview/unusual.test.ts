@@ -125,7 +125,7 @@ function bcsRun(faults, untilMs) {
 it('a BCS process runs on through a drain', () => {
   const { of, body } = bcsRun([{ atMs: 20_000, do: 'drainAgent', agent }], 30_000)
   expect(of('game').map(({ outcome }) => outcome)).toEqual(['running'])
-  expect(body(of(agent)[0]).caption.sentences[0]).toContain('ignores a KILL')
+  expect(body(of(agent)[0]).caption.rule).toContain('ignores a KILL')
 })
 
 it('the periodic updates of a BCS executor are not called retries', () => {

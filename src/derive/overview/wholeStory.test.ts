@@ -34,7 +34,8 @@ function summary(document) {
 
 function lastCaption(document) {
   const run = read(document)
-  return run.body(run.of('/web').at(-1)).caption.sentences.join(' ')
+  const { sentences, rule } = run.body(run.of('/web').at(-1)).caption
+  return [...sentences, rule].join(' ')
 }
 
 it('a BCS process that was restarted while the master was down has not kept running', () => {

@@ -23,6 +23,8 @@ const lineOf = (workload: Workload, text: string, isTrouble: boolean): ResultLin
   isTrouble,
 })
 
+const wantedOf = ({ ordinal }: TraceMoment, { counts }: Workload): number => stepAt(counts, ordinal)?.wanted ?? 0
+
 /** Whether an app has the instances that it should have, in fact and in the master's view. */
 function isComplete({ ordinal }: TraceMoment, workload: Workload): boolean {
   const { wanted = 0, running = 0 } = stepAt(workload.counts, ordinal) ?? {}
@@ -75,8 +77,10 @@ export function otherApps(
     return { others: lines, rest: isAllWell ? phrases.t('other.allWell') : '' }
   }
   if (impacts.length === 0) {
-    const isAllWell = lines.length === 0 && (!main || isComplete(now, main))
-    return { others: lines, rest: phrases.t(isAllWell ? 'other.noneAffected' : 'other.noneInterrupted') }
+    if (apps.every((workload) => isComplete(now, workload))) return { others: lines, rest: phrases.t('other.noneAffected') }
+    // A fault that holds up the only launch has affected that app.
+    const hasOtherService = serving.some((workload) => serviceAt(workload, now.ordinal) >= wantedOf(now, workload))
+    return { others: lines, rest: hasOtherService ? phrases.t('other.noneInterrupted') : '' }
   }
   const well = serving.filter(({ id }) => id !== main?.id && !lines.some(({ name }) => name === id))
   if (lines.length + well.length > MAX_LINES)
