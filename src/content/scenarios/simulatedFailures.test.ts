@@ -30,6 +30,6 @@ it.each(LOG_CAUSES.filter(simulatedFailure))('the simulated %s ends in that trou
   const { id } = overview.chaptersAt(trace.count - 1).find(({ fromMs }) => fromMs >= actionAtMs)
   const settled = overview.settledAt(id)
   const { result } = overview.chaptersAt(settled).find((chapter) => chapter.id === id)
-  const { headline, sentences } = overview.captionAt(id, settled)
-  expect([result, headline, ...sentences].join(' ')).toMatch(SHOWN[cause])
+  const { headline, sentences, rule } = overview.captionAt(id, settled)
+  expect([result, headline, ...sentences, rule].join(' ')).toMatch(SHOWN[cause])
 })

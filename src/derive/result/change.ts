@@ -54,14 +54,21 @@ function deedOf(chapter: ChapterLog, cursor: number): string | null {
 }
 
 /** Empty at the start of a run, and in an exercise, which hides what was done. */
-export function afterText(scan: Scan, phrases: Phrases, { actions, frameworks }: Change, cursor: number): string {
+export function afterText(
+  scan: Scan,
+  phrases: Phrases,
+  { actions, frameworks }: Change,
+  cursor: number,
+  openId: string,
+): string {
   const { words } = phrases
   if (words.hidesCauses) return ''
   if (frameworks.length > 0) return phrases.t('done.join', { who: phrases.namesOrCount(frameworks, 'frameworks') })
-  const [chapter] = actions
+  const lost = actions.find((one) => deedOf(one, cursor) === 'lost')
+  const chapter = lost ?? actions.find(({ id }) => id === openId) ?? actions[0]
   if (!chapter?.action) return ''
   const context = { scan, phrases, chapter, cursor, events: eventsUntil(chapter.events, cursor) }
   const deed = phrases.tOrEmpty(`done.${deedOf(chapter, cursor)}`, actionTextParams(context, chapter.action))
   const after = deed || phrases.t('done.other', { action: actionText(context) })
-  return actions.length > 1 ? phrases.t('done.andMore', { after, count: actions.length - 1 }) : after
+  return actions.length > 1 && !lost ? phrases.t('done.andMore', { after, count: actions.length - 1 }) : after
 }

@@ -3,7 +3,7 @@ import type { AllocationRecord } from '#model/trace/records.ts'
 import { extent, greatest, rollup } from 'd3'
 import { serviceAt } from '../history/service.ts'
 import { stepAt, tasksUntil, workloadOwner } from '../history/steps.ts'
-import type { Task } from '../history/types.ts'
+import type { Task, Workload } from '../history/types.ts'
 import { waitCauseAt } from '../history/waits.ts'
 import type { Chapter, Overview } from '../overview/chapter.ts'
 import { instanceCount } from '../overview/facts.ts'
@@ -20,6 +20,8 @@ import { type Phase, phasesOfGaps, phasesOfLaunch } from './phases.ts'
 import type { Result } from './types.ts'
 
 const MANY_FRAMEWORKS = 10
+/** The scheduler may hear last of another task than the master. */
+const MAX_LAUNCHES_READ = 10
 
 export interface Context {
   readonly now: TraceMoment
@@ -48,7 +50,20 @@ function impactNotes(context: Context, { workload, isOpen }: Impact): readonly s
     const { why, facts = {} } = waitCauseAt(now, workload) ?? {}
     if (why) return nonEmptyTexts([whyText(phrases.words, why, facts, workload.framework), caption?.rule])
   }
-  return faultRule(context)
+  return hasLostMessage(context) ? lossStory(context, workload) : faultRule(context)
+}
+
+function hasLostMessage({ change }: Context): boolean {
+  return change.actions.some(({ action }) => action?.do === 'loseMessage' || action?.do === 'loseNext')
+}
+
+/** How a lost message has led to a shortfall is told by the launch that it belonged to. */
+function lossStory({ now, scan, overview }: Context, app: Workload): readonly string[] {
+  const launch = scan.chapters.findLast(
+    ({ workload, origin, firstOrdinal }) =>
+      workload?.history === app && origin === 'action' && firstOrdinal <= now.ordinal,
+  )
+  return launch ? overview.captionAt(launch.id, now.ordinal).sentences.slice(0, 1) : []
 }
 
 function faultRule({ now, scan, phrases, change }: Context): readonly string[] {
@@ -86,8 +101,8 @@ function launchPhases({ now, scan }: Context, { id, outcome, toMs }: Chapter): r
   const launched = tasksUntil(workload, now.ordinal).filter(
     (task) => task.acceptOrdinal >= firstOrdinal && runningSince(task) >= 0,
   )
-  const last = greatest(launched, runningSince)
-  return last ? phasesOfLaunch(now, last, { fromMs: scan.timeOf(firstOrdinal), toMs }) : []
+  const latest = launched.sort((a, b) => runningSince(b) - runningSince(a)).slice(0, MAX_LAUNCHES_READ)
+  return phasesOfLaunch(now, latest, { fromMs: scan.timeOf(firstOrdinal), toMs })
 }
 
 /** For an app that has lost instances only in the master's view: they serve on behind a cut link. */

@@ -23,8 +23,6 @@ const lineOf = (workload: Workload, text: string, isTrouble: boolean): ResultLin
   isTrouble,
 })
 
-const wantedOf = ({ ordinal }: TraceMoment, { counts }: Workload): number => stepAt(counts, ordinal)?.wanted ?? 0
-
 /** Whether an app has the instances that it should have, in fact and in the master's view. */
 function isComplete({ ordinal }: TraceMoment, workload: Workload): boolean {
   const { wanted = 0, running = 0 } = stepAt(workload.counts, ordinal) ?? {}
@@ -47,7 +45,7 @@ function troubleLine(phrases: Phrases, now: TraceMoment, workload: Workload): Re
 export function otherApps(
   phrases: Phrases,
   now: TraceMoment,
-  { actions }: Change,
+  { actions, ordinal }: Change,
   impacts: readonly Impact[],
   main: Workload | null,
 ): Pick<Result, 'others' | 'rest'> {
@@ -77,10 +75,18 @@ export function otherApps(
     return { others: lines, rest: isAllWell ? phrases.t('other.allWell') : '' }
   }
   if (impacts.length === 0) {
-    if (apps.every((workload) => isComplete(now, workload))) return { others: lines, rest: phrases.t('other.noneAffected') }
-    // A fault that holds up the only launch has affected that app.
-    const hasOtherService = serving.some((workload) => serviceAt(workload, now.ordinal) >= wantedOf(now, workload))
-    return { others: lines, rest: hasOtherService ? phrases.t('other.noneInterrupted') : '' }
+    // A fault that holds up a launch has affected that app, although it had no service to lose.
+    const before = { ...now, ordinal: ordinal - 1 }
+    const established = serving.filter(
+      (workload) => serviceAt(workload, before.ordinal) > 0 && isComplete(before, workload),
+    )
+    const isAllWell =
+      apps.every((workload) => isComplete(before, workload) && isComplete(now, workload)) &&
+      established.length === serving.length
+    return {
+      others: lines,
+      rest: established.length === 0 ? '' : phrases.t(isAllWell ? 'other.noneAffected' : 'other.noneInterrupted'),
+    }
   }
   const well = serving.filter(({ id }) => id !== main?.id && !lines.some(({ name }) => name === id))
   if (lines.length + well.length > MAX_LINES)

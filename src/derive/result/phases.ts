@@ -11,7 +11,7 @@ import type { Why } from '#model/explanation.ts'
 import { greatest, rollup, sum } from 'd3'
 import { launchOfTask, type Phase as LaunchPhase } from '../cluster/launch.ts'
 import { isObstacle } from '../history/causeClasses.ts'
-import { stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
+import { IN_FLIGHT_MS, stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
 import type { ServiceStep, Span, Task, Wait, Workload } from '../history/types.ts'
 import { stretchesOf } from '../history/waits.ts'
 import { isResourceShortage } from '../overview/lines/why.ts'
@@ -25,13 +25,24 @@ const WAITING_KINDS = [
   'master',
   'scheduler',
   'lostLaunch',
+  'failedLaunch',
   'stopping',
   'blocked',
 ] as const
 /** In the order in which a launch goes through them. */
-const STARTING_KINDS = ['pulling', 'fetching', 'starting', 'grace', 'polling', 'health', 'readiness'] as const
+const STARTING_KINDS = [
+  'pulling',
+  'fetching',
+  'starting',
+  'grace',
+  'polling',
+  'reporting',
+  'health',
+  'readiness',
+] as const
 export type PhaseKind =
   | 'notice'
+  | 'unnoticed'
   | 'unhealthy'
   | 'relaunch'
   | (typeof WAITING_KINDS)[number]
@@ -76,16 +87,18 @@ export const isWaiting = (kind: PhaseKind): boolean => WAITING_KINDS.some((one) 
 
 function kindOfWait({ why, facts }: Wait): PhaseKind {
   if (why === null) return 'offer'
-  if (facts.how === 'acceptLost' || (why === 'Starting' && facts.how === 'unheard')) return 'lostLaunch'
+  if (facts.how === 'acceptLost' || (why === 'Starting' && (facts.how === 'unheard' || facts.how === 'idle')))
+    return 'lostLaunch'
+  if (why === 'Starting' && facts.how === 'started') return 'reporting'
   // The news that the master has given up an agent is on its way to the scheduler.
   if (why === 'Unreachable' && facts.how === 'justLost') return 'notice'
   if (isResourceShortage(why)) return 'room'
   return KIND_BY_CAUSE[why] ?? (isObstacle(why) ? 'blocked' : 'offer')
 }
 
-function kindOfLaunchPhase({ kind }: LaunchPhase): PhaseKind | null {
+function kindOfLaunchPhase({ kind, fromMs, toMs }: LaunchPhase): PhaseKind | null {
   if (kind === 'offer') return null // The causes of waiting say more.
-  return kind === 'sending' || kind === 'reporting' ? 'starting' : kind
+  return kind === 'sending' || (kind === 'reporting' && toMs - fromMs < IN_FLIGHT_MS) ? 'starting' : kind
 }
 
 function launchParts(now: TraceMoment, task: Task | null | undefined): readonly Part[] {
@@ -97,7 +110,10 @@ function launchParts(now: TraceMoment, task: Task | null | undefined): readonly 
 }
 
 function waitParts(now: TraceMoment, workload: Workload): readonly Part[] {
-  return stretchesOf(now, workload).map(({ step, fromMs, toMs }) => ({ kind: kindOfWait(step), fromMs, toMs }))
+  const parts = stretchesOf(now, workload).map(({ step, fromMs, toMs }) => ({ kind: kindOfWait(step), fromMs, toMs }))
+  const hasFailed = (part: Part, next?: Part) =>
+    isStarting(part.kind) && next?.kind === 'backoff' && next.fromMs === part.toMs
+  return parts.map((part, index) => (hasFailed(part, parts[index + 1]) ? { ...part, kind: 'failedLaunch' } : part))
 }
 
 /** From the loss of an instance until the master knows of its end. One that fails a check is known at once. */
@@ -108,7 +124,8 @@ function lossPart(now: TraceMoment, { task, ordinal, atMs, isTaskUp }: ServiceSt
   if (!current || (isKnown(current) && !isTaskUp)) return []
   const known = stepsUntil(task.steps, now.ordinal).find((step) => step.ordinal >= ordinal && isKnown(step))
   const isStopped = current.state !== 'ended' && current.stopping !== null
-  let kind: PhaseKind = isStopped ? 'stopping' : 'notice'
+  let kind: PhaseKind = known ? 'notice' : 'unnoticed'
+  if (isStopped) kind = 'stopping'
   if (isTaskUp) kind = 'unhealthy'
   return [{ kind, fromMs: atMs, toMs: known?.atMs ?? Infinity }]
 }
@@ -126,7 +143,7 @@ function piecesOf({ fromMs, toMs }: Period, allParts: readonly Part[]): readonly
 
 /** The loss comes first, then the waits in the order in which they first occur, and then the start. */
 function rankOf({ kind }: Phase): number {
-  if (kind === 'notice' || kind === 'unhealthy') return -3
+  if (kind === 'notice' || kind === 'unnoticed' || kind === 'unhealthy') return -3
   if (kind === 'relaunch') return STARTING_KINDS.length
   return kind === 'stopping' ? -2 : STARTING_KINDS.findIndex((one) => one === kind)
 }
@@ -190,9 +207,11 @@ export function phasesOfGaps(
   return joined(gaps.flatMap(piecesOfGap))
 }
 
-/** The phases of a launch or an upgrade, in which `last` was the last task to run. */
-export function phasesOfLaunch(now: TraceMoment, last: Task, period: Period): readonly Phase[] {
-  const launch = launchParts(now, last)
-  const toMs = Math.min(period.toMs, launch.at(-1)?.toMs ?? Infinity)
-  return joined(piecesOf({ fromMs: period.fromMs, toMs }, [...launch, ...waitParts(now, last.workload)]))
+/** The phases of a launch or an upgrade, by the task whose launch ended last. */
+export function phasesOfLaunch(now: TraceMoment, tasks: readonly Task[], period: Period): readonly Phase[] {
+  const launches = tasks.map((task) => launchParts(now, task))
+  const launch = greatest(launches, (parts) => parts.at(-1)?.toMs ?? 0)
+  if (!launch || !tasks[0]) return []
+  const toMs = launch.at(-1)?.toMs ?? period.toMs
+  return joined(piecesOf({ fromMs: period.fromMs, toMs }, [...launch, ...waitParts(now, tasks[0].workload)]))
 }

@@ -38,7 +38,7 @@ export function resultAt(now: TraceMoment, words: Formats, chapter?: Chapter): R
   const contestPhase = impact ? undefined : contestOf(scan)?.phases.find(({ id }) => id === open.id)
   return {
     ...lead,
-    after: afterText(scan, phrases, change, ordinal),
+    after: afterText(scan, phrases, change, ordinal, open.id),
     get detail() {
       return detail()
     },

@@ -73,14 +73,14 @@ export function withLossInLaunch(context: LineContext, line: ChapterLine): Chapt
   const caption = () => {
     const own = line.caption()
     const { effects, launch } = describeLoss(context, sent, chapter.root)
-    const { stall, repair, name } = effects
-    // The line has the cause of a wait itself, and tells of a repeated update.
+    const { stall, name } = effects
+    // The line has the cause of a wait itself.
     const news =
       stall?.kind === 'waits' ? { ...effects, stall: { ...stall, cause: { why: null, facts: {} } } } : effects
     const [first, ...others] = lossSentences(phrases, news, launch)
-    if (!first || repair?.kind === 'updateRetry') return own
+    if (!first) return own
     const opening = lossText(phrases, 'wasLost', { name }) + phrases.words.gap + first
-    return phrases.caption(own.headline, opening, ...others, ...own.sentences)
+    return phrases.caption(own.headline, opening, ...others, ...(line.outcome === 'running' ? [] : own.sentences))
   }
   return { ...line, caption, ...(line.outcome === 'running' && remarkOnRepair(context, sent)) }
 }
