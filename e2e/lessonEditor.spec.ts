@@ -9,7 +9,7 @@ import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-const TEXTS = [
+const PART_TEXTS = [
   'Each agent tells the master how many CPUs and how much memory it has.',
   'The master offers the free resources to Marathon, which picks an offer that is large enough.',
   'The task now holds its part of the agent until it ends.',
@@ -28,13 +28,13 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   await editor.open()
   await editor.field('title').fill('Why an app waits')
   await page.locator('[data-agent="agent-2"]').click({ position: { x: 8, y: 8 } })
-  await editor.addPart(TEXTS[0])
+  await editor.addPart(PART_TEXTS[0])
 
   await editor.tab('tab.run').click()
   await overview.example('plain')
   const { record } = await mesoscope.state()
   await overview.rows.filter({ hasText: /^offers/ }).click()
-  await editor.addPart(TEXTS[1])
+  await editor.addPart(PART_TEXTS[1])
   // The part ends with the clicked row, and Shift adds a second subject.
   await expect(overview.rows.filter({ hasText: /^accepts/ })).toHaveCount(0)
   await page.locator('[data-agent="agent-1"]').click({ position: { x: 8, y: 8 }, modifiers: ['Shift'] })
@@ -42,7 +42,7 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
     'agent agent-1',
   )
   await mesoscope.goto(record)
-  await editor.addPart(TEXTS[2])
+  await editor.addPart(PART_TEXTS[2])
   await page.locator('[data-task]').first().click()
   await editor.button('question.add').click()
   await expect(editor.field('question.explanation')).toBeInViewport()
@@ -56,8 +56,8 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
   await editor.tab('tab.run').click()
   await overview.example('big')
   await expect(overview.caption).toContainText('/too-big is waiting')
-  await editor.addPart(TEXTS[3])
-  await editor.addPart(TEXTS[4])
+  await editor.addPart(PART_TEXTS[3])
+  await editor.addPart(PART_TEXTS[4])
   await expect(editor.field('part.title')).toHaveValue('')
   await editor.subject.selectOption({ label: '/too-big' })
   await editor.button('goal.add').click()
@@ -85,7 +85,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await page.reload()
   await expect(editor.field('solution')).toHaveValue('Ask for 4 CPUs.')
   await editor.button('preview').click()
-  await expect(editor.player).toContainText(TEXTS[4])
+  await expect(editor.player).toContainText(PART_TEXTS[4])
   await editor.button('back').click()
 
   await editor.button('share').click()
@@ -100,10 +100,10 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   const lesson = new LessonEditor(student)
   const subject = student.page.locator('[data-subject]')
   await student.page.goto(`/${new URL(link).hash}`)
-  await expect(lesson.player).toContainText(TEXTS[0])
+  await expect(lesson.player).toContainText(PART_TEXTS[0])
   await expect(subject).toHaveAttribute('data-agent', 'agent-2')
   await lesson.next()
-  await expect(lesson.player).toContainText(TEXTS[1])
+  await expect(lesson.player).toContainText(PART_TEXTS[1])
   await expect(subject.first()).toContainText(/^offers/)
   await expect(subject.last()).toHaveAttribute('data-agent', 'agent-1')
   await lesson.next()
@@ -112,10 +112,10 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await expect(lesson.player).toContainText(`${TEXTS.en.lessons.wrong} The master only offers`)
   await expect(student.page).toHaveURL(/&p=3&l=/)
   await student.page.reload()
-  await expect(lesson.player).toContainText(TEXTS[2])
+  await expect(lesson.player).toContainText(PART_TEXTS[2])
   await expect(subject).toHaveAttribute('data-task', /hello/)
   await lesson.next()
-  await expect(lesson.player).toContainText(TEXTS[3])
+  await expect(lesson.player).toContainText(PART_TEXTS[3])
   await lesson.next()
   await expect(subject).toHaveAttribute('data-app', '/too-big')
   await expect(student.page.getByText(TEXTS.en.challenge['item.noNewAgents'])).toBeVisible()
@@ -123,7 +123,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
 
   await student.run('command.present')
   const slide = student.page.getByRole('complementary', { name: TEXTS.en.presentation.name })
-  await expect(slide.getByText(TEXTS[4])).toBeInViewport({ ratio: 0.99 })
+  await expect(slide.getByText(PART_TEXTS[4])).toBeInViewport({ ratio: 0.99 })
   await expect(slide.getByText(TEXTS.en.challenge['item.noNewAgents'])).toBeInViewport()
   await student.page.keyboard.press('Escape')
   await expect(slide).toBeHidden()
