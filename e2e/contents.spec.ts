@@ -64,7 +64,7 @@ test.describe('at rest', () => {
     const accept = await mesoscope.find({ type: 'sent', name: 'ACCEPT' })
     await mesoscope.goto(accept + 450)
     await expect(contentsIn(page)).toHaveCount(0)
-    await mesoscope.rowOf(accept).click()
+    await mesoscope.rowOf(accept).locator('[data-row-label]').click()
     await expect(page.getByRole('img', { name: 'Accepted: /web × 3 on agent-1, and 1 CPU goes back' })).toBeVisible()
     const { x, y, width } = await contentsIn(page).boundingBox()
     await page.mouse.click(x + width / 2, y + 20)

@@ -105,14 +105,17 @@ describe('shares', () => {
     expect(texts[2]).toMatch(/fwB: 17 % ✓ gets agent-3, 33 % of the CPUs ÷ weight 2; fwA: 33 %, 33 % of the CPUs$/)
   })
 
-  it('say of a skipped rival whether it has declined, or has left the rest of an accept', () => {
-    const team = (id, cpus, count) => ({ id, kind: 'batch', refuseMs: 60_000, tasks: [{ id, cpus, mem: 64, count }] })
-    const agents = [{ id: 'agent', resources: 'cpus:9;mem:4096' }]
-    const skipsIn = (frameworks) => {
-      const stops = contentsAtStops(playground([], 8000, { agents, frameworks }), { depth: 1, follow: { kind: 'all' } })
-      return new Set(stops.flatMap(({ contents }) => contents?.rivals?.flatMap((one) => one.skipReason ?? []) ?? []))
-    }
-    expect(skipsIn([team('small', 1, 20), team('large', 3, 20), team('last', 4, 20)])).toContain('UnusedRest')
+  it.each([
+    [1, 'skipped: it has just left this rest unused', 'what it left unused when it accepted this agent'],
+    [20, 'skipped: it has declined this agent', 'it declined this agent earlier'],
+  ])('say why a rival with tasks of %i CPUs is skipped, as the caption does', (cpus, drawn, told) => {
+    const frameworks = [
+      { id: 'first', kind: 'batch', refuseMs: 60_000, tasks: [{ id: 'a', cpus, mem: 64, count: 20 }] },
+      { id: 'second', kind: 'batch', refuseMs: 0, tasks: [{ id: 'b', cpus: 3, mem: 64, count: 20 }] },
+    ]
+    const run = playground([], 8000, { agents: [{ id: 'agent', resources: 'cpus:12;mem:4096' }], frameworks })
+    const { row } = contentsAtStops(run).find(({ text }) => text?.includes(drawn))
+    expect(row.caption.sentences.join()).toContain(told)
   })
 })
 
