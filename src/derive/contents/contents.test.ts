@@ -110,12 +110,28 @@ describe('shares', () => {
     [20, 'skipped: it has declined this agent', 'it declined this agent earlier'],
   ])('say why a rival with tasks of %i CPUs is skipped, as the caption does', (cpus, drawn, told) => {
     const frameworks = [
-      { id: 'first', kind: 'batch', refuseMs: 60_000, tasks: [{ id: 'a', cpus, mem: 64, count: 20 }] },
-      { id: 'second', kind: 'batch', refuseMs: 0, tasks: [{ id: 'b', cpus: 3, mem: 64, count: 20 }] },
+      {
+        id: 'first',
+        kind: 'batch',
+        refuseMs: 60_000,
+        tasks: [
+          { id: 'a', cpus, mem: 64 },
+          { id: 'huge', cpus: 50, mem: 64 },
+        ],
+      },
+      {
+        id: 'second',
+        kind: 'batch',
+        refuseMs: 0,
+        tasks: [
+          { id: 'b', cpus: 3, mem: 64 },
+          { id: 'c', cpus: 3, mem: 64, atMs: 3000 },
+        ],
+      },
     ]
     const run = playground([], 8000, { agents: [{ id: 'agent', resources: 'cpus:12;mem:4096' }], frameworks })
     const { row } = contentsAtStops(run).find(({ text }) => text?.includes(drawn))
-    expect(row.caption.sentences.join()).toContain(told)
+    expect(row.drawnSentences.join()).toContain(told)
   })
 })
 

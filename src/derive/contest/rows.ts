@@ -31,7 +31,7 @@ function withDecision(context: RowContext, row: OverviewRow): OverviewRow {
   const decision = decisionOfRound(context, round, agents[0])
   const order = decision && orderForGrant(context, decision.allocation, decision.grant)
   if (!order) return row
-  const { clause, figures, sentences } = explainOrder(context, order)
+  const { clause, figures, sentences, rules } = explainOrder(context, order)
   const params = { who: phrases.framework(round.framework), agent: order.grant.agent, count: round.offerCount - 1 }
   const offers = phrases.t(params.count === 0 ? 'contest.offer' : 'contest.offers', params)
   return {
@@ -42,6 +42,7 @@ function withDecision(context: RowContext, row: OverviewRow): OverviewRow {
     owner: { framework: round.framework, app: null },
     label: phrases.withDetail(offers, figures),
     drawnLabel: offers,
+    drawnSentences: row.hops.some(({ fate }) => fate === 'lost') ? undefined : rules,
     shortLabel: phrases.truncateLabel(offers),
     caption: truncateCaption(
       phrases.caption(phrases.t('contest.gets', params), phrases.sentence(clause), ...sentences),

@@ -77,6 +77,8 @@ export interface OverviewRow {
   /** The record at which the row is complete, where playback stops; Infinity while a message is under way. */
   readonly completeOrdinal: number
   readonly caption: Caption
+  /** Replaces the caption's sentences on the page, where the row's contents draw their figures. */
+  readonly drawnSentences?: readonly string[] | undefined
   /** A frame around the rows that share this `repeat.id`, labelled like "3 times so far; declined until 166 s". */
   readonly repeat: { readonly id: string; readonly count: number; readonly label: string } | null
   /** Only for an offer among competing frameworks: the allocator's stage (1: quota, 2: fair share) and DRF order. */

@@ -25,11 +25,15 @@ export interface Step extends Explanation {
  * A row of the Overview can sum up many messages, and has its own texts. The table fills in what they lack. It lists no
  * fields, because the diagram draws its contents.
  */
-function explainOverviewRow(context: StepContext, row: DiagramRow, { caption, label }: OverviewRow): RecordExplanation {
+function explainOverviewRow(
+  context: StepContext,
+  row: DiagramRow,
+  { caption, label, drawnSentences }: OverviewRow,
+): RecordExplanation {
   const { run, words, cursor } = context
   const first = row.records.find((record) => run.isSent(record)) ?? row.records[0]
   const isOneMessage = row.hops.length > 0 && row.records.filter((i) => run.isSent(i)).length <= row.hops.length
-  const own = caption.sentences.join(words.gap)
+  const own = (drawnSentences ?? caption.sentences).join(words.gap)
   const fromTable = first !== undefined && (isOneMessage || own === '') ? explainEvent(context, first, label) : null
   // The diagram adds to the label of an update that carries a newer state.
   const update =

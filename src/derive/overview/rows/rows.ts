@@ -74,6 +74,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
     id: index === allTexts.length - 1 ? id : `${id}/${index}`,
     decision: texts.decision ?? (round && decisionOfRound(context, round, tasks[0]?.agent)),
     label: texts.label,
+    drawnSentences: hasLostMessage ? undefined : texts.drawnSentences,
     drawnLabel: texts.drawnLabel,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.drawnLabel || texts.label),
     lane: commonFields.shape === 'note' ? (texts.lane ?? noteLane(context)) : null,

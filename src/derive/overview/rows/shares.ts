@@ -47,6 +47,8 @@ export interface OrderExplanation {
   readonly figures: string
   /** The full explanation. */
   readonly sentences: readonly string[]
+  /** What is left to say where the shares are drawn. */
+  readonly rules: readonly string[]
 }
 
 export function explainOrder({ phrases }: OverviewContext, order: GrantOrder): OrderExplanation {
@@ -57,6 +59,7 @@ export function explainOrder({ phrases }: OverviewContext, order: GrantOrder): O
       clause: phrases.t('share.quota', { who: phrases.framework(winner.framework), role: grant.role }),
       figures: phrases.t('share.quotaFirst'),
       sentences: [phrases.t('tell.quota')],
+      rules: [phrases.t('tell.quota')],
     }
   const isRival = (entry: RankedFramework): boolean => entry.framework !== winner.framework && !isIdle(entry)
   const skipped = entries.slice(0, winnerIndex).filter(isRival)
@@ -77,13 +80,23 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
   const holdings = [holdingsSentence(phrases, winnerNode, winner), holdingsSentence(phrases, rivalNode, rival)]
   if (criterion === 'share') {
     const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
-    return { clause: phrases.t('share.by.share', { who, figures }), figures, sentences: [...holdings, rule] }
+    return {
+      clause: phrases.t('share.by.share', { who, figures }),
+      figures,
+      sentences: [...holdings, rule],
+      rules: [rule],
+    }
   }
   const alphabeticalTieBreaker = winnerNode.kind === 'role' ? 'roleName' : 'frameworkId'
   const tieBreaker = criterion === 'count' ? 'count' : alphabeticalTieBreaker
   const earlierGrants = { own: winnerNode.count, others: rivalNode.count }
   const rule = phrases.t(`tell.tie.${tieBreaker}`, earlierGrants)
-  return { clause: phrases.t(`share.by.${tieBreaker}`, { who, figures }), figures, sentences: [...holdings, rule] }
+  return {
+    clause: phrases.t(`share.by.${tieBreaker}`, { who, figures }),
+    figures,
+    sentences: [...holdings, rule],
+    rules: [phrases.t('tell.drf'), rule],
+  }
 }
 
 /** The winner beat nobody: the allocator skipped the frameworks ahead of it, or it has no rival. */
@@ -99,6 +112,7 @@ function explainUnopposed(phrases: Phrases, winner: RankedFramework, skipped: Ra
     clause: phrases.t(skipped.length > 0 ? 'share.next' : 'share.alone', params),
     figures: phrases.t('share.isNext', { who }),
     sentences: [...skipSentences, holdingsSentence(phrases, leafOf(winner), winner)],
+    rules: skipped.length > 0 ? skipSentences : [phrases.sentence(phrases.t('share.alone', params))],
   }
 }
 
