@@ -13,12 +13,14 @@
 import { partitionPoint } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { least } from 'd3'
+import { contestOf } from './contest/contest.ts'
 import { pageChapterStarts } from './contest/pageOverview.ts'
 import { OFFER_FREE_SEARCH_MS, nextMomentWithoutOffers } from './drf/change.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import type { HistoryEvent, Workload } from './history/types.ts'
 import type { Overview } from './overview/chapter.ts'
+import { scanOf } from './overview/overview.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
 /** An action or a new framework at `atMs`, or a fix with which more instances run at `worksAtMs`. */
@@ -56,7 +58,15 @@ function nextRecordWithoutOffers(run: SimulatedSoFar, ordinal: number): number |
 
 function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
   const chapter = isSimulatedBeyond(run, atMs) && firstChapterFrom(run, atMs)
-  return chapter ? overview.settledAt(chapter.id) : null
+  if (!chapter) return null
+  const settledOrdinal = overview.settledAt(chapter.id)
+  const addsAgent = run.scenario.actions.some((action) => action.atMs === atMs && action.do === 'addAgent')
+  if (settledOrdinal === null || !addsAgent) return settledOrdinal
+  // In a contest, the news is how the teams split the new room. That phase begins with the action, but appears later.
+  const phaseKnownByMs = (run.trace.at[settledOrdinal] as number) + 7 * run.scenario.master.allocationIntervalMs
+  if (!isSimulatedBeyond(run, phaseKnownByMs)) return null
+  const phase = contestOf(scanOf(run.trace, run.scenario))?.phases.find((one) => one.firstOrdinal === chapter.firstOrdinal)
+  return phase ? overview.settledAt(phase.id) : settledOrdinal
 }
 
 /** A new framework shows its outcome after its first offers. If a chapter begins by then, we also await its result. */

@@ -1,6 +1,7 @@
 /** A user at the page, below the browser: the page's store, menus and playback on a fake clock. */
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
+import { Questions } from '#worker/questions.ts'
 import { onTestFinished, vi } from 'vitest'
 import { openBuiltIn } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'
@@ -10,13 +11,31 @@ export const WORDS = makeWords('en', en)
 const TICK_MS = 50
 const MAX_WATCHED_MS = 300_000
 
+function answerInThisThread(question) {
+  return new Promise((resolve) => {
+    const questions = new Questions(
+      () => 0,
+      (message) => message.type === 'answer' && resolve(message),
+    )
+    questions.ask(1, question)
+    questions.work(/* sliceMs */ 1)
+  })
+}
+
 export async function watching(scenarioId = 'playground') {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   onTestFinished(() => void vi.useRealTimers())
   const { app, work } = nearApp()
+  vi.spyOn(app.workers, 'ask').mockImplementation(answerInThisThread)
   await openBuiltIn(app.opener, scenarioId)
   work()
-  onTestFinished(app.playback.start())
+  const stopPlayer = app.playback.start()
+  onTestFinished(stopPlayer)
+  /** For a test with many users: ends this one's timers. */
+  const leave = (): void => {
+    stopPlayer()
+    app.client.stop()
+  }
   /** Lets playback run until it pauses. Returns the real ms that this took. */
   const watch = async (): Promise<number> => {
     await vi.dynamicImportSettled()
@@ -32,6 +51,7 @@ export async function watching(scenarioId = 'playground') {
     app,
     work,
     watch,
+    leave,
     branch: () => currentBranch(app.store.getState()),
     at: () => app.store.getState().cursor.at,
   }

@@ -1,0 +1,71 @@
+/** A user who reads the caption and follows its suggestions, below the browser. */
+import { forBothSides } from '#derive/compare/chapters.ts'
+import { compareOutcomes } from '#derive/compare/outcomes.ts'
+import { suggestionsAt } from '#derive/experiments.ts'
+import { hostOutageAt } from '#derive/hostOutage.ts'
+import { resultLines } from '#derive/result/resultText.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
+import { simulateComparedBranch } from '#store/compare/comparedRun.ts'
+import { simulatedEndMs, watchComparisonEnd } from '#store/compare/comparisonEnd.ts'
+import { momentOf } from '#store/playback/moment.ts'
+import { WORDS, watching } from '#store/playback/watching.fixture.ts'
+import { appFromShortForm, DEFAULT_SHORT_FIELDS } from '../panels/act/submit/shortForm.ts'
+import { figureRows } from '../panels/explain/compare/figureRows.ts'
+import { summaryOf, workloadName } from '../panels/explain/compare/sentences.ts'
+import { experimentEntries } from './experimentMenu.ts'
+import { performUserAction } from './perform.ts'
+import { spreadQuestion } from './spreadReplay.ts'
+
+/** What the playground's form submits if it is left as it is. */
+export const WEB = { do: 'submitApp', framework: 'marathon', app: appFromShortForm(DEFAULT_SHORT_FIELDS, '/web') }
+
+function comparisonLines({ app, work }): readonly string[] {
+  const { current: left, comparedWith: right } = app.store.getState()
+  let endMs = null
+  const stops = [simulateComparedBranch(app, right), watchComparisonEnd(app, WORDS, { left, right }, (ms) => (endMs = ms))]
+  for (let round = 0; round < 100; round += 1) work()
+  for (const stop of stops) stop()
+  if (endMs === null) throw new Error('The comparison has no end')
+  const runs = forBothSides((side) => {
+    const branch = app.store.getState().branches[{ left, right }[side]]
+    const at = Math.min(endMs, simulatedEndMs(branch))
+    return { ...branch, at, ordinal: branch.trace.ordinalAt(at) }
+  })
+  const words = WORDS.with('compare')
+  const outcomes = compareOutcomes(runs, identicalUntilMs(runs.left.document, runs.right.document))
+  const { headline, paragraphs } = summaryOf(words, runs, outcomes)
+  const tables = outcomes.workloads.map((one) => {
+    const rows = figureRows(words, one).map((row) => `[${row.label}: ${row.left.text} | ${row.right.text}]`)
+    return `${workloadName(one.workload)} ${rows.join(' ')}`
+  })
+  return [headline, ...tables, ...paragraphs]
+}
+
+export async function userOf(scenarioId = 'playground') {
+  const user = await watching(scenarioId)
+  const { app, watch, branch } = user
+  const moment = () => momentOf(app.store.getState(), WORDS)
+  const isComparing = (): boolean => app.store.getState().comparedWith !== null
+  return {
+    ...user,
+    moment,
+    act: (draft): Promise<number> => (performUserAction(app, WORDS, draft), watch()),
+    /** The buttons of Try next. */
+    async suggestions() {
+      const { now, chapter, isSummary } = moment()
+      if (isComparing() || !chapter || chapter.kind === 'start') return []
+      const outage = isSummary ? hostOutageAt(now) : null
+      const trial = outage && (await app.workers.ask(spreadQuestion(branch(), outage))).answer
+      const tested = trial ? [{ kind: 'spread', outage, trial }] : []
+      const { experiments, mayCompare = false } = suggestionsAt(now, chapter, !isSummary, tested)
+      return experimentEntries(app, WORDS, now, experiments, { mayCompare })
+    },
+    /** The caption, or the summary of the comparison. */
+    read(): readonly string[] {
+      if (isComparing()) return comparisonLines(user)
+      const { result, caption, isSummary } = moment()
+      if (result) return resultLines(result)
+      return [`(${isSummary ? 'a chapter' : 'a row'}, no result) ${caption?.headline}`, ...(caption?.sentences ?? [])]
+    },
+  }
+}
