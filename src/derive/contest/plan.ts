@@ -1,7 +1,9 @@
 /** Chooses the rows of a phase, where Next stops, and when its split is stated. */
+import { getOrAdd } from '#base/collections.ts'
 import { max } from 'd3'
 import { indexedAllocationAt } from '../drf/allocationIndex.ts'
 import { drfOrderForGrant } from '../drf/order.ts'
+import type { Task } from '../history/types.ts'
 import type { PlaybackStop } from '../overview/chapter.ts'
 import { groupBy } from '../overview/context.ts'
 import { completionsOf } from '../overview/rows/completion.ts'
@@ -138,13 +140,19 @@ function findResult(
   return endsEarlier ? null : Math.min(trace.ordinalAt(atMs), end - 1)
 }
 
+/** A phase is planned again whenever the trace grows, and ranking the frameworks is the costly part. */
+const PLAIN_BY_TASK = new WeakMap<Task, boolean>()
+
 /** Whether the offer that a team uses first went to it by its share, and not because a filter held a rival back. */
-function followsPlainRule({ trace, history }: Scan, round: OfferRound | undefined): boolean {
-  if (!round) return false
-  const [task] = round.accepts.flatMap((accept) => history.launchedBy(accept))
+function followsPlainRule(scan: Scan, round: OfferRound | undefined): boolean {
+  const [task] = round?.accepts.flatMap((accept) => scan.history.launchedBy(accept)) ?? []
+  return round && task ? getOrAdd(PLAIN_BY_TASK, task, () => isUnfiltered(scan, round, task)) : false
+}
+
+function isUnfiltered({ trace, history }: Scan, round: OfferRound, task: Task): boolean {
   const name = history.frameworkName(round.framework)
   const grants = indexedAllocationAt(trace, round.allocation.ordinal)?.record.grants ?? []
-  const grant = grants.findIndex(({ agent, framework }) => agent === task?.agent && framework === name)
+  const grant = grants.findIndex(({ agent, framework }) => agent === task.agent && framework === name)
   const order = drfOrderForGrant(trace, round.allocation.ordinal, grant)
   return order !== null && order.entries.every(({ skipReason }) => skipReason !== 'Filtered')
 }

@@ -13,8 +13,8 @@ import { lastChangeMs, type ResultTime, resultTimeOf } from '#derive/compare/res
 import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
 import { isLargeCluster } from '#model/scenario/size.ts'
 import type { App } from '../app.ts'
-import type { Branch, Session } from '../session/session.ts'
-import { hasFailed } from '../session/simulated.ts'
+import { type Branch, currentBranch, type Session } from '../session/session.ts'
+import { hasFailed, isSimulatedPast } from '../session/simulated.ts'
 import { comparisonStore } from './comparing.ts'
 
 /** A comparison lasts at least this long after the last edit. The worker simulates a little further by itself. */
@@ -117,9 +117,11 @@ function simulationRequests({ opener: { writer } }: App) {
   return {
     need(times: Both<number>): void {
       if (comparisonStore.getState().neededMs !== times.right) comparisonStore.setState({ neededMs: times.right })
-      if (left?.atMs === times.left) return
+      // The page shows its progress for as long as a request is open.
+      const atMs = isSimulatedPast(currentBranch(writer.session), times.left) ? undefined : times.left
+      if (left?.atMs === atMs) return
       left?.withdraw()
-      left = { atMs: times.left, withdraw: writer.lookAhead.request({ atMs: times.left }) }
+      left = atMs === undefined ? null : { atMs, withdraw: writer.lookAhead.request({ atMs }) }
     },
     stop(): void {
       left?.withdraw()

@@ -1,4 +1,5 @@
 // @module-tag long
+import { must } from '#base/assert.ts'
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { lossMapOf } from '#derive/loss/map.ts'
 import { lossOf } from '#derive/loss/messages.ts'
@@ -21,7 +22,8 @@ async function entryOf(user, title: string): Promise<string> {
 }
 
 async function follow(user, label: string, title: string): Promise<void> {
-  ;(await user.suggestions()).find((entry) => entry.label === label).run()
+  const entries = await user.suggestions()
+  must(entries.find((entry) => entry.label === label), `${title} is suggested`).run()
   expect.soft(await user.watch(), `the time to watch ${title}`).toBeLessThanOrEqual(MAX_WATCH_MS)
 }
 
@@ -32,23 +34,24 @@ function expectGolden(name: string, entries: Iterable<string>): Promise<void> {
 
 it('gives the reviewed result on each path of suggestions in the playground', { timeout: TIMEOUT_MS }, async () => {
   const entries = new Map<string, string>()
-  const pending: string[][] = [[]]
-  // Each walk begins anew, follows a pending path, and then the first suggestions. It leaves the others pending.
-  for (let path = pending.pop(); path; path = pending.pop()) {
+  /** `start`: a scenario and a cursor to open, as a link would. `steps` lead from there to the end of `path`. */
+  async function visit(path: readonly string[], start, steps: readonly string[]): Promise<void> {
+    const title = ['Submit /web', ...path].join(' > ')
     const user = await userOf()
-    await user.act(WEB)
-    for (let length = 0; length <= path.length; length += 1) {
-      const title = ['Submit /web', ...path.slice(0, length)].join(' > ')
-      if (length > 0) await follow(user, path[length - 1], title)
-      if (length < path.length) continue
-      entries.set(title, await entryOf(user, title))
-      if (length === PATH_LENGTH) break
-      const [first, ...others] = (await user.suggestions()).map(({ label }) => label)
-      pending.push(...others.toReversed().map((label) => [...path, label]))
-      if (first) path.push(first)
-    }
+    if (start) user.app.intents.openDocument(start.document, { name: '', base: 'playground', at: start.cursor })
+    else await user.act(WEB)
+    for (let round = 0; round < 3; round += 1) user.work()
+    for (const label of steps) await follow(user, label, title)
+    entries.set(title, await entryOf(user, title))
+    const labels = path.length < PATH_LENGTH ? (await user.suggestions()).map(({ label }) => label) : []
+    const { branchIds, cursor } = user.app.store.getState()
+    const here = { document: user.branch().document, cursor }
     user.leave()
+    // A link holds only one branch, so the steps that have made another are taken again.
+    for (const label of labels)
+      await (branchIds.length === 1 ? visit([...path, label], here, [label]) : visit([...path, label], start, [...steps, label]))
   }
+  await visit([], null, [])
   expect.soft([...entries.values()].filter((text) => text.includes('no result'))).toEqual([])
   await expectGolden('experiments', entries.values())
 })

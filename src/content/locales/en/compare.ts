@@ -22,7 +22,7 @@ export default {
   'headline.time': '{name} is running {span} later in {side}',
   'headline.contact': '{name} was out of contact for {span} in {side}',
   'headline.contactLonger': '{name} was out of contact {span} longer in {side}',
-  'headline.down': '{name} was down for {span} only in {side}',
+  'headline.down': '{name} was down only in {side}, for {span}',
   'headline.downLonger': '{name} was down {span} longer in {side}',
   'headline.missing': '{name} was short of instances for {span} in {side}',
   'headline.missingLonger': '{name} was short of instances {span} longer in {side}',

@@ -70,7 +70,7 @@ it('begins with how long an app was down, not with what the master believed', ()
   const start = [{ atMs: 10_000, do: 'addAgent', agent: agents(4, 4)[1] }]
   const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
   const runs = [run({ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }), run()] as const
-  const [, span] = /^\/web was down for ([78]\d(?:\.\d)? s) only in A$/.exec(told(...runs)[0])
+  const [, span] = /^\/web was down only in A, for ([78]\d(?:\.\d)? s)$/.exec(told(...runs)[0])
   expect(figures(...runs).slice(0, 2)).toEqual([
     ['Serving', '1 of 1', '1 of 1'],
     ['Down', span, 'never'],
