@@ -22,7 +22,7 @@ import { quotaAt } from './drf/quota.ts'
 import { roleSettingAction, canHaveQuota } from './drf/settings.ts'
 import { historyOf } from './history/history.ts'
 import { workloadOwner, stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
-import type { Workload } from './history/types.ts'
+import type { ComponentState, Workload } from './history/types.ts'
 import { waitsOf } from './history/waits.ts'
 import type { Chapter } from './overview/chapter.ts'
 import { scanOf } from './overview/overview.ts'
@@ -53,8 +53,15 @@ const FALLBACK_HEALTH_CHECK = {
   gracePeriodSeconds: 7200,
 }
 
+function isInState(moment: TraceMoment, component: string, state: ComponentState): boolean {
+  return stepAt(historyOf(moment).component(component)?.steps ?? [], moment.ordinal)?.states.includes(state) ?? false
+}
+
 export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
-  const [repairs, rollbacks] = [repairsAt(moment), rollbacksAt(moment)]
+  // The master turns a framework away once it has removed it.
+  const isFutile = (repair: UntimedAction): boolean =>
+    repair.do === 'restartScheduler' && isInState(moment, repair.framework, 'removed')
+  const [repairs, rollbacks] = [repairsAt(moment).filter((repair) => !isFutile(repair)), rollbacksAt(moment)]
   // A rollback needs a working Marathon, so restarts and reconnections come before it.
   const repairExperiments = [...repairs, ...rollbacks].map((action): Experiment => ({ kind: 'repair', action }))
   const needsRestart = repairs.some((repair) => repair.do === 'restartMaster' || repair.do === 'restartScheduler')
@@ -79,7 +86,7 @@ function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonl
   const experiments = contestExperiments(moment)
   const app = workloads.find((workload) => isStableApp(workload, ordinal))
   const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
-  if (app && !wasRolledBack) experiments.push(brokenVersion(moment, app))
+  if (app && !wasRolledBack && !isInState(moment, app.framework, 'down')) experiments.push(brokenVersion(moment, app))
   const powerOff: Experiment = { kind: 'crash', action: { do: 'powerOff', agent } }
   const cutLink: Experiment = { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } }
   return [...experiments, powerOff, ...compete, crashMaster, cutLink]

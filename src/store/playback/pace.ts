@@ -35,6 +35,8 @@ const MIN_WATCH_MS = 2000
 const MAX_BEATS = 60
 /** Virtual ms without a row. */
 const LONG_WAIT_MS = 30_000
+/** Virtual ms of repetitions that count as one round while the result is not known. */
+const SEARCH_HOP_MS = 20_000
 /** It takes a few decisions to see the rule of DRF. */
 const NEW_DECISIONS = 4
 /** More than a launch or an upgrade has in that time. */
@@ -60,12 +62,13 @@ export interface Course {
   readonly stops: DiagramStops
   /** The record at which playback will pause; null if it plays on. */
   readonly target: number | null
+  /** Whether playback heads for a result that the worker has not reached yet. */
+  readonly awaitsTarget: boolean
 }
 
-/** If many rows follow a repetition within one allocation interval: the last of them before a new topic. */
-function endOfRound(first: PlaybackStop, topics: Topics, { now, stops, target }: Course): PlaybackStop | null {
-  const { trace, scenario } = now
-  const endMs = (trace.at[first.ordinal] ?? 0) + scenario.master.allocationIntervalMs
+/** If many rows follow a repetition within `spanMs`: the last of them before a new topic. */
+function endOfRound(first: PlaybackStop, spanMs: number, topics: Topics, { now: { trace }, stops, target }: Course) {
+  const endMs = (trace.at[first.ordinal] ?? 0) + spanMs
   let [last, count, isRepeating] = [first, 1, true]
   for (let stop = stops.nextStop(first.ordinal); stop; stop = stops.nextStop(stop.ordinal)) {
     if (stop.ordinal > (target ?? Infinity) || (trace.at[stop.ordinal] ?? Infinity) >= endMs) break
@@ -81,7 +84,9 @@ function beatAt(next: PlaybackStop, fromMs: number, topics: Topics, course: Cour
   const stop = next.shortcut && next.shortcut.ordinal <= (course.target ?? -1) ? next.shortcut : next
   if ((course.now.trace.at[stop.ordinal] ?? 0) - fromMs >= LONG_WAIT_MS) return { stop, ...AFTER_WAIT }
   if (!isRepetition(topics, stop)) return { stop, ...NEW }
-  const last = endOfRound(stop, topics, course)
+  // The worker simulates only a minute ahead of the cursor, so a far result is found by moving on.
+  const spanMs = course.awaitsTarget ? SEARCH_HOP_MS : course.now.scenario.master.allocationIntervalMs
+  const last = endOfRound(stop, spanMs, topics, course)
   return last ? { stop: last, ...ROUND } : { stop, ...REPETITION }
 }
 

@@ -24,6 +24,8 @@ export class Playback {
     visited: null,
     owner: null,
   }))
+  /** The searches for the outcome of a change that are under way (`outcome.ts`). */
+  readonly outcomeSearches = new Set<object>()
   private readonly player: RowPlayer
   /** The page's state (`store`) and the functions that change it (`intents`). */
   private readonly host: Host

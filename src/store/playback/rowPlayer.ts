@@ -168,7 +168,9 @@ export class RowPlayer {
     const ifSimulated = (found: PlaybackStop | null) =>
       found && isRecordSimulated(currentBranch(session), found.ordinal) ? found : null
     const stops = { previousStop, nextStop: (ordinal: number) => ifSimulated(nextStop(ordinal)) }
-    const course = { now: shownMoment(session), stops, target: session.playUntil }
+    const { playUntil: target } = session
+    const awaitsTarget = target === null && this.app.playback.outcomeSearches.size > 0
+    const course = { now: shownMoment(session), stops, target, awaitsTarget }
     this.pace ??= new Pace(course)
     return this.pace.next(stop, course)
   }

@@ -6,9 +6,7 @@
  *     20 s     the next action: 5 to 10 s later, on a multiple of 5 s. The cursor skips the time between.
  */
 import type { Words } from '#content/locales/words.ts'
-import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
 import { momentAt } from '#derive/moment/moment.ts'
-import { isPauseAfterChange } from '#derive/moment/result.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
@@ -22,16 +20,11 @@ function hasFleetingTarget(draft: ActionDraft): boolean {
   return 'task' in draft || actsOn(draft, 'task', 'offer') || draft.do === 'loseMessage' || draft.do === 'deliverAt'
 }
 
-/** A result stays in the caption when the user moves the cursor on. Their action then belongs to the time they chose. */
-function isAtFreshResult(session: Session, words: Words): boolean {
+function isAtResult(session: Session, words: Words): boolean {
   const now = shownMoment(session)
-  const { trace, scenario, ordinal, at } = now
-  const { isResult, chapter, row } = momentAt(now, session.view, words)
-  if (!isResult || !chapter || chapter.kind === 'start' || chapter.kind === 'import') return false
-  const overview = pageOverviewOf(trace, scenario, words)
-  const isPause = overview.settledAt(chapter.id) === ordinal || isPauseAfterChange(overview, now)
-  const sinceOrdinal = isPause ? ordinal : (row?.completeOrdinal ?? chapter.firstOrdinal)
-  return at - (trace.at[sinceOrdinal] ?? at) < SETTLE_MS
+  const { isResult, chapter } = momentAt(now, session.view, words)
+  if (!chapter || chapter.kind === 'start' || chapter.kind === 'import') return false
+  return isResult || now.trace.typeOf(now.ordinal) === 'halted'
 }
 
 /** Null if the action happens at once. */
@@ -39,7 +32,7 @@ function settledTimeMs({ store, panels }: App, words: Words, draft?: ActionDraft
   const session = store.getState()
   const { lesson, editor } = panels.getState()
   if (session.playing || isLive(session) || lesson !== null || editor !== null) return null
-  if ((draft && hasFleetingTarget(draft)) || !isAtFreshResult(session, words)) return null
+  if ((draft && hasFleetingTarget(draft)) || !isAtResult(session, words)) return null
   const { at } = session.cursor
   const settledMs = Math.ceil(at / SETTLE_MS + 1) * SETTLE_MS
   const { actions, frameworks } = currentBranch(session).scenario

@@ -32,8 +32,9 @@ export function withActionAfter(
   document: ScenarioDocument,
   action: Omit<Action, 'atMs'>,
   at: number,
+  delayMs = 0,
 ): ScenarioDocument {
-  return withActionAndAftermath(document, { ...action, atMs: Math.floor(at) + 1 } as Action, AFTER_ACTION_MS)
+  return withActionAndAftermath(document, { ...action, atMs: Math.floor(at) + 1 } as Action, delayMs + AFTER_ACTION_MS)
 }
 
 /** Adds an action, and extends a run that would end less than `aftermathMs` after it. */

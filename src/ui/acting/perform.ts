@@ -15,6 +15,7 @@ import { waitForRecords } from '#store/session/waitForRecords.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
 import { afterSettling } from '#store/playback/settling.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { showColumnTab } from '#store/session/sidePanels.ts'
 import { focusResultAfterDialog } from '../widgets/focus.ts'
 import { isPhone } from '../widgets/media.ts'
@@ -26,12 +27,20 @@ import { branchNameFromAction } from './branchName.ts'
 export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
   let errors: readonly ParseIssue[] = []
   const act = (atMs: number): boolean => {
-    errors = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
+    errors = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft), unnoticedMs(app, draft))
     if (errors.length === 0) followAction(app, words, draft, atMs)
     return errors.length === 0
   }
   afterSettling(app, words, act, draft)
   return errors
+}
+
+/** Only missed pings reveal a dead host or a cut link. A lesson decides itself how long its run lasts. */
+function unnoticedMs({ store, panels }: App, draft: ActionDraft): number {
+  const isSilent = draft.do === 'powerOff' || TRAITS[draft.do].fault === 'cut'
+  if (!isSilent || panels.getState().lesson !== null) return 0
+  const { agentPingTimeoutMs, maxAgentPingTimeouts } = currentBranch(store.getState()).scenario.master
+  return agentPingTimeoutMs * (maxAgentPingTimeouts + 1)
 }
 
 function followAction(app: App, words: Words, draft: ActionDraft, atMs: number): void {

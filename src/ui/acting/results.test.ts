@@ -83,8 +83,10 @@ it('gives the reviewed result at the end of each scenario, and after its first s
   const entries = []
   for (const { id } of SCENARIOS.filter(({ document }) => document.untilMs !== undefined)) {
     const user = await userOf(id)
-    user.app.playback.toEnd()
-    for (let round = 0; round < 3; round += 1) user.work()
+    for (let round = 0; round < 3; round += 1) {
+      user.app.playback.toEnd()
+      user.work()
+    }
     entries.push(await entryOf(user, id))
     const [first] = await user.suggestions()
     if (first) {

@@ -34,6 +34,16 @@ describe('an action at a result', () => {
     expect(branch().scenario.frameworks.map(({ startAtMs }) => startAtMs)).toEqual([0, 20_000, 20_000])
   })
 
+  it('lets a scenario with an end run until the master has noticed a dead host', async () => {
+    const { app, work, watch, branch, at } = await watching('docker-app')
+    app.playback.toEnd()
+    work()
+    performUserAction(app, WORDS, POWER_OFF)
+    await watch()
+    expect(branch().document.actions.at(-1).atMs).toBe(20_000)
+    expect(at()).toBeGreaterThan(95_000)
+  })
+
   it('keeps the order of two quick clicks', async () => {
     const { act, times } = await atLaunchResult()
     act(POWER_OFF)
@@ -51,7 +61,6 @@ describe('an action at a result', () => {
 
 it.each([
   ['at another row', ({ app }) => app.playback.step(-1), POWER_OFF],
-  ['at a time that the user has moved to', ({ app }) => app.playback.seekTime(42_000), POWER_OFF],
   ['in a lesson', ({ app }) => app.panels.setState({ lesson: { parts: [{}] } }), POWER_OFF],
   ['on a single task', () => undefined, { do: 'failTask', task: '/web' }],
   [

@@ -78,6 +78,7 @@ export default {
   'figure.running': 'Running',
   'figure.ofWanted': '{count} of {wanted}',
   'figure.absent': 'does not exist',
+  'figure.failed': 'Failed tasks',
   'figure.down': 'Down',
   'figure.short': 'Short of instances',
   'figure.never': 'never',

@@ -71,6 +71,7 @@ export default {
   'figure.running': '运行中',
   'figure.ofWanted': '{count}/{wanted}',
   'figure.absent': '不存在',
+  'figure.failed': '失败的任务',
   'figure.down': '服务中断',
   'figure.short': '实例不足',
   'figure.never': '从未',

@@ -35,7 +35,8 @@ export function figureRows({ t, duration, number }: CompareWords, app: WorkloadC
     text: ms === null ? t('figure.notYet') : t('figure.at', { s: number(ms / 1000, 1) }),
     isTrouble: ms === null,
   }))
-  if (isJob) return [serving]
+  const failed = row(t('figure.failed'), ({ failures }) => ({ text: number(failures), isTrouble: failures > 0 }))
+  if (isJob) return outcomes.some(({ counts }) => counts.wanted > 0) ? [serving, failed] : [failed]
   // An app that has not served yet is waiting, not down.
   const hasServed = outcomes.every(({ service }) => service.most > 0)
   return [
