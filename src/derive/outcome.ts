@@ -65,7 +65,9 @@ function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): n
   // In a contest, the news is how the teams split the new room. That phase begins with the action, but appears later.
   const phaseKnownByMs = (run.trace.at[settledOrdinal] as number) + 7 * run.scenario.master.allocationIntervalMs
   if (!isSimulatedBeyond(run, phaseKnownByMs)) return null
-  const phase = contestOf(scanOf(run.trace, run.scenario))?.phases.find((one) => one.firstOrdinal === chapter.firstOrdinal)
+  const phase = contestOf(scanOf(run.trace, run.scenario))?.phases.find(
+    (one) => one.firstOrdinal === chapter.firstOrdinal,
+  )
   return phase ? overview.settledAt(phase.id) : settledOrdinal
 }
 

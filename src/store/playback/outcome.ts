@@ -7,6 +7,7 @@
  * playback where to pause as soon as the outcome is found. A `Branch` is a scenario with its trace; its `epoch` rises
  * with each edit, and its `revision` whenever the trace changes. The cursor is the playback position.
  */
+import { combineCallbacks } from '#base/collections.ts'
 import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
 import { type Change, findOutcomeRecord } from '#derive/outcome.ts'
 import type { App } from '../app.ts'
@@ -33,7 +34,9 @@ function pauseAtOutcome(app: App, change: Change, editedBranch: Branch): void {
   let outcomeOrdinal: number | null = null
   const startOrdinal = app.store.getState().cursor.ordinal
   let searchedRevision: number | null = null
-  const unsubscribe = app.store.subscribe(onStoreChange)
+  const { outcomeSearches } = app.playback
+  outcomeSearches.add(change)
+  const unsubscribe = combineCallbacks(app.store.subscribe(onStoreChange), () => outcomeSearches.delete(change))
   onStoreChange()
 
   function onStoreChange(): void {

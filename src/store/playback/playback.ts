@@ -7,6 +7,7 @@
  * ended, and is null until then. The "launch steps" are the twelve numbered messages of the DC/OS launch diagram.
  * `currentBranch` returns the run on the screen; the user can keep several variants (branches) of a scenario.
  */
+import type { Change } from '#derive/outcome.ts'
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import { findLaunchStep, followInstanceAtCursor } from '../session/shownDiagram.ts'
 import { currentBranch, type Cursor, cursorAtRecord } from '../session/session.ts'
@@ -24,8 +25,8 @@ export class Playback {
     visited: null,
     owner: null,
   }))
-  /** The searches for the outcome of a change that are under way (`outcome.ts`). */
-  readonly outcomeSearches = new Set<object>()
+  /** The changes to whose outcome playback is on its way (`outcome.ts`). */
+  readonly outcomeSearches = new Set<Change>()
   private readonly player: RowPlayer
   /** The page's state (`store`) and the functions that change it (`intents`). */
   private readonly host: Host

@@ -115,12 +115,21 @@ function setDraft(writer: SessionWriter, form: string, text: string | null): voi
  * Adds an action, such as crashing an agent, to the scenario 1 ms after the cursor. If the page follows a live cluster
  * in real time, sends the action to that cluster instead. `delayMs`: how long its consequences may take to begin.
  */
-function act(writer: SessionWriter, action: Omit<Action, 'atMs'>, newBranchName: BranchName, delayMs = 0): readonly ParseIssue[] {
+function act(
+  writer: SessionWriter,
+  action: Omit<Action, 'atMs'>,
+  newBranchName: BranchName,
+  delayMs = 0,
+): readonly ParseIssue[] {
   const { send } = liveStore.getState()
   if (send && isAtPresent(writer.session)) {
     send(action)
     return []
   }
   const { cursor } = writer.session
-  return edit(writer, withActionAfter(currentBranch(writer.session).document, action, cursor.at, delayMs), newBranchName)
+  return edit(
+    writer,
+    withActionAfter(currentBranch(writer.session).document, action, cursor.at, delayMs),
+    newBranchName,
+  )
 }

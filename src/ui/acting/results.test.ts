@@ -23,7 +23,10 @@ async function entryOf(user, title: string): Promise<string> {
 
 async function follow(user, label: string, title: string): Promise<void> {
   const entries = await user.suggestions()
-  must(entries.find((entry) => entry.label === label), `${title} is suggested`).run()
+  must(
+    entries.find((entry) => entry.label === label),
+    `${title} is suggested`,
+  ).run()
   expect.soft(await user.watch(), `the time to watch ${title}`).toBeLessThanOrEqual(MAX_WATCH_MS)
 }
 
@@ -49,7 +52,9 @@ it('gives the reviewed result on each path of suggestions in the playground', { 
     user.leave()
     // A link holds only one branch, so the steps that have made another are taken again.
     for (const label of labels)
-      await (branchIds.length === 1 ? visit([...path, label], here, [label]) : visit([...path, label], start, [...steps, label]))
+      await (branchIds.length === 1
+        ? visit([...path, label], here, [label])
+        : visit([...path, label], start, [...steps, label]))
   }
   await visit([], null, [])
   expect.soft([...entries.values()].filter((text) => text.includes('no result'))).toEqual([])
@@ -79,21 +84,25 @@ it('gives the reviewed result for each row of the map of lost messages', { timeo
   await expectGolden('losses', entries)
 })
 
-it('gives the reviewed result at the end of each scenario, and after its first suggestion', { timeout: TIMEOUT_MS }, async () => {
-  const entries = []
-  for (const { id } of SCENARIOS.filter(({ document }) => document.untilMs !== undefined)) {
-    const user = await userOf(id)
-    for (let round = 0; round < 3; round += 1) {
-      user.app.playback.toEnd()
-      user.work()
+it(
+  'gives the reviewed result at the end of each scenario, and after its first suggestion',
+  { timeout: TIMEOUT_MS },
+  async () => {
+    const entries = []
+    for (const { id } of SCENARIOS.filter(({ document }) => document.untilMs !== undefined)) {
+      const user = await userOf(id)
+      for (let round = 0; round < 3; round += 1) {
+        user.app.playback.toEnd()
+        user.work()
+      }
+      entries.push(await entryOf(user, id))
+      const [first] = await user.suggestions()
+      if (first) {
+        await follow(user, first.label, `${id} > ${first.label}`)
+        entries.push(await entryOf(user, `${id} > ${first.label}`))
+      }
+      user.leave()
     }
-    entries.push(await entryOf(user, id))
-    const [first] = await user.suggestions()
-    if (first) {
-      await follow(user, first.label, `${id} > ${first.label}`)
-      entries.push(await entryOf(user, `${id} > ${first.label}`))
-    }
-    user.leave()
-  }
-  await expectGolden('scenarios', entries)
-})
+    await expectGolden('scenarios', entries)
+  },
+)

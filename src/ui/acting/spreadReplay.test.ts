@@ -4,7 +4,11 @@ import { userOf, WEB } from './user.fixture.ts'
 
 const REPLAY = 'Replay with /web spread out'
 const container = { name: 'web', exec: { command: { shell: 'sleep infinity' } }, resources: { cpus: 0.5, mem: 64 } }
-const POD = { id: '/web', containers: [container, { ...container, name: 'log' }], scaling: { kind: 'fixed', instances: 3 } }
+const POD = {
+  id: '/web',
+  containers: [container, { ...container, name: 'log' }],
+  scaling: { kind: 'fixed', instances: 3 },
+}
 const appWith = (more) => ({ ...WEB, app: { ...WEB.app, ...more } })
 
 /** Submits the app, and breaks the agent of its first task. */
@@ -35,7 +39,11 @@ describe('the replay with an app spread out', () => {
     [
       'a pod',
       { ...podRequest(POD), framework: 'marathon' },
-      { body: { scheduling: { placement: { constraints: [{ fieldName: 'hostname', operator: 'MAX_PER', value: '2' }] } } } },
+      {
+        body: {
+          scheduling: { placement: { constraints: [{ fieldName: 'hostname', operator: 'MAX_PER', value: '2' }] } },
+        },
+      },
     ],
   ])('has the same fault, and keeps %s up', async (_, submission, spread) => {
     const { app, replay, watch, branch, moment } = await afterFault(submission)

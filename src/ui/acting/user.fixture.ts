@@ -22,7 +22,10 @@ export const WEB = { do: 'submitApp', framework: 'marathon', app: appFromShortFo
 function comparisonLines({ app, work }): readonly string[] {
   const { current: left, comparedWith: right } = app.store.getState()
   let endMs = null
-  const stops = [simulateComparedBranch(app, right), watchComparisonEnd(app, WORDS, { left, right }, (ms) => (endMs = ms))]
+  const stops = [
+    simulateComparedBranch(app, right),
+    watchComparisonEnd(app, WORDS, { left, right }, (ms) => (endMs = ms)),
+  ]
   for (let round = 0; round < 100; round += 1) work()
   for (const stop of stops) stop()
   if (endMs === null) throw new Error('The comparison has no end')
