@@ -130,7 +130,7 @@ describe('shares', () => {
       },
     ]
     const run = playground([], 8000, { agents: [{ id: 'agent', resources: 'cpus:12;mem:4096' }], frameworks })
-    const { row } = contentsAtStops(run).find(({ text }) => text?.includes(drawn))
+    const { row } = contentsAtStops(run).findLast(({ text }) => text?.includes(drawn))
     expect(row.drawnSentences.join()).toContain(told)
   })
 })

@@ -52,8 +52,11 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
   const size = useSize(area)
   const section = useRef<HTMLElement>(null)
   const isLow = useSize(section).height < LOW_DIAGRAM_PX && fixedWidth === undefined
-  const room = rows?.contents ? { index: rows.contents.index, px: isLow ? ROOM_PX.oneLine : ROOM_PX.card } : undefined
-  const areaStyle = { '--room': `${room?.px ?? 0}px` } as CSSProperties
+  const room = rows?.contents
+    ? { index: rows.contents.index, px: ROOM_PX[isLow ? 'oneLine' : rows.contents.room] }
+    : undefined
+  // The list's end keeps the greatest room, or its scroll position would jump when less is needed.
+  const areaStyle = { '--room': `${room ? ROOM_PX.tall : 0}px` } as CSSProperties
   const width = fixedWidth ?? Math.max(0, size.width - (props.asidePx ?? 0))
   // `subjects` are the lanes that a lesson points at. They keep a column of their own.
   const highlighted = headers.subjects ?? NO_LANES

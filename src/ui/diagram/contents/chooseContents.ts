@@ -1,4 +1,5 @@
 /** Chooses the one row of the diagram that shows its contents. */
+import { MAX_AGENTS } from '#derive/contents/card.ts'
 import { type ContentsRequest, contentsOf, openWaitAfter } from '#derive/contents/contents.ts'
 import type { Contents } from '#derive/contents/types.ts'
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
@@ -29,6 +30,7 @@ export interface RowContents {
 export interface ShownContents {
   /** Index of the strong row, below which the diagram keeps room. */
   readonly index: number
+  readonly room: 'none' | 'usual' | 'tall'
   /** Those of the strong row; null if it has none. */
   readonly own: RowContents | null
   /** The time up to which a wait has filled, and from which it fills during the flight. */
@@ -52,6 +54,13 @@ interface Choice extends Omit<ContentsRequest, 'at'> {
 
 const hasArrived = ({ shape, completeOrdinal }: DiagramRow, ordinal: number): boolean =>
   shape !== 'pause' && completeOrdinal <= ordinal
+
+/** A card is tall if it has a third rival, or a line below three bars. */
+function roomFor(contents: Contents): ShownContents['room'] {
+  if (contents.kind === 'shares') return contents.rivals.length > 2 ? 'tall' : 'usual'
+  if (contents.kind === 'accept') return contents.offers.length >= MAX_AGENTS ? 'tall' : 'usual'
+  return 'offers' in contents && contents.offers.length > MAX_AGENTS ? 'tall' : 'usual'
+}
 
 function awaitedBefore(choice: Choice, before: Cursor, atMs: number): ShownContents['awaited'] {
   const { body, strongIndex } = choice
@@ -82,6 +91,7 @@ export function chooseContents(choice: Choice): ShownContents | null {
   const awaited = before ? awaitedBefore(choice, before, atMs) : null
   return {
     index: strongIndex,
+    room: contents ? roomFor(contents) : cursor.isPastRow ? 'none' : 'usual',
     own: row && contents ? { rowId: row.id, contents } : null,
     atMs,
     fromMs: before?.at ?? atMs,

@@ -7,8 +7,8 @@ import { easeQuadIn } from 'd3'
 import { ARROW_PHASE, DRAWN_FRACTION } from '../rowShapes.ts'
 import type { PlacedRow } from '../rowStack.ts'
 
-/** What the diagram keeps free below the strong row: the highest card with its pointer, or one line. */
-export const ROOM_PX = { card: 134, oneLine: 38 }
+/** What the diagram keeps free below the strong row. Most cards get the same, so that the rows move evenly. */
+export const ROOM_PX = { none: 0, oneLine: 38, usual: 98, tall: 134 }
 /** In a lower diagram, the contents are one line. */
 export const LOW_DIAGRAM_PX = 300
 export const POINTER_PX = 6
