@@ -3,9 +3,9 @@
  * tens of kilobytes long, and one is recorded for every offer. Only this file depends on the order of its keys: first
  * the small members (`AppSummary`), then one of the lists of `FIRST_LIST`, then the other large members.
  *
- * In the points of a large app, `tasks` is the name of the series that has the list.
+ * In the points of a large app, `tasks` is the name of the series that has the list, and `offers` names a log of offers.
  */
-import type { AppPoint, AppTask } from './series.ts'
+import type { AppPoint, AppTask, UnusedOffer } from './series.ts'
 import type { Series, TraceStore } from './store.ts'
 
 /** The members that precede the lists. */
@@ -26,6 +26,21 @@ export type AppSummary = Omit<
 /** The lists of a large app's instances. A scheduler's id is that of its component: two may share a framework. */
 export const instancesSeries = (scheduler: string, app: string): string => `instances/${scheduler}/${app}`
 
+export const unusedOffersSeries = (scheduler: string, app: string): string => `unused/${scheduler}/${app}`
+
+export const byAgent = (a: UnusedOffer, b: UnusedOffer): number => (a.agent < b.agent ? -1 : 1)
+
+/** Stands for the newest offers in a log of `count` different agents. */
+interface LoggedOffers {
+  readonly series: string
+  readonly count: number
+}
+
+type StoredPoint = Omit<AppPoint, 'tasks' | 'offers'> & {
+  readonly tasks: AppPoint['tasks'] | string
+  readonly offers?: AppPoint['offers'] | LoggedOffers
+}
+
 const FIRST_LIST = /,"(?:funnel|offers|tasks)":/
 /** Bytes to decode on the first try; enough for nearly every `AppSummary`. */
 const SUMMARY_BYTES = 512
@@ -44,23 +59,41 @@ export function appDocument(trace: TraceStore, series: Series, index: number): u
   return text.includes('"app":') ? (JSON.parse(text) as AppPoint).app : undefined
 }
 
-/** The list that the series `name` had when the app's point was written. */
+/** The last point of `other` that was written before a point of `series`, or -1. */
+function indexBefore(trace: TraceStore, other: Series, series: Series, index: number): number {
+  let k = trace.pointIndexAt(other, series.ordinals[index] as number)
+  // One record may have several points.
+  while (k >= 0 && (other.points[k] as number) > (series.points[index] as number)) k -= 1
+  return k
+}
+
 function listedTasksText(trace: TraceStore, series: Series, index: number, name: string): string {
   const lists = trace.series.get(name)
-  if (!lists) return '[]'
-  let k = trace.pointIndexAt(lists, series.ordinals[index] as number)
-  // One record may have several points.
-  while (k >= 0 && (lists.points[k] as number) > (series.points[index] as number)) k -= 1
-  return k < 0 ? '[]' : trace.pointText(lists, k)
+  const k = lists ? indexBefore(trace, lists, series, index) : -1
+  return lists && k >= 0 ? trace.pointText(lists, k) : '[]'
+}
+
+function loggedOffers(trace: TraceStore, series: Series, index: number, logged: LoggedOffers): readonly UnusedOffer[] {
+  const log = trace.series.get(logged.series)
+  if (!log) return []
+  const newest = new Map<string, UnusedOffer>()
+  for (let k = indexBefore(trace, log, series, index); k >= 0 && newest.size < logged.count; k -= 1) {
+    const offer = trace.pointBody(log, k) as UnusedOffer
+    if (!newest.has(offer.agent)) newest.set(offer.agent, offer)
+  }
+  return [...newest.values()].sort(byAgent)
 }
 
 /** The whole point. Null for the empty last point of an app that was removed. */
 export function readAppPoint(trace: TraceStore, series: Series, index: number): AppPoint | null {
-  const point = trace.pointBody(series, index) as
-    | (Omit<AppPoint, 'tasks'> & { tasks: AppPoint['tasks'] | string })
-    | null
-  if (typeof point?.tasks !== 'string') return point as AppPoint | null
-  return { ...point, tasks: JSON.parse(listedTasksText(trace, series, index, point.tasks)) as AppTask[] }
+  const point = trace.pointBody(series, index) as StoredPoint | null
+  if (!point) return null
+  const { tasks, offers } = point
+  return {
+    ...point,
+    ...(typeof tasks === 'string' && { tasks: JSON.parse(listedTasksText(trace, series, index, tasks)) as AppTask[] }),
+    ...(offers && 'series' in offers && { offers: loggedOffers(trace, series, index, offers) }),
+  } as AppPoint
 }
 
 const TASKS_SERIES = /^"tasks":("[^"]+")/

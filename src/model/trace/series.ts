@@ -15,6 +15,7 @@
  * | `task/FRAMEWORK/TASK` | 1 live, 0 ended | `TaskPoint`: the master's view |
  * | `app/FRAMEWORK/APP` | instances wanted | `AppPoint`: the scheduler's view |
  * | `instances/SCHEDULER/APP` | instances listed | the `tasks` of a large app's `AppPoint`s, whenever they change (`appPoints.ts`) |
+ * | `unused/SCHEDULER/APP` | 1 | `UnusedOffer`: a log, from which a large app's `AppPoint`s get their `offers` |
  * | `updates/AGENT/TASK` | status updates waiting in the agent's stream | |
  * | `suppressed/FRAMEWORK/ROLE` | 1 suppressed, 0 not | |
  * | `revive/FRAMEWORK/ROLE` | virtual ms at which Marathon will ask for offers again; 0 if it has no such plan | |

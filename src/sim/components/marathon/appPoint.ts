@@ -21,7 +21,7 @@ export function appPoint(api: MarathonApi, id: string): AppPoint {
   const failures = failuresOf(data, id)
   const hasDetails = needsDetails(api, summary.serving, summary.wanted)
   const instanceCount = data.instancesByApp.get(id)?.size ?? 0
-  const shown = hasDetails ? firstOf(eachInstanceOf(data, id), MAX_TASKS_SHOWN) : []
+  const shown = hasDetails ? listedTasks(api, id) : []
   const onlyWaitsForOldInstances = summary.serving >= summary.wanted && awaitsStop(data, id)
   return {
     ...summary,
@@ -30,7 +30,7 @@ export function appPoint(api: MarathonApi, id: string): AppPoint {
     status: statusOf(summary),
     ...(isGone(data, id) && { gone: true }),
     ...(hasDetails && offerStatistics(data.launchers.get(id))),
-    tasks: shown.map((instance) => shownTask(api, instance)),
+    tasks: shown,
     tasksOmitted: instanceCount - shown.length,
     ...(failures && { failures }),
     ...(hasDetails && constraintDetails(data, id)),
@@ -91,6 +91,16 @@ function statusOf(point: Pick<AppPoint, 'deployments' | 'queued' | 'wanted' | 'r
   if (point.deployments.length > 0) return 'Deploying'
   if (point.wanted === 0 && point.running === 0) return 'Suspended'
   return point.running > 0 ? 'Running' : ''
+}
+
+/** The same array as in the last point, unless one of its instances has changed. */
+function listedTasks(api: MarathonApi, app: string): readonly AppTask[] {
+  const counts = api.data.instanceCounts.get(app)
+  if (!counts) return []
+  if (counts.listed) return counts.listed.tasks
+  const instances = firstOf(eachInstanceOf(api.data, app), MAX_TASKS_SHOWN)
+  counts.listed = { instances: new Set(instances), tasks: instances.map((instance) => shownTask(api, instance)) }
+  return counts.listed.tasks
 }
 
 function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {

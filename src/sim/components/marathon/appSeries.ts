@@ -4,8 +4,9 @@
  * To explain why an app does not run, the simulator reruns the scenario, unchanged or with a fix such as a new agent.
  * These reruns set `api.focus` to that app, and write less in order to be fast.
  */
-import { instancesSeries } from '#model/trace/appPoints.ts'
-import { appSeries } from '#model/trace/series.ts'
+import { sameJson } from '#base/json.ts'
+import { byAgent, instancesSeries, unusedOffersSeries } from '#model/trace/appPoints.ts'
+import { type AppPoint, appSeries } from '#model/trace/series.ts'
 import { type MarathonApi, type MarathonData, isInDeployment } from './data.ts'
 import { documentOf } from './offerDetails.ts'
 import { appPoint } from './appPoint.ts'
@@ -17,21 +18,42 @@ export function writeAppPoints(api: MarathonApi): void {
   api.data.changedApps.clear()
 }
 
+/** A point holds this many offers itself. */
+const MAX_INLINE_OFFERS = 20
+
+/**
+ * A large app has a point for each of thousands of events, most of which change little or nothing in its lists. So
+ * these go to series of their own, which the `stored` point names (`model/trace/appPoints.ts`).
+ */
+function withoutLongLists({ data, focus }: MarathonApi, point: AppPoint) {
+  const { id, tasksOmitted, offers = [] } = point
+  const hasLongTasks = focus === null && tasksOmitted > 0
+  const hasLongOffers = focus === null && offers.length > MAX_INLINE_OFFERS
+  const logged = { series: unusedOffersSeries(data.id, id), count: offers.length }
+  const stored = {
+    ...point,
+    ...(point.offers && { offers: hasLongOffers ? logged : offers.toSorted(byAgent) }),
+    ...(hasLongTasks && { tasks: instancesSeries(data.id, id) }),
+  }
+  return { stored, tasks: hasLongTasks ? point.tasks : undefined, offers: hasLongOffers ? offers : [] }
+}
+
 /** The first point of each version of an app also contains the app's document. */
 function writeIfChanged(api: MarathonApi, id: string): void {
   const { store, writtenPoints, framework } = api.data
   const point = appPoint(api, id)
-  // A large app lists only its first instances, which most events leave alone. They get a series of their own.
-  const tasks = point.tasksOmitted > 0 && point.tasks.length > 0 ? JSON.stringify(point.tasks) : null
-  const tasksSeries = instancesSeries(api.data.id, id)
-  const text = JSON.stringify(tasks === null ? point : { ...point, tasks: tasksSeries })
+  const { stored, tasks, offers } = withoutLongLists(api, point)
+  const text = JSON.stringify(stored)
   const spec = store.apps.get(id)
   const version = spec?.version ?? null
   const previous = writtenPoints.get(id)
   const isNewVersion = previous?.version !== version
-  if (previous?.text === text && previous.tasks === tasks && !isNewVersion) return
-  if (tasks !== null && tasks !== previous?.tasks) api.recordJsonPoint(tasksSeries, point.tasks.length, tasks)
-  writtenPoints.set(id, { text, tasks, version })
+  const hasNewTasks = tasks !== undefined && tasks !== previous?.tasks && !sameJson(tasks, previous?.tasks)
+  if (previous?.text === text && !hasNewTasks && !isNewVersion) return
+  if (hasNewTasks) api.recordPoint(instancesSeries(api.data.id, id), tasks.length, tasks)
+  const loggedCount = previous?.newestOffer ? offers.lastIndexOf(previous.newestOffer) + 1 : 0
+  for (const offer of offers.slice(loggedCount)) api.recordPoint(unusedOffersSeries(api.data.id, id), 1, offer)
+  writtenPoints.set(id, { text, version, tasks, newestOffer: offers.at(-1) })
   // `appPoint` carries this time over to the next point. It is stored, because a deletion outlasts a restart.
   if (point.stopSinceMs === undefined) store.stopAwaitedSince.delete(id)
   else store.stopAwaitedSince.set(id, point.stopSinceMs)

@@ -60,3 +60,21 @@ it('a large app has its list of instances at every point, but stores it only whe
   expect(appTask(trace, series, launched, tasks[7].id)).toEqual(tasks[7])
   expect(trace.series.get('instances/marathon//web').points.length).toBeLessThan(0.8 * points.length)
 })
+
+it('an app that many agents refuse has the newest offer of each at every point', () => {
+  const { value } = parseScenario({
+    version: 1,
+    agents: [{ id: 'agent', count: 30, resources: 'cpus:1;mem:1024' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [{ atMs: 5000, do: 'submitApp', framework: 'marathon', app: { id: '/big', cmd: 'serve', cpus: 2 } }],
+    untilMs: 140_000,
+  })
+  const { trace } = simulate(value)
+  const series = trace.series.get('app/marathon//big')
+  const lists = series.points.map((_, k) => readAppPoint(trace, series, k).offers ?? [])
+  const agents = value.agents.map(({ id }) => id).sort()
+  expect(lists.at(-1).map(({ agent }) => agent)).toEqual(agents)
+  expect(lists.at(-1).every(({ at }) => at > 100_000)).toBe(true)
+  for (const [k, offers] of lists.entries()) expect(offers.filter(({ at }) => at > series.timesMs[k])).toEqual([])
+  expect(trace.series.get('unused/marathon//big').points.length).toBeLessThanOrEqual(series.points.length)
+})

@@ -1,10 +1,11 @@
 /**
  * Counts the instances of each app for the trace. An event recounts only the instances that it has changed, so that its
- * cost does not grow with the app. Whoever changes an instance's condition, goal, health or place in the launch queue
- * calls `markInstanceChanged`.
+ * cost does not grow with the app. Whoever changes an instance's condition, goal, health, reservation or place in the
+ * launch queue calls `markInstanceChanged`.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { SimTime } from '#base/units.ts'
+import { type AppTask, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
 import { isStaged } from './appStatus.ts'
 import { isHealthy } from './conditions.ts'
 import { eachInstanceOf, type MarathonApi, type MarathonData } from './data.ts'
@@ -35,6 +36,8 @@ export interface InstanceCounts {
   readonly counted: Map<InstanceRecord, Counted>
   readonly changed: Set<InstanceRecord>
   nextOrder: number
+  /** The instances that the app's last point has listed, with their entries, until one of them changes. */
+  listed: { readonly instances: ReadonlySet<InstanceRecord>; readonly tasks: readonly AppTask[] } | null
 }
 
 export function markInstanceChanged(data: MarathonData, instance: InstanceRecord): void {
@@ -51,6 +54,7 @@ function emptyCounts(data: MarathonData, app: string): InstanceCounts {
     counted: new Map(),
     changed: new Set(eachInstanceOf(data, app)),
     nextOrder: 0,
+    listed: null,
   }
 }
 
@@ -103,6 +107,8 @@ export function updateCounts(data: MarathonData, app: string): readonly Instance
   const counts = getOrAdd(data.instanceCounts, app, () => emptyCounts(data, app))
   const changed = [...new Set([...counts.changed, ...counts.unready])]
   counts.changed.clear()
+  const listed = counts.listed?.instances
+  if (listed && changed.some((instance) => listed.size < MAX_TASKS_SHOWN || listed.has(instance))) counts.listed = null
   for (const instance of changed) recount(data, counts, instance)
   if (counts.counted.size === 0) data.instanceCounts.delete(app)
   const orderOf = (instance: InstanceRecord): number => counts.counted.get(instance)?.order ?? 0

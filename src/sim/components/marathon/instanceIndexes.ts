@@ -8,6 +8,7 @@
 import { type MarathonData, nextOfferRequestNumber } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isActive } from './conditions.ts'
+import { markInstanceChanged } from './instanceCounts.ts'
 
 const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
 
@@ -22,6 +23,7 @@ export function updateIndexes(data: MarathonData, instance: InstanceRecord): voi
 
 export function updateReservationIndexes(data: MarathonData, instance: InstanceRecord): void {
   const { id, reservation, spec } = instance
+  markInstanceChanged(data, instance)
   if (reservation !== null && reservation.timeoutAt !== null) data.unusedReservations.add(id)
   else data.unusedReservations.delete(id)
   const mustBeReleased = reservation !== null && instance.goal === 'Decommissioned' && !isActive(instance)

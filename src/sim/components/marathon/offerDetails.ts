@@ -17,7 +17,10 @@ export function documentOf(spec: RunSpec): object {
   return spec.app.pod ? { ...document, pod: podJson(spec.app) } : document
 }
 
-/** The statistics of `GET /v2/queue`. A funnel counts the offers that passed each step of the matching. */
+/**
+ * The statistics of `GET /v2/queue`. A funnel counts the offers that passed each step of the matching. The offers are
+ * still in the order of their arrival.
+ */
 export function offerStatistics(
   entry: LauncherEntry | undefined,
 ): Pick<AppPoint, 'funnel' | 'funnelLastOffers' | 'offers'> {
@@ -25,7 +28,7 @@ export function offerStatistics(
   return {
     funnel: funnelSteps(entry.funnel),
     funnelLastOffers: funnelSteps(lastOffersFunnel(entry)),
-    offers: [...entry.lastUnusedOffers.values()].slice(-MAX_OFFERS_SHOWN).sort((a, b) => (a.agent < b.agent ? -1 : 1)),
+    offers: [...entry.lastUnusedOffers.values()].slice(-MAX_OFFERS_SHOWN),
   }
 }
 

@@ -34,6 +34,7 @@ import { type MarathonApi, type MarathonData, markAppChanged } from './data.ts'
 import type { InstanceRecord, LocalVolume } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { publishInstanceChanged } from './events.ts'
+import { markInstanceChanged } from './instanceCounts.ts'
 import { prepareRequirements, type Fit, type OfferRound, tryFit } from './fit.ts'
 import type { MatchResult } from './match.ts'
 import { addRoleAndUpdateDemand } from './revive.ts'
@@ -137,6 +138,7 @@ export function reserve(api: MarathonApi, round: OfferRound, instance: InstanceR
   const { agent, slaveId } = round.placement
   const timeoutAt = api.now + data.spec.flags.taskReservationTimeoutMs
   instance.reservation = { agent, slaveId, labels: labelsText(labels), volumes, timeoutAt }
+  markInstanceChanged(data, instance)
   data.unusedReservations.add(instance.id) // Watched until the launch or the timeout.
   round.justReserved.add(instance.id) // Not matched with this offer again.
   addRoleAndUpdateDemand(api, instance)
