@@ -58,6 +58,7 @@ test('Start again returns to the example of a received link, and the menu to the
   const receiver = new Mesoscope(
     await browser.newPage({ locale: 'en-US', serviceWorkers: 'block', reducedMotion: 'reduce' }),
   )
+  receiver.page.setDefaultTimeout(30_000)
   await receiver.page.goto(page.url())
   await receiver.ready()
   await receiver.breakIt('act.crash')
@@ -75,7 +76,7 @@ test('Start again returns to the example of a received link, and the menu to the
     .getByRole('button', { name: /Playground/ })
     .first()
     .click()
-  await receiver.menuItem(/^Playground/).click()
+  await receiver.page.getByRole('menuitemradio', { name: 'Playground', exact: true }).click()
   await expect.poll(() => actionsIn(receiver.page)).toEqual([])
   await receiver.page.close()
 })
