@@ -23,6 +23,11 @@ describe('completion from the schema', () => {
     expect(keys([], ['version', 'agents'])).not.toContain('agents')
   })
 
+  it('offers what one agent of a group can have of its own', () => {
+    expect(keys(['agents', '0'])).toContain('overrides')
+    expect(keys(['agents', '0', 'overrides', '3'])).toEqual(['resources', 'attributes'])
+  })
+
   it('depends on the kind of a framework', () => {
     expect(keys(['frameworks', '1'])).toContain('refuseMs')
     expect(keys(['frameworks', '0'])).not.toContain('refuseMs')

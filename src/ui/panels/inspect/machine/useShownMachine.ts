@@ -26,7 +26,7 @@ import type { Session } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useGrowingBranch, useSession } from '../../../widgets/context.ts'
-import { useShownMoment } from '../../../widgets/moment.ts'
+import { useCursorMoment, useShownMoment } from '../../../widgets/moment.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 
 /** The choice that shows whichever machine the run changed last. No machine has this id. */
@@ -42,6 +42,7 @@ export interface ShownMachine {
 
 export function useShownMachine(): ShownMachine {
   const cursor = useShownMoment()
+  const atCursor = useCursorMoment()
   const { id: chosenId, pinned: pinnedOrdinal } = useChoice()
   const highlight = useHighlight()
   const selection = useSession((session) => session.selection)
@@ -51,7 +52,7 @@ export function useShownMachine(): ShownMachine {
   const initialMachineId = useInitialMachine(trace, ordinal)
 
   if (chosenId !== null && pinnedOrdinal !== null && pinnedOrdinal < trace.count) {
-    const latestTransition = stateIndex(trace).at(chosenId, ordinal)
+    const latestTransition = stateIndex(trace).at(chosenId, endOfEvent(trace, atCursor.ordinal))
     return { machineId: chosenId, ordinal: pinnedOrdinal, isPast: pinnedOrdinal !== latestTransition?.ordinal }
   }
   if (chosenId === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: initialMachineId, ordinal }
