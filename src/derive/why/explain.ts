@@ -78,12 +78,14 @@ function findCause(moment: TraceMoment, pending: PendingWorkload) {
   const waits = isWaiting(moment, framework, pending)
   const fitSearch = waits && awaitingOfferCount > 0 && demand ? makeFitSearch(moment, pending, demand) : null
   const cause = waits ? waitCause(moment, pending, fitSearch) : null
+  // Without a master or a scheduler, what they last knew about the agents' room may no longer hold.
+  const search = cause?.why === 'MasterGone' || cause?.why === 'SchedulerGone' ? null : fitSearch
   const facts: WhyFacts = {
     ...(appState && failureFacts(moment, framework, appState)),
     ...cause?.facts,
     ...(cause && appState?.deleting && { deleting: true }),
-    ...(fitSearch && { ...leftoverFacts(fitSearch), ...oldInstanceFacts(fitSearch) }), // What occupies the agents.
-    ...(fitSearch && appState?.outdated && { outdated: true }), // The instance was queued with an old definition.
+    ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }), // What occupies the agents.
+    ...(search && appState?.outdated && { outdated: true }), // The instance was queued with an old definition.
   }
   return { cause, fitSearch, diagnosis: { why: cause?.why ?? null, facts } }
 }

@@ -8,7 +8,7 @@ import type { WhyFacts } from '#model/whyFacts.ts'
 import { instancesOf } from '#sim/components/marathon/data.ts'
 import { isTrueCause } from './causes.fixture.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
-import { type World } from './world.fixture.ts'
+import type { World } from './world.fixture.ts'
 import { type Situation, type Context, check, other, names, recordOf, frameworkOf } from './waitSituation.fixture.ts'
 
 const more = (amount: string): string => String(Number(amount) + 1)

@@ -1,7 +1,7 @@
 /** What the checks of a wait's facts share. */
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { type World } from './world.fixture.ts'
+import type { World } from './world.fixture.ts'
 
 export interface Situation {
   readonly world: World
