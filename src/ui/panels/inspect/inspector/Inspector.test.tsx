@@ -79,8 +79,5 @@ it('does not take the state machine of a process with a longer name', async () =
     untilMs: 5000,
   })
   act(() => app.highlight.toggleOwner({ framework: 'bcs', app: 'game' }))
-  // At the selected row, no process has been submitted yet.
-  expect(screen.getByRole('status').textContent).toBe('bcs')
-  act(() => app.intents.select(null))
   expect(screen.getByRole('status').textContent).toBe('bcs/app:game')
 })

@@ -49,16 +49,19 @@ export function useShownMachine(): ShownMachine {
   const { trace, scenario } = useGrowingBranch()
   // The cursor stops at a message's arrival. The state changes that it causes are later records, which we include.
   const ordinal = endOfEvent(trace, Math.min(cursor.ordinal, trace.count - 1))
+  // A selected row sets the time of the state that is shown, but the user picks among the machines at the cursor.
+  const cursorOrdinal = endOfEvent(trace, atCursor.ordinal)
   const initialMachineId = useInitialMachine(trace, ordinal)
 
   if (chosenId !== null && pinnedOrdinal !== null && pinnedOrdinal < trace.count) {
-    const latestTransition = stateIndex(trace).at(chosenId, endOfEvent(trace, atCursor.ordinal))
+    const latestTransition = stateIndex(trace).at(chosenId, cursorOrdinal)
     return { machineId: chosenId, ordinal: pinnedOrdinal, isPast: pinnedOrdinal !== latestTransition?.ordinal }
   }
   if (chosenId === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: initialMachineId, ordinal }
 
   const selectedId = selection?.kind === 'component' ? selection.id : null
-  const machineOrLaneId = chosenId ?? selectedId ?? highlightedMachineId(trace, highlight, ordinal) ?? initialMachineId
+  const machineOrLaneId =
+    chosenId ?? selectedId ?? highlightedMachineId(trace, highlight, cursorOrdinal) ?? initialMachineId
   // The id may name a whole lane (column) of the diagram, such as `agents`. We then show its machine that changed last.
   const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, cursor.at)])
   return { machineId: resolveLaneToMachine(trace, machineOrLaneId, ordinal, agents), ordinal }
