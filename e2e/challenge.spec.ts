@@ -71,7 +71,7 @@ test('on a phone, help comes step by step, and the sample solution does not coun
   const card = await open(mesoscope, 'quota-is-a-limit')
   const press = (name: string) => card.getByRole('button', { name, exact: true }).click()
   await expect(page.locator('body')).not.toContainText(/limit|quota/i)
-  expect((await card.boundingBox())?.height, 'the card leaves room for the run').toBeLessThan(844 / 3)
+  expect((await card.boundingBox())?.height, 'the card leaves room for the run').toBeLessThan(PHONE.height / 3)
   await press(mesoscope.word('goal.hint', { n: 1, total: 2 }))
   await page.reload()
   await expect(card).toContainText('Which resource is missing')

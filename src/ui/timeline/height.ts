@@ -5,6 +5,7 @@ import { useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, useSession } from '../widgets/context.ts'
 import type { ScreenSize } from '../widgets/media.ts'
+import { usePointedHeads } from './usePointedHeads.ts'
 
 /** The ruler has the height of the play bar. On a phone it is a line of its own, without the times. */
 export const RULER_PX = { full: 48, compact: ACTIONS_PX }
@@ -18,6 +19,8 @@ const WINDOW_SHARE = { usual: 0.36, lesson: 0.24, comparison: 0.2 }
 
 export interface TracksRoom {
   readonly isShown: boolean
+  /** Whether there is room only for the apps that a lesson points at. */
+  readonly hasOnlyHeads: boolean
   /** Number of workloads that get their own row. */
   readonly maxWorkloads: number
   /** The tracks are as high as their rows, within these limits. They scroll if the rows are higher. */
@@ -34,7 +37,8 @@ export function useTracksRoom(screenSize: ScreenSize): TracksRoom {
   const windowPx = useSyncExternalStore(onResize, () => innerHeight)
   const isFolded = useStore(timelineView, (view) => view.isFolded)
   const chosenPx = useStore(timelineView, (view) => view.heightPx)
-  const isPointedAt = useStore(timelineView, ({ targets, heads }) => targets.length + heads.length > 0)
+  const hasTargets = useStore(timelineView, ({ targets }) => targets.length > 0)
+  const hasHeads = usePointedHeads().length > 0
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const lessonShowsTracks = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline)
   const isAppsTabOpen = useOpenPanels(({ sheet }) => sheet.tab === 'apps' && sheet.size !== 'closed')
@@ -43,11 +47,19 @@ export function useTracksRoom(screenSize: ScreenSize): TracksRoom {
   const fitting = Math.round((windowPx - WINDOW_PX.others) / WINDOW_PX.perWorkload)
   const hasRoom = screenSize !== 'phone' && fitting >= MIN_WORKLOADS
   const isAskedFor = isAppsTabOpen && screenSize !== 'desktop'
-  const isShown = isAskedFor || !(isFolded ?? !(isPointedAt || (lessonShowsTracks ?? hasRoom)))
+  const isShownByItself = hasTargets || hasHeads || (lessonShowsTracks ?? hasRoom)
+  const isShown = isAskedFor || (isFolded === null ? isShownByItself : !isFolded)
+  const hasOnlyHeads = hasHeads && !hasTargets && !hasRoom && !isAskedFor && isFolded === null
   if (chosenPx !== null) {
     const maxWorkloads = Math.max(1, Math.floor(chosenPx / WORKLOAD_PX) - 1)
-    return { isShown, maxWorkloads, minPx: chosenPx, maxPx: chosenPx }
+    return { isShown, hasOnlyHeads, maxWorkloads, minPx: chosenPx, maxPx: chosenPx }
   }
   const share = WINDOW_SHARE[isComparing ? 'comparison' : isInLesson && !isAskedFor ? 'lesson' : 'usual']
-  return { isShown, maxWorkloads: Math.max(MIN_WORKLOADS, fitting), minPx: 0, maxPx: Math.round(share * windowPx) }
+  return {
+    isShown,
+    hasOnlyHeads,
+    maxWorkloads: Math.max(MIN_WORKLOADS, fitting),
+    minPx: 0,
+    maxPx: Math.round(share * windowPx),
+  }
 }

@@ -7,6 +7,7 @@ import { matchesValue } from '#derive/lessons/recordPattern.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { matchesTargets, buildTimelineRows, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
 import { type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
+import type { TrackRow } from '#derive/timeline/types.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { useMemo } from 'react'
@@ -15,18 +16,20 @@ import { useShallow } from 'zustand/shallow'
 import type { ScreenSize } from '../widgets/media.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import type { TracksRoom } from './height.ts'
+import { usePointedHeads } from './usePointedHeads.ts'
 import type { TimelineBranch } from './useSeenRun.ts'
 
 /** `sides`: the run on screen and, in a comparison, the other run. */
 export function useRows(
   sides: readonly TimelineBranch[],
   screenSize: ScreenSize,
-  { isShown, maxWorkloads }: TracksRoom,
+  { isShown, hasOnlyHeads, maxWorkloads }: TracksRoom,
 ): readonly PlacedRow[] {
   const view = useStore(
     timelineView,
-    useShallow(({ chosen, targets, heads, showsAllTracks }) => ({ chosen, targets, heads, showsAllTracks })),
+    useShallow(({ chosen, targets, showsAllTracks }) => ({ chosen, targets, showsAllTracks })),
   )
+  const heads = usePointedHeads()
   const isPhone = screenSize === 'phone'
   // A phone shows one of two compared runs at a time, so put that run's rows first.
   const isReversed = useStore(comparisonStore, ({ side }) => isPhone && side === 'right')
@@ -34,18 +37,20 @@ export function useRows(
   const selectedKey = owner && ownerKey(owner)
   return useMemo(() => {
     if (!isShown) return []
-    const { chosen, targets, heads, showsAllTracks } = view
+    const { chosen, targets, showsAllTracks } = view
+    const isPointedAt = (id: string): boolean => heads.some((pattern) => matchesValue(pattern, id))
     const rows = (isReversed ? sides.toReversed() : sides).flatMap(({ id, name, run }) => {
       const unfolding: Unfolding = {
         chosen,
         maxWorkloads,
         isSelected: (workload) =>
           ownerKey(workloadOwner(workload)) === selectedKey || matchesTargets(targets, run)(workload),
-        isPointedAt: (head) => heads.some((pattern) => matchesValue(pattern, head)),
+        isPointedAt,
         isRequested: (track) => showsAllTracks || targets.some((one) => 'track' in one && one.track === track),
       }
       return sides.length > 1 ? sideRows(run, unfolding, id, name) : buildTimelineRows(run, unfolding)
     })
-    return placeRows(rows, { isStacked: isPhone })
-  }, [sides, isShown, maxWorkloads, isPhone, isReversed, view, selectedKey])
+    const isOfHead = ({ owner: of }: TrackRow): boolean => of !== null && isPointedAt(of.app ?? of.framework)
+    return placeRows(hasOnlyHeads ? rows.filter(isOfHead) : rows, { isStacked: isPhone })
+  }, [sides, isShown, hasOnlyHeads, heads, maxWorkloads, isPhone, isReversed, view, selectedKey])
 }
