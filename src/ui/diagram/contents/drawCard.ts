@@ -30,7 +30,7 @@ interface Drawing {
   readonly bottom: number
   readonly kind: Contents['kind']
   readonly text: string
-  /** False for a wait and a check, which fill up in place. */
+  /** False for a wait, and for a check that no message reports. These fill up in place. */
   readonly isCarried: boolean
 }
 
@@ -45,7 +45,8 @@ export function drawingOf(setting: CardSetting, hanging: RowContents | null, atM
   const isCovered = ({ top }: PlacedRow): boolean => top > row.top && top < bottom
   if (layout.rows.some((placed, index) => isCovered(placed) && isSubject(placed, index))) return null
   const { kind } = hanging.contents
-  return { row, scene, bottom, kind, text: card.text, isCarried: kind !== 'wait' && kind !== 'check' }
+  const isCarried = kind !== 'wait' && (kind !== 'check' || row.hops.length > 0)
+  return { row, scene, bottom, kind, text: card.text, isCarried }
 }
 
 /** The card's origin is at the end of the rows, `rowsPx` below their top. Whole pixels keep its text sharp. */
@@ -73,7 +74,7 @@ export function drawCard(
   const fillPart = awaited ? waitPart * (1 - LEAVE_PART) : 1
   const placeOf = ({ row, scene, isCarried }: Drawing, progress: number): CardPlace =>
     placeCard(row, { cardWidth: scene.width, diagramWidth: setting.width, isCarried }, progress)
-  const goesOn = awaited !== null && atRest?.kind === awaited.contents.kind
+  const goesOn = awaited !== null && atRest?.kind === awaited.contents.kind && !atRest.isCarried
   /** A wait that has filled up moves on to the next row if that shows it too, and else fades. */
   const leaving = (from: CardPlace, part: number): CardPlace =>
     goesOn ? interpolateObject(from, placeOf(atRest, 1))(easeSinInOut(part)) : { ...from, opacity: 1 - part }
