@@ -7,7 +7,8 @@ import type { ActionName } from '#model/actions/actions.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import { simulate } from '#sim/simulate.ts'
+import { TraceStore } from '#model/trace/store.ts'
+import { simulate, startRun } from '#sim/simulate.ts'
 import { drawAction } from '#verification/fuzz/actions.ts'
 import { findActionTargets } from '#verification/fuzz/seen.ts'
 import { overviewIn, scenarioOf } from '../../overview/overview.fixture.ts'
@@ -19,6 +20,13 @@ export const PAGE_ACTIONS = (Object.keys(TRAITS) as ActionName[]).filter((name) 
 const AGENTS = ['agent-1', 'agent-2', 'agent-3']
 const APPS = ['/web', '/db']
 const MAX_RESULT_MS = 100_000
+const MAX_DRAWS = 40
+const NEEDS: Partial<Record<ActionName, readonly (ActionName | null)[]>> = {
+  cancelMaintenance: ['scheduleMaintenance'],
+  startMaintenance: ['scheduleMaintenance'],
+  stopMaintenance: ['scheduleMaintenance', 'startMaintenance'],
+  unreserve: ['reserve'],
+}
 
 function startOf(rng: RngState, seed: number, name: ActionName): ScenarioDocument {
   const team = (id: string) => {
@@ -62,25 +70,40 @@ function nextTime(rng: RngState, document: ScenarioDocument): number {
   return Math.max(lastMs, resultMs) + (chance(rng, 50) ? 1 : nextInt(rng, 5000, 10_000))
 }
 
-/** The document stays as it is if the action has no target. */
-function withAction(rng: RngState, document: ScenarioDocument, name: ActionName | null): ScenarioDocument {
+/** Draws until the simulator can perform the action. The document stays as it is if it never can. */
+function withAction(rng: RngState, document: ScenarioDocument, name: ActionName | null, keys = {}): ScenarioDocument {
   const at = Math.max(nextTime(rng, document), name === 'submitProcess' ? 10_000 : 0)
-  const seen = () => findActionTargets(simulate(scenarioOf({ ...document, untilMs: at - 1 })).trace)
-  const draw = { rng, atMs: at, laterMs: at, app: pick(rng, APPS), agent: pick(rng, AGENTS) }
-  const action = name ? drawAction(name, { rng, document, seen: seen(), at }) : pick(rng, CHANGES)(draw)[0]
-  const extended = { ...document, actions: [...(document.actions ?? []), action as Action] }
-  return action && parseScenario(extended).ok ? extended : document
+  const run = startRun(scenarioOf({ ...document, untilMs: at + 1 }))
+  run.advance({ untilMs: at - 1 })
+  const trace = new TraceStore()
+  trace.append(run.takeChunk())
+  const context = { rng, document, seen: findActionTargets(trace), at }
+  for (let left = MAX_DRAWS; left > 0; left -= 1) {
+    const draw = { rng, atMs: at, laterMs: at, app: pick(rng, APPS), agent: pick(rng, AGENTS) }
+    const action = name ? drawAction(name, context, keys) : pick(rng, CHANGES)(draw)[0]
+    const extended = { ...document, actions: [...(document.actions ?? []), action as Action] }
+    const parsed = action && parseScenario(extended)
+    if (parsed?.ok && run.whyNot(parsed.value.actions.at(-1)) === null) return extended
+  }
+  return document
 }
 
-/** Each action comes up in turn, after the fault that it repairs. */
+/** Each action comes up in turn, after what it needs: the fault that it repairs, or else any change. */
 export function pageRun(seed: number): ReturnType<typeof userRun> {
   const rng = makeRng(seed, 'page run')
   const name = PAGE_ACTIONS[seed % PAGE_ACTIONS.length] as ActionName
   const faults = PAGE_ACTIONS.filter((other) => TRAITS[other].repair === name)
-  let document = startOf(rng, seed, name)
-  if (document.frameworks.some(({ kind }) => kind === 'bcs')) document = withAction(rng, document, 'submitProcess')
-  const before = faults.length > 0 ? pick(rng, faults) : null
-  for (const next of [before, name, chance(rng, 50) ? pick(rng, PAGE_ACTIONS) : null, TRAITS[name].repair ?? null])
+  let start = startOf(rng, seed, name)
+  if (start.frameworks.some(({ kind }) => kind === 'bcs')) start = withAction(rng, start, 'submitProcess')
+  // So many instances never fit, and leave a deployment to cancel.
+  if (name === 'cancelDeployment')
+    start = withAction(rng, start, 'scaleApp', { app: '/web', instances: 30, force: true })
+  const needs = NEEDS[name] ?? [faults.length > 0 ? pick(rng, faults) : null]
+  const prepared = needs.reduce((sofar, next) => withAction(rng, sofar, next), start)
+  let document = withAction(rng, prepared, name)
+  // A random change may have made the action impossible.
+  if (document === prepared) document = withAction(rng, start, name)
+  for (const next of [chance(rng, 50) ? pick(rng, PAGE_ACTIONS) : null, TRAITS[name].repair ?? null])
     document = withAction(rng, document, next)
   document = { ...document, untilMs: (document.actions?.at(-1)?.atMs ?? 0) + nextInt(rng, 1, 60) * 1000 }
   return { document, scenario: scenarioOf(document) }
