@@ -161,8 +161,8 @@ export const BCS_PROCESS = lesson({
       subjects: [CURRENT_ROW, highlight('track', 'game')],
       title: both('Running again', '再次运行'),
       text: both(
-        'The executor has seen the new process. Its TASK_RUNNING reaches the scheduler. The red gap in the timeline is what Mesos heard, not how long the process was down: checks and polls report it late.',
-        '执行器已发现新进程。它的 TASK_RUNNING 到达调度器。时间线上的红色缺口是 Mesos 得知的情况，并非进程实际停止的时长：检查和轮询都有滞后。',
+        'The executor has seen the new process. Its TASK_RUNNING reaches the scheduler. The gap in the timeline is how long the process was down. Mesos heard of it late, from checks and polls.',
+        '执行器已发现新进程。它的 TASK_RUNNING 到达调度器。时间线上的缺口是进程实际停止的时长。Mesos 通过检查和轮询才得知，因此有滞后。',
       ),
       task: {
         text: both('Stop the process game.', '停止进程 game。'),

@@ -44,8 +44,9 @@ export const DRIVER_PATH = lesson({
       ),
     },
     {
-      moment: arrived('ResourceOffersMessage'),
-      subjects: [lastRowOf(sent('offerCallback')), CURRENT_ROW],
+      // The offer reaches the driver a moment before the scheduler hears that it is registered.
+      moment: { type: 'state', where: { of: 'batch', to: 'registered' } },
+      subjects: [lastRowOf(sent('offerCallback')), lastRowOf(sent('ResourceOffersMessage'))],
       title: both('2. ResourceOffersMessage reaches the driver', '2. ResourceOffersMessage 到达驱动'),
       text: both(
         'The allocator has chosen this framework: offerCallback. The master sends the offer to MesosSchedulerDriver. There the SchedulerProcess receives it, an actor that handles one message at a time. The circled numbers are the 12 steps of lesson 1.',

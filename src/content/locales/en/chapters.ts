@@ -308,7 +308,7 @@ export default {
     other: '{framework} always get the offer first',
   },
   'why.Filtered': '{agent} was declined earlier, and is not offered again yet',
-  'why.Filtered.revives': '{framework} has not asked for offers again yet',
+  'why.Filtered.revives': '{framework} has not yet cleared the filter of its decline',
   'why.AgentsUnavailable': '{agent} is unavailable, and it fits on no available agent',
   'why.AgentsUnavailable.volume': 'its volume is on {agent}, which is unavailable',
   'why.AgentsUnavailable.domain': 'the master ignores {agent}, which has a fault domain',

@@ -259,7 +259,7 @@ export default {
   'why.HeldByOthers': '邀约被 {framework} 占着',
   'why.HeldByOthers.passed': '邀约总是先给 {framework}',
   'why.Filtered': '{agent} 此前被拒绝过，还不会再次提供',
-  'why.Filtered.revives': '{framework} 还没有重新请求邀约',
+  'why.Filtered.revives': '{framework} 还没有清除自己拒绝时设置的过滤器',
   'why.AgentsUnavailable': '{agent} 不可用，可用的代理节点又都放不下它',
   'why.AgentsUnavailable.volume': '它的卷在不可用的 {agent} 上',
   'why.AgentsUnavailable.domain': '管理节点忽略了配置有故障域的 {agent}',

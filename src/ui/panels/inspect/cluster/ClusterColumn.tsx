@@ -9,7 +9,7 @@ import { MenuButton } from '../../../widgets/Menu.tsx'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import { AgentEditor } from './AgentEditor.tsx'
-import { cardPitch, LOWEST_CARD, TALLEST_CARD } from './cardShapes.ts'
+import { CARD_SHAPES, cardPitch, LOWEST_CARD } from './cardShapes.ts'
 import styles from './column.module.css'
 import { ColumnTabs } from './ColumnTabs.tsx'
 import { Cluster } from './Cluster.tsx'
@@ -55,7 +55,8 @@ export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): React
   })
   const room = Math.max(2 * cardPitch(LOWEST_CARD), height - AROUND_CARDS - (hasTabs ? tabsHeight : 0))
   // Room for one waiting app is kept, so that the tabs stay in place during a launch.
-  const minHeight = AROUND_CARDS + Math.min(room, agentCount * cardPitch(TALLEST_CARD) + ONE_WAITING_HEIGHT)
+  const heights = CARD_SHAPES.map((shape) => agentCount * cardPitch(shape) + ONE_WAITING_HEIGHT)
+  const minHeight = AROUND_CARDS + (heights.find((cards) => cards <= room) ?? room)
   const showsTabs = hasTabs && !hasSelection
   return (
     <div ref={column} className={styles.column} data-column>

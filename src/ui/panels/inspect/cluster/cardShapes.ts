@@ -26,10 +26,9 @@ export interface CardShape {
   readonly gap: number
 }
 
-export const TALLEST_CARD: CardShape = { padding: 6, title: 21, cpus: 26, thin: 16, gap: 6 }
 export const LOWEST_CARD: CardShape = { padding: 2, title: 0, cpus: 18, thin: 4, gap: 1 }
 export const CARD_SHAPES: readonly CardShape[] = [
-  TALLEST_CARD,
+  { padding: 6, title: 21, cpus: 26, thin: 16, gap: 6 },
   { padding: 4, title: 19, cpus: 22, thin: 15, gap: 4 },
   { padding: 4, title: 17, cpus: 18, thin: 6, gap: 3 },
   { padding: 4, title: 0, cpus: 20, thin: 6, gap: 3 },
