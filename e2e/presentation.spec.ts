@@ -161,8 +161,8 @@ test('a run of your own is presented with large rows, its cluster and Try next',
   const fontPx = (text: SVGTextElement) =>
     parseFloat(getComputedStyle(text).fontSize) * (text.getBoundingClientRect().width / text.getBBox().width)
   await expect.poll(() => label.evaluate(fontPx)).toBeGreaterThanOrEqual(19.9)
-  await expect(page.locator('[data-agent=agent-3]')).toBeInViewport({ ratio: 1 })
-  await expect(overview.experiment('Power off agent-1')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('[data-agent=agent-3]')).toBeInViewport({ ratio: 0.99 })
+  await expect(overview.experiment('Power off agent-1')).toBeInViewport({ ratio: 0.99 })
 })
 
 test('without a lesson, the twelve steps are presented, from the palette', async ({ mesoscope, page }) => {

@@ -45,7 +45,7 @@ export const DRIVER_PATH = lesson({
     },
     {
       // The offer reaches the driver a moment before the scheduler hears that it is registered.
-      moment: { type: 'state', where: { of: 'batch', to: 'registered' } },
+      moment: { type: 'state', where: { of: 'batch', to: 'running.registered' } },
       subjects: [lastRowOf(sent('offerCallback')), lastRowOf(sent('ResourceOffersMessage'))],
       title: both('2. ResourceOffersMessage reaches the driver', '2. ResourceOffersMessage 到达驱动'),
       text: both(

@@ -3,7 +3,7 @@ import type { App } from '../app.ts'
 import { openDockTab } from './dock.ts'
 import type { ColumnTab } from './openPanels.ts'
 import { hasRivals } from './scenarioFacts.ts'
-import { currentBranch, type Session } from './session.ts'
+import type { Session } from './session.ts'
 
 /**
  * `inspector` shows the selection, and `capacity` the cluster with the tabs below it. Users' stored key
@@ -36,7 +36,8 @@ export function togglePanel({ store, intents }: App, name: SidePanel): void {
 
 /** The chosen tab, or else the shares if frameworks compete, or else the machines. */
 export function columnTabOf(chosen: ColumnTab | null, session: Session): ColumnTab {
-  return chosen ?? (hasRivals(currentBranch(session).scenario) ? 'shares' : 'machines')
+  const scenario = session.branches[session.current]?.scenario
+  return chosen ?? (scenario && hasRivals(scenario) ? 'shares' : 'machines')
 }
 
 /** Switches to a tab, and closes whatever would hide it. A small screen's sheet keeps its size, unless one is given. */
