@@ -103,8 +103,9 @@ function occupantFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFacts
   const isLive = ({ steps }: Task): boolean => (stepAt(steps, moment.ordinal)?.state ?? 'ended') !== 'ended'
   const isOwn = ({ framework, app }: Task): boolean =>
     framework === workload.framework && app === (workload.appState?.id ?? '')
-  if (tasks.some((task) => !isOwn(task) && isLive(task))) return { busy: agent }
-  return Object.keys(used).length > 0 && !tasks.some(isLive) ? { executorsOn: agent } : {}
+  // The live tasks are usually the last ones.
+  if (tasks.findLast((task) => !isOwn(task) && isLive(task))) return { busy: agent }
+  return Object.keys(used).length > 0 && !tasks.findLast(isLive) ? { executorsOn: agent } : {}
 }
 
 /** `unaccepted`: an agent on which the instance would fit if the app accepted the role of its resources. */

@@ -129,7 +129,7 @@ export class World {
 
   /** The master's newest record of the framework. */
   get registration() {
-    return [...this.master.frameworks.values()].findLast(({ name }) => name === this.workload.framework)
+    return [...(this.master?.frameworks.values() ?? [])].findLast(({ name }) => name === this.workload.framework)
   }
 
   get role(): string {
@@ -155,7 +155,7 @@ export class World {
   }
 
   get agents(): readonly AgentRecord[] {
-    return [...this.master.agentsByName.values()]
+    return [...(this.master?.agentsByName.values() ?? [])]
   }
 
   isCut(id: string): boolean {
@@ -164,7 +164,7 @@ export class World {
 
   /** The state of the master's machine of an agent. */
   masterState(agent: string): string {
-    return this.view.stateOf(`master/agent:${this.master.agentsByName.get(agent)?.key}`) ?? ''
+    return this.view.stateOf(`master/agent:${this.master?.agentsByName.get(agent)?.key}`) ?? ''
   }
 
   isReachable(agent = ''): boolean {
