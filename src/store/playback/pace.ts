@@ -31,6 +31,9 @@ const ROUND = { flightMs: 140, restMs: 560, isRepetition: true }
 const MAX_WATCH_MS = 12_000
 /** A result that is found late still gets this much time. */
 const MIN_WATCH_MS = 2000
+/** Until the result is found, a beat takes at most this share of the time that is left. */
+const MAX_SHARE_OF_BEAT = 0.2
+const MIN_BEAT_MS = 100
 /** With more beats than this before a result, only some of them are played. */
 const MAX_BEATS = 60
 /** Virtual ms without a row. */
@@ -130,10 +133,17 @@ export class Pace {
 
   /** The beat that begins with the stop after the cursor. */
   next(stop: PlaybackStop, course: Course): Beat {
-    const beat = this.planned(stop, course) ?? beatAt(stop, course.now.at, this.shown, course)
+    const beat = this.planned(stop, course) ?? this.unplanned(stop, course)
     countTopic(this.shown, beat.stop)
     this.watchedMs += durationOf(beat)
     return beat
+  }
+
+  private unplanned(stop: PlaybackStop, course: Course): Beat {
+    const beat = beatAt(stop, course.now.at, this.shown, course)
+    if (!course.awaitsTarget) return beat
+    const leftMs = MAX_WATCH_MS - MIN_WATCH_MS - this.watchedMs
+    return fitInto(Math.max(MIN_BEAT_MS, leftMs * MAX_SHARE_OF_BEAT), [beat])[0] as Beat
   }
 
   private planned(stop: PlaybackStop, course: Course): Beat | undefined {

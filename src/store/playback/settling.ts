@@ -49,9 +49,14 @@ export function afterSettling(app: App, words: Words, change: (atMs: number) => 
   const atMs = settledTimeMs(app, words, draft)
   if (atMs === null) return change(Math.floor(cursor.at) + 1)
   const { id, trace, seen, simulatedUntilMs } = currentBranch(app.store.getState())
-  app.intents.seek({ ordinal: trace.ordinalAt(Math.min(atMs - 1, simulatedUntilMs)), at: atMs - 1 })
-  if (change(atMs)) return true
-  app.intents.seek(cursor)
-  app.opener.writer.setBranch(id, { seen })
-  return false
+  const { writer } = app.opener
+  const ordinal = trace.ordinalAt(Math.min(atMs - 1, simulatedUntilMs))
+  app.intents.seek({ ordinal, at: atMs - 1 })
+  // Whether the change makes a branch depends on what the user has seen beyond the result, not beyond the skipped time.
+  const hasSeenFuture = seen > cursor.ordinal
+  if (hasSeenFuture) writer.setBranch(id, { seen: Math.max(seen, ordinal + 1) })
+  const isChanged = change(atMs)
+  if (!isChanged) app.intents.seek(cursor)
+  if (!isChanged || writer.session.current !== id) writer.setBranch(id, { seen, cursor })
+  return isChanged
 }

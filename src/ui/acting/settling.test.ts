@@ -44,6 +44,16 @@ describe('an action at a result', () => {
     expect(at()).toBeGreaterThan(95_000)
   })
 
+  it('makes a branch if the user has seen later records, and leaves the original at its result', async () => {
+    const { app, act, times } = await atLaunchResult()
+    const { cursor } = app.store.getState()
+    app.playback.seekTime(14_000)
+    app.playback.pauseAt(cursor)
+    act(POWER_OFF)
+    const { current, branches } = app.store.getState()
+    expect([current, times(), branches.b0.cursor]).toEqual(['b1', [10_001, 20_000], cursor])
+  })
+
   it('keeps the order of two quick clicks', async () => {
     const { act, times } = await atLaunchResult()
     act(POWER_OFF)
