@@ -175,6 +175,7 @@ export default {
   'phase.health': 'waiting for the health check',
   'phase.readiness': 'waiting for the readiness check',
   'phase.process': 'installing and starting the process',
+  'phase.grace': 'in the grace period of its daemon',
   'remark.running': '{running} of {wanted} running',
   'remark.replaced': '{running} of {wanted} replaced',
   'remark.share': 'share of {who}: {before} → {after}',

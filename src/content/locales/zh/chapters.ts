@@ -164,6 +164,7 @@ export default {
   'phase.health': '等待健康检查',
   'phase.readiness': '等待就绪检查',
   'phase.process': '安装并启动进程',
+  'phase.grace': '等待常驻进程的宽限期',
   'remark.running': '{wanted} 个中有 {running} 个在运行',
   'remark.replaced': '{wanted} 个中已替换 {running} 个',
   'remark.share': '{who} 的份额：{before} → {after}',
