@@ -8,6 +8,7 @@
  *
  * A scroll position here is the y of the view's top edge, in px.
  */
+import { hangingY } from './contents/placeCard.ts'
 import type { ScrollTarget } from './useRowWindow.ts'
 import type { DrawnRows } from './useScrolling.ts'
 
@@ -61,7 +62,7 @@ function extentOfTarget(svg: SVGSVGElement, { from, to }: ScrollTarget, { layout
 /** The end of the room for a row's contents; 0 unless that row is part of the target. */
 function bottomOfRoom({ from, to, room }: TargetWithRoom, { layout, rows: rowWindow }: DrawnRows): number {
   const row = room && room.index >= from && room.index <= to ? layout.rows[room.index - rowWindow.first] : undefined
-  return room && row ? row.top + row.height + room.px : 0
+  return room && row ? hangingY(layout, row) + room.px : 0
 }
 
 /** Position of an element within what the area scrolls. Divides out the zoom of a presentation. */

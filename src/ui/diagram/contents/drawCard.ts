@@ -9,7 +9,7 @@ import { setAttributes } from '../nodes.ts'
 import type { PlacedRow, RowLayout } from '../rowStack.ts'
 import { type CardRoom, type CardScene, layoutCard } from './cardLayout.ts'
 import type { RowContents, ShownContents } from './chooseContents.ts'
-import { cardOutline, type CardPlace, maxCardWidth, placeCard, POINTER_PX } from './placeCard.ts'
+import { cardOutline, type CardPlace, hangingY, maxCardWidth, placeCard, POINTER_PX } from './placeCard.ts'
 
 /** The last part of the time before a row appears, in which the wait above it makes way. */
 const LEAVE_PART = 0.25
@@ -37,8 +37,9 @@ interface Drawing {
 /** Null if the row is not drawn, or if the card would hide a lesson's subject. */
 export function drawingOf(setting: CardSetting, hanging: RowContents | null, atMs: number): Drawing | null {
   const { words, layout, width, isSubject } = setting
-  const row = hanging && layout.rows.find((placed) => placed.row.id === hanging.rowId)
-  if (!row) return null
+  const placedRow = hanging && layout.rows.find((placed) => placed.row.id === hanging.rowId)
+  if (!placedRow) return null
+  const row = { ...placedRow, height: hangingY(layout, placedRow) - placedRow.top }
   const card = cardOf(words, hanging.contents, atMs)
   const scene = layoutCard(card, { ...setting, maxWidth: maxCardWidth(width) })
   const bottom = row.top + row.height + POINTER_PX + scene.height

@@ -5,7 +5,7 @@
 import { clamp } from '#base/clamp.ts'
 import { easeQuadIn } from 'd3'
 import { ARROW_PHASE, DRAWN_FRACTION } from '../rowShapes.ts'
-import type { PlacedRow } from '../rowStack.ts'
+import type { PlacedRow, RowLayout } from '../rowStack.ts'
 
 /** What the diagram keeps free below the strong row. Most cards get the same, so that the rows move evenly. */
 export const ROOM_PX = { none: 0, oneLine: 38, usual: 98, tall: 134 }
@@ -30,6 +30,15 @@ export interface CardPlace {
 }
 
 export const maxCardWidth = (diagramWidth: number): number => diagramWidth - 2 * EDGE_PX
+
+/** Where a row's card hangs. Below the last row of a repeated exchange that is its frame, whose count stays in view. */
+export function hangingY({ rows, frames }: RowLayout, row: PlacedRow): number {
+  const bottom = row.top + row.height
+  const nextTop = rows[rows.indexOf(row) + 1]?.top ?? Infinity
+  return (
+    frames.find((frame) => frame.top <= row.top && frame.bottom > bottom && frame.bottom <= nextTop)?.bottom ?? bottom
+  )
+}
 
 /** The x at which the card starts and rests, and the part of the flight that it takes. */
 function routeOf({ hops, label, symbol }: PlacedRow) {
