@@ -1,6 +1,6 @@
 /** The lead of a result: its headline, and the sentences and phases that belong to that. */
-import type { AllocationRecord } from '#model/trace/records.ts'
-import { extent, greatest, rollup } from 'd3'
+import type { AllocationRecord, Grant } from '#model/trace/records.ts'
+import { extent, rollup } from 'd3'
 import { serviceAt } from '../history/service.ts'
 import { stepAt, tasksUntil, workloadOwner } from '../history/steps.ts'
 import type { Task, Workload } from '../history/types.ts'
@@ -139,13 +139,22 @@ function chapterLead(context: Context, chapter: Chapter): Lead {
   }
 }
 
+function largestRound({ history, trace, scenario }: Scan): readonly Grant[] {
+  let largest: readonly Grant[] = []
+  for (const { ordinal } of history.allocations) {
+    const { grants } = trace.body(ordinal) as AllocationRecord
+    if (grants.length > largest.length) largest = grants
+    if (largest.length >= scenario.agents.length) break
+  }
+  return largest
+}
+
 /** Among very many frameworks, the fate of the last one says nothing about a run in which the user has not acted. */
 function largestRoundLead({ now, scan, phrases, change }: Context): Lead | null {
-  const { trace, scenario, ordinal } = now
+  const { scenario, ordinal } = now
   if (change.actions.length > 0 || scenario.frameworks.length < MANY_FRAMEWORKS || !scan.isEndOfRun(ordinal))
     return null
-  const rounds = scan.history.allocations.map((round) => (trace.body(round.ordinal) as AllocationRecord).grants)
-  const grants = greatest(rounds, ({ length }) => length) ?? []
+  const grants = largestRound(scan)
   const [least = 0, most = 0] = extent(
     rollup(
       grants,

@@ -9,7 +9,7 @@ import { findOutcomeRecord } from '../outcome.ts'
 import { cluster } from '../overview/chapters.fixture.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
-import { resultLines } from './resultText.ts'
+import { resultLines } from './resultText.fixture.ts'
 
 const SETTLE_MS = 5000
 const STEP_MS = 30_000
