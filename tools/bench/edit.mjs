@@ -12,11 +12,12 @@ async function submit(page) {
   const send = page.getByRole('dialog').getByRole('button', { name: 'Submit app' })
   return send.evaluate(async (button) => {
     const turn = () => new Promise((resolve) => setTimeout(resolve, 0))
-    const here = window.mesoscope.getState().record
-    const old = new Set(await window.mesoscope.lines(here + 1, here + 40).then((text) => text.split('\n')))
+    const before = window.mesoscope.getState().record
+    const old = new Set(await window.mesoscope.lines(before + 1, before + 3000).then((text) => text.split('\n')))
     const isNew = (line) => line.includes('"do":"submitApp"') && !old.has(line)
     const started = performance.now()
     button.click()
+    const here = window.mesoscope.getState().record // At a result, the cursor has skipped a few seconds.
     let found
     while (!found) {
       await turn()
@@ -46,7 +47,7 @@ async function standBefore(page, record) {
 async function several(page, count, recordOf) {
   const found = []
   for (let k = 0; k < count; k += 1) {
-    await standBefore(page, recordOf(k))
+    await standBefore(page, recordOf(k, await page.evaluate(() => window.mesoscope.getState().record)))
     found.push(await submit(page))
   }
   return found
@@ -55,7 +56,7 @@ async function several(page, count, recordOf) {
 /** `page`: has opened a run of more than 20,000 records with a Marathon. */
 export async function benchEdit(page) {
   // Each edit is after all records seen so far, so the document is edited in place.
-  const inPlace = await several(page, 8, (k) => RECORD + 500 * k)
+  const inPlace = await several(page, 8, (k, seen) => (k === 0 ? RECORD : Math.max(RECORD + 500 * k, seen + 1)))
   // The records after the cursor were already seen, so a branch is created.
   const branches = await several(page, 6, (k) => RECORD - 500 * k)
   const drawn = (all) => all.map((one) => one.drawn)
