@@ -1,6 +1,6 @@
 /** Menu of the scenario's branches: switch, compare, rename, close. */
 import type { ReactNode } from 'react'
-import { useApp, useSessionShallow, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useSessionShallow, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import { Dropdown, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
 import { commandEntry } from './commandEntry.ts'
@@ -39,6 +39,9 @@ export function BranchMenu({ compact }: { readonly compact: boolean }): ReactNod
     ]
   }
   const name = nameOf(current)
+  // A lesson names a branch after its question, which the top bar has no room for.
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const showsNumber = compact || (isInLesson && order.length > 1)
   return (
     <Dropdown
       groups={groups}
@@ -48,7 +51,7 @@ export function BranchMenu({ compact }: { readonly compact: boolean }): ReactNod
     >
       <Icon name="branch" />
       {compact && order.length === 1 ? null : (
-        <span>{compact ? `${order.indexOf(current) + 1}/${order.length}` : name}</span>
+        <span>{showsNumber ? `${order.indexOf(current) + 1}/${order.length}` : name}</span>
       )}
     </Dropdown>
   )
