@@ -1,5 +1,5 @@
 /**
- * Computes the status that the app list and the app cards show for an app at the `moment` of playback. There are two
+ * Computes the status that the tracks' heads and the app cards show for an app at the `moment` of playback. There are two
  * sources: `app.point` is what the scheduler knows of the app, and the `Workload` is the app's history in the whole
  * run. A history is a list of changes (steps); `stepAt` finds the one in force at a trace index (ordinal).
  */

@@ -162,7 +162,7 @@ function barLabels(boxes: readonly Box[], obstacles: readonly Extent[], context:
 /** A bar that is partly filled has its label in the higher of its two parts, so that the level stays visible. */
 function labelLine({ y, height, bar: { variant, level = 0 } }: Box): Pick<Label, 'y' | 'background'> {
   const emptyPx = (1 - level) * height
-  if (level >= 0.5) return { y: y + (emptyPx + height) / 2, background: 'solid' }
+  if (level > 0.5) return { y: y + (emptyPx + height) / 2, background: 'solid' }
   return { y: y + emptyPx / 2, background: BACKGROUNDS[variant] ?? 'plain' }
 }
 

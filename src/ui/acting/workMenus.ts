@@ -22,7 +22,7 @@ function frameworkKind(page: App, framework: string): FrameworkKind | undefined 
 }
 
 export function appMenuEntries(page: App, words: Words, { framework, point }: AppSnapshot): readonly MenuAction[] {
-  // The app list also has the processes of the BCS framework. They need no menu, because their rows have buttons.
+  // The processes of the BCS framework need no menu, because the heads of their tracks have buttons.
   if (frameworkKind(page, framework) === 'bcs') return []
   const { t } = words.with('apps')
   const { id, app: definition, queued, delayUntilMs, deployments } = point

@@ -24,8 +24,8 @@ export const EASY: readonly ChallengeSource[] = [
           zh: '一个任务只能运行在一个代理节点上。比较一下 /big 的申请量和每个代理节点的空闲量。',
         },
         {
-          en: 'You can change what an app requests: open its menu in the list of apps and choose Edit.',
-          zh: '应用的申请量可以修改：在应用列表中打开它的菜单，选择“编辑”。',
+          en: 'You can change what an app requests: open the menu beside its name and choose Edit.',
+          zh: '应用的申请量可以修改：打开它名字旁边的菜单，选择“编辑”。',
         },
       ],
     },

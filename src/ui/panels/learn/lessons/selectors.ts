@@ -11,7 +11,7 @@ export function stateSelector(state: string | undefined): string {
   return `[data-chart] ${state === undefined ? '[aria-current]' : `[data-chart-state~="${CSS.escape(state)}"]`}`
 }
 
-/** Selects a subject in the list of apps, the cluster or the order of offers; null for other subjects. */
+/** Selects a subject in the tracks' heads, the cluster or the order of offers; null for other subjects. */
 export function panelSelector(subject: Subject): string | null {
   const { kind } = subject
   if (kind === 'app') return `${attributeSelector('app', subject.id)}, ${attributeSelector('framework', subject.id)}`
