@@ -45,10 +45,11 @@ function troubleLine(phrases: Phrases, now: TraceMoment, workload: Workload): Re
 export function otherApps(
   phrases: Phrases,
   now: TraceMoment,
-  { actions, ordinal }: Change,
+  change: Change,
   impacts: readonly Impact[],
   main: Workload | null,
 ): Pick<Result, 'others' | 'rest'> {
+  const { actions, ordinal } = change
   const affected = impacts.filter(({ workload }) => workload !== main)
   const affectedLines = affected.slice(0, MAX_LINES).map((impact) => ({
     ...lineOf(impact.workload, impactLineText(phrases, impact, now), impact.isOpen),
@@ -72,7 +73,8 @@ export function otherApps(
   if (!actions.some(isFault)) {
     const isRepair = main === null && actions.some(({ kind }) => kind === 'recovery')
     const isAllWell = isRepair && impacts.length === 0 && apps.every((workload) => isComplete(now, workload))
-    return { others: lines, rest: isAllWell ? phrases.t('other.allWell') : '' }
+    const isOver = isAllWell && standingOutageTexts(phrases, now, change).length === 0
+    return { others: lines, rest: isOver ? phrases.t('other.allWell') : '' }
   }
   if (impacts.length === 0) {
     // A fault that holds up a launch has affected that app, although it had no service to lose.

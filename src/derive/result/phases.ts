@@ -73,6 +73,8 @@ const KIND_BY_CAUSE: Readonly<Partial<Record<Why, PhaseKind>>> = {
   SchedulerGone: 'scheduler',
   Unreachable: 'strategy',
   AgentsUnavailable: 'room',
+  MinAllocatable: 'room',
+  HeldByOthers: 'offer',
   KillUnanswered: 'stopping',
   DeploymentWaits: 'blocked',
   Pulling: 'pulling',

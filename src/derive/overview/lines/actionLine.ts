@@ -131,7 +131,12 @@ function captionOf(context: LineContext, consequences: readonly Consequence[]): 
   const masterLeads = main?.kind === 'agentBack' ? consequences.find(({ kind }) => kind === 'masterLeads') : undefined
   // If we say that a returned agent's tasks were killed, we need not also say that the agent is back.
   const isRedundant = ({ kind }: Consequence): boolean => kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
-  const others = consequences.filter((other) => other !== main && other !== masterLeads && !isRedundant(other))
+  // Nor that tasks which have died with their agent are reported as lost.
+  const haveDied = main?.kind === 'agentUnreachable' && consequences.some(({ kind }) => kind === 'tasksDie')
+  const others = consequences.filter(
+    (other) =>
+      other !== main && other !== masterLeads && !isRedundant(other) && !(haveDied && other.kind === 'tasksEnd'),
+  )
   const [duplicatesRule, ...duplicates] = duplicateProcessSentences(context)
   const sentences = [...others.map(({ text }) => phrases.sentence(text)), ...duplicates].slice(-MAX_OTHER_CONSEQUENCES)
   const headline = (masterLeads ?? main)?.headline || generalText(context, 'headline') || phrases.t('after.other')
