@@ -117,10 +117,12 @@ test('on Next, an accept travels from the scheduler to the master', async ({ mes
 })
 
 test('missed pings fill up before the agent is marked unreachable', async ({ mesoscope, page }) => {
+  await page.setViewportSize(PHONE)
   await openBefore(mesoscope, 'ACCEPT', { actions: [SUBMIT, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }] })
   await mesoscope.goto(await mesoscope.find({ type: 'lost', name: 'PingSlaveMessage' }))
   await expect(contentsIn(page, 'wait')).toContainText('ping 1 of 5')
   const missed = (await framesOfNext(mesoscope)).map(({ text }) => Number(/(\d) of 5 pings/.exec(text)?.[1] ?? 0))
   expect(missed).toEqual(missed.toSorted((a, b) => a - b))
   expect([missed[0] < 5, missed.at(-1)]).toEqual([true, 5])
+  await expect(contentsIn(page)).toBeInViewport({ ratio: 0.99 })
 })

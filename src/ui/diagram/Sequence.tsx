@@ -73,7 +73,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
   }
   const linesInView = Math.max(1, Math.ceil(size.height / MIN_LINE_PX) - (rows?.target.from ?? 0))
   // `Rows` scrolls to its `target` rows whenever their key changes. Another chapter or size must scroll again too.
-  const scrollKey = `${props.open} ${rows?.target.key} ${width} ${size.height}`
+  const scrollKey = `${props.open} ${rows?.target.key} ${rows?.contents?.key} ${width} ${size.height}`
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys focus the rows
     <section

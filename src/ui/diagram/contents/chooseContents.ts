@@ -30,6 +30,8 @@ export interface RowContents {
 export interface ShownContents {
   /** Index of the strong row, below which the diagram keeps room. */
   readonly index: number
+  /** Changes when that room has to be scrolled into view again: with the row, or when it gets a frame. */
+  readonly key: string
   readonly room: 'none' | 'usual' | 'tall'
   /** Those of the strong row; null if it has none. */
   readonly own: RowContents | null
@@ -91,6 +93,7 @@ export function chooseContents(choice: Choice): ShownContents | null {
   const awaited = before ? awaitedBefore(choice, before, atMs) : null
   return {
     index: strongIndex,
+    key: `${row?.id} ${row?.repeat?.id}`,
     room: contents ? roomFor(contents) : cursor.isPastRow ? 'none' : 'usual',
     own: row && contents ? { rowId: row.id, contents } : null,
     atMs,
