@@ -50,6 +50,7 @@ export const CHUNKS = [
   chunk('common', neededBy(STORY), neededBy(LAB)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
+  chunk('derive', neededBy(LAB), (id) => id.includes('/src/derive/')),
   chunk('lab', neededBy(LAB)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 

@@ -7,7 +7,7 @@ const REPETITIONS = 5
 /** Two agents, Marathon, and one app that is submitted at 5 s. */
 const OWN_SCENARIO =
   '#/d/hZBLDsIwDESvgmYdibYCRM2KA3AC1EVoDUSQj-IUFqh3R2kBwYrlWG_GHj9w4yjGO1CpoE_skoD2D5gOBFdCIbL4PrYsILShF1psLFtal3WFQb3J6h_ZKByjtnz38TKtuBiXrVZHnc7eQU1RH50tuk3Gu4nXaSegZVEUCp0HQfqDNWkbAr6yfxN1CKDXjXM5-4y2Niu5ModZXdd5EnoZH2DZgqrlSsE4SdqNXaphaIYn?v=1'
-/** The step in which Marathon accepts the offer. */
+/** The step in which the master makes its second offer. */
 const STEP = '#/s/first-app?v=1&view=overview&at=235'
 const NETWORK = { roundTripMs: 150, bytesPerSecond: (1.6 * 1024 * 1024) / 8 }
 const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1]

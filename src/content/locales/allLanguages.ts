@@ -3,10 +3,7 @@ import { DICTIONARIES } from './dictionaries.ts'
 import { type Dictionary, type Feature, FEATURES, type Features, type Lang, LANGS, makeWords } from './words.ts'
 import type { Say, TextsOf, Words } from './words.ts'
 
-/**
- * The texts of each feature, by language.
- * @internal
- */
+/** The texts of each feature, by language. */
 export const TEXTS = Object.fromEntries(LANGS.map((lang) => [lang, DICTIONARIES[lang][FEATURES]])) as Readonly<
   Record<Lang, Features>
 >
