@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { APP } from '#analysis/loss/launches.fixture.ts'
 import { ComparePage } from './pages/compare.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn, violationsOf } from './pages/axe.ts'
@@ -158,6 +159,32 @@ test.describe('comparing two branches', () => {
     await expect(page).not.toHaveURL(/[?&]c=/)
     await page.goForward()
     await expect(compare.region).toBeVisible()
+  })
+
+  test('runs until one of two lost messages is repaired, five minutes later', async ({ mesoscope, page }) => {
+    const compare = new ComparePage(mesoscope)
+    await mesoscope.open()
+    await page.evaluate((document) => window.mesoscope.load(document), APP)
+    await mesoscope.setSpeed('16×')
+    const accept = await mesoscope.find({ type: 'delivered', name: 'ACCEPT' })
+    const lose = async (headline: string): Promise<void> => {
+      await page.getByRole('button', { name: 'Lose this message', exact: true }).click()
+      await expect(mesoscope.caption.getByRole('heading', { level: 2 })).toHaveText(headline, { timeout: 30_000 })
+      await expect.poll(async () => (await mesoscope.state()).playing, { timeout: 30_000 }).toBe(false)
+    }
+    await mesoscope.goto(accept)
+    await page.keyboard.press('ArrowRight')
+    await expect(mesoscope.caption.getByRole('heading')).toContainText('agent-1')
+    await lose('/web is running')
+    await page.getByRole('button', { name: 'Back to the run with it' }).click()
+    await page.keyboard.press('ArrowLeft')
+    await expect(mesoscope.caption.getByRole('heading')).toContainText('offers')
+    await lose('/web is waiting')
+    await page.keyboard.press('c')
+    await compare.region.getByRole('combobox').selectOption('b1')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText('/web is running only in B')
+    await expect(compare.outcomes.getByRole('row', { name: compare.word('figure.since') })).toContainText(/not yet31\d/)
+    await expect.poll(async () => (await mesoscope.state()).at).toBeGreaterThan(315_000)
   })
 
   test('reports that there is only one branch', async ({ mesoscope, page }) => {

@@ -149,10 +149,9 @@ function comparableRange({ left, right }: Both<Branch>, wantedMs: number) {
   return { endMs: Math.min(wantedMs, longerRunMs, ...lagging.map(simulatedEndMs)), isGrowing: lagging.length > 0 }
 }
 
-/** A comparison that the user has just started moves the cursor forward to its end, once. */
-function seekOutcomeOnce({ store, intents }: App, branch: Branch, ms: number): void {
+/** A comparison that the user has just started moves the cursor forward to its end, once, even if A ends earlier. */
+function seekOutcomeOnce({ store, intents }: App, branch: Branch, at: number): void {
   if (!comparisonStore.getState().seeksOutcome) return
   comparisonStore.setState({ seeksOutcome: false })
-  const at = Math.min(ms, simulatedEndMs(branch))
   if (at > store.getState().cursor.at) intents.seek({ ordinal: branch.trace.ordinalAt(at), at })
 }

@@ -30,7 +30,11 @@ interface SideProps {
 
 function BranchPicker({ ids }: { readonly ids: Both<string> }): ReactNode {
   const { t } = useWords('compare')
-  const { compareWith } = useApp().intents
+  const { intents } = useApp()
+  const compareWith = (id: string): void => {
+    intents.compareWith(id)
+    comparisonStore.setState({ seeksOutcome: true })
+  }
   const nameOf = useBranchName()
   const options = useSessionShallow(({ branchIds }) => branchIds.filter((id) => id !== ids.left))
   return <SelectField label={t('with')} hidesLabel value={ids.right} {...{ options, nameOf }} onChange={compareWith} />
