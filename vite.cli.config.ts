@@ -14,7 +14,8 @@ export default defineConfig({
     minify: false,
     rollupOptions: {
       input: { main: 'src/cli/main.ts', runThread: 'src/cli/runThread.ts', library: 'src/cli/library.ts' },
-      output: { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' },
+      // Names stay for stack traces. The source's comments would be a tenth of the package.
+      output: { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs', comments: { jsdoc: false } },
       external: [/^node:/, ...builtinModules],
     },
   },
