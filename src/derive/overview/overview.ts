@@ -128,7 +128,8 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
 function shortfallsOfChapter(scan: Scan, id: string, ordinal: number) {
   const { memoizeShortfalls } = scanCacheOf(scan.trace)
   const all = memoizeShortfalls([scan, scan.history, ordinal], () => shortfallsByChapter(scan, ordinal))
-  return all.get(scan.chaptersById.get(id) ?? scan.startChapter) ?? []
+  const chapter = scan.chaptersById.get(id)
+  return (chapter && all.get(chapter)) ?? []
 }
 
 /** @internal For the test of truth: the typed facts behind the texts of each chapter. */

@@ -45,5 +45,8 @@ function ownChapterOf(scan: Scan, chapters: readonly ChapterLog[], { fromMs, toM
 
 /** The newest chapter that is about no app, such as a power-off that nobody has noticed yet. */
 function chapterOfCause(chapters: readonly ChapterLog[], { step }: Shortfall): ChapterLog | undefined {
-  return chapters.findLast(({ workload, firstOrdinal }) => !workload && firstOrdinal <= step.ordinal)
+  // A join or a new weight takes no instance down, and a summary may fold its chapter into a contest.
+  return chapters.findLast(
+    ({ workload, kind, firstOrdinal }) => !workload && kind !== 'other' && firstOrdinal <= step.ordinal,
+  )
 }
