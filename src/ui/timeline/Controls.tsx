@@ -1,6 +1,7 @@
 /** The timeline's own controls: the end of a zoom, the rows out of view, and the top edge by which it is resized. */
+import { bottomOfRows, type PlacedRow } from '#derive/timeline/scene.ts'
 import { timelineView } from '#store/session/timelineView.ts'
-import { type ReactNode, useRef } from 'react'
+import { type ReactNode, type RefObject, useRef } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../widgets/Button.tsx'
 import { useWords } from '../widgets/context.ts'
@@ -27,8 +28,28 @@ function resize(px: number): void {
   timelineView.setState(px < MIN_HEIGHT_PX ? { isFolded: true, heightPx: null } : { isFolded: false, heightPx })
 }
 
-/** Says how many rows are below the view, and scrolls to them. */
-export function MoreRows({ count, onClick }: { readonly count: number; readonly onClick: () => void }): ReactNode {
+interface MoreRowsProps {
+  readonly rows: readonly PlacedRow[]
+  /** The lower edge of the view. */
+  readonly bottom: number
+  /** Where the heads have the whole width, the button would cover their menus. */
+  readonly hasButton: boolean
+  readonly scroller: RefObject<HTMLElement | null>
+}
+
+/** Shows that the rows go on below the view: a shadow, and a button that counts them and scrolls to them. */
+export function MoreRows({ rows, bottom, hasButton, scroller }: MoreRowsProps): ReactNode {
+  const below = rows.filter((row) => row.top + row.height / 2 > bottom)
+  const scroll = (): void => scroller.current?.scrollTo({ top: below[0]?.top ?? 0 })
+  return (
+    <>
+      {bottomOfRows(rows) > bottom + 1 ? <div className={styles.shadow} data-more /> : null}
+      {hasButton ? <MoreRowsButton count={below.length} onClick={scroll} /> : null}
+    </>
+  )
+}
+
+function MoreRowsButton({ count, onClick }: { readonly count: number; readonly onClick: () => void }): ReactNode {
   const label = useWords('timeline').t('moreRows', { count })
   if (count === 0) return null
   return (

@@ -52,7 +52,6 @@ export function Tracks(props: TracksProps): ReactNode {
 
   const { scenes, scrollTop, bottom, setLastScrollTop } = useVisibleScenes(props)
   const rowsWithHead = rowsBetween(rows, scrollTop - OVERSCAN_PX, bottom + OVERSCAN_PX)
-  const rowsBelow = rows.filter((row) => row.top + row.height / 2 > bottom)
 
   const [hovered, setHovered] = useState<PointedItem | null>(null)
   const [pinned, setPinned] = useState<PointedItem | null>(null)
@@ -98,7 +97,7 @@ export function Tracks(props: TracksProps): ReactNode {
         <div style={{ height: bottomOfRows(rows) }} />
         <Heads rows={rowsWithHead} width={headsWidth} fullWidth={width} isPlain={branches.length > 1} />
       </div>
-      <MoreRows count={rowsBelow.length} onClick={() => overlay.current?.scrollTo({ top: rowsBelow[0]?.top ?? 0 })} />
+      <MoreRows {...{ rows, bottom }} hasButton={headsWidth < width} scroller={overlay} />
       {zoomBand ? <div className={styles.dragged} style={zoomBand} /> : null}
       {isUpToDate(pinned) ? <ItemCard pointed={pinned} onClose={() => setPinned(null)} /> : null}
       {isUpToDate(hovered) && !isUpToDate(pinned) && !isEditing ? <ItemCard pointed={hovered} /> : null}
