@@ -1,7 +1,8 @@
 /** Keeps the two diagrams of a comparison in line: equal heights for their headers and chapters, and shared scrolling. */
 import { zip } from 'd3'
+import { headerHeightOf, topIn } from '../../../diagram/scrollToTarget.ts'
 
-/** A diagram follows the other's scrolling by this part of its height without losing sight of its marked row. */
+/** A diagram follows the other's scrolling by at most this part of its height. */
 const SPARE_HEIGHT = 1 / 3
 
 const areasIn = (host: HTMLElement) => [
@@ -31,7 +32,9 @@ function alignWithMarkedRows(areas: readonly HTMLElement[]): void {
   const top = Math.max(...(withRows.length > 0 ? withRows : areas).map(({ scrollTop }) => scrollTop))
   for (const area of areas) {
     const pxAboveChapter = (rowsOf(area)?.getBoundingClientRect().top ?? Infinity) - area.getBoundingClientRect().top
-    const canFollow = top - area.scrollTop <= area.clientHeight * SPARE_HEIGHT
+    const marked = area.querySelector('[data-marked]')
+    const keepsMarkedRow = !marked || top <= topIn(area, marked) - headerHeightOf(area)
+    const canFollow = keepsMarkedRow && top - area.scrollTop <= area.clientHeight * SPARE_HEIGHT
     scrollTo(area, canFollow ? top : Math.min(top, area.scrollTop + Math.max(0, pxAboveChapter)))
   }
 }
