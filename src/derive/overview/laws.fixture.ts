@@ -1,7 +1,6 @@
 /** Checks the chapters of a run against `explain` and against the trace's own records (docs/overview.md#laws). */
 import { safePath } from '#model/marathon/ids.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { isTerminal } from '#model/taskState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { diagnose, explain } from '../why/explain.ts'
@@ -58,16 +57,16 @@ function servingAgents({ trace }: Run, { owner, toMs }: Chapter): readonly strin
   )
 }
 
-/** The fewest tasks of an app that the master had as running in a period. */
+/** The fewest processes of an app that ran in a period, also behind a cut link. */
 function fewestRunning({ trace }: Run, app: string, fromMs: number, toMs: number): number {
   const running = new Set<string>()
   let fewest = Infinity
   for (let i = 0; i <= trace.ordinalAt(toMs); i += 1) {
-    if ((trace.at[i] as number) >= fromMs) fewest = Math.min(fewest, running.size)
-    const task = trace.typeOf(i) === 'task' && trace.seenBy(i) === 'master' ? trace.text(trace.to[i] as number) : ''
-    const state = task.startsWith(`${safePath(app)}.`) ? trace.text(trace.name[i] as number) : ''
-    if (state === 'TASK_RUNNING') running.add(task)
-    else if (isTerminal(state) || state === 'TASK_UNREACHABLE') running.delete(task)
+    if ((trace.at[i] as number) >= fromMs && trace.at[i] !== trace.at[i - 1]) fewest = Math.min(fewest, running.size)
+    const machine = trace.typeOf(i) === 'state' ? trace.machineAt(i) : ''
+    if (!machine.startsWith(`task:${safePath(app)}.`)) continue
+    if (trace.newStateAt(i) === 'running') running.add(machine)
+    else running.delete(machine)
   }
   return fewest
 }
