@@ -48,7 +48,7 @@ describe('the cause of a wait', () => {
     {
       actions: [web({ cpus: 3 }), update(20_000, { mem: 64 })],
       why: 'InsufficientCpus',
-      text: 'It fits on agent-1 only after its own old instances there have stopped.',
+      text: 'On agent-1, its own old instances hold the room that it needs.',
     },
     {
       actions: [web({ instances: 2 }), update(20_000, NEVER_HEALTHY), update(30_000, { instances: 1 })],
