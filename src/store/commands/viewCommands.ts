@@ -18,6 +18,7 @@ import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
 import { openDockTab } from '../session/dock.ts'
 import { showColumnTab, togglePanel } from '../session/sidePanels.ts'
+import { waitForRecords } from '../session/waitForRecords.ts'
 import { lessonForSharedLink } from '../links/playingLesson.ts'
 
 export const THEMES = ['system', 'light', 'dark'] as const
@@ -94,7 +95,9 @@ function toggleArchitecture({ intents, store, opener: { storage } }: App): void 
 }
 
 /** The link to the current moment of the run; null if it is too large. */
-async function currentLink({ store, panels, opener: { storage } }: App) {
+async function currentLink({ store, panels, opener: { storage, writer } }: App) {
+  // Just after an edit or a new branch, the link would lack its moment.
+  await waitForRecords(writer, { ordinal: store.getState().cursor.ordinal })
   const [session, openPanels] = [store.getState(), panels.getState()]
   const lesson = lessonForSharedLink(openPanels)
   const fragment = await linkOf(session, lesson)
