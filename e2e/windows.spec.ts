@@ -200,7 +200,7 @@ test('the first Tab offers a skip to Next, which also comes right after the top 
   await mesoscope.open('#/s/first-app?v=1')
   await keyboard.press('Tab')
   await expect(mesoscope.button('shell.skipToNext')).toBeFocused()
-  expect((await mesoscope.button('shell.skipToNext').boundingBox())?.width).toBeGreaterThan(40)
+  await expect(mesoscope.button('shell.skipToNext')).toBeInViewport({ ratio: 1 })
   await keyboard.press('Enter')
   await expect(next).toBeFocused()
   await page.getByRole('banner').getByRole('button').last().focus()
