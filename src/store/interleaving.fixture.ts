@@ -1,4 +1,5 @@
 /** However openings, edits, playback, storage and the worker interleave, the address gives the screen. */
+import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
@@ -12,6 +13,7 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import { randomLcg, range } from 'd3'
 import { expect, onTestFinished, vi } from 'vitest'
 import { branchInComparison, closeComparison, defaultComparedBranch, startComparison } from './compare/comparing.ts'
+import * as compression from './links/deflate.ts'
 import { resumeOrOpenBuiltIn } from './links/opening.ts'
 import { playLoss } from './loss/playLoss.ts'
 import { memoryStorage } from './persistence/storage.fixture.ts'
@@ -28,6 +30,16 @@ const SCENARIOS = ['playground', 'first-app', 'docker-app']
 const words = makeWords('en', en)
 
 type Tab = ReturnType<typeof openTab>
+
+/** The browser's compression runs in other threads, whose timing no seed controls. */
+function compressInThisThread(): void {
+  // Unlike `vi.mock`, a spy also reaches the modules that an earlier test file of this worker has loaded.
+  const spies = [
+    vi.spyOn(compression, 'deflate').mockImplementation(async (bytes) => deflateRawSync(bytes)),
+    vi.spyOn(compression, 'inflate').mockImplementation(async (bytes) => inflateRawSync(bytes)),
+  ]
+  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()))
+}
 
 async function pass(ms: number): Promise<void> {
   await vi.dynamicImportSettled()
@@ -134,6 +146,7 @@ function movesIn({ app, go, type }: Tab, below: (limit: number) => number) {
 export async function checkInterleaving(seed: number, only?: readonly string[]): Promise<void> {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'] })
   onTestFinished(() => void vi.useRealTimers())
+  compressInThisThread()
   const random = randomLcg(seed * 7919)
   const below = (limit: number): number => Math.floor(random() * limit)
   const storage = memoryStorage()
@@ -158,8 +171,7 @@ export async function checkInterleaving(seed: number, only?: readonly string[]):
     const story = `${log.join(', ')}: ${tab.location.hash}`
     const { base } = tab.app.store.getState()
     expect(base, story).toBe(askedFor ?? base)
-    const fresh = openTab(tab.location.hash)
-    fresh.app.intents.setSettings({ reducedMotion: true })
+    const fresh = openTab(tab.location.hash, memoryStorage(), { reducedMotion: true }) // It must not play by itself.
     await comeToRest(fresh)
     expect(screenOf(fresh), story).toEqual(screenOf(tab))
     expect(fresh.app.store.getState().notices, story).toEqual([])

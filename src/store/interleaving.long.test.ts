@@ -1,13 +1,6 @@
 // @module-tag long
-import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import { it, vi } from 'vitest'
+import { it } from 'vitest'
 import { checkInterleaving, EDITS } from './interleaving.fixture.ts'
-
-// The browser's compression runs in other threads, whose timing no seed controls.
-vi.mock('./links/deflate.ts', () => ({
-  deflate: async (bytes) => deflateRawSync(bytes),
-  inflate: async (bytes) => inflateRawSync(bytes),
-}))
 
 const SEEDS = Array.from({ length: Number(process.env['INTERLEAVINGS'] ?? 6) }, (_, n) => n + 1)
 

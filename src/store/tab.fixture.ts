@@ -13,7 +13,7 @@ function webStorage(): Browser['storage'] {
   }
 }
 
-export function openTab(address: string, entryStorage = memoryStorage()) {
+export function openTab(address: string, entryStorage = memoryStorage(), { reducedMotion = false } = {}) {
   const entries = [{ hash: address, state: null as unknown }]
   let index = 0
   const location = { hash: address, search: '' }
@@ -37,6 +37,7 @@ export function openTab(address: string, entryStorage = memoryStorage()) {
   const window = Object.assign(new EventTarget(), parts) as unknown as Window
   const storage = webStorage()
   const near = nearApp({ storage, entryStorage })
+  if (reducedMotion) near.app.intents.setSettings({ reducedMotion })
   onTestFinished(near.app.playback.start())
   void startApp(near.app, { window, storage, makeWorker: near.app.makeWorker })
   return {

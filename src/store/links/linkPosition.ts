@@ -42,7 +42,9 @@ export async function seekToLinkPosition({ writer, intents }: Opener, position: 
   const found = locatePosition(trace, position)
   const cursor = cursorAtRecord(trace, found.ordinal)
   const clockMs = cursor.at + afterMs
-  intents.seek(afterMs > 0 && found.how === 'same' ? { ordinal: trace.ordinalAt(clockMs), at: clockMs } : cursor)
+  // After an edit, the sender's cursor can stand just before the records of its millisecond.
+  const lastPlayed = trace.at[found.ordinal + 1] === clockMs ? found.ordinal : trace.ordinalAt(clockMs)
+  intents.seek(afterMs > 0 && found.how === 'same' ? { ordinal: lastPlayed, at: clockMs } : cursor)
   if (found.how === 'same') return
   const linkedMs = position.at === UNTIMED ? cursor.at : position.at
   const params = { event: position.ordinal + 1, seconds: linkedMs / 1000 }

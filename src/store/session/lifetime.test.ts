@@ -106,6 +106,20 @@ it('returns from a comparison to its first moment, where the next action makes n
   expect(session()).toMatchObject({ cursor, comparedWith: null, branchIds: ['b0', 'b1'] })
 })
 
+it('opens a link before the records of its millisecond, if its sender stood there', async () => {
+  const [sender, receiver] = [await opened(), await opened('first-app')]
+  const { trace } = sender.branch()
+  const ordinal = trace.ordinalAt(4999)
+  const cursor = { ordinal, at: trace.at[ordinal + 1] }
+  sender.app.intents.seek(cursor)
+  await openLink(receiver.app.opener, await linkOf(sender.session()), { restore: false })
+  await vi.waitFor(() => {
+    receiver.work()
+    expect(receiver.session().awaitedLinkOrdinal).toBeNull()
+  }, 60_000)
+  expect(receiver.session().cursor).toEqual(cursor)
+})
+
 describe('Start again', () => {
   it('keeps edited and added agents, and restores the frameworks and actions', async () => {
     const { app, branch } = await opened('idea-3-hoarding')
