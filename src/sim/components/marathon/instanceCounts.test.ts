@@ -76,5 +76,7 @@ it('an app that many agents refuse has the newest offer of each at every point',
   expect(lists.at(-1).map(({ agent }) => agent)).toEqual(agents)
   expect(lists.at(-1).every(({ at }) => at > 100_000)).toBe(true)
   for (const [k, offers] of lists.entries()) expect(offers.filter(({ at }) => at > series.timesMs[k])).toEqual([])
-  expect(trace.series.get('unused/marathon//big').points.length).toBeLessThanOrEqual(series.points.length)
+  const log = trace.series.get('unused/marathon//big')
+  const logged = log.points.map((_, k) => trace.pointText(log, k))
+  expect(logged).toEqual([...new Set(logged)])
 })
