@@ -48,7 +48,9 @@ export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<O
   if (!document) return 'missing'
   const stored = await opener.writer.lifetimes.loadForOpening(findWorkspace(opener, document, id))
   if (stored === 'superseded') return stored
-  return stored && restoreWorkspace(opener.writer, stored) ? 'opened' : openBuiltIn(opener, id)
+  // A workspace that began with a link would start again at the sender's example.
+  const isOwn = stored !== null && sameDocument(stored.opened ?? document, document)
+  return isOwn && restoreWorkspace(opener.writer, stored) ? 'opened' : openBuiltIn(opener, id)
 }
 
 const hasOpenScenario = ({ branchIds }: Session): boolean => branchIds.length > 0
