@@ -119,11 +119,11 @@ async function launchInPlayground() {
   return { page, take }
 }
 
-const FRAME_MS = 80
+const FRAME_MS = 125
 
 /** The launch of the playground's app as it plays, on a clock that moves only between two frames. */
 async function launchPicture() {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 600 }, locale: 'en-US' })
+  const page = await browser.newPage({ viewport: { width: 1120, height: 540 }, locale: 'en-US' })
   await page.clock.install()
   await page.goto(`${server.url}#/s/playground`)
   const submitButton = page.getByRole('button', { name: /^Submit app$/ })
