@@ -33,9 +33,12 @@ function alignWithMarkedRows(areas: readonly HTMLElement[]): void {
   for (const area of areas) {
     const pxAboveChapter = (rowsOf(area)?.getBoundingClientRect().top ?? Infinity) - area.getBoundingClientRect().top
     const marked = area.querySelector('[data-marked]')
-    const keepsMarkedRow = !marked || top <= topIn(area, marked) - headerHeightOf(area)
-    const canFollow = keepsMarkedRow && top - area.scrollTop <= area.clientHeight * SPARE_HEIGHT
-    scrollTo(area, canFollow ? top : Math.min(top, area.scrollTop + Math.max(0, pxAboveChapter)))
+    const markedAtTop = marked ? topIn(area, marked) - headerHeightOf(area) : Infinity
+    const canFollow = top <= markedAtTop && top - area.scrollTop <= area.clientHeight * SPARE_HEIGHT
+    const aligned = canFollow ? top : Math.min(top, area.scrollTop + Math.max(0, pxAboveChapter))
+    // An earlier chapter gets the height of the other side's, which may push the marked row out of view.
+    const isPushedOut = marked && topIn(area, marked) + marked.getBoundingClientRect().height > aligned + area.clientHeight
+    scrollTo(area, isPushedOut ? markedAtTop : aligned)
   }
 }
 
