@@ -4,7 +4,9 @@ import { CliError } from './cliError.ts'
 
 /** Makes a process write its use of resources to descriptor 3 when it exits. */
 const USAGE_HOOK = `data:text/javascript,${encodeURIComponent(
-  "import { writeSync } from 'node:fs'; process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage())))",
+  `import { writeSync } from 'node:fs'
+  import { isMainThread } from 'node:worker_threads'
+  if (isMainThread) process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage())))`,
 )}`
 
 export function measureProgram(program: string, ...args: readonly string[]) {
