@@ -119,7 +119,7 @@ async function launchInPlayground() {
   return { page, take }
 }
 
-const FRAME_MS = 125
+const FRAME_MS = 170
 
 /** The launch of the playground's app as it plays, on a clock that moves only between two frames. */
 async function launchPicture() {
