@@ -37,7 +37,8 @@ function alignWithMarkedRows(areas: readonly HTMLElement[]): void {
     const canFollow = top <= markedAtTop && top - area.scrollTop <= area.clientHeight * SPARE_HEIGHT
     const aligned = canFollow ? top : Math.min(top, area.scrollTop + Math.max(0, pxAboveChapter))
     // An earlier chapter gets the height of the other side's, which may push the marked row out of view.
-    const isPushedOut = marked && topIn(area, marked) + marked.getBoundingClientRect().height > aligned + area.clientHeight
+    const isPushedOut =
+      marked && topIn(area, marked) + marked.getBoundingClientRect().height > aligned + area.clientHeight
     scrollTo(area, isPushedOut ? markedAtTop : aligned)
   }
 }
