@@ -163,6 +163,12 @@ test('a run of your own is presented with large rows, its cluster and Try next',
   await expect.poll(() => label.evaluate(fontPx)).toBeGreaterThanOrEqual(19.9)
   await expect(page.locator('[data-agent=agent-3]')).toBeInViewport({ ratio: 0.99 })
   await expect(overview.experiment('Power off agent-1')).toBeInViewport({ ratio: 0.99 })
+  await page.keyboard.press('Escape')
+  await page.getByRole('banner').getByText('Messages', { exact: true }).click()
+  await mesoscope.run('command.present')
+  const message = mesoscope.rows.locator('text').filter({ hasText: 'TASK_RUNNING' }).last()
+  await expect.poll(() => message.evaluate(fontPx)).toBeGreaterThanOrEqual(19.9)
+  await expect(page.locator('[data-strip]')).toContainText('agent-3')
 })
 
 test('without a lesson, the twelve steps are presented, from the palette', async ({ mesoscope, page }) => {

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test'
 import { randomLcg } from 'd3'
 import { Cluster } from './pages/cluster.ts'
+import { ComparePage } from './pages/compare.ts'
 import { Keyboard } from './pages/keyboard.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Overview } from './pages/overview.ts'
@@ -108,6 +109,7 @@ for (const { width, height, diagramPx, isEmbedded } of WINDOWS) {
     if (await mesoscope.button('transport.details').isVisible()) {
       await mesoscope.openSheet()
       await check.look('the apps', [next, page.locator('[data-app]').first()])
+      expect((await mesoscope.scrubber.boundingBox()).width).toBeGreaterThanOrEqual(100)
     }
     check.expectNothingBroken()
   })
@@ -149,6 +151,77 @@ for (const [name, open] of Object.entries(FULL_RUNS)) {
     check.expectNothingBroken()
   })
 }
+
+test('on a laptop with four apps, a wait after a fault has its experiments and a fix in view', async ({
+  mesoscope,
+  page,
+}) => {
+  test.slow()
+  const actions = POWER_OFF.actions.toSpliced(3, 0, submit(35_000, '/cache', 3, 1))
+  await new Cluster(mesoscope).open({ ...POWER_OFF, actions })
+  await toEnd(mesoscope)
+  const fix = mesoscope.caption.getByRole('region', { name: 'What would help' }).getByRole('button').first()
+  await expect(fix).toBeVisible({ timeout: 50_000 })
+  const check = new ScreenCheck(page, { wantsScrollSigns: true })
+  await check.look('the wait', [mesoscope.caption.getByRole('group').getByRole('button'), fix])
+  check.expectNothingBroken()
+})
+
+test('on a laptop a comparison of three apps keeps its controls in view', async ({ mesoscope, page }) => {
+  const compare = new ComparePage(mesoscope)
+  await new Cluster(mesoscope).open(POWER_OFF)
+  await toEnd(mesoscope)
+  await mesoscope.goto(await mesoscope.find({ type: 'sent', name: 'RunTaskMessage' }))
+  await page.keyboard.press('x')
+  await mesoscope
+    .menuItem(mesoscope.actionLabel('crashAgent', { name: 'agent-1' }))
+    .first()
+    .click()
+  await expect(page).toHaveURL(/x=/)
+  await page.keyboard.press('c')
+  await expect(compare.outcomes).toBeVisible()
+  const check = new ScreenCheck(page, { wantsScrollSigns: true })
+  await check.look('the comparison', [compare.button('goFirst'), compare.difference, compare.button('close')])
+  check.expectNothingBroken()
+})
+
+test('a large window enlarges the tracks, and a click still meets the bar under the pointer', async ({
+  mesoscope,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1920, height: 950 })
+  await new Cluster(mesoscope).open(POWER_OFF)
+  await toEnd(mesoscope)
+  const timeline = page.locator('[data-timeline]')
+  const head = await timeline.locator('[data-app="/api"]').boundingBox()
+  expect(head.height).toBeGreaterThan(34)
+  const gap = await timeline.locator('[data-variant=missing]').last().boundingBox()
+  // These are the ends of the row and of the gap, which an error of scale would miss.
+  const [x, y] = [gap.x + gap.width - 20, head.y + head.height - 4]
+  await page.mouse.click(x, y)
+  const card = timeline.getByRole('status')
+  await expect(card).toContainText('/api: 1 of 2')
+  const box = await card.boundingBox()
+  expect(Math.abs(box.x + box.width / 2 - x)).toBeLessThan(2)
+  expect(Math.abs(box.y + box.height - head.y)).toBeLessThan(8)
+})
+
+test('at 320 px with a wide font, no name of a lane breaks, and the play bar’s buttons share a line', async ({
+  mesoscope,
+  page,
+}) => {
+  await page.setViewportSize({ width: 320, height: 568 })
+  await page.addInitScript(() => {
+    const sheet = new CSSStyleSheet()
+    sheet.replaceSync(':root { --font-sans: "DejaVu Sans", Verdana !important }')
+    document.adoptedStyleSheets = [sheet]
+  })
+  await new Overview(mesoscope).open()
+  const heights = await page.locator('[data-lane] b').evaluateAll((names) => names.map((name) => name.clientHeight))
+  expect(heights).toEqual([14, 14, 14, 14, 14])
+  const [next, app] = await Promise.all(['narration.next', 'act.app'].map((key) => mesoscope.button(key).boundingBox()))
+  expect(app.y).toBe(next.y)
+})
 
 for (const [lang, width, height, rows] of [
   ['en', LAPTOP.width, LAPTOP.height, 3],

@@ -6,6 +6,7 @@
  */
 import { getOrAdd, pushTo } from '#base/collections.ts'
 import { resourcesOf, subtractResources } from '#model/resources.ts'
+import { isIgnoredByMaster } from '#model/scenario/domains.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { type AgentPoint, agentSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
@@ -18,7 +19,7 @@ import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import { agentsStartedBy } from '../why/agentSnapshots.ts'
 import { type Amounts, amountsOf, NO_AMOUNTS, parseAmounts, subtractAmounts, sumAmounts } from './amounts.ts'
 
-export type AgentStatus = 'active' | 'joining' | 'drained' | (typeof STATUS_BY_STATE)[number][1]
+export type AgentStatus = 'active' | 'joining' | 'ignored' | 'drained' | (typeof STATUS_BY_STATE)[number][1]
 
 /** Resources by framework or by role. */
 export type NamedAmounts = readonly (readonly [name: string, amounts: Amounts])[]
@@ -112,7 +113,8 @@ export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
     updateUsage(cached, spec, moment)
     const agentHistory = history.component(spec.id)
     const isActive = cached.series?.values[cached.pointIndex] === 1 // The series' value flags an active agent.
-    const status = (agentHistory && abnormalStatusOf(moment, agentHistory)) ?? (isActive ? 'active' : 'joining')
+    const usualStatus = isActive ? 'active' : isIgnoredByMaster(moment.scenario, spec) ? 'ignored' : 'joining'
+    const status = (agentHistory && abnormalStatusOf(moment, agentHistory)) ?? usualStatus
     if (status !== cached.view.status) cached.view = { ...cached.view, status }
     return cached.view
   })

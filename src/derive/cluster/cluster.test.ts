@@ -46,6 +46,12 @@ it('leaves an agent out of the totals while it is cut off, whether or not the ma
   expect([4000, 6000, 109_000].map((ms) => reachableAgents(agentViews(at(ms))).length)).toEqual([3, 2, 2])
 })
 
+it('shows an agent as ignored, not as joining, if it has a fault domain and the master has none', () => {
+  const zoned = { id: 'zoned', resources: 'cpus:4;mem:4096', domain: { region: 'north', zone: 'n1' } }
+  const at = run({ ...CLUSTER, agents: [...CLUSTER.agents, zoned] })
+  expect(agentViews(at(10_000)).map(({ status }) => status)).toEqual(['active', 'active', 'active', 'ignored'])
+})
+
 it('shows an agent as unreachable once a restarted master has marked it so', () => {
   const at = run({
     ...CLUSTER,

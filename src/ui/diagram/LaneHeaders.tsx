@@ -7,12 +7,14 @@
  *     columns  | scheduler | driver | 3 parts ▸ | choose ▾ | running
  *     kind       unfolded             folded      shared     single
  */
+import { clamp } from '#base/clamp.ts'
 import type { Lane, StateMark } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { type CSSProperties, Fragment, type MouseEvent, type ReactNode } from 'react'
 import { Term } from '../caption/Term.tsx'
 import { useWords } from '../widgets/context.ts'
 import { MenuButton } from '../widgets/Menu.tsx'
+import { widthOf } from '../widgets/textWidth.ts'
 import { type Column, type Columns, type Head, includesLane } from './columns.ts'
 import styles from './heads.module.css'
 import type { LaneStatus } from './laneStatus.ts'
@@ -22,9 +24,33 @@ import { nameParts } from './wrap.ts'
 const MAX_MENU_ENTRIES = 30
 /** A name up to this length never wraps. */
 const MAX_UNBROKEN_CHARS = 9
-/** A head narrower than this gets a smaller font. */
+/** Below this width of a column, a status may take two lines. */
 const NARROW_COLUMN_PX = 84
-const MARGIN_PX = 2
+/** From this width on, a column has room for any name, and its head leaves a wider gap to the next. */
+const ROOMY_COLUMN_PX = 104
+const MARGIN_PX = { least: 2, most: 12 }
+/** The border and padding of a head. */
+const EDGES_PX = 4
+/** Below this width, "MesosSchedulerDriver (SchedulerProcess)" has its second name only as a tip. */
+const SECOND_NAME_PX = 130
+
+const marginOf = ({ columnWidth }: Columns): number =>
+  clamp(Math.round((columnWidth - ROOMY_COLUMN_PX) / 4), MARGIN_PX.least, MARGIN_PX.most)
+
+const unbreakableParts = (name: string): readonly string[] =>
+  name.length > MAX_UNBROKEN_CHARS ? nameParts(name).flatMap((part) => part.split(' ')) : [name]
+
+/** The names get smaller, and then lighter, until none has to break within a word. */
+function typeOfNames({ heads, columnWidth }: Columns): 'small' | 'light' | undefined {
+  if (columnWidth >= ROOMY_COLUMN_PX) return undefined
+  const fitsIn = (font: string): boolean =>
+    heads.every(({ lane, columns }) => {
+      const roomPx = columnWidth * columns.length - 2 * MARGIN_PX.least - EDGES_PX
+      return unbreakableParts(lane.programName).every((part) => widthOf(part, font) <= roomPx)
+    })
+  if (columnWidth >= NARROW_COLUMN_PX && fitsIn('600 14px')) return undefined
+  return fitsIn('600 12px') ? 'small' : 'light'
+}
 
 export interface LaneHeadersProps {
   readonly columns: Columns
@@ -52,8 +78,12 @@ export function LaneHeaders(props: LaneHeadersProps): ReactNode {
       style={{ paddingLeft: timeColumnPx }}
       aria-label={t('lanes')}
       data-brief={
-        (!props.onLaneMenu && !props.states?.length && heads.every(({ kind }) => kind === 'single')) || undefined
+        (!props.onLaneMenu &&
+          !props.states?.length &&
+          heads.every(({ kind }) => kind === 'single' || kind === 'shared')) ||
+        undefined
       }
+      data-names={typeOfNames(props.columns)}
       data-tight={(columnWidth < NARROW_COLUMN_PX && timeColumnPx === 0) || undefined}
     >
       {heads.map((head) => (
@@ -79,12 +109,12 @@ function ProgramHead(props: HeadProps): ReactNode {
   const name = kind === 'shared' ? t(sharedNameKey, { count: head.programs.length }) : lane.programName
   const isUnfolded = kind === 'unfolded'
   const width = columns.columnWidth * head.columns.length
+  const margin = marginOf(columns)
   return (
     <li
-      style={{ width: width - 2 * MARGIN_PX, marginInline: MARGIN_PX, '--tone': color } as CSSProperties}
+      style={{ width: width - 2 * margin, marginInline: margin, '--tone': color } as CSSProperties}
       data-head={role}
       data-active={isActive || undefined}
-      data-narrow={width < NARROW_COLUMN_PX || undefined}
       {...(isUnfolded ? {} : laneAttributes(head.columns[0] as Column, lessonLanes))}
       data-down={status.outage}
     >
@@ -133,7 +163,7 @@ function lessonStatesIn(column: Column, { states = [], columns }: LaneHeadersPro
 }
 
 /** A menu if programs share the column, an unfold button if components do, else the lane's name or status. */
-function ColumnLabel({ head, column, statusText, onLaneMenu, onUnfold }: ColumnProps): ReactNode {
+function ColumnLabel({ head, column, columns, statusText, onLaneMenu, onUnfold }: ColumnProps): ReactNode {
   const { t } = useWords('overview')
   const lane = column.lanes[0] as Lane
   if (head.kind === 'shared' && onUnfold) {
@@ -148,15 +178,23 @@ function ColumnLabel({ head, column, statusText, onLaneMenu, onUnfold }: ColumnP
     return onUnfold ? <button type="button" aria-label={label} onClick={unfold}>{`${parts}\u00a0▸`}</button> : parts
   }
   const text = head.kind === 'unfolded' ? lane.name : statusText
-  if (!onLaneMenu) return <BreakableName text={text} />
+  const isShortened = head.kind === 'unfolded' && columns.columnWidth < SECOND_NAME_PX
+  const shown = isShortened ? text.replace(/ \(\w+\)$/, '') : text
+  if (!onLaneMenu) return <BreakableName text={shown} />
   const openMenu = ({ currentTarget }: MouseEvent): void => {
     const { left, bottom } = currentTarget.getBoundingClientRect()
     onLaneMenu(lane, { x: left, y: bottom })
   }
   const label = `${text}: ${t('lane.menu', { name: lane.programName })}`
   return (
-    <button type="button" aria-haspopup="menu" aria-label={label} onClick={openMenu}>
-      <BreakableName text={text} />
+    <button
+      type="button"
+      aria-haspopup="menu"
+      aria-label={label}
+      data-tip={shown === text ? undefined : text}
+      onClick={openMenu}
+    >
+      <BreakableName text={shown} />
     </button>
   )
 }

@@ -10,13 +10,17 @@ import { useScreenSize } from '../widgets/media.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { PreviewBar } from './lazyComponents.tsx'
-import styles from './shell.module.css'
+import styles from './words.module.css'
+
+/** In a lower box the caption is set more densely. */
+const LOW_PX = 410
 
 function CaptionBox(): ReactNode {
   const { t } = useWords()
   const view = useRef<HTMLDivElement>(null)
   const text = useRef<HTMLDivElement>(null)
-  const isCut = useSize(text).height > useSize(view).height
+  const { height } = useSize(view)
+  const isCut = useSize(text).height > height
   const isPhone = useScreenSize() === 'phone'
   const [isOpen, setOpen] = useState(false)
   // An open caption takes the diagram's room, so it closes when there is something to watch.
@@ -24,7 +28,7 @@ function CaptionBox(): ReactNode {
   if (isOpen && (isPlaying || !isPhone)) setOpen(false)
   return (
     <div className={styles.words} data-words="caption" data-open={isOpen || undefined}>
-      <div ref={view} className={styles.captionView}>
+      <div ref={view} className={styles.captionView} data-low={(height > 0 && height < LOW_PX) || undefined}>
         <div ref={text} className={styles.captionText}>
           <ErrorBoundary>
             <Caption />

@@ -5,7 +5,7 @@ import { NewAppDialog } from '../panels/act/submit/NewApp.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { type Lazy, lazily } from '../widgets/lazily.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import styles from './shell.module.css'
+import styles from './dialogs.module.css'
 
 export interface DialogProps {
   /** Subject of the dialog, such as an app's id. */

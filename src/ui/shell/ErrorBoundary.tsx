@@ -4,7 +4,7 @@
  */
 import { Component, type ContextType, type ReactNode } from 'react'
 import { WordsContext } from '../widgets/context.ts'
-import styles from './shell.module.css'
+import styles from './errorBoundary.module.css'
 import { Button } from '../widgets/Button.tsx'
 
 /** The browsers' error messages for a module that could not be loaded. */

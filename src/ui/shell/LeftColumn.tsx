@@ -7,7 +7,7 @@ import { SubmitButton, useSubmittableWork } from '../panels/act/buttons/SubmitBu
 import { NewApp } from '../panels/act/submit/NewApp.tsx'
 import { useBranch, useOpenPanels, useWords } from '../widgets/context.ts'
 import { CaptionOrLesson } from './CaptionOrLesson.tsx'
-import styles from './shell.module.css'
+import styles from './left.module.css'
 
 /** Whether the scenario has no framework but Marathon, and never submits anything to it. */
 function isUnused({ frameworks, actions }: Scenario): boolean {

@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { Button, IconButton } from '../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
-import styles from './shell.module.css'
+import styles from './notices.module.css'
 
 const SHORT_MS = 8000
 const LONG_MS = 20_000

@@ -9,7 +9,7 @@ import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { ClusterColumn } from '../panels/inspect/cluster/ClusterColumn.tsx'
 import { Inspector } from '../panels/inspect/inspector/Inspector.tsx'
 import { DockedPanel } from './lazyComponents.tsx'
-import styles from './shell.module.css'
+import styles from './right.module.css'
 import { isAwaitingLink } from '#store/session/session.ts'
 
 /** Whether the user has clicked an offer in the Overview while the shares, which explain that offer, are shown. */
@@ -48,7 +48,7 @@ export function RightColumn(): ReactNode {
   )
   if (tab !== null)
     return (
-      <div className={styles.wideRight}>
+      <div className={styles.wideRight} data-right-column>
         <DockedPanel tab={tab} />
         {/* A row of the transcript is selected in order to read its details. */}
         {tab === 'transcript' && hasInspector ? inspector : null}
@@ -56,7 +56,7 @@ export function RightColumn(): ReactNode {
     )
   if (!userShowsCluster && !lessonShowsCluster) return hasInspector ? inspector : null
   return (
-    <div className={styles.stackedRight}>
+    <div className={styles.stackedRight} data-right-column>
       <aside className={styles.right} aria-label={t('shell.right')}>
         <ErrorBoundary>{isClusterHidden ? null : <ClusterColumn hasTabs={!hasInspector} />}</ErrorBoundary>
       </aside>

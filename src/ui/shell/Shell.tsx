@@ -14,6 +14,7 @@ import { DeferUntilDiagramDrawn, DeferUntilRecordsArrive } from './DeferUntilDia
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
 import { ClusterStrip } from '../panels/inspect/cluster/ClusterStrip.tsx'
+import { useColumnTab } from '../panels/inspect/cluster/useColumnTab.ts'
 import { LiveDiagram } from '../diagram/LiveDiagram.tsx'
 import { ContextMenu } from '../acting/ContextMenu.tsx'
 import { Sheet } from './Sheet.tsx'
@@ -24,10 +25,12 @@ import { LiveBar } from './LiveBar.tsx'
 import * as Lazy from './lazyComponents.tsx'
 import { LeftColumn } from './LeftColumn.tsx'
 import { Notices } from './Notices.tsx'
+import presentingStyles from './presenting.module.css'
 import { Progress } from './Progress.tsx'
 import { RightColumn } from './RightColumn.tsx'
 import styles from './shell.module.css'
 import { SkipLinks } from './SkipLinks.tsx'
+import stageStyles from './stage.module.css'
 import { TopBar } from './TopBar.tsx'
 import { Transport } from './Transport.tsx'
 
@@ -56,11 +59,11 @@ function Figure(): ReactNode {
   const figure = useSession((session) => session.view.figure)
   const lossMap = useSession(({ selection }) => (selection?.kind === 'losses' ? selection : null))
   return (
-    <div className={styles.stage}>
+    <div className={stageStyles.stage}>
       {lossMap ? (
         <Lazy.LossMap selection={lossMap} />
       ) : figure === 'concept' ? (
-        <div className={styles.drawing} data-drawing>
+        <div className={stageStyles.drawing} data-drawing>
           <Lazy.Concept />
         </div>
       ) : (
@@ -87,7 +90,7 @@ function Centre({ comparedId, hasRightColumn }: CentreProps): ReactNode {
   const coveringTab = hasRightColumn || comparedId !== null ? null : dockedTab
   return (
     <main className={styles.main} aria-label={t('diagram.title')}>
-      <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
+      <div className={stageStyles.view} data-covered-view={coveringTab !== null || undefined}>
         <ErrorBoundary>{comparedId === null ? <Figure /> : <Lazy.Compare other={comparedId} />}</ErrorBoundary>
         {coveringTab ? <Lazy.DockedPanel tab={coveringTab} /> : null}
         <Progress />
@@ -108,9 +111,12 @@ function usePresentationRegions(isDesktop: boolean): typeof NO_REGIONS {
   const needsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === true)
   const needsDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
   const hasStateChart = useStore(dockStore, ({ tab }) => tab === 'machine')
+  // The deeper views need the width for their lanes and labels, so they have the column only for the shares.
+  const isOverview = useSession(({ view }) => view.figure === 'overview')
+  const wantsColumn = useColumnTab() === 'shares' || isOverview
   if (isDesktop && hasStateChart) return { ...NO_REGIONS, hasRightColumn: true, hasClusterStrip: needsCluster }
   // The column shows the cluster too.
-  if (isDesktop && (needsDrfOrder || isOwnRun)) return { ...NO_REGIONS, hasRightColumn: true }
+  if (isDesktop && (needsDrfOrder || (isOwnRun && wantsColumn))) return { ...NO_REGIONS, hasRightColumn: true }
   return { ...NO_REGIONS, hasClusterStrip: needsCluster || isOwnRun }
 }
 
@@ -140,7 +146,7 @@ export function Shell(): ReactNode {
   return (
     <>
       <div
-        className={styles.shell}
+        className={presenting ? presentingStyles.presenting : styles.shell}
         data-room={screenSize}
         data-embed={embed || undefined}
         data-presenting={presenting || undefined}

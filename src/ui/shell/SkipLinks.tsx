@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useWords } from '../widgets/context.ts'
 import { focusDiagram } from '../widgets/focus.ts'
-import styles from './shell.module.css'
+import styles from './skipLinks.module.css'
 
 /** A lesson of several parts has its own Next, as the last button of its box. */
 function focusNext(): void {

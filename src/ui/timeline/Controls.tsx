@@ -5,6 +5,7 @@ import { type ReactNode, type RefObject, useRef } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../widgets/Button.tsx'
 import { useWords } from '../widgets/context.ts'
+import { scaleOf } from './pointer.ts'
 import styles from './timeline.module.css'
 
 const KEY_STEP_PX = 32
@@ -69,7 +70,7 @@ function MoreRowsButton({ count, onClick }: { readonly count: number; readonly o
 /** A double click or Enter returns to the usual height. */
 export function ResizeEdge({ height }: { readonly height: number }): ReactNode {
   const { t } = useWords('timeline')
-  const bottomEdgeY = useRef(0)
+  const drag = useRef({ bottomY: 0, scale: 1 })
   const reset = (): void => timelineView.setState({ isFolded: null, heightPx: null })
   return (
     <div
@@ -82,11 +83,13 @@ export function ResizeEdge({ height }: { readonly height: number }): ReactNode {
       aria-valuemax={Math.max(height, Math.round(MAX_WINDOW_FRACTION * innerHeight))}
       aria-valuenow={height}
       onPointerDown={(event) => {
-        bottomEdgeY.current = event.clientY + height
+        const scale = scaleOf(event.currentTarget)
+        drag.current = { bottomY: event.clientY + scale * height, scale }
         event.currentTarget.setPointerCapture(event.pointerId)
       }}
       onPointerMove={(event) =>
-        event.currentTarget.hasPointerCapture(event.pointerId) && resize(bottomEdgeY.current - event.clientY)
+        event.currentTarget.hasPointerCapture(event.pointerId) &&
+        resize((drag.current.bottomY - event.clientY) / drag.current.scale)
       }
       onDoubleClick={reset}
       onKeyDown={(event) => {

@@ -9,7 +9,7 @@ import type { Box, Glyph } from '#derive/timeline/scene.ts'
 import { taskEndAsOf, endText } from '#derive/timeline/taskBars.ts'
 import { momentText, periodText } from '#derive/timeline/times.ts'
 import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
-import { type ReactNode, useRef } from 'react'
+import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useApp } from '../widgets/context.ts'
 import { useListener } from '../widgets/useListener.ts'
@@ -63,6 +63,8 @@ interface ItemCardProps {
 export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const { store, playback } = useApp()
   const card = useRef<HTMLDivElement>(null)
+  // In the top layer it is placed in the window, even where the timeline is enlarged.
+  useLayoutEffect(() => card.current?.showPopover(), [])
   useListener(window, 'keydown', ({ key }) => key === 'Escape' && onClose?.())
   useListener(window, 'pointerdown', ({ target }) => !card.current?.contains(target as Node) && onClose?.())
   const { item, row, run } = pointed
@@ -84,6 +86,7 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   return (
     <div
       ref={card}
+      popover="manual"
       className={styles.card}
       style={{ left: centreX, bottom: innerHeight - pointed.y }}
       role={isPinned ? 'status' : 'tooltip'}

@@ -11,6 +11,7 @@ import { describeMoment } from '../shell/momentText.ts'
 import { useApp, useGrowingBranch, useWords } from '../widgets/context.ts'
 import { useThrottledCursor } from '../widgets/moment.ts'
 import { ItemCard, type PointedItem } from './ItemCard.tsx'
+import { positionIn } from './pointer.ts'
 import styles from './timeline.module.css'
 
 /** A shorter drag is a click. */
@@ -30,26 +31,19 @@ interface SliderProps {
   readonly isEditing: boolean
 }
 
-/** The pointer's position in the slider's own px, which a presentation enlarges. */
-function positionOf({ clientX, clientY, currentTarget }: PointerEvent<HTMLElement>) {
-  const { left, top, width } = currentTarget.getBoundingClientRect()
-  const scale = width / currentTarget.offsetWidth || 1
-  return { x: (clientX - left) / scale, y: (clientY - top) / scale, top }
-}
-
 /** Returns the slider's pointer handlers, and the action under the pointer. */
 function usePointer({ axis, run, actions, onHold, onEdit }: SliderProps) {
   const { panels, playback } = useApp()
   const [hovered, setHovered] = useState<PointedItem | null>(null)
   const pressed = useRef<PointedItem | null>(null)
   const actionUnder = (event: PointerEvent<HTMLElement>): PointedItem | null => {
-    const { x, y, top } = positionOf(event)
+    const { x, y, top } = positionIn(event.currentTarget, event)
     const isAtMark = actions.glyphs.some((glyph) => glyph.x <= x && x <= glyph.x + glyph.width)
     const item = y < (isAtMark ? ACTIONS_PX : ACTION_LABELS_PX) ? itemAt(actions, x) : undefined
     return item ? { item, run, row: actions.row, x: event.clientX, y: top } : null
   }
   const seek = (event: PointerEvent<HTMLElement>): void => {
-    const { x } = positionOf(event)
+    const { x } = positionIn(event.currentTarget, event)
     const [, windowEndMs] = axis.window
     const isAtEndOfRun = x >= axis.width && windowEndMs === run.scenario.untilMs
     if (isAtEndOfRun) playback.toEnd()

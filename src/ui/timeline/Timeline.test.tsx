@@ -83,15 +83,16 @@ describe('the timeline', () => {
     expect(document.querySelector('[data-app="/cache"]')).not.toBeNull()
   })
 
-  it('shows both sides of a comparison', async () => {
+  it('shows both sides of a comparison, in a low window on request', async () => {
     const { app, branch, work } = await cutOffAt(20_000)
     const first = branch().id
     act(() => {
       app.intents.branchHere('copy')
       work()
       app.intents.compareWith(first)
-      timelineView.setState({ heightPx: 200 })
     })
+    expect(tracks('workload')).toEqual([])
+    act(() => timelineView.setState({ isFolded: false, heightPx: 200 }))
     await waitFor(() => expect(tracks('workload')).toEqual(['/shop', '/cache', '/shop', '/cache']))
     expect(screen.getByRole('region', { name: 'Apps' }).textContent).toMatch(/copy.*main/)
   })

@@ -28,6 +28,30 @@ import { useWheelZoom } from './useZoom.ts'
 /** The line above the tracks. */
 const BORDER_PX = 1
 
+/** The axis and what else the rows are laid out with. `onHold` reports a drag of the slider. */
+function useSceneContext(branches: ReturnType<typeof useTimelineBranches>, plotWidth: number) {
+  const zoom = useStore(timelineView, (view) => view.zoom)
+  const isLiveRun = useIsLive()
+  // The axis' time range is frozen while the user drags the slider, so that it does not shift under the pointer.
+  const [frozenExtent, setFrozenExtent] = useState<Extent | null>(null)
+  const currentExtent = useMemo(() => {
+    const runs = branches.map(({ run }) => run)
+    return extentOf(runs, isLiveRun)
+  }, [branches, isLiveRun])
+  const extent = frozenExtent ?? currentExtent
+  // The axis omits the run's idle beginning, unless the cursor is in it. `useTimelineBranches` follows the cursor.
+  const { cursor } = useApp().store.getState()
+  const startMs = cursor.at < extent.startMs ? 0 : extent.startMs
+  const { words, at: seenMs } = branches[0].run // The chart ends at the furthest time that the user has seen.
+  const context = useMemo((): SceneContext => {
+    // `folds` are long quiet periods, which the axis collapses.
+    const axis = timeAxis(extent.endMs, extent.folds, Math.max(1, plotWidth), zoom ?? [startMs, extent.endMs])
+    return { axis, seenMs, words, measure: textWidth }
+  }, [extent, plotWidth, zoom, startMs, seenMs, words])
+  const onHold = (isHeld: boolean): void => setFrozenExtent(isHeld ? extent : null)
+  return { context, onHold }
+}
+
 interface TimelineProps {
   readonly screenSize: ScreenSize
   /** Opens the card that edits the item's actions. Returns false if it has none. */
@@ -44,35 +68,25 @@ export function Timeline({ screenSize, onEdit, isEditing = false }: TimelineProp
   const room = useTracksRoom(screenSize)
   const rows = useRows(branches, screenSize, room)
   const height = rows.length === 0 ? 0 : clamp(bottomOfRows(rows), room.minPx, room.maxPx)
-  const zoom = useStore(timelineView, (view) => view.zoom)
   const targets = useStore(timelineView, (view) => view.targets)
-  const isLiveRun = useIsLive()
-  // The axis' time range is frozen while the user drags the slider, so that it does not shift under the pointer.
-  const [frozenExtent, setFrozenExtent] = useState<Extent | null>(null)
-  const currentExtent = useMemo(() => {
-    const runs = branches.map(({ run }) => run)
-    return extentOf(runs, isLiveRun)
-  }, [branches, isLiveRun])
-  const extent = frozenExtent ?? currentExtent
-  // The axis omits the run's idle beginning, unless the cursor is in it. `useTimelineBranches` follows the cursor.
-  const { cursor } = useApp().store.getState()
-  const startMs = cursor.at < extent.startMs ? 0 : extent.startMs
+  const { context, onHold } = useSceneContext(branches, plotWidth)
   const { run } = branches[0]
-  const { words, at: seenMs } = run // The chart ends at the furthest time that the user has seen.
-  const context = useMemo((): SceneContext => {
-    // `folds` are long quiet periods, which the axis collapses.
-    const axis = timeAxis(extent.endMs, extent.folds, Math.max(1, plotWidth), zoom ?? [startMs, extent.endMs])
-    return { axis, seenMs, words, measure: textWidth }
-  }, [extent, plotWidth, zoom, startMs, seenMs, words])
+  const { words, at: seenMs } = run
   const { axis } = context
   useWheelZoom(element, axis, left)
   const actions = useMemo(() => rowScene(placeRow(actionsRow(run), 0), context), [run, context])
   const outages = useMemo(() => outagePeriods(run), [run])
   const isPhone = screenSize === 'phone'
   const rulerPx = isPhone ? RULER_PX.compact : RULER_PX.full
-  const onHold = (isHeld: boolean): void => setFrozenExtent(isHeld ? extent : null)
+  const marginTop = `calc(${height + rulerPx}px * (var(--grown, 1) - 1))`
   return (
-    <section ref={element} className={styles.timeline} aria-label={words.t('title')} data-timeline>
+    <section
+      ref={element}
+      className={styles.timeline}
+      style={{ marginTop }}
+      aria-label={words.t('title')}
+      data-timeline
+    >
       <div ref={beforePlot} className={styles.before} />
       <div ref={plot} className={styles.plot} />
       <div className={styles.ruler} style={{ height: rulerPx }}>

@@ -18,6 +18,7 @@ import { MoreRows } from './Controls.tsx'
 import { Heads } from './Heads.tsx'
 import { ItemCard, type PointedItem, taskOf } from './ItemCard.tsx'
 import { holdsTarget, Picture } from './Picture.tsx'
+import { positionIn } from './pointer.ts'
 import styles from './timeline.module.css'
 import type { TimelineBranch } from './useSeenRun.ts'
 import { isOnHead, useDragZoom } from './useZoom.ts'
@@ -57,16 +58,16 @@ export function Tracks(props: TracksProps): ReactNode {
   const [pinned, setPinned] = useState<PointedItem | null>(null)
   // Playback replaces a branch's `run` as it advances. A card made from an earlier `run` is outdated, so we hide it.
   const isUpToDate = (card: PointedItem | null): card is PointedItem => branches.some(({ run }) => run === card?.run)
-  const itemUnderPointer = ({ clientX, clientY, currentTarget }: PointerEvent): PointedItem | null => {
-    const box = currentTarget.getBoundingClientRect()
-    const firstRowY = box.top - scrollTop // In the window, like `clientY`.
-    const scene = scenes.find((candidate) => clientY < firstRowY + candidate.top + candidate.height)
+  const itemUnderPointer = (event: PointerEvent<HTMLElement>): PointedItem | null => {
+    const { x, y, top, scale } = positionIn(event.currentTarget, event)
+    const scene = scenes.find((candidate) => y + scrollTop < candidate.top + candidate.height)
     if (!scene) return null
-    const item = itemAt(scene, clientX - box.left - namesWidth)
+    const item = itemAt(scene, x - namesWidth)
+    const cardY = top + scale * (scene.top - scrollTop) - CARD_GAP_PX
     const run = (branches.find(({ id }) => id === scene.row.branchId) ?? branches[0])?.run
-    return item && run ? { item, run, row: scene.row, x: clientX, y: firstRowY + scene.top - CARD_GAP_PX } : null
+    return item && run ? { item, run, row: scene.row, x: event.clientX, y: cardY } : null
   }
-  const pinCardAndSelectTask = (event: PointerEvent): void => {
+  const pinCardAndSelectTask = (event: PointerEvent<HTMLElement>): void => {
     const pointed = itemUnderPointer(event)
     const task = pointed && taskOf(pointed.item)
     setPinned(pointed && onEdit?.(pointed) ? null : pointed)

@@ -14,8 +14,10 @@ export const RULER_PX = { full: 48, compact: ACTIONS_PX }
 const WINDOW_PX = { others: 340, perWorkload: 100 }
 /** A single row could only sum up several workloads, so a lower window starts with the tracks folded. */
 const MIN_WORKLOADS = 2
+/** A comparison has the rows of two runs, and its summary draws the same bars. */
+const MIN_WORKLOADS_COMPARED = 5
 /** The part of the window's height up to which the tracks grow when rows are opened. */
-const WINDOW_SHARE = { usual: 0.36, lesson: 0.24, comparison: 0.2 }
+const WINDOW_SHARE = { usual: 0.36, lesson: 0.24, comparison: 0.3 }
 
 export interface TracksRoom {
   readonly isShown: boolean
@@ -45,7 +47,7 @@ export function useTracksRoom(screenSize: ScreenSize): TracksRoom {
   const isComparing = useSession(({ comparedWith }) => comparedWith !== null)
 
   const fitting = Math.round((windowPx - WINDOW_PX.others) / WINDOW_PX.perWorkload)
-  const hasRoom = screenSize !== 'phone' && fitting >= MIN_WORKLOADS
+  const hasRoom = screenSize !== 'phone' && fitting >= (isComparing ? MIN_WORKLOADS_COMPARED : MIN_WORKLOADS)
   const isAskedFor = isAppsTabOpen && screenSize !== 'desktop'
   const isShownByItself = hasTargets || hasHeads || (lessonShowsTracks ?? hasRoom)
   const isShown = isAskedFor || (isFolded === null ? isShownByItself : !isFolded)

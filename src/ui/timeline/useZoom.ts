@@ -3,6 +3,7 @@ import { type TimeAxis, windowBetween } from '#derive/timeline/axis.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
 import { useListener } from '../widgets/useListener.ts'
+import { positionIn } from './pointer.ts'
 
 /** A shorter drag is a click. */
 const DRAG_PX = 6
@@ -18,7 +19,8 @@ function rescale(axis: TimeAxis, from: number, to: number, factor: number): void
 export function useWheelZoom(element: RefObject<HTMLElement | null>, axis: TimeAxis, plotX: number): void {
   // React's `onWheel` is passive, and could not keep the browser from zooming the page.
   useListener(element, 'wheel', (event) => {
-    const x = event.clientX - (element.current?.getBoundingClientRect().left ?? 0) - plotX
+    if (!element.current) return
+    const x = positionIn(element.current, event).x - plotX
     const sideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
     if (event.ctrlKey || event.metaKey) rescale(axis, x, x, Math.exp(-event.deltaY * ZOOM_PER_WHEEL_PX))
     else if (sideways && timelineView.getState().zoom) rescale(axis, x + (event.deltaX || event.deltaY), x, 1)
@@ -40,11 +42,15 @@ interface Gesture {
 }
 
 /** Returns the handlers for the tracks, and the span that is being dragged over, in px. */
-export function useDragZoom(axis: TimeAxis, plotX: number, { onClick }: { onClick: (event: PointerEvent) => void }) {
+export function useDragZoom(
+  axis: TimeAxis,
+  plotX: number,
+  { onClick }: { onClick: (event: PointerEvent<HTMLElement>) => void },
+) {
   const gesture = useRef<Gesture | null>(null)
   const [span, setSpan] = useState<{ fromX: number; toX: number } | null>(null)
-  const xOf = (event: PointerEvent): number => event.clientX - event.currentTarget.getBoundingClientRect().left - plotX
-  const onPointerDown = (event: PointerEvent): void => {
+  const xOf = (event: PointerEvent<HTMLElement>): number => positionIn(event.currentTarget, event).x - plotX
+  const onPointerDown = (event: PointerEvent<HTMLElement>): void => {
     const x = xOf(event)
     const isOnScrollbar = x + plotX >= event.currentTarget.clientWidth
     if (event.button !== 0 || x < -DRAG_PX || isOnScrollbar || isOnHead(event)) return
@@ -52,7 +58,7 @@ export function useDragZoom(axis: TimeAxis, plotX: number, { onClick }: { onClic
     gesture.current?.pointers.set(event.pointerId, { first: x, last: x })
     event.currentTarget.setPointerCapture(event.pointerId)
   }
-  const onPointerMove = (event: PointerEvent): void => {
+  const onPointerMove = (event: PointerEvent<HTMLElement>): void => {
     const first = gesture.current?.pointers.get(event.pointerId)?.first
     if (!gesture.current || first === undefined) return
     const { pointers } = gesture.current

@@ -15,6 +15,8 @@ export default {
   'status.active': 'active',
   'status.joining': 'joining',
   'status.joining.note': 'Registering with the master',
+  'status.ignored': 'ignored',
+  'status.ignored.note': 'It has a fault domain, and the master has none',
   'status.deactivated': 'deactivated',
   'status.deactivated.note': 'Its tasks keep running; it gets no new ones',
   'status.draining': 'draining',

@@ -14,6 +14,8 @@ export default {
   'status.active': '正常',
   'status.joining': '正在加入',
   'status.joining.note': '正在向管理节点注册',
+  'status.ignored': '被忽略',
+  'status.ignored.note': '它有故障域，而管理节点没有',
   'status.deactivated': '已停用',
   'status.deactivated.note': '任务继续运行，但不再接收新任务',
   'status.draining': '正在排空',

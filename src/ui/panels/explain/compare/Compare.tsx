@@ -165,16 +165,22 @@ function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>;
     )
   return (
     <div className={styles.words}>
-      <Outcomes comparison={navigation.comparison} />
-      <DifferenceSteps {...navigation} />
-      <Button onClick={() => closeComparison(contexts.left)}>{t('close')}</Button>
-      <Totals comparison={navigation.comparison} />
-      <div>
-        {SIDES.map((side) => (
-          <Button key={side} variant="bare" onClick={() => setClusterSide(side)}>
-            {t('cluster', { side: t(side) })}
-          </Button>
-        ))}
+      <div className={styles.summary}>
+        <Outcomes comparison={navigation.comparison} />
+        <div className={styles.totals}>
+          <Totals comparison={navigation.comparison} />
+          <div>
+            {SIDES.map((side) => (
+              <Button key={side} variant="bare" onClick={() => setClusterSide(side)}>
+                {t('cluster', { side: t(side) })}
+              </Button>
+            ))}
+          </div>
+        </div>
+      </div>
+      <div className={styles.controls}>
+        <DifferenceSteps {...navigation} />
+        <Button onClick={() => closeComparison(contexts.left)}>{t('close')}</Button>
       </div>
     </div>
   )

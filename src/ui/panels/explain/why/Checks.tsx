@@ -47,11 +47,11 @@ export function CappedList({ rows }: { readonly rows: readonly ReactNode[] }): R
   )
 }
 
-function List({ title, rows }: { readonly title: string; readonly rows: readonly string[] }): ReactNode {
+function List({ title, rows }: { readonly title: string | null; readonly rows: readonly string[] }): ReactNode {
   if (rows.length === 0) return null
   return (
     <div className={styles.subject}>
-      <h3 className="subheading">{title}</h3>
+      {title === null ? null : <h3 className="subheading">{title}</h3>}
       <CappedList rows={[...new Set(rows)]} />
     </div>
   )
@@ -82,7 +82,7 @@ export function Checks({
       <summary>{offerCount > 0 ? t('checks', { count: offerCount }) : t('refusals')}</summary>
       {offerCount > 0 ? <Funnel steps={funnel} /> : null}
       <List title={t('why.last')} rows={declineRows} />
-      <List title={t('refusals')} rows={refusalRows} />
+      <List title={offerCount > 0 ? t('refusals') : null} rows={refusalRows} />
       <List title={t('why.filters')} rows={filterRows} />
     </details>
   )

@@ -34,12 +34,19 @@ export function appStatusLine(words: Words, app: AppState, texts: StatusTexts): 
   return t('runningOnSeveral', { running, wanted, agents: agents.length })
 }
 
+/** Only the count. With no room to say what the master believes, it leaves out the instances that are dead or cut off. */
+export function shortStatusLine(words: Words, app: AppState): string {
+  const { wanted, unconfirmed, confirmedRunning } = app.counts
+  if (unconfirmed === 0 || isUpgrading(app)) return countText(words, app)
+  return words.with('apps').t('serving', { running: confirmedRunning, wanted })
+}
+
 const isUpgrading = ({ counts }: AppState): boolean => counts.old > 0
 
 const outgoingCount = ({ counts }: AppState): number => counts.serving - counts.running
 
 /** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
-export function countText(words: Words, app: AppState): string {
+function countText(words: Words, app: AppState): string {
   const { t } = words.with('apps')
   const { wanted, running } = app.counts
   if (isUpgrading(app) && outgoingCount(app) > 0) return t('newReady', { running, wanted })

@@ -14,7 +14,7 @@ import styles from './column.module.css'
 import { ColumnTabs } from './ColumnTabs.tsx'
 import { Cluster } from './Cluster.tsx'
 import { Selected } from './Selected.tsx'
-import { ONE_WAITING_HEIGHT } from './waitingInstances.ts'
+import { waitingHeight } from './waitingInstances.ts'
 
 function AddButtons(): ReactNode {
   const app = useApp()
@@ -54,8 +54,8 @@ export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): React
     return isContest || lessonPanels?.order ? SHARES_HEIGHT : TABS_HEIGHT
   })
   const room = Math.max(2 * cardPitch(LOWEST_CARD), height - AROUND_CARDS - (hasTabs ? tabsHeight : 0))
-  // Room for one waiting app is kept, so that the tabs stay in place during a launch.
-  const heights = CARD_SHAPES.map((shape) => agentCount * cardPitch(shape) + ONE_WAITING_HEIGHT)
+  // Room for a waiting app, or two rivals' queues, is kept, so that the tabs stay in place during a launch.
+  const heights = CARD_SHAPES.map((shape) => agentCount * cardPitch(shape) + waitingHeight(isContest ? 2 : 1))
   const minHeight = AROUND_CARDS + (heights.find((cards) => cards <= room) ?? room)
   const showsTabs = hasTabs && !hasSelection
   return (

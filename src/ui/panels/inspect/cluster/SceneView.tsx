@@ -57,7 +57,11 @@ export function Hatchings({ scene, sceneId }: { readonly scene: Scene | null; re
     <defs>
       {[...colors].map((color) => (
         <pattern key={color} id={patternId(sceneId, color)} {...HATCHING}>
-          <rect width={HATCHING.width} height={HATCHING.height} style={{ fill: color }} />
+          <rect
+            width={HATCHING.width}
+            height={HATCHING.height}
+            style={{ fill: `color-mix(in srgb, ${color} 8%, var(--raise))` }}
+          />
           <path d="M3 0V6" style={{ stroke: color }} />
         </pattern>
       ))}

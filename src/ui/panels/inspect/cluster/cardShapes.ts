@@ -29,7 +29,7 @@ export interface CardShape {
 export const LOWEST_CARD: CardShape = { padding: 2, title: 0, cpus: 18, thin: 4, gap: 1 }
 export const CARD_SHAPES: readonly CardShape[] = [
   { padding: 6, title: 21, cpus: 26, thin: 16, gap: 6 },
-  { padding: 4, title: 19, cpus: 22, thin: 15, gap: 4 },
+  { padding: 5, title: 19, cpus: 20, thin: 15, gap: 4 },
   { padding: 4, title: 17, cpus: 18, thin: 6, gap: 3 },
   { padding: 4, title: 0, cpus: 20, thin: 6, gap: 3 },
   LOWEST_CARD,
@@ -46,7 +46,7 @@ export const LABEL_GAP = 6
 export const TITLE_WIDTH_FACTOR = 1.17
 /** Beside the bars, a name or a note takes at most this part of the card's width. */
 const MAX_SIDE_FRACTION = 0.32
-const MIN_AMOUNT_WIDTH = 40
+const MIN_AMOUNT_WIDTH = 44
 const THIN_BAR_HEIGHT = 6
 /** The full width of a bar stands for at most this many times the largest agent. */
 const MAX_NEED_TO_AGENT_RATIO = 3
@@ -78,7 +78,9 @@ export function cardLayout(view: ClusterView, shape: CardShape, sideNotes: reado
     const largestNeed = max(waiting, ({ need }) => need[measure]) ?? 0
     // An instance that fits no agent should be seen to be larger, but must not shrink the agents to slivers.
     const shownNeed = largestAgent > 0 ? Math.min(largestNeed, largestAgent * MAX_NEED_TO_AGENT_RATIO) : largestNeed
-    return barScale(Math.max(largestAgent, shownNeed), [left, right])
+    // An instance has no note, so its bar may reach into their column.
+    const reach = (width - SIDE_PADDING - left) / Math.max(1, right - left)
+    return barScale(Math.max(largestAgent * reach, shownNeed), [left, width - SIDE_PADDING])
   }
   return { ...shape, hasAmounts, left, right, scales: new Map(measures.map((measure) => [measure, scaleOf(measure)])) }
 }

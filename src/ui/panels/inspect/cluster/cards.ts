@@ -5,6 +5,7 @@
 import type { AgentView } from '#derive/cluster/agents.ts'
 import { agentsByPlace } from '#derive/cluster/places.ts'
 import { amountText } from '#derive/text/amounts.ts'
+import { hasRivals } from '#store/session/scenarioFacts.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import {
   barsFor,
@@ -25,7 +26,7 @@ import { agentCardNotes, statusTone } from './notes.ts'
 import { hasPlaces, PLACE_HEAD_HEIGHT, placesScene } from './places.ts'
 import { type Label, type Scene, stackVertically, onCard, paragraph, shifted } from './scene.ts'
 import { agentBar } from './taskBlocks.ts'
-import { ONE_WAITING_HEIGHT, waitingScene } from './waitingInstances.ts'
+import { waitingHeight, waitingScene } from './waitingInstances.ts'
 
 /** All agents of the view determine the scale, even those that get no card. */
 export function cardsScene(view: ClusterView, agentsWithCard = view.agents): Scene {
@@ -39,8 +40,9 @@ export function cardsScene(view: ClusterView, agentsWithCard = view.agents): Sce
     const cards = placesScene(view, places, shape.gap, (agents) => stackVertically(agents.map(card), shape.gap))
     return stackVertically([cards, waitingScene(view, layout)], shape.gap)
   }
-  // Room for one waiting app is kept, so that the cards keep their shape during a launch.
-  const roomForCards = room - ONE_WAITING_HEIGHT - (hasPlaces(places) ? places.length * PLACE_HEAD_HEIGHT : 0)
+  // Room for a waiting app, or two rivals' queues, is kept, so that the cards keep their shape during a launch.
+  const waitingPx = waitingHeight(hasRivals(view.moment.scenario) ? 2 : 1)
+  const roomForCards = room - waitingPx - (hasPlaces(places) ? places.length * PLACE_HEAD_HEIGHT : 0)
   const thinBars = resourcesToDraw(view).length - 1
   const mayFit = (shape: CardShape): boolean => agentsWithCard.length * cardPitch(shape, thinBars) <= roomForCards
   const selected = view.highlight.agent

@@ -12,7 +12,7 @@ import { fitNote, type Note } from './fitNote.ts'
 import type { ClusterModel } from './model.ts'
 import type { Label } from './scene.ts'
 
-const TROUBLE: ReadonlySet<AgentStatus> = new Set(['cutOff', 'down', 'unreachable', 'gone'])
+const TROUBLE: ReadonlySet<AgentStatus> = new Set(['ignored', 'cutOff', 'down', 'unreachable', 'gone'])
 
 export const statusTone = (status: AgentStatus): Label['tone'] => (TROUBLE.has(status) ? 'trouble' : undefined)
 

@@ -12,8 +12,9 @@ import { type Label, type Scene, stackVertically, TEXT_LINE_HEIGHT } from './sce
 
 const HEAD_HEIGHT = 17
 const GAP = 2
-/** The heading and one instance. */
-export const ONE_WAITING_HEIGHT = HEAD_HEIGHT + GAP + MIN_LABELLED_HEIGHT
+
+/** The heading and so many instances. */
+export const waitingHeight = (count: number): number => HEAD_HEIGHT + count * (GAP + MIN_LABELLED_HEIGHT)
 
 /** The CPU bar stands for the instance. Another resource gets a bar if no agent has enough of it left. */
 function instanceScene(view: ClusterView, layout: CardLayout, { owner, count, need }: Waiting): Scene {

@@ -119,25 +119,25 @@ export function Machine(): ReactNode {
       <div className={styles.bar}>
         <Picker {...shownMachine} />
         {shownMachine.isPast ? <GoToShownMomentButton ordinal={shownMachine.ordinal} /> : null}
+        {chart ? (
+          <div className={styles.tools}>
+            <Button variant="bare" onClick={() => setTable(!isTable)}>
+              {isTable ? `◂ ${t('machine.toChart')}` : t('machine.all', { count: allLeafStates(chart).length })}
+            </Button>
+            <CopyButton
+              variant="bare"
+              label={t('machine.copy')}
+              data-tip={t('machine.copyTip')}
+              text={() => JSON.stringify(xstateConfig(chart.picture), null, 2)}
+            />
+          </div>
+        ) : null}
       </div>
       {chart ? (
         <ChartOrTable key={chart.kind} chart={chart} isTable={isTable} {...shownMachine} />
       ) : (
         <output className={styles.meta}>{chart === null ? t('machine.unknown') : t('machine.loading')}</output>
       )}
-      {chart ? (
-        <div className={styles.bar}>
-          <Button variant="bare" onClick={() => setTable(!isTable)}>
-            {isTable ? `◂ ${t('machine.toChart')}` : t('machine.all', { count: allLeafStates(chart).length })}
-          </Button>
-          <CopyButton
-            variant="bare"
-            label={t('machine.copy')}
-            data-tip={t('machine.copyTip')}
-            text={() => JSON.stringify(xstateConfig(chart.picture), null, 2)}
-          />
-        </div>
-      ) : null}
     </div>
   )
 }

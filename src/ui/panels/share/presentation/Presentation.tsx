@@ -6,8 +6,10 @@ import { hasSubjectKind } from '#model/lesson/document.ts'
 import { pressNext } from '#store/learning/lessonNext.ts'
 import { pressBack } from '#store/learning/lessonPlay.ts'
 import { runCommand } from '#store/commands/commands.ts'
+import { dockStore } from '#store/session/dock.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
+import { useStore } from 'zustand'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { PresentedCaption } from '../../../shell/lazyComponents.tsx'
@@ -75,9 +77,9 @@ export function Presentation(): ReactNode {
     if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
   }
   const leavesRoomForChart = lesson?.parts.some((part) => hasSubjectKind(part, 'chart')) ?? false
-  // The deeper views need the width for their many lanes.
-  const isOverview = useSession(({ view }) => view.figure === 'overview')
-  useEnlarged({ leavesRoomForChart, hasLargeRows: isOverview && !leavesRoomForChart && screenSize !== 'phone' })
+  // Beside a chart the diagram has too little width for larger rows.
+  const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
+  useEnlarged({ leavesRoomForChart, hasLargeRows: !hasChart && screenSize !== 'phone' })
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])

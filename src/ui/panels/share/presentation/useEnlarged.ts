@@ -21,7 +21,7 @@ export function enlargementFor(width: number, height: number, leavesRoomForChart
 }
 
 /** The diagram is enlarged once more, so that the 13 px of its rows become 20 px on a screen of 1280×720. */
-const LARGE_ROWS = 1.28
+const rowsEnlargement = (leavesRoomForChart: boolean): number => 20 / 13 / enlargementFor(1280, 720, leavesRoomForChart)
 
 export function useEnlarged({
   leavesRoomForChart,
@@ -29,9 +29,9 @@ export function useEnlarged({
 }: Record<'leavesRoomForChart' | 'hasLargeRows', boolean>): void {
   useLayoutEffect(() => {
     const { style } = document.documentElement
-    if (hasLargeRows) style.setProperty('--rows-enlarged', String(LARGE_ROWS))
+    if (hasLargeRows) style.setProperty('--rows-enlarged', rowsEnlargement(leavesRoomForChart).toFixed(4))
     return () => void style.removeProperty('--rows-enlarged')
-  }, [hasLargeRows])
+  }, [hasLargeRows, leavesRoomForChart])
   useLayoutEffect(() => {
     const { style } = document.documentElement
     const fit = (): void =>
