@@ -82,6 +82,14 @@ describe('formatting', () => {
         expect(words.number(value)).toBe(number.format(value))
       }),
     )
+    const decimal = fc.tuple(fc.integer(), fc.nat(9)).map(([digits, shift]) => digits / 10 ** shift)
+    const edges = fc.constantFrom(1.005, 0.5, -0.0001, 999.9996, 1e-6, 1e-7, 999_999_999.9999)
+    fc.assert(
+      fc.property(fc.oneof(fc.double(), decimal, edges), fc.nat(6), (value, digits) => {
+        expect(words.number(value, digits)).toBe(value.toLocaleString(locale, { maximumFractionDigits: digits }))
+      }),
+      { numRuns: 2000 },
+    )
     fc.assert(
       fc.property(fc.oneof(fc.nat(), fc.double({ min: 0, max: 1e11, noNaN: true })), (ms) => {
         expect(words.seconds(ms)).toBe(clock.format(Math.floor(ms) / 1000))

@@ -78,14 +78,23 @@ export interface FeatureWords<F extends Feature> extends Omit<Words, 't'> {
   readonly t: Words['t'] & Say<TextsOf<F>>
 }
 
-/**
- * Formats a whole number like `Intl` in English and Chinese, at a tenth of the cost: initialising `Intl` would delay the
- * first picture.
- */
-function withThousandsSeparators(value: number): string {
-  if (Object.is(value, -0)) return '-0'
-  const text = String(value)
-  return Math.abs(value) < 1000 ? text : text.replace(/\B(?=(?:\d{3})+$)/g, ',')
+/** Whether `String` writes a number without an exponent, and its first decimals are exact. */
+const isOrdinary = (value: number): boolean =>
+  Number.isSafeInteger(value) || (Math.abs(value) >= 1e-6 && Math.abs(value) < 1e9)
+
+/** Rounds a number as it is written, like `Intl`: 1.005 becomes 1.01, where `toFixed` gives 1.00. */
+function rounded(size: number, digits: number): string {
+  const [whole = '', decimals = ''] = String(size).split('.')
+  if (decimals.length <= digits) return String(size)
+  const kept = Number(whole + decimals.slice(0, digits))
+  return String((decimals.charAt(digits) < '5' ? kept : kept + 1) / 10 ** digits)
+}
+
+/** Formats an ordinary number like `Intl` in English and Chinese. Initialising `Intl` would delay the first picture. */
+function numberText(value: number, digits: number): string {
+  const sign = value < 0 || Object.is(value, -0) ? '-' : ''
+  const text = rounded(Math.abs(value), digits)
+  return sign + (text.length < 4 ? text : text.replace(/^\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, ',')))
 }
 
 /** Equals `Intl.ListFormat` in English, without its delay at the first use. */
@@ -93,11 +102,12 @@ function englishList(items: readonly string[]): string {
   return items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')}, and ${items.at(-1)}`
 }
 
-export function makeWords(lang: Lang, dictionary: Dictionary): Words {
+/** `featureTexts` are looked up before the dictionary's shared texts. */
+export function makeWords(lang: Lang, dictionary: Dictionary, featureTexts: Texts = {}): Words {
   const { tag: locale, isWide = false } = LANGUAGES[lang]
   const formats = new Map<number, Intl.NumberFormat>()
   const number = (value: number, digits = 3): string => {
-    if (Number.isSafeInteger(value) && (lang === 'en' || lang === 'zh')) return withThousandsSeparators(value)
+    if (isOrdinary(value) && (lang === 'en' || lang === 'zh')) return numberText(value, digits)
     const format = getOrAdd(formats, digits, () => new Intl.NumberFormat(locale, { maximumFractionDigits: digits }))
     return format.format(value)
   }
@@ -118,11 +128,11 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
     sentencesOf: (feature) => dictionary[FEATURES][feature],
     with: <F extends Feature>(feature: F) =>
       getOrAdd(withFeature, feature, () =>
-        makeWords(lang, { ...dictionary, ...dictionary[FEATURES][feature] }),
+        makeWords(lang, dictionary, { ...featureTexts, ...dictionary[FEATURES][feature] }),
       ) as FeatureWords<F>,
-    t: (key, ...[params]) => say(dictionary[key], params ?? {}),
+    t: (key, ...[params]) => say(featureTexts[key] ?? dictionary[key], params ?? {}),
     maybe: (key, params, fallback) => {
-      const sentence = (dictionary as Readonly<Record<string, Sentence | undefined>>)[key]
+      const sentence = featureTexts[key] ?? (dictionary as Readonly<Record<string, Sentence | undefined>>)[key]
       return sentence === undefined ? fallback : say(sentence, params)
     },
     say,
