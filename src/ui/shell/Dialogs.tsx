@@ -1,7 +1,6 @@
 /** Renders the open dialog, if there is one. Each dialog is loaded on demand. */
 import { closeDialog, type DialogName } from '#store/session/openPanels.ts'
 import { type ReactNode, Suspense, useEffect } from 'react'
-import { NewAppDialog } from '../panels/act/submit/NewApp.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { type Lazy, lazily } from '../widgets/lazily.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
@@ -12,6 +11,7 @@ export interface DialogProps {
   readonly about: string | null
 }
 
+const loadNewApp = async () => (await import('../panels/act/submit/NewAppDialog.tsx')).NewAppDialog
 const loadSubmit = async () => (await import('../panels/act/submit/SubmitDialog.tsx')).SubmitDialog
 const loadPalette = async () => (await import('../panels/navigate/palette/Palette.tsx')).Palette
 
@@ -19,7 +19,7 @@ const PRELOAD_DELAY_MS = 1000
 
 const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   submit: lazily(loadSubmit),
-  newApp: NewAppDialog,
+  newApp: lazily(loadNewApp),
   logs: lazily(async () => (await import('../panels/explain/logs/Logs.tsx')).Logs),
   palette: lazily(loadPalette),
   help: lazily(async () => (await import('../panels/configure/help/Help.tsx')).Help),
@@ -57,7 +57,7 @@ function usePreloadDialogs(): void {
   useEffect(() => {
     if (!isWanted) return
     const timer = setTimeout(() => {
-      if (navigator.onLine) void Promise.allSettled([loadSubmit(), loadPalette()])
+      if (navigator.onLine) void Promise.allSettled([loadNewApp(), loadSubmit(), loadPalette()])
     }, PRELOAD_DELAY_MS)
     return () => clearTimeout(timer)
   }, [isWanted])

@@ -7,9 +7,8 @@ import { useColumnTab } from '../panels/inspect/cluster/useColumnTab.ts'
 import { useApp, useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { ClusterColumn } from '../panels/inspect/cluster/ClusterColumn.tsx'
-import { Inspector } from '../panels/inspect/inspector/Inspector.tsx'
-import { DockedPanel } from './lazyComponents.tsx'
 import styles from './right.module.css'
+import { DockedPanel, Inspector } from './lazyComponents.tsx'
 import { isAwaitingLink } from '#store/session/session.ts'
 
 /** Whether the user has clicked an offer in the Overview while the shares, which explain that offer, are shown. */

@@ -5,10 +5,10 @@ import { BreakMenu } from '../panels/act/buttons/BreakMenu.tsx'
 import { SubmitButton, useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { ClusterColumn } from '../panels/inspect/cluster/ClusterColumn.tsx'
 import { TabContents } from '../panels/inspect/cluster/ColumnTabs.tsx'
-import { Inspector } from '../panels/inspect/inspector/Inspector.tsx'
 import { IconButton } from '../widgets/Button.tsx'
 import { Tabs } from '../widgets/Tabs.tsx'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
+import { Inspector } from './lazyComponents.tsx'
 import styles from './sheet.module.css'
 
 /**

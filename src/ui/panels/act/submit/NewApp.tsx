@@ -4,7 +4,6 @@ import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useR
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
-import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { frameworkName } from '../../../widgets/names.ts'
@@ -70,7 +69,7 @@ function ignoreSecondClick(event: MouseEvent): boolean {
   return event.detail > 1
 }
 
-function Form(): ReactNode {
+export function ShortForm(): ReactNode {
   const { t } = useWords('newApp')
   const form = useNewApp()
   const edited = useEditedAction()
@@ -142,17 +141,7 @@ export function NewApp(): ReactNode {
   return (
     <section ref={section} className={styles.panel} aria-label={t('title')}>
       <h2>{t('title')}</h2>
-      <Form />
+      <ShortForm />
     </section>
-  )
-}
-
-export function NewAppDialog(): ReactNode {
-  const { t } = useWords('newApp')
-  const title = useEditedAction()?.title ?? t('title')
-  return (
-    <DialogFrame title={title} size="small">
-      <Form />
-    </DialogFrame>
   )
 }
