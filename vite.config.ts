@@ -3,7 +3,7 @@ import { defineConfig } from 'vite'
 import { licenses } from './tools/licenses.mjs'
 import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
-import { CHUNKS, preloadsOf, sharedWorker } from './tools/chunks.mjs'
+import { CHUNKS, compileHints, preloadsOf, sharedWorker } from './tools/chunks.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
 
 const bundled = licenses({ serviceWorker: true })
@@ -11,7 +11,7 @@ const bundled = licenses({ serviceWorker: true })
 /** Configuration of the page: build, development server and preview. */
 export default defineConfig({
   base: './',
-  plugins: [react(), sharedWorker(), firstPaint(), contentPolicy(), offline(), bundled.write],
+  plugins: [react(), sharedWorker(), compileHints(), firstPaint(), contentPolicy(), offline(), bundled.write],
   worker: { format: 'es', plugins: () => [bundled.collect] },
   build: {
     target: 'es2023',

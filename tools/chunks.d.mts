@@ -4,4 +4,6 @@ export declare const CHUNKS: { name: string | ((id: string) => string | null); t
 
 export declare const preloadsOf: ResolveModulePreloadDependenciesFn
 
+export declare function compileHints(): Plugin
+
 export declare function sharedWorker(): Plugin

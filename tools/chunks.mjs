@@ -5,6 +5,7 @@ import path from 'node:path'
 
 const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
+const LAB_AND_TEXTS = /\/src\/main\.tsx$|\/locales\/\w+\/index\.ts$/
 const PAGE = /\/src\/start\.ts$/
 const SIMULATOR = /\/src\/worker\/host\.ts$/
 /** Small modules that are kept separate from the page's chunks: those of start.ts. */
@@ -47,12 +48,35 @@ export const CHUNKS = [
   chunk('model', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('simulator', neededBy(SIMULATOR)),
   chunk('history', usedBy(SIMULATOR), neededBy(LAB)),
-  chunk('common', neededBy(STORY), neededBy(LAB)),
+  chunk('common', neededBy(STORY), neededBy(LAB_AND_TEXTS)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
+  // No file of the lab is larger than the simulator's, so the lab starts while that one still arrives (`early.js`).
+  chunk('overview', neededBy(LAB), (id) => id.includes('/src/derive/overview/')),
   chunk('derive', neededBy(LAB), (id) => id.includes('/src/derive/')),
+  chunk('store', neededBy(LAB), (id) => id.includes('/src/store/')),
   chunk('lab', neededBy(LAB)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
+
+/** The large scripts of the lab's first screen. */
+const COMPILED_EARLY = new Set(['model', 'simulator', 'history', 'react', 'overview', 'derive', 'store', 'lab'])
+
+/**
+ * Begins those files with V8's compile hint, so that Chrome compiles them in the background while they download, and
+ * not each function at its first call. A banner would not do: Vite puts its list of preloads before it.
+ */
+export function compileHints() {
+  const addHint = (_options, bundle) => {
+    for (const file of Object.values(bundle)) {
+      if (file.type !== 'chunk' || !COMPILED_EARLY.has(file.name)) continue
+      file.code = `//# allFunctionsCalledOnLoad\n${file.code}`
+      // In a source map, a semicolon skips a line.
+      const map = bundle[`${file.fileName}.map`]
+      if (map) map.source = map.source.replace('"mappings":"', '"mappings":";')
+    }
+  }
+  return { name: 'compile-hints', generateBundle: { order: 'post', handler: addHint } }
+}
 
 /** Vite preloads the files of an `import()` with `<link>` elements, which a worker cannot create. */
 export function preloadsOf(_file, dependencies, { hostId }) {

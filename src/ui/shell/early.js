@@ -48,7 +48,8 @@ dataset.dictionary = Object.hasOwn(TAGS, linked) ? linked : language
 const pageFiles = opens === 'lab' ? [...FILES.lab, ...FILES.dictionaries[dataset.dictionary]] : FILES.story
 const workerFiles = FILES.worker.filter(([, file]) => !pageFiles.some(([, href]) => href === file))
 if (opens === 'lab') {
-  const files = [...pageFiles, ...workerFiles]
+  // The lab's largest files go first and the worker's last, so that the lab starts while the worker's still arrive.
+  const files = [...pageFiles.toSorted(([, , a], [, , b]) => b - a), ...workerFiles]
   const totalKb = files.reduce((sum, [, , kb]) => sum + kb, 0)
   let loadedKb = 0
   for (const file of files)
