@@ -39,6 +39,7 @@ const EMPTY = svgNode('g', {})
 function update(element: Element, node: SvgNode): void {
   const { attributes, children, text } = node
   const shown = shownNodes.get(element) ?? EMPTY
+  if (shown === node) return
   shownNodes.set(element, node)
   for (const name in shown.attributes) if (!(name in attributes)) element.removeAttribute(name)
   for (const name in attributes)
@@ -51,18 +52,43 @@ function update(element: Element, node: SvgNode): void {
 
 const keyOf = (child: SvgNode | undefined, place: number): string => child?.key || `${child?.tag} ${place}`
 
-/** The keys of each element's children. While they stay the same, the join would change nothing. */
-const childKeys = new WeakMap<Element, string>()
+/** Builds an element whole before it enters the page, where each change of an attribute costs more. */
+function createElement(node: SvgNode): Element {
+  const { tag, attributes, children, text } = node
+  const element = document.createElementNS(namespaces['svg'] as string, tag)
+  for (const name in attributes) element.setAttribute(name, String(attributes[name]))
+  if (text !== '') element.textContent = text
+  for (const child of children) element.appendChild(createElement(child))
+  shownNodes.set(element, node)
+  return element
+}
+
+const shownKeyOf = (element: Element, place: number): string => keyOf(shownNodes.get(element), place)
+
+/** Whether the elements are those of the children, in order. A join would then change nothing. */
+function hasElementsFor(parent: Element, children: readonly SvgNode[]): boolean {
+  let element = parent.firstElementChild
+  for (const { key, tag } of children) {
+    const shown = element && shownNodes.get(element)
+    if (shown?.key !== key || shown.tag !== tag) return false
+    element = (element as Element).nextElementSibling
+  }
+  return element === null
+}
 
 /** Updates the children of an element to match the given ones, by a keyed join. */
 export function renderSvgNodes(parent: Element, children: readonly SvgNode[]): void {
-  const keys = children.map(keyOf).join()
-  if (childKeys.get(parent) !== keys || parent.childElementCount !== children.length)
+  if (parent.firstChild === null) {
+    for (const child of children) parent.appendChild(createElement(child))
+    return
+  }
+  if (!hasElementsFor(parent, children))
     select(parent)
-      .selectChildren<Element, SvgNode | undefined>()
-      .data(children, keyOf)
-      .join((enter) => enter.append(({ tag }) => document.createElementNS(namespaces['svg'] as string, tag)))
-  childKeys.set(parent, keys)
+      .selectChildren<Element, SvgNode>()
+      .data(children, function (child, place) {
+        return this === parent ? keyOf(child, place) : shownKeyOf(this as Element, place)
+      })
+      .join((enter) => enter.append(createElement))
   let element = parent.firstElementChild as Element
   for (const child of children) {
     update(element, child)
