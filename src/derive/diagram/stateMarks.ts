@@ -49,6 +49,7 @@ export const TROUBLE_STATES =
 
 /** Drops the substates that only say whether a timer runs or a reply is awaited, so that retries get no mark. */
 function shownStatePath(path: string): string {
+  if (!path.includes('ing.')) return path // A row can have thousands of changes, and most need no search.
   return path.replace(/\bregistering\.(?:starting|waiting)$/, 'registering').replace(/\bpending\.sent$/, 'pending')
 }
 
