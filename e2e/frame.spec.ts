@@ -8,7 +8,7 @@ import { expect, test } from './test.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('a depth changes only the diagram, and a crashed scheduler looks dead at each', async ({ mesoscope, page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 }) // High enough for all rows of a launch.
+  await page.setViewportSize(LAPTOP)
   const overview = new Overview(mesoscope)
   await overview.open()
   await overview.example('plain')

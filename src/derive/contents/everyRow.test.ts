@@ -2,13 +2,14 @@
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { SCENARIOS } from '#content/scenarios/index.ts'
+import { baseComponentOf } from '#model/roles.ts'
 import { describe, expect, it } from 'vitest'
 import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
-import { drfOrderForGrant } from '../drf/order.ts'
 import { MAX_AGENTS, MAX_BLOCKS } from './card.ts'
 import { cardOf } from './cardOf.ts'
 import { OVERVIEW } from './contents.fixture.ts'
 import { contentsOf } from './contents.ts'
+import { withDecisions } from './decisions.fixture.ts'
 
 const CHINESE = makeWords('zh', zh)
 
@@ -47,7 +48,7 @@ const total = (items, valueOf) => round(items.reduce((sum, item) => sum + valueO
 const instanceOf = (id) => id.replace(/(\.instance-[0-9a-f-]{36}).*/, '$1').replace(/^(\d{19})\.\d+\./, '$1.')
 
 describe.each(SCENARIOS.map(({ id }) => id))('in %s', (id) => {
-  const run = runOf(id)
+  const { result: run, decisions } = withDecisions(() => runOf(id))
   const { trace, scenario, end } = run
   const rows = [OVERVIEW, ...[1, 2, 3].map((depth) => ({ depth, follow: { kind: 'all' } }))]
     .flatMap((view) => run.rows(view))
@@ -142,21 +143,35 @@ describe.each(SCENARIOS.map(({ id }) => id))('in %s', (id) => {
   })
 
   it('shares are those of the allocator’s decision', () => {
-    for (const { row, contents, sent } of rowsOf('shares')) {
-      const winner = contents.rivals.find(({ isWinner }) => isWinner)
-      // The allocator's own record says who got the agent.
+    // The allocator knows a framework by the id that the master has sent to its scheduler.
+    const names = new Map()
+    for (let i = 0; i <= end; i += 1)
+      if (trace.typeOf(i) === 'sent' && /^(?:Framework(?:Re)?registeredMessage|SUBSCRIBED)$/i.test(trace.nameAt(i)))
+        names.set(trace.body(i).frameworkId, baseComponentOf(trace.toAt(i)))
+    const includes = (ids, { framework }) => ids.some((one) => names.get(one) === framework)
+    const shown = rowsOf('shares')
+    if (id === 'two-frameworks') expect(shown.length).toBeGreaterThan(10)
+    for (const { row, contents, sent } of shown) {
+      const { agent, rivals } = contents
+      const winner = rivals.find(({ isWinner }) => isWinner)
+      const isOwnGrant = (grant) => grant.agent === agent && grant.framework === winner.framework
       let allocation = row.decision?.allocation ?? sent[0]
-      const isOwnGrant = ({ agent, framework }) => agent === contents.agent && framework === winner.framework
       while (trace.typeOf(allocation) !== 'allocation' || !trace.body(allocation).grants.some(isOwnGrant))
         allocation -= 1
-      const grant = row.decision?.grant ?? trace.body(allocation).grants.findIndex(isOwnGrant)
-      const { entries } = drfOrderForGrant(trace, allocation, grant)
-      for (const { framework, share, weight, offeredShare } of contents.rivals) {
-        const nodes = entries.filter((entry) => entry.framework === framework).flatMap(({ sorterPath }) => sorterPath)
-        expect(nodes).toContainEqual(expect.objectContaining({ share, weight }))
-        expect(offeredShare ?? 0).toBeLessThanOrEqual(share)
-      }
-      const eligible = contents.rivals.filter(({ skipReason }) => skipReason === null)
+      const { levels, filtered } = decisions.find(
+        (one) => one.run === trace.body(allocation).run && one.agent === agent && includes([one.winner], winner),
+      )
+      const standings = levels.map((siblings) =>
+        rivals.map((rival) => {
+          const { share, weight } = siblings.find(({ frameworks }) => includes(frameworks, rival)) ?? {}
+          // A framework with several roles may be filtered in one, and win in another.
+          return [round(share), weight, !rival.isWinner && includes(filtered, rival)]
+        }),
+      )
+      const isFiltered = ({ skipReason }) => skipReason === 'Filtered' || skipReason === 'UnusedRest'
+      expect(standings, row.label).toContainEqual(rivals.map((one) => [round(one.share), one.weight, isFiltered(one)]))
+      for (const { share, offeredShare } of rivals) expect(offeredShare ?? 0).toBeLessThanOrEqual(share)
+      const eligible = rivals.filter(({ skipReason }) => skipReason === null)
       expect(eligible[0]).toBe(winner)
       expect(Math.min(...eligible.map(({ share, weight }) => share / weight))).toBe(winner.share / winner.weight)
     }

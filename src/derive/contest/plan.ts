@@ -1,13 +1,13 @@
 /** Chooses the rows of a phase, where Next stops, and when its split is stated. */
 import { getOrAdd } from '#base/collections.ts'
 import { max } from 'd3'
-import { indexedAllocationAt } from '../drf/allocationIndex.ts'
 import { drfOrderForGrant } from '../drf/order.ts'
 import type { Task } from '../history/types.ts'
 import type { PlaybackStop } from '../overview/chapter.ts'
 import { groupBy } from '../overview/context.ts'
 import { completionsOf } from '../overview/rows/completion.ts'
 import { planRows, type RowPlan } from '../overview/rows/plan.ts'
+import { decisionOfRound } from '../overview/rows/shares.ts'
 import { DECISION, isDecision, rowTopic } from '../overview/rowTopic.ts'
 import type { OfferRound } from '../overview/scan/offers.ts'
 import type { Scan } from '../overview/scan/scan.ts'
@@ -143,18 +143,21 @@ function findResult(
 /** A phase is planned again whenever the trace grows, and ranking the frameworks is the costly part. */
 const PLAIN_BY_TASK = new WeakMap<Task, boolean>()
 
-/** Whether the offer that a team uses first went to it by its share, and not because a filter held a rival back. */
+/** Whether the first offer that a team uses went to it by its share, and not because a filter held a rival back. */
 function followsPlainRule(scan: Scan, round: OfferRound | undefined): boolean {
-  const [task] = round?.accepts.flatMap((accept) => scan.history.launchedBy(accept)) ?? []
-  return round && task ? getOrAdd(PLAIN_BY_TASK, task, () => isUnfiltered(scan, round, task)) : false
+  const tasks = round?.accepts.flatMap((accept) => scan.history.launchedBy(accept)) ?? []
+  const newest = tasks.at(-1)
+  return round && newest ? getOrAdd(PLAIN_BY_TASK, newest, () => isUnfiltered(scan, round, tasks)) : false
 }
 
-function isUnfiltered({ trace, history }: Scan, round: OfferRound, task: Task): boolean {
-  const name = history.frameworkName(round.framework)
-  const grants = indexedAllocationAt(trace, round.allocation.ordinal)?.record.grants ?? []
-  const grant = grants.findIndex(({ agent, framework }) => agent === task.agent && framework === name)
-  const order = drfOrderForGrant(trace, round.allocation.ordinal, grant)
-  return order !== null && order.entries.every(({ skipReason }) => skipReason !== 'Filtered')
+function isUnfiltered(scan: Scan, round: OfferRound, tasks: readonly Task[]): boolean {
+  const decision = decisionOfRound(
+    { scan },
+    round,
+    tasks.map(({ agent }) => agent),
+  )
+  const order = decision && drfOrderForGrant(scan.trace, decision.allocation, decision.grant)
+  return order?.entries.every(({ skipReason }) => skipReason !== 'Filtered') ?? false
 }
 
 /**

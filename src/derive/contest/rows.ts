@@ -19,7 +19,7 @@ const MAX_ROWS = 48
 /** A complete row is the same at every later cursor. */
 const COMPLETE_ROWS = new WeakMap<Phrases, WeakMap<PlannedRow, readonly OverviewRow[]>>()
 
-/** Names the agents that the team goes on to use, and says why it came first for the first of them. */
+/** Names the agents that the team goes on to use, and says why it came first for the one that was allocated first. */
 function withDecision(context: RowContext, row: OverviewRow): OverviewRow {
   const {
     scan,
@@ -28,7 +28,7 @@ function withDecision(context: RowContext, row: OverviewRow): OverviewRow {
   } = context
   if (!round) return row
   const agents = unique(round.accepts.flatMap((accept) => scan.history.launchedBy(accept)).map(({ agent }) => agent))
-  const decision = decisionOfRound(context, round, agents[0])
+  const decision = decisionOfRound(context, round, agents)
   const order = decision && orderForGrant(context, decision.allocation, decision.grant)
   if (!order) return row
   const { clause, figures, sentences, rules } = explainOrder(context, order)

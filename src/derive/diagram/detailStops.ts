@@ -18,7 +18,9 @@ import { effectsOf } from './effects.ts'
 import { isClientNotification } from './routine.ts'
 import type { RowList } from './rowList.ts'
 import { rowId } from './rows.ts'
+import type { RunIndex } from './runIndex.ts'
 import type { Sections } from './sections.ts'
+import { stateOfFirstUpdate } from './statusUpdates.ts'
 
 /** Limits the search for a launch step, because a long run may have no further launch. */
 const MAX_SEARCHED_RECORDS = 100_000
@@ -27,6 +29,8 @@ const NO_LAUNCH_STEP = 0
 
 interface ShownSection {
   readonly chapterId: string
+  /** Whether the chapter is about an app or a framework. */
+  readonly hasOwner: boolean
   readonly list: RowList
   /** Where the diagram turns to the next section; Infinity for the last. Later rows do not count. */
   readonly endOrdinal: number
@@ -65,7 +69,12 @@ function sectionShownAt(sections: Sections, ordinal: number): ShownSection | nul
   const section = sections.at(ordinal)
   if (!section) return null
   const endOrdinal = Math.min(section.end, sections.nextStart(ordinal)) // Sections can overlap.
-  return { chapterId: section.chapter.id, list: sections.rowListOf(section), endOrdinal }
+  return {
+    chapterId: section.chapter.id,
+    hasOwner: Boolean(section.chapter.owner),
+    list: sections.rowListOf(section),
+    endOrdinal,
+  }
 }
 
 /** The first row with an event still to come. Next skips a row that is fully drawn, even if some effects are left. */
@@ -76,7 +85,7 @@ function firstUnfinishedRow({ list, endOrdinal }: ShownSection, currentOrdinal: 
   return lastEventOrdinal <= currentOrdinal ? currentRow + 1 : currentRow
 }
 
-function stopOfRow({ chapterId, list, endOrdinal }: ShownSection, row: number): PlaybackStop | null {
+function stopOfRow({ chapterId, hasOwner, list, endOrdinal }: ShownSection, row: number): PlaybackStop | null {
   const kind = list.kinds[row]
   const firstEventOrdinal = list.firstEventOf(row)
   if (firstEventOrdinal >= endOrdinal || kind === 'pause' || kind === 'foldHeading') return null
@@ -87,7 +96,16 @@ function stopOfRow({ chapterId, list, endOrdinal }: ShownSection, row: number): 
   // A single event for the client only repeats the step before it.
   const isSingle = kind === 'fold' && list.eventsOf(row, endOrdinal - 1).length === 1
   if (isInside && isSingle && isClientNotification(list.run, firstEventOrdinal)) return null
-  return { ordinal: list.nextButtonStopOf(row, endOrdinal), chapterId, rowId: rowId(firstEventOrdinal) }
+  // The offers that an idle cluster declines have not shown what an offer does for an app.
+  const topic = `${hasOwner} ${topicOf(list.run, firstEventOrdinal)}`
+  return { ordinal: list.nextButtonStopOf(row, endOrdinal), chapterId, rowId: rowId(firstEventOrdinal), topic }
+}
+
+/** For example `delivered StatusUpdateMessage master TASK_RUNNING`. */
+function topicOf(run: RunIndex, event: number): string {
+  const topic = `${run.trace.typeOf(event)} ${run.trace.nameAt(event)}`
+  if (!run.isMessage(event)) return topic
+  return `${topic} ${run.to(event).role} ${stateOfFirstUpdate(run, [run.sentRecordOf(event)]) ?? ''}`
 }
 
 /** The stop at the next (1) or previous (-1) launch step that the diagram shows, with the number of that step. */

@@ -44,7 +44,7 @@ export function isQueued(run: RunIndex, arrivalOrdinal: number): boolean {
   return hasReachedManager && forwardedState(run, arrivalOrdinal) === undefined
 }
 
-function stateOfFirstUpdate(run: RunIndex, ordinals: readonly number[]): string | undefined {
+export function stateOfFirstUpdate(run: RunIndex, ordinals: readonly number[]): string | undefined {
   const update = ordinals.find((ordinal) => run.isSent(ordinal) && run.messageTypeOf(ordinal).isStatusUpdate)
   return update === undefined ? undefined : reportedState(run.trace, update)
 }

@@ -143,7 +143,7 @@ export interface PlaybackStop {
   readonly rowId: string
   /** A later stop that playback takes instead on its way to a result, because the rows up to there are much alike. */
   readonly shortcut?: PlaybackStop
-  /** What the Overview's row tells (`rowTopic.ts`). */
+  /** What the row tells, without its names and figures (`rowTopic.ts` for the Overview). */
   readonly topic?: string | undefined
 }
 

@@ -243,7 +243,7 @@ describe('offers among competing frameworks', () => {
     const [compare, offer] = body(offers[3]).rows
     expect(offers[3].order).toEqual(order)
     expect(offer).toMatchObject({ label: 'offers agent-1: 4 CPUs, 9 GB', order, stage: 2 })
-    expect(compare.caption.sentences.slice(0, 2).map((one) => one.split(': ')[0])).toEqual([
+    expect(compare.caption.sentences.slice(1, 3).map((one) => one.split(': ')[0])).toEqual([
       'The dominant resource of cpu-hungry is CPU',
       'The dominant resource of memory-hungry is memory',
     ])

@@ -11,6 +11,7 @@ import { DEPTHS, stepThrough } from './steps.fixture.ts'
 import type { Explanation } from './texts.ts'
 
 const CHINESE = makeWords('zh', zh)
+const MAX_HEADLINE_WORDS = 9
 
 function isComplete(explanation: Explanation | null): boolean {
   if (!explanation?.headline || !explanation.why) return false
@@ -41,6 +42,11 @@ describe.each(SCENARIOS.map(({ id }) => id))('in %s', (id) => {
       if (!isComplete(explainRecord(run, words, record, end))) faulty.add(trace.nameAt(record))
     }
     expect([...faulty]).toEqual([])
+  })
+
+  it('every headline of the Overview is short enough to be read in Play', () => {
+    const headlines = stepThrough(simulated, DEPTHS.overview, WORDS).map(({ step }) => step.headline)
+    expect(headlines.filter((headline) => headline.split(' ').length > MAX_HEADLINE_WORDS)).toEqual([])
   })
 
   it('every row is explained, at all depths and in both languages', () => {

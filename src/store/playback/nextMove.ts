@@ -27,7 +27,7 @@ export type Move =
   | { readonly kind: 'wait' }
   | { readonly kind: 'simulateUpTo'; readonly ordinal: number }
   | { readonly kind: 'animateRow'; readonly stop: PlaybackStop; readonly speedUp: number }
-  /** Plays the Overview's next row, at the pace that `pace.ts` gives it. */
+  /** Plays the next row, at the pace that `pace.ts` gives it. */
   | { readonly kind: 'paceRow'; readonly stop: PlaybackStop }
   | { readonly kind: 'pauseAtTarget'; readonly ordinal: number }
   | { readonly kind: 'jumpToPresent'; readonly cursor: Cursor }
@@ -54,7 +54,7 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   if (followsLiveCluster) return moveInLiveRun(branch, cursor, backlogOf(stops, stop, Infinity))
   if (!stop) return moveWithoutRow(branch, cursor)
   // The text of a lesson may point at any row, so its rows all get the same time.
-  if (playing && view.figure === 'overview' && !isLesson) return { kind: 'paceRow', stop }
+  if (playing && !isLesson) return { kind: 'paceRow', stop }
   if (stop.shortcut && stop.shortcut.ordinal <= (target ?? -1))
     return { kind: 'animateRow', stop: stop.shortcut, speedUp: 1 }
   if (target === null || view.figure === 'overview') return { kind: 'animateRow', stop, speedUp: 1 }

@@ -51,6 +51,30 @@ it('passes quickly over a second launch, in which Next still stops at every row'
   }
 })
 
+it.each([1, 2, 3] as const)('passes quickly over a second launch at depth %i too', async (depth) => {
+  const { app, launch } = await playground()
+  app.intents.setView({ figure: 'sequence', depth })
+  const flights = flightsOf(app)
+  const slowRowsOf = async (id: string) => {
+    expect(await launch(id)).toBeLessThanOrEqual(15_000)
+    const slow = flights.splice(0).filter(({ isRepeating }) => !isRepeating)
+    return slow.map(({ stop }) => stop.topic).join()
+  }
+  expect(await slowRowsOf('/web')).toMatch(/ResourceOffersMessage.*ACCEPT.*RunTaskMessage.*TASK_STARTING.*TASK_RUNNING/)
+  expect(await slowRowsOf('/api')).not.toMatch(/ResourceOffersMessage|ACCEPT|RunTaskMessage|StatusUpdateMessage/)
+})
+
+it('does not change the caption for an instant because of a single repeated row', async () => {
+  const { app, launch, watch, branch, work } = await playground()
+  await launch('/web', { mem: 512, instances: 3 })
+  app.intents.edit(withTeams(branch().document, shownMoment(app.store.getState())), 'teams')
+  work()
+  const flights = flightsOf(app)
+  playToOutcome(app)
+  await watch()
+  expect(flights.map(({ isRepeating }) => (isRepeating ? 'r' : '-')).join('')).not.toMatch(/-rr?-/)
+})
+
 it('gives the time to what is new: the decline of an app that is too big', async () => {
   const { app, launch } = await playground()
   await launch('/web')

@@ -1,9 +1,9 @@
 /**
- * Decides how long Play shows each row of the Overview. A beat is one move of the cursor, with its times at speed 1.
+ * Decides how long Play shows each row of the diagram. A beat is one move of the cursor, with its times at speed 1.
  *
  *     a row with a new topic           gets the time to read its headline
  *     a row that ends a long wait      gets a longer flight, in which the wait fills up
- *     a topic that was shown before    passes quickly
+ *     a topic that was shown before    passes quickly, unless so few follow each other that the caption would flicker
  *     a round of many such rows        is one beat, such as the offers to 50 frameworks
  *
  * On the way to a result, all beats shrink alike until they fit into `MAX_WATCH_MS`.
@@ -21,10 +21,11 @@ export interface Beat {
   readonly isRepetition: boolean
 }
 
-/** Also the pace of Next, of lessons, of a live cluster and of the detailed diagrams. */
+/** The pace of Next, of lessons and of a live cluster. */
 export const EVEN = { flightMs: 700, restMs: 350, isRepetition: false }
 const NEW = { flightMs: 700, restMs: 700, isRepetition: false }
 const AFTER_WAIT = { flightMs: 1200, restMs: 700, isRepetition: false }
+const LONE_REPETITION = { flightMs: 450, restMs: 350, isRepetition: false }
 const REPETITION = { flightMs: 140, restMs: 110, isRepetition: true }
 const ROUND = { flightMs: 140, restMs: 560, isRepetition: true }
 
@@ -42,6 +43,8 @@ const LONG_WAIT_MS = 30_000
 const SEARCH_HOP_MS = 20_000
 /** It takes a few decisions to see the rule of DRF. */
 const NEW_DECISIONS = 4
+/** Fewer repetitions in a row would show their caption for an instant only. */
+const MIN_QUICK_ROWS = 3
 /** More than a launch or an upgrade has in that time. */
 const MIN_ROWS_OF_ROUND = 24
 /** These two bound the work for a beat in a large run. */
@@ -83,26 +86,48 @@ function endOfRound(first: PlaybackStop, spanMs: number, topics: Topics, { now: 
   return count >= MIN_ROWS_OF_ROUND && last !== first ? last : null
 }
 
-function beatAt(next: PlaybackStop, fromMs: number, topics: Topics, course: Course): Beat {
-  const stop = next.shortcut && next.shortcut.ordinal <= (course.target ?? -1) ? next.shortcut : next
+/** Where Play goes for a stop, which may be a shortcut. */
+const playedStop = (next: PlaybackStop, { target }: Course): PlaybackStop =>
+  next.shortcut && next.shortcut.ordinal <= (target ?? -1) ? next.shortcut : next
+
+function beginsQuickRows(first: PlaybackStop, topics: Topics, course: Course): boolean {
+  let stop = first
+  for (let count = 1; count < MIN_QUICK_ROWS; count += 1) {
+    const next = course.stops.nextStop(stop.ordinal)
+    if (!next) return false
+    stop = playedStop(next, course)
+    if (!isRepetition(topics, stop)) return false
+  }
+  return true
+}
+
+/** Where and how the previous beat has ended. */
+interface Before {
+  readonly atMs: number
+  readonly wasQuick: boolean
+}
+
+function beatAt(next: PlaybackStop, { atMs: fromMs, wasQuick }: Before, topics: Topics, course: Course): Beat {
+  const stop = playedStop(next, course)
   if ((course.now.trace.at[stop.ordinal] ?? 0) - fromMs >= LONG_WAIT_MS) return { stop, ...AFTER_WAIT }
   if (!isRepetition(topics, stop)) return { stop, ...NEW }
   // The worker simulates only a minute ahead of the cursor, so a far result is found by moving on.
   const spanMs = course.awaitsTarget ? SEARCH_HOP_MS : course.now.scenario.master.allocationIntervalMs
   const last = endOfRound(stop, spanMs, topics, course)
-  return last ? { stop: last, ...ROUND } : { stop, ...REPETITION }
+  if (last) return { stop: last, ...ROUND }
+  return { stop, ...(wasQuick || beginsQuickRows(stop, topics, course) ? REPETITION : LONE_REPETITION) }
 }
 
-function beatsUpTo(target: number, first: PlaybackStop, shown: Topics, course: Course): readonly Beat[] {
+function beatsUpTo(target: number, first: PlaybackStop, start: Before, shown: Topics, course: Course): readonly Beat[] {
   const { now, stops } = course
   const topics = new Map(shown)
   const beats: Beat[] = []
-  let [stop, fromMs]: [PlaybackStop | null, number] = [first, now.at]
+  let [stop, before]: [PlaybackStop | null, Before] = [first, start]
   while (stop && stop.ordinal <= target && beats.length < MAX_ROWS_AHEAD) {
-    const beat = beatAt(stop, fromMs, topics, course)
+    const beat = beatAt(stop, before, topics, course)
     beats.push(beat)
     countTopic(topics, beat.stop)
-    fromMs = now.trace.at[beat.stop.ordinal] ?? fromMs
+    before = { atMs: now.trace.at[beat.stop.ordinal] ?? before.atMs, wasQuick: beat.isRepetition }
     stop = stops.nextStop(beat.stop.ordinal)
   }
   const last = stop && stop.ordinal <= target ? stops.previousStop(target + 1) : null
@@ -121,11 +146,17 @@ function fitInto(budgetMs: number, all: readonly Beat[]): Beat[] {
 /** The pace of one uninterrupted playback. */
 export class Pace {
   private readonly shown: Topics = new Map()
+  private readonly maxWatchMs: number
   private watchedMs = 0
+  private wasQuick = false
   private plan: { readonly target: number; readonly beats: Beat[] } | null = null
 
-  /** The rows before the cursor count as shown, so a link plays as it did for its sender. */
-  constructor({ now, stops }: Course) {
+  /**
+   * The rows before the cursor count as shown, so a link plays as it did for its sender. A detailed diagram plays its
+   * beats `speedUp` times as fast, so that more of them fit into the time to watch.
+   */
+  constructor({ now, stops }: Course, speedUp: number) {
+    this.maxWatchMs = MAX_WATCH_MS * speedUp
     let stop = stops.previousStop(now.ordinal + 1)
     for (let n = 0; stop && n < MAX_ROWS_BEHIND; n += 1, stop = stops.previousStop(stop.ordinal))
       countTopic(this.shown, stop)
@@ -133,25 +164,27 @@ export class Pace {
 
   /** The beat that begins with the stop after the cursor. */
   next(stop: PlaybackStop, course: Course): Beat {
-    const beat = this.planned(stop, course) ?? this.unplanned(stop, course)
+    const before = { atMs: course.now.at, wasQuick: this.wasQuick }
+    const beat = this.planned(stop, before, course) ?? this.unplanned(stop, before, course)
+    this.wasQuick = beat.isRepetition
     countTopic(this.shown, beat.stop)
     this.watchedMs += durationOf(beat)
     return beat
   }
 
-  private unplanned(stop: PlaybackStop, course: Course): Beat {
-    const beat = beatAt(stop, course.now.at, this.shown, course)
+  private unplanned(stop: PlaybackStop, before: Before, course: Course): Beat {
+    const beat = beatAt(stop, before, this.shown, course)
     if (!course.awaitsTarget) return beat
-    const leftMs = MAX_WATCH_MS - MIN_WATCH_MS - this.watchedMs
+    const leftMs = this.maxWatchMs - MIN_WATCH_MS - this.watchedMs
     return fitInto(Math.max(MIN_BEAT_MS, leftMs * MAX_SHARE_OF_BEAT), [beat])[0] as Beat
   }
 
-  private planned(stop: PlaybackStop, course: Course): Beat | undefined {
+  private planned(stop: PlaybackStop, before: Before, course: Course): Beat | undefined {
     const { target } = course
     if (target === null) return undefined
     if (this.plan?.target !== target) {
-      const budgetMs = Math.max(MIN_WATCH_MS, MAX_WATCH_MS - this.watchedMs)
-      this.plan = { target, beats: fitInto(budgetMs, beatsUpTo(target, stop, this.shown, course)) }
+      const budgetMs = Math.max(MIN_WATCH_MS, this.maxWatchMs - this.watchedMs)
+      this.plan = { target, beats: fitInto(budgetMs, beatsUpTo(target, stop, before, this.shown, course)) }
     }
     return this.plan.beats.shift()
   }

@@ -53,9 +53,8 @@ function hasLoadingProgressed(session: Session, before: Session): boolean {
   return hasOpened || (before.awaitedLinkOrdinal ?? null) !== (session.awaitedLinkOrdinal ?? null)
 }
 
-function speedFactor({ speed, view }: Session): number {
-  return view.figure === 'overview' ? speed : speed * SPEED_BY_DEPTH[view.depth]
-}
+const speedOfDepth = ({ view }: Session): number => (view.figure === 'overview' ? 1 : SPEED_BY_DEPTH[view.depth])
+const speedFactor = (session: Session): number => session.speed * speedOfDepth(session)
 
 /** Real ms for which playback shows a row. */
 export function msPerRow(session: Session): number {
@@ -67,7 +66,7 @@ export class RowPlayer {
   /** Set while the player itself moves the cursor, which is no interruption. */
   private isOwnSeek = false
   private lastRequestCursor: Cursor | null = null
-  /** Null until the Overview plays, and again after any pause or interruption. */
+  /** Null until Play begins, and again after any pause or interruption. */
   private pace: Pace | null = null
   private readonly app: Host
 
@@ -171,7 +170,7 @@ export class RowPlayer {
     const { playUntil: target } = session
     const awaitsTarget = target === null && this.app.playback.outcomeSearches.size > 0
     const course = { now: shownMoment(session), stops, target, awaitsTarget }
-    this.pace ??= new Pace(course)
+    this.pace ??= new Pace(course, speedOfDepth(session))
     return this.pace.next(stop, course)
   }
 

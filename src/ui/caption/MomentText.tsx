@@ -30,6 +30,6 @@ function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
 
 export function MomentText({ moment }: { readonly moment: Moment }): ReactNode {
   const isTooFast = useSession(isTooFastToRead)
-  if (isTooFast || (moment.isSummary && !isBareLoss(moment))) return <OverviewText moment={moment} />
-  return <StepText moment={moment} />
+  if (moment.isSummary && !isBareLoss(moment)) return <OverviewText moment={moment} />
+  return <StepText moment={moment} headline={isTooFast ? moment.caption?.headline : undefined} />
 }

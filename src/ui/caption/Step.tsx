@@ -23,23 +23,29 @@ function useStep(moment: Moment): Step | null {
 interface StepProps {
   readonly moment: Moment
   readonly fallback?: ReactNode
+  /** Replaces the row's own. */
+  readonly headline?: string | undefined
 }
 
 /** Where we are, what happens, and why. */
-export function StepText({ moment, fallback }: StepProps): ReactNode {
+export function StepText({ moment, fallback, headline: given }: StepProps): ReactNode {
+  const { t } = useWords('stepCaption')
   const step = useStep(moment)
   const isRepeating = useStore(useApp().playback.status, (status) => status.isRepeating)
   if (!step) return fallback
   // Repeated rows pass too quickly for their headlines to be read.
-  if (isRepeating) return <CaptionText headline={step.chapter} text="" />
-  const isChapterShown = step.chapter !== step.headline && step.chapter.length <= MAX_CHAPTER_LENGTH
-  const place = [isChapterShown && step.chapter, step.place].filter(Boolean).join(' · ')
+  const headline = isRepeating ? step.chapter : (given ?? step.headline)
+  const isChapterShown = step.chapter !== headline && step.chapter.length <= MAX_CHAPTER_LENGTH
+  const place = isRepeating
+    ? t('place.repeating')
+    : [isChapterShown && step.chapter, step.place].filter(Boolean).join(' · ')
   return (
     <>
       <div key={place} className={styles.place}>
-        {place}
+        {/* An empty line keeps the headline where it was. */}
+        {place || '\u00A0'}
       </div>
-      <CaptionText headline={step.headline} text={step.why} isWhy />
+      <CaptionText headline={headline} text={step.why} isWhy />
     </>
   )
 }

@@ -86,7 +86,7 @@ function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): Rea
     props.emphasisOf(row, first + index).subject === true ||
     (row.marks ?? []).some(({ ordinal }) => props.subjects?.includes(ordinal))
   const events = useRowEvents(props)
-  useScrolling({ area, svg, layout, rows: rowWindow, target })
+  useScrolling({ area, svg, layout, rows: rowWindow, target, flightMs: props.flight?.durationMs ?? 0 })
   return (
     <>
       {props.overlayOf ? (
@@ -107,6 +107,7 @@ function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): Rea
         <HangingContents
           shown={props.contents}
           {...{ layout, isSubject }}
+          strong={layout.rows[props.contents.index - first]}
           belowPx={marginBottom}
           width={columns.width}
           isOneLine={props.isLow}

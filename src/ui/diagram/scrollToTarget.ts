@@ -8,6 +8,9 @@
  *
  * A scroll position here is the y of the view's top edge, in px.
  */
+import { clamp } from '#base/clamp.ts'
+import { easeCubicOut } from 'd3'
+import { stopTween, tween } from '../widgets/tween.ts'
 import { hangingY } from './contents/placeCard.ts'
 import type { ScrollTarget } from './useRowWindow.ts'
 import type { DrawnRows } from './useScrolling.ts'
@@ -16,13 +19,22 @@ import type { DrawnRows } from './useScrolling.ts'
 const HEADER_GAP_PX = 3
 /** Browsers round scroll positions. */
 const ROUNDING_PX = 1
+/** Of a longer way only the end is animated, since the rows before it may not be drawn. */
+const MAX_GLIDE_PX = 120
 
 export interface TargetWithRoom extends ScrollTarget {
   /** Room to keep in view below the row with this index, for its contents. */
   readonly room?: { readonly index: number; readonly px: number } | undefined
 }
 
-export function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, target: TargetWithRoom, drawn: DrawnRows): void {
+/** Takes `glideMs` to get there; with 0 it is there at once. */
+export function scrollToTarget(
+  area: HTMLElement,
+  svg: SVGSVGElement,
+  target: TargetWithRoom,
+  drawn: DrawnRows,
+  glideMs: number,
+): void {
   const svgOffset = topIn(area, svg)
   const headerPx = headerHeightOf(area)
   const { top, bottom: rowsBottom } = extentOfTarget(svg, target, drawn)
@@ -44,7 +56,25 @@ export function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, target: Ta
   const rowStarts = drawn.layout.rows.map((row) => row.top - headerPx)
   const snapPositions = [listStart, ...headerStarts.filter((y) => y < 0), ...rowStarts]
   const snapped = snapPositions.find((y) => y >= wanted - ROUNDING_PX) ?? wanted
-  area.scrollTop = svgOffset + Math.min(max, snapped)
+  glideTo(area, svgOffset + Math.min(max, snapped), glideMs)
+}
+
+/** Scrolls by differences, so that the user and a moving window of rows may scroll meanwhile. */
+function glideTo(area: HTMLElement, scrollTop: number, durationMs: number): void {
+  stopTween(area)
+  const before = area.scrollTop
+  area.scrollTop = scrollTop
+  if (durationMs === 0) return
+  // The browser has limited the position to what can be scrolled.
+  const distance = Math.round(clamp(area.scrollTop - before, -MAX_GLIDE_PX, MAX_GLIDE_PX))
+  if (distance === 0) return
+  let done = 0
+  area.scrollBy(0, -distance)
+  tween(area, durationMs, (progress) => {
+    const step = Math.round(distance * easeCubicOut(progress)) - done
+    area.scrollBy(0, step)
+    done += step
+  })
 }
 
 /** The y range to bring into view. A row that is not drawn counts as the end of the svg. */

@@ -21,20 +21,34 @@ interface ScrollingOptions {
   readonly rows: RowWindow
   /** The place to scroll into view. We scroll only when its `key` changes. */
   readonly target: TargetWithRoom
+  /** Duration of the row that is being animated; 0 if none is. */
+  readonly flightMs: number
 }
 
 export type DrawnRows = Pick<ScrollingOptions, 'layout' | 'rows'>
 
 /** The empty space at the top of a row, which the header may cover. */
 const ROW_PADDING_PX = 4
+/** The list has made room for a new row when its arrow gets up to speed. */
+const GLIDE_MS = 240
 
-export function useScrolling({ area, svg, layout, rows, target }: ScrollingOptions): void {
+export function useScrolling({ area, svg, layout, rows, target, flightMs }: ScrollingOptions): void {
   const drawn = { layout, rows }
   // The rows and the target for which the scroll position was last correct. The null key forces a first scroll.
   const lastCorrected = useRef<{ drawn: DrawnRows; targetKey: string | null }>({ drawn, targetKey: null })
   const hasWindowMoved = (): boolean => lastCorrected.current.drawn.rows.first !== rows.first
   const hasNewTarget = (): boolean => lastCorrected.current.targetKey !== target.key
   const isScrollStale = (): boolean => hasWindowMoved() || hasNewTarget()
+
+  // The list glides for an animated row, and again if that row turns out to be a result, which needs less room.
+  const lastScroll = useRef({ row: -1, flightMs: 0 })
+  const scrollToNewTarget = (areaElement: HTMLElement, svgElement: SVGSVGElement): void => {
+    const { row, flightMs: lastFlightMs } = lastScroll.current
+    const isFirst = row < 0
+    const glideMs = isFirst ? 0 : Math.min(GLIDE_MS, flightMs || (row === target.from ? lastFlightMs : 0))
+    scrollToTarget(areaElement, svgElement, target, drawn, glideMs)
+    lastScroll.current = { row: target.from, flightMs }
+  }
 
   const onScroll = (): void => {
     if (!area.current || !svg.current || isScrollStale()) return
@@ -49,7 +63,7 @@ export function useScrolling({ area, svg, layout, rows, target }: ScrollingOptio
     if (area.current && svg.current) {
       const jumpPx = hasWindowMoved() ? jumpBetween(lastCorrected.current.drawn, drawn) : 0
       if (jumpPx !== 0) area.current.scrollBy(0, jumpPx)
-      if (hasNewTarget()) scrollToTarget(area.current, svg.current, target, drawn)
+      if (hasNewTarget()) scrollToNewTarget(area.current, svg.current)
     }
     lastCorrected.current = { drawn, targetKey: target.key }
     onScroll()

@@ -136,9 +136,10 @@ function shareComparisonRow(context: RowContext): RowTexts {
   const decision = { allocation: allocation.ordinal, grant: firstGrantIndex(scan.trace, allocation.ordinal) }
   const order = orderForGrant(context, decision.allocation, decision.grant)
   // For example, the clause "a has the lower share (33 % < 44 %)" with the figures "33 % < 44 %".
-  const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
-  const caption = phrases.caption(clause, ...sentences)
-  return { label: phrases.t('row.compare', { figures }), drawnLabel: phrases.t('short.compare'), caption, decision }
+  const { clause = '', headline, figures = '', sentences = [], rules } = order ? explainOrder(context, order) : {}
+  const caption = phrases.caption(headline ?? clause, headline && phrases.sentence(clause), ...sentences)
+  const drawn = { drawnLabel: phrases.t('short.compare'), drawnSentences: rules }
+  return { label: phrases.t('row.compare', { figures }), ...drawn, caption, decision }
 }
 
 /** Says that a launch uses an offer which the scheduler has held since before this chapter. */

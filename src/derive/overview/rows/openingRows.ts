@@ -86,9 +86,12 @@ function performedActionTexts(context: RowContext, action: ActionBody): RowTexts
   }
   const isSentToScheduler = typeof action['framework'] === 'string'
   const defaultHeadline = isSentToScheduler ? phrases.t('head.request.sent', { scheduler }) : phrases.t('after.other')
-  const headline = phrases.tOrEmpty(`after.${action.do}`, params) || defaultHeadline
+  const label = actionRowLabel(context)
+  // What a scheduler is asked has a label such as "delete /web". A crash or a restart has a headline of its own.
+  const request = isSentToScheduler && label && phrases.t('head.do', { scheduler, label })
+  const headline = phrases.tOrEmpty(`after.${action.do}`, params) || request || defaultHeadline
   // Without a label of its own, the row repeats the chapter's summary of the action, such as "Scale /web from 2 to 4".
-  return { label: actionRowLabel(context) || actionText(context), caption: phrases.caption(headline, explanation) }
+  return { label: label || actionText(context), caption: phrases.caption(headline, explanation) }
 }
 
 function refusalRow(context: RowContext): RowTexts {

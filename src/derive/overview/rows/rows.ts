@@ -72,7 +72,7 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
     ...commonFields,
     ...texts.allocatorOrder, // Adds the DRF `order` and `stage` to an offer for which frameworks compete.
     id: index === allTexts.length - 1 ? id : `${id}/${index}`,
-    decision: texts.decision ?? (round && decisionOfRound(context, round, tasks[0]?.agent)),
+    decision: texts.decision ?? (round && decisionOfRound(context, round, tasks[0] && [tasks[0].agent])),
     label: texts.label,
     drawnSentences: hasLostMessage ? undefined : texts.drawnSentences,
     drawnLabel: texts.drawnLabel,

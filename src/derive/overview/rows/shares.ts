@@ -43,6 +43,8 @@ const ordersOf = memoizePerTrace(() => new Map<number, GrantOrder | null>())
 export interface OrderExplanation {
   /** The reason in brief: `cpu-hungry has the lower share (33 % < 44 %)` */
   readonly clause: string
+  /** The clause without its figures, where it has some. */
+  readonly headline?: string
   /** Its shortest form: `33 % < 44 %`, or a few words if no shares were compared. */
   readonly figures: string
   /** The full explanation. */
@@ -82,6 +84,7 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
     const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
     return {
       clause: phrases.t('share.by.share', { who, figures }),
+      headline: phrases.t('head.lowerShare', { who }),
       figures,
       sentences: [...holdings, rule],
       rules: [rule],
@@ -93,6 +96,7 @@ function explainAgainstRival(phrases: Phrases, winner: RankedFramework, rival: R
   const rule = phrases.t(`tell.tie.${tieBreaker}`, earlierGrants)
   return {
     clause: phrases.t(`share.by.${tieBreaker}`, { who, figures }),
+    headline: phrases.t('head.tie', { who }),
     figures,
     sentences: [...holdings, rule],
     rules: [phrases.t('tell.drf'), rule],
@@ -150,7 +154,7 @@ export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry
 }
 
 /** The grants behind a round, earliest first, as indexes into the allocation's list of grants. */
-export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): readonly number[] {
+export function grantIndexesOf({ scan }: Pick<OverviewContext, 'scan'>, round: OfferRound): readonly number[] {
   return getOrAdd(GRANT_INDEXES_BY_ROUND, round, () => {
     const allocation = indexedAllocationAt(scan.trace, round.allocation.ordinal)
     const nameInAllocator = scan.history.frameworkName(round.framework)
@@ -176,13 +180,17 @@ export function orderForGrant({ scan }: OverviewContext, allocationOrdinal: numb
   return { ...order, entries }
 }
 
-/** The decision behind a round's offer of `agent`, or else behind its first offer. */
-export function decisionOfRound(context: OverviewContext, round: OfferRound, agent?: string): Decision | undefined {
+/** The decision behind a round's earliest offer of one of `agents`, or else behind its first offer. */
+export function decisionOfRound(
+  context: Pick<OverviewContext, 'scan'>,
+  round: OfferRound,
+  agents: readonly string[] = [],
+): Decision | undefined {
   if (!round.allocation.isContested) return undefined
   const allocation = round.allocation.ordinal
   const indexes = grantIndexesOf(context, round)
-  const grants = agent === undefined ? [] : indexedAllocationAt(context.scan.trace, allocation)?.record.grants
-  const grant = indexes.find((index) => grants?.[index]?.agent === agent) ?? indexes[0]
+  const grants = agents.length === 0 ? [] : indexedAllocationAt(context.scan.trace, allocation)?.record.grants
+  const grant = indexes.find((index) => agents.includes(grants?.[index]?.agent ?? '')) ?? indexes[0]
   return grant === undefined ? undefined : { allocation, grant }
 }
 

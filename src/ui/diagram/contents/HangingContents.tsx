@@ -6,10 +6,11 @@ import { type CSSProperties, type ReactNode, useId, useLayoutEffect, useRef } fr
 import sceneStyles from '../../panels/inspect/cluster/scene.module.css'
 import { Hatchings } from '../../panels/inspect/cluster/SceneView.tsx'
 import { useWords } from '../../widgets/context.ts'
+import type { PlacedRow } from '../rowStack.ts'
 import type { ShownContents } from './chooseContents.ts'
 import styles from './contents.module.css'
 import { type CardSetting, drawCard, drawingOf } from './drawCard.ts'
-import { POINTER_PX } from './placeCard.ts'
+import { hangingY, POINTER_PX, ROOM_PX } from './placeCard.ts'
 
 /** Below the card: room for its drop and its shadow. */
 const MARGIN_PX = 14
@@ -18,18 +19,24 @@ interface HangingContentsProps extends Omit<CardSetting, 'words'> {
   readonly shown: ShownContents
   /** Height of the rows below the drawn ones. */
   readonly belowPx: number
+  /** The strong row, if it is drawn. */
+  readonly strong: PlacedRow | undefined
 }
 
 export function HangingContents(props: HangingContentsProps): ReactNode {
-  const { shown, layout, belowPx } = props
+  const { shown, layout, belowPx, strong } = props
   const svg = useRef<SVGSVGElement>(null)
   const setting = { ...props, words: useWords(), sceneId: useId().replaceAll(/\W/g, '') }
   const atRest = drawingOf(setting, shown.own, shown.atMs)
   useLayoutEffect(() => (svg.current ? drawCard(svg.current, setting, shown, atRest) : undefined))
-  if (!atRest && !shown.awaited) return null
   const overhangPx = Math.max(0, (atRest?.bottom ?? 0) + MARGIN_PX - layout.height)
+  // A later chapter stays below the room also of a row without contents, or it would move up and down as rows arrive.
+  const roomPx = ROOM_PX[props.isOneLine && shown.room !== 'none' ? 'oneLine' : shown.room]
+  const keptPx = strong ? Math.max(0, hangingY(layout, strong) + roomPx - layout.height) : 0
+  const style = { height: overhangPx, '--kept': `${keptPx}px`, '--below': `${belowPx}px` } as CSSProperties
+  if (!atRest && !shown.awaited) return <div className={styles.holder} style={style} />
   return (
-    <div className={styles.holder} style={{ height: overhangPx, '--below': `${belowPx}px` } as CSSProperties}>
+    <div className={styles.holder} style={style}>
       {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing, which `drawCard` names */}
       <svg ref={svg} className={`${sceneStyles.scene} ${styles.card}`} role="img" data-picture>
         <Hatchings scene={atRest?.scene ?? null} sceneId={setting.sceneId} />

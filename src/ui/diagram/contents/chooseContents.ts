@@ -30,7 +30,7 @@ export interface RowContents {
 export interface ShownContents {
   /** Index of the strong row, below which the diagram keeps room. */
   readonly index: number
-  /** Changes when that room has to be scrolled into view again: with the row, or when it gets a frame. */
+  /** Changes when the diagram has to scroll again: with the row, when it gets a frame, and when it needs no room. */
   readonly key: string
   readonly room: 'none' | 'usual' | 'tall'
   /** Those of the strong row; null if it has none. */
@@ -91,10 +91,11 @@ export function chooseContents(choice: Choice): ShownContents | null {
   const isFlying = choice.flight && choice.flight.stop.rowId === row?.id && choice.flight.durationMs >= MIN_TRAVEL_MS
   const before = isFlying ? cursor.before : undefined
   const awaited = before ? awaitedBefore(choice, before, atMs) : null
+  const room = contents ? roomFor(contents) : cursor.isPastRow ? 'none' : 'usual'
   return {
     index: strongIndex,
-    key: `${row?.id} ${row?.repeat?.id}`,
-    room: contents ? roomFor(contents) : cursor.isPastRow ? 'none' : 'usual',
+    key: `${row?.id} ${row?.repeat?.id} ${room === 'none'}`,
+    room,
     own: row && contents ? { rowId: row.id, contents } : null,
     atMs,
     fromMs: before?.at ?? atMs,

@@ -70,7 +70,7 @@ export function Hatchings({ scene, sceneId }: { readonly scene: Scene | null; re
 }
 
 export function SceneView({ label, layout, onSelect, inset }: SceneViewProps): ReactNode {
-  const { reducedMotion, panels, store } = useApp()
+  const { reducedMotion, panels, playback, store } = useApp()
   const frame = useRef<HTMLDivElement>(null)
   const svg = useRef<SVGSVGElement>(null)
   const drawnGeometry = useRef('')
@@ -83,8 +83,9 @@ export function SceneView({ label, layout, onSelect, inset }: SceneViewProps): R
   useLayoutEffect(() => {
     if (!svg.current || !scene) return
     const session = store.getState()
-    // While the user drags the time slider, or a detailed diagram plays, scenes come too fast to animate.
-    const changesRapidly = panels.getState().scrubbing || (session.playing && session.view.figure !== 'overview')
+    // While the user drags the time slider, or detailed or repeated rows play, scenes come too fast to animate.
+    const playsFast = session.playing && (session.view.figure !== 'overview' || playback.status.getState().isRepeating)
+    const changesRapidly = panels.getState().scrubbing || playsFast
     const isInstant = reducedMotion() || changesRapidly || drawnGeometry.current !== geometry
     svg.current.toggleAttribute('data-rushed', changesRapidly)
     drawnGeometry.current = geometry
