@@ -18,7 +18,7 @@ describe('run', () => {
     const lines = shell.out.trimEnd().split('\n')
     expect(lines).toHaveLength(4)
     expect(lines[2]).toMatch(/^7\.0 s {2}\/db is waiting: no agent has 3 CPUs free/)
-    expect(lines[3]).toMatch(/^ {9}\S.*a task cannot span machines/)
+    expect(lines[3]).toMatch(/^ {9}\S.*3 CPUs on one agent/)
   })
 
   it('prints the summary in Chinese', async () => {
@@ -69,7 +69,7 @@ describe('explain --format text', () => {
     expect(cause).toContain('3 CPUs')
     expect(next).toBe('If nobody acts, nothing changes within an hour that would end this wait.')
     expect(heading).toContain('tried on this run')
-    expect(fix).toMatch(/^- .*: if done .*, more instances run at [\d.]+ s$/)
+    expect(fix).toMatch(/^- .*: if done .*, the first instance is up at [\d.]+ s$/)
   })
 
   it('says that an app runs, or how it has failed', async () => {

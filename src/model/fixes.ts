@@ -151,6 +151,8 @@ export interface Fix extends FixLabel {
   readonly endsStop?: true
   /** Set if no instance is missing, as when only the scheduler is gone, or the app is up between two failures. */
   readonly addsNoInstance?: true
+  /** Set if no instance serves at the time of the question. */
+  readonly addsFirstInstance?: true
   /** For a batch queue that moves: how many of its tasks run at once with the fix. */
   readonly tasksAtOnce?: number
 }

@@ -70,7 +70,7 @@ export function* fixOf(
     ...sideEffects,
     price,
     ...(endsStop && { endsStop }),
-    ...(serving >= wanted && { addsNoInstance: true }),
+    ...(serving >= wanted ? { addsNoInstance: true } : serving === 0 && { addsFirstInstance: true }),
     ...(tasksAtOnce && { tasksAtOnce }),
     ...label,
   }

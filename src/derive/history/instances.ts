@@ -17,7 +17,17 @@ export interface Instances {
   /** The period throughout which this holds; equal for a single moment. */
   readonly fromMs: number
   readonly toMs: number
+  /** Set if the list is compared with a goal, as in "2 of 5 running". */
+  readonly goal?: Goal
 }
+
+/** How many instances of an app, or tasks of a job, are wanted. A job has no id. */
+export interface Goal {
+  readonly workload: { readonly id: string; readonly framework: string; readonly tasks: readonly Task[] }
+  readonly wanted: number
+}
+
+export type Progress = Instances & { readonly goal: Goal }
 
 type Selection = Pick<Instances, 'versions' | 'scope'>
 

@@ -168,11 +168,11 @@ it('a scaling whose kills cannot be delivered says that the surplus still runs',
   expect(lines.at(-1)).toMatch(/\(2 instances are not killed yet\)$/)
 })
 
-it('failures on one agent are told as such', () => {
+it('failed pulls are told with their image', () => {
   const container = { type: 'DOCKER', docker: { image: 'shop' } }
   const pinned = { id: '/shop', container, constraints: [['hostname', 'IS', 'agent-1']] }
   const { lines } = told([{ atMs: 1000, do: 'failLaunches', step: 'pull', agent: 'agent-1' }, submit(5000, pinned)])
-  expect(lines[1]).toMatch(/^\/shop keeps failing on agent-1: the image shop could not be pulled/)
+  expect(lines[1]).toMatch(/^\/shop keeps failing: the image shop could not be pulled/)
 })
 
 it('an instance over its memory limit is killed and replaced', () => {

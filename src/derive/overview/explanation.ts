@@ -39,7 +39,7 @@ export function explanationLines(
     obstaclesText(words, findings), // All unmet needs on the agent that comes closest.
     findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap),
     hasWaitBegun && hasForecast(findings) && nextText(words, findings),
-    withoutFixText(words, findings, findings.instances.running < findings.instances.wanted),
+    withoutFixText(words, findings, findings.instances),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
     // Warnings about the app's constraints.

@@ -88,7 +88,7 @@ describe('the chapters of three apps', () => {
     const { rows, caption } = body(db)
     expect(rows.map(({ repeat }) => repeat?.count)).toEqual([undefined, undefined, undefined, 2, 2])
     expect(rows.at(-1).repeat.label).toMatch(/^2 times so far; declined until 171\.\d s$/)
-    expect(caption.sentences).toContain('The cluster has 3 CPUs free in total, but a task cannot span machines.')
+    expect(caption.sentences).toEqual([expect.stringContaining('3 CPUs on one agent, and none has more than')])
     expect(overview.settledAt(db.id)).toBe(rows.at(-1).completeOrdinal)
     expect(settled(db).outcome).toBe('waiting')
     expect(overview.nextStop(rows.at(-1).completeOrdinal)).toBeNull()
@@ -255,7 +255,7 @@ it.each([
   ['idea-6-two-acknowledgements', /repeats the update after 10 s/],
   ['idea-10-crashes', /After 10 s the master removes the framework/],
   ['bcs-orphan', /an orphan/],
-  ['half-the-cluster-free', /3 CPUs free in total, but a task cannot span machines/],
+  ['half-the-cluster-free', /2 CPUs on one agent, and none has more than 1 free/],
   ['one-minute-pull', /its executor did not register in time/],
   ['sick-watchman', /\/shop loses 6 instances on .*health check failed/],
 ])('the chapters of %s tell its point', (id, point) => {

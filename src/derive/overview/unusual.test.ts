@@ -235,7 +235,7 @@ it('a waiting job does not count a task that ended while the master was down', (
     frameworks: [{ id: 'etl', kind: 'batch', tasks: [{ id: 't', cpus: 3, count: 2, runMs: 20_000 }] }],
   })
   const summary = summaryLines(overview, end, ' ').join()
-  expect(summary).toContain('etl: 1 of 2 tasks is running')
+  expect(summary).toContain('etl is waiting: no agent has 3 CPUs free (1 of 2 running)')
   expect(summary).toContain('etl is waiting: there is no leading master [')
 })
 

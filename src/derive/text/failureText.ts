@@ -32,7 +32,7 @@ export function failureSentences(words: Formats, failures: Failures, facts: WhyF
   const how = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, { s: timeoutSeconds })
   return [
     say(failureCountKey(failures), { count, how, launched: failures.launched ?? count }),
-    message === '' ? state : say('failures.message', { state, message }),
+    ...(message === '' ? [] : [say('failures.message', { state, message })]),
     ...(broken ? [brokenText(words, failures)] : []),
   ]
 }

@@ -66,11 +66,13 @@ export function effectText(words: NamingFormats, fix: Fix, atMs: number): string
   return say(words, fromMs === 0 ? 'fromStart' : 'replays', { from: words.number(fromMs / 1000, 1), result })
 }
 
-function resultText(words: NamingFormats, { launchesAtMs, endsStop, addsNoInstance, tasksAtOnce }: Fix): string {
+function resultText(words: NamingFormats, fix: Fix): string {
+ const { launchesAtMs, endsStop, addsNoInstance, addsFirstInstance, tasksAtOnce } = fix
   if (tasksAtOnce !== undefined) return say(words, 'atOnce', { count: tasksAtOnce })
   const at = words.number(launchesAtMs / 1000, 1)
   if (endsStop) return say(words, 'stoppedBy', { at })
-  return say(words, addsNoInstance ? 'isUp' : 'runs', { at })
+  if (addsNoInstance) return say(words, 'isUp', { at })
+ return say(words, addsFirstInstance ? 'first' : 'runs', { at })
 }
 
 /** Names the fix's price, and the apps and batch frameworks that lose tasks to it. Null if it costs nothing. */

@@ -1,5 +1,6 @@
 /** Describes what will happen to a waiting app if nobody acts. `Next` is found by running the simulation further. */
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
+import type { Findings } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
 import { type NamingFormats, whyText } from './whyText.ts'
 import { frameworkName } from './names.ts'
@@ -7,14 +8,15 @@ import { frameworkName } from './names.ts'
 type Forecast = Pick<Remedies, 'next' | 'endlessLoop' | 'tasksAtOnce'>
 
 /** Says when the wait gets better without any fix. Null if it does not, or if `nextText` names that time already. */
-export function withoutFixText(words: NamingFormats, remedies: Remedies, lacksInstances: boolean): string | null {
+export function withoutFixText(words: NamingFormats, remedies: Remedies, { running, wanted }: Findings['instances']): string | null {
   const { launchesAnywayAtMs: atMs, followsActions, next, scaledDown } = remedies
   const texts = words.sentencesOf('fixes')
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
   if (scaledDown)
     return words.say(texts.scaledDown, { wanted: scaledDown.wanted, at: seconds(scaledDown.waitEndsAtMs) })
   if (atMs === null || (next && Math.abs(atMs - next.atMs) <= SAME_EVENT_MS)) return null
-  const result = words.say(lacksInstances ? texts.runs : texts.waitEnds, { at: seconds(atMs) })
+  const progress = running === 0 ? texts.first : texts.runs
+ const result = words.say(running < wanted ? progress : texts.waitEnds, { at: seconds(atMs) })
   return words.say(followsActions ? texts['anyway.actions'] : texts.anyway, { result })
 }
 

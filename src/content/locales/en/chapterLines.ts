@@ -96,14 +96,6 @@ export default {
   'head.NotReady': '{name} is not ready yet',
   'head.waited': '{name} had to wait',
   'head.hangs': '{name} is running, but locked',
-  'head.restWaits': {
-    one: 'Only {count} of {wanted} instances of {name} is running',
-    other: 'Only {count} of {wanted} instances of {name} are running',
-  },
-  'head.restOfJobWaits': {
-    one: '{name}: {count} of {wanted} tasks is running',
-    other: '{name}: {count} of {wanted} tasks are running',
-  },
   'head.notServing': '{name} is unhealthy',
   'head.ended': '{name} has no tasks left',
   'head.rejected': '{scheduler} rejects the request',

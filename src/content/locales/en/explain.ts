@@ -14,8 +14,8 @@ export default {
   },
   fix: '{fix}: {effect}',
   noFix: {
-    one: 'The one change that was tried does not get more instances running.',
-    other: 'None of the {count} changes that were tried gets more instances running.',
+    one: 'The one change that was tried does not get a missing instance running.',
+    other: 'None of the {count} changes that were tried gets a missing instance running.',
   },
   failsAnyway: 'Whenever it is launched, it fails: “{message}”.',
   skipped: {

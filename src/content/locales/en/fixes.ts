@@ -1,6 +1,7 @@
 /** What happens next, labels of the changes that help, and their price. `fix.X.Y` is the label of change X in case Y. */
 export default {
   runs: 'more instances run at {at} s',
+  first: 'the first instance is up at {at} s',
   isUp: 'it runs at {at} s',
   atOnce: '{count} tasks run at once',
   stoppedBy: 'it has stopped by {at} s',

@@ -41,7 +41,6 @@ export default {
   complete: '{scheduler} sees {name} running at {at}',
   'complete.change': 'The change of {name} is finished at {at}',
   wasLost: '{name} was lost.',
-  remark: 'took {time}, mostly recovering from the lost {name}',
   spared: 'nothing is lost',
   'spared.headline': 'Nothing is lost',
   'spared.other': 'In this run {id} is another message: {name} to {to}.',

@@ -88,8 +88,6 @@ export default {
   'head.NotReady': '{name} 尚未就绪',
   'head.waited': '{name} 等了一段时间',
   'head.hangs': '{name} 在运行，但被锁定',
-  'head.restWaits': '{name} 的 {wanted} 个实例中只有 {count} 个在运行',
-  'head.restOfJobWaits': '{name} 的 {wanted} 个任务中有 {count} 个在运行',
   'head.notServing': '{name} 不健康',
   'head.ended': '{name} 没有任务了',
   'head.rejected': '{scheduler} 拒绝了请求',

@@ -1,6 +1,7 @@
 /** Chinese translation of `../en/fixes.ts`, which explains the keys. */
 export default {
   runs: '第 {at} 秒有更多实例运行',
+  first: '第一个实例在第 {at} 秒就绪',
   isUp: '它在第 {at} 秒运行',
   atOnce: '同时运行 {count} 个任务',
   stoppedBy: '到第 {at} 秒它已停止',

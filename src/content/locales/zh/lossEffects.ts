@@ -31,7 +31,6 @@ export default {
   complete: '{scheduler} 在 {at}看到 {name} 运行',
   'complete.change': '{name} 的变更在 {at}完成',
   wasLost: '{name} 丢失了。',
-  remark: '用时 {time}，主要用于从 {name} 的丢失中恢复',
   spared: '没有消息丢失',
   'spared.headline': '没有消息丢失',
   'spared.other': '在这次运行中，{id} 是另一条消息：发往 {to} 的 {name}。',

@@ -5,6 +5,7 @@ import { chapterFacts } from '../../overview/overview.ts'
 import { historyOf } from '../history.ts'
 import { falseFields } from './fieldChecks.fixture.ts'
 import { runWithLedger } from './ledger.fixture.ts'
+import { LOST_CHECKS, REASON_CHECKS } from './lostFacts.fixture.ts'
 import { certainOutageStarts, serviceBoundsOf, SHORTFALL_CHECKS } from './shortfalls.fixture.ts'
 import { ENDED_CHECKS, INSTANCES_CHECKS } from './taskFacts.fixture.ts'
 
@@ -17,21 +18,22 @@ export function factsOfRun(scenario: Scenario) {
   // The ledger goes by the ids of tasks, which a scheduler without its stored data uses again.
   const isUnique = ({ id }: { id: string }): boolean => history.tasksWithId(id, trace.count).length === 1
   const facts = chapters.flat().flatMap((chapter) => chapter.facts.filter(({ tasks }) => tasks.every(isUnique)))
-  const bounds = new Map(history.workloads.map((app) => [app, serviceBoundsOf(app, ledger)]))
+  const bounds = serviceBoundsOf(history.workloads, trace, ledger)
   const told = chapters.at(-1)?.flatMap(({ shortfalls }) => shortfalls) ?? []
   return {
     trace,
     instances: facts.flatMap((fact) => (fact.kind === 'instances' ? { fact, state: ledger } : [])),
     ended: facts.flatMap((fact) => (fact.kind === 'ended' ? { fact, state: ledger } : [])),
-    shortfalls: told.flatMap(([app, all]) => all.map((fact) => ({ app, fact, state: bounds.get(app) ?? [] }))),
+    lost: facts.flatMap((fact) => (fact.kind === 'lost' ? { fact, state: ledger } : [])),
+ shortfalls: told.flatMap(([app, all]) => all.map((fact) => ({ app, fact, state: bounds.get(app) ?? [] }))),
     bounds,
   }
 }
 
 /** One text for each false fact, and for each outage that no chapter tells. */
-export function falseFacts({ instances, ended, shortfalls, bounds }: ReturnType<typeof factsOfRun>): readonly string[] {
+export function falseFacts({ instances, ended, lost, shortfalls, bounds }: ReturnType<typeof factsOfRun>): readonly string[] {
   const shown = (fact: object): string =>
-    JSON.stringify(fact, (key, value) => (key === 'task' || value?.steps ? value?.id : value))
+    JSON.stringify(fact, (key, value) => (key === 'task' || key === 'workload' || value?.steps ? value?.id : value))
   const problem = (fact: object, fields: readonly string[]) => (fields.length > 0 ? `${fields}: ${shown(fact)}` : [])
   const untold = [...bounds].flatMap(([app, own]) =>
     certainOutageStarts(own)
@@ -42,7 +44,8 @@ export function falseFacts({ instances, ended, shortfalls, bounds }: ReturnType<
     ...new Set([
       ...instances.flatMap(({ fact, state }) => problem(fact, falseFields(INSTANCES_CHECKS, fact, state))),
       ...ended.flatMap(({ fact, state }) => problem(fact, falseFields(ENDED_CHECKS, fact, state))),
-      ...shortfalls.flatMap(({ fact, state }) => problem(fact, falseFields(SHORTFALL_CHECKS, fact, state))),
+      ...lost.flatMap(({ fact, state }) => problem(fact, [...falseFields(LOST_CHECKS, fact, state), ...falseFields(REASON_CHECKS, fact.why, state)])),
+ ...shortfalls.flatMap(({ fact, state }) => problem(fact, falseFields(SHORTFALL_CHECKS, fact, state))),
       ...untold,
     ]),
   ]

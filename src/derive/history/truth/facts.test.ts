@@ -4,6 +4,7 @@ import { act, cluster, submit } from '../../overview/chapters.fixture.ts'
 import { scenarioOf } from '../../overview/overview.fixture.ts'
 import { factsOfRun, falseFacts } from './chapterFacts.fixture.ts'
 import { uncaughtFields } from './fieldChecks.fixture.ts'
+import { LOST_CHECKS, REASON_CHECKS } from './lostFacts.fixture.ts'
 import { pageRun } from './pageRuns.fixture.ts'
 import { SHORTFALL_CHECKS } from './shortfalls.fixture.ts'
 import { ENDED_CHECKS, INSTANCES_CHECKS } from './taskFacts.fixture.ts'
@@ -15,9 +16,13 @@ it.each(SEEDS)('the facts of the chapters of a generated run are true: seed %i',
   expect(falseFacts(factsOfRun(pageRun(seed).scenario))).toEqual([])
 })
 
-describe('a corrupted field fails its check', () => {
+const CHECK = { protocol: 'HTTP', intervalSeconds: 2, timeoutSeconds: 1, gracePeriodSeconds: 5, delaySeconds: 1 }
+
+describe.each([
+['without', []],
+['with', [CHECK]]])('in an app %s a health check, a corrupted field fails its check', (_, healthChecks) => {
   const actions = [
-    submit(2000, { id: '/web', cpus: 1, instances: 2, constraints: [['hostname', 'UNIQUE']] }),
+    submit(2000, { id: '/web', cpus: 1, instances: 2, healthChecks, constraints: [['hostname', 'UNIQUE']] }),
     act(10_000, 'scaleApp', { app: '/web', instances: 3 }),
     act(20_000, 'scaleApp', { app: '/web', instances: 2 }),
     ...[1, 2].map((k) => ({ atMs: 30_000, do: 'cutLink', between: [`agent-${k}`, 'master'] })),
@@ -36,5 +41,10 @@ describe('a corrupted field fails its check', () => {
   it('in a run whose facts are true', () => expect(falseFacts(run)).toEqual([]))
   it('of instances', () => expect(uncaughtFields(INSTANCES_CHECKS, run.instances)).toEqual([]))
   it('of ended tasks', () => expect(uncaughtFields(ENDED_CHECKS, run.ended)).toEqual([]))
-  it('of a shortfall', () => expect(uncaughtFields(SHORTFALL_CHECKS, run.shortfalls)).toEqual([]))
+  it('of lost tasks', () => expect(uncaughtFields(LOST_CHECKS, run.lost)).toEqual([]))
+ it('of the reason of an end', () => {
+ const reasons = run.lost.map(({ fact, state }) => ({ fact: fact.why, state }))
+ expect(uncaughtFields(REASON_CHECKS, reasons)).toEqual([])
+})
+ it('of a shortfall', () => expect(uncaughtFields(SHORTFALL_CHECKS, run.shortfalls)).toEqual([]))
 })

@@ -1,7 +1,9 @@
-/** Runs a scenario event by event, and notes the simulator's own state of each task. Nothing here reads the trace. */
-import { getOrAdd } from '#base/collections.ts'
+/** Runs a scenario event by event, and notes the simulator's own state of each task.  */
+import { getOrAdd, pushTo } from '#base/collections.ts'
+import type { TaskStatus } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
+import type { BcsData } from '#sim/components/bcs/scheduler/data.ts'
 import type { MarathonData } from '#sim/components/marathon/data.ts'
 import type { MasterData } from '#sim/components/master/data.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
@@ -18,8 +20,14 @@ export interface TaskState {
   /** The master has received a kill, or drains the agent. */
   readonly isKilled: boolean
   readonly isAgentAway: boolean
+  /** Why the master does not have the task's agent. */
+  readonly agent: 'maintenance' | 'unreachable' | 'shutdown' | null
+  /** The reason in the master's record. */
+  readonly reason: string | null
+  /** Whether the last result of a health check that the master or Marathon has is a failure. */
+  readonly isUnhealthy: boolean
   /** Marathon's last record of the instance; null for other schedulers. */
-  readonly marathon: { readonly isNewest: boolean; readonly isWanted: boolean; readonly hasChecks: boolean } | null
+  readonly marathon: { readonly isNewest: boolean; readonly isWanted: boolean; readonly hasChecks: boolean; readonly isHealthy: boolean; readonly isUnhealthy: boolean } | null
 }
 
 export interface Ledger {
@@ -27,8 +35,10 @@ export interface Ledger {
   readonly endMs: number
   /** By the task's id. A state holds until the next. */
   readonly tasks: ReadonlyMap<string, readonly TaskState[]>
-  /** The instances that Marathon wants, by app. */
+  /** The instances that Marathon or BCS wants, by app. */
   readonly wanted: ReadonlyMap<string, readonly { readonly atMs: number; readonly count: number }[]>
+ /** The statuses that were sent for each task. */
+ readonly statuses: ReadonlyMap<string, readonly TaskStatus[]>
 }
 
 function masterRecords(view: WorldView) {
@@ -46,12 +56,12 @@ function masterRecords(view: WorldView) {
 
 function marathonRecords(view: WorldView, marathon: MarathonData | null) {
   const records = new Map<string, NonNullable<TaskState['marathon']>>()
-  for (const { task, spec, goal } of marathon?.store.instances.values() ?? []) {
+  for (const { task, spec, goal, healthy } of marathon?.store.instances.values() ?? []) {
     const isNewest = spec.configVersion === marathon?.store.apps.get(spec.app.id)?.configVersion
     const hasChecks = spec.app.healthChecks.length + spec.app.readinessChecks.length > 0
     // Marathon may kill the task of an instance that it keeps, as on request.
     const isWanted = goal === 'Running' && view.stateOf(`marathon/kill:${task?.id}`) === null
-    if (task) records.set(task.id, { isNewest, isWanted, hasChecks })
+    if (task) records.set(task.id, { isNewest, isWanted, hasChecks, isHealthy: healthy === true && spec.app.readinessChecks.length === 0, isUnhealthy: healthy === false })
   }
   return records
 }
@@ -79,19 +89,50 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
         isForgotten: !record,
         isKilled: record ? hasKill === true || master?.draining.has(record.slaveId) === true : last?.isKilled === true,
         isAgentAway: view.stateOf(agent) === null || cuts.has(`${agent}>master`) || cuts.has(`master>${agent}`),
-        marathon: instances.get(id) ?? last?.marathon ?? null,
+        agent: master ? outageOf(master, agent) : null,
+ reason: record ? record.reason : (last?.reason ?? null),
+ isUnhealthy: record?.statuses.at(-1)?.healthy === false || instances.get(id)?.isUnhealthy === true,
+ marathon: instances.get(id) ?? last?.marathon ?? null,
       }
       if (!isSame(now, last)) states.push({ ...now, atMs: view.now })
     }
-    for (const id of marathon ? [...marathon.store.apps.keys(), ...wanted.keys()] : []) {
-      const [counts, count] = [getOrAdd(wanted, id, () => []), marathon?.store.apps.get(id)?.app.instances ?? 0]
-      if (counts.at(-1)?.count !== count) counts.push({ atMs: view.now, count })
+    const bcs = view.dataOf('bcs') as BcsData | null
+    for (const id of [...(marathon?.store.apps.keys() ?? []), ...(bcs?.store.apps.keys() ?? [])]) getOrAdd(wanted, id, () => [])
+    for (const [id, counts] of wanted) {
+      // The id of an app is a path.
+      const count = id.startsWith('/')
+        ? marathon && (marathon.store.apps.get(id)?.app.instances ?? 0)
+        : bcs && wantedByBcs(bcs, id)
+      if (count !== null && counts.at(-1)?.count !== count) counts.push({ atMs: view.now, count })
     }
   }
   while (run.advance({ events: 1 })) note(run.view())
   const trace = new TraceStore()
   trace.append(run.takeChunk())
-  return { trace, ledger: { scenario, endMs: trace.at[trace.count - 1] as number, tasks, wanted } }
+  return { trace, ledger: { scenario, endMs: trace.at[trace.count - 1] as number, tasks, wanted, statuses: sentStatuses(trace) } }
+}
+
+function wantedByBcs({ store }: BcsData, id: string): number {
+  const app = store.apps.get(id)
+  return app && !app.stopping ? app.spec.instance : 0
+}
+
+function outageOf(master: MasterData, agent: string): TaskState['agent'] {
+  if (master.maintenanceByHost.get(agent)?.mode === 'DOWN') return 'maintenance'
+  if (master.agentsByName.has(agent)) return null
+  return [...master.unreachable.values()].some(({ name }) => name === agent) ? 'unreachable' : 'shutdown'
+}
+
+/** No component keeps the message of an update for good, so we take the updates from the network. */
+function sentStatuses(trace: TraceStore): ReadonlyMap<string, readonly TaskStatus[]> {
+  const statuses = new Map<string, TaskStatus[]>()
+  for (let record = 0; record < trace.count; record += 1) {
+    if (trace.typeOf(record) !== 'sent' || !/^(?:TASK_|StatusUpdateMessage|UPDATE)/.test(trace.nameAt(record))) continue
+    const body = trace.body(record) as { update?: { status: TaskStatus }; status?: TaskStatus }
+    const status = body.update?.status ?? body.status
+    if (status) pushTo(statuses, status.taskId, status)
+  }
+  return statuses
 }
 
 function isSame<T>(a: T, b: T | undefined): boolean {

@@ -8,10 +8,11 @@ import { TRAITS } from '#model/actions/traits.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { TraceStore } from '#model/trace/store.ts'
-import { simulate, startRun } from '#sim/simulate.ts'
+import { startRun } from '#sim/simulate.ts'
 import { drawAction } from '#verification/fuzz/actions.ts'
 import { findActionTargets } from '#verification/fuzz/seen.ts'
 import { overviewIn, scenarioOf } from '../../overview/overview.fixture.ts'
+import { chapterStarts } from '../../overview/overview.ts'
 import { chance, CHANGES, pick, randomApp, type userRun } from '../userRuns.fixture.ts'
 
 /** Only outside programs cause a `call`. */
@@ -19,6 +20,8 @@ export const PAGE_ACTIONS = (Object.keys(TRAITS) as ActionName[]).filter((name) 
 
 const AGENTS = ['agent-1', 'agent-2', 'agent-3']
 const APPS = ['/web', '/db']
+/** Most results come soon, so the run goes on in steps that double. */
+const FIRST_LOOK_MS = 7000
 const MAX_RESULT_MS = 100_000
 const MAX_DRAWS = 40
 const NEEDS: Partial<Record<ActionName, readonly (ActionName | null)[]>> = {
@@ -61,12 +64,16 @@ function nextTime(rng: RngState, document: ScenarioDocument): number {
   const lastMs = document.actions?.at(-1)?.atMs ?? 0
   if (chance(rng, 25)) return lastMs + nextInt(rng, 1, 20_000)
   const scenario = scenarioOf({ ...document, untilMs: lastMs + MAX_RESULT_MS })
-  const { trace } = simulate(scenario)
-  const overview = overviewIn('en', trace, scenario)
-  const chapter = overview
-    .chaptersAt(trace.count - 1)
-    .find(({ id, fromMs }) => id.startsWith('action') && fromMs === lastMs)
-  const resultMs = trace.at[(chapter && overview.settledAt(chapter.id)) ?? 0] as number
+  const [run, trace] = [startRun(scenario), new TraceStore()]
+  let result: number | null = null
+  for (let spanMs = FIRST_LOOK_MS; result === null && run.halted === null; spanMs *= 2) {
+    run.advance({ untilMs: lastMs + spanMs })
+    trace.append(run.takeChunk())
+    const chapter = chapterStarts(trace, scenario).find(({ id, firstOrdinal }) => id.startsWith('action') && trace.at[firstOrdinal] === lastMs)
+    if (!chapter) break
+    result = overviewIn('en', trace, scenario).settledAt(chapter.id)
+  }
+  const resultMs = trace.at[result ?? 0] as number
   return Math.max(lastMs, resultMs) + (chance(rng, 50) ? 1 : nextInt(rng, 5000, 10_000))
 }
 

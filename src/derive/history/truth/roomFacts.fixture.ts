@@ -1,10 +1,14 @@
 /** The part of `WAIT_FACTS` that is about room: resources, constraints, roles and quotas. */
 import type { Why } from '#model/explanation.ts'
-import { portRanges, resourcesOf, scalarMilli, toMilli } from '#model/resources.ts'
+import { portRanges, type Resources, resourcesOf, scalarMilli, toMilli } from '#model/resources.ts'
 import { insufficientResource, SCALARS } from '#model/shortages.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
+import { batchSize } from '#sim/components/batch/data.ts'
+import { firstFit } from '#sim/components/batch/fit.ts'
+import { needsOf } from '#sim/components/bcs/scheduler/fit.ts'
+import { prepareRequirements } from '#sim/components/marathon/fit.ts'
 import { instancesOf } from '#sim/components/marathon/data.ts'
 import { isTrueCause } from './causes.fixture.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
@@ -12,6 +16,7 @@ import type { World } from './world.fixture.ts'
 import { type Situation, type Context, check, other, names, recordOf, frameworkOf } from './waitSituation.fixture.ts'
 
 const more = (amount: string): string => String(Number(amount) + 1)
+const slightlyMore = (amount: string): string => String(Number(amount) + 0.002)
 const milli = (amount: string): number => toMilli(Number(amount))
 const reasonsOn = (world: World, agent = '') => {
   const record = recordOf(world, agent)
@@ -28,24 +33,49 @@ function isOwnTask({ workload, registration }: World, task: { taskId: string; fr
   return task.frameworkId === registration?.id && (workload.kind === 'job' || app === workload.id)
 }
 
-/** Thousandths of a resource that one more instance or task asks for; undefined if the scheduler is not running. */
-function demandOf(world: World, resource: string): number | undefined {
+/** What Marathon's own matching asks of an offer for the instances that wait. */
+function marathonDemands({ marathon, waiting }: World) {
+  return marathon ? waiting.map(({ spec }) => prepareRequirements(spec.app, marathon).demand) : []
+}
+
+/** Whether a job's next launch fits an offer with this much of one resource, and plenty of all others. */
+function jobFits({ batch, workload, now }: World, resource: string, amount: number): boolean {
+  const job = batch?.store.batches.filter((one) => one.spec.id === workload.id && one.next < batchSize(one.spec)) ?? []
+  const scalars = SCALARS.map((name) => `${name}:${name === resource ? amount / 1000 : 1e9}`)
+  return firstFit(job, `${scalars.join(';')};ports:[1-60000]`, now).length > 0
+}
+
+/** Whether one more launch, with its executor and volumes, takes exactly so many thousandths of a resource. */
+function isDemand(world: World, resource: string, amount: number): boolean {
   const name = SCALARS.find((one) => one === resource)
-  const app = world.waiting[0]?.spec.app
-  const job = world.batch?.store.batches.find(({ spec }) => spec.id === world.workload.id)?.spec
-  const amount = name && (app?.[name] ?? job?.[name])
-  return amount === undefined ? undefined : toMilli(amount)
+  if (!name || amount <= 0) return false
+  if (world.batch) return jobFits(world, name, amount) && !jobFits(world, name, amount - 1)
+  const process = world.bcs?.store.apps.get(world.workload.id)?.spec
+  if (process) return name !== 'gpus' && toMilli(needsOf(process)[name]) === amount
+  return marathonDemands(world).some(({ scalars }) => scalars[name] === amount)
+}
+
+/** The fixed ports and the number of dynamic ones that one more launch takes. */
+function portDemands(world: World) {
+  const process = world.bcs?.store.apps.get(world.workload.id)?.spec
+  const jobs = world.batch?.store.batches.filter(({ spec }) => spec.id === world.workload.id) ?? []
+  const counts = process ? [needsOf(process).ports] : jobs.map(({ spec }) => spec.ports * (spec.group ? batchSize(spec) : 1))
+  return [...marathonDemands(world), ...counts.map((anyPorts) => ({ fixedPorts: [], anyPorts }))]
 }
 
 function isTrueNeed(needed: string, { world, why, facts }: Context): boolean {
   const reason = facts.near ?? why
   const resource = facts.resource ?? insufficientResource(reason)
-  // Volumes, the executor of a pod, and a group of tasks add to the amount that is asked for.
-  if (resource && !facts.disk) return milli(needed) >= (demandOf(world, resource) ?? 0) && milli(needed) > 0
-  if (facts.disk) return JSON.stringify(world.waiting[0]?.spec.app).includes(`"size":${needed}`)
+  const demands = marathonDemands(world)
+  if (facts.disk) return demands.some(({ disks }) => disks.some(({ size }) => String(size) === needed))
+  if (resource) return isDemand(world, resource, milli(needed))
   if (reason === 'UnfulfilledConstraint') return namesConstraints(world, needed)
-  if (reason === 'InsufficientPorts') return /^(?:\d+(?: × any)?(?:, |$))+$/.test(needed)
-  if (reason === 'UnfulfilledRole') return names(needed).every((role) => role === '*' || role === world.role)
+  if (reason === 'InsufficientPorts')
+    return portDemands(world).some(({ fixedPorts, anyPorts }) => {
+      const any = anyPorts > 0 && facts.how !== 'taken' ? [`${anyPorts} × any`] : []
+      return needed === [...fixedPorts, ...any].join(', ')
+    })
+  if (reason === 'UnfulfilledRole') return demands.some(({ acceptedRoles }) => acceptedRoles?.join(', ') === needed)
   return needed === (reason === 'Region' ? (world.view.scenario.master.domain?.region ?? '') : '0')
 }
 
@@ -58,13 +88,35 @@ function isTrueOffer(offered: string, { world, why, facts }: Context): boolean {
   return why !== 'ClusterFull' || usable.some((one) => world.freeOn(one, resource) === milli(offered))
 }
 
-/** Whether a text such as `rack:IS:a, hostname:UNIQUE` begins with the field of one of the workload's constraints. */
-function namesConstraints(world: World, text: string): boolean {
+/** The workload's constraints, as `rack:IS:a`. */
+function constraintsOf(world: World): readonly string[] {
   const ofProcess = world.bcs?.store.apps.get(world.workload.id)?.spec.constraint.flat() ?? []
-  const ofApp = world.waiting[0]?.spec.app.constraints ?? []
-  return [...ofProcess.map(({ name }) => name), ...ofApp.map(([field]) => field)].some((field) =>
-    text.startsWith(`${field}:`),
-  )
+  const ofApp = world.waiting.flatMap(({ spec }) => spec.app.constraints)
+  return [...ofProcess.map(({ name, operate }) => `${name}:${operate}`), ...ofApp.map((parts) => parts.join(':'))]
+}
+
+/** Whether a list has nothing but the workload's constraints. Those of BCS are compared without their values. */
+function namesConstraints(world: World, text: string): boolean {
+  const own = constraintsOf(world).toSorted((a, b) => b.length - a.length)
+  if (world.bcs) return own.some((one) => text.startsWith(one))
+  return text !== '' && /^(?:, )*$/.test(own.reduce((rest, one) => rest.replace(one, ''), text))
+}
+
+/** The amounts that a role may have used up: its tasks and reservations, and any of the offers that it holds. */
+function usedAmounts(world: World, role: string, resource: string): ReadonlySet<number> {
+  const isInRole = (path: string): boolean => path.split('/')[0] === role
+  const isMember = (name = ''): boolean => frameworkOf(world, name)?.roles.some(isInRole) === true
+  const amount = (resources: Resources, has: (role: string) => boolean): number =>
+    scalarMilli(resources.filter((entry) => !entry.revocable && has(entry.role)), resource)
+  const unreserved = (resources: Resources): number => amount(resources, (one) => one === '*')
+  const parts = world.agents.flatMap(({ total, used }) => [
+    amount(total, isInRole),
+    ...[...used].map(([id, resources]) => (isMember(world.master.frameworks.get(id)?.name) ? unreserved(resources) : 0)),
+  ])
+  const offers = world.agents.flatMap(({ offer, furtherOffers }) => [offer, ...(furtherOffers ?? [])])
+  const held = offers.flatMap((one) => (one && isMember(one.framework.name) ? unreserved(one.resources) : []))
+  const least = parts.reduce((a, b) => a + b, 0)
+  return held.reduce((sums, one) => new Set([...sums].flatMap((sum) => [sum, sum + one])), new Set([least]))
 }
 
 function hasReservedRoom(world: World, agent: string, roles?: readonly string[]): boolean {
@@ -82,10 +134,10 @@ const ifCauseIs =
 export const ROOM_FACTS = {
   resource: check(
     'resource',
-    (resource, { world }) => (demandOf(world, resource) ?? (world.batch || world.marathon ? 0 : 1)) > 0,
+    (resource, { world, facts: { needed = '' } }) => isDemand(world, resource, milli(needed)),
     other,
   ),
-  needed: check('needed', isTrueNeed, (needed, { facts }) => (Number(needed) > 0 && !facts.disk ? '-1' : other())),
+  needed: check('needed', isTrueNeed, (needed) => (Number(needed) > 0 ? slightlyMore(needed) : `${needed}1`)),
   offered: check('offered', isTrueOffer, (offered, { world, why, facts }) =>
     insufficientResource(facts.near ?? why) && !facts.disk && recordOf(world, facts.agent) ? more(offered) : undefined,
   ),
@@ -109,10 +161,8 @@ export const ROOM_FACTS = {
     'together',
     (together, { world, why, facts }) =>
       isTrueCause(world, why, facts) &&
-      resourcesOf(together.replace(/;?ports/, '')).every(
-        ({ name, milli: needed }) => needed >= (demandOf(world, name) ?? 0),
-      ),
-    (together, { world }) => (world.marathon && together.includes('cpus') ? 'cpus:0.001' : undefined),
+      resourcesOf(together.replace(/;?(?:ports|(?:mount|path):[^;]*)/g, '')).every(({ name, milli: needed }) => isDemand(world, name, needed)),
+    (together) => (together.includes('cpus') ? together.replace(/(?<=cpus:)[\d.]+/, slightlyMore) : undefined),
   ),
   withheld: check(
     'withheld',
@@ -125,7 +175,7 @@ export const ROOM_FACTS = {
     other,
   ),
   reservedOn: check('reservedOn', (agent, { world }) => hasReservedRoom(world, agent), other),
-  field: check('field', (field, { world }) => namesConstraints(world, `${field}:`), other),
+  field: check('field', (field, { world }) => constraintsOf(world).some((one) => one.startsWith(`${field}:`)), other),
   values: check(
     'values',
     (values, { world, facts: { field = '' } }) => {
@@ -196,10 +246,8 @@ export const ROOM_FACTS = {
   ),
   used: check(
     'used',
-    (used, { world, facts: { role = '', resource = '', reserved = '0' } }) =>
-      // Offers to the role count only once they have been left unanswered.
-      milli(used) - milli(reserved) <= world.consumedBy(role, resource),
-    (used) => String(Number(used) + 1e6),
+    (used, { world, facts: { role = '', resource = '' } }) => usedAmounts(world, role, resource).has(milli(used)),
+ slightlyMore,
   ),
   reserved: check(
     'reserved',

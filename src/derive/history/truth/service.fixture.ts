@@ -16,7 +16,7 @@ import { chance, pick, randomApp } from '../userRuns.fixture.ts'
 const SAMPLE_MS = 470
 const PASSES = { 200: true, connected: true, 503: false, refused: false }
 
-class Observer {
+export class Observer {
   /** By task: the last response to each check, and what the task was launched with. */
   readonly answers = new Map<string, Map<string, boolean>>()
   readonly apps = new Map()
@@ -29,8 +29,8 @@ class Observer {
     this.trace = trace
   }
 
-  readResponses(trace): void {
-    for (; this.recordsRead < trace.count; this.recordsRead += 1) {
+  readResponses(trace, count = trace.count): void {
+ for (; this.recordsRead < count; this.recordsRead += 1) {
       if (trace.typeOf(this.recordsRead) !== 'delivered') continue
       const sent = trace.sentRecordOf(this.recordsRead)
       const [from, name] = [trace.fromAt(sent), trace.nameAt(sent)]
@@ -61,7 +61,9 @@ class Observer {
     if (view.stateOf(`task:${id}`) !== 'running') return false
     const { info, awaitsFirstSuccess, consecutiveFailures } = this.supervised.get(id)
     if (info.healthCheck && (awaitsFirstSuccess || consecutiveFailures > 0)) return false
-    if (marathon && app && !isInDeployment(marathon, app.id)) this.ready.add(id)
+    // Outside a deployment, Marathon waives the readiness check of a task that it sees running.
+ const isSeenRunning = marathon?.store.instances.get(instance)?.condition === 'Running'
+ if (isSeenRunning && !isInDeployment(marathon, app.id)) this.ready.add(id)
     if (app?.readinessChecks.length > 0 && !this.ready.has(id)) return false
     return this.passesProbes(
       id,
@@ -78,7 +80,7 @@ class Observer {
   }
 
   hasFinished({ records }): boolean {
-    return records.some((ordinal) => this.trace.nameAt(ordinal) === 'TASK_FINISHED')
+    return records.some((ordinal) => ordinal < this.recordsRead && this.trace.nameAt(ordinal) === 'TASK_FINISHED')
   }
 
   count(view, { kind, tasks }): number {

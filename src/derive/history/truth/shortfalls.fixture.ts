@@ -1,38 +1,48 @@
 /**
- * The checks of each field of a `Shortfall`. The processes bound the service from both sides: no more instances serve
- * than are alive, and no fewer than are alive and have no checks. So for an app without checks the bounds are exact.
+ * The checks of each field of a `Shortfall`, against the instances that serve in the simulator at each millisecond.
+ * That count is exact, except for a pod between the exit of a container and its executor's noticing.
  */
+import type { TraceStore } from '#model/trace/store.ts'
+import { startRun } from '#sim/simulate.ts'
 import type { Shortfall } from '../service.ts'
 import type { Workload } from '../types.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { type Ledger, stateAfter } from './ledger.fixture.ts'
+import { Observer } from './service.fixture.ts'
 
 interface Bounds {
   readonly atMs: number
   readonly toMs: number
   readonly least: number
   readonly most: number
-  /** Undefined for BCS. */
+  /** Undefined before the scheduler has the app. */
   readonly wanted: number | undefined
 }
 
 export type ServiceBounds = readonly Bounds[]
 
-export function serviceBoundsOf({ id, kind, tasks }: Workload, ledger: Ledger): ServiceBounds {
-  const counts = ledger.wanted.get(id) ?? []
-  const changes = [...counts, ...tasks.flatMap((task) => ledger.tasks.get(task.id) ?? [])]
-  const times = [...new Set([0, ...changes.map(({ atMs }) => atMs)])].sort((a, b) => a - b)
-  return times.map((atMs, k) => {
-    const states = tasks.map((task) => ({ task, state: stateAfter(ledger.tasks.get(task.id) ?? [], atMs) }))
-    const alive = states.filter(({ state }) => state?.isAlive)
-    return {
-      atMs,
-      toMs: times[k + 1] ?? ledger.endMs,
-      least: alive.filter(({ state }) => kind === 'app' && state?.marathon?.hasChecks === false).length,
-      most: new Set(alive.map(({ task }) => `${task.instance} ${task.acceptOrdinal}`)).size,
-      wanted: stateAfter(counts, atMs)?.count,
+/** Repeats the run of `trace`, and stops after each millisecond in which it has a record. */
+export function serviceBoundsOf(workloads: readonly Workload[], trace: TraceStore, ledger: Ledger) {
+  const [run, observer] = [startRun(ledger.scenario, { bodies: false }), new Observer(trace)]
+  const apps = workloads.filter(({ kind }) => kind !== 'job' && kind !== 'tasks')
+  const changes = new Map(apps.map((app) => [app, [] as Omit<Bounds, 'toMs'>[]]))
+  for (const atMs of new Set([0, ...trace.at.slice(0, trace.count)])) {
+    run.advance({ untilMs: atMs })
+    const view = run.view()
+    observer.readResponses(trace, trace.ordinalAt(atMs) + 1)
+    observer.readExecutors(view)
+    for (const [{ id, kind, tasks: all }, steps] of changes) {
+      const tasks = all.filter(({ acceptOrdinal }) => acceptOrdinal < observer.recordsRead)
+      const least = observer.count(view, { kind, tasks })
+      const unnoticed = kind === 'pod' ? tasks.filter((task) => view.stateOf(`task:${task.id}`) === 'ended') : []
+      const most = least + new Set(unnoticed.map(({ instance }) => instance)).size
+      const [wanted, last] = [stateAfter(ledger.wanted.get(id) ?? [], atMs)?.count, steps.at(-1)]
+      if (least !== last?.least || most !== last.most || wanted !== last.wanted) steps.push({ atMs, least, most, wanted })
     }
-  })
+  }
+  const withEnds = (steps: readonly Omit<Bounds, 'toMs'>[]): ServiceBounds =>
+    steps.map((one, k) => ({ ...one, toMs: steps[k + 1]?.atMs ?? ledger.endMs }))
+  return new Map([...changes].map(([app, steps]) => [app, withEnds(steps)]))
 }
 
 const during = ({ fromMs, toMs, open }: Shortfall, bounds: ServiceBounds): ServiceBounds =>

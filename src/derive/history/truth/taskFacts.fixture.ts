@@ -1,7 +1,7 @@
 /** The checks of each field of `Instances` and `EndedTasks`. Of the code that makes them, only types are imported. */
 import { isTerminal } from '#model/taskState.ts'
 import type { EndedTasks } from '../endedTasks.ts'
-import type { Instances } from '../instances.ts'
+import type { Goal, Instances } from '../instances.ts'
 import type { Task } from '../types.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { type Ledger, stateAfter, statesAt, type TaskState } from './ledger.fixture.ts'
@@ -9,11 +9,11 @@ import { type Ledger, stateAfter, statesAt, type TaskState } from './ledger.fixt
 /** A scheduler hears of a change a few messages after the master. */
 const NEWS_MS = 1000
 
-const statesOf = ({ tasks }: Ledger, { id }: Task): readonly TaskState[] => tasks.get(id) ?? []
-const siblingsOf = (tasks: readonly Task[]): Task[] => [...new Set(tasks.flatMap(({ workload }) => workload.tasks))]
+export const statesOf = ({ tasks }: Ledger, { id }: Task): readonly TaskState[] => tasks.get(id) ?? []
+export const siblingsOf = (tasks: readonly Task[]): Task[] => [...new Set(tasks.flatMap(({ workload }) => workload.tasks))]
 const isDistinct = (tasks: readonly Task[]): boolean => new Set(tasks).size === tasks.length
 
-function hasMasterState({ master, isForgotten, isKilled, marathon }: TaskState, state: string): boolean {
+export function hasMasterState({ master, isForgotten, isKilled, marathon }: TaskState, state: string): boolean {
   // What became of a task that a new master has never heard of is inferred from its agent.
   if (isForgotten && !isTerminal(master)) return true
   if (state === 'TASK_STARTING') return master === 'TASK_STAGING' || master === state
@@ -35,14 +35,14 @@ function isTrueOf(task: Task, { view, state, fromMs, toMs }: Instances, ledger: 
 const isSound = (fact: Instances, ledger: Ledger): boolean => fact.tasks.every((task) => isTrueOf(task, fact, ledger))
 
 /** The tasks that belong into the list beyond doubt, whatever a check or a message in flight might say. */
-function plainMembers({ tasks, scope, versions, fromMs }: Instances, ledger: Ledger): readonly Task[] {
+function plainMembers({ tasks, scope, versions, fromMs, goal }: Instances, ledger: Ledger): readonly Task[] {
   const isPlain = ({ isAlive, master, isKilled, isForgotten, isAgentAway, marathon }: TaskState): boolean => {
-    const isOnPlan = marathon?.isWanted && !marathon.hasChecks && marathon.isNewest === (versions !== 'old')
+    const isOnPlan = marathon?.isWanted && (!marathon.hasChecks || marathon.isHealthy) && marathon.isNewest === (versions !== 'old')
     const isKnown = isAlive && master === 'TASK_RUNNING' && !isForgotten
     return isKnown && (scope === 'agent' || (isOnPlan === true && !isKilled && !isAgentAway))
   }
   const isInScope = (task: Task) => (scope === 'agent' ? task.agent === tasks[0]?.agent : task.workload.kind === 'app')
-  return siblingsOf(scope === 'some' ? [] : tasks).filter((task) => {
+  return (goal?.workload.tasks ?? siblingsOf(scope === 'some' ? [] : tasks)).filter((task) => {
     const states = statesOf(ledger, task)
     const around = states.filter(
       ({ atMs }, k) => atMs <= fromMs + NEWS_MS && (states[k + 1]?.atMs ?? Infinity) >= fromMs - NEWS_MS,
@@ -67,7 +67,23 @@ function certainStates({ tasks: [task] }: Instances, ledger: Ledger): readonly T
   return states.some(({ isForgotten }) => isForgotten) ? [] : states
 }
 
+/** A job wants its tasks that have not ended. Only its scheduler knows how many it has yet to launch. */
+function isWanted({ workload: { id, tasks }, wanted }: Goal, { fromMs, toMs }: Instances, ledger: Ledger): boolean {
+  const counts = ledger.wanted.get(id)
+  if (counts) return [fromMs, toMs].some((ms) => statesAt(counts, ms).some(({ count }) => count === wanted))
+  const isLive = (task: Task): boolean => {
+    const states = statesAt(statesOf(ledger, task), toMs)
+    return states.length > 0 && states.every(({ isAlive, master }) => isAlive && master === 'TASK_RUNNING')
+  }
+  return id === '' ? wanted >= tasks.filter(isLive).length : wanted === 0
+}
+
 export const INSTANCES_CHECKS: FieldChecks<Instances, Ledger> = {
+  goal: {
+    holds: (fact, ledger) =>
+      !fact.goal || (fact.tasks.every((task) => fact.goal?.workload.tasks.includes(task)) && isWanted(fact.goal, fact, ledger)),
+    corrupt: ({ goal }) => (goal?.workload.id ? { ...goal, wanted: goal.wanted + 7 } : undefined),
+  },
   tasks: {
     holds: (fact, ledger) => isDistinct(fact.tasks) && isSound(fact, ledger) && isComplete(fact, ledger),
     corrupt: (fact, ledger) => {
@@ -117,7 +133,7 @@ export const INSTANCES_CHECKS: FieldChecks<Instances, Ledger> = {
 }
 
 /** How a task had ended by the time of a fact. */
-function endOf(task: Task, { asOfMs }: EndedTasks, ledger: Ledger) {
+export function endOf(task: Task, { asOfMs }: Pick<EndedTasks, 'asOfMs'>, ledger: Ledger) {
   const states = statesOf(ledger, task).filter(({ atMs }) => atMs <= asOfMs)
   const last = states.at(-1)
   const lastAlive = states.findLastIndex(({ isAlive }) => isAlive)
@@ -141,7 +157,7 @@ const wasRetired = (end: End): boolean => wasKilled(end) && end.last?.marathon?.
 const wasLost = hasStatus(/^TASK_(?:LOST|DROPPED|GONE|GONE_BY_OPERATOR|UNKNOWN|KILLED|FAILED)$/)
 
 /** `ends.fixture.ts` also checks each cause against the scenario's actions. */
-const CAUSES: Readonly<Record<EndedTasks['cause'], (end: End) => boolean>> = {
+export const CAUSES: Readonly<Record<EndedTasks['cause'], (end: End) => boolean>> = {
   powerOff: ({ lostPower }) => lostPower,
   exited: ({ hadStarted }) => hadStarted,
   finished: hasStatus(/^TASK_FINISHED$/),

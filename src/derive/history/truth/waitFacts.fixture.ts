@@ -1,11 +1,12 @@
 /**
  * Checks each fact of a wait against the simulator's own state. A check applies if its fact is present; what a cause
- * claims as a whole is in `causes.fixture.ts`. Nothing here reads the trace, or the code that makes the facts.
+ * claims as a whole is in `causes.fixture.ts`. Nothing here uses the code that makes the facts.
  */
 import { windowValues } from '#base/window.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { AllocatorData } from '#sim/components/allocator/data.ts'
 import { isScheduled } from '#sim/components/marathon/conditions.ts'
+import { simulate } from '#sim/simulate.ts'
 import { isTrueCause } from './causes.fixture.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { isAlive, type World } from './world.fixture.ts'
@@ -30,6 +31,8 @@ function flag(field: Field, holds: (context: Context) => boolean, isSurelyFalse:
       (facts[field] === undefined && isSurelyFalse({ ...state, facts })) || undefined,
   }
 }
+
+const RESPONSE_MS = 100
 
 const later = (ms: number): number => ms + 1001
 const appOf = ({ marathon, workload }: World) => marathon?.store.apps.get(workload.id)?.app
@@ -77,6 +80,33 @@ function isTrueEnd(untilMs: number, { world, why, facts }: Context): boolean {
 }
 
 const failuresOf = ({ marathon, workload }: World) => marathon?.store.failureCounts.get(workload.id)?.failures
+
+interface Refusal {
+  readonly message?: string
+  readonly details?: readonly { readonly path?: string; readonly errors?: readonly string[]; readonly message?: string }[]
+}
+
+/** A scheduler keeps nothing of a request that it refuses, so we repeat the run, and take its last such response. */
+function refusalOf({ view: { scenario }, workload, now }: World): Refusal | undefined {
+  const { trace } = simulate({ ...scenario, untilMs: now })
+  const name = workload.id.replace(/.*\//, '')
+  const requests = scenario.actions.filter((action) => JSON.stringify(action).includes(`${name}"`))
+  const isAnswer = (ms: number): boolean => requests.some(({ atMs }) => atMs <= ms && ms < atMs + RESPONSE_MS)
+  for (let record = trace.count - 1; record >= 0; record -= 1) {
+    const isRefusal = trace.typeOf(record) === 'sent' && /^[45]\d\d$/.test(trace.nameAt(record))
+    if (isRefusal && trace.fromAt(record) === workload.framework && isAnswer(trace.at[record] as number))
+      return (trace.body(record) as { body: Refusal }).body
+  }
+  return undefined
+}
+
+/** Whether a text has each error of a refusal, and nothing else but their paths. */
+function isQuoteOf(refusal: Refusal | undefined, text: string): boolean {
+  const quotes = (refusal?.details ?? []).flatMap(({ path = '/', errors, message = '' }) =>
+    (errors ?? [message]).map((error) => (path === '/' ? error : `${path}: ${error}`)),
+  )
+  return text === (quotes.join('; ') || refusal?.message)
+}
 
 export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
   how: check(
@@ -206,14 +236,15 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
   message: check(
     'message',
     (message, { world, why }) =>
-      why === 'NotDeployed' ? message !== '' : world.marathon === null || message === failuresOf(world)?.message,
-    (_, { world, why }) => (why === 'NotDeployed' || world.marathon ? '' : undefined),
+      why === 'NotDeployed'
+        ? isQuoteOf(refusalOf(world), message)
+        : world.marathon === null || message === failuresOf(world)?.message,
+    (message, { world, why }) => (why === 'NotDeployed' || world.marathon ? message.slice(0, -1) : undefined),
   ),
-  // Marathon keeps nothing of a request that it refuses, so the paths are compared with the message.
   paths: check(
     'paths',
-    (paths, { facts }) => paths.split(' ').every((path) => path === '/' || facts.message?.includes(path)),
-    other,
+    (paths, { world }) => paths === [...new Set(refusalOf(world)?.details?.map(({ path = '/' }) => path))].join(' '),
+    (paths) => paths.slice(1) || other(),
   ),
   failures: check(
     'failures',

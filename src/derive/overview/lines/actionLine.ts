@@ -74,7 +74,7 @@ export function actionLine(context: LineContext): ChapterLine {
     details: () => [...duplicateProcessSentences(context), generalExplanation(context)],
     facts: () => [
       ...consequences.flatMap(({ facts = [] }) => facts),
-      ...duplicateProcesses(context).map(({ fact }) => fact),
+      ...duplicateProcesses(context),
     ],
   }
 }

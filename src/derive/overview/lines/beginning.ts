@@ -10,26 +10,19 @@
  * The origin never changes, whereas `context.state` says how the workload is doing at the described moment.
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of that moment.
  */
-import { instancesInMaster, masterStateOf } from '../../history/instances.ts'
+
 import type { TaskStep } from '../../history/types.ts'
-import { acceptedTasks, eventsUntil, tasksOf } from '../context.ts'
+import { acceptedTasks, eventsUntil } from '../context.ts'
+import { endReasonText } from '../endWording.ts'
 import { endCauseOfStep, instanceCount, taskStepAt } from '../facts.ts'
-import { notServingReason } from '../rows/endings.ts'
+import { endReasonOf, type LostTasks, lostTasks } from '../lostTasks.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import { newRunningTasks } from './launchTime.ts'
-import type { TaskFact } from './line.ts'
+
 import { isDeploymentHanging } from './waiting.ts'
+import { lossWords } from './wording.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
-
-interface LossTexts {
-  /** `/web loses 2 instances on agent-1` */
-  readonly label: string
-
-  /** The label followed by the cause, for the chapter's long title. */
-  readonly labelWithCause: string
-  readonly facts: readonly TaskFact[]
-}
 
 /** The first part of the chapter's summary, such as "Scale /web from 2 to 4". `name` names the workload. */
 export function chapterLabel(context: WorkloadContext, name: string): string {
@@ -60,40 +53,27 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   return phrases.t(workload.isAppOrBcsProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
 }
 
-/** The loss that the chapter is named after, which is its first, together with all `tasks` lost for the same cause. */
-function findMainLoss(context: WorkloadContext) {
-  const { chapter, cursor } = context
+/** The loss that the chapter is named after, which is its first, together with all tasks lost for the same reason. */
+function mainLoss(context: WorkloadContext): LostTasks | null {
+  const { scan, phrases, chapter, cursor } = context
   // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
   const incidents = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
-  const losses = incidents.map((incident) => {
-    const step = stepExplainingLoss(context, incident)
-    return { task: incident.task, step, causeText: notServingReason(context, incident.task, step) }
-  })
+  const losses = incidents.map((one) => ({ ...one, why: endReasonOf(scan, one.task, stepExplainingLoss(context, one)) }))
   // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its pod.
-  const main = losses.find(({ step }) => endCauseOfStep(step) !== 'sibling') ?? losses[0]
-  const all = losses.filter(({ causeText }) => causeText === main?.causeText)
-  return main && { ...main, all, tasks: tasksOf(all) }
+  const main = losses.find(({ why }) => why.cause !== 'sibling') ?? losses[0]
+  if (!main) return null
+  const text = endReasonText(phrases, main.why)
+  return lostTasks(scan, losses.filter(({ why }) => endReasonText(phrases, why) === text), main.why)
 }
 
-/** Null if the chapter has lost nothing. */
-export function describeLoss(context: WorkloadContext): LossTexts | null {
-  const { phrases, workload } = context
-  const loss = findMainLoss(context)
-  if (!loss) return null
-  const { step, causeText, tasks } = loss
-  const params = { name: phrases.nameOf(workload), agents: phrases.agentsOf(tasks) }
-  const isUnhealthyButNotKilled = step?.state === 'unhealthy' && step.stopping === null
-  if (isUnhealthyButNotKilled) {
-    const label = phrases.t('line.unhealthy', params)
-    return { label, labelWithCause: label, facts: [] }
-  }
-  const countText = phrases.t(workload.isAppOrBcsProcess ? 'instances' : 'tasks', { count: instanceCount(tasks) })
-  const label = phrases.t('line.loss', { ...params, what: countText })
-  // Their steps differ in time, so each task is a fact of its own.
-  const facts = loss.all.flatMap(({ task, step: own }) =>
-    own ? instancesInMaster([task], masterStateOf(own), own.atMs) : [],
-  )
-  return { label, labelWithCause: phrases.withDetail(label, causeText), facts }
+export function lossFacts(context: WorkloadContext): readonly LostTasks[] {
+  const loss = context.chapter.origin === 'loss' && mainLoss(context)
+  return loss ? [loss] : []
+}
+
+function describeLoss(context: WorkloadContext) {
+  const loss = mainLoss(context)
+  return loss && lossWords(context.phrases, context.phrases.nameOf(context.workload), loss)
 }
 
 /**
@@ -101,10 +81,11 @@ export function describeLoss(context: WorkloadContext): LossTexts | null {
  * completes the same story: the kill that follows a failed check, or the end of a task that was being stopped.
  */
 export function stepExplainingLoss({ cursor }: WorkloadContext, { task, ordinal }: TaskIncident) {
-  const stepAtLoss = taskStepAt(task, ordinal)
-  if (stepAtLoss?.state === 'unreachable') return stepAtLoss
-  const cause = stepAtLoss?.state === 'unhealthy' ? 'health' : endCauseOfStep(stepAtLoss)
-  const continues = (step: TaskStep): boolean =>
+  const stepAtLoss = taskStepAt(task, ordinal) as TaskStep
+  if (stepAtLoss.state === 'unreachable') return stepAtLoss
+  const cause = stepAtLoss.state === 'unhealthy' ? 'health' : endCauseOfStep(stepAtLoss)
+  if (cause === null) return stepAtLoss
+ const continues = (step: TaskStep): boolean =>
     step.ordinal >= ordinal && step.state !== 'unreachable' && (endCauseOfStep(step) === cause || cause === 'killed')
   return eventsUntil(task.steps, cursor).findLast(continues) ?? stepAtLoss
 }
@@ -116,5 +97,5 @@ export function openingSentence(context: WorkloadContext): string | null {
   if (chapter.action && chapter.kind !== 'launch') return actionText(context)
   // The title of a crash loop reports the failures instead of the loss.
   const isCrashLoop = state === 'failing' && chapter.hasFailedRepeatedly(context.cursor)
-  return chapter.origin === 'loss' && !isCrashLoop ? (describeLoss(context)?.labelWithCause ?? null) : null
+  return chapter.origin === 'loss' && !isCrashLoop ? (describeLoss(context)?.sentence ?? null) : null
 }

@@ -2,7 +2,7 @@
  * Writes the summary of the chapter (an episode of a run) that collects the offers which no framework uses. A round is
  * one offers message and the answers to it, of which those up to the playback position (`cursor`) count.
  *
- * The page shows `label: result`, the command line shows `title (remark)`, and the `caption` explains them.
+ * The page shows `label: result`, the command line shows `title`, and the `caption` explains them.
  */
 import { lastAtMost } from '#base/search.ts'
 import type { Task } from '../../history/types.ts'
@@ -16,7 +16,7 @@ import type { ChapterLine } from './line.ts'
 /** `Unused offers: a and b decline 6 offers` */
 export function idleLine(context: OverviewContext, rounds: readonly OfferRound[], toMs: number): ChapterLine {
   const { phrases, cursor, scan } = context
-  const { heldRounds, decliners, lastDeclined, rescindCount } = tallyAnswers(scan, rounds, cursor)
+  const { heldRounds, decliners, lastDeclined } = tallyAnswers(scan, rounds, cursor)
   const offers = phrases.t('offers', { count: declineCount(context, decliners, toMs) })
   const parts = nonEmptyTexts([
     heldRounds.length > 0 && phrases.t('line.holds', frameworkParams(phrases, heldRounds)),
@@ -24,7 +24,7 @@ export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]
   ])
   const title =
     parts.length === 0 ? phrases.t('line.offered', frameworkParams(phrases, rounds)) : phrases.paragraph(parts)
-  const remark = rescindCount > 0 ? phrases.t('remark.takenBack', { count: rescindCount }) : ''
+  
   const textKey = heldRounds.length > 0 ? 'held' : 'idle'
   const fairResult = () => {
     const allocation = lastDeclined?.allocation.ordinal
@@ -37,8 +37,7 @@ export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]
     // In a challenge the user must find the cause of a wait, so the result only says "open it to find out".
     result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),
     title,
-    remark,
-    caption: () => fairResult() ?? phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
+ caption: () => fairResult() ?? phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
   }
 }
 
@@ -47,15 +46,15 @@ function tallyAnswers(scan: Scan, rounds: readonly OfferRound[], cursor: number)
   const heldRounds: OfferRound[] = []
   const firstDeclinedBy = new Map<string, OfferRound>()
   let lastDeclined: OfferRound | undefined
-  let rescindCount = 0
+  
   for (const round of rounds) {
-    rescindCount += lastAtMost(round.rescinds, cursor) + 1
+    
     if (latestUntil(round.declines, cursor) > 0) {
       if (!firstDeclinedBy.has(round.framework)) firstDeclinedBy.set(round.framework, round)
       lastDeclined = round
     } else if (round.count('accepts', cursor) === 0 && mayHoldOffers(scan, round)) heldRounds.push(round)
   }
-  return { heldRounds, decliners: [...firstDeclinedBy.values()], lastDeclined, rescindCount }
+  return { heldRounds, decliners: [...firstDeclinedBy.values()], lastDeclined }
 }
 
 /** All declines of these frameworks in the period that the line names, also while nobody competed. */

@@ -10,11 +10,11 @@ import type { Task } from '../../history/types.ts'
 import { isSampledCoarsely } from '../../history/thresholds.ts'
 
 import { runningTasks, taskStepAt } from '../facts.ts'
-import { dominantPhaseText } from './dominantPhase.ts'
+
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A shorter time needs no explanation. */
-export const NOTABLE_DELAY_MS = 2500
+const NOTABLE_DELAY_MS = 2500
 /** The cluster panel's duration of a launch replaces ours if they differ by less than this. */
 const SAME_LAUNCH_TOLERANCE_MS = 50
 
@@ -34,6 +34,20 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
   const time = phrases.duration(durationMs)
   const mostly = durationMs >= NOTABLE_DELAY_MS && dominantPhaseText(context, lastToRun, durationMs)
   return { time, remark: mostly ? phrases.t('remark.mostly', { time, mostly }) : phrases.t('remark.took', { time }) }
+}
+
+/** Names the work on the agent, such as a pull, if it took more than half of `totalMs` within the chapter. */
+function dominantPhaseText(context: WorkloadContext, task: Task, totalMs: number): string {
+  const { scan, phrases, workload, chapter, moment } = context
+  // After failures, the phases of the last launch do not explain the total.
+  const launch = chapter.failures.length > 0 ? null : launchOfTask(scan.traceMomentAt(moment), workload.framework, task.id)
+  const startMs = scan.timeOf(chapter.firstOrdinal)
+  const phase = launch?.phases.find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > totalMs / 2)
+  if (!launch || !phase) return ''
+  if (phase.kind === 'starting' && workload.kind === 'process') return phrases.t('phase.process')
+  // In a pod, the task that held up the launch (`awaited`) may be another container, with another image.
+  const { image } = scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task
+  return phrases.tOrEmpty(`phase.${phase.kind}`, { image: image ?? '' })
 }
 
 /** The running tasks whose ACCEPT was sent since the root chapter began, ordered by their latest change of state. */

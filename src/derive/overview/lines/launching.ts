@@ -9,37 +9,30 @@
 import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
 import { endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
-import type { OptionalTexts } from '../phrases.ts'
-import { stillPullingText } from '../rows/pullRows.ts'
+
 import { currentObstacle, diagnoseAt } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
-import { shortCauseText } from './why.ts'
-import { confirmedInstances, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
+import { waitingWords } from './wording.ts'
+import { progressOf, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 /** Returns the same news in several lengths: `result` is a few words, and `statement` is a whole sentence. */
 export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   const { scan, phrases, workload, moment } = context
   const situation = situationOf(context)
-  const progress = progressText(context) // "2 of 5 running", or empty if there is nothing to count yet.
+  const fact = progressOf(context)
+ const isCounted = context.state !== 'requested'
+ const progress = isCounted ? progressText(context, fact) : '' // "2 of 5 running", or empty if there is nothing to count yet.
   const parts: WorkloadLineParts = {
     result: progress || phrases.t(`brief.${situation}`),
     statement: (name) => phrases.t(`line.${situation}`, { name }),
     remark: progress,
-    sentences: () => progressSentences(context),
-    facts: () => [confirmedInstances(context)],
+    sentences: () => [pendingCheckText(context)],
+    facts: () => (isCounted ? [fact] : []),
   }
   // If it is already clear that no offer will fit, we say why.
   const obstacle = situation === 'awaitsOffer' ? currentObstacle(scan, workload, moment) : null
-  if (!obstacle) return parts
-  const headline = (name: string): string => phrases.t('head.waiting', { name })
-  const causeText = shortCauseText(phrases, obstacle, workload)
-  return {
-    ...parts,
-    result: phrases.t('brief.waiting', { why: causeText }),
-    statement: (name) => phrases.withDetail(headline(name), causeText),
-    headline,
-  }
+  return obstacle ? { ...parts, ...waitingWords(phrases, fact, obstacle, 'waiting') } : parts
 }
 
 /** Names how far the launch has got. The name is the last part of a text key. */
@@ -79,22 +72,10 @@ export function failsHealthCheck(context: WorkloadContext): boolean {
   return tasksInStates(context, 'unhealthy').some((task) => endCauseOf(task, context.moment.ordinal) === null)
 }
 
-/** "Running so far: 2 on agent-1.", followed by what holds up the others. Entries that are `false` are left out. */
-function progressSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, isChapterOver } = context
-  if (isChapterOver) return []
-  const running = confirmedInstances(context).tasks
-  return [
-    running.length > 0 && phrases.t('tell.sofar', { places: phrases.placement(running) }),
-    stillPullingText(context),
-    pendingCheckText(context),
-  ]
-}
-
 /** Explains which health or readiness check keeps started instances from counting as running. */
 function pendingCheckText(context: WorkloadContext): string | false {
   const { scan, phrases, workload, moment } = context
-  if (workload.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return false
+  if (context.isChapterOver || workload.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return false
   const { why: cause, facts } = diagnoseAt(scan, workload, moment)
   return (cause === 'Unhealthy' || cause === 'NotReady') && whyText(phrases.words, cause, facts, workload.framework)
 }

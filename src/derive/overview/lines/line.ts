@@ -10,11 +10,12 @@
 import type { EndedTasks } from '../../history/endedTasks.ts'
 import type { Instances } from '../../history/instances.ts'
 import type { Caption, OrderEntry, Outcome } from '../chapter.ts'
+import type { LostTasks } from '../lostTasks.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
 
 /** What a line says about tasks. `wording.ts` puts it into words, and the test of truth checks it. */
-export type TaskFact = Instances | EndedTasks
+export type TaskFact = Instances | EndedTasks | LostTasks
 
 /** The expensive parts are functions, so that they are computed only if shown. */
 export interface ChapterLine {

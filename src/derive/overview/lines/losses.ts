@@ -6,7 +6,7 @@ import { isPartOfLaunch, lastOrdinalOfLaunch, launchChapterOf, launchOfChapter }
 import { findMessage } from '../../loss/messages.ts'
 import type { LineContext } from '../context.ts'
 import type { ChapterLog } from '../scan/types.ts'
-import { NOTABLE_DELAY_MS } from './launchTime.ts'
+
 import type { ChapterLine } from './line.ts'
 
 /** If an action loses several messages, the recovery follows the last. */
@@ -82,17 +82,5 @@ export function withLossInLaunch(context: LineContext, line: ChapterLine): Chapt
     const opening = lossText(phrases, 'wasLost', { name }) + phrases.words.gap + first
     return phrases.caption(own.headline, opening, ...others, ...(line.outcome === 'running' ? [] : own.sentences))
   }
-  return { ...line, caption, ...(line.outcome === 'running' && remarkOnRepair(context, sent)) }
-}
-
-/** Replaces "mostly waiting for an offer" where that wait was due to the loss. */
-function remarkOnRepair(context: LineContext, sent: number): Pick<ChapterLine, 'remark'> {
-  const { phrases, chapter } = context
-  const { effects, launch } = describeLoss(context, sent, chapter.root)
-  const { repair, lostAtMs, completeAtMs, name } = effects
-  if (!launch || !repair || completeAtMs === null || chapter.isSequel) return {}
-  const totalMs = completeAtMs - launch.fromMs
-  const endsWithRepair = repair.kind !== 'nextUpdate' && completeAtMs - repair.atMs < NOTABLE_DELAY_MS
-  if (!endsWithRepair || repair.atMs - lostAtMs < Math.max(NOTABLE_DELAY_MS, totalMs / 2)) return {}
-  return { remark: lossText(phrases, 'remark', { time: phrases.duration(totalMs), name }) }
+  return { ...line, caption }
 }

@@ -12,13 +12,13 @@
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import { isKind } from '../scan/eventKinds.ts'
-import { endedTasksAt } from '../../history/endedTasks.ts'
-import { instancesOnHosts, isAlive, whileAllRun } from '../../history/instances.ts'
+import { type EndedTasks, endedTasksAt } from '../../history/endedTasks.ts'
+import { type Instances, instancesOnHosts, isAlive, whileAllRun } from '../../history/instances.ts'
 import { eventsUntil, type LineContext, type OverviewContext, tasksOf, unique } from '../context.ts'
 import { countsAt, endCauseOf, hasEnded, instanceCount, isKilledOnReturn, NO_COUNTS, taskStepAt } from '../facts.ts'
 import { SAME_FAULT_MS } from '../scan/incidentStart.ts'
 import type { ChapterEvent, WorkloadLog } from '../scan/types.ts'
-import type { Consequence, TaskFact } from './line.ts'
+import type { Consequence } from './line.ts'
 import { duplicatesText, fateWords } from './wording.ts'
 
 /** Maximum number of apps for which a caption reports duplicate processes. */
@@ -42,7 +42,7 @@ export function taskFateConsequences({ phrases, cursor, scan, chapter }: LineCon
   // A cut link kills no task, so a death behind one is a coincidence, and we do not report it.
   const isCutLink = action !== null && TRAITS[action.do].fault === 'cut'
   const dead = isCutLink ? [] : endedTasksAt(scan.traceMomentAt(afterFault.ordinal), hit)
-  const consequenceOf = (fact: TaskFact): Consequence => {
+  const consequenceOf = (fact: Instances | EndedTasks): Consequence => {
     const isTrouble = fact.kind === 'ended'
     return {
       kind: isTrouble ? 'tasksDie' : 'tasksSurvive',
@@ -80,7 +80,7 @@ export function returnedTaskConsequences({ phrases, events }: LineContext): read
 }
 
 export function duplicateProcessSentences(context: LineContext): readonly string[] {
-  const texts = duplicateProcesses(context).map(({ fact, wanted }) => duplicatesText(context.phrases, fact, wanted))
+  const texts = duplicateProcesses(context).map((fact) => duplicatesText(context.phrases, fact))
   return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
 }
 
@@ -109,5 +109,5 @@ function duplicatesAt({ scan, cursor }: OverviewContext, workload: WorkloadLog, 
   // During a stop or an upgrade, extra processes are normal and prove no duplicate.
   const { wanted, old } = countsAt(workload, ordinal) ?? NO_COUNTS
   if (instanceCount(running.tasks) <= wanted || wanted === 0 || old > 0) return null
-  return { fact: whileAllRun(running, ordinal, scan.momentOfRecord(cursor)), wanted }
+  return { ...whileAllRun(running, ordinal, scan.momentOfRecord(cursor)), goal: { workload, wanted } }
 }

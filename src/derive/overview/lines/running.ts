@@ -8,7 +8,7 @@
  *     remark         remark.*   took 7.1 s, mostly pulling nginx
  *     headline       line.*     /web is running
  *     captionIntro              3 instances on agent-1.
- *     sentences      tell.*     It replaces version 1.   (`false` entries are left out)
+ *     sentences      tell.*     Version 3 is a copy of version 1.   (`false` entries are left out)
  *
  * A chapter begins with the user's `action`, or has another `origin`, such as the loss of a running task. After a long
  * wait, its story goes on in a new chapter, a sequel, whose `root` is the story's first chapter. The texts describe the
@@ -20,47 +20,52 @@ import { killOptionOf } from './actionText.ts'
 import { type Instances, instancesInMaster, instancesOnHosts } from '../../history/instances.ts'
 import { schedulerDisconnectionCause } from '../../why/connections.ts'
 import { eventsUntil, tasksOf } from '../context.ts'
+import { endReasonText } from '../endWording.ts'
 import { endCauseOfStep, instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { stepExplainingLoss } from './beginning.ts'
 
-import { failureText } from './failures.ts'
+import { failedTasks } from './failures.ts'
 import { describeLaunchTime, type LaunchTime, newRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { upgradeSentences } from './versions.ts'
 import { processEventSentences } from './stopped.ts'
-import { replacementWords, type RunningManner, runningWords } from './wording.ts'
-import { endCountsText, runningInstances, type WorkloadContext } from './workloadStatus.ts'
+import { upgradeSentences } from './versions.ts'
+
+import { endCountsText, relaunchWords, replacementWords, type RunningManner, runningWords } from './wording.ts'
+import { endsOfJob, runningInstances, type WorkloadContext } from './workloadStatus.ts'
 
 export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, cursor, moment } = context
   const running = runningInstances(context)
   const launched = instancesInMaster(newRunningTasks(context), 'TASK_RUNNING', moment.atMs)
   const spared = sparedInstances(context)
-  const manner = chooseManner(context)
+  const [manner, ends] = [chooseManner(context), endsOfJob(context)]
   const { headline, statement, sentence } = runningWords(phrases, running, manner)
   const timing = describeLaunchTime(context)
+ // A launch that has succeeded may have failed first. A loss that began the chapter is in its label.
+ const failed = chapter.origin !== 'loss' && eventsUntil(chapter.failures, cursor).length > 0 && failedTasks(context)
   const parts: WorkloadLineParts = {
     outcome: 'running',
     result: launchResult(context, { running, launched }, manner, timing),
     statement,
-    remark: endCountsText(context) || timing?.remark || '',
+    remark: endCountsText(phrases, ends) || timing?.remark || '',
     headline,
     captionIntro: () => [sentence],
     sentences: () => [
       reloadText(context),
       wipeText(context),
-      earlierFailureText(context),
-      ...processEventSentences(context),
+ failed && phrases.t('tell.failedBefore', { cause: endReasonText(phrases, failed.why) }),
+ ...processEventSentences(context),
+      
       ...upgradeSentences(context),
     ],
-    facts: () => [running, launched, ...(spared ? [spared] : [])],
+    facts: () => [running, launched, ...ends, ...[spared, failed].flatMap((fact) => fact || [])],
   }
   // Repeated failures, instances that cannot be killed, or a replaced instance are bigger news than the launch.
   if (manner === 'relaunched') {
-    const count = eventsUntil(chapter.failures, cursor).length
-    return { ...parts, result: phrases.t('brief.relaunched', { count }), remark: phrases.t('remark.times', { count }) }
-  }
+    const failures = failedTasks(context)
+ return { ...parts, ...relaunchWords(phrases, failures), facts: () => [running, failures] }
+ }
   const notKilled = spared && phrases.t('remark.notKilled', { count: instanceCount(spared.tasks) })
   return {
     ...parts,
@@ -82,13 +87,6 @@ function sparedInstances({ scan, workload, moment, events }: WorkloadContext): I
   )
   const fact = instancesOnHosts(isCutOff ? doomed : doomed.filter((task) => lostKills.includes(task)), moment)
   return fact.tasks.length > 0 ? fact : null
-}
-
-/** A launch that has succeeded may have failed first. A loss that began the chapter is in its label. */
-function earlierFailureText(context: WorkloadContext): string | false {
-  const { phrases, chapter, cursor } = context
-  const failure = chapter.origin !== 'loss' && eventsUntil(chapter.failures, cursor).at(-1)
-  return failure ? phrases.t('tell.failedBefore', { cause: failureText(context, failure) }) : false
 }
 
 function chooseManner(context: WorkloadContext): RunningManner {

@@ -10,9 +10,9 @@ import { formatResources, quantities } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
 import type { Caption } from '../chapter.ts'
-import { type LineContext, ordinalsUntil, type OverviewContext, subjectsOf } from '../context.ts'
+import { type LineContext,  type OverviewContext, subjectsOf } from '../context.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
-import type { OfferRound } from '../scan/offers.ts'
+
 import type { ChapterEvent } from '../scan/types.ts'
 import type { ChapterLine } from './line.ts'
 
@@ -36,7 +36,7 @@ export function startLine(context: LineContext): ChapterLine {
     title: phrases.paragraph([joinedText ?? label, declinesText('line'), holdsText]),
     // The time of the last fact in the title.
     toMs: scan.timeOf(Math.max(lastJoin?.ordinal ?? 0, declinedRound?.declines[0] ?? 0, heldRound?.sentOrdinal ?? 0)),
-    caption: () => startCaption(context, heldRound),
+    caption: () => startCaption(context),
   }
 }
 
@@ -83,15 +83,15 @@ function sendersOf(events: readonly ChapterEvent[], ...kinds: readonly EventKind
   return subjectsOf(events.filter(({ kind }) => kinds.includes(kind)))
 }
 
-function startCaption({ phrases, cursor, scan, events }: LineContext, heldRound: OfferRound | undefined): Caption {
+function startCaption({ phrases, events }: LineContext): Caption {
   const hasAgents = sendersOf(events, 'register').length > 0
   // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores; we say so.
   const [requester] = sendersOf(events, 'request')
-  const [firstRescind] = ordinalsUntil(heldRound?.rescinds ?? [], cursor)
+  
   return phrases.caption(
     phrases.t(hasAgents ? 'head.cluster' : 'head.noAgents'),
     requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) }),
-    firstRescind !== undefined && phrases.t('tell.takenBack', { at: phrases.timestamp(scan.timeOf(firstRescind)) }),
+    
     hasAgents && phrases.t('tell.cluster'),
   )
 }

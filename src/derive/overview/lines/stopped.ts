@@ -5,12 +5,15 @@
  * `moment` is the point of the run that is described, and an ordinal is the index of a trace record.
  */
 import { endedTasksAt } from '../../history/endedTasks.ts'
+import type { EndStep } from '../../history/types.ts'
 import { tasksOf } from '../context.ts'
+import { quoteMesosStatus } from '../endWording.ts'
 import { isServing, taskStepAt } from '../facts.ts'
-import { quoteTaskEnd } from '../rows/endings.ts'
+import { lostTask } from '../lostTasks.ts'
 
 import type { WorkloadLineParts } from './line.ts'
-import { endCountsText, taskEnds, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
+import { endCountsText } from './wording.ts'
+import { endsOfJob, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 type Wording =
   | 'stopping' // "/web is stopping instances"
@@ -33,6 +36,11 @@ export function processEventSentences({ phrases, events }: WorkloadContext): rea
   })
 }
 
+/** The tasks that have ended, with the steps in which they did. */
+function taskEnds(context: WorkloadContext) {
+  return tasksInStates(context, 'ended').map((task) => ({ task, step: taskStepAt(task, context.cursor) as EndStep }))
+}
+
 function textsFor({ phrases }: WorkloadContext, wording: Wording) {
   return { result: phrases.t(`brief.${wording}`), statement: (name: string) => phrases.t(`line.${wording}`, { name }) }
 }
@@ -44,33 +52,33 @@ export function describeStoppingApp(context: WorkloadContext): WorkloadLineParts
 export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts {
   const { phrases, scan, chapter, counts: app, moment, workload } = context
   if (isForgotten(context)) return { ...textsFor(context, 'forgotten'), outcome: 'stopped' }
-  const taskStates = workload.tasks.flatMap((task) => taskStepAt(task, moment.ordinal) ?? [])
-  const endedStates = taskStates.filter((step) => step.state === 'ended')
-  const hasTasksLeft = endedStates.length < taskStates.length
-  const lastEndInChapter = endedStates.findLast(({ ordinal }) => ordinal >= chapter.firstOrdinal)?.end
+  const ends = taskEnds(context)
+  const hasTasksLeft = ends.length < workload.tasks.filter((task) => taskStepAt(task, moment.ordinal)).length
+  const last = ends.findLast(({ step }) => step.ordinal >= chapter.firstOrdinal)
+  const failed = last?.step.end.status === 'TASK_FAILED' ? [lostTask(scan, last.task, last.step)] : []
   const time = phrases.duration(moment.atMs - scan.timeOf(chapter.root.firstOrdinal))
   const wordingIfAllEnded = app.presence === 'present' ? 'stopped' : 'gone'
   return {
     ...textsFor(context, hasTasksLeft ? 'leftRunning' : wordingIfAllEnded),
     outcome: 'stopped',
-    remark: lastEndInChapter && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
-    sentences: () => [
-      lastEndInChapter?.status === 'TASK_FAILED' && quoteTaskEnd(context, lastEndInChapter),
-      ...processEventSentences(context),
-    ],
-  }
+    remark: last && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
+    sentences: () => [...failed.map(({ why }) => quoteMesosStatus(phrases, why)), ...processEventSentences(context)],
+ facts: () => failed,
+ }
 }
 
 export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
   const { scan, phrases, chapter, moment } = context
-  const endings = taskEnds(context)
+  const [ends, endsByState] = [taskEnds(context), endsOfJob(context)]
+ const endings = ends.map(({ step }) => step.end)
   const hasFailed = endings.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
   const outcomeWithoutFailure = endings.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped'
-  const unplannedEnd = endings.findLast(({ planned }) => !planned)
+  const unplanned = ends.findLast(({ step }) => !step.end.planned)
+ const failed = unplanned ? [lostTask(scan, unplanned.task, unplanned.step)] : []
   // The chapter must include the launch (ACCEPT), and must not be a sequel, which continues an earlier chapter.
   const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !chapter.isSequel
-  const countsByEndText = endCountsText(context)
-  const tasks = tasksInStates(context, 'ended')
+  const countsByEndText = endCountsText(phrases, endsByState, true)
+  const tasks = ends.map(({ task }) => task)
   const headline = (name: string): string => phrases.t('head.ended', { name })
   return {
     result: countsByEndText,
@@ -79,10 +87,10 @@ export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
         ? phrases.t('line.ended', { name, places: phrases.placement(tasks), ends: countsByEndText })
         : phrases.withDetail(headline(name), countsByEndText),
     headline,
-    facts: () => endedTasksAt(scan.traceMomentAt(moment), tasks),
+    facts: () => [...endedTasksAt(scan.traceMomentAt(moment), tasks), ...endsByState, ...failed],
     outcome: hasFailed ? 'failing' : outcomeWithoutFailure,
     remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.timestamp(moment.atMs) }) : '',
     isTrouble: hasFailed,
-    sentences: () => [unplannedEnd && quoteTaskEnd(context, unplannedEnd), ...processEventSentences(context)],
+    sentences: () => [...failed.map(({ why }) => quoteMesosStatus(phrases, why)), ...processEventSentences(context)],
   }
 }

@@ -7,8 +7,9 @@ import { type EndedTasks, endedTasksAt } from '../../history/endedTasks.ts'
 import { type Instances, instancesInMaster, masterStateOf } from '../../history/instances.ts'
 import type { Task } from '../../history/types.ts'
 import { groupBy, type LineContext, ordinalsUntil, type OverviewContext, tasksOf, unique } from '../context.ts'
+import { endReasonText } from '../endWording.ts'
 import { taskStepAt } from '../facts.ts'
-import { notServingReason } from '../rows/endings.ts'
+import { lostTask } from '../lostTasks.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import type { Consequence } from './line.ts'
 import { killsOfReturnedTasks } from './outages.ts'
@@ -73,12 +74,13 @@ function earlierEnds({ scan, chapter }: LineContext, tasks: readonly Task[], ord
 
 /** The text has a clause for each state. The brief text has room for one, and prefers an end. */
 function stateConsequence(context: LineContext, facts: readonly Instances[], ordinal: number): readonly Consequence[] {
-  const { phrases } = context
-  const main = facts.find(({ state }) => isTerminal(state)) ?? facts[0]
+  const { phrases, scan } = context
+ const main = facts.find(({ state }) => isTerminal(state)) ?? facts[0]
   if (!main) return []
   const [task, ...otherTasks] = facts.flatMap(({ tasks }) => tasks)
-  const isSingleFailure = task && otherTasks.length === 0 && main.state === 'TASK_FAILED'
-  const cause = isSingleFailure ? notServingReason(context, task, taskStepAt(task, ordinal)) : ''
+  const step = task && otherTasks.length === 0 && main.state === 'TASK_FAILED' && taskStepAt(task, ordinal)
+ const failed = step ? lostTask(scan, task, step) : null
+ const cause = failed ? endReasonText(phrases, failed.why) : ''
   const clauses = facts.map((fact) => phrases.withDetail(stateWords(phrases, fact).text, cause))
   return [
     {
@@ -88,7 +90,7 @@ function stateConsequence(context: LineContext, facts: readonly Instances[], ord
       brief: stateWords(phrases, main).brief,
       isTrouble: !HARMLESS_STATE.test(main.state),
       ordinal,
-      facts,
-    },
+ facts: failed ? [...facts, failed] : facts,
+ },
   ]
 }

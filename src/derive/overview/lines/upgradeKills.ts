@@ -33,7 +33,7 @@ export function upgradeKillSentences(context: WorkloadContext): OptionalTexts {
 }
 
 /** The running tasks that the chapter's upgrade has decided to kill. */
-export function upgradeKills({ scan, workload, chapter, cursor }: WorkloadContext) {
+function upgradeKills({ scan, workload, chapter, cursor }: WorkloadContext) {
   return workload.tasks.flatMap((task) => {
     const ordinal = task.steps.find((step) => endCauseOfStep(step) === 'upgrade')?.ordinal ?? -1
     const isOwn = ordinal >= chapter.root.firstOrdinal && ordinal <= cursor && isAlive(task, ordinal)

@@ -14,17 +14,17 @@
  */
 
 import { changedFields } from '../../history/changes.ts'
-import { type Instances, instancesOnHosts } from '../../history/instances.ts'
+import { type Instances, instancesOnHosts, type Progress } from '../../history/instances.ts'
 import { serviceDuring } from '../../history/service.ts'
 import type { Task, Version } from '../../history/types.ts'
 
-import { type OverviewContext, unique } from '../context.ts'
+import type { OverviewContext } from '../context.ts'
 import { instanceCount, isServing, taskStepAt, versionAt, versionCreatedBy, wholeInstances } from '../facts.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { WorkloadLog } from '../scan/types.ts'
 
-import { oldInstancesText } from './wording.ts'
-import { confirmedInstances, type WorkloadContext } from './workloadStatus.ts'
+import { oldInstancesText, progressWords } from './wording.ts'
+import type { WorkloadContext } from './workloadStatus.ts'
 
 /** `mem 128 → 256, MODE changed`. Only numeric fields come with `values`, because other values may be secrets. */
 export function changesText({ phrases }: OverviewContext, version: Version): string {
@@ -51,12 +51,9 @@ export function mentionedVersion(context: WorkloadContext): number | null {
   return version && version.cause !== 'restart' ? version.number : null
 }
 
-/** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
-export function progressText(context: WorkloadContext): string {
-  const [running, wanted] = [instanceCount(confirmedInstances(context).tasks), context.counts.wanted]
+export function progressText(context: WorkloadContext, progress: Progress): string {
   // With fewer old instances than are wanted, some of the new ones replace nothing, so we say "running".
-  if (instanceCount(tasksToReplace(context)) >= wanted) return context.phrases.t('remark.replaced', { running, wanted })
-  return running > 0 ? context.phrases.t('remark.running', { running, wanted }) : ''
+  return progressWords(context.phrases, progress, instanceCount(tasksToReplace(context)) >= progress.goal.wanted)
 }
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
@@ -91,26 +88,15 @@ export function oldInstances({ workload, moment }: WorkloadContext): Instances {
   })
 }
 
-/** After an upgrade: whether the app stayed available, which version a rollback restored, which were replaced. */
+/** After an upgrade: how many instances served throughout, and which version a rollback restored. */
 export function upgradeSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, chapter, cursor } = context
-  const version = versionCreatedBy(chapter, cursor)
-  if (!version) return []
-  const { number, restores, cause } = version
-  const replaced = unique(tasksToReplace(context).map((task) => task.version)).sort((a, b) => a - b)
-  const versions = phrases.words.list(replaced.map(String))
+  const { phrases, chapter, cursor, workload } = context
+  const { number = 0, restores } = versionCreatedBy(chapter, cursor) ?? {}
+  const count = minServingCount(context)
   return [
-    availabilityText(context),
+    count ? phrases.t('tell.keptServing', { name: phrases.nameOf(workload), count }) : null,
     restores !== undefined && phrases.t('tell.restores', { number, restores }),
-    cause !== 'restart' && replaced.length > 0 && phrases.t('tell.replaces', { versions, count: replaced.length }),
   ]
-}
-
-/** How many instances served throughout an upgrade; empty if none did. */
-function availabilityText(context: WorkloadContext): string {
-  const { phrases, workload } = context
-  const [name, count] = [phrases.nameOf(workload), minServingCount(context)]
-  return count ? phrases.t('tell.keptServing', { name, count }) : ''
 }
 
 /** @internal Exported for tests. The fewest instances that served in a chapter's upgrade; null if none did before it. */

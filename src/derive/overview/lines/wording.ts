@@ -4,11 +4,15 @@
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { EndedTasks } from '../../history/endedTasks.ts'
-import type { Instances } from '../../history/instances.ts'
+import type { Instances, Progress } from '../../history/instances.ts'
 import type { Shortfall } from '../../history/service.ts'
+import type { Diagnosis } from '../../why/explain.ts'
 import { unique } from '../context.ts'
+import { endReasonText, mesosStateText } from '../endWording.ts'
 import { instanceCount } from '../facts.ts'
+import type { LostTasks } from '../lostTasks.ts'
 import type { Phrases } from '../phrases.ts'
+import { shortCauseText } from './why.ts'
 
 export type RunningManner = 'running' | 'runningAgain' | 'keepsRunning' | 'restarted' | 'relaunched'
 
@@ -28,6 +32,72 @@ export function replacementWords(phrases: Phrases, { tasks }: Instances, key: 'r
   return { statement: () => phrases.t(`line.${key}`, params), result: phrases.t('brief.replaced', params) }
 }
 
+/** "2 of 5 replaced", or else "2 of 5 running"; empty if there is nothing to count. */
+export function progressWords(phrases: Phrases, { tasks, goal: { wanted } }: Progress, isUpgrade: boolean): string {
+  const params = { running: instanceCount(tasks), wanted }
+  if (isUpgrade && wanted > 0) return phrases.t('remark.replaced', params)
+  return params.running > 0 ? phrases.t('remark.running', params) : ''
+}
+
+/** "waiting: no agent has 3 CPUs free", "/web is waiting". Without a `tense`, the result is the cause alone. */
+export function waitingWords(phrases: Phrases, { tasks, goal }: Progress, cause: Diagnosis, tense: 'waiting' | 'waited' | null) {
+  const [why, running, { wanted }] = [shortCauseText(phrases, cause, goal.workload), instanceCount(tasks), goal]
+  const hangs = cause.facts.how === 'stuck' && wanted > 0
+  const key = cause.why === 'SchedulerGone' && running >= wanted ? 'line.unmanaged' : 'head.waiting'
+  // An exercise must not give away that a check is the cause.
+  const check = !phrases.words.hidesCauses && (cause.why === 'Unhealthy' || cause.why === 'NotReady') && cause.why
+  const checkKey = check && (cause.facts.check === 'fails' ? 'head.notServing' : (`head.${check}` as const))
+  const result = tense ? phrases.t(`brief.${tense}`, { why }) : why
+  return {
+    // The chapter's rows already show a wait for a check, so the result is the progress: "1 of 3 healthy".
+    result: check ? phrases.t(`brief.${check}`, { running, wanted }) : result,
+    statement: (name: string) =>
+      hangs ? phrases.t('line.hangs', { name, why }) : phrases.withDetail(phrases.t(key, { name }), why),
+    headline: (name: string) => phrases.t(checkKey || (hangs ? 'head.hangs' : key), { name }),
+  }
+}
+
+/** "4 failures: exited with code 1", "/web keeps failing: exited with code 1 (4 failures)". */
+export function failingWords(phrases: Phrases, { tasks: { length: count }, why }: LostTasks, wanted: number) {
+  // An app must run forever, so a clean exit is a failure too.
+  if (why.cause === 'finished')
+    return {
+      result: phrases.t('brief.finishes', { count }),
+      statement: (name: string) => phrases.t('line.finishes', { name }),
+      remark: phrases.t('remark.times', { count }),
+    }
+  const cause = endReasonText(phrases, why)
+  // More failures than instances means that a replacement has failed too.
+  const headline = (name: string): string => phrases.t(count > wanted ? 'line.failing' : 'line.failed', { name })
+  return {
+    result: phrases.t('brief.failures', { count, cause }),
+    statement: (name: string) => phrases.withDetail(headline(name), cause),
+    headline,
+    remark: phrases.t('repeat.failures', { count }),
+  }
+}
+
+/** "relaunched 3 times", for an app that runs between two of its ends. */
+export function relaunchWords(phrases: Phrases, { tasks: { length: count } }: LostTasks) {
+  return { result: phrases.t('brief.relaunched', { count }), remark: phrases.t('remark.times', { count }) }
+}
+
+/** "/web loses 2 instances on agent-1", and the same with its cause. */
+export function lossWords(phrases: Phrases, name: string, { tasks, why }: LostTasks) {
+  const what = phrases.t(why.task.app ? 'instances' : 'tasks', { count: instanceCount(tasks) })
+  const isLost = why.cause !== 'unhealthy'
+  const label = phrases.t(isLost ? 'line.loss' : 'line.unhealthy', { name, what, agents: phrases.agentsOf(tasks) })
+  return { label, sentence: isLost ? phrases.withDetail(label, endReasonText(phrases, why)) : label }
+}
+
+/** "2 finished, 1 killed", or "all finished" if `areAll` and they have one state. */
+export function endCountsText(phrases: Phrases, ends: readonly Instances[], areAll = false): string {
+  const key = areAll && ends.length === 1 ? 'all' : 'counted'
+  return phrases.words.series(
+    ends.map(({ tasks, state }) => phrases.t(key, { count: tasks.length, state: mesosStateText(phrases, state) })),
+  )
+}
+
 /** "Version 1 keeps serving" if none of its instances is missing, and otherwise "2 old instances keep serving". */
 export function oldInstancesText(phrases: Phrases, { tasks }: Instances, isWholeVersion: boolean): string {
   if (!isWholeVersion) return phrases.t('line.oldServe', { count: instanceCount(tasks) })
@@ -37,7 +107,7 @@ export function oldInstancesText(phrases: Phrases, { tasks }: Instances, isWhole
 }
 
 /** "For 69 s, /cache had 4 processes instead of 2." */
-export function duplicatesText(phrases: Phrases, { tasks, fromMs, toMs }: Instances, wanted: number): string {
+export function duplicatesText(phrases: Phrases, { tasks, fromMs, toMs, goal: { wanted } }: Progress): string {
   const params = { name: tasks[0]?.app ?? '', count: instanceCount(tasks), wanted }
   return phrases.t('tell.doubled', { ...params, time: phrases.duration(toMs - fromMs) })
 }
@@ -56,7 +126,7 @@ function subjectParams(phrases: Phrases, { tasks }: Instances | EndedTasks) {
 
 /** "2 instances of /web are unreachable", "2 tasks unreachable". */
 export function stateWords(phrases: Phrases, fact: Instances) {
-  const params = { ...subjectParams(phrases, fact), state: phrases.tOrEmpty(`state.${fact.state}`) || fact.state }
+  const params = { ...subjectParams(phrases, fact), state: mesosStateText(phrases, fact.state) }
   // Some ends have a verb of their own, such as "fails".
   const ownText = isTerminal(fact.state) && phrases.tOrEmpty(`result.${fact.state}`, params)
   return { text: ownText || phrases.t('result.tasks', params), brief: phrases.t('brief.tasks', params) }

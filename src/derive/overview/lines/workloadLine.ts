@@ -10,25 +10,25 @@
  *
  *     caption         /web is running                   headline
  *                     3 instances on agent-1.           captionIntro
- *                     It replaces version 1.                 sentences
+ *                     Version 3 is a copy of version 1. sentences
  *
  * The label and the opening tell how the chapter began. The other parts tell the workload's state, and come from the
  * `describe…` function for that state. This file joins the parts so that nothing is said twice.
  */
 import { isAlive } from '../../history/instances.ts'
-import { serviceAt } from '../../history/service.ts'
+
 import type { Task } from '../../history/types.ts'
 import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import { versionCreatedBy } from '../facts.ts'
 import { nonEmptyTexts } from '../phrases.ts'
-import { chapterLabel, describeLoss, openingSentence } from './beginning.ts'
+import { chapterLabel, lossFacts, openingSentence } from './beginning.ts'
 import { describeFailing } from './failures.ts'
 import { describeLaunching, failsHealthCheck } from './launching.ts'
 import type { ChapterLine, WorkloadLineParts } from './line.ts'
 import { describeRunning } from './running.ts'
 import { describeEndedJob, describeStoppedApp, describeStoppingApp } from './stopped.ts'
-import { upgradeKills, upgradeKillSentences } from './upgradeKills.ts'
+import { upgradeKillSentences } from './upgradeKills.ts'
 import { oldInstances, oldVersionServesText } from './versions.ts'
 import { describeWaiting } from './waiting.ts'
 import { nameAfterOpening, nameWithVersion, workloadName } from './workloadNames.ts'
@@ -59,7 +59,7 @@ export function workloadLine(overview: OverviewContext): ChapterLine {
     caption: () => captionOf(context, parts),
     // The command line prints these below the title.
     details: () => [...(parts.sentences?.() ?? []), ...upgradeKillSentences(context)],
-    facts: () => [...(parts.facts?.() ?? []), oldInstances(context), ...(describeLoss(context)?.facts ?? [])],
+    facts: () => [...(parts.facts?.() ?? []), oldInstances(context), ...lossFacts(context)],
     dependsOnTime: !context.isChapterOver,
   }
 }
@@ -84,19 +84,9 @@ function isUnhealthyButNotKilled(context: WorkloadContext): boolean {
   return context.chapter.origin === 'loss' && context.state === 'launching' && failsHealthCheck(context)
 }
 
-/** For an upgrade that has killed the old instances, and has no new one that serves. */
-function upgradeOutageText(context: WorkloadContext): string {
-  const { phrases, workload, cursor, state } = context
-  const isDown =
-    workload.history && (state === 'failing' || state === 'waiting') && serviceAt(workload.history, cursor) === 0
-  return isDown && upgradeKills(context).length > 0
-    ? phrases.t('line.outOfService', { name: phrases.nameOf(workload) })
-    : ''
-}
-
 function titleOf(context: WorkloadContext, opening: string | null, { statement }: WorkloadLineParts): string {
   const { phrases, chapter, state } = context
-  const service = oldVersionServesText(context) || upgradeOutageText(context)
+  const service = oldVersionServesText(context) 
   if (opening === null) return phrases.paragraph([statement(nameWithVersion(context)), service])
   // We leave out the statement if it would repeat the failure in the opening, or if nothing has happened since.
   const wouldRepeatFailure = chapter.origin === 'loss' && state === 'failing'

@@ -5,13 +5,13 @@
  * the user is. The reported moment is what the summary describes. They differ once the chapter is over: if /web was
  * running after 7 s, its chapter still says so when playback is at 60 s, even if /web has failed since.
  */
-import { type Instances, instancesInMaster } from '../../history/instances.ts'
+import { type Instances, instancesInMaster, masterStateOf, type Progress } from '../../history/instances.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { acceptedTasks, eventsUntil, groupBy, type LineContext, type OverviewContext } from '../context.ts'
 import { type Counts, countsAt, isServing, NO_COUNTS, runningTasks, taskStepAt, wholeInstances } from '../facts.ts'
-import { mesosStateText } from '../rows/endings.ts'
+
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, WorkloadLog } from '../scan/types.ts'
 import { reportedWait, type ChapterQuery } from './reportedWait.ts'
@@ -114,26 +114,17 @@ export function runningInstances({ workload, moment }: WorkloadContext): Instanc
   return instancesInMaster(alive.length > 0 ? alive : all, 'TASK_RUNNING', moment.atMs, NEWEST)
 }
 
-/** The 2 in "2 of 5 running": the instances of the newest version that serve, where the master is right about that. */
-export function confirmedInstances({ workload, moment }: WorkloadContext): Instances {
+/** "2 of 5 running": the instances of the newest version that serve, where the master is right about that. */
+export function progressOf({ workload, moment, counts }: WorkloadContext): Progress {
   const isConfirmed = (step: TaskStep | undefined): boolean => isServing(step) && step?.discrepancy === null
   const running = runningTasks(workload, moment.ordinal).filter((task) => isConfirmed(taskStepAt(task, moment.ordinal)))
-  return instancesInMaster(wholeInstances(workload, running, moment.ordinal), 'TASK_RUNNING', moment.atMs, NEWEST)
+  const tasks = wholeInstances(workload, running, moment.ordinal)
+ return { ...instancesInMaster(tasks, 'TASK_RUNNING', moment.atMs, NEWEST), goal: { workload, wanted: counts.wanted } }
 }
 
-/** How each task has ended, for those that have by the reported moment. */
-export function taskEnds(context: WorkloadContext) {
-  return context.workload.tasks.flatMap((task) => {
-    const step = taskStepAt(task, context.cursor)
-    return step?.state === 'ended' ? [step.end] : []
-  })
-}
-
-/** `2 finished, 1 killed` or `all finished` for a job. Empty for a long-running workload, such as an app. */
-export function endCountsText(context: WorkloadContext): string {
-  const { phrases, workload, state } = context
-  if (workload.isAppOrBcsProcess) return ''
-  const endsByState = [...groupBy(taskEnds(context), ({ status }) => mesosStateText(context, status))]
-  const key = endsByState.length === 1 && state === 'ended' ? 'all' : 'counted'
-  return phrases.words.series(endsByState.map(([name, ends]) => phrases.t(key, { count: ends.length, state: name })))
+/** The ended tasks of a job by their state. Empty for a long-running workload, such as an app. */
+export function endsOfJob(context: WorkloadContext): readonly Instances[] {
+  const ended = context.workload.isAppOrBcsProcess ? [] : tasksInStates(context, 'ended')
+  const byState = groupBy(ended, (task) => masterStateOf(taskStepAt(task, context.cursor) as TaskStep))
+  return [...byState].map(([state, tasks]) => instancesInMaster(tasks, state, context.moment.atMs))
 }

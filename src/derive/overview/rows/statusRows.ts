@@ -11,7 +11,8 @@ import type { Task } from '../../history/types.ts'
 import { ordinalsUntil, type OverviewContext, unique } from '../context.ts'
 import { nonEmptyTexts } from '../phrases.ts'
 import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
-import { quoteMesosStatus, statusReportOf, taskStepAtUpdate, updateCauseText } from './endings.ts'
+import { quoteMesosStatus } from '../endWording.ts'
+import { statusReportOf, taskStepAtUpdate, updateCauseText } from './endings.ts'
 import { stillPullingText } from './pullRows.ts'
 import type { RowContext, RowTexts } from './rowTexts.ts'
 import { taskTextParams } from './taskRows.ts'
@@ -54,7 +55,7 @@ function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts
   const genericHeadline = phrases.t(scan.isSentToScheduler(messages, cursor) ? 'head.status' : 'head.reported', params)
   const caption = phrases.caption(
     specificHeadline || genericHeadline,
-    quoteMesosStatus(context, statusReportOf(context, update)),
+    quoteMesosStatus(context.phrases, statusReportOf(context, update)),
     phrases.tOrEmpty(`tell.${state}`, params) || (isTerminal(state) && phrases.t('tell.ended')),
   )
   const plainLabel = phrases.t('row.status', params)

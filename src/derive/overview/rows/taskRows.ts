@@ -8,12 +8,13 @@
  * record.
  */
 import { stepAt } from '../../history/steps.ts'
-import type { Task } from '../../history/types.ts'
+import type { Task, TaskStep } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
 import { countsAt, endCauseOf, instanceCount, taskStepAt, versionCreatedBy } from '../facts.ts'
 import type { TaskEventKind } from '../scan/eventKinds.ts'
 import type { WorkloadLog } from '../scan/types.ts'
-import { mesosStateText, notServingReason, quoteTaskEnd } from './endings.ts'
+import { endReasonText, mesosStateText, quoteMesosStatus } from '../endWording.ts'
+import { endReasonOf } from '../lostTasks.ts'
 import { lastEventOf } from './plan.ts'
 import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 import { backoffRuleText, healthCheckRuleText, scaleDownRuleText } from './rules.ts'
@@ -44,7 +45,7 @@ export function taskTextParams(context: RowContext) {
     agents: phrases.agentsOf(tasks),
     scheduler: phrases.framework(task?.framework ?? ''),
     count: instanceCount(tasks),
-    state: firstEvent.update ? mesosStateText(context, firstEvent.update.state) : '',
+    state: firstEvent.update ? mesosStateText(context.phrases, firstEvent.update.state) : '',
   }
 }
 
@@ -118,10 +119,11 @@ function acceptRow(context: RowContext<'accept'>): RowTexts {
 function failedAgainRow(context: RowContext): RowTexts {
   const { phrases, firstEvent, scan } = context
   const task = firstEvent.task as Task
-  const step = taskStepAt(task, firstEvent.ordinal)
-  const name = phrases.nameOf(scan.taskLog(task).workload)
-  const sentences = [relaunchDelayText(context, task), step?.state === 'ended' && quoteTaskEnd(context, step.end)]
-  return rowTexts(phrases, 'failedAgain', { name, cause: notServingReason(context, task, step) }, sentences)
+  const step = taskStepAt(task, firstEvent.ordinal) as TaskStep
+ const why = endReasonOf(scan, task, step)
+ const name = phrases.nameOf(scan.taskLog(task).workload)
+ const sentences = [relaunchDelayText(context, task), step.state === 'ended' && quoteMesosStatus(phrases, why)]
+  return rowTexts(phrases, 'failedAgain', { name, cause: endReasonText(phrases, why) }, sentences)
 }
 
 /** "It was launched again after a delay of {time} and {more} of waiting for an offer." */

@@ -9,6 +9,7 @@ import type { Words } from '#content/locales/words.ts'
 import { effectText, priceText } from '#derive/text/fixText.ts'
 import { hasForecast, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
+import type { Findings } from '#model/explanation.ts'
 import type { Fix, Remedies } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -74,7 +75,7 @@ function FixSearch(props: FixesProps): ReactNode {
   // The explanation of a launch backoff, above this list, already quotes the message with which the tasks fail.
   const isFailureQuotedAbove = waitCause === 'Backoff'
   const note =
-    request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove, serving < wanted) : ''
+    request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove, { running: serving, wanted }) : ''
   return (
     <>
       {waitCause !== null && remedies && hasForecast(remedies) ? (
@@ -168,10 +169,10 @@ function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly a
 }
 
 /** Says that the wait ends by itself, or that no change helped. */
-function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: boolean, lacksInstances: boolean): string {
+function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: boolean, instances: Findings['instances']): string {
   const { t, gap } = words.with('why')
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
-  const outlook = withoutFixText(words, remedies, lacksInstances)
+  const outlook = withoutFixText(words, remedies, instances)
   if (launchesAnywayAtMs !== null) return outlook ?? ''
   const notes = outlook === null ? [] : [outlook]
   if (fixes.length === 0 && changesTried > 0) {
