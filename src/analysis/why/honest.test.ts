@@ -77,7 +77,7 @@ describe('a change that harms another app', () => {
       ['ask'],
       ['anyPort', '/db'],
     ])
-    expect(text).toContain('if done at 2 s, more instances run at 7.1 s; /db loses instances')
+    expect(text).toContain('if done at 2 s, the first instance is up at 7.1 s; /db loses instances')
   })
 
   it('is not one that lets the upgrade of another app finish', () => {
@@ -104,7 +104,7 @@ describe('a change that harms a batch framework', () => {
       ['ask', [], []],
       ['anyPort', [], ['queue']],
     ])
-    expect(text).toContain('if done at 2 s, more instances run at 7.1 s; queue runs fewer tasks')
+    expect(text).toContain('if done at 2 s, the first instance is up at 7.1 s; queue runs fewer tasks')
   })
 
   it('is not one after which its tasks have finished sooner', () => {

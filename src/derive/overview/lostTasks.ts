@@ -35,7 +35,11 @@ export interface LostTasks {
 }
 
 /** `incidents` are in the order of time, and must not be empty. */
-export function lostTasks(scan: Scan, incidents: readonly { task: Task; ordinal: number }[], why: EndReason): LostTasks {
+export function lostTasks(
+  scan: Scan,
+  incidents: readonly { task: Task; ordinal: number }[],
+  why: EndReason,
+): LostTasks {
   const [fromMs = 0, toMs = 0] = [incidents[0], incidents.at(-1)].map((one) => one && scan.timeOf(one.ordinal))
   return { kind: 'lost', tasks: incidents.map(({ task }) => task), fromMs, toMs, why }
 }

@@ -172,7 +172,7 @@ describe('an app that goes out of service', () => {
     ],
   ])('in an upgrade is told with the reason: %s (%#)', (reason, actions) => {
     const document = cluster([web(), ...actions], 110_000)
-    
+
     expect(summary(document)).toContain('/web went out of service')
     expect(lastCaption(document)).toContain(reason)
   })

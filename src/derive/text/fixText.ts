@@ -67,12 +67,12 @@ export function effectText(words: NamingFormats, fix: Fix, atMs: number): string
 }
 
 function resultText(words: NamingFormats, fix: Fix): string {
- const { launchesAtMs, endsStop, addsNoInstance, addsFirstInstance, tasksAtOnce } = fix
+  const { launchesAtMs, endsStop, addsNoInstance, addsFirstInstance, tasksAtOnce } = fix
   if (tasksAtOnce !== undefined) return say(words, 'atOnce', { count: tasksAtOnce })
   const at = words.number(launchesAtMs / 1000, 1)
   if (endsStop) return say(words, 'stoppedBy', { at })
   if (addsNoInstance) return say(words, 'isUp', { at })
- return say(words, addsFirstInstance ? 'first' : 'runs', { at })
+  return say(words, addsFirstInstance ? 'first' : 'runs', { at })
 }
 
 /** Names the fix's price, and the apps and batch frameworks that lose tasks to it. Null if it costs nothing. */

@@ -8,7 +8,11 @@ import { frameworkName } from './names.ts'
 type Forecast = Pick<Remedies, 'next' | 'endlessLoop' | 'tasksAtOnce'>
 
 /** Says when the wait gets better without any fix. Null if it does not, or if `nextText` names that time already. */
-export function withoutFixText(words: NamingFormats, remedies: Remedies, { running, wanted }: Findings['instances']): string | null {
+export function withoutFixText(
+  words: NamingFormats,
+  remedies: Remedies,
+  { running, wanted }: Findings['instances'],
+): string | null {
   const { launchesAnywayAtMs: atMs, followsActions, next, scaledDown } = remedies
   const texts = words.sentencesOf('fixes')
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
@@ -16,7 +20,7 @@ export function withoutFixText(words: NamingFormats, remedies: Remedies, { runni
     return words.say(texts.scaledDown, { wanted: scaledDown.wanted, at: seconds(scaledDown.waitEndsAtMs) })
   if (atMs === null || (next && Math.abs(atMs - next.atMs) <= SAME_EVENT_MS)) return null
   const progress = running === 0 ? texts.first : texts.runs
- const result = words.say(running < wanted ? progress : texts.waitEnds, { at: seconds(atMs) })
+  const result = words.say(running < wanted ? progress : texts.waitEnds, { at: seconds(atMs) })
   return words.say(followsActions ? texts['anyway.actions'] : texts.anyway, { result })
 }
 

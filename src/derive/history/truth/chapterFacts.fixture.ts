@@ -25,13 +25,19 @@ export function factsOfRun(scenario: Scenario) {
     instances: facts.flatMap((fact) => (fact.kind === 'instances' ? { fact, state: ledger } : [])),
     ended: facts.flatMap((fact) => (fact.kind === 'ended' ? { fact, state: ledger } : [])),
     lost: facts.flatMap((fact) => (fact.kind === 'lost' ? { fact, state: ledger } : [])),
- shortfalls: told.flatMap(([app, all]) => all.map((fact) => ({ app, fact, state: bounds.get(app) ?? [] }))),
+    shortfalls: told.flatMap(([app, all]) => all.map((fact) => ({ app, fact, state: bounds.get(app) ?? [] }))),
     bounds,
   }
 }
 
 /** One text for each false fact, and for each outage that no chapter tells. */
-export function falseFacts({ instances, ended, lost, shortfalls, bounds }: ReturnType<typeof factsOfRun>): readonly string[] {
+export function falseFacts({
+  instances,
+  ended,
+  lost,
+  shortfalls,
+  bounds,
+}: ReturnType<typeof factsOfRun>): readonly string[] {
   const shown = (fact: object): string =>
     JSON.stringify(fact, (key, value) => (key === 'task' || key === 'workload' || value?.steps ? value?.id : value))
   const problem = (fact: object, fields: readonly string[]) => (fields.length > 0 ? `${fields}: ${shown(fact)}` : [])
@@ -44,8 +50,10 @@ export function falseFacts({ instances, ended, lost, shortfalls, bounds }: Retur
     ...new Set([
       ...instances.flatMap(({ fact, state }) => problem(fact, falseFields(INSTANCES_CHECKS, fact, state))),
       ...ended.flatMap(({ fact, state }) => problem(fact, falseFields(ENDED_CHECKS, fact, state))),
-      ...lost.flatMap(({ fact, state }) => problem(fact, [...falseFields(LOST_CHECKS, fact, state), ...falseFields(REASON_CHECKS, fact.why, state)])),
- ...shortfalls.flatMap(({ fact, state }) => problem(fact, falseFields(SHORTFALL_CHECKS, fact, state))),
+      ...lost.flatMap(({ fact, state }) =>
+        problem(fact, [...falseFields(LOST_CHECKS, fact, state), ...falseFields(REASON_CHECKS, fact.why, state)]),
+      ),
+      ...shortfalls.flatMap(({ fact, state }) => problem(fact, falseFields(SHORTFALL_CHECKS, fact, state))),
       ...untold,
     ]),
   ]

@@ -19,8 +19,9 @@ it.each(SEEDS)('the facts of the chapters of a generated run are true: seed %i',
 const CHECK = { protocol: 'HTTP', intervalSeconds: 2, timeoutSeconds: 1, gracePeriodSeconds: 5, delaySeconds: 1 }
 
 describe.each([
-['without', []],
-['with', [CHECK]]])('in an app %s a health check, a corrupted field fails its check', (_, healthChecks) => {
+  ['without', []],
+  ['with', [CHECK]],
+])('in an app %s a health check, a corrupted field fails its check', (_, healthChecks) => {
   const actions = [
     submit(2000, { id: '/web', cpus: 1, instances: 2, healthChecks, constraints: [['hostname', 'UNIQUE']] }),
     act(10_000, 'scaleApp', { app: '/web', instances: 3 }),
@@ -42,9 +43,9 @@ describe.each([
   it('of instances', () => expect(uncaughtFields(INSTANCES_CHECKS, run.instances)).toEqual([]))
   it('of ended tasks', () => expect(uncaughtFields(ENDED_CHECKS, run.ended)).toEqual([]))
   it('of lost tasks', () => expect(uncaughtFields(LOST_CHECKS, run.lost)).toEqual([]))
- it('of the reason of an end', () => {
- const reasons = run.lost.map(({ fact, state }) => ({ fact: fact.why, state }))
- expect(uncaughtFields(REASON_CHECKS, reasons)).toEqual([])
-})
- it('of a shortfall', () => expect(uncaughtFields(SHORTFALL_CHECKS, run.shortfalls)).toEqual([]))
+  it('of the reason of an end', () => {
+    const reasons = run.lost.map(({ fact, state }) => ({ fact: fact.why, state }))
+    expect(uncaughtFields(REASON_CHECKS, reasons)).toEqual([])
+  })
+  it('of a shortfall', () => expect(uncaughtFields(SHORTFALL_CHECKS, run.shortfalls)).toEqual([]))
 })

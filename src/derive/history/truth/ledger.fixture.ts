@@ -27,7 +27,13 @@ export interface TaskState {
   /** Whether the last result of a health check that the master or Marathon has is a failure. */
   readonly isUnhealthy: boolean
   /** Marathon's last record of the instance; null for other schedulers. */
-  readonly marathon: { readonly isNewest: boolean; readonly isWanted: boolean; readonly hasChecks: boolean; readonly isHealthy: boolean; readonly isUnhealthy: boolean } | null
+  readonly marathon: {
+    readonly isNewest: boolean
+    readonly isWanted: boolean
+    readonly hasChecks: boolean
+    readonly isHealthy: boolean
+    readonly isUnhealthy: boolean
+  } | null
 }
 
 export interface Ledger {
@@ -37,8 +43,8 @@ export interface Ledger {
   readonly tasks: ReadonlyMap<string, readonly TaskState[]>
   /** The instances that Marathon or BCS wants, by app. */
   readonly wanted: ReadonlyMap<string, readonly { readonly atMs: number; readonly count: number }[]>
- /** The statuses that were sent for each task. */
- readonly statuses: ReadonlyMap<string, readonly TaskStatus[]>
+  /** The statuses that were sent for each task. */
+  readonly statuses: ReadonlyMap<string, readonly TaskStatus[]>
 }
 
 function masterRecords(view: WorldView) {
@@ -61,7 +67,14 @@ function marathonRecords(view: WorldView, marathon: MarathonData | null) {
     const hasChecks = spec.app.healthChecks.length + spec.app.readinessChecks.length > 0
     // Marathon may kill the task of an instance that it keeps, as on request.
     const isWanted = goal === 'Running' && view.stateOf(`marathon/kill:${task?.id}`) === null
-    if (task) records.set(task.id, { isNewest, isWanted, hasChecks, isHealthy: healthy === true && spec.app.readinessChecks.length === 0, isUnhealthy: healthy === false })
+    if (task)
+      records.set(task.id, {
+        isNewest,
+        isWanted,
+        hasChecks,
+        isHealthy: healthy === true && spec.app.readinessChecks.length === 0,
+        isUnhealthy: healthy === false,
+      })
   }
   return records
 }
@@ -90,14 +103,15 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
         isKilled: record ? hasKill === true || master?.draining.has(record.slaveId) === true : last?.isKilled === true,
         isAgentAway: view.stateOf(agent) === null || cuts.has(`${agent}>master`) || cuts.has(`master>${agent}`),
         agent: master ? outageOf(master, agent) : null,
- reason: record ? record.reason : (last?.reason ?? null),
- isUnhealthy: record?.statuses.at(-1)?.healthy === false || instances.get(id)?.isUnhealthy === true,
- marathon: instances.get(id) ?? last?.marathon ?? null,
+        reason: record ? record.reason : (last?.reason ?? null),
+        isUnhealthy: record?.statuses.at(-1)?.healthy === false || instances.get(id)?.isUnhealthy === true,
+        marathon: instances.get(id) ?? last?.marathon ?? null,
       }
       if (!isSame(now, last)) states.push({ ...now, atMs: view.now })
     }
     const bcs = view.dataOf('bcs') as BcsData | null
-    for (const id of [...(marathon?.store.apps.keys() ?? []), ...(bcs?.store.apps.keys() ?? [])]) getOrAdd(wanted, id, () => [])
+    for (const id of [...(marathon?.store.apps.keys() ?? []), ...(bcs?.store.apps.keys() ?? [])])
+      getOrAdd(wanted, id, () => [])
     for (const [id, counts] of wanted) {
       // The id of an app is a path.
       const count = id.startsWith('/')
@@ -109,7 +123,10 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
   while (run.advance({ events: 1 })) note(run.view())
   const trace = new TraceStore()
   trace.append(run.takeChunk())
-  return { trace, ledger: { scenario, endMs: trace.at[trace.count - 1] as number, tasks, wanted, statuses: sentStatuses(trace) } }
+  return {
+    trace,
+    ledger: { scenario, endMs: trace.at[trace.count - 1] as number, tasks, wanted, statuses: sentStatuses(trace) },
+  }
 }
 
 function wantedByBcs({ store }: BcsData, id: string): number {

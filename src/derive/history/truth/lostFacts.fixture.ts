@@ -25,7 +25,8 @@ function hasState(why: EndReason, ledger: Ledger): boolean {
 
 function hasCause(why: EndReason, ledger: Ledger): boolean {
   const { task, atMs, state, cause } = why
-  if (cause === 'unreachable' || state === 'TASK_UNREACHABLE') return cause === 'unreachable' && state === 'TASK_UNREACHABLE'
+  if (cause === 'unreachable' || state === 'TASK_UNREACHABLE')
+    return cause === 'unreachable' && state === 'TASK_UNREACHABLE'
   if (cause === 'unhealthy') return statesThen(why, ledger).some(({ isUnhealthy }) => isUnhealthy)
   if (isTerminal(state)) return CAUSES[cause](endOf(task, { asOfMs: atMs }, ledger))
   return state === 'TASK_KILLING' && !/^(?:failed|finished|memory|invalid|lost)$/.test(cause)
@@ -57,7 +58,8 @@ export const REASON_CHECKS: FieldChecks<EndReason, Ledger> = {
     corrupt: () => 'REASON_INVALID_FRAMEWORKID',
   },
   message: {
-    holds: (why, ledger) => why.message === '' || sentStatuses(why, ledger).some(({ message }) => message === why.message),
+    holds: (why, ledger) =>
+      why.message === '' || sentStatuses(why, ledger).some(({ message }) => message === why.message),
     corrupt: ({ message }) => message.slice(0, -1) || 'It failed',
   },
   agent: {
@@ -78,7 +80,8 @@ function plainFailures({ why, fromMs, toMs }: LostTasks, ledger: Ledger): readon
   if (why.task.workload.kind !== 'app' || why.cause !== 'failed') return []
   return why.task.workload.tasks.filter((task) => {
     const failed = statesOf(ledger, task).find(({ master }) => master === 'TASK_FAILED')
-    const isAlike = task.version === why.task.version && sentStatuses({ ...why, task }, ledger)[0]?.message === why.message
+    const isAlike =
+      task.version === why.task.version && sentStatuses({ ...why, task }, ledger)[0]?.message === why.message
     return failed?.marathon?.isWanted && isAlike && failed.atMs > fromMs && failed.atMs < toMs
   })
 }

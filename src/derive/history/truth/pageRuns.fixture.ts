@@ -69,7 +69,9 @@ function nextTime(rng: RngState, document: ScenarioDocument): number {
   for (let spanMs = FIRST_LOOK_MS; result === null && run.halted === null; spanMs *= 2) {
     run.advance({ untilMs: lastMs + spanMs })
     trace.append(run.takeChunk())
-    const chapter = chapterStarts(trace, scenario).find(({ id, firstOrdinal }) => id.startsWith('action') && trace.at[firstOrdinal] === lastMs)
+    const chapter = chapterStarts(trace, scenario).find(
+      ({ id, firstOrdinal }) => id.startsWith('action') && trace.at[firstOrdinal] === lastMs,
+    )
     if (!chapter) break
     result = overviewIn('en', trace, scenario).settledAt(chapter.id)
   }

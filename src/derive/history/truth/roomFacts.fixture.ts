@@ -59,7 +59,9 @@ function isDemand(world: World, resource: string, amount: number): boolean {
 function portDemands(world: World) {
   const process = world.bcs?.store.apps.get(world.workload.id)?.spec
   const jobs = world.batch?.store.batches.filter(({ spec }) => spec.id === world.workload.id) ?? []
-  const counts = process ? [needsOf(process).ports] : jobs.map(({ spec }) => spec.ports * (spec.group ? batchSize(spec) : 1))
+  const counts = process
+    ? [needsOf(process).ports]
+    : jobs.map(({ spec }) => spec.ports * (spec.group ? batchSize(spec) : 1))
   return [...marathonDemands(world), ...counts.map((anyPorts) => ({ fixedPorts: [], anyPorts }))]
 }
 
@@ -107,11 +109,16 @@ function usedAmounts(world: World, role: string, resource: string): ReadonlySet<
   const isInRole = (path: string): boolean => path.split('/')[0] === role
   const isMember = (name = ''): boolean => frameworkOf(world, name)?.roles.some(isInRole) === true
   const amount = (resources: Resources, has: (role: string) => boolean): number =>
-    scalarMilli(resources.filter((entry) => !entry.revocable && has(entry.role)), resource)
+    scalarMilli(
+      resources.filter((entry) => !entry.revocable && has(entry.role)),
+      resource,
+    )
   const unreserved = (resources: Resources): number => amount(resources, (one) => one === '*')
   const parts = world.agents.flatMap(({ total, used }) => [
     amount(total, isInRole),
-    ...[...used].map(([id, resources]) => (isMember(world.master.frameworks.get(id)?.name) ? unreserved(resources) : 0)),
+    ...[...used].map(([id, resources]) =>
+      isMember(world.master.frameworks.get(id)?.name) ? unreserved(resources) : 0,
+    ),
   ])
   const offers = world.agents.flatMap(({ offer, furtherOffers }) => [offer, ...(furtherOffers ?? [])])
   const held = offers.flatMap((one) => (one && isMember(one.framework.name) ? unreserved(one.resources) : []))
@@ -161,7 +168,9 @@ export const ROOM_FACTS = {
     'together',
     (together, { world, why, facts }) =>
       isTrueCause(world, why, facts) &&
-      resourcesOf(together.replace(/;?(?:ports|(?:mount|path):[^;]*)/g, '')).every(({ name, milli: needed }) => isDemand(world, name, needed)),
+      resourcesOf(together.replace(/;?(?:ports|(?:mount|path):[^;]*)/g, '')).every(({ name, milli: needed }) =>
+        isDemand(world, name, needed),
+      ),
     (together) => (together.includes('cpus') ? together.replace(/(?<=cpus:)[\d.]+/, slightlyMore) : undefined),
   ),
   withheld: check(
@@ -247,7 +256,7 @@ export const ROOM_FACTS = {
   used: check(
     'used',
     (used, { world, facts: { role = '', resource = '' } }) => usedAmounts(world, role, resource).has(milli(used)),
- slightlyMore,
+    slightlyMore,
   ),
   reserved: check(
     'reserved',

@@ -30,7 +30,7 @@ export class Observer {
   }
 
   readResponses(trace, count = trace.count): void {
- for (; this.recordsRead < count; this.recordsRead += 1) {
+    for (; this.recordsRead < count; this.recordsRead += 1) {
       if (trace.typeOf(this.recordsRead) !== 'delivered') continue
       const sent = trace.sentRecordOf(this.recordsRead)
       const [from, name] = [trace.fromAt(sent), trace.nameAt(sent)]
@@ -62,8 +62,8 @@ export class Observer {
     const { info, awaitsFirstSuccess, consecutiveFailures } = this.supervised.get(id)
     if (info.healthCheck && (awaitsFirstSuccess || consecutiveFailures > 0)) return false
     // Outside a deployment, Marathon waives the readiness check of a task that it sees running.
- const isSeenRunning = marathon?.store.instances.get(instance)?.condition === 'Running'
- if (isSeenRunning && !isInDeployment(marathon, app.id)) this.ready.add(id)
+    const isSeenRunning = marathon?.store.instances.get(instance)?.condition === 'Running'
+    if (isSeenRunning && !isInDeployment(marathon, app.id)) this.ready.add(id)
     if (app?.readinessChecks.length > 0 && !this.ready.has(id)) return false
     return this.passesProbes(
       id,

@@ -37,7 +37,8 @@ export function serviceBoundsOf(workloads: readonly Workload[], trace: TraceStor
       const unnoticed = kind === 'pod' ? tasks.filter((task) => view.stateOf(`task:${task.id}`) === 'ended') : []
       const most = least + new Set(unnoticed.map(({ instance }) => instance)).size
       const [wanted, last] = [stateAfter(ledger.wanted.get(id) ?? [], atMs)?.count, steps.at(-1)]
-      if (least !== last?.least || most !== last.most || wanted !== last.wanted) steps.push({ atMs, least, most, wanted })
+      if (least !== last?.least || most !== last.most || wanted !== last.wanted)
+        steps.push({ atMs, least, most, wanted })
     }
   }
   const withEnds = (steps: readonly Omit<Bounds, 'toMs'>[]): ServiceBounds =>

@@ -10,7 +10,9 @@ import { type Ledger, stateAfter, statesAt, type TaskState } from './ledger.fixt
 const NEWS_MS = 1000
 
 export const statesOf = ({ tasks }: Ledger, { id }: Task): readonly TaskState[] => tasks.get(id) ?? []
-export const siblingsOf = (tasks: readonly Task[]): Task[] => [...new Set(tasks.flatMap(({ workload }) => workload.tasks))]
+export const siblingsOf = (tasks: readonly Task[]): Task[] => [
+  ...new Set(tasks.flatMap(({ workload }) => workload.tasks)),
+]
 const isDistinct = (tasks: readonly Task[]): boolean => new Set(tasks).size === tasks.length
 
 export function hasMasterState({ master, isForgotten, isKilled, marathon }: TaskState, state: string): boolean {
@@ -37,7 +39,8 @@ const isSound = (fact: Instances, ledger: Ledger): boolean => fact.tasks.every((
 /** The tasks that belong into the list beyond doubt, whatever a check or a message in flight might say. */
 function plainMembers({ tasks, scope, versions, fromMs, goal }: Instances, ledger: Ledger): readonly Task[] {
   const isPlain = ({ isAlive, master, isKilled, isForgotten, isAgentAway, marathon }: TaskState): boolean => {
-    const isOnPlan = marathon?.isWanted && (!marathon.hasChecks || marathon.isHealthy) && marathon.isNewest === (versions !== 'old')
+    const isOnPlan =
+      marathon?.isWanted && (!marathon.hasChecks || marathon.isHealthy) && marathon.isNewest === (versions !== 'old')
     const isKnown = isAlive && master === 'TASK_RUNNING' && !isForgotten
     return isKnown && (scope === 'agent' || (isOnPlan === true && !isKilled && !isAgentAway))
   }
@@ -81,7 +84,8 @@ function isWanted({ workload: { id, tasks }, wanted }: Goal, { fromMs, toMs }: I
 export const INSTANCES_CHECKS: FieldChecks<Instances, Ledger> = {
   goal: {
     holds: (fact, ledger) =>
-      !fact.goal || (fact.tasks.every((task) => fact.goal?.workload.tasks.includes(task)) && isWanted(fact.goal, fact, ledger)),
+      !fact.goal ||
+      (fact.tasks.every((task) => fact.goal?.workload.tasks.includes(task)) && isWanted(fact.goal, fact, ledger)),
     corrupt: ({ goal }) => (goal?.workload.id ? { ...goal, wanted: goal.wanted + 7 } : undefined),
   },
   tasks: {

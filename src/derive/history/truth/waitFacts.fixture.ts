@@ -83,7 +83,11 @@ const failuresOf = ({ marathon, workload }: World) => marathon?.store.failureCou
 
 interface Refusal {
   readonly message?: string
-  readonly details?: readonly { readonly path?: string; readonly errors?: readonly string[]; readonly message?: string }[]
+  readonly details?: readonly {
+    readonly path?: string
+    readonly errors?: readonly string[]
+    readonly message?: string
+  }[]
 }
 
 /** A scheduler keeps nothing of a request that it refuses, so we repeat the run, and take its last such response. */

@@ -72,10 +72,7 @@ export function actionLine(context: LineContext): ChapterLine {
     isTrouble: isFault(chapter),
     caption: () => captionOf(context, consequences),
     details: () => [...duplicateProcessSentences(context), generalExplanation(context)],
-    facts: () => [
-      ...consequences.flatMap(({ facts = [] }) => facts),
-      ...duplicateProcesses(context),
-    ],
+    facts: () => [...consequences.flatMap(({ facts = [] }) => facts), ...duplicateProcesses(context)],
   }
 }
 

@@ -58,12 +58,19 @@ function mainLoss(context: WorkloadContext): LostTasks | null {
   const { scan, phrases, chapter, cursor } = context
   // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
   const incidents = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
-  const losses = incidents.map((one) => ({ ...one, why: endReasonOf(scan, one.task, stepExplainingLoss(context, one)) }))
+  const losses = incidents.map((one) => ({
+    ...one,
+    why: endReasonOf(scan, one.task, stepExplainingLoss(context, one)),
+  }))
   // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its pod.
   const main = losses.find(({ why }) => why.cause !== 'sibling') ?? losses[0]
   if (!main) return null
   const text = endReasonText(phrases, main.why)
-  return lostTasks(scan, losses.filter(({ why }) => endReasonText(phrases, why) === text), main.why)
+  return lostTasks(
+    scan,
+    losses.filter(({ why }) => endReasonText(phrases, why) === text),
+    main.why,
+  )
 }
 
 export function lossFacts(context: WorkloadContext): readonly LostTasks[] {
@@ -85,7 +92,7 @@ export function stepExplainingLoss({ cursor }: WorkloadContext, { task, ordinal 
   if (stepAtLoss.state === 'unreachable') return stepAtLoss
   const cause = stepAtLoss.state === 'unhealthy' ? 'health' : endCauseOfStep(stepAtLoss)
   if (cause === null) return stepAtLoss
- const continues = (step: TaskStep): boolean =>
+  const continues = (step: TaskStep): boolean =>
     step.ordinal >= ordinal && step.state !== 'unreachable' && (endCauseOfStep(step) === cause || cause === 'killed')
   return eventsUntil(task.steps, cursor).findLast(continues) ?? stepAtLoss
 }

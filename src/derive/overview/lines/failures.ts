@@ -23,7 +23,7 @@ import { progressOf, type WorkloadContext } from './workloadStatus.ts'
 /** Only for a chapter with at least one failure. */
 export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const { phrases, workload, scan, moment, counts } = context
- const failed = failedTasks(context)
+  const failed = failedTasks(context)
   return {
     ...failingWords(phrases, failed, counts.wanted),
     outcome: 'failing',

@@ -24,7 +24,7 @@ export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]
   ])
   const title =
     parts.length === 0 ? phrases.t('line.offered', frameworkParams(phrases, rounds)) : phrases.paragraph(parts)
-  
+
   const textKey = heldRounds.length > 0 ? 'held' : 'idle'
   const fairResult = () => {
     const allocation = lastDeclined?.allocation.ordinal
@@ -37,7 +37,7 @@ export function idleLine(context: OverviewContext, rounds: readonly OfferRound[]
     // In a challenge the user must find the cause of a wait, so the result only says "open it to find out".
     result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),
     title,
- caption: () => fairResult() ?? phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
+    caption: () => fairResult() ?? phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
   }
 }
 
@@ -46,9 +46,8 @@ function tallyAnswers(scan: Scan, rounds: readonly OfferRound[], cursor: number)
   const heldRounds: OfferRound[] = []
   const firstDeclinedBy = new Map<string, OfferRound>()
   let lastDeclined: OfferRound | undefined
-  
+
   for (const round of rounds) {
-    
     if (latestUntil(round.declines, cursor) > 0) {
       if (!firstDeclinedBy.has(round.framework)) firstDeclinedBy.set(round.framework, round)
       lastDeclined = round

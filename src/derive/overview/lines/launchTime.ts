@@ -40,7 +40,8 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
 function dominantPhaseText(context: WorkloadContext, task: Task, totalMs: number): string {
   const { scan, phrases, workload, chapter, moment } = context
   // After failures, the phases of the last launch do not explain the total.
-  const launch = chapter.failures.length > 0 ? null : launchOfTask(scan.traceMomentAt(moment), workload.framework, task.id)
+  const launch =
+    chapter.failures.length > 0 ? null : launchOfTask(scan.traceMomentAt(moment), workload.framework, task.id)
   const startMs = scan.timeOf(chapter.firstOrdinal)
   const phase = launch?.phases.find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > totalMs / 2)
   if (!launch || !phase) return ''

@@ -21,8 +21,8 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   const { scan, phrases, workload, moment } = context
   const situation = situationOf(context)
   const fact = progressOf(context)
- const isCounted = context.state !== 'requested'
- const progress = isCounted ? progressText(context, fact) : '' // "2 of 5 running", or empty if there is nothing to count yet.
+  const isCounted = context.state !== 'requested'
+  const progress = isCounted ? progressText(context, fact) : '' // "2 of 5 running", or empty if there is nothing to count yet.
   const parts: WorkloadLineParts = {
     result: progress || phrases.t(`brief.${situation}`),
     statement: (name) => phrases.t(`line.${situation}`, { name }),
@@ -75,7 +75,8 @@ export function failsHealthCheck(context: WorkloadContext): boolean {
 /** Explains which health or readiness check keeps started instances from counting as running. */
 function pendingCheckText(context: WorkloadContext): string | false {
   const { scan, phrases, workload, moment } = context
-  if (context.isChapterOver || workload.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return false
+  if (context.isChapterOver || workload.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0)
+    return false
   const { why: cause, facts } = diagnoseAt(scan, workload, moment)
   return (cause === 'Unhealthy' || cause === 'NotReady') && whyText(phrases.words, cause, facts, workload.framework)
 }

@@ -42,8 +42,8 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const [manner, ends] = [chooseManner(context), endsOfJob(context)]
   const { headline, statement, sentence } = runningWords(phrases, running, manner)
   const timing = describeLaunchTime(context)
- // A launch that has succeeded may have failed first. A loss that began the chapter is in its label.
- const failed = chapter.origin !== 'loss' && eventsUntil(chapter.failures, cursor).length > 0 && failedTasks(context)
+  // A launch that has succeeded may have failed first. A loss that began the chapter is in its label.
+  const failed = chapter.origin !== 'loss' && eventsUntil(chapter.failures, cursor).length > 0 && failedTasks(context)
   const parts: WorkloadLineParts = {
     outcome: 'running',
     result: launchResult(context, { running, launched }, manner, timing),
@@ -54,9 +54,9 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     sentences: () => [
       reloadText(context),
       wipeText(context),
- failed && phrases.t('tell.failedBefore', { cause: endReasonText(phrases, failed.why) }),
- ...processEventSentences(context),
-      
+      failed && phrases.t('tell.failedBefore', { cause: endReasonText(phrases, failed.why) }),
+      ...processEventSentences(context),
+
       ...upgradeSentences(context),
     ],
     facts: () => [running, launched, ...ends, ...[spared, failed].flatMap((fact) => fact || [])],
@@ -64,8 +64,8 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   // Repeated failures, instances that cannot be killed, or a replaced instance are bigger news than the launch.
   if (manner === 'relaunched') {
     const failures = failedTasks(context)
- return { ...parts, ...relaunchWords(phrases, failures), facts: () => [running, failures] }
- }
+    return { ...parts, ...relaunchWords(phrases, failures), facts: () => [running, failures] }
+  }
   const notKilled = spared && phrases.t('remark.notKilled', { count: instanceCount(spared.tasks) })
   return {
     ...parts,

@@ -10,7 +10,7 @@ import { formatResources, quantities } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { cpusAndMemoryText } from '../../text/amounts.ts'
 import type { Caption } from '../chapter.ts'
-import { type LineContext,  type OverviewContext, subjectsOf } from '../context.ts'
+import { type LineContext, type OverviewContext, subjectsOf } from '../context.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
 
 import type { ChapterEvent } from '../scan/types.ts'
@@ -87,11 +87,11 @@ function startCaption({ phrases, events }: LineContext): Caption {
   const hasAgents = sendersOf(events, 'register').length > 0
   // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores; we say so.
   const [requester] = sendersOf(events, 'request')
-  
+
   return phrases.caption(
     phrases.t(hasAgents ? 'head.cluster' : 'head.noAgents'),
     requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) }),
-    
+
     hasAgents && phrases.t('tell.cluster'),
   )
 }

@@ -63,18 +63,18 @@ export function describeStoppedApp(context: WorkloadContext): WorkloadLineParts 
     outcome: 'stopped',
     remark: last && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
     sentences: () => [...failed.map(({ why }) => quoteMesosStatus(phrases, why)), ...processEventSentences(context)],
- facts: () => failed,
- }
+    facts: () => failed,
+  }
 }
 
 export function describeEndedJob(context: WorkloadContext): WorkloadLineParts {
   const { scan, phrases, chapter, moment } = context
   const [ends, endsByState] = [taskEnds(context), endsOfJob(context)]
- const endings = ends.map(({ step }) => step.end)
+  const endings = ends.map(({ step }) => step.end)
   const hasFailed = endings.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
   const outcomeWithoutFailure = endings.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped'
   const unplanned = ends.findLast(({ step }) => !step.end.planned)
- const failed = unplanned ? [lostTask(scan, unplanned.task, unplanned.step)] : []
+  const failed = unplanned ? [lostTask(scan, unplanned.task, unplanned.step)] : []
   // The chapter must include the launch (ACCEPT), and must not be a sequel, which continues an earlier chapter.
   const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !chapter.isSequel
   const countsByEndText = endCountsText(phrases, endsByState, true)

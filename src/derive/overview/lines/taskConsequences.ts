@@ -75,12 +75,12 @@ function earlierEnds({ scan, chapter }: LineContext, tasks: readonly Task[], ord
 /** The text has a clause for each state. The brief text has room for one, and prefers an end. */
 function stateConsequence(context: LineContext, facts: readonly Instances[], ordinal: number): readonly Consequence[] {
   const { phrases, scan } = context
- const main = facts.find(({ state }) => isTerminal(state)) ?? facts[0]
+  const main = facts.find(({ state }) => isTerminal(state)) ?? facts[0]
   if (!main) return []
   const [task, ...otherTasks] = facts.flatMap(({ tasks }) => tasks)
   const step = task && otherTasks.length === 0 && main.state === 'TASK_FAILED' && taskStepAt(task, ordinal)
- const failed = step ? lostTask(scan, task, step) : null
- const cause = failed ? endReasonText(phrases, failed.why) : ''
+  const failed = step ? lostTask(scan, task, step) : null
+  const cause = failed ? endReasonText(phrases, failed.why) : ''
   const clauses = facts.map((fact) => phrases.withDetail(stateWords(phrases, fact).text, cause))
   return [
     {
@@ -90,7 +90,7 @@ function stateConsequence(context: LineContext, facts: readonly Instances[], ord
       brief: stateWords(phrases, main).brief,
       isTrouble: !HARMLESS_STATE.test(main.state),
       ordinal,
- facts: failed ? [...facts, failed] : facts,
- },
+      facts: failed ? [...facts, failed] : facts,
+    },
   ]
 }

@@ -40,7 +40,12 @@ export function progressWords(phrases: Phrases, { tasks, goal: { wanted } }: Pro
 }
 
 /** "waiting: no agent has 3 CPUs free", "/web is waiting". Without a `tense`, the result is the cause alone. */
-export function waitingWords(phrases: Phrases, { tasks, goal }: Progress, cause: Diagnosis, tense: 'waiting' | 'waited' | null) {
+export function waitingWords(
+  phrases: Phrases,
+  { tasks, goal }: Progress,
+  cause: Diagnosis,
+  tense: 'waiting' | 'waited' | null,
+) {
   const [why, running, { wanted }] = [shortCauseText(phrases, cause, goal.workload), instanceCount(tasks), goal]
   const hangs = cause.facts.how === 'stuck' && wanted > 0
   const key = cause.why === 'SchedulerGone' && running >= wanted ? 'line.unmanaged' : 'head.waiting'

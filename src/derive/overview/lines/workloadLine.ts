@@ -86,7 +86,7 @@ function isUnhealthyButNotKilled(context: WorkloadContext): boolean {
 
 function titleOf(context: WorkloadContext, opening: string | null, { statement }: WorkloadLineParts): string {
   const { phrases, chapter, state } = context
-  const service = oldVersionServesText(context) 
+  const service = oldVersionServesText(context)
   if (opening === null) return phrases.paragraph([statement(nameWithVersion(context)), service])
   // We leave out the statement if it would repeat the failure in the opening, or if nothing has happened since.
   const wouldRepeatFailure = chapter.origin === 'loss' && state === 'failing'

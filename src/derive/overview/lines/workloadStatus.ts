@@ -119,7 +119,7 @@ export function progressOf({ workload, moment, counts }: WorkloadContext): Progr
   const isConfirmed = (step: TaskStep | undefined): boolean => isServing(step) && step?.discrepancy === null
   const running = runningTasks(workload, moment.ordinal).filter((task) => isConfirmed(taskStepAt(task, moment.ordinal)))
   const tasks = wholeInstances(workload, running, moment.ordinal)
- return { ...instancesInMaster(tasks, 'TASK_RUNNING', moment.atMs, NEWEST), goal: { workload, wanted: counts.wanted } }
+  return { ...instancesInMaster(tasks, 'TASK_RUNNING', moment.atMs, NEWEST), goal: { workload, wanted: counts.wanted } }
 }
 
 /** The ended tasks of a job by their state. Empty for a long-running workload, such as an app. */

@@ -24,7 +24,12 @@ export function updateCauseText(context: OverviewContext, task: Task, update: Tr
   }
   const report = statusReportOf(context, update)
   if (isHiddenByExercise(context.phrases, report)) return ''
-  return reportText(context.phrases, task, report, agentOutageAt(context.scan, task.agent, latestHopOrdinal(context, update)))
+  return reportText(
+    context.phrases,
+    task,
+    report,
+    agentOutageAt(context.scan, task.agent, latestHopOrdinal(context, update)),
+  )
 }
 
 /** An update travels executor → agent → master → scheduler → the user's client. `messages` has each hop's ordinal. */
@@ -45,5 +50,3 @@ export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { m
   const { update, status } = trace.body(latestOrdinal) as UpdateBody
   return (update?.status ?? status) as TaskStatus
 }
-
-

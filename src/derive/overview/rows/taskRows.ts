@@ -120,9 +120,9 @@ function failedAgainRow(context: RowContext): RowTexts {
   const { phrases, firstEvent, scan } = context
   const task = firstEvent.task as Task
   const step = taskStepAt(task, firstEvent.ordinal) as TaskStep
- const why = endReasonOf(scan, task, step)
- const name = phrases.nameOf(scan.taskLog(task).workload)
- const sentences = [relaunchDelayText(context, task), step.state === 'ended' && quoteMesosStatus(phrases, why)]
+  const why = endReasonOf(scan, task, step)
+  const name = phrases.nameOf(scan.taskLog(task).workload)
+  const sentences = [relaunchDelayText(context, task), step.state === 'ended' && quoteMesosStatus(phrases, why)]
   return rowTexts(phrases, 'failedAgain', { name, cause: endReasonText(phrases, why) }, sentences)
 }
 

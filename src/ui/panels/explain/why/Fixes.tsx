@@ -75,7 +75,9 @@ function FixSearch(props: FixesProps): ReactNode {
   // The explanation of a launch backoff, above this list, already quotes the message with which the tasks fail.
   const isFailureQuotedAbove = waitCause === 'Backoff'
   const note =
-    request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove, { running: serving, wanted }) : ''
+    request.state === 'answered'
+      ? resultNote(words, request.answer, isFailureQuotedAbove, { running: serving, wanted })
+      : ''
   return (
     <>
       {waitCause !== null && remedies && hasForecast(remedies) ? (
@@ -169,7 +171,12 @@ function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly a
 }
 
 /** Says that the wait ends by itself, or that no change helped. */
-function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: boolean, instances: Findings['instances']): string {
+function resultNote(
+  words: Words,
+  remedies: Remedies,
+  isFailureQuotedAbove: boolean,
+  instances: Findings['instances'],
+): string {
   const { t, gap } = words.with('why')
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
   const outlook = withoutFixText(words, remedies, instances)
