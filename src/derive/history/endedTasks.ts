@@ -50,7 +50,8 @@ function joined(ends: readonly EndedTasks[]): EndedTasks {
 function endOf(history: History, task: Task, { ordinal, at }: TraceMoment): EndedTasks | null {
   const change = stepAt(task.processChanges, ordinal)
   if (change?.isAlive) return null
-  const known = knownEnd(stepsUntil(task.steps, ordinal))
+  const steps = stepsUntil(task.steps, ordinal)
+  const known = knownEnd(steps)
   const atMs = (change ?? known)?.atMs
   if (atMs === undefined) return null
   const lostPower = stepAt(history.component(task.agent)?.steps ?? [], change?.ordinal ?? -1)?.down === 'powerOff'
@@ -58,7 +59,8 @@ function endOf(history: History, task: Task, { ordinal, at }: TraceMoment): Ende
     kind: 'ended',
     tasks: [task],
     hadStarted: change !== undefined,
-    cause: lostPower ? 'powerOff' : (known?.end.cause ?? 'exited'),
+    // The agent of a lost task may return, and report how it really ended.
+    cause: lostPower ? 'powerOff' : known ? (steps.at(-1) as EndStep).end.cause : 'exited',
     fromMs: atMs,
     toMs: atMs,
     knownMs: known?.atMs ?? null,

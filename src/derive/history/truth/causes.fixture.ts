@@ -159,7 +159,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
   SchedulerGone: (world, { how }) =>
     how === 'removed'
       ? !world.master?.frameworks || world.registration === undefined
-      : world.view.stateOf(world.workload.framework) === null,
+      : world.view.stateOf(world.scheduler) === null,
   MasterGone: ({ view }) => view.stateOf('master') !== 'leading',
   MasterUnreachable: ({ cuts, workload: { framework } }, { how, direction }) => {
     const [toMaster, fromMaster] = [cuts.has(`${framework}>master`), cuts.has(`master>${framework}`)]

@@ -8,7 +8,7 @@ import type { MarathonData } from '#sim/components/marathon/data.ts'
 import type { MasterData } from '#sim/components/master/data.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 import { startRun } from '#sim/simulate.ts'
-import { isAlive } from './world.fixture.ts'
+import { isAlive, schedulerIn } from './world.fixture.ts'
 
 export interface TaskState {
   readonly atMs: number
@@ -19,6 +19,8 @@ export interface TaskState {
   readonly isForgotten: boolean
   /** The master has received a kill, or drains the agent. */
   readonly isKilled: boolean
+  /** BCS has been told to stop the task's application. */
+  readonly isStoppedByBcs: boolean
   readonly isAgentAway: boolean
   /** Why the master does not have the task's agent. */
   readonly agent: 'maintenance' | 'unreachable' | 'shutdown' | null
@@ -66,7 +68,7 @@ function marathonRecords(view: WorldView, marathon: MarathonData | null) {
     const isNewest = spec.configVersion === marathon?.store.apps.get(spec.app.id)?.configVersion
     const hasChecks = spec.app.healthChecks.length + spec.app.readinessChecks.length > 0
     // Marathon may kill the task of an instance that it keeps, as on request.
-    const isWanted = goal === 'Running' && view.stateOf(`marathon/kill:${task?.id}`) === null
+    const isWanted = goal === 'Running' && view.stateOf(`${schedulerIn(view, 'marathon')}/kill:${task?.id}`) === null
     if (task)
       records.set(task.id, {
         isNewest,
@@ -86,7 +88,8 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
   const wanted = new Map<string, { atMs: number; count: number }[]>()
   const note = (view: WorldView): void => {
     const { master, recordOf, ids } = masterRecords(view)
-    const marathon = view.dataOf('marathon') as MarathonData | null
+    const marathon = view.dataOf(schedulerIn(view, 'marathon')) as MarathonData | null
+    const bcs = view.dataOf(schedulerIn(view, 'bcs')) as BcsData | null
     const instances = marathonRecords(view, marathon)
     const cuts = run['sim'].world.faults.cuts
     for (const id of ids) getOrAdd(tasks, id, () => [])
@@ -101,15 +104,16 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
         master: record?.state ?? last?.master ?? '',
         isForgotten: !record,
         isKilled: record ? hasKill === true || master?.draining.has(record.slaveId) === true : last?.isKilled === true,
+        isStoppedByBcs: last?.isStoppedByBcs === true || (bcs !== null && isStoppedBy(bcs, id)),
         isAgentAway: view.stateOf(agent) === null || cuts.has(`${agent}>master`) || cuts.has(`master>${agent}`),
         agent: master ? outageOf(master, agent) : null,
         reason: record ? record.reason : (last?.reason ?? null),
         isUnhealthy: record?.statuses.at(-1)?.healthy === false || instances.get(id)?.isUnhealthy === true,
-        marathon: instances.get(id) ?? last?.marathon ?? null,
+        marathon: instances.get(id) ?? (marathon ? writtenOff(last) : last?.marathon) ?? null,
       }
       if (!isSame(now, last)) states.push({ ...now, atMs: view.now })
     }
-    const bcs = view.dataOf('bcs') as BcsData | null
+
     for (const id of [...(marathon?.store.apps.keys() ?? []), ...(bcs?.store.apps.keys() ?? [])])
       getOrAdd(wanted, id, () => [])
     for (const [id, counts] of wanted) {
@@ -127,6 +131,13 @@ export function runWithLedger(scenario: Scenario): { readonly trace: TraceStore;
     trace,
     ledger: { scenario, endMs: trace.at[trace.count - 1] as number, tasks, wanted, statuses: sentStatuses(trace) },
   }
+}
+
+/** The last record of an instance that Marathon has dropped since. */
+const writtenOff = (last?: TaskState) => last?.marathon && { ...last.marathon, isWanted: false }
+
+function isStoppedBy({ store }: BcsData, task: string): boolean {
+  return [...store.groups.values()].some(({ tasks, app }) => tasks.has(task) && store.apps.get(app)?.stopping !== false)
 }
 
 function wantedByBcs({ store }: BcsData, id: string): number {

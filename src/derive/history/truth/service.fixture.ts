@@ -12,6 +12,7 @@ import { scenarioOf } from '../../overview/overview.fixture.ts'
 import { historyOf } from '../history.ts'
 import { serviceAt } from '../service.ts'
 import { chance, pick, randomApp } from '../userRuns.fixture.ts'
+import { schedulerIn } from './world.fixture.ts'
 
 const SAMPLE_MS = 470
 const PASSES = { 200: true, connected: true, 503: false, refused: false }
@@ -48,14 +49,15 @@ export class Observer {
     return answers.length >= checks && answers.every(Boolean)
   }
 
-  processServes(view, { id, app }): boolean {
-    const { process } = view.scenario.actions.find((action) => action.process?.metadata.name === app)
+  processServes(view, { id, app, framework }): boolean {
+    const spec = this.apps.get(id) ?? view.dataOf(schedulerIn(view, framework))?.store.apps.get(app)?.spec
+    this.apps.set(id, spec)
     const isUp = /^(?:running|foreground)$/.test(view.stateOf(`process:${id}`) ?? '')
-    return isUp && this.passesProbes(id, process.spec.healthChecks ? 1 : 0)
+    return isUp && this.passesProbes(id, spec?.processes.some(({ healthChecks }) => healthChecks.length > 0) ? 1 : 0)
   }
 
   taskServes(view, { id, framework, instance }): boolean {
-    const marathon = view.dataOf(framework)
+    const marathon = view.dataOf(schedulerIn(view, framework))
     const app = this.apps.get(id) ?? marathon?.store.instances.get(instance)?.spec.app
     this.apps.set(id, app)
     if (view.stateOf(`task:${id}`) !== 'running') return false

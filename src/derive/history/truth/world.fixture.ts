@@ -21,6 +21,7 @@ import { instancesOf, type MarathonApi, type MarathonData } from '#sim/component
 import { placementOf, type OfferRound, tryFit } from '#sim/components/marathon/fit.ts'
 import { isResident, decideResidentOffer } from '#sim/components/marathon/resident.ts'
 import type { AgentRecord, MasterData } from '#sim/components/master/data.ts'
+import { SECOND_SUFFIX } from '#sim/components/schedulerInstances.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 import { findEntries } from '#sim/kernel/queue.ts'
 import type { Run } from '#sim/kernel/run.ts'
@@ -37,6 +38,12 @@ export function isAlive(view: WorldView, task = ''): boolean {
     /^(?:running|launching|foreground)$/.test(view.stateOf(`process:${task}`) ?? '')
   )
 }
+
+/** The process of a scheduler. After a takeover, that is the second instance. */
+export const schedulerIn = (view: WorldView, framework: string): string =>
+  view.stateOf(framework) === null && view.stateOf(framework + SECOND_SUFFIX) !== null
+    ? framework + SECOND_SUFFIX
+    : framework
 
 export class World {
   readonly view: WorldView
@@ -86,7 +93,7 @@ export class World {
   /** Whether a framework's scheduler runs, and the master has not removed it. */
   isSubscribed(framework: string): boolean {
     return (
-      this.view.stateOf(framework) !== null &&
+      this.view.stateOf(schedulerIn(this.view, framework)) !== null &&
       [...this.master.frameworks.values()].some(({ name }) => name === framework)
     )
   }
@@ -112,19 +119,23 @@ export class World {
     return this.view.dataOf('master') as MasterData
   }
 
+  get scheduler(): string {
+    return schedulerIn(this.view, this.workload.framework)
+  }
+
   /** The scheduler's data, if it is of this kind and runs. */
   get marathon(): MarathonData | null {
     return this.workload.kind === 'app' || this.workload.kind === 'pod'
-      ? (this.view.dataOf(this.workload.framework) as MarathonData | null)
+      ? (this.view.dataOf(this.scheduler) as MarathonData | null)
       : null
   }
 
   get bcs(): BcsData | null {
-    return this.workload.kind === 'process' ? (this.view.dataOf(this.workload.framework) as BcsData | null) : null
+    return this.workload.kind === 'process' ? (this.view.dataOf(this.scheduler) as BcsData | null) : null
   }
 
   get batch(): BatchData | null {
-    return this.workload.kind === 'job' ? (this.view.dataOf(this.workload.framework) as BatchData | null) : null
+    return this.workload.kind === 'job' ? (this.view.dataOf(this.scheduler) as BatchData | null) : null
   }
 
   /** The master's newest record of the framework. */
