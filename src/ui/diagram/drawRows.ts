@@ -6,7 +6,7 @@
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/status.ts'
-import { local, select } from 'd3'
+import { select } from 'd3'
 import { stopTween } from '../widgets/tween.ts'
 import type { Column } from './columns.ts'
 import { followFlight, rowProgress } from './flightClock.ts'
@@ -47,7 +47,7 @@ export interface Scene extends RowScene {
 }
 
 /** What a row's element shows, so that a redraw paints only the rows that have changed. */
-const paintKeys = local<string>()
+const paintKeys = new WeakMap<Element, string>()
 
 export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const { layout, columns, first, flight } = scene
@@ -118,7 +118,7 @@ function paintKeyOf(painted: PaintedRow, scene: Scene): string {
 
 /** A redraw during the same flight continues it, with the newest layout. */
 function animateRow(element: SVGGElement, painted: PaintedRow, scene: Scene, flight: Flight): void {
-  paintKeys.remove(element)
+  paintKeys.delete(element)
   followFlight(element, flight, (fraction) => {
     setAttributes(element, { visibility: fraction < scene.waitPart ? 'hidden' : null })
     renderSvgNodes(element, rowShapes(painted, rowProgress(fraction, scene.waitPart), scene))
