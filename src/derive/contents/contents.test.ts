@@ -207,3 +207,9 @@ describe('a failing health check', () => {
     expect(textAt(run, note, 45_000)).toBeNull()
   })
 })
+
+it('does not call the pieces of an agent too small, which BCS declines to get them as one offer', () => {
+  const declines = contentsAtStops(runOf('bcs-crash')).filter(({ contents }) => contents?.kind === 'decline')
+  expect(declines.map(({ text }) => text.replaceAll(/\s/g, ' '))).toContain('Declined: node-1: 4 CPUs, 4 GB')
+  expect(declines.filter(({ contents }) => contents.unmet)).toEqual([])
+})

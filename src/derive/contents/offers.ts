@@ -134,6 +134,8 @@ function unmetNeedOf(
 ): Unmet | null {
   const finders = new Map<number, ReturnType<typeof declineReasonFinder>>()
   const misfits = answers.flatMap(({ sent, offers }) => {
+    // BCS returns the pieces of an agent together, to be offered them as one. Their sizes are not the reason.
+    if (byAgent(offers).length < offers.length) return []
     const then = { ...context, ordinal: sent, at: context.run.timeOf(sent) }
     const reasonOf = getOrAdd(finders, then.at, () =>
       declineReasonFinder(then, framework, candidateOf(then, framework)),

@@ -102,6 +102,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
               height={size.height}
             />
           ) : null}
+          {isDetailed && rows?.body.count === 0 ? <p className={styles.quiet}>{t('diagram.noRows')}</p> : null}
         </Chapters>
       </div>
       {props.chapters.length === 0 && !isBusy && fixedWidth === undefined ? <HowToBegin /> : null}

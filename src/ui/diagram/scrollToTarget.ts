@@ -11,7 +11,7 @@
 import { clamp } from '#base/clamp.ts'
 import { easeCubicOut } from 'd3'
 import { stopTween, tween } from '../widgets/tween.ts'
-import { hangingY } from './contents/placeCard.ts'
+import { hangingY, ROOM_PX } from './contents/placeCard.ts'
 import type { ScrollTarget } from './useRowWindow.ts'
 import type { DrawnRows } from './useScrolling.ts'
 
@@ -19,8 +19,8 @@ import type { DrawnRows } from './useScrolling.ts'
 const HEADER_GAP_PX = 3
 /** Browsers round scroll positions. */
 const ROUNDING_PX = 1
-/** Of a longer way only the end is animated, since the rows before it may not be drawn. */
-const MAX_GLIDE_PX = 120
+/** Of a longer way only the end is animated, so that the target is in view from the start. */
+const MAX_GLIDE_PX = { up: 120, down: ROOM_PX.usual }
 
 export interface TargetWithRoom extends ScrollTarget {
   /** Room to keep in view below the row with this index, for its contents. */
@@ -66,7 +66,7 @@ function glideTo(area: HTMLElement, scrollTop: number, durationMs: number): void
   area.scrollTop = scrollTop
   if (durationMs === 0) return
   // The browser has limited the position to what can be scrolled.
-  const distance = Math.round(clamp(area.scrollTop - before, -MAX_GLIDE_PX, MAX_GLIDE_PX))
+  const distance = Math.round(clamp(area.scrollTop - before, -MAX_GLIDE_PX.up, MAX_GLIDE_PX.down))
   if (distance === 0) return
   let done = 0
   area.scrollBy(0, -distance)
