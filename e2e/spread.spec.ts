@@ -38,7 +38,7 @@ for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
       await expect(impact).toHaveAttribute('data-down-ms', '0')
       const costs = overview.caption.locator('[data-spread]')
       await expect(costs.getByRole('definition')).toHaveText([/^down for [\d.]+ s$/, 'never down'], { timeout: 30_000 })
-      await screen.look('the replay', [impact, overview.experiment('Compare with before')])
+      await screen.look('the replay', [impact, costs, overview.experiment('Compare with before')])
 
       await choose('Compare with before')
       await expect(compare.outcomes.getByRole('heading')).toHaveText(/^\/web was down only in B, for [\d.]+ s$/)

@@ -58,7 +58,8 @@ export class Overview {
 
   /** Waits until the run has paused by itself at the outcome of an action. */
   async paused(): Promise<void> {
-    await expect(this.caption).toContainText(this.word('paused.outcome'), { timeout: 50_000 })
+    const note = (key: 'paused.outcome' | 'paused.end'): Locator => this.caption.getByText(this.word(key))
+    await expect(note('paused.outcome').or(note('paused.end'))).toBeAttached({ timeout: 50_000 })
   }
 
   /** Opens the short form, unless it stands in the left column. */

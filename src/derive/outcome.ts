@@ -12,7 +12,7 @@
  */
 import { partitionPoint } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
-import { least } from 'd3'
+import { least, sort } from 'd3'
 import { contestOf } from './contest/contest.ts'
 import { pageChapterStarts } from './contest/pageOverview.ts'
 import { OFFER_FREE_SEARCH_MS, nextMomentWithoutOffers } from './drf/change.ts'
@@ -132,5 +132,8 @@ function firstChapterFrom({ trace, scenario }: SimulatedSoFar, atMs: number) {
   const later = pageChapterStarts(trace, scenario).filter(
     ({ firstOrdinal }) => (trace.at[firstOrdinal] as number) >= atMs,
   )
-  return least(later, ({ firstOrdinal }) => firstOrdinal)
+  const { chaptersById } = scanOf(trace, scenario)
+  // A job that falls due with an action begins its chapter at the same record.
+  const actionsFirst = sort(later, ({ id }) => !chaptersById.get(id)?.action)
+  return least(actionsFirst, ({ firstOrdinal }) => firstOrdinal)
 }

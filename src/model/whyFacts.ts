@@ -163,6 +163,8 @@ type FitFacts = {
   busy?: string
   /** An agent that is large enough and has no task, but executors that hold its resources. */
   executorsOn?: string
+  /** Batch frameworks whose tasks hold the room, and end by themselves. */
+  turnover?: string
   /** An agent on which the instance fits once the app's own old instances there have ended. */
   oldOn?: string
   /** An agent that has room, but only in a role that the app does not accept. */

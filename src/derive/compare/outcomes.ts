@@ -16,11 +16,13 @@ export interface WorkloadOutcome {
   readonly workload: Workload
   /** What the master believes. */
   readonly counts: InstanceCounts
-  /** The instances that really serve at the end; for a job, its running tasks. */
+  /** The instances, or a job's tasks, that really serve at the end. */
   readonly serving: number
-  /** Start and end of the last period in which fewer instances ran than were wanted; the end is null if it lasts. */
+  /** Start and end of the last period in which the master counted too few instances; the end is null if it lasts. */
   readonly shortfallFromMs: number
   readonly shortfallUntilMs: number | null
+  /** When the instance that ended that period really began to serve, which is earlier if its update was held up. */
+  readonly completeSinceMs: number | null
   /** Whether that period is the wait for its first start. */
   readonly isFirstShortfall: boolean
   /** The next three fields count only from the time at which the runs diverge. */
@@ -37,7 +39,7 @@ export interface WorkloadOutcome {
 /**
  * The ways in which a workload can differ, the most important first. `presence`: it exists in one run only.
  * `unconfirmed`: instances that count as running, but are cut off or dead. `down`, `missing` and `contact`: the
- * total times above. `time`: the end of a shortfall that both runs have.
+ * total times above. `time`: the end of a shortfall that both runs have. `report`: when the master learned of that end.
  */
 const KINDS = [
   'presence',
@@ -50,6 +52,7 @@ const KINDS = [
   'contact',
   'failures',
   'time',
+  'report',
   'agents',
 ] as const
 export type DifferenceKind = (typeof KINDS)[number]
@@ -93,7 +96,11 @@ export function compareOutcomes(moments: Both<TraceMoment>, divergesAtMs: number
   const componentsOfBoth = SIDES.flatMap((side) => troubledComponentsUntil(histories[side], moments[side].ordinal))
   const components = [...new Set(componentsOfBoth.map(({ id }) => id))].map((id) => ({
     id,
-    ...forBothSides((side) => stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal)?.states ?? []),
+    ...forBothSides((side) => {
+      const { states = [] } = stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal) ?? {}
+      // What the master has removed cannot return, whether or not its process is down.
+      return states.includes('removed') ? (['removed'] as const) : states
+    }),
   }))
   return {
     workloads: workloads.sort((a, b) => rank(a) - rank(b)),
@@ -121,14 +128,16 @@ function outcomeOf(
       const lengthMs = Math.min(steps[i + 1]?.atMs ?? untilMs, untilMs) - Math.max(step.atMs, fromMs)
       return holds(step) ? Math.max(0, lengthMs) : 0
     })
-  const shortfallUntilMs = steps[lastShortfallIndex + 1]?.atMs ?? null
+  const known = steps[lastShortfallIndex + 1]
+  const [shortfallFromMs, shortfallUntilMs] = [(steps[shortfallStartIndex] as InstanceCounts).atMs, known?.atMs ?? null]
   const live = tasks.filter(({ step }) => step?.state !== 'ended' && step?.state !== 'unreachable')
   return {
     workload,
     counts,
-    serving: workload.kind === 'job' ? counts.running : serviceAt(workload, ordinal),
-    shortfallFromMs: (steps[shortfallStartIndex] as InstanceCounts).atMs,
+    serving: serviceAt(workload, ordinal),
+    shortfallFromMs,
     shortfallUntilMs,
+    completeSinceMs: known ? (lastGainMs(workload, shortfallFromMs, known.ordinal) ?? known.atMs) : null,
     isFirstShortfall: shortfallStartIndex === steps.findIndex(hasShortfall),
     service: serviceSince(workload, fromMs, { ordinal, at }),
     outOfContactMs: totalMs(({ unconfirmed }) => unconfirmed > 0),
@@ -136,6 +145,12 @@ function outcomeOf(
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
     agents: [...new Set(live.map(({ agent }) => agent))].sort(),
   }
+}
+
+/** When the last instance began to serve, between a time and a record. */
+function lastGainMs({ service }: Workload, fromMs: number, ordinal: number): number | undefined {
+  const steps = stepsUntil(service, ordinal)
+  return steps.findLast(({ atMs, instances }, k) => atMs >= fromMs && instances > (steps[k - 1]?.instances ?? 0))?.atMs
 }
 
 function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): DifferenceKind | null {
@@ -153,7 +168,8 @@ function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Diff
     version: left.version !== right.version,
     failures: left.failures !== right.failures,
     contact: areApart(left.outOfContactMs, right.outOfContactMs),
-    time: isSameWait && areApart(left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0),
+    time: isSameWait && areApart(left.completeSinceMs ?? 0, right.completeSinceMs ?? 0),
+    report: isSameWait && areApart(left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0),
     missing: !(left.service.isShort && right.service.isShort) && areApart(left.service.shortMs, right.service.shortMs),
     agents: !sameJson(left.agents, right.agents),
   }

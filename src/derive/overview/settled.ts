@@ -14,9 +14,8 @@ import { memoizePerTrace } from '../trace/perTrace.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import { eventsUntil } from './context.ts'
 import { isComplete } from './rows/completion.ts'
-import type { EventKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
-import type { ChapterEvent, ChapterLog } from './scan/types.ts'
+import type { ChapterLog } from './scan/types.ts'
 import { maxSilenceMs } from './silence.ts'
 import { rowsAndStopsOf } from './stops.ts'
 import { findWorkloadSettledOrdinal } from './workloadSettled.ts'
@@ -58,7 +57,7 @@ function findFailureOrdinal(scan: Scan, chapter: ChapterLog): number | null {
 function findClusterSettledOrdinal(scan: Scan, chapter: ChapterLog): number | null {
   const lastOrdinal = findLastRowOrdinal(scan, chapter)
   if (lastOrdinal === null) return null
-  const affected = [...chapter.affectedChapters, ...chaptersUnblockedBy(scan, chapter)]
+  const affected = [...chapter.affectedChapters, ...chaptersUnblockedBy(scan, chapter, lastOrdinal)]
   const reactionEnds = affected.map((workloadChapter) =>
     findReactionEndOrdinal(scan, workloadChapter, chapter.firstOrdinal),
   )
@@ -71,31 +70,32 @@ function findClusterSettledOrdinal(scan: Scan, chapter: ChapterLog): number | nu
  * covers the ping timeouts, but only until the agent is marked unreachable.
  */
 function findLastRowOrdinal(scan: Scan, chapter: ChapterLog): number | null {
-  const seenKinds = new Set<EventKind>()
   let lastOrdinal = chapter.visibleFromOrdinal // Without rows, the record at which the chapter appears.
-  let deadlineMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, seenKinds)
+  let deadlineMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, [])
   const { rows } = rowsAndStopsOf(scan, chapter)
   for (const row of rows.toSorted((a, b) => a.completeOrdinal - b.completeOrdinal)) {
     if (!isComplete(row)) return null // Its message is still in flight.
     if (scan.timeOf(row.completeOrdinal) > deadlineMs) return lastOrdinal
     lastOrdinal = Math.max(lastOrdinal, row.completeOrdinal)
-    for (const { kind } of eventsUntil(chapter.events, lastOrdinal)) seenKinds.add(kind)
-    deadlineMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, seenKinds)
+    deadlineMs = scan.timeOf(lastOrdinal) + maxSilenceMs(scan, chapter, eventsUntil(chapter.events, lastOrdinal))
   }
   const traceEndOrdinal = scan.trace.count - 1
   return scan.isEndOfRun(traceEndOrdinal) || scan.timeOf(traceEndOrdinal) >= deadlineMs ? lastOrdinal : null
 }
 
-/** The chapters of waiting workloads that launch within the usual wait for an offer after an action (`addAgent`). */
-function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog): readonly ChapterLog[] {
+/**
+ * The chapters of waiting workloads that launch within the usual wait for an offer after an action (`addAgent`). For an
+ * app that time begins at the action's last row, since a restarted scheduler first has to learn what it has lost.
+ */
+function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog, lastRowOrdinal: number): readonly ChapterLog[] {
   if (actionChapter.origin !== 'action' || actionChapter.kind === 'fault') return []
   const actionOrdinal = actionChapter.firstOrdinal
   const beganBefore = ({ root }: ChapterLog): boolean => root.firstOrdinal < actionOrdinal
-  const isLaunchSoonAfter = ({ kind, ordinal }: ChapterEvent): boolean =>
-    kind === 'accept' && ordinal > actionOrdinal && scan.timeOf(ordinal) - scan.timeOf(actionOrdinal) < NORMAL_WAIT_MS
-  return scan.chapters.filter(
-    (chapter) => chapter.workload && beganBefore(chapter) && chapter.events.some(isLaunchSoonAfter),
-  )
+  const launchesSoon = ({ workload, events }: ChapterLog): boolean => {
+    const untilMs = scan.timeOf(workload?.isAppOrBcsProcess ? lastRowOrdinal : actionOrdinal) + NORMAL_WAIT_MS
+    return events.some(({ kind, ordinal }) => kind === 'accept' && ordinal > actionOrdinal && scan.timeOf(ordinal) < untilMs)
+  }
+  return scan.chapters.filter((chapter) => chapter.workload && beganBefore(chapter) && launchesSoon(chapter))
 }
 
 /** The record at which a workload has finished reacting to an action on the cluster. */

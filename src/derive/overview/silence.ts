@@ -1,8 +1,8 @@
 /** Estimates how long playback should wait for the next consequence of an action, such as a timeout after a crash. */
 import { TRAITS } from '#model/actions/traits.ts'
-import type { EventKind } from './scan/eventKinds.ts'
+import { isKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
-import type { ChapterLog } from './scan/types.ts'
+import type { ChapterEvent, ChapterLog } from './scan/types.ts'
 
 const DEFAULT_SILENCE_MS = 2500
 /** For actions such as restarts, after which components take their time to register again. */
@@ -12,11 +12,12 @@ const MAX_AWAITED_FAILOVER_MS = 70_000
 /** An agent whose link is repaired may first have to miss the master's pings, and backs off before it registers. */
 const AGENT_RETURN_MS = 140_000
 
-/** `chapter` is the action's part of the Overview, and `seen` has the kinds of its events so far. */
-export function maxSilenceMs(scan: Scan, chapter: ChapterLog, seen: ReadonlySet<EventKind>): number {
+/** `chapter` is the action's part of the Overview, and `events` are its events so far. */
+export function maxSilenceMs(scan: Scan, chapter: ChapterLog, events: readonly ChapterEvent[]): number {
   const { action, subject: target } = chapter
   if (!action) return DEFAULT_SILENCE_MS
   const { master, frameworks } = scan.scenario
+  const seen = new Set(events.map(({ kind }) => kind))
   const { fault, hasLateEffects } = TRAITS[action.do]
   const framework = frameworks.find(({ id }) => id === target)
   const isAboutAgent = target !== null && target !== 'master' && !framework
@@ -27,24 +28,30 @@ export function maxSilenceMs(scan: Scan, chapter: ChapterLog, seen: ReadonlySet<
     !seen.has('agentUnreachable')
   if (awaitsPingTimeouts) return master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1) + DEFAULT_SILENCE_MS
 
-  const awaitsAgent = isAboutAgent && action.do === 'healLink' && !seen.has('agentBack')
+  const awaitsAgent = isAboutAgent && action.do === 'healLink' && !seen.has('agentBack') && !seen.has('shutdown')
   if (awaitsAgent && wasMarkedUnreachableBefore(scan, chapter)) return AGENT_RETURN_MS
 
   const awaitsFailover = action.do === 'crashScheduler' && framework?.kind === 'batch' && !seen.has('frameworkRemoved')
   if (awaitsFailover && framework.failoverTimeoutMs <= MAX_AWAITED_FAILOVER_MS)
     return framework.failoverTimeoutMs + DEFAULT_SILENCE_MS
 
+  // A restarted Marathon learns what has become of its tasks only at its first reconciliation.
+  if (action.do === 'restartScheduler' && framework?.kind === 'marathon' && !seen.has('reconcile'))
+    return LONG_SILENCE_MS + DEFAULT_SILENCE_MS
+
   // Marathon exits when the master changes, and returns only after its supervisor's delay.
-  if (action.do === 'restartMaster' && seen.has('masterLeads') && !seen.has('frameworkBack')) {
-    const restartDelaysMs = frameworks.map((spec) => (spec.kind === 'marathon' ? spec.restartDelayMs : 0))
+  if (action.do === 'restartMaster' && seen.has('masterLeads')) {
+    const isBack = (id: string): boolean => events.some(({ kind, subject }) => kind === 'frameworkBack' && subject === id)
+    const restartDelaysMs = frameworks.map((spec) => (spec.kind === 'marathon' && !isBack(spec.id) ? spec.restartDelayMs : 0))
     return LONG_SILENCE_MS + Math.max(0, ...restartDelaysMs)
   }
   return hasLateEffects ? LONG_SILENCE_MS : DEFAULT_SILENCE_MS
 }
 
 function wasMarkedUnreachableBefore(scan: Scan, chapter: ChapterLog): boolean {
-  const previous = scan.chapters.findLast(
-    (other) => other.firstOrdinal < chapter.firstOrdinal && other.subject === chapter.subject,
-  )
-  return previous?.events.some(({ kind }) => kind === 'agentUnreachable') ?? false
+  const last = scan.chapters
+    .filter((other) => other.firstOrdinal < chapter.firstOrdinal && other.subject === chapter.subject)
+    .flatMap(({ events }) => events)
+    .findLast(({ kind }) => isKind(kind, 'agentUnreachable', 'agentGone', 'agentBack', 'agentNew'))
+  return last?.kind === 'agentUnreachable' || last?.kind === 'agentGone'
 }

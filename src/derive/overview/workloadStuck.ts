@@ -4,6 +4,9 @@
  * of CPUs counts, for example, but an image pull does not. An ordinal is the index of a trace record.
  */
 import { isLaunchPhase } from '../history/causeClasses.ts'
+import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
+import type { Diagnosis } from '../why/explain.ts'
+import { frameworksWithTurnover } from '../why/leftovers.ts'
 import { lastProgressOrdinal, unique } from './context.ts'
 import { workloadStatusAt } from './lines/workloadStatus.ts'
 import type { Scan } from './scan/scan.ts'
@@ -21,11 +24,20 @@ export function findStuckOrdinal(scan: Scan, chapter: ChapterLog, outcomeOrdinal
     const msWithoutProgress = scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal))
     if (msWithoutProgress >= STUCK_AFTER_MS) return true
     if (hadOnlyBriefWaits) return false
-    const waitCause = workloadStatusAt(scan, chapter, ordinal).diagnosis?.why
-    return waitCause ? !isLaunchPhase(waitCause) : false
+    const { diagnosis } = workloadStatusAt(scan, chapter, ordinal)
+    if (!diagnosis?.why || isLaunchPhase(diagnosis.why)) return false
+    return !(chapter.workload?.isAppOrBcsProcess && mayLaunchSoon(scan, diagnosis, ordinal))
   }
   const limitOrdinal = outcomeOrdinal ?? scan.trace.count
   return ordinalsToCheck(scan, chapter).find((ordinal) => ordinal < limitOrdinal && isStuck(ordinal)) ?? null
+}
+
+/** An offer with room is about to come, or the app competes with batch tasks and has a chance whenever one ends. */
+function mayLaunchSoon(scan: Scan, { why, facts }: Diagnosis, ordinal: number): boolean {
+  if (why === 'NoOffers') return facts.agent !== undefined && facts.how === undefined
+  if (why === 'Filtered') return (facts.untilMs ?? Infinity) - scan.timeOf(ordinal) < NORMAL_WAIT_MS
+  const rivals = facts.turnover ?? (facts.how === 'passed' ? facts.framework : undefined)
+  return rivals?.split(', ').every((id) => frameworksWithTurnover(scan.scenario).includes(id)) ?? false
 }
 
 /** A diagnosis is costly, so we check only after each row of the diagram, at each timeout, and at a recorded wait. */

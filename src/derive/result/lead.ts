@@ -2,8 +2,8 @@
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { extent, rollup } from 'd3'
 import { serviceAt } from '../history/service.ts'
-import { stepAt, tasksUntil, workloadOwner } from '../history/steps.ts'
-import type { Task, Workload } from '../history/types.ts'
+import { IN_FLIGHT_MS, stepAt, tasksUntil, workloadOwner } from '../history/steps.ts'
+import type { Task, TaskStep, Workload } from '../history/types.ts'
 import { waitCauseAt } from '../history/waits.ts'
 import type { Chapter, Overview } from '../overview/chapter.ts'
 import { instanceCount } from '../overview/facts.ts'
@@ -14,8 +14,9 @@ import type { Scan } from '../overview/scan/scan.ts'
 import { whyText } from '../text/whyText.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Change } from './change.ts'
-import type { Impact } from './impacts.ts'
+import { type Impact, isApp } from './impacts.ts'
 import { gapsOf, impactDetail, impactHeadline } from './impactText.ts'
+import { standingOutageTexts } from './others.ts'
 import { type Phase, phasesOfGaps, phasesOfLaunch } from './phases.ts'
 import type { Result } from './types.ts'
 
@@ -40,7 +41,7 @@ export interface Lead extends Pick<Result, 'headline' | 'affected' | 'isTrouble'
 
 /** Why the app still lacks instances; else what a fault of this kind does. */
 function impactNotes(context: Context, { workload, isOpen }: Impact): readonly string[] {
-  const { now, overview, phrases } = context
+  const { now, overview, phrases, change } = context
   if (phrases.words.hidesCauses) return []
   if (isOpen) {
     const chapter = overview.chaptersAt(now.ordinal).findLast(({ owner }) => owner?.app === workload.id)
@@ -48,6 +49,9 @@ function impactNotes(context: Context, { workload, isOpen }: Impact): readonly s
     if (caption && chapter.outcome === 'failing')
       return nonEmptyTexts([phrases.sentence(caption.headline), caption.sentences[0], caption.rule])
     const { why, facts = {} } = waitCauseAt(now, workload) ?? {}
+    // The result names an outage that began before the change in any case.
+    const isTold = (why === 'MasterGone' || why === 'SchedulerGone') && standingOutageTexts(phrases, now, change).length > 0
+    if (isTold) return []
     if (why) return nonEmptyTexts([whyText(phrases.words, why, facts, workload.framework), caption?.rule])
   }
   return hasLostMessage(context) ? lossStory(context, workload) : faultRule(context)
@@ -105,13 +109,23 @@ function launchPhases({ now, scan }: Context, { id, outcome, toMs }: Chapter): r
   return phasesOfLaunch(now, latest, { fromMs: scan.timeOf(firstOrdinal), toMs })
 }
 
+/** For an app that was stopped, but whose process has outlived its task. */
+function orphanTexts(phrases: Phrases, workload: Workload, { ordinal, at }: TraceMoment) {
+  const lastSteps = workload.tasks.flatMap(({ steps }) => stepAt(steps, ordinal) ?? [])
+  const isGivenUp = ({ state, atMs }: TaskStep): boolean =>
+    (state === 'ended' || state === 'unreachable') && at - atMs > IN_FLIGHT_MS
+  if (!isApp(workload) || !lastSteps.every(isGivenUp)) return null
+  return { headline: phrases.t('impact.orphan', { name: workload.id }), detail: null }
+}
+
 /** For an app that has lost instances only in the master's view: they serve on behind a cut link. */
 function givenUpTexts({ now, scan, phrases }: Context, { id }: Chapter) {
   const workload = scan.chaptersById.get(id)?.workload?.history
   if (!workload || phrases.words.hidesCauses) return null
   const { wanted = 0, serving = 0, old = 0 } = stepAt(workload.counts, now.ordinal) ?? {}
   const count = serviceAt(workload, now.ordinal)
-  if (old > 0 || wanted === 0 || count < wanted || count <= serving) return null
+  if (old > 0 || count < wanted || count <= serving) return null
+  if (wanted === 0) return orphanTexts(phrases, workload, now)
   const givenUp = workload.tasks.filter(({ steps }) => stepAt(steps, now.ordinal)?.discrepancy === 'stillRunning')
   if (givenUp.length === 0) return null
   return {
@@ -133,7 +147,7 @@ function chapterLead(context: Context, chapter: Chapter): Lead {
     detail: () => givenUp?.detail ?? first,
     phases: () => launchPhases(context, chapter),
     notes: () => {
-      if (!givenUp) return others
+      if (!givenUp?.detail) return others
       return chapter.outcome === 'waiting' ? [first] : faultRule(context)
     },
   }

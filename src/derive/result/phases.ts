@@ -27,6 +27,7 @@ const WAITING_KINDS = [
   'lostLaunch',
   'failedLaunch',
   'stopping',
+  'noRestart',
   'blocked',
 ] as const
 /** In the order in which a launch goes through them. */
@@ -64,6 +65,8 @@ interface Part extends Period {
 
 /** A phase with a smaller part of the whole time is counted with the largest one of its group. */
 const MIN_SHARE = 0.03
+/** If all that follows the notice of a loss has a smaller part, it is one phase. */
+const MIN_RELAUNCH_SHARE = 0.1
 /** If there are more phases, the small ones are left out. */
 const USUAL_PHASES = 3
 
@@ -76,6 +79,7 @@ const KIND_BY_CAUSE: Readonly<Partial<Record<Why, PhaseKind>>> = {
   MinAllocatable: 'room',
   HeldByOthers: 'offer',
   KillUnanswered: 'stopping',
+  NotRescheduled: 'noRestart',
   DeploymentWaits: 'blocked',
   Pulling: 'pulling',
   Starting: 'starting',
@@ -113,9 +117,13 @@ function launchParts(now: TraceMoment, task: Task | null | undefined): readonly 
 
 function waitParts(now: TraceMoment, workload: Workload): readonly Part[] {
   const parts = stretchesOf(now, workload).map(({ step, fromMs, toMs }) => ({ kind: kindOfWait(step), fromMs, toMs }))
-  const hasFailed = (part: Part, next?: Part) =>
-    isStarting(part.kind) && next?.kind === 'backoff' && next.fromMs === part.toMs
-  return parts.map((part, index) => (hasFailed(part, parts[index + 1]) ? { ...part, kind: 'failedLaunch' } : part))
+  // Only what follows a start shows that it has failed or was lost.
+  return parts.map((part, index) => {
+    const next = parts[index + 1]
+    if (!isStarting(part.kind) || next?.fromMs !== part.toMs) return part
+    if (next.kind === 'backoff') return { ...part, kind: 'failedLaunch' }
+    return next.kind === 'lostLaunch' ? { ...part, kind: 'lostLaunch' } : part
+  })
 }
 
 /** From the loss of an instance until the master knows of its end. One that fails a check is known at once. */
@@ -158,10 +166,11 @@ function totalsBy(pieces: readonly Phase[], kindOf: (piece: Phase) => PhaseKind)
 /** Adds up the pieces of each kind. */
 function joined(pieces: readonly Phase[]): readonly Phase[] {
   const exact = totalsBy(pieces, ({ kind }) => kind)
-  const minMs = MIN_SHARE * sum(exact, ({ ms }) => ms)
+  const totalMs = sum(exact, ({ ms }) => ms)
+  const minMs = MIN_SHARE * totalMs
   const afterLoss = exact.filter(({ kind }) => isWaiting(kind) || isStarting(kind))
   // Beside a long wait for the master, the parts of a quick relaunch are of no interest.
-  if (sum(afterLoss, ({ ms }) => ms) < minMs && afterLoss.some(({ kind }) => isStarting(kind)))
+  if (sum(afterLoss, ({ ms }) => ms) < MIN_RELAUNCH_SHARE * totalMs && afterLoss.some(({ kind }) => isStarting(kind)))
     return totalsBy(exact, (phase) => (afterLoss.includes(phase) ? 'relaunch' : phase.kind))
   const largestOfGroup = ({ kind }: Phase): PhaseKind => {
     const isInGroup = [isWaiting, isStarting].find((isIn) => isIn(kind))

@@ -1,12 +1,15 @@
-import { BCS_LAUNCH } from '#content/scenarios/bcs.ts'
+import { BCS_LAUNCH, BCS_ORPHAN } from '#content/scenarios/bcs.ts'
 import { dataCentre } from '#content/scenarios/large.ts'
+import { startRun } from '#sim/simulate.ts'
 import { sum } from 'd3'
 import { describe, expect, it } from 'vitest'
+import { withTeams } from '../contest/teams.ts'
 import { WORDS } from '../diagram/diagram.fixture.ts'
 import { appStateAt } from '../history/appState.ts'
 import { read } from '../overview/chapters.fixture.ts'
+import { scenarioOf } from '../overview/overview.fixture.ts'
 import { appAt } from '../trace/seriesIndex.ts'
-import { after, pauseAfter, resultOf, START, submit } from './result.fixture.ts'
+import { after, nextActionMs, pauseAfter, resultOf, START, submit } from './result.fixture.ts'
 
 const MARATHON = { framework: 'marathon' }
 const powerOff = (n: number) => ({ do: 'powerOff', agent: `agent-${n}` })
@@ -165,6 +168,19 @@ describe('a fault that interrupts no service', () => {
   })
 })
 
+it.each([1, 2, 3])('a restarted Marathon counts the old instance of a waiting app too: seed %i', (seed) => {
+  const start = { ...START, document: { ...START.document, seed } }
+  const full = after(start, submit('/web', { instances: 3 }), submit('/api', { instances: 4 }), submit('/db', { cpus: 4 }))
+  const actions = ['crashScheduler', 'restartScheduler'].map((name) => ({ do: name, ...MARATHON }))
+  expect(after(full, { do: 'restartApp', ...MARATHON, app: '/db' }, ...actions).result.headline).toBe('8 tasks are running')
+})
+
+it('a restarted Marathon is awaited until it has replaced what was lost meanwhile', () => {
+  const down = after(web, { do: 'crashScheduler', ...MARATHON }, powerOff(1))
+  expect(down.result.notes).toEqual(['Marathon is still down, so it launches nothing.'])
+  expect(after(down, { do: 'restartScheduler', ...MARATHON }).result.detail).toMatch(/^It runs again/)
+})
+
 it('a drain is a shortfall, not an outage', () => {
   const { result } = after(
     web,
@@ -200,12 +216,45 @@ it('one launch that timed out is no crash loop, and its kill names no executor',
   const run = read({ ...web.document, actions: [lose, ...web.document.actions], untilMs: 318_000 })
   const end = resultOf({ ...run, ordinal: run.end, at: 318_000 })
   expect([end.result.headline, kindsOf(end)[0]]).toEqual(['/web is running', 'lostLaunch'])
+  expect(end.result.phases.at(-1).ms).toBeLessThan(200)
   expect(appStateOf(end, '/web').isCrashLooping).toBe(false)
   const kill = run
     .of('/web')
     .flatMap((chapter) => run.body(chapter).rows)
     .find(({ label }) => label.startsWith('kill'))
   expect(kill.caption.sentences.join()).not.toContain('to the executor')
+})
+
+it('a run without an end goes on until the launch timeout has repaired a lost launch', () => {
+  const lose = { atMs: 9000, do: 'loseNext', from: 'marathon', to: 'master', name: 'ACCEPT' }
+  const run = startRun(scenarioOf({ ...web.document, actions: [lose, ...web.document.actions] }))
+  run.advance({ untilMs: 3_600_000 })
+  expect([run.halted, run.view().dataOf('marathon').launchingInstances.size]).toEqual(['quiet', 0])
+  expect(run.now).toBeGreaterThan(315_000)
+})
+
+describe('an app that wants room in a contest', () => {
+  const atMs = nextActionMs(web)
+  const teams = pauseAfter(withTeams(web.document, { ...web, at: atMs - 1 }), atMs)
+
+  it('is awaited while the tasks of the teams end', () => {
+    expect(after(teams, submit('/late', { instances: 1 })).result.headline).toBe('/late is running')
+  })
+
+  it('is told who holds the room, if it never gets enough', () => {
+    const { headline, detail } = after(teams, submit('/wide', { cpus: 4 })).result
+    expect([headline, detail]).toEqual(['/wide is waiting', expect.stringContaining('Tasks of builds and reports')])
+  })
+})
+
+it('a new agent is judged by the app that it has made room for, until the end of the run', () => {
+  const agent = { id: 'agent-4', resources: 'cpus:8;mem:4096;ports:[31000-32000]' }
+  const added = after(web, submit('/big', { cpus: 6 }), { do: 'addAgent', agent })
+  expect(atEnd({ ...added.document, untilMs: added.at + 60_000 }).result.headline).toBe('/big is running')
+})
+
+it('a process that outlives its task is not called gone', () => {
+  expect(atEnd(BCS_ORPHAN).result).toMatchObject({ headline: 'game was stopped, but still runs', isTrouble: true })
 })
 
 it('an app has all its tasks, however many', () => {

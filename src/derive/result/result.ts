@@ -12,6 +12,7 @@ import { afterText, lastChangeAt } from './change.ts'
 import { impactsSince, mainImpact } from './impacts.ts'
 import { leadOf } from './lead.ts'
 import { otherApps, standingOutageTexts } from './others.ts'
+import { subjectChapter } from './subject.ts'
 import type { Result } from './types.ts'
 
 /** `chapter` is the open one. Without it, we take the one that the Overview opens. Null before the first chapter. */
@@ -19,11 +20,13 @@ export function resultAt(now: TraceMoment, words: Formats, chapter?: Chapter): R
   const { trace, scenario, ordinal } = now
   const overview = pageOverviewOf(trace, scenario, words)
   const openId = chapter?.id ?? overview.defaultChapterAt(ordinal)
-  const open = chapter ?? overview.chaptersAt(ordinal).find(({ id }) => id === openId)
-  if (!open) return null
+  const chapters = overview.chaptersAt(ordinal)
+  const shown = chapter ?? chapters.find(({ id }) => id === openId)
+  if (!shown) return null
   const scan = scanOf(trace, scenario)
   const phrases = new Phrases(words)
   const change = lastChangeAt(scan, ordinal)
+  const open = subjectChapter(scan, chapters, change, shown)
   const impacts = impactsSince(now, change.atMs)
   const impact = mainImpact(impacts, now, change, change.actions[0]?.subject ?? null)
   const lead = leadOf({ now, scan, overview, phrases, change }, impact, open)

@@ -34,6 +34,8 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
       return [name, formats.names?.component(text) ?? text]
     case 'framework': // one id, or several separated by commas
       return [name, text.split(', ').map(frameworkName).join(', ')]
+    case 'turnover':
+      return [name, formats.list(text.split(', '))]
     case 'fromMs':
     case 'untilMs':
     case 'revivesAtMs':

@@ -54,6 +54,7 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
 
 /** Side facts that say who holds the room on an agent. Only the first one present is shown. */
 const OCCUPANT_FACTS = [
+  'turnover', // batch tasks that end by themselves
   'oldOn', // the app's own old instances
   'orphaned', // the reservations of a role without a framework
   'abandoned', // the tasks of a framework without a scheduler

@@ -32,6 +32,22 @@ function read(run: SeenRun): string {
   return lines.join('\n')
 }
 
+function lastBarOf(run: SeenRun) {
+  const bar = buildTimelineRows(run, FOLDED)[0].content().bars.at(-1)
+  return [bar.variant, bar.text(run.at - bar.fromMs).labels[0].replaceAll('\u00a0', ' ')]
+}
+
+it('the track of a job draws the tasks that really run', () => {
+  const frameworks = [{ id: 'etl', kind: 'batch', tasks: [{ id: 't', count: 3, cpus: 3 }] }]
+  const run = seenRun({ ...threeAgents(50_000, [{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]), frameworks })
+  expect(lastBarOf(run)).toEqual(['missing', '2 running; the master still counts 3'])
+})
+
+it('a wait is timed from its start, also if its cause has changed', () => {
+  const run = seenRun(threeAgents(20_000, [submit(3000, { id: '/big', cpus: 6 })]))
+  expect(lastBarOf(run)).toEqual(['missing', '0 of 1 for 17 s: InsufficientCpus'])
+})
+
 describe('the rows of the timeline', () => {
   const [upgrade, cutOff] = [seenRun(FAILED_UPGRADE), seenRun(CUT_OFF)]
 

@@ -24,6 +24,8 @@ import type { Bar, BarVariant, Mark, RowContent, SeenRun } from './types.ts'
 /** A period with the same numbers and the same `wait`: the reason why instances are missing, if known. */
 export interface Segment extends ServingStep {
   readonly toMs: number
+  /** Since when so many instances serve and are wanted. */
+  readonly sinceMs: number
   readonly wait: Wait | null
 }
 
@@ -53,8 +55,9 @@ function splitIntoSegments(run: SeenRun, countSteps: readonly ServingStep[], wai
     let atMs = span.fromMs
     while (atMs < endMsOf(span)) {
       const { wait, untilMs } = counts.serving < counts.wanted ? waitAt(waits, atMs) : NO_WAIT
-      const segment = { ...counts, atMs, toMs: Math.min(endMsOf(span), untilMs), wait }
       const last = segments.at(-1)
+      const sinceMs = last?.serving === counts.serving && last.wanted === counts.wanted ? last.sinceMs : atMs
+      const segment = { ...counts, atMs, toMs: Math.min(endMsOf(span), untilMs), sinceMs, wait }
       if (last && canMerge(last, segment)) segments[segments.length - 1] = { ...last, toMs: segment.toMs }
       else segments.push(segment)
       atMs = segment.toMs
@@ -118,12 +121,12 @@ function barsOf(
     }
     const isQueue = workload?.kind === 'job' && wanted > QUEUE_FACTOR * mostServing
     if (isQueue && serving > 0) {
-      bars.push({ ...barOf(run, segment, 'starting', workload), level: serving / mostServing })
+      bars.push({ ...barOf(run, segment, believed > serving ? 'missing' : 'starting', workload), level: serving / mostServing })
       shortageStartMs = toMs
       continue
     }
     const failuresInShortage = countFailuresBefore(toMs) - countFailuresBefore(shortageStartMs)
-    const isTrouble = serving < expected || failuresInShortage > 0 || (wait !== null && isStuck(wait))
+    const isTrouble = serving < Math.max(expected, believed) || failuresInShortage > 0 || (wait !== null && isStuck(wait))
     const bar = barOf(run, segment, isTrouble ? 'missing' : 'starting', workload)
     const last = bars.at(-1)
     // Until its first instance serves, the label of a starting app names no cause, so one bar covers all of them.

@@ -26,10 +26,9 @@ function stepOf({ ordinal, atMs }: RecordStamp, counts: InstanceCounts, service?
   return { ordinal, atMs, wanted, serving, expected, believed, unconfirmed, outgoing, upgraded }
 }
 
-/** A job has no service: its tasks are meant to end, and it wants each until the master has heard of that end. */
 export function servingStepsOf({ kind, counts, service }: Workload, { ordinal, at }: Cursor): readonly ServingStep[] {
   const pastCounts = stepsUntil(counts, ordinal)
-  if (kind === 'job' || kind === 'tasks') return pastCounts.map((step) => stepOf(step, step))
+  const isJob = kind === 'job' || kind === 'tasks'
   const changes = [...pastCounts, ...stepsUntil(service, ordinal)].sort((a, b) => a.ordinal - b.ordinal)
   const steps: ServingStep[] = []
   let [lastCounts, lastService] = [pastCounts[0], service[0]]
@@ -41,7 +40,10 @@ export function servingStepsOf({ kind, counts, service }: Workload, { ordinal, a
     const step = stepOf(change, lastCounts, lastService)
     const isBrief = (nextMs ?? at) - change.atMs < IN_FLIGHT_MS && step.unconfirmed === 0
     const isKnownToDiffer = steps.at(-1)?.believed !== steps.at(-1)?.serving
-    steps.push(isBrief && !isKnownToDiffer ? { ...step, believed: step.serving } : step)
+    if (!isBrief || isKnownToDiffer) steps.push(step)
+    else if (!isJob) steps.push({ ...step, believed: step.serving })
+    // A job wants each task until the master has heard of its end, so a task that has just finished is not missing.
+    else if ('wanted' in change) steps.push({ ...step, serving: step.believed })
   }
   return steps
 }

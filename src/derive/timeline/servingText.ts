@@ -31,9 +31,18 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
   return isOnePerHost ? [cause, words.t('count.unique')] : [cause]
 }
 
+/** “down; the master still counts 3” */
+function withBelief(run: SeenRun, { serving, believed, toMs }: Segment, fact: string): string {
+  const params = { fact, believed, who: whoCountsAsRunning(run, toMs) }
+  return run.words.t(believed > serving ? 'count.believesMore' : 'count.believesFewer', params)
+}
+
 /** The alternative labels of a job's bar, longest first. */
-function jobLabels({ words: { t, colon } }: SeenRun, { serving, wanted }: Segment, causes: readonly string[]) {
+function jobLabels(run: SeenRun, segment: Segment, causes: readonly string[]) {
+  const { t, colon } = run.words
+  const { serving, wanted, believed } = segment
   const servingText = t('count.running', { serving }) // For a job, the text calls serving tasks “running”.
+  if (believed !== serving) return [withBelief(run, segment, servingText), servingText, String(serving)]
   const counts = serving < wanted ? t('count.job', { serving, waiting: wanted - serving }) : servingText
   return [...causes.map((cause) => counts + colon + cause), counts, servingText, String(serving)]
 }
@@ -45,9 +54,7 @@ function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: 
   const counts = serving === 0 && expected > 0 ? t('count.down') : t('count.short', { serving, wanted }) // “2 of 4”
   if (believed !== serving) {
     const fact = serving < wanted ? counts : t('count.serve', { count: serving })
-    const params = { fact, believed, who: whoCountsAsRunning(run, segment.toMs) }
-    // “down; the master still counts 3”
-    return [t(believed > serving ? 'count.believesMore' : 'count.believesFewer', params), fact]
+    return [withBelief(run, segment, fact), fact]
   }
   if (unconfirmed > 0)
     return [t('count.doubted', { counts, count: unconfirmed }), t('count.doubtedShort', { count: unconfirmed })]
@@ -59,10 +66,10 @@ function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: 
   if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // The bar stays visible after the app has started, when “0 of 4” could be mistaken for the current count.
   if (serving === 0 && variant === 'starting') return [t('count.starting')] // “not serving yet”
-  return shortageLabels(run, counts, causes, durationMs)
+  return shortageLabels(run, counts, causes, segment.atMs - segment.sinceMs + durationMs)
 }
 
-/** “2 of 4 for 30 s: CAUSE”. The duration is dropped before the cause, because the bar's length shows it too. */
+/** “2 of 4 for 30 s: CAUSE”. The duration is that of the count, whatever causes it had before. */
 function shortageLabels({ words }: SeenRun, counts: string, causes: readonly string[], durationMs: number) {
   const { t, colon } = words
   const countsWithDuration =

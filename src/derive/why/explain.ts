@@ -13,7 +13,7 @@ import { formatDemand } from '#model/demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { forgottenAppFacts } from './forgetting.ts'
 import { isRunning, isWaiting, STUCK_MS } from './instances.ts'
-import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
+import { leftoverFacts, oldInstanceFacts, turnoverFacts } from './leftovers.ts'
 import { hasStarted } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { bestFittingAgents, obstaclesOnClosestAgent } from './nearest.ts'
@@ -84,7 +84,7 @@ function findCause(moment: TraceMoment, pending: PendingWorkload) {
     ...(appState && failureFacts(moment, framework, appState)),
     ...cause?.facts,
     ...(cause && appState?.deleting && { deleting: true }),
-    ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }), // What occupies the agents.
+    ...(search && { ...leftoverFacts(search), ...turnoverFacts(search), ...oldInstanceFacts(search) }), // Occupants.
     ...(search && appState?.outdated && { outdated: true }), // The instance was queued with an old definition.
   }
   return { cause, fitSearch, diagnosis: { why: cause?.why ?? null, facts } }

@@ -5,6 +5,7 @@
  * A `FitSearch` has tested the instance on every agent, with one `AgentFit` as the result for each.
  */
 import { isTerminal } from '#model/taskState.ts'
+import type { Scenario } from '#model/scenario/types.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { addResources, normalise, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
 import { hasStarted, isSchedulerGone } from './connections.ts'
@@ -76,6 +77,29 @@ export function leftoverFacts(search: FitSearch): WhyFacts {
   const { agent, frameworks, reserved } = easiest
   if (frameworks.length > 0) return { abandoned: frameworks.join(', '), leftOn: agent }
   return { orphaned: [...new Set(reserved.map(({ role }) => role))].join(', '), leftOn: agent }
+}
+
+/** The batch frameworks all of whose tasks end by themselves. */
+export function frameworksWithTurnover({ frameworks }: Scenario): readonly string[] {
+  return frameworks.flatMap((spec) =>
+    spec.kind === 'batch' && spec.tasks.length > 0 && spec.tasks.every(({ runMs }) => runMs !== null) ? [spec.id] : [],
+  )
+}
+
+/** Names those of them (`turnover`) without whose tasks an app's instance would fit. */
+export function turnoverFacts(search: FitSearch): WhyFacts {
+  const { moment, workload } = search
+  const queues = frameworksWithTurnover(moment.scenario)
+  if (queues.length === 0 || workload.kind === 'batch' || schedulerThrottleCause(search)) return {}
+  const active = search.agentFits.filter(isActive)
+  if (active.some(fitsIfOffersReturn)) return {}
+  const usedOn = ({ snapshot }: AgentFit, id: string) =>
+    allocatableToRoles(workload.roles, resourcesOf(snapshot.used[id] ?? ''))
+  const withRoom = active.filter((fit) =>
+    fitsAfterFreeing(search, fit, normalise(queues.flatMap((id) => usedOn(fit, id)))),
+  )
+  const holders = queues.filter((id) => withRoom.some((fit) => usedOn(fit, id).length > 0))
+  return holders.length > 0 ? { turnover: holders.join(', ') } : {}
 }
 
 /** Names an agent (`oldOn`) on which the waiting instance fits once the app's own old instances there have ended. */

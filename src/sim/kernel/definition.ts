@@ -48,6 +48,8 @@ export interface Definition<A extends Api<unknown> = never> {
   readonly effects: Effects<A>
   /** Creates the data of a component. Absent for a child machine. */
   readonly data?: (input: unknown, scenario: Scenario) => A['data']
+  /** Whether one of a component's background timers is going to act, as a launch timeout is after a lost launch. */
+  readonly awaitsTimeout?: (data: object, now: number) => boolean
 }
 
 /** How to start one machine. */

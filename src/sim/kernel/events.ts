@@ -73,7 +73,19 @@ function handleJob(sim: Sim, job: KernelJob): void {
 export function isQuiet(sim: Sim, at: number): boolean {
   const { world, scenario } = sim
   if (world.foregroundEntries > 0 || nextAction(sim) !== null) return false
-  return at - world.busyUntil > 2 * scenario.master.allocationIntervalMs && !awaitsPings(scenario, at)
+  if (at - world.busyUntil <= 2 * scenario.master.allocationIntervalMs) return false
+  return !awaitsPings(scenario, at) && !awaitsTimeoutAfterLoss(sim)
+}
+
+/** A scheduler's periodic check repairs a lost launch. After a crash or a cut link, its retries might never end. */
+function awaitsTimeoutAfterLoss(sim: Sim): boolean {
+  const { actions, frameworks } = sim.scenario
+  const lastFault = actions.findLast((action) => TRAITS[action.do].kind === 'fault')
+  if (!lastFault || TRAITS[lastFault.do].subject !== 'message') return false
+  return frameworks.some(({ id }) => {
+    const scheduler = instanceOf(sim, id)
+    return scheduler?.data && sim.kinds.get(scheduler.kind)?.definition.awaitsTimeout?.(scheduler.data, sim.world.now)
+  })
 }
 
 /** Pings are periodic, but they are how master and agent learn that their link was cut or repaired, or a host died. */

@@ -36,7 +36,8 @@ function isAtPlaygroundStart(session: Session): boolean {
 function Text(): ReactNode {
   const { t } = useWords('overview')
   const moment = useMoment()
-  const { chapter, row, isSummary, isResult, isArriving } = moment
+  const { now, chapter, row, isSummary, isResult, isArriving } = moment
+  const isAtEnd = now.ordinal >= 0 && now.trace.typeOf(now.ordinal) === 'halted'
   const isTrouble = !isSummary && row?.isTrouble
   const endsWithPremise = useSession(isAtPlaygroundStart) && isSummary
   const isPlaying = useSession(({ playing }) => playing)
@@ -47,7 +48,7 @@ function Text(): ReactNode {
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
         <MomentText moment={moment} />
         {endsWithPremise ? <PremiseText /> : null}
-        {isResult && !isPlaying ? <small data-not-exported>{t('paused.outcome')}</small> : null}
+        {isResult && !isPlaying ? <small data-not-exported>{t(isAtEnd ? 'paused.end' : 'paused.outcome')}</small> : null}
       </div>
       {isAtRest && !isSummary ? <StepFields moment={moment} /> : null}
       {isAtRest ? <IfLost moment={moment} /> : null}

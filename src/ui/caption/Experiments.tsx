@@ -26,7 +26,6 @@ import { lazily } from '../widgets/lazily.tsx'
 import { useCursorMoment } from '../widgets/moment.ts'
 import { useWorkerAnswer } from '../widgets/useWorkerAnswer.ts'
 import styles from './caption.module.css'
-import { SpreadResult } from './SpreadResult.tsx'
 
 const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx')).Fixes)
 
@@ -90,7 +89,6 @@ export function Experiments(props: ExperimentsProps): ReactNode {
   const entries = experimentEntries(app, words, moment, experiments, { mayCompare })
   return (
     <div ref={controls} className={styles.controls} data-controls>
-      {props.isAtRow ? null : <SpreadResult now={moment} />}
       {entries.length === 0 ? null : (
         <fieldset className={styles.experiments}>
           <legend>{words.t('tryNext')}</legend>

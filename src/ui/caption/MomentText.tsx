@@ -6,6 +6,7 @@ import type { ReactNode } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'
 import { CaptionText } from './CaptionText.tsx'
 import { ResultView } from './ResultView.tsx'
+import { SpreadResult } from './SpreadResult.tsx'
 import { StepText } from './Step.tsx'
 
 const MIN_READING_MS = 2000
@@ -23,7 +24,8 @@ function isBareLoss({ isResult, row, caption }: Moment): boolean {
 function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
   const { t, gap } = useWords('overview')
   const isPlaying = useSession(({ playing }) => playing)
-  if (moment.result) return <ResultView result={moment.result} isBrief={isPlaying} />
+  if (moment.result)
+    return <ResultView result={moment.result} isBrief={isPlaying} earlier={<SpreadResult now={moment.now} />} />
   const { headline, sentences, rule } = moment.caption ?? { headline: t('before'), sentences: [t('before.how')] }
   return <CaptionText headline={headline} text={(rule ? [...sentences, rule] : sentences).join(gap)} />
 }

@@ -121,9 +121,11 @@ interface ResultViewProps {
   readonly result: Result
   /** Whether only the headline is shown, as during playback. */
   readonly isBrief?: boolean
+  /** Stands below the headline: what the same fault cost in another branch. */
+  readonly earlier: ReactNode
 }
 
-export function ResultView({ result, isBrief = false }: ResultViewProps): ReactNode {
+export function ResultView({ result, isBrief = false, earlier }: ResultViewProps): ReactNode {
   const { after, headline, affected, isTrouble } = result
   return (
     <div className={styles.result} data-result>
@@ -131,6 +133,7 @@ export function ResultView({ result, isBrief = false }: ResultViewProps): ReactN
       <h2 data-trouble={isTrouble || undefined} {...impactAttributes(affected)}>
         <Unbroken text={headline} />
       </h2>
+      {isBrief ? null : earlier}
       {isBrief ? null : <ResultBody result={result} />}
     </div>
   )

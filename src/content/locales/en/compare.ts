@@ -20,6 +20,7 @@ export default {
   'headline.version': '{name} has a different version in each run',
   'headline.failures': '{name} loses more tasks in {side}',
   'headline.time': '{name} is running {span} later in {side}',
+  'headline.report': 'The master learns {span} later in {side} that {name} runs',
   'headline.contact': '{name} was out of contact for {span} in {side}',
   'headline.contactLonger': '{name} was out of contact {span} longer in {side}',
   'headline.down': '{name} was down only in {side}, for {span}',

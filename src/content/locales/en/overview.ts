@@ -10,6 +10,7 @@ export default {
   later: { one: '1 later chapter', other: '{count} later chapters' },
   before: 'The cluster has not started yet.',
   'before.how': 'Press Play to watch it start, or Next to go one message at a time.',
+  'paused.end': 'The run ends here.',
   'paused.outcome': 'Paused at this result. Play continues the run.',
   continued: '{label} (continued)',
   'paused.quiet': 'Nothing changes from here on, so the run is paused.',

@@ -19,6 +19,7 @@ export default {
   'headline.version': '{name} 在两次运行中的版本不同',
   'headline.failures': '{name} 在 {side} 中损失的任务更多',
   'headline.time': '{name} 在 {side} 中晚了 {span}才运行',
+  'headline.report': '在 {side} 中，管理节点晚了 {span}才得知 {name} 在运行',
   'headline.contact': '{name} 在 {side} 中失联了 {span}',
   'headline.contactLonger': '{name} 在 {side} 中多失联了 {span}',
   'headline.down': '{name} 只在 {side} 中中断了 {span}',

@@ -207,6 +207,17 @@ export const ROOM_FACTS = {
     (agent, { world }) => liveTasksOn(world, agent).length === 0 && (recordOf(world, agent)?.executors.size ?? 0) > 0,
     other,
   ),
+  turnover: check(
+    'turnover',
+    (list, { world }) =>
+      names(list).every((id) =>
+        frameworkOf(world, id)?.tasks.every(({ runMs }) => runMs !== null) &&
+        world.agents.some(({ name }) =>
+          liveTasksOn(world, name).some(({ frameworkId }) => world.master.frameworks.get(frameworkId)?.name === id),
+        ),
+      ),
+    other,
+  ),
   oldOn: check(
     'oldOn',
     (agent, { world }) => {

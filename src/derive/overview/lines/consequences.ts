@@ -17,6 +17,7 @@ const CONSEQUENCE_GROUPS: readonly (readonly ReportedKind[])[] = [
   ['abdicates'],
   ['agentDisconnected', 'agentUnreachable', 'agentGone', 'agentRemoved'],
   ['agentDrained', 'agentBack', 'agentNew'],
+  ['shutdown'],
   ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],
   // What became of single messages, checks and signals.
   ['lost', 'late', 'doubled', 'probe', 'readinessProbe', 'inverseDecline', 'sigkill'],
@@ -34,6 +35,8 @@ export function clusterConsequences(context: LineContext): readonly Consequence[
     const newest = reported.findLast(({ kind }) => isKind(kind, ...kinds))
     // Every fault loses messages, so we report a loss only if the action was to lose one.
     if (!newest || (newest.kind === 'lost' && !isLoss)) return []
+    // A shutdown is news only as the answer to an agent that tries to come back.
+    if (newest.kind === 'shutdown' && chapter.kind !== 'recovery') return []
     const sameKind = reported.filter(({ kind }) => kind === newest.kind)
     // What repeats, such as a lost health check, is dated by its first occurrence.
     const firstOccurrence = sameKind.find(({ subject }) => subject === newest.subject) ?? newest

@@ -72,7 +72,7 @@ export function isResourceShortage(why: Why): why is Shortage {
 /** `no agent has 3 CPUs free`, or why the app cannot use them. */
 function shortageText(phrases: Phrases, why: Shortage, facts: WhyFacts): string {
   const needed = phrases.amount(insufficientResource(why) ?? String(facts.resource), Number(facts.needed ?? 0))
-  if (facts.oldOn) return phrases.t('why.short.old', { needed })
+  if (facts.oldOn && !facts.turnover) return phrases.t('why.short.old', { needed })
   if (facts.unaccepted) return phrases.t('why.short.role', { needed })
   return phrases.t(facts.withheld ? 'why.short.offered' : 'why.short', { needed })
 }

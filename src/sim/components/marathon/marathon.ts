@@ -159,6 +159,7 @@ export function defineMarathon(podCode: PodCode | null): Definition {
       return new MarathonData(spec, store ?? initialMarathonStore(spec, scenario, requirePodCode))
     },
     effects: { ...followedBySettle(effects), ...EFFECTS_WITHOUT_SETTLE },
+    awaitsTimeout: (data, now) => timers.awaitsLaunchTimeout(data as MarathonData, now),
   })
 }
 

@@ -24,14 +24,14 @@ export function figureRows({ t, duration, number }: CompareWords, app: WorkloadC
   const serving = row(
     t(isJob ? 'figure.running' : 'figure.serving'),
     ({ serving: count, counts: { wanted } }) => ({
-      text: t('figure.ofWanted', { count, wanted }),
+      text: wanted === 0 ? number(count) : t('figure.ofWanted', { count, wanted }),
       isTrouble: !isJob && count < wanted,
     }),
     t('figure.absent'),
   )
   const down = row(t('figure.down'), ({ service }) => timeCell(service.downMs, service.isDown))
   const short = row(t('figure.short'), ({ service }) => timeCell(service.shortMs, service.isShort))
-  const since = row(t('figure.since'), ({ shortfallUntilMs: ms }) => ({
+  const since = row(t('figure.since'), ({ completeSinceMs: ms }) => ({
     text: ms === null ? t('figure.notYet') : t('figure.at', { s: number(ms / 1000, 1) }),
     isTrouble: ms === null,
   }))

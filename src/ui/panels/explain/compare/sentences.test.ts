@@ -39,10 +39,17 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
   expect(told(...runs, makeWords('zh', zh).with('compare'))[0]).toBe('/big 只在 A 中运行')
 })
 
-it('says by how much a lost update delays an app', () => {
+it('says that a lost update delays the news of an app, not the app', () => {
   const sentences = told(plain, marathonRun([LOSE_UPDATE]))
-  expect(sentences[0]).toBe('/web is running 10 s later in B')
+  expect(sentences[0]).toBe('The master learns 10 s later in B that /web runs')
   expect(sentences.at(-1)).toMatch(/^B has one more action: .*, at 2(\.000)? s\.$/)
+})
+
+it('says by how much a lost launch delays an app', () => {
+  const lose = { atMs: 0, do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' }
+  const run = (...more: object[]) => ({ ...marathonRun(more, { untilMs: 500_000 }), at: 500_000 })
+  const runs = [run(), run(lose)] as const
+  expect(figures(...runs).at(-1)).toEqual(['All running since', expect.stringMatching(/^\d(\.\d)? s$/), expect.stringMatching(/^[34]\d\d/)])
 })
 
 it('says that the master still counts the task of a crashed agent', () => {

@@ -54,9 +54,11 @@ function headlineOf({ t, duration }: CompareWords, comparison: WorkloadCompariso
       const params = { ...sideWithMore(leftMs, rightMs), span: duration(Math.abs(leftMs - rightMs)) }
       return t(leftMs > 0 && rightMs > 0 ? `headline.${mainDifference}Longer` : `headline.${mainDifference}`, params)
     }
-    case 'time': {
-      const [leftMs, rightMs] = [left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0]
-      return t('headline.time', { ...sideWithMore(leftMs, rightMs), span: duration(Math.abs(leftMs - rightMs)) })
+    case 'time':
+    case 'report': {
+      const key = mainDifference === 'time' ? 'completeSinceMs' : 'shortfallUntilMs'
+      const [leftMs, rightMs] = [left[key] ?? 0, right[key] ?? 0]
+      return t(`headline.${mainDifference}`, { ...sideWithMore(leftMs, rightMs), span: duration(Math.abs(leftMs - rightMs)) })
     }
     default:
       return t(mainDifference === 'version' ? 'headline.version' : 'headline.agents', { name })

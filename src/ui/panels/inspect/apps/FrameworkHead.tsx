@@ -1,5 +1,6 @@
 /** The head of the track of a job or of plain tasks, which are known by their framework, or of an idle framework. */
 import { type AppStatus, schedulerOutageAt } from '#derive/history/appState.ts'
+import { serviceAt } from '#derive/history/service.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { QUEUE_FACTOR } from '#derive/history/thresholds.ts'
 import type { Workload } from '#derive/history/types.ts'
@@ -27,7 +28,8 @@ function useFrameworkState(props: FrameworkProps): { status: AppStatus; full: st
   const { t } = words
   const showsCause = useShowsCause({ framework, app: null })
   // We show serving tasks as "running".
-  const { serving: running = 0, wanted = 0 } = stepAt(workload?.counts ?? [], moment.ordinal) ?? {}
+  const { serving = 0, wanted = 0, unconfirmed = 0 } = stepAt(workload?.counts ?? [], moment.ordinal) ?? {}
+  const running = workload && unconfirmed > 0 ? Math.min(serving, serviceAt(workload, moment.ordinal)) : serving
   const total = Math.max(running, wanted)
   const count = total === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: total })
   const stated = (status: AppStatus, remark: string | null) => {
@@ -38,6 +40,7 @@ function useFrameworkState(props: FrameworkProps): { status: AppStatus; full: st
   const isFinishedBatch = specOf(props)?.kind === 'batch' && wanted === 0
   if (outage !== null && !isFinishedBatch)
     return stated('unhealthy', t(`scheduler.${outage}`, { framework: frameworkName(framework) }))
+  if (running < serving) return stated('unhealthy', t('dead', { count: serving - running }))
   if (!workload || running >= wanted) return stated(running > 0 ? 'runs' : 'stopped', null)
   if (running > 0 && wanted > QUEUE_FACTOR * running) {
     const full = t('queue', { running, waiting: wanted - running })

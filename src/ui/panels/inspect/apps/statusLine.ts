@@ -45,10 +45,17 @@ const isUpgrading = ({ counts }: AppState): boolean => counts.old > 0
 
 const outgoingCount = ({ counts }: AppState): number => counts.serving - counts.running
 
+/** The instances that have died unknown to the master. That of a pod has several tasks, but counts only once. */
+function countDead(tasks: readonly LiveTask[]): number {
+  return new Set(tasks.filter(({ discrepancy }) => discrepancy === 'dead').map(({ instance }) => instance)).size
+}
+
 /** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
 function countText(words: Words, app: AppState): string {
   const { t } = words.with('apps')
-  const { wanted, running } = app.counts
+  const { wanted } = app.counts
+  const counted = app.tasks.filter(({ isCurrent, state }) => isCurrent && state === 'running')
+  const running = Math.max(0, app.counts.running - countDead(counted))
   if (isUpgrading(app) && outgoingCount(app) > 0) return t('newReady', { running, wanted })
   const notReady = countInstancesInState(app, 'checking') + countInstancesInState(app, 'unhealthy')
   return t(notReady > 0 ? 'ready' : 'running', { running, wanted })
@@ -67,9 +74,7 @@ function problemText(words: Words, app: AppState, { framework, cause }: StatusTe
   if (app.schedulerOutage !== null) return t(`scheduler.${app.schedulerOutage}`, { framework })
   if (app.isCrashLooping) return t('failing')
   if (unconfirmed > 0) {
-    // An instance of a pod has several tasks, but must count only once.
-    const deadTasks = app.tasks.filter(({ discrepancy }) => discrepancy === 'dead')
-    const deadInstances = new Set(deadTasks.map(({ instance }) => instance)).size
+    const deadInstances = countDead(app.tasks)
     return deadInstances > 0 ? t('dead', { count: deadInstances }) : t('cutOff', { count: unconfirmed })
   }
   const missingCount = wanted - running
