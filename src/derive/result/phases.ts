@@ -98,6 +98,7 @@ function kindOfWait({ why, facts }: Wait): PhaseKind {
   if (why === 'Starting' && facts.how === 'started') return 'reporting'
   // The news that the master has given up an agent is on its way to the scheduler.
   if (why === 'Unreachable' && facts.how === 'justLost') return 'notice'
+  if (why === 'Unreachable' && facts.how === 'unreported') return 'scheduler'
   if (isResourceShortage(why)) return 'room'
   return KIND_BY_CAUSE[why] ?? (isObstacle(why) ? 'blocked' : 'offer')
 }
