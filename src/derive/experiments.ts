@@ -27,6 +27,7 @@ import { waitsOf } from './history/waits.ts'
 import type { Chapter } from './overview/chapter.ts'
 import { scanOf } from './overview/overview.ts'
 import { type UntimedAction, repairsAt, rollbacksAt } from './repairs.ts'
+import type { Result } from './result/types.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { appAt } from './trace/seriesIndex.ts'
 
@@ -193,7 +194,7 @@ interface Suggestions {
  */
 export function suggestionsAt(
   moment: TraceMoment,
-  chapter: Chapter,
+  { chapter, result }: { readonly chapter: Chapter; readonly result: Result | null },
   isAtRow: boolean,
   tested: readonly Experiment[] | null,
 ): Suggestions {
@@ -201,7 +202,7 @@ export function suggestionsAt(
   const repairs = all.filter(({ kind }) => kind === 'repair')
   const others = tested ? [...tested, ...all.slice(repairs.length)].slice(0, MAX_EXPERIMENTS - repairs.length) : []
   if (isAtRow) return { experiments: repairs }
-  const waiting = subjectToFix(moment, chapter)
+  const waiting = result?.waiting ?? subjectToFix(moment, chapter)
   if (waiting === null) return { experiments: [...repairs, ...others], mayCompare: tested !== null }
   // A waiting app with nothing to repair gets only fixes. For a batch framework waiting is normal, so it gets both.
   if ('app' in waiting && repairs.length === 0) return { experiments: [], fixesFor: waiting }

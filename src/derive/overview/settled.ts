@@ -93,7 +93,9 @@ function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog, lastRowOrdin
   const beganBefore = ({ root }: ChapterLog): boolean => root.firstOrdinal < actionOrdinal
   const launchesSoon = ({ workload, events }: ChapterLog): boolean => {
     const untilMs = scan.timeOf(workload?.isAppOrBcsProcess ? lastRowOrdinal : actionOrdinal) + NORMAL_WAIT_MS
-    return events.some(({ kind, ordinal }) => kind === 'accept' && ordinal > actionOrdinal && scan.timeOf(ordinal) < untilMs)
+    return events.some(
+      ({ kind, ordinal }) => kind === 'accept' && ordinal > actionOrdinal && scan.timeOf(ordinal) < untilMs,
+    )
   }
   return scan.chapters.filter((chapter) => chapter.workload && beganBefore(chapter) && launchesSoon(chapter))
 }

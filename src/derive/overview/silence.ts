@@ -41,8 +41,11 @@ export function maxSilenceMs(scan: Scan, chapter: ChapterLog, events: readonly C
 
   // Marathon exits when the master changes, and returns only after its supervisor's delay.
   if (action.do === 'restartMaster' && seen.has('masterLeads')) {
-    const isBack = (id: string): boolean => events.some(({ kind, subject }) => kind === 'frameworkBack' && subject === id)
-    const restartDelaysMs = frameworks.map((spec) => (spec.kind === 'marathon' && !isBack(spec.id) ? spec.restartDelayMs : 0))
+    const isBack = (id: string): boolean =>
+      events.some(({ kind, subject }) => kind === 'frameworkBack' && subject === id)
+    const restartDelaysMs = frameworks.map((spec) =>
+      spec.kind === 'marathon' && !isBack(spec.id) ? spec.restartDelayMs : 0,
+    )
     return LONG_SILENCE_MS + Math.max(0, ...restartDelaysMs)
   }
   return hasLateEffects ? LONG_SILENCE_MS : DEFAULT_SILENCE_MS

@@ -50,7 +50,8 @@ function impactNotes(context: Context, { workload, isOpen }: Impact): readonly s
       return nonEmptyTexts([phrases.sentence(caption.headline), caption.sentences[0], caption.rule])
     const { why, facts = {} } = waitCauseAt(now, workload) ?? {}
     // The result names an outage that began before the change in any case.
-    const isTold = (why === 'MasterGone' || why === 'SchedulerGone') && standingOutageTexts(phrases, now, change).length > 0
+    const isTold =
+      (why === 'MasterGone' || why === 'SchedulerGone') && standingOutageTexts(phrases, now, change).length > 0
     if (isTold) return []
     if (why) return nonEmptyTexts([whyText(phrases.words, why, facts, workload.framework), caption?.rule])
   }
@@ -138,12 +139,13 @@ function chapterLead(context: Context, chapter: Chapter): Lead {
   const { headline, sentences, rule } = context.overview.captionAt(chapter.id, context.now.ordinal)
   const [first = '', ...others] = nonEmptyTexts([...sentences, rule])
   const givenUp = givenUpTexts(context, chapter)
+  const waits = chapter.outcome === 'waiting' || chapter.outcome === 'failing'
   return {
     headline: givenUp?.headline ?? headline,
     affected: null,
     isTrouble: chapter.isResultTrouble || givenUp !== null,
     owner: chapter.owner,
-    waiting: null,
+    waiting: waits && chapter.owner?.app ? { app: chapter.owner.app } : null,
     detail: () => givenUp?.detail ?? first,
     phases: () => launchPhases(context, chapter),
     notes: () => {

@@ -168,11 +168,12 @@ describe('a fault that interrupts no service', () => {
   })
 })
 
-it.each([1, 2, 3])('a restarted Marathon counts the old instance of a waiting app too: seed %i', (seed) => {
-  const start = { ...START, document: { ...START.document, seed } }
-  const full = after(start, submit('/web', { instances: 3 }), submit('/api', { instances: 4 }), submit('/db', { cpus: 4 }))
+it('a restarted Marathon gives no count that leaves out the old instance of a waiting app', () => {
+  const full = after(web, submit('/api', { instances: 4 }), submit('/db', { cpus: 4 }))
   const actions = ['crashScheduler', 'restartScheduler'].map((name) => ({ do: name, ...MARATHON }))
-  expect(after(full, { do: 'restartApp', ...MARATHON, app: '/db' }, ...actions).result.headline).toBe('8 tasks are running')
+  expect(after(full, ...actions).result.headline).toBe('8 tasks are running')
+  const { result } = after(full, { do: 'restartApp', ...MARATHON, app: '/db' }, ...actions)
+  expect(result.headline).toBe('1 instance of /db is being killed')
 })
 
 it('a restarted Marathon is awaited until it has replaced what was lost meanwhile', () => {
@@ -231,6 +232,14 @@ it('a run without an end goes on until the launch timeout has repaired a lost la
   run.advance({ untilMs: 3_600_000 })
   expect([run.halted, run.view().dataOf('marathon').launchingInstances.size]).toEqual(['quiet', 0])
   expect(run.now).toBeGreaterThan(315_000)
+})
+
+it('a run without an end still ends if the kill of a lost launch is ignored', () => {
+  const lose = { atMs: 9000, do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' }
+  const actions = [lose, { atMs: 10_000, ...submit('/one', { constraints: [['hostname', 'CLUSTER', 'agent-1']] }) }]
+  const run = startRun(scenarioOf({ ...START.document, actions }))
+  run.advance({ untilMs: 3_600_000 })
+  expect([run.halted, run.view().dataOf('marathon').killsInFlight.size]).toEqual(['quiet', 1])
 })
 
 describe('an app that wants room in a contest', () => {

@@ -121,12 +121,16 @@ function barsOf(
     }
     const isQueue = workload?.kind === 'job' && wanted > QUEUE_FACTOR * mostServing
     if (isQueue && serving > 0) {
-      bars.push({ ...barOf(run, segment, believed > serving ? 'missing' : 'starting', workload), level: serving / mostServing })
+      bars.push({
+        ...barOf(run, segment, believed > serving ? 'missing' : 'starting', workload),
+        level: serving / mostServing,
+      })
       shortageStartMs = toMs
       continue
     }
     const failuresInShortage = countFailuresBefore(toMs) - countFailuresBefore(shortageStartMs)
-    const isTrouble = serving < Math.max(expected, believed) || failuresInShortage > 0 || (wait !== null && isStuck(wait))
+    const isTrouble =
+      serving < Math.max(expected, believed) || failuresInShortage > 0 || (wait !== null && isStuck(wait))
     const bar = barOf(run, segment, isTrouble ? 'missing' : 'starting', workload)
     const last = bars.at(-1)
     // Until its first instance serves, the label of a starting app names no cause, so one bar covers all of them.

@@ -55,12 +55,12 @@ export async function userOf(scenarioId = 'playground') {
     act: (draft): Promise<number> => (performUserAction(app, WORDS, draft), watch()),
     /** The buttons of Try next. */
     async suggestions() {
-      const { now, chapter, isSummary } = moment()
+      const { now, chapter, result, isSummary } = moment()
       if (isComparing() || !chapter || chapter.kind === 'start') return []
       const outage = isSummary ? hostOutageAt(now) : null
       const trial = outage && (await app.workers.ask(spreadQuestion(branch(), outage))).answer
       const tested = trial ? [{ kind: 'spread', outage, trial }] : []
-      const { experiments, mayCompare = false } = suggestionsAt(now, chapter, !isSummary, tested)
+      const { experiments, mayCompare = false } = suggestionsAt(now, { chapter, result }, !isSummary, tested)
       return experimentEntries(app, WORDS, now, experiments, { mayCompare })
     },
     /** The caption, or the summary of the comparison. */

@@ -48,11 +48,13 @@ function Text(): ReactNode {
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
         <MomentText moment={moment} />
         {endsWithPremise ? <PremiseText /> : null}
-        {isResult && !isPlaying ? <small data-not-exported>{t(isAtEnd ? 'paused.end' : 'paused.outcome')}</small> : null}
+        {isResult && !isPlaying ? (
+          <small data-not-exported>{t(isAtEnd ? 'paused.end' : 'paused.outcome')}</small>
+        ) : null}
       </div>
       {isAtRest && !isSummary ? <StepFields moment={moment} /> : null}
       {isAtRest ? <IfLost moment={moment} /> : null}
-      {hasExperiments ? <Experiments chapter={chapter} isAtRow={!isSummary} /> : null}
+      {hasExperiments ? <Experiments chapter={chapter} result={moment.result} isAtRow={!isSummary} /> : null}
     </>
   )
 }

@@ -9,6 +9,7 @@ import { type Experiment, suggestionsAt } from '#derive/experiments.ts'
 import { hostOutageAt } from '#derive/hostOutage.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { UntimedAction } from '#derive/repairs.ts'
+import type { Result } from '#derive/result/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
@@ -73,6 +74,7 @@ function useTestedExperiments(moment: TraceMoment, isAtRow: boolean): readonly E
 
 interface ExperimentsProps {
   readonly chapter: Chapter
+  readonly result: Result | null
   /** Whether the caption explains one row of the sequence diagram instead of the whole chapter. */
   readonly isAtRow: boolean
 }
@@ -85,7 +87,7 @@ export function Experiments(props: ExperimentsProps): ReactNode {
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
   useRefocusOnRemoval(controls)
   const tested = useTestedExperiments(moment, props.isAtRow)
-  const { experiments, fixesFor, mayCompare = false } = suggestionsAt(moment, props.chapter, props.isAtRow, tested)
+  const { experiments, fixesFor, mayCompare = false } = suggestionsAt(moment, props, props.isAtRow, tested)
   const entries = experimentEntries(app, words, moment, experiments, { mayCompare })
   return (
     <div ref={controls} className={styles.controls} data-controls>

@@ -17,7 +17,7 @@ export function PresentedCaption(): ReactNode {
         <MomentText moment={moment} />
       </div>
       {isSummary && !isPlaying && chapter && chapter.kind !== 'start' ? (
-        <Experiments chapter={chapter} isAtRow={false} />
+        <Experiments chapter={chapter} result={moment.result} isAtRow={false} />
       ) : null}
     </section>
   )

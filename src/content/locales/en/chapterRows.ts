@@ -291,6 +291,7 @@ export default {
   'head.unregister': 'An orderly exit',
   'row.shutdown': 'the master tells {who} to shut down',
   'head.shutdown': 'The master no longer accepts {who}',
+  'tell.shutdown': 'The agent kills the tasks that it still has, and exits.',
   'row.drain': 'the master tells {who} to kill its tasks',
   'head.drain': 'The drain begins',
   'row.operation': 'the master tells {who} of the change',

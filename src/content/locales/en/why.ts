@@ -156,7 +156,7 @@ export default {
   'broken.health': 'It never becomes healthy, so a longer grace period does not help. Fix the program or its check.',
   'broken.finished': 'Marathon restarts every process that ends. The command must keep running in the foreground.',
   'why.reported': 'The real Marathon reported: {reported}.',
-  'why.turnover': 'Tasks of {turnover} hold the room. They end, but what they free is offered to the lowest share first.',
+  'why.turnover': 'Tasks of {turnover} hold the room, and as they end it is offered to the lowest share first.',
   'why.oldOn': 'On {oldOn}, its own old instances hold the room that it needs.',
   'why.outdated': 'The waiting instance was queued before the last change, and still has the older definition.',
   'why.unaccepted': '{unaccepted} has room, but only in a role that the app does not accept.',

@@ -256,6 +256,7 @@ export default {
   'head.unregister': '正常退出',
   'row.shutdown': '管理节点要求 {who} 关闭',
   'head.shutdown': '管理节点不再接纳 {who}',
+  'tell.shutdown': '代理节点终止它剩下的任务，然后退出。',
   'row.drain': '管理节点要求 {who} 终止其任务',
   'head.drain': '排空开始',
   'row.operation': '管理节点把变更告诉 {who}',

@@ -129,7 +129,7 @@ export default {
   'broken.health': '它始终不会变为健康，延长宽限期也没有用。请修复程序或健康检查。',
   'broken.finished': 'Marathon 会重启每个结束的进程，命令必须一直在前台运行。',
   'why.reported': '真实的 Marathon 报告的原因：{reported}。',
-  'why.turnover': '资源被 {turnover} 的任务占着。这些任务会结束，但腾出的资源先提供给份额最低的一方。',
+  'why.turnover': '资源被 {turnover} 的任务占着，它们结束后，资源先提供给份额最低的一方。',
   'why.oldOn': '在 {oldOn} 上，它需要的资源被它自己的旧实例占着。',
   'why.outdated': '正在等待的实例在最近一次修改之前就已排队，仍使用旧的定义。',
   'why.unaccepted': '{unaccepted} 有空闲资源，但属于该应用不接受的角色。',

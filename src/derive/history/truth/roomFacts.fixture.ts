@@ -210,11 +210,12 @@ export const ROOM_FACTS = {
   turnover: check(
     'turnover',
     (list, { world }) =>
-      names(list).every((id) =>
-        frameworkOf(world, id)?.tasks.every(({ runMs }) => runMs !== null) &&
-        world.agents.some(({ name }) =>
-          liveTasksOn(world, name).some(({ frameworkId }) => world.master.frameworks.get(frameworkId)?.name === id),
-        ),
+      names(list).every(
+        (id) =>
+          frameworkOf(world, id)?.tasks.every(({ runMs }) => runMs !== null) &&
+          world.agents.some(({ name }) =>
+            liveTasksOn(world, name).some(({ frameworkId }) => world.master.frameworks.get(frameworkId)?.name === id),
+          ),
       ),
     other,
   ),

@@ -75,7 +75,9 @@ function earlierEnds({ scan, chapter }: LineContext, tasks: readonly Task[], ord
 /** The text has a clause for each state. The brief text has room for one, and prefers an end. */
 function stateConsequence(context: LineContext, facts: readonly Instances[], ordinal: number): readonly Consequence[] {
   const { phrases, scan } = context
-  const main = facts.find(({ state }) => isTerminal(state)) ?? facts[0]
+  // A count of running tasks alone would pass for the number of all.
+  const main =
+    facts.find(({ state }) => isTerminal(state)) ?? facts.find(({ state }) => state !== 'TASK_RUNNING') ?? facts[0]
   if (!main) return []
   const [task, ...otherTasks] = facts.flatMap(({ tasks }) => tasks)
   const step = task && otherTasks.length === 0 && main.state === 'TASK_FAILED' && taskStepAt(task, ordinal)

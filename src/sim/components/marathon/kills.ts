@@ -91,10 +91,26 @@ export function abandonKills(api: MarathonApi, { task, goal }: InstanceRecord): 
   }
 }
 
+/** Time after the launch timeout in which Marathon's periodic check notices it, and a kill or its retry succeeds. */
+const OVERDUE_KILL_MS = 30_000
+
+/** Whether an instance is launching that Marathon may yet replace for taking too long. */
+export function awaitsLaunchTimeout(
+  { launchingInstances, store, spec: { flags } }: MarathonData,
+  now: number,
+): boolean {
+  const latestMs = Math.max(flags.taskLaunchConfirmTimeoutMs, flags.taskLaunchTimeoutMs) + OVERDUE_KILL_MS
+  for (const id of launchingInstances)
+    if (now <= (store.instances.get(id)?.task?.stagedAt ?? -Infinity) + latestMs) return true
+  return false
+}
+
 export const KILL_EFFECTS = {
   sendKill: (api: MarathonApi) => {
-    const { driver, spec } = api.data
+    const { driver, spec, launchingInstances } = api.data
     api.send(driver, 'killTask', { taskId: subjectIdOf(api.id) }) // The inverse of `killMachineId`.
-    api.startTimer('killRetry', spec.flags.killRetryTimeoutMs)
+    // An agent that never got a task may ignore its kill forever. Those retries must not keep the run from ending.
+    const isBackground = launchingInstances.size > 0 && !awaitsLaunchTimeout(api.data, api.now)
+    api.startTimer('killRetry', spec.flags.killRetryTimeoutMs, { type: 'killRetry' }, { isBackground })
   },
 }

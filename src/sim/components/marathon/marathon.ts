@@ -28,7 +28,7 @@ import { HEALTH_EFFECTS, healthMachine, routeProbeResult } from './health.ts'
 import { streamEnded } from './http.ts'
 import { instanceMachine } from './instanceMachine.ts'
 import { restoreInstance } from './instances.ts'
-import { KILL_EFFECTS, killMachine, resumeKills } from './kills.ts'
+import { awaitsLaunchTimeout, KILL_EFFECTS, killMachine, resumeKills } from './kills.ts'
 import { LAUNCHER_EFFECTS, launcherMachine } from './launcher.ts'
 import { marathonMachine } from './machine.ts'
 import { storeManualAnswer } from '../offerAnswers.ts'
@@ -159,7 +159,7 @@ export function defineMarathon(podCode: PodCode | null): Definition {
       return new MarathonData(spec, store ?? initialMarathonStore(spec, scenario, requirePodCode))
     },
     effects: { ...followedBySettle(effects), ...EFFECTS_WITHOUT_SETTLE },
-    awaitsTimeout: (data, now) => timers.awaitsLaunchTimeout(data as MarathonData, now),
+    awaitsTimeout: (data, now) => awaitsLaunchTimeout(data as MarathonData, now),
   })
 }
 

@@ -4,7 +4,7 @@
  */
 import { type Effects } from '../../kernel/definition.ts'
 import { cleanDelays as removeExpiredDelays, DELAY_CLEANUP_MS } from './backoff.ts'
-import { isInDeployment, type MarathonApi, type MarathonData } from './data.ts'
+import { isInDeployment, type MarathonApi } from './data.ts'
 import { isTerminalCondition } from './conditions.ts'
 import { nextPeriodicTick } from './grid.ts'
 import { forceExpunge, isUnreachableTooLong, killForReplacement } from './instances.ts'
@@ -43,12 +43,6 @@ export function armTimersWithWork(api: MarathonApi): void {
     armPeriodic(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
   if (data.inactiveInstances.size > 0)
     armPeriodic(api, 'taskLostExpunge', flags.taskLostExpungeInitialDelayMs, flags.taskLostExpungeIntervalMs)
-}
-
-/** Whether `killOverdue` has yet to come to an instance that is still launching. */
-export function awaitsLaunchTimeout({ launchingInstances, store, spec: { flags } }: MarathonData, now: number): boolean {
-  const latestKillMs = Math.max(flags.taskLaunchConfirmTimeoutMs, flags.taskLaunchTimeoutMs) + OVERDUE_FIRST_MS
-  return [...launchingInstances].some((id) => now <= (store.instances.get(id)?.task?.stagedAt ?? -Infinity) + latestKillMs)
 }
 
 /** Scales an app to its target, unless a deployment affects it. Source: SchedulerActions, scale. */

@@ -46,10 +46,14 @@ it('says that a lost update delays the news of an app, not the app', () => {
 })
 
 it('says by how much a lost launch delays an app', () => {
-  const lose = { atMs: 0, do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' }
-  const run = (...more: object[]) => ({ ...marathonRun(more, { untilMs: 500_000 }), at: 500_000 })
+  const lose = { atMs: 0, do: 'loseNext', from: 'marathon', to: 'master', name: 'ACCEPT' }
+  const run = (...more: object[]) => ({ ...marathonRun(more, { agents: agents(4, 4), untilMs: 500_000 }), at: 500_000 })
   const runs = [run(), run(lose)] as const
-  expect(figures(...runs).at(-1)).toEqual(['All running since', expect.stringMatching(/^\d(\.\d)? s$/), expect.stringMatching(/^[34]\d\d/)])
+  expect(figures(...runs).at(-1)).toEqual([
+    'All running since',
+    expect.stringMatching(/^\d(\.\d)? s$/),
+    expect.stringMatching(/^[34]\d\d/),
+  ])
 })
 
 it('says that the master still counts the task of a crashed agent', () => {

@@ -58,7 +58,10 @@ function headlineOf({ t, duration }: CompareWords, comparison: WorkloadCompariso
     case 'report': {
       const key = mainDifference === 'time' ? 'completeSinceMs' : 'shortfallUntilMs'
       const [leftMs, rightMs] = [left[key] ?? 0, right[key] ?? 0]
-      return t(`headline.${mainDifference}`, { ...sideWithMore(leftMs, rightMs), span: duration(Math.abs(leftMs - rightMs)) })
+      return t(`headline.${mainDifference}`, {
+        ...sideWithMore(leftMs, rightMs),
+        span: duration(Math.abs(leftMs - rightMs)),
+      })
     }
     default:
       return t(mainDifference === 'version' ? 'headline.version' : 'headline.agents', { name })
