@@ -157,9 +157,9 @@ test('on a laptop with four apps, a wait after a fault has its experiments and a
   page,
 }) => {
   test.slow()
-  const actions = POWER_OFF.actions.toSpliced(3, 0, submit(35_000, '/cache', 3, 1))
+  const actions = POWER_OFF.actions.toSpliced(3, 1, submit(35_000, '/cache', 3, 1), { ...POWER_OFF.actions[3], atMs: 45_000 })
   await new Cluster(mesoscope).open({ ...POWER_OFF, actions })
-  await toEnd(mesoscope)
+  await mesoscope.scrubber.press('End')
   const fix = mesoscope.caption.getByRole('region', { name: 'What would help' }).getByRole('button').first()
   await expect(fix).toBeVisible({ timeout: 50_000 })
   const check = new ScreenCheck(page, { wantsScrollSigns: true })
@@ -177,7 +177,7 @@ test('on a laptop a comparison of three apps keeps its controls in view', async 
     .menuItem(mesoscope.actionLabel('crashAgent', { name: 'agent-1' }))
     .first()
     .click()
-  await expect(page).toHaveURL(/x=/)
+  await expect(page).toHaveURL(/b=b1/)
   await page.keyboard.press('c')
   await expect(compare.outcomes).toBeVisible()
   const check = new ScreenCheck(page, { wantsScrollSigns: true })

@@ -80,7 +80,7 @@ export function Decisions(moment: TraceMoment): ReactNode {
   const isOpen = useStore(decisionsShownStore)
   return (
     <details open={isOpen} onToggle={({ currentTarget }) => decisionsShownStore.setState(currentTarget.open)}>
-      <summary className="secondary">{t('command.allocation')}</summary>
+      <summary className="muted">{t('command.allocation')}</summary>
       {isOpen ? <AllocationRunBrowser {...moment} /> : null}
     </details>
   )
