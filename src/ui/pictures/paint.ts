@@ -32,6 +32,7 @@ export function paintInto(element: Element, origin: Origin, target: SVGElement):
   const isForScreenReaders = css.clipPath === 'inset(50%)'
   if (css.display === 'none' || css.visibility === 'hidden' || isForScreenReaders || element.matches(LEFT_OUT)) return
   const box = boxIn(origin, element.getBoundingClientRect())
+  if (css.position === 'sticky') target.append(coverBehind(element, box, css))
   // Only the borders of boxes are copied, not the lines that divide the page.
   const border = element.matches('[data-chart] > *, [data-head], [data-share]') ? borderOf(css) : null
   if ((border || !isTransparent(css.backgroundColor)) && box.width > 0) {
@@ -54,6 +55,13 @@ export function paintInto(element: Element, origin: Origin, target: SVGElement):
 const zIndexOf = (node: Node): number => (node instanceof Element && Number(getComputedStyle(node).zIndex)) || 0
 
 type PictureBox = ReturnType<typeof boxIn>
+
+/** Hides what has scrolled behind a sticky heading, up to the edge at which it sticks. */
+function coverBehind(element: Element, box: PictureBox, css: CSSStyleDeclaration): SVGElement {
+  const abovePx = Number.parseFloat(css.top) || 0
+  const fill = backgroundOf(element.parentElement ?? element)
+  return createSvgElement('rect', { ...box, y: box.y - abovePx, height: box.height + abovePx, fill })
+}
 
 /** A nested SVG that cuts off what lies outside the box, and leaves the coordinates as they are. */
 function addViewport(box: PictureBox, target: SVGElement): SVGElement {

@@ -16,6 +16,7 @@ export function Stepper({ label, onChange, steps, unit, onKeyDown, ...input }: S
     steps ? (
       <button
         type="button"
+        data-not-exported
         tabIndex={-1}
         aria-label={by === 1 ? steps.more : steps.less}
         onClick={() => steps.onStep(by)}

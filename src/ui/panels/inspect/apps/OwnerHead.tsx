@@ -34,7 +34,7 @@ const WRAPPED_FILL = 0.8
 /** Dashed ring: waiting. Triangle: in trouble (`unhealthy`). Disc: running. Ring: starting or stopped. */
 function StatusIcon({ status }: { readonly status: AppStatus }): ReactNode {
   return (
-    <svg className={styles.mark} data-status={status} viewBox="2 2 16 16" aria-hidden="true">
+    <svg className={styles.mark} data-status={status} viewBox="2 2 16 16" aria-hidden="true" data-picture>
       {status === 'unhealthy' ? (
         <path d="M10 3.5l7 12.5H3zM10 8.5v3.5M10 14.2v.2" />
       ) : (
@@ -76,7 +76,7 @@ function WhyButton({ id, name }: { readonly id: string; readonly name: string })
   const shortcut = useShortcut('why')
   const open = (): void => openDialog(panels, 'why', id)
   return (
-    <Button className={styles.why} aria-label={label} data-tip={label} data-chord={shortcut} onClick={open}>
+    <Button className={styles.why} aria-label={label} data-tip={label} data-chord={shortcut} data-not-exported onClick={open}>
       {t('apps.why')}
     </Button>
   )
