@@ -159,7 +159,13 @@ test('on a laptop with four apps, a wait after a fault has its experiments and a
   test.slow()
   const [web, api, db, powerOff] = POWER_OFF.actions
   const withMem = (action, mem: number) => ({ ...action, app: { ...action.app, mem } })
-  const actions = [web, api, withMem(db, 2048), withMem(submit(35_000, '/cache', 3, 1), 256), { ...powerOff, atMs: 45_000 }]
+  const actions = [
+    web,
+    api,
+    withMem(db, 2048),
+    withMem(submit(35_000, '/cache', 3, 1), 256),
+    { ...powerOff, atMs: 45_000 },
+  ]
   await new Cluster(mesoscope).open({ ...POWER_OFF, seed: 1, actions })
   await mesoscope.scrubber.press('End')
   const fix = mesoscope.caption.getByRole('region', { name: 'What would help' }).getByRole('button').first()

@@ -76,7 +76,14 @@ function WhyButton({ id, name }: { readonly id: string; readonly name: string })
   const shortcut = useShortcut('why')
   const open = (): void => openDialog(panels, 'why', id)
   return (
-    <Button className={styles.why} aria-label={label} data-tip={label} data-chord={shortcut} data-not-exported onClick={open}>
+    <Button
+      className={styles.why}
+      aria-label={label}
+      data-tip={label}
+      data-chord={shortcut}
+      data-not-exported
+      onClick={open}
+    >
       {t('apps.why')}
     </Button>
   )
