@@ -43,6 +43,16 @@ it('the track of a job draws the tasks that really run', () => {
   expect(lastBarOf(run)).toEqual(['missing', '2 running; the master still counts 3'])
 })
 
+it('the tasks of a dead host are marked as failed when it died, not when it returns', () => {
+  const app = submit(3000, { id: '/web', constraints: [['hostname', 'CLUSTER', 'agent-1']] })
+  const faults = [
+    { atMs: 20_000, do: 'powerOff', agent: 'agent-1' },
+    { atMs: 115_000, do: 'restartAgent', agent: 'agent-1' },
+  ]
+  const { marks } = buildTimelineRows(seenRun(threeAgents(140_000, [app, ...faults])), FOLDED)[0].content()
+  expect(marks.map(({ fromMs }) => fromMs)).toEqual([20_000])
+})
+
 it('a wait is timed from its start, also if its cause has changed', () => {
   const run = seenRun(threeAgents(20_000, [submit(3000, { id: '/big', cpus: 6 })]))
   expect(lastBarOf(run)).toEqual(['missing', '0 of 1 for 17 s: InsufficientCpus'])

@@ -13,7 +13,7 @@ import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/explanation.ts'
 import { isTransient } from '../history/causeClasses.ts'
 import { LASTING_MS, QUEUE_FACTOR } from '../history/thresholds.ts'
-import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
+import { countStepsUntil, IN_FLIGHT_MS, stepAt, stepsToSpans, tasksUntil } from '../history/steps.ts'
 import type { Span, Wait, Workload } from '../history/types.ts'
 import { stretchesOf } from '../history/waits.ts'
 import { type ServingStep, servingStepsOf, summedSteps } from './servingSteps.ts'
@@ -42,9 +42,16 @@ export function workloadContent(run: SeenRun, workload: Workload): RowContent {
   const failures = tasksUntil(workload, run.ordinal)
     .flatMap((task) => endMark(run, task))
     .filter(({ variant }) => variant === 'failed')
-    .sort((a, b) => a.ordinal - b.ordinal)
+    .map(atRealEnd)
+    .sort((a, b) => a.fromMs - b.fromMs)
   const notes = failureNotes(run, workload, failures)
   return { bars: barsOf(run, segments, workload, failures), marks: failures, notes }
+}
+
+/** The master may hear of an end much later, as when a dead host returns. A mark there would look like a new failure. */
+function atRealEnd(mark: Mark): Mark {
+  const change = stepAt(mark.task?.processChanges ?? [], mark.ordinal)
+  return change?.isAlive === false && mark.fromMs - change.atMs > IN_FLIGHT_MS ? { ...mark, fromMs: change.atMs } : mark
 }
 
 /** Splits the counts into periods wherever the cause of a shortage changes, and merges equal neighbours. */

@@ -14,7 +14,6 @@ export default {
   'apps.scale': 'Scale…',
   'apps.edit': 'Edit…',
   running: '{running} of {wanted} running',
-  serving: '{running} of {wanted} serving',
   ready: '{running} of {wanted} ready',
   runningOn: '{running} of {wanted} running on {agent}',
   runningOnSeveral: '{running} of {wanted} running on {agents} agents',

@@ -13,7 +13,6 @@ export default {
   'apps.scale': '扩缩容…',
   'apps.edit': '编辑…',
   running: '{running}/{wanted} 个运行中',
-  serving: '{running}/{wanted} 个在服务',
   ready: '{running}/{wanted} 个已就绪',
   runningOn: '{running}/{wanted} 个运行中，位于{agent}',
   runningOnSeveral: '{running}/{wanted} 个运行中，分布在 {agents} 个代理节点',

@@ -19,7 +19,7 @@ import { useHasOpenQuestion } from '../../../widgets/useHidesCauses.ts'
 import { causeText } from './causeText.ts'
 import styles from './heads.module.css'
 import { Details, type HeadItem, HeadMenu, OwnerHead, useShowsCause } from './OwnerHead.tsx'
-import { appStatusLine, shortStatusLine } from './statusLine.ts'
+import { appStatusLine, countText } from './statusLine.ts'
 
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
 
@@ -74,7 +74,7 @@ function useAppAtCursor({ moment, workload, snapshot }: AppProps) {
   const status = classifyAppStatus(state)
   const cause = status === 'waits' && showsCause ? causeText(words, moment, workload) : null
   const full = appStatusLine(words, state, { framework: frameworkName(workload.framework), cause })
-  const short = state.counts.wanted > 0 ? shortStatusLine(words, state) : full
+  const short = state.counts.wanted > 0 ? countText(words, state) : full
   // A health or readiness check may never pass, so an app that waits for one has “Why?” too.
   const isWaiting = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
   const facts = { name, status, state: { full, short }, hasWhy: isWaiting && !isLessonAsking }

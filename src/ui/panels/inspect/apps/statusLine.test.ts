@@ -7,7 +7,7 @@ import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
 import { appStateAt, classifyAppStatus } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
-import { appStatusLine, shortStatusLine } from './statusLine.ts'
+import { appStatusLine } from './statusLine.ts'
 
 const words = makeWords('en', en)
 const framework = 'marathon'
@@ -69,10 +69,4 @@ it('does not take a surplus instance for an old version', () => {
     schedulerOutage: null,
   }
   expect(appStatusLine(words, state, { cause: null })).toBe('2 of 2 running; 1 more about to be stopped')
-})
-
-it('counts only the instances that really serve where the line has no room for the master’s belief', () => {
-  const counts = { wanted: 3, running: 3, serving: 3, old: 0, unconfirmed: 2, confirmedRunning: 1 }
-  expect(shortStatusLine(words, { counts, tasks: [] })).toBe('1 of 3 serving')
-  expect(shortStatusLine(words, { counts: { ...counts, unconfirmed: 0 }, tasks: [] })).toBe('3 of 3 running')
 })

@@ -34,13 +34,6 @@ export function appStatusLine(words: Words, app: AppState, texts: StatusTexts): 
   return t('runningOnSeveral', { running, wanted, agents: agents.length })
 }
 
-/** Only the count. With no room to say what the master believes, it leaves out the instances that are dead or cut off. */
-export function shortStatusLine(words: Words, app: AppState): string {
-  const { wanted, unconfirmed, confirmedRunning } = app.counts
-  if (unconfirmed === 0 || isUpgrading(app)) return countText(words, app)
-  return words.with('apps').t('serving', { running: confirmedRunning, wanted })
-}
-
 const isUpgrading = ({ counts }: AppState): boolean => counts.old > 0
 
 const outgoingCount = ({ counts }: AppState): number => counts.serving - counts.running
@@ -51,7 +44,7 @@ function countDead(tasks: readonly LiveTask[]): number {
 }
 
 /** “new version: 1 of 3 ready” in an upgrade, “1 of 3 ready” if more run but are not ready, else “1 of 3 running”. */
-function countText(words: Words, app: AppState): string {
+export function countText(words: Words, app: AppState): string {
   const { t } = words.with('apps')
   const { wanted } = app.counts
   const counted = app.tasks.filter(({ isCurrent, state }) => isCurrent && state === 'running')
