@@ -79,7 +79,9 @@ describe('a batch queue', () => {
   it('does not wait for a task that the master has rejected', () => {
     const rescind = act(20_001, 'setWeight', { role: 'builds', weight: 2 })
     const document = queue(22, [rescind], { cpus: 0.5, runMs: 2000 }, { refuseMs: 0 })
-    expect(answerAt(document, 80, BUILDS).en).toMatch(/^builds has no tasks left.\n1 of its 22 tasks failed/)
+    expect(answerAt(document, 80, BUILDS).en).toMatch(
+      /^builds has no tasks left.\n1 of the 22 tasks that it launched failed/,
+    )
   })
 })
 

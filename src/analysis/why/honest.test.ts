@@ -145,7 +145,9 @@ describe('the failures of a batch framework', () => {
     const { failures, fixes, text } = ask(document, { framework: 'queue' })
     expect(failures).toMatchObject({ count: 3, launched: 3, kind: 'start', state: 'TASK_FAILED', agent: 'a1' })
     expect(fixes).toEqual([])
-    expect(text).toMatch(/^queue has no tasks left\.\nAll of its 3 tasks failed\..*Failed to launch container/)
+    expect(text).toMatch(
+      /^queue has no tasks left\.\nAll 3 tasks that it launched failed\..*Failed to launch container/,
+    )
   })
 
   it('count neither tasks that finished nor those that were killed', () => {
@@ -153,6 +155,6 @@ describe('the failures of a batch framework', () => {
     const document = queue(tasks, [{ atMs: 9000, do: 'killTask', framework: 'queue', task: 'cut' }])
     const { failures, text } = ask(document, { framework: 'queue' })
     expect(failures).toMatchObject({ count: 1, kind: 'exit', message: 'Command exited with status 3' })
-    expect(text).toContain('1 of its 4 tasks failed.')
+    expect(text).toContain('1 of the 4 tasks that it launched failed.')
   })
 })

@@ -93,5 +93,9 @@ function isStoppedByDrain(situation: Situation): boolean {
   if (task.workload.kind === 'process') return false
   // The order to drain does not reach an absent agent, but an order that arrived earlier stays in force.
   const lastStep = task.steps.at(-1)
-  return !isAgentDownOrCutOff(situation) || (lastStep?.state === 'stopping' && lastStep.stopping === 'drain')
+  // Nor does it stop a process that has died while the agent was down.
+  const hasDied = known.process.state === 'dead' && known.process.wasAgentDown
+  return (
+    (!isAgentDownOrCutOff(situation) && !hasDied) || (lastStep?.state === 'stopping' && lastStep.stopping === 'drain')
+  )
 }

@@ -13,6 +13,7 @@ import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import { appsAt, seriesIndex } from '../trace/seriesIndex.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
 import type { Cause } from './cause.ts'
+import { stateInMaster } from './connections.ts'
 
 /** The quotas by role. The trace has a time series for each, from which we take the latest point at the moment. */
 export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<string, QuotaPoint> => {
@@ -55,7 +56,14 @@ function idleReservationFacts(
   role: string,
   resource: ScalarName,
 ): WhyFacts {
-  const idle = agents.flatMap(({ freeInAnyRole }) => freeInAnyRole.filter((entry) => entry.role.split('/')[0] === role))
+  // The reservations of an agent that the master has given up no longer count.
+  const registered = agents.filter(
+    ({ agent, availability }) =>
+      availability === 'active' || stateInMaster(moment, 'agent', agent).state?.startsWith('registered'),
+  )
+  const idle = registered.flatMap(({ freeInAnyRole }) =>
+    freeInAnyRole.filter((entry) => entry.role.split('/')[0] === role),
+  )
   const milli = quantities(idle).get(resource) ?? 0
   if (milli === 0) return {}
   const stoppedApps = appsAt(moment.trace, moment.ordinal).flatMap(({ point: { id, app, tasks } }) => {

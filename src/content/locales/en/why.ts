@@ -120,10 +120,10 @@ export default {
   'why.InsufficientDisk.typed': 'Its volume needs a {disk} disk of {size}, and no agent offers a suitable one.',
   failing: '{name} keeps failing',
   failures: { one: 'It failed once: {how}.', other: 'It failed {count} times. The last time, {how}.' },
-  'failures.tasks': '{count} of its {launched} tasks failed. The last time, {how}.',
+  'failures.tasks': '{count} of the {launched} tasks that it launched failed. The last time, {how}.',
   'failures.allTasks': {
-    one: 'Its only task failed: {how}.',
-    other: 'All of its {count} tasks failed. The last time, {how}.',
+    one: 'The one task that it launched failed: {how}.',
+    other: 'All {count} tasks that it launched failed. The last time, {how}.',
   },
   noTasksLeft: '{name} has no tasks left.',
   obstacles: 'On {agent}, which fits best, {count} things are in the way: {all}.',
@@ -276,8 +276,8 @@ export default {
   searching: 'Trying changes on this run…',
   searchingOn: 'Trying change {n} of {count}…',
   none: {
-    one: 'The one change that was tried does not get more instances running.',
-    other: 'None of the {count} changes tried gets more instances running.',
+    one: 'The one change that was tried does not get a missing instance running.',
+    other: 'None of the {count} changes tried gets a missing instance running.',
   },
   noneLasts: 'No change helps for long: after each launch it fails with “{message}”.',
   skipped: {

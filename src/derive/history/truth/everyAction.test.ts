@@ -20,6 +20,7 @@ it.each([65, 92, 111, 202, 465, 711, 971])('the facts of a run with a rare race 
 })
 
 // The first variations have volumes, pods, groups and BCS processes.
-it.each([1, 2, 3, 4, 5, 6, 7, 8])('the facts of a run with other workloads are true: seed %i', (seed) => {
+// 2001: an agent is drained while its host has no power.
+it.each([1, 2, 3, 4, 5, 6, 7, 8, 2001])('the facts of a run with other workloads are true: seed %i', (seed) => {
   expect(falseFacts(factsOfRun(variedRun(seed).scenario))).toEqual([])
 })

@@ -58,7 +58,11 @@ function isAlike(task: string, { world, why, facts }: Context): boolean {
   if (agent !== facts.agent) return false
   // A process that died with its host has run before, and a launch that came later never did.
   if (facts.how === 'poweredOff') return world.diedInPowerLoss(agent, task)
-  return isTrueCause(world, why, { ...facts, task })
+  // The updates of one agent's tasks arrive one by one, so their deadlines differ by milliseconds.
+  const lagMs = (instance?.unreachableSinceMs ?? 0) - (instanceWith(world, facts.task)?.unreachableSinceMs ?? 0)
+  return (
+    Math.abs(lagMs) < RESPONSE_MS && isTrueCause(world, why, { ...facts, task, untilMs: (facts.untilMs ?? 0) + lagMs })
+  )
 }
 
 function isTrueStart(fromMs: number, { world, why, facts: { agent = '', how } }: Context): boolean {

@@ -84,6 +84,7 @@ function specificParams(context: OverviewContext, action: ActionBody): Params {
 function endpointName({ phrases, scan }: OverviewContext, component: string): string {
   const kind = scan.role(component)
   if (kind === 'master') return phrases.t('master')
+  if (component.startsWith('task:')) return shortTaskId(component.slice('task:'.length))
   return kind === 'driver' || kind === 'scheduler' ? phrases.framework(baseComponentOf(component)) : component
 }
 

@@ -12,7 +12,7 @@
  */
 
 import type { TaskStep } from '../../history/types.ts'
-import { acceptedTasks, eventsUntil } from '../context.ts'
+import { acceptedTasks, eventsUntil, groupBy } from '../context.ts'
 import { endReasonText } from '../endWording.ts'
 import { endCauseOfStep, instanceCount, taskStepAt } from '../facts.ts'
 import { endReasonOf, type LostTasks, lostTasks } from '../lostTasks.ts'
@@ -58,7 +58,9 @@ function mainLoss(context: WorkloadContext): LostTasks | null {
   const { scan, phrases, chapter, cursor } = context
   // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
   const incidents = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
-  const losses = incidents.map((one) => ({
+  // A task may come back, and be lost again.
+  const firstOfEach = [...groupBy(incidents, ({ task }) => task).values()].map(([first]) => first)
+  const losses = firstOfEach.map((one) => ({
     ...one,
     why: endReasonOf(scan, one.task, stepExplainingLoss(context, one)),
   }))
