@@ -116,6 +116,35 @@ test('on Next, an accept travels from the scheduler to the master', async ({ mes
   expect(xs.at(-1)).toBeGreaterThan(xs[0])
 })
 
+test('on Next, the list scrolls smoothly to make room for a row', async ({ mesoscope, page }) => {
+  await page.setViewportSize(PHONE)
+  await page.clock.install()
+  await openBefore(mesoscope, 'RunTaskMessage')
+  await stepTo(mesoscope, 'launch')
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000))
+  const chapters = page.locator('[data-diagram] ol')
+  const scrollTop = () =>
+    chapters.evaluate(async (list) => {
+      await new Promise((resolve) => new ResizeObserver(resolve).observe(list)) // The list scrolls before a paint.
+      return list.parentElement.scrollTop
+    })
+  const tops = [await scrollTop()]
+  await page.keyboard.press('ArrowRight')
+  for (let frame = 0; frame < 8; frame += 1) {
+    tops.push(await scrollTop())
+    await page.clock.runFor(40)
+  }
+  expect(tops).toEqual(tops.toSorted((a, b) => a - b))
+  expect(new Set(tops).size).toBeGreaterThan(3)
+})
+
+test('at Messages, a chapter without messages says so', async ({ mesoscope }) => {
+  await mesoscope.open('#/s/idea-7-freed-before-ack?v=1&view=sequence&depth=1')
+  await mesoscope.computed()
+  await mesoscope.goto(297)
+  await expect(mesoscope.diagram).toContainText(mesoscope.word('diagram.noRows'))
+})
+
 test('missed pings fill up before the agent is marked unreachable', async ({ mesoscope, page }) => {
   await page.setViewportSize(PHONE)
   await openBefore(mesoscope, 'ACCEPT', { actions: [SUBMIT, { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }] })

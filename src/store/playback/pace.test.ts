@@ -8,11 +8,11 @@ import { momentOf } from './moment.ts'
 import { playToOutcome } from './outcome.ts'
 import { WORDS, watching } from './watching.fixture.ts'
 
-/** The flights that Play animates, in their order. */
+/** The flights that Play has animated, in their order. */
 function flightsOf({ playback }) {
   const flights = []
   playback.status.subscribe(({ flight, isRepeating }, before) => {
-    if (flight && flight !== before.flight) flights.push({ ...flight, isRepeating })
+    if (before.flight && flight !== before.flight) flights.push({ ...before.flight, isRepeating })
   })
   return flights
 }

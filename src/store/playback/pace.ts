@@ -5,6 +5,7 @@
  *     a row that ends a long wait      gets a longer flight, in which the wait fills up
  *     a topic that was shown before    passes quickly, unless so few follow each other that the caption would flicker
  *     a round of many such rows        is one beat, such as the offers to 50 frameworks
+ *     a long wait before the result    passes in a few moves, in which it fills up
  *
  * On the way to a result, all beats shrink alike until they fit into `MAX_WATCH_MS`.
  */
@@ -41,6 +42,8 @@ const MAX_BEATS = 60
 const LONG_WAIT_MS = 30_000
 /** Virtual ms of repetitions that count as one round while the result is not known. */
 const SEARCH_HOP_MS = 20_000
+/** A wait between the last row and the result is crossed in so many moves, if it has at least `minMs` of virtual time. */
+const LAST_WAIT = { moves: 8, restMs: 120, minMs: 10_000 }
 /** It takes a few decisions to see the rule of DRF. */
 const NEW_DECISIONS = 4
 /** Fewer repetitions in a row would show their caption for an instant only. */
@@ -149,6 +152,7 @@ export class Pace {
   private readonly maxWatchMs: number
   private watchedMs = 0
   private wasQuick = false
+  private lastWaitStepMs: number | null = null
   private plan: { readonly target: number; readonly beats: Beat[] } | null = null
 
   /**
@@ -170,6 +174,14 @@ export class Pace {
     countTopic(this.shown, beat.stop)
     this.watchedMs += durationOf(beat)
     return beat
+  }
+
+  /** The next time at which to rest on the way from the last row to the result; null to go there now. */
+  nextInLastWait(nowMs: number, resultMs: number): { readonly atMs: number; readonly restMs: number } | null {
+    if (this.lastWaitStepMs === null && resultMs - nowMs < LAST_WAIT.minMs) return null
+    this.lastWaitStepMs ??= Math.ceil((resultMs - nowMs) / LAST_WAIT.moves)
+    const atMs = nowMs + this.lastWaitStepMs
+    return atMs < resultMs ? { atMs, restMs: LAST_WAIT.restMs } : null
   }
 
   private unplanned(stop: PlaybackStop, before: Before, course: Course): Beat {

@@ -20,6 +20,7 @@ export class Playback {
   readonly status = createStore<PlaybackStatus>(() => ({
     flight: null,
     isRepeating: false,
+    isInLastWait: false,
     pause: null,
     clickedRow: null,
     visited: null,

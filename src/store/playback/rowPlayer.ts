@@ -175,8 +175,8 @@ export class RowPlayer {
   }
 
   private endPace(): void {
+    if (this.pace) this.app.playback.status.setState({ isRepeating: false, isInLastWait: false })
     this.pace = null
-    this.setRepeating(false)
   }
 
   private setRepeating(isRepeating: boolean): void {
@@ -185,10 +185,15 @@ export class RowPlayer {
   }
 
   private animateRow({ stop, flightMs, restMs, isRepetition }: Beat, speed: number): void {
-    this.setRepeating(isRepetition)
-    if (this.app.reducedMotion()) return this.arrive(stop, (flightMs + restMs) / speed)
+    // The caption turns to a slow row when it leaves, but to a quick one only when it arrives.
+    if (!isRepetition) this.setRepeating(false)
+    const arrive = (ms: number): void => {
+      this.setRepeating(isRepetition)
+      this.arrive(stop, ms / speed)
+    }
+    if (this.app.reducedMotion()) return arrive(flightMs + restMs)
     const durationMs = flightMs / speed
-    this.setPhase({ name: 'animating', stop, timer: setTimeout(() => this.arrive(stop, restMs / speed), durationMs) })
+    this.setPhase({ name: 'animating', stop, timer: setTimeout(() => arrive(restMs), durationMs) })
     this.app.playback.status.setState({ flight: { stop, durationMs } })
   }
 
@@ -227,7 +232,7 @@ export class RowPlayer {
       case 'paceRow':
         return this.animateRow(this.nextBeat(move.stop, session), speedFactor(session))
       case 'pauseAtTarget':
-        return playback.jumpToRecord(move.ordinal) // This also pauses.
+        return this.approachTarget(move.ordinal, session)
       case 'jumpToPresent': // Catches up with a live cluster.
         return this.seek(move.cursor.ordinal, move.cursor.at)
       case 'skipRecordsWithoutRows':
@@ -242,6 +247,16 @@ export class RowPlayer {
         this.seek(trace.count - 1, cursor.at)
         return endReason === 'quiet' ? this.pauseAsQuiet() : intents.setPlaying(false)
     }
+  }
+
+  /** No row is left before the target. */
+  private approachTarget(ordinal: number, session: Session): void {
+    const { trace } = currentBranch(session)
+    const next = this.app.reducedMotion() ? null : this.pace?.nextInLastWait(session.cursor.at, trace.at[ordinal] ?? 0)
+    if (!next) return this.app.playback.jumpToRecord(ordinal) // This also pauses.
+    this.app.playback.status.setState({ isInLastWait: true })
+    this.seek(trace.ordinalAt(next.atMs), next.atMs)
+    this.rest(next.restMs / session.speed)
   }
 
   /** Asks the worker to simulate up to a record, but only once for each position of the cursor. */

@@ -13,6 +13,8 @@ export interface PlaybackStatus {
   readonly flight: Flight | null
   /** Whether Play is passing quickly over rows like those that it has shown before. */
   readonly isRepeating: boolean
+  /** Whether Play is letting the time pass between the last row and the result. */
+  readonly isInLastWait: boolean
   /** Why playback paused by itself. Valid only while the session's cursor is still this `cursor`. */
   readonly pause: { readonly reason: 'outcome' | 'quiet'; readonly cursor: Cursor } | null
   /** Id of the row that the user clicked last: several rows can show the selected record. */

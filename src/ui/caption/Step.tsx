@@ -9,9 +9,10 @@ import { Button } from '../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 import styles from './caption.module.css'
 import { CaptionText } from './CaptionText.tsx'
+import { useHeld } from './useHeld.ts'
 
-/** A longer name is left to the chapter's line in the diagram. */
-const MAX_CHAPTER_LENGTH = 36
+const MAX_PLACE_LENGTH = 44
+const MIN_SHOWN_MS = 900
 const STEPS = new WeakMap<Moment, Step | null>()
 
 function useStep(moment: Moment): Step | null {
@@ -23,8 +24,14 @@ function useStep(moment: Moment): Step | null {
 interface StepProps {
   readonly moment: Moment
   readonly fallback?: ReactNode
-  /** Replaces the row's own. */
+  /** Replaces the row's own while rows pass too quickly to be read. */
   readonly headline?: string | undefined
+}
+
+/** "Submit /web · step 6 of 12", or only the step if the chapter's name would not fit into the line. */
+function placeLine({ chapter, place }: Step, headline: string): string {
+  const line = [chapter !== headline && chapter, place].filter(Boolean).join(' · ')
+  return line.length <= MAX_PLACE_LENGTH ? line : place
 }
 
 /** Where we are, what happens, and why. */
@@ -32,13 +39,13 @@ export function StepText({ moment, fallback, headline: given }: StepProps): Reac
   const { t } = useWords('stepCaption')
   const step = useStep(moment)
   const isRepeating = useStore(useApp().playback.status, (status) => status.isRepeating)
-  if (!step) return fallback
   // Repeated rows pass too quickly for their headlines to be read.
-  const headline = isRepeating ? step.chapter : (given ?? step.headline)
-  const isChapterShown = step.chapter !== headline && step.chapter.length <= MAX_CHAPTER_LENGTH
-  const place = isRepeating
-    ? t('place.repeating')
-    : [isChapterShown && step.chapter, step.place].filter(Boolean).join(' · ')
+  const due = (isRepeating ? step?.chapter : (given ?? step?.headline)) ?? ''
+  const dueLines = [isRepeating ? t('place.repeating') : step ? placeLine(step, due) : '', due]
+  // The messages of several steps alternate in a detailed diagram, and the caption must not flicker with them.
+  const held = useHeld(JSON.stringify(dueLines), given === undefined ? 0 : MIN_SHOWN_MS)
+  const [place, headline] = JSON.parse(held) as [string, string]
+  if (!step) return fallback
   return (
     <>
       <div key={place} className={styles.place}>

@@ -32,10 +32,12 @@ export function useMoment(): Moment {
   )
   // The throttle only decides when to render. Its cursor would be a row behind when a flight has just ended.
   useThrottledCursor()
-  return useMomentAt(store.getState().cursor, flight)
+  // The caption stays with the last row until the result is due, since the summaries in between pass too quickly.
+  const isHeld = useStore(playback.status, ({ isInLastWait }) => isInLastWait)
+  return useMomentAt(store.getState().cursor, flight, isHeld)
 }
 
-function useMomentAt(cursor: Cursor, flight: Flight | null): Moment {
+function useMomentAt(cursor: Cursor, flight: Flight | null, isHeld = false): Moment {
   const { store, playback, highlight } = useApp()
   const [words, hidesCauses] = [useWords(), useHidesCauses()]
   const session = store.getState()
@@ -52,7 +54,7 @@ function useMomentAt(cursor: Cursor, flight: Flight | null): Moment {
     rowId: useStore(playback.status, ({ clickedRow }) => clickedRow),
     owner: useStore(highlight, ({ owner, ordinal }) => (ordinal === shown.ordinal ? owner : null)),
     chapterId: useStore(diagramSubjectsStore, ({ chapter }) => visitedId ?? chapter),
-    isArriving: flight !== null,
+    isArriving: flight !== null || isHeld,
   }
   return momentOf(session, hidesCauses ? { ...words, hidesCauses } : words, shown, focus)
 }

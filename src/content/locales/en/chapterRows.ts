@@ -297,7 +297,7 @@ export default {
   'row.operation': 'the master tells {who} of the change',
   'head.operation': 'The agent stores the change',
   'row.subscribe': { one: '{who} subscribes', other: '{who} subscribe' },
-  'head.subscribe': 'A scheduler connects',
+  'head.subscribe': { one: 'A scheduler connects', other: 'Schedulers connect' },
   'tell.subscribe': 'A framework’s scheduler registers with the master to get offers.',
   'row.teardown': '{who} asks to be removed',
   'head.teardown': '{who} is leaving',
