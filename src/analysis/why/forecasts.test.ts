@@ -32,7 +32,9 @@ describe('the forecast for an app', () => {
   it('says that a later time is due to later actions', () => {
     const actions = [submit(3000, { id: '/web' }), powerOff, act(60_000, 'restartAgent', { agent: 'agent-1' })]
     const document = cluster([AGENT], actions, { untilMs: 100_000 })
-    expect(answerAt(document, 40, WEB, FULL_BUDGET).en).toContain('But the scenario has later actions. With them, the first instance is up')
+    expect(answerAt(document, 40, WEB, FULL_BUDGET).en).toContain(
+      'But the scenario has later actions. With them, the first instance is up',
+    )
   })
 })
 

@@ -1,6 +1,6 @@
 /** Situations with the facts that none of the public reports has. */
 import { cluster, submit } from '../incidents.fixture.ts'
-import { act, agents, ask, frameworks, marathon, quota, type Retold, row } from './table.fixture.ts'
+import { act, agents, ask, batch, frameworks, marathon, quota, type Retold, row } from './table.fixture.ts'
 
 const WEB = { app: '/web' }
 const GAME = { app: 'game' }
@@ -45,6 +45,18 @@ export const RARE_FACTS: readonly Retold[] = [
   row('Marathon has yet to ask for offers', cluster([agents(1)], [web()]), WEB, 4, 'OffersSuppressed', {
     how: 'revives',
   }),
+  row(
+    'tasks that will end hold the room',
+    cluster(
+      [agents(1)],
+      [web({ cpus: 2 }, 10_000)],
+      frameworks(marathon(), batch('ci', [{ id: 'job', cpus: 3, runMs: 60_000 }])),
+    ),
+    WEB,
+    30,
+    'InsufficientCpus',
+    { turnover: 'ci' },
+  ),
   row(
     'a delay grows',
     cluster([agents(1)], [web({ cmd: 'exit 1', backoffSeconds: 5, backoffFactor: 3 })]),

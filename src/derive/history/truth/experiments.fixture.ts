@@ -9,6 +9,7 @@ import type { Fix } from '#model/fixes.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
+import { parseProcess } from '#model/bcs/process.ts'
 import type { TraceMoment } from '../../trace/moment.ts'
 import { explain } from '../../why/explain.ts'
 import { isObstacle } from '../causeClasses.ts'
@@ -104,6 +105,13 @@ function isTruePace(
   return most > before && most <= (fix.tasksAtOnce ?? 0)
 }
 
+function exitsByItself(process: unknown, name: string): boolean {
+  const parsed = parseProcess(process)
+  return (
+    parsed.ok && parsed.value.name === name && parsed.value.processes.some(({ behaviour }) => behaviour.runMs !== null)
+  )
+}
+
 /** Without the later actions, too, the wait gets better and stays so, and no more instances are missing than stated. */
 function helpsAlone(document: ScenarioDocument, subject: Subject, asked: Explanation, { change, price }: Fix): boolean {
   const patched = applyPatch(document, change)
@@ -116,8 +124,12 @@ function helpsAlone(document: ScenarioDocument, subject: Subject, asked: Explana
   )
   const isHelped = (now: Explanation): boolean =>
     isBetter(now, asked) && (!('app' in subject) || now.instances.wanted - now.instances.running <= price.missing)
+  // A BCS process that is set to exit does so with any fix, and its restart policy decides what follows.
+  const exits = document.actions?.some(
+    (action) => action.do === 'submitProcess' && 'app' in subject && exitsByItself(action.process, subject.app),
+  )
   return times(asked.at, untilMs, 75).some((fromMs) =>
-    times(fromMs, fromMs + LASTING_MS, 4).every((ms) => isHelped(alone(ms))),
+    times(fromMs, fromMs + (exits ? 0 : LASTING_MS), 4).every((ms) => isHelped(alone(ms))),
   )
 }
 

@@ -42,7 +42,8 @@ describe('a generated run', () => {
   // 1722: BCS stops avoiding an agent. 1965: a launch interrupts the next cause. 1966: a failure is on its way to BCS.
   // 1998: a restarted master accepts a framework that was torn down. 1222: a shortage interrupts a hanging stop.
   // 341: an unreachable agent has reservations of a role with a quota. 432: deadlines differ by a millisecond.
-  it.each([341, 432, 444, 446, 685, 846, 1046, 1222, 1237, 1272, 1305, 1520, 1722, 1965, 1966, 1998])(
+  // 766: a BCS process exits soon after its link is repaired.
+  it.each([341, 432, 444, 446, 685, 766, 846, 1046, 1222, 1237, 1272, 1305, 1520, 1722, 1965, 1966, 1998])(
     'with a rare race is told truly: seed %i',
     (seed) => {
       expect(verdict(seed).problems).toEqual([])
