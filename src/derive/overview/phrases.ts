@@ -86,7 +86,7 @@ export function truncateCaption(caption: Caption): Caption {
 }
 
 /** Adds up texts such as `cpus:1;mem:256`. Ports are dropped, so that many texts are equal and are parsed once. */
-export function sumResourcesMilli(resourceTexts: readonly string[]): ReadonlyMap<string, number> {
+function sumResourcesMilli(resourceTexts: readonly string[]): ReadonlyMap<string, number> {
   const withoutPorts = (text: string): string => text.replace(/(?:^|;)ports[^;]*/g, '')
   const sums = new Map<string, number>()
   for (const [text, copies] of groupBy(resourceTexts, withoutPorts))

@@ -15,7 +15,8 @@ it.each(PAGE_ACTIONS.map((name, seed) => [name, seed] as const))(
 
 // 65: a readiness check outside a deployment. 92: a BCS process never passes its check. 111: the kill of a task that
 // was written off is lost. 202, 711: a lost task finishes. 465: a takeover. 971: BCS stops a task that returns.
-it.each([65, 92, 111, 202, 465, 711, 971])('the facts of a run with a rare race are true: seed %i', (seed) => {
+// 806: a crash loop goes on while Marathon is down.
+it.each([65, 92, 111, 202, 465, 711, 806, 971])('the facts of a run with a rare race are true: seed %i', (seed) => {
   expect(falseFacts(factsOfRun(pageRun(seed).scenario))).toEqual([])
 })
 

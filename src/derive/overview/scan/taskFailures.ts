@@ -43,8 +43,10 @@ function isSchedulerAway(scan: Scan, { framework }: WorkloadLog, ordinal: number
 export function recordFailure(scan: Scan, task: Task, ordinal: number): void {
   const { workload } = scan.taskLog(task)
   let chapter = resolveCurrentChapter(scan, workload, ordinal)
-  // While the scheduler is down or cut off, the chapter reports that outage, so the failure is not recorded.
-  if (!chapter || chapter.hasEnded || isSchedulerAway(scan, workload, ordinal)) return
+  if (!chapter || chapter.hasEnded) return
+  // While the scheduler is down or cut off, the chapter reports that outage, unless it is counting failures already.
+  const isCounting = chapter.failures.length > 0 && !chapter.recordedWait
+  if (!isCounting && isSchedulerAway(scan, workload, ordinal)) return
   // A chapter that already says why the app waited cannot also tell a crash loop, so a follow-up chapter begins.
   if (chapter.recordedWait) chapter = beginChapterAtIncident(scan, task, ordinal, 'sequel')
   // The containers of a pod that fail together are one failure.
