@@ -6,6 +6,7 @@ import { cursorAtRecord, shownMoment } from '../session/session.ts'
 import { stopsIn } from '../session/shownDiagram.ts'
 import { momentOf } from './moment.ts'
 import { playToOutcome } from './outcome.ts'
+import { Pace } from './pace.ts'
 import { WORDS, watching } from './watching.fixture.ts'
 
 /** The flights that Play has animated, in their order. */
@@ -112,6 +113,19 @@ it('plays a round of offers to 30 frameworks in a few steps', async () => {
   app.intents.setPlaying(true)
   await watch()
   expect(flights.length).toBeLessThan(stopsBetween(app, -1, Infinity).length / 4)
+})
+
+it('plays a round in one step although the worker is only a few of its rows ahead', () => {
+  const ordinals = [0, 2000, 4000, 6000, 8000]
+  const stopAt = (ordinal) => (ordinal === undefined ? null : { ordinal, topic: 'decline' })
+  const stops = {
+    nextStop: (after) => stopAt(ordinals.find((ordinal) => ordinal > after)),
+    previousStop: (before) => stopAt(ordinals.findLast((ordinal) => ordinal < before)),
+  }
+  const scenario = { master: { allocationIntervalMs: 1000 } }
+  const now = { ordinal: 0, at: 0, trace: { at: new Float64Array(10_000) }, scenario }
+  const course = { now, stops, target: null, awaitsTarget: false }
+  expect(new Pace(course, 1).next(stopAt(2000), course).stop.ordinal).toBe(8000)
 })
 
 it('plays only decisions that follow the plain rule when two teams begin to compete', async () => {

@@ -50,6 +50,8 @@ const NEW_DECISIONS = 4
 const MIN_QUICK_ROWS = 3
 /** More than a launch or an upgrade has in that time. */
 const MIN_ROWS_OF_ROUND = 24
+/** In a large cluster, the worker is ahead by fewer rows than that, of hundreds of records each. */
+const MIN_RECORDS_OF_ROUND = 5000
 /** These two bound the work for a beat in a large run. */
 const [MAX_ROWS_BEHIND, MAX_ROWS_AHEAD] = [60, 400]
 
@@ -86,7 +88,8 @@ function endOfRound(first: PlaybackStop, spanMs: number, topics: Topics, { now: 
     count += 1
     if (count >= (isRepeating ? MAX_ROWS_AHEAD : MIN_ROWS_OF_ROUND)) break
   }
-  return count >= MIN_ROWS_OF_ROUND && last !== first ? last : null
+  const isRound = count >= MIN_ROWS_OF_ROUND || last.ordinal - first.ordinal >= MIN_RECORDS_OF_ROUND
+  return isRound && last !== first ? last : null
 }
 
 /** Where Play goes for a stop, which may be a shortcut. */
