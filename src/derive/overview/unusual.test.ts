@@ -201,13 +201,13 @@ it.each([
     'is unknown to its scheduler now',
     [act(15_000, 'crashScheduler'), act(20_000, 'restartScheduler', { forgets: true })],
   ],
-  [
+  ...[
+    { from: 'marathon', to: 'master', name: 'KILL' },
+    { from: 'master', to: agent, name: 'KillTaskMessage' },
+  ].map((hop) => [
     '1 instance is not killed yet',
-    [
-      { atMs: 15_000, do: 'loseNext', from: 'marathon', to: 'master', name: 'KILL' },
-      act(20_000, 'scaleApp', { app: '/web', instances: 1 }),
-    ],
-  ],
+    [{ atMs: 15_000, do: 'loseNext', ...hop }, act(20_000, 'scaleApp', { app: '/web', instances: 1 })],
+  ]),
 ])('tasks that run on are not told as stopping or gone: %s', (text, actions) => {
   expect(runOf([web({ instances: 2 }), ...actions]).summary).toContain(text)
 })

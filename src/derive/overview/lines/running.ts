@@ -75,16 +75,15 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
 }
 
 /** The instances that run on because their kill is lost, or because their scheduler cannot reach the master. */
-function sparedInstances({ scan, workload, moment, events }: WorkloadContext): Instances | null {
+function sparedInstances({ scan, workload, moment, events, playbackOrdinal }: WorkloadContext): Instances | null {
   const doomed = workload.tasks.filter((task) => {
     const step = taskStepAt(task, moment.ordinal)
     return step?.state === 'running' && step.stopping !== null
   })
   const isCutOff = doomed.length > 0 && schedulerDisconnectionCause(scan.traceMomentAt(moment), workload.framework)
-  // The delay of a dropped message is NaN.
-  const lostKills = tasksOf(
-    events.filter(({ kind, ordinal }) => kind === 'kill' && Number.isNaN(scan.delayMs(ordinal))),
-  )
+  // The delay of a dropped message is NaN. A kill has three hops, any of which may be dropped.
+  const isDropped = (hop: number): boolean => hop <= playbackOrdinal && Number.isNaN(scan.delayMs(hop))
+  const lostKills = tasksOf(events.filter(({ kind, messages }) => kind === 'kill' && messages?.some(isDropped)))
   const fact = instancesOnHosts(isCutOff ? doomed : doomed.filter((task) => lostKills.includes(task)), moment)
   return fact.tasks.length > 0 ? fact : null
 }

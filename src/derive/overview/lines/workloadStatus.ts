@@ -35,6 +35,7 @@ interface WorkloadStatus {
 export interface WorkloadContext extends LineContext, WorkloadStatus {
   /** Equals `moment.ordinal`. It replaces the playback position, so that shared helpers describe that moment. */
   readonly cursor: number
+  readonly playbackOrdinal: number
   readonly workload: WorkloadLog
   readonly counts: Counts
   /** Whether the chapter has ended, so that its summary is final. */
@@ -50,7 +51,18 @@ export function workloadContext(atPlayback: OverviewContext): WorkloadContext {
   const isChapterOver = chapter.endAt(playbackOrdinal) !== null
   const counts = countsAt(workload, reportedOrdinal) ?? NO_COUNTS
   const events = chapter.ownEventsUntil(playbackOrdinal)
-  return { ...status, scan, phrases, cursor: reportedOrdinal, chapter, workload, counts, isChapterOver, events }
+  return {
+    ...status,
+    scan,
+    phrases,
+    cursor: reportedOrdinal,
+    playbackOrdinal,
+    chapter,
+    workload,
+    counts,
+    isChapterOver,
+    events,
+  }
 }
 
 /** The state to report. The chapter must have a workload. */

@@ -26,7 +26,11 @@ export function scanKill(scan: Scan, ordinal: number): void {
       const kind = taskLog.killOrdinals ? 'killAgain' : 'kill'
       taskLog.killOrdinals = [ordinal]
       addTaskEvent(scan, { ordinal, kind, messages: taskLog.killOrdinals, task }, findCauseChapter(scan, task, ordinal))
-    } else if (taskLog.killOrdinals) appendIfNextHop(scan, taskLog.killOrdinals, ordinal)
+    } else if (taskLog.killOrdinals) {
+      appendIfNextHop(scan, taskLog.killOrdinals, ordinal)
+      // The chapter of a scale-down has ended at the first hop, and must now say that the instance runs on.
+      if (Number.isNaN(scan.delayMs(ordinal))) taskLog.workload.currentChapter?.invalidateSummary(ordinal)
+    }
   }
 }
 
