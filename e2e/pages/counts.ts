@@ -2,7 +2,7 @@
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { hasDied, stepAt, workloadsUntil } from '#derive/history/steps.ts'
-import type { InstanceCounts, History } from '#derive/history/types.ts'
+import type { History, Workload } from '#derive/history/types.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { PageState } from '#store/api/pageApi.ts'
@@ -38,6 +38,16 @@ function ratioIn(text: string | undefined): readonly number[] | undefined {
     .map(Number)
 }
 
+/** What an app's head shows: the master's count, without the instances that have died unnoticed. */
+function ratioOf({ counts, versions, tasks }: Workload, record: number): readonly [running: number, wanted: number] {
+  const { running = 0, wanted = 0 } = stepAt(counts, record) ?? {}
+  const dead = tasks.filter(({ version, steps }) => {
+    const step = stepAt(steps, record)
+    return version === stepAt(versions, record)?.number && step?.state === 'running' && hasDied(step)
+  })
+  return [running - new Set(dead.map(({ instance }) => instance)).size, wanted]
+}
+
 export class CountCheck {
   private readonly mesoscope: Mesoscope
   private run: { readonly key: string; readonly untilMs: number; readonly history: History } | null = null
@@ -63,17 +73,15 @@ export class CountCheck {
     const { state, apps, executors, solid } = await this.mesoscope.page.evaluate(readScreen)
     const history = this.historyAt(state)
     const workloads = workloadsUntil(history, state.record)
-    const countsOf = (id: string | null): readonly InstanceCounts[] =>
-      workloads.flatMap((workload) => (workload.id === id && stepAt(workload.counts, state.record)) || [])
     const steps = history.tasks.flatMap((task) => stepAt(task.steps, state.record) ?? [])
     const serving = steps.filter((step) => step.state === 'running' && !hasDied(step)).length
     const alive = steps.filter((step) => !hasDied(step)).length
     const found: string[] = []
     for (const [id, text] of apps) {
-      const [shown, wanted] = ratioIn(text) ?? []
-      const agrees = (counts: InstanceCounts): boolean => counts.running === shown && counts.wanted === wanted
-      if (wanted !== undefined && !countsOf(id).some(agrees))
-        found.push(`head: “${text}” for ${id}, but ${JSON.stringify(countsOf(id))}`)
+      const shown = ratioIn(text)
+      const ratios = workloads.filter((workload) => workload.id === id).map((one) => ratioOf(one, state.record))
+      if (shown && !ratios.some((ratio) => ratio.join() === shown.join()))
+        found.push(`head: “${text}” for ${id}, but ${JSON.stringify(ratios)}`)
     }
     if (solid !== null && solid !== serving) found.push(`cluster: ${solid} solid blocks, but ${serving} tasks serve`)
     for (const text of executors) {
