@@ -9,7 +9,8 @@
  * framework ends with 7 CPUs, and was granted 2 at turn 0 and 4 at turn 3. Before turn 1 it held 7 - 4 = 3.
  * A `SortersPoint` is that final snapshot. Amounts are arrays in thousandths, with one column per resource.
  */
-import { getOrAdd } from '#base/collections.ts'
+import { getOrAdd, pushTo } from '#base/collections.ts'
+import { once } from '#base/once.ts'
 import { partitionPoint } from '#base/search.ts'
 import { resourcesOf, scalarMilli } from '#model/resources.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
@@ -24,14 +25,6 @@ interface GrantsToEntry {
 }
 
 export type IndexedAllocation = Readonly<ReturnType<typeof indexAllocation>>
-
-export function stageAndAgentKey(stage: number, agent: string): string {
-  return `${stage} ${agent}`
-}
-
-export function outcomeKey(stage: number, decision: Pick<Grant, 'agent' | 'role' | 'framework'>): string {
-  return `${stage} ${decision.agent} ${decision.role} ${decision.framework}`
-}
 
 /** Returns the role in an entry's name. Mesos puts the frameworks of a role that has child roles under `role/.`. */
 export function roleOfName(name: string): string {
@@ -67,28 +60,43 @@ function groupByEntry(grantsByTurn: readonly Grant[], sorters: SortersPoint): Ma
   return byEntry
 }
 
-/** By `outcomeKey`: the reason of a refusal, or `Served`. */
-function outcomesOf({ grants, refusals }: AllocationRecord, { firstStageRefusals }: SortersPoint): Map<string, string> {
-  const outcomes = new Map(grants.map((grant) => [outcomeKey(grant.stage, grant), 'Served']))
-  for (const [index, refusal] of refusals.entries()) {
-    // The refusals of stage 1 are listed first, and `firstStageRefusals` is their number.
-    const stage = index < firstStageRefusals ? 1 : 2
-    outcomes.set(outcomeKey(stage, refusal), refusal.reason)
-  }
-  return outcomes
+/** The positions of a list's decisions, by their agents. */
+function positionsByAgent(decisions: readonly Pick<Grant, 'agent'>[]): Map<string, number[]> {
+  const positions = new Map<string, number[]>()
+  decisions.forEach(({ agent }, position) => pushTo(positions, agent, position))
+  return positions
 }
 
 function indexAllocation(record: AllocationRecord, sorters: SortersPoint) {
   const turnOf = (grantIndex: number): number => sorters.turns[grantIndex] ?? 0
   // For each turn, the index of its grant in `record.grants`.
   const grantOrder = [...record.grants.keys()].sort((a, b) => turnOf(a) - turnOf(b))
-  const grantsByTurn = grantOrder.flatMap((index) => record.grants[index] ?? [])
-  // The turn of the first grant on each agent in each stage, which is when the allocator sorts the roles.
-  const firstTurns = new Map<string, number>()
-  for (const [turn, { stage, agent }] of grantsByTurn.entries())
-    getOrAdd(firstTurns, stageAndAgentKey(stage, agent), () => turn)
+  const grantsByTurn = grantOrder.map((index) => record.grants[index] as Grant)
   const grantsByEntry = groupByEntry(grantsByTurn, sorters)
-  return { record, sorters, grantOrder, grantsByEntry, firstTurns, outcomes: outcomesOf(record, sorters) }
+  const turnsByAgent = positionsByAgent(grantsByTurn)
+  const refusalsByAgent = once(() => positionsByAgent(record.refusals))
+  return { record, sorters, grantOrder, grantsByTurn, grantsByEntry, turnsByAgent, refusalsByAgent }
+}
+
+/** The turn of the first grant on an agent in a stage, which is when the allocator sorts the roles. */
+export function firstTurnOn({ turnsByAgent, grantsByTurn }: IndexedAllocation, { stage, agent }: Grant): number {
+  return turnsByAgent.get(agent)?.find((turn) => grantsByTurn[turn]?.stage === stage) ?? 0
+}
+
+/** What the allocator decided about a framework on an agent: the reason of a refusal, `Served`, or nothing. */
+export function recordedOutcome(
+  { record, sorters, grantsByTurn, turnsByAgent, refusalsByAgent }: IndexedAllocation,
+  { stage, agent, role, framework }: Pick<Grant, 'stage' | 'agent' | 'role' | 'framework'>,
+): string | undefined {
+  const isAbout = (decision?: Pick<Grant, 'role' | 'framework'>): boolean =>
+    decision?.role === role && decision.framework === framework
+  // The refusals of stage 1 are listed first, and `firstStageRefusals` is their number.
+  const refusal = refusalsByAgent()
+    .get(agent)
+    ?.findLast((index) => (index < sorters.firstStageRefusals ? 1 : 2) === stage && isAbout(record.refusals[index]))
+  if (refusal !== undefined) return record.refusals[refusal]?.reason
+  const isServed = (turn: number): boolean => grantsByTurn[turn]?.stage === stage && isAbout(grantsByTurn[turn])
+  return turnsByAgent.get(agent)?.some(isServed) ? 'Served' : undefined
 }
 
 const MAX_CACHED = 8

@@ -15,10 +15,10 @@ import {
   type Holding,
   type IndexedAllocation,
   holdingBefore,
-  outcomeKey,
+  firstTurnOn,
   roleOfName,
   indexedAllocationAt,
-  stageAndAgentKey,
+  recordedOutcome,
 } from './allocationIndex.ts'
 
 /** A resource in CPUs, MB or its own unit. */
@@ -95,7 +95,7 @@ export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, g
   if (!allocation || !grant) return null
   // Shares change with every grant, but the allocator sorts the roles only once for each agent in each stage. So we
   // rank by what everyone held before the first grant on this agent. A turn is a grant's position in time.
-  const firstTurn = allocation.firstTurns.get(stageAndAgentKey(grant.stage, grant.agent)) ?? 0
+  const firstTurn = firstTurnOn(allocation, grant)
   const ranked = rankFrameworks(allocation.sorters, (entry) => holdingBefore(allocation, entry, firstTurn))
   const winner = ranked.findIndex(({ framework, role }) => framework === grant.framework && role === grant.role)
   const skipped = withSkipReasons(ranked.slice(0, winner), allocation, grant)
@@ -111,7 +111,7 @@ function withSkipReasons(skipped: readonly RankedFramework[], allocation: Indexe
   // Once nothing is left for a role, the allocator does not visit its further frameworks, so they inherit that reason.
   const exhaustedRoles = new Set<string>()
   return skipped.map((entry): RankedFramework => {
-    const recordedReason = allocation.outcomes.get(outcomeKey(stage, { ...entry, agent }))
+    const recordedReason = recordedOutcome(allocation, { ...entry, stage, agent })
     if (recordedReason === 'NothingAllocatable') exhaustedRoles.add(entry.role)
     const inferredReason = exhaustedRoles.has(entry.role) ? 'NothingAllocatable' : defaultReason
     return { ...entry, skipReason: entry.skipReason ?? recordedReason ?? inferredReason }
