@@ -23,7 +23,7 @@ import type { RowList } from './rowList.ts'
 import { inFlightRow, buildRow, type RowContext } from './rows.ts'
 import type { Section, Sections } from './sections.ts'
 import { buildStateMark } from './stateMarks.ts'
-import type { DiagramBody, Lane } from './types.ts'
+import type { DiagramBody, DiagramRow, Lane } from './types.ts'
 
 type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
 
@@ -52,8 +52,11 @@ export function detailBody(
   const { inFlight, lanes } = inFlightAndLanesOf(context, newestRow)
   const firstInFlightRow = newestRow + 1
   const count = firstInFlightRow + inFlight.length
-  const rowAtIndex = (row: number) =>
+  const makeRow = (row: number) =>
     row <= newestRow ? buildRow(context, row) : inFlightRow(context, inFlight[row - firstInFlightRow] as number)
+  // The lane heads, the contents and the drawing all ask for the current row.
+  const builtRows = new Map<number, DiagramRow>()
+  const rowAtIndex = (row: number) => getOrAdd(builtRows, row, () => makeRow(row))
   const rowIndexOfRecord = (record: number): number => {
     if (record < 0 || record >= run.trace.count) return NO_ROW
     const inFlightIndex = inFlight.indexOf(run.sentRecordOf(record))
