@@ -64,6 +64,7 @@ const HALF_FREE = {
 
 /** Shows the caption of a waiting app, with its fixes. */
 async function why(page) {
+  await page.getByRole('radio', { name: 'Overview' }).click()
   await page.evaluate(async (scenario) => {
     await window.mesoscope.load(scenario)
     await window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER)
