@@ -7,6 +7,8 @@ import { homedir, tmpdir } from 'node:os'
 import path from 'node:path'
 import type { Result } from '#base/result.ts'
 import { Cluster, type SavedCluster } from '#live/cluster.ts'
+import { withLegacyDcosFlags } from '#model/import/dcos.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { CliError } from '../cliError.ts'
@@ -85,12 +87,16 @@ export async function sessionInMemory(
   return { cluster, initial, isResumed: false, save: () => null, close }
 }
 
+function isSameScenario(requested: ScenarioDocument, stored: ScenarioDocument): boolean {
+  return [requested, withLegacyDcosFlags(requested)].some((one) => printScenario(one) === printScenario(stored))
+}
+
 async function resumeSession(name: string, inputs: readonly string[], context: CliContext, speed?: number) {
   const saved = parseState(Buffer.from(readBytes(context, name)))
   if (!saved.ok) throw new CliError(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
   const { originalScenario, startScenario } = saved.value // They differ after a reset to another scenario.
   const requested = inputs.length > 0 ? await loadInitialScenario(inputs, context) : null
-  if (requested && printScenario(requested.document) !== printScenario(originalScenario))
+  if (requested && !isSameScenario(requested.document, originalScenario))
     throw new CliError(`${name} holds a session of another scenario: leave out ${inputs.join(' ')} to resume it`)
   const hours = saved.value.now / 3_600_000
   if (hours >= 1) console.error(`Replaying ${hours.toFixed(1)} hours of ${name}…`)

@@ -1,6 +1,6 @@
 /**
- * Default cluster for apps that users import: DC/OS as its installer sets it up, with five private agents and one
- * public agent. Source: dcos/dcos, packages/marathon/extra/marathon.sh.
+ * Default cluster for imported apps and the live cluster: DC/OS as its installer sets it up, with five private agents
+ * and one public agent. Source: dcos/dcos, gen/dcos-config.yaml, gen/calc.py, packages/marathon/extra/marathon.sh.
  */
 import type { AgentDocument, MarathonDocument, ScenarioDocument } from '../scenario/document.ts'
 
@@ -8,22 +8,42 @@ export const DCOS_ROLE = 'slave_public'
 
 export const DCOS_FEATURES = ['vips', 'task_killing', 'external_volumes', 'gpu_resources', 'secrets'] as const
 
-/** Marathon's flags in `marathon.sh`, which include `--default_accepted_resource_roles "*"`. */
-export const DCOS_FLAGS: NonNullable<MarathonDocument['flags']> = {
+/** Marathon's flags in all versions of DC/OS. A dump gets only these, because it does not tell the version. */
+export const DCOS_COMMON_MARATHON_FLAGS = {
   declineOfferDurationMs: 300_000,
   maxInstancesPerOffer: 100,
   taskLaunchTimeoutMs: 86_400_000,
   acceptedResourceRolesDefaultBehavior: 'unreserved',
   enableFeatures: DCOS_FEATURES,
-}
+} as const satisfies MarathonDocument['flags']
 
-const PRIVATE: AgentDocument = {
+/** Where the installer departs from the defaults of Mesos and Marathon. docs/import.md lists what is left out. */
+export const DCOS_FLAGS = {
+  master: {
+    offerTimeoutMs: 120_000,
+    maxAgentPingTimeouts: 20,
+    agentRemovalRateLimit: '100/1mins',
+    registryStoreTimeoutMs: 60_000,
+  } satisfies ScenarioDocument['master'],
+  agent: {
+    executorRegistrationTimeoutMs: 600_000,
+    executorReregistrationTimeoutMs: 10_000,
+    recoveryTimeoutMs: 86_400_000,
+  } satisfies AgentDocument['flags'],
+  marathon: {
+    ...DCOS_COMMON_MARATHON_FLAGS,
+    taskLaunchConfirmTimeoutMs: 1_800_000,
+    taskReservationTimeoutMs: 1_800_000,
+  } satisfies MarathonDocument['flags'],
+} as const
+
+export const PRIVATE_AGENTS: AgentDocument = {
   id: 'private',
   count: 5,
   resources: 'cpus:4;mem:16384;disk:40000;ports:[1025-2180,2182-3887,3889-5049,5052-8079,8082-8180,8182-32000]',
 }
 
-const PUBLIC: AgentDocument = {
+const PUBLIC_AGENT: AgentDocument = {
   id: 'public',
   resources: ['cpus:4', 'mem:16384', 'disk:40000', 'ports:[1-21,23-5050,5052-32000]']
     .map((resource) => resource.replace(':', `(${DCOS_ROLE}):`))
@@ -31,9 +51,30 @@ const PUBLIC: AgentDocument = {
   attributes: { public_ip: 'true' },
 }
 
-export const DCOS_CLUSTER: ScenarioDocument = {
-  version: 1,
-  title: 'DC/OS',
-  agents: [PRIVATE, PUBLIC],
-  frameworks: [{ id: 'marathon', kind: 'marathon', role: DCOS_ROLE, flags: DCOS_FLAGS }],
+export function dcosClusterOf(agents: readonly AgentDocument[]): ScenarioDocument {
+  return {
+    version: 1,
+    title: 'DC/OS',
+    master: DCOS_FLAGS.master,
+    agents: agents.map((agent) => ({ ...agent, flags: DCOS_FLAGS.agent })),
+    frameworks: [{ id: 'marathon', kind: 'marathon', role: DCOS_ROLE, flags: DCOS_FLAGS.marathon }],
+  }
+}
+
+export const DCOS_CLUSTER = dcosClusterOf([PRIVATE_AGENTS, PUBLIC_AGENT])
+
+/**
+ * What releases before 0.7.0 made of the same files, and stored in state files: the cluster with Mesos' own timeouts.
+ * A document that does not come from `dcosClusterOf` is returned unchanged.
+ */
+export function withLegacyDcosFlags(document: ScenarioDocument): ScenarioDocument {
+  const { master, agents, frameworks, ...rest } = document
+  if (master !== DCOS_FLAGS.master) return document
+  return {
+    ...rest,
+    agents: agents.map(({ flags: _flags, ...agent }) => agent),
+    frameworks: frameworks.map((framework) =>
+      framework.kind === 'marathon' ? { ...framework, flags: DCOS_COMMON_MARATHON_FLAGS } : framework,
+    ),
+  }
 }

@@ -6,7 +6,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { waitCauseAt } from '#derive/history/waits.ts'
 import { EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { parseScenario } from '../scenario/parse.ts'
-import { DCOS_CLUSTER, DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'
+import { DCOS_CLUSTER, DCOS_FEATURES, DCOS_ROLE } from './dcos.ts'
 import { FORTY } from './fortyApps.fixture.ts'
 import { type RecognisedFile, recogniseText } from './recognise.ts'
 import { submitsOf, withSubmits } from './submits.ts'
@@ -35,7 +35,7 @@ it('forty files of apps run in the DC/OS cluster, wait for a reason, or are refu
   })
   expect(apps.length - waiting.length).toBeGreaterThanOrEqual(34)
 
-  const cluster = { ...EMPTY_CLUSTER, defaultRole: DCOS_ROLE, features: new Set(DCOS_FLAGS.enableFeatures as string[]) }
+  const cluster = { ...EMPTY_CLUSTER, defaultRole: DCOS_ROLE, features: new Set(DCOS_FEATURES) }
   for (const text of Object.values(refused)) {
     const { problems, apps } = validateAppsText(text, cluster)
     expect([...problems, ...apps.flatMap((app) => app.problems)][0]?.advice).toBeTruthy()

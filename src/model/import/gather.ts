@@ -9,7 +9,7 @@ import { sameJson } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import type { JsonDocument } from '../scenario/document.ts'
 import { withoutStatusFields } from './apps.ts'
-import { DCOS_CLUSTER } from './dcos.ts'
+import { DCOS_CLUSTER, dcosClusterOf } from './dcos.ts'
 import { scenarioFromDump } from './dump/document.ts'
 import type { SavedApps } from './dump/savedApps.ts'
 import type { DumpedCluster } from './dump/read.ts'
@@ -78,7 +78,7 @@ function submitToNewCluster(files: readonly RecognisedFile[], waiting: SavedApps
   // The offers were made to the waiting apps, so these apps are submitted first.
   const isWaiting = (submit: Submit): boolean => appsOfSubmit(submit).some((app) => waiting.has(idOf(app)))
   submits.sort((a, b) => Number(isWaiting(b)) - Number(isWaiting(a)))
-  return withSubmits({ ...DCOS_CLUSTER, agents }, submits)
+  return withSubmits(dcosClusterOf(agents), submits)
 }
 
 /** The apps and pods of one file, which run or wait in the cluster. */

@@ -1,14 +1,14 @@
 /** Submits imported Process documents to a scenario's BCS scheduler. */
 import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
-import { DCOS_CLUSTER } from './dcos.ts'
+import { PRIVATE_AGENTS } from './dcos.ts'
 import type { RecognisedFile } from './recognise.ts'
 import { FIRST_SUBMIT_MS } from './submits.ts'
 
-/** The default cluster for processes without apps: the private agents of the default DC/OS cluster. */
+/** The default cluster for processes without apps: agents of the size of DC/OS' private ones, with Mesos' defaults. */
 export const BCS_CLUSTER: ScenarioDocument = {
   version: 1,
   title: 'BCS',
-  agents: DCOS_CLUSTER.agents.slice(0, 1).map((agents) => ({ ...agents, id: 'agent' })),
+  agents: [{ ...PRIVATE_AGENTS, id: 'agent' }],
   frameworks: [{ id: 'bcs', kind: 'bcs' }],
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { adviceFor } from './advice.ts'
-import { DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'
+import { DCOS_FEATURES, DCOS_ROLE } from './dcos.ts'
 import { settingsToAccept } from './neededSettings.ts'
 import { validateAppsText } from './validateApps.ts'
 
@@ -60,7 +60,7 @@ describe('a refusal that depends only on settings', () => {
   })
 
   it('does not occur with the settings of DC/OS', () => {
-    const features = new Set(DCOS_FLAGS.enableFeatures as readonly string[])
+    const features = new Set(DCOS_FEATURES)
     const dcos = { ...EMPTY_CLUSTER, defaultRole: DCOS_ROLE, features }
     for (const app of [edge, gpu]) expect(validateAppsText(JSON.stringify(app), dcos).apps[0]?.problems).toEqual([])
   })

@@ -10,7 +10,7 @@ import { DEFAULT_EXECUTOR_RESOURCES } from '../../marathon/podDocument.ts'
 import { sizeOfRanges, portRanges, type Resources, scalarMilli } from '../../resources.ts'
 import type { JsonDocument } from '../../scenario/document.ts'
 import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
-import { DCOS_FEATURES, DCOS_FLAGS, DCOS_ROLE } from '../dcos.ts'
+import { DCOS_FEATURES, DCOS_COMMON_MARATHON_FLAGS, DCOS_ROLE } from '../dcos.ts'
 import { appErrorsOf } from '../validateApps.ts'
 import type { Notes } from '../note.ts'
 import type { PlacedTask } from './placement.ts'
@@ -51,7 +51,7 @@ export function savedOrGuessedApps(
 
 /** The flags with which a Marathon in this role accepts the apps: those of DC/OS, only its features, or none. */
 export function marathonFlagsFor(apps: readonly JsonDocument[], role: string) {
-  if (role === DCOS_ROLE) return DCOS_FLAGS
+  if (role === DCOS_ROLE) return DCOS_COMMON_MARATHON_FLAGS
   const acceptsAll = apps.every((app) => parseRunSpec(app, { ...EMPTY_CLUSTER, defaultRole: role }).ok)
   return acceptsAll ? {} : { enableFeatures: DCOS_FEATURES }
 }
