@@ -17,10 +17,9 @@ import { MAX_SEEDS_ASKED, type HitFound } from '#model/sweep/answers.ts'
 import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { explain } from '#derive/why/explain.ts'
 import { recordAt } from '#model/trace/decode.ts'
-import { TraceStore } from '#model/trace/store.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { chartOf } from '#sim/components/chartOf.ts'
 import { CLUSTER } from '#sim/components/index.ts'
-import { startRun } from '#sim/simulate.ts'
 import { judge } from '#analysis/goal/judge.ts'
 import { whatIfLost } from '#analysis/loss/whatIfLost.ts'
 import { trySpread } from '#analysis/spread/trySpread.ts'
@@ -41,7 +40,6 @@ type AnswerTo<Kind extends QuestionKind> = QuestionMap[Kind]['answer']
 
 /** Maximum number of records of a run that answers a question. */
 const MAX_RECORDS = 1_000_000
-const EVENTS_PER_STEP = 2000
 
 /** Queue of questions; they are answered one after the other. */
 export class Questions {
@@ -115,16 +113,9 @@ function* simulateUntil(text: string, pauseAtMs: number | null): Generator<void,
   const { scenario } = parseOrThrow(text)
   // We pause the run instead of moving its end (`untilMs`), because another end would make it another run.
   const endMs = scenario.untilMs ?? pauseAtMs ?? DEFAULT_END_MS
-  const run = startRun({ ...scenario, untilMs: endMs }, { budget: MAX_RECORDS })
-  const trace = new TraceStore()
-  for (;;) {
-    const eventsBefore = run.events
-    const canContinue = run.advance({ untilMs: pauseAtMs ?? endMs, events: EVENTS_PER_STEP })
-    trace.append(run.takeChunk())
-    const hasReachedTime = run.events - eventsBefore < EVENTS_PER_STEP
-    if (!canContinue || hasReachedTime) return trace
-    yield
-  }
+  const replay = Replay.start({ ...scenario, untilMs: endMs }, { bodies: true, maxRecords: MAX_RECORDS })
+  yield* replay.advance(pauseAtMs ?? endMs)
+  return replay.trace
 }
 
 /**

@@ -7,8 +7,8 @@ import { submittedTasks } from '#model/scenario/action.ts'
 import type { JsonDocument } from '#model/scenario/document.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { type AppPoint, appSeries } from '#model/trace/series.ts'
-import { TraceStore } from '#model/trace/store.ts'
-import { startRun } from '#sim/simulate.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { Replay } from '../why/replay.ts'
 
 export interface JudgedRun {
   readonly scenario: Scenario
@@ -19,7 +19,6 @@ export interface JudgedRun {
 }
 
 const MAX_RECORDS = 1_000_000
-const EVENTS_PER_SLICE = 2000
 
 /** Tasks that a batch framework has from the start or is given later. */
 export function batchTaskSpecs({ frameworks, actions }: Scenario, frameworkId: string): readonly TaskSpec[] {
@@ -44,18 +43,10 @@ export function lastScheduledMs(scenario: Scenario): number {
 
 /** Runs a scenario to `endMs`, whatever its own end, and yields between slices. Null if it has too many records. */
 export function* simulateForJudging(scenario: Scenario, endMs: number): Generator<void, JudgedRun | null> {
-  const run = startRun({ ...scenario, untilMs: endMs }, { bodies: false }) // Records no message bodies.
-  const trace = new TraceStore()
-  let hasMore = true
-  while (hasMore) {
-    const countAfterFullSlice = run.events + EVENTS_PER_SLICE
-    // `advance` returns false once the run has halted. A slice with fewer events than its limit has reached `endMs`.
-    hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_SLICE }) && run.events === countAfterFullSlice
-    trace.append(run.takeChunk())
-    if (trace.count > MAX_RECORDS) return null
-    yield
-  }
-  return { scenario, trace, lastEventMs: lastScheduledMs(scenario), endMs }
+  const replay = Replay.start({ ...scenario, untilMs: endMs }, { maxRecords: MAX_RECORDS })
+  yield* replay.advance(endMs)
+  if (replay.hasTooManyRecords) return null
+  return { scenario, trace: replay.trace, lastEventMs: lastScheduledMs(scenario), endMs }
 }
 
 /** The definitions of an app that its scheduler recorded, oldest first; empty if the app never exists. */

@@ -7,9 +7,9 @@ import type { LinkPosition } from '#model/link/types.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { TraceStore } from '#model/trace/store.ts'
-import { startRun } from '#sim/simulate.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { shrinkInSteps } from '../shrink/shrink.ts'
+import { Replay } from '../why/replay.ts'
 import type { Predicate } from './predicate.ts'
 
 export interface Hit {
@@ -57,8 +57,6 @@ function groupKeyOf(trace: TraceStore, ordinal: number): string {
   return names.join(' ')
 }
 
-const EVENTS_PER_YIELD = 2000
-
 /** `none`: the predicate does not hold. `impossible`: a varied parameter has made the scenario invalid. */
 export type TrialOutcome = Hit | 'none' | 'impossible'
 
@@ -68,10 +66,9 @@ const isHit = (outcome: TrialOutcome): outcome is Hit => typeof outcome === 'obj
 export function* runTrial(document: ScenarioDocument, predicate: Predicate): Generator<void, TrialOutcome> {
   const parsed = parseScenario(document)
   if (!parsed.ok) return 'impossible'
-  const run = startRun({ ...parsed.value, untilMs: parsed.value.untilMs ?? DEFAULT_END_MS })
-  while (run.advance({ events: EVENTS_PER_YIELD })) yield
-  const trace = new TraceStore()
-  trace.append(run.takeChunk())
+  const replay = Replay.start({ ...parsed.value, untilMs: parsed.value.untilMs ?? DEFAULT_END_MS }, { bodies: true })
+  yield* replay.advance(Infinity)
+  const { trace } = replay
   const { holds, ordinal } = predicate(trace)
   if (!holds) return 'none'
   const { seed } = parsed.value

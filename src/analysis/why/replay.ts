@@ -1,4 +1,4 @@
-/** A simulation that can be advanced in steps, forked and resumed, for testing what would help a waiting app. */
+/** A simulation that can be advanced in steps, forked and resumed, for every question that needs a further run. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -23,6 +23,8 @@ interface ReplayOptions {
   readonly focus?: Focus | null
   /** Whether to record the bodies of messages; by default not. */
   readonly bodies?: boolean
+  /** The run halts at this many records; by default at the kernel's limit. */
+  readonly maxRecords?: number
 }
 
 /** A run up to the moment that the user asks about (the question). */
@@ -85,6 +87,11 @@ export class Replay {
     }
   }
 
+  /** Whether the run has halted at `maxRecords`. */
+  get hasTooManyRecords(): boolean {
+    return this.run.halted === 'budget'
+  }
+
   momentAt(at: number): TraceMoment {
     return { trace: this.trace, scenario: this.scenario, ordinal: this.trace.ordinalAt(at), at }
   }
@@ -112,7 +119,11 @@ export class Replay {
   }
 }
 
-const recordingOptionsOf = ({ bodies = false, focus = null }: ReplayOptions) => ({ bodies, focus })
+const recordingOptionsOf = ({ bodies = false, focus = null, maxRecords }: ReplayOptions) => ({
+  bodies,
+  focus,
+  ...(maxRecords !== undefined && { budget: maxRecords }),
+})
 
 export function scenarioOf(document: ScenarioDocument, untilMs: number): Scenario | null {
   const parsed = parseScenario({ ...document, untilMs })
