@@ -41,6 +41,13 @@ describe('asking a worker', () => {
     expect(ended()).toEqual([true])
   })
 
+  it('replies with the reason if no worker can be created', async () => {
+    const workers = new QuestionWorkers(() => {
+      throw new Error('workers are blocked')
+    })
+    expect(await workers.ask(CHART, new AbortController())).toEqual({ ok: false, answer: 'workers are blocked' })
+  })
+
   it('does not let one question wait for another', async () => {
     const { ask, answer } = setUp({ mute: true })
     void ask(CHART)

@@ -27,6 +27,9 @@ export function keysOf(question: Question): readonly [text: string, rest: string
   return ['text' in question ? question.text : '', JSON.stringify({ ...question, text: undefined })]
 }
 
+const failureOf = (error: unknown) =>
+  ({ ok: false, answer: error instanceof Error ? error.message : String(error) }) as const
+
 function dropOldest(map: Map<string, unknown>, maxSize: number): void {
   const [oldest] = map.keys()
   if (map.size > maxSize && oldest !== undefined) map.delete(oldest)
@@ -48,7 +51,7 @@ export class QuestionWorkers {
   async ask<Kind extends QuestionKind>(question: Question<Kind>, options: AskOptions<Kind>): Promise<Reply<Kind>> {
     for (let tries = 0; tries < MAX_TRIES; tries += 1) {
       if (options.signal.aborted) return ABORTED
-      const reply = this.knownReply(question) ?? (await this.askWorker(question, options))
+      const reply = this.knownReply(question) ?? (await this.askWorker(question, options).catch(failureOf))
       if (options.signal.aborted) return ABORTED
       if (reply?.ok) this.remember(question as Question, reply)
       if (reply) return reply
@@ -67,8 +70,8 @@ export class QuestionWorkers {
     dropOldest(this.replies, MAX_REMEMBERED.scenarios)
   }
 
-  /** Null if the worker has crashed or hangs. */
-  private askWorker<Kind extends QuestionKind>(question: Question<Kind>, { signal, onPart }: AskOptions<Kind>) {
+  /** Null if the worker has crashed or hangs. Rejects if the browser refuses to create a worker. */
+  private async askWorker<Kind extends QuestionKind>(question: Question<Kind>, { signal, onPart }: AskOptions<Kind>) {
     const [worker = this.makeWorker()] = this.idle.keys()
     this.stopIdling(worker)
     this.questionCount += 1
