@@ -83,6 +83,8 @@ export function preloadsOf(_file, dependencies, { hostId }) {
   return /\/(host|simulator|questions)-/.test(hostId) ? [] : dependencies
 }
 
+const WORKER_URL = "new URL('./worker/host.ts', import.meta.url)"
+
 /** Builds the simulator's worker as an entry of the page's build. Vite would give it a build of its own. */
 export function sharedWorker() {
   return {
@@ -92,10 +94,11 @@ export function sharedWorker() {
     transform: {
       filter: { id: /\/src\/simulator\.ts$/ },
       handler(code, id) {
+        if (!code.includes(WORKER_URL)) this.error(`${id} must create its worker from ${WORKER_URL}`)
         const entry = path.join(path.dirname(id), 'worker/host.ts')
         const file = this.emitFile({ type: 'chunk', id: entry, name: 'host', preserveSignature: 'strict' })
         const url = `import.meta.ROLLUP_FILE_URL_${file}`
-        return { code: code.replace("new URL('./worker/host.ts', import.meta.url)", url), map: null }
+        return { code: code.replace(WORKER_URL, url), map: null }
       },
     },
   }
