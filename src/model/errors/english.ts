@@ -23,6 +23,8 @@ export const ENGLISH_ERRORS = {
   'error.badMoment':
     'a moment has exactly one of "type", "ordinal", "atMs" and "afterMs", and only the keys of that form',
   'error.notScalar': 'expected a text, a number, true, false or null',
+  'error.noSuchPart': 'the lesson has no part {part}',
+  'error.badJudgedAt': 'judgedAt needs "predicts": true, and the number of a later part',
   'error.taskAndGoal': 'a part has either a task or a goal',
   'error.unknownBuiltIn': 'there is no built-in scenario "{id}"',
   'error.notScenario': 'expected an object: a scenario',

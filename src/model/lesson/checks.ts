@@ -61,7 +61,23 @@ function checkPart({ moment, question, task, goal, ...part }: Part, path: string
   checkAction(task.solution, `${path}/task/solution`, issues)
 }
 
-export function checkLesson({ scenario, parts, review = [] }: LessonDocument, issues: Issues): void {
+/** The keys that name a part by its number. */
+function checkPartNumbers({ parts, next }: LessonDocument, issues: Issues): void {
+  const checkExists = (part: number, path: string): void => {
+    if (part > parts.length) issues.push(issueAt(path, coded('noSuchPart', { part })))
+  }
+  if (next?.part !== undefined) checkExists(next.part, '/next/part')
+  for (const [index, { question }] of parts.entries()) {
+    if (question?.judgedAt === undefined) continue
+    const path = `/parts/${index}/question/judgedAt`
+    if (!question.predicts || question.judgedAt <= index + 1) issues.push(issueAt(path, coded('badJudgedAt')))
+    else checkExists(question.judgedAt, path)
+  }
+}
+
+export function checkLesson(lesson: LessonDocument, issues: Issues): void {
+  const { scenario, parts, review = [] } = lesson
+  checkPartNumbers(lesson, issues)
   for (const [n, part] of parts.entries()) checkPart(part, `/parts/${n}`, issues)
   for (const [n, question] of review.entries()) checkQuestion(question, `/review/${n}`, issues)
   if (typeof scenario === 'string') return // The id of a built-in scenario.

@@ -32,7 +32,7 @@ const answer = fc.record(
   { requiredKeys: ['text'] },
 )
 const question = fc.record(
-  { text, answers: fc.array(answer, { maxLength: 3 }), explanation: text },
+  { text, answers: fc.array(answer, { maxLength: 3 }), explanation: text, predicts: fc.boolean() },
   { requiredKeys: ['text'] },
 )
 const task = fc.record({ text, event: pattern, solution: action })
@@ -44,4 +44,6 @@ export const aLesson = fc.record({
   title: text,
   scenario: fc.constantFrom('playground', { version: 1, agents: [], frameworks: [] }),
   parts: fc.array(part, { minLength: 1, maxLength: 5 }),
+  takeaways: fc.array(text, { maxLength: 3 }),
+  next: fc.record({ setting: fc.constant('perHost'), part: fc.constant(1), challenge: fc.constant('a') }, optional),
 })

@@ -7,6 +7,7 @@ export const LESSON_LIMITS = {
   subjects: 8,
   /** Actions per answer. */
   actions: 20,
+  takeaways: 10,
   review: 20,
   sources: 20,
   /** Entries of a pattern's `where`. */

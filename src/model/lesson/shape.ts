@@ -115,6 +115,10 @@ export const QUESTION = object({
   answers: optional(list(ANSWER, MAX.answers)),
   /** Shown after any answer; for an open question, on request. */
   explanation: optional(TEXT),
+  /** The answer is a guess, which is judged only once the run has shown what happens. It precedes the part's task. */
+  predicts: optional(boolean()),
+  /** The number of the later part, from 1, at whose moment a prediction is judged. Default: the next part. */
+  judgedAt: optional(integer(2, MAX.parts)),
 })
 
 /** One action for the learner to perform. The lesson waits for it. */
@@ -144,6 +148,8 @@ export const PART = object({
   title: optional(TITLE),
   /** May contain placeholders for values of the run, such as `{time}` or `{share:dev}`. */
   text: optional(TEXT),
+  /** Shows the lab's result at this moment below the text: a downtime with its phases, or a split between teams. */
+  showsResult: optional(boolean()),
   question: optional(QUESTION),
   task: optional(TASK),
   /** An outcome that the simulator judges, however the learner reaches it. It does not block Next. */
@@ -152,6 +158,16 @@ export const PART = object({
   notes: optional(TEXT),
   /** Printed instead of a new picture of the moment. */
   picture: optional(PICTURE),
+})
+
+/** What the lesson's ending offers. */
+const NEXT = object({
+  /** Opens What if on the lesson's run: a setting's id, or `SETTING:SUBJECT`. */
+  setting: optional(NAME),
+  /** The number of the part, from 1, at whose moment What if opens. Default: the last part. */
+  part: optional(integer(1, MAX.parts)),
+  /** The id of a built-in challenge. */
+  challenge: optional(NAME),
 })
 
 export const LESSON = object({
@@ -168,6 +184,9 @@ export const LESSON = object({
   scenario: required(textOr(text('id', 100), typedAs<ScenarioDocument>(anyObject()))),
   view: optional(VIEW),
   parts: required(nonEmptyList(PART, MAX.parts)),
+  /** What to remember, listed at the lesson's end. */
+  takeaways: optional(list(TEXT, MAX.takeaways)),
+  next: optional(NEXT),
   /** Questions for the handout. */
   review: optional(list(QUESTION, MAX.review)),
   difficulty: optional(choice('easy', 'medium', 'hard')),

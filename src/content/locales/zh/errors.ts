@@ -16,6 +16,8 @@ export default {
   'error.notLesson': '应为课程：带有 "kind": "lesson" 的对象',
   'error.badMoment': '时刻须使用 "type"、"ordinal"、"atMs"、"afterMs" 中的一种写法，且只含该写法的键',
   'error.notScalar': '应为文本、数字、true、false 或 null',
+  'error.noSuchPart': '本课没有第 {part} 部分',
+  'error.badJudgedAt': 'judgedAt 需要 "predicts": true，并且必须是后面某一部分的序号',
   'error.taskAndGoal': '同一部分不能既有 task 又有 goal',
   'error.unknownBuiltIn': '没有名为 "{id}" 的内置场景',
   'error.notScenario': '场景应为一个对象',
