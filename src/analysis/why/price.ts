@@ -1,6 +1,6 @@
 /** What a fix costs the app that it helps: an outage, a safeguard, or instances that are still missing. */
 import { historyOf } from '#derive/history/history.ts'
-import { isPlannedOutage, serviceAt, serviceOutagesOf } from '#derive/history/service.ts'
+import { isPlannedOutage, serviceIn, serviceOutagesOf, summarize } from '#derive/history/service.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
@@ -65,11 +65,7 @@ function addedOutageMs(changed: TraceMoment, unchanged: TraceMoment, framework: 
   const outages = serviceOutagesOf(workload, changed).filter((one) => !one.open && isPlannedOutage(one))
   const original = outages.length > 0 && historyOf(unchanged).workload(app, framework)
   if (!original) return 0
-  const known = serviceOutagesOf(original, unchanged)
-  const added = outages.filter(({ fromMs, toMs }) => {
-    const wouldServe = serviceAt(original, unchanged.trace.ordinalAt(fromMs)) > 0
-    return wouldServe && !known.some((other) => other.fromMs <= toMs && other.toMs >= fromMs)
-  })
+  const added = outages.filter(({ fromMs, toMs }) => summarize(serviceIn([original], fromMs, toMs)).fewest > 0)
   return Math.max(0, ...added.map(({ fromMs, toMs }) => toMs - fromMs))
 }
 

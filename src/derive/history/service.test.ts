@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { act, cluster, read, submit } from '../overview/chapters.fixture.ts'
 import { historyOf } from './history.ts'
-import { serviceOutagesOf, shortfallsOf } from './service.ts'
+import { serviceIn, serviceOutagesOf, shortfallsOf, summarize } from './service.ts'
 import { timelineOf } from './timeline.ts'
 
 const cut = (from: string, atMs = 30_000) => ({ atMs, do: 'cutLink', between: [from, 'agent-1'] })
@@ -17,7 +17,13 @@ function runOf(actions: readonly object[]) {
   const workload = historyOf(run).workload('/web')
   const [{ service }] = timelineOf(run).workloads
   const counts = service.map(({ instances }) => instances)
-  return { service, counts, outages: serviceOutagesOf(workload, end), shortfalls: shortfallsOf(workload, end) }
+  return {
+    workload,
+    service,
+    counts,
+    outages: serviceOutagesOf(workload, end),
+    shortfalls: shortfallsOf(workload, end),
+  }
 }
 
 const web = (app: object, ...actions: object[]) =>
@@ -47,6 +53,28 @@ describe('an instance', () => {
 
   it('has not served if its process ends at once', () => {
     expect(web({ cmd: 'exit 1' })).toMatchObject({ counts: [0], shortfalls: [] })
+  })
+})
+
+describe('the levels of a period', () => {
+  const { workload } = web({ instances: 2 }, { atMs: 30_000, do: 'powerOff', agent: 'agent-1' })
+
+  it('cover exactly that period, and add up over workloads', () => {
+    expect(serviceIn([workload, workload], 20_000, 40_000)).toEqual([
+      { fromMs: 20_000, toMs: 30_000, serving: 4, expected: 4, wanted: 4 },
+      { fromMs: 30_000, toMs: 40_000, serving: 0, expected: 4, wanted: 4 },
+    ])
+    expect(serviceIn([workload], 0, 1000)).toEqual([{ fromMs: 0, toMs: 1000, serving: 0, expected: 0, wanted: 0 }])
+  })
+
+  it('leave out the part of an outage that lies before it', () => {
+    expect(summarize(serviceIn([workload], 35_000, 40_000))).toMatchObject({ downMs: 5000, most: 0, isDown: true })
+  })
+
+  it('end with a change in the last millisecond, unless the cursor is before it', () => {
+    const loss = workload.service.find(({ atMs }) => atMs === 30_000)
+    expect(summarize(serviceIn([workload], 20_000, 30_000))).toMatchObject({ downMs: 0, isDown: true })
+    expect(serviceIn([workload], 20_000, 30_000, loss.ordinal - 1)).toMatchObject([{ serving: 2 }])
   })
 })
 

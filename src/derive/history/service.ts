@@ -2,12 +2,13 @@
  * Queries on how many instances of a workload really serve (`ServiceStep`). Every view that speaks of downtime or of
  * missing instances reads these. With 3 instances wanted:
  *
- *     instances   | 0 | 3     | 1 | 0     | 2 | 3
+ *     levels      | 0 | 3     | 1 | 0     | 2 | 3
  *     shortfall               |---------------|
  *     outage                      |-------|
  *
  * The first 0 is neither, because an app that has not served yet is waiting.
  */
+import { partitionPoint } from '#base/search.ts'
 import type { Cursor } from '../view.ts'
 import { countStepsUntil, stepAt, stepsToSpans } from './steps.ts'
 import { isPlannedStop } from './taskEnd.ts'
@@ -16,30 +17,102 @@ import type { ServiceStep, Span, Workload } from './types.ts'
 type ServiceSpan = Span<ServiceStep>
 
 /** A period in which fewer instances serve than before. `step` is its first. */
-export interface Shortfall extends ServiceSpan {
-  /** The fewest instances that served in it, and how many were expected then. */
-  readonly fewest: number
+export interface Shortfall extends ServiceSpan, Pick<ServiceSummary, 'fewest' | 'fewestMs' | 'expected' | 'downMs'> {}
+
+/** A part of a period in which the service does not change. */
+export interface Level {
+  readonly fromMs: number
+  readonly toMs: number
+  readonly serving: number
+  /** As in `ServiceStep`: fewer than `expected` are a shortfall; between that and `wanted`, the app waits. */
   readonly expected: number
-  /** The time within it in which no instance served. */
-  readonly downMs: number
+  readonly wanted: number
 }
 
-/** The service of a workload in a period that ends at the cursor. */
+/** The figures of a period's levels. */
 export interface ServiceSummary {
   /** The time without any instance, and the time with too few, which includes the former. */
   readonly downMs: number
   readonly shortMs: number
   readonly fewest: number
   readonly most: number
-  /** How many instances were expected when the fewest served. */
+  /** For how long the fewest served, and how many were expected then. */
+  readonly fewestMs: number
   readonly expected: number
-  /** At the cursor. An app that is down is also short. */
+  /** At the period's end. An app that is down is also short. */
+  readonly serving: number
   readonly isDown: boolean
   readonly isShort: boolean
 }
 
-const isShort = ({ instances, expected }: ServiceStep): boolean => instances < expected
-const isDown = (step: ServiceStep): boolean => isShort(step) && step.instances === 0
+export const isShort = ({ serving, expected }: Level): boolean => serving < expected
+export const isDown = (level: Level): boolean => isShort(level) && level.serving === 0
+
+/** The total length of levels or other periods. */
+export const durationOf = (periods: readonly Pick<Level, 'fromMs' | 'toMs'>[]): number =>
+  periods.reduce((total, { fromMs, toMs }) => total + (toMs - fromMs), 0)
+
+/** A step's `expected` cannot count the instances that it adds, because they may not last. A level has lasted. */
+function countsOf({ instances, expected, wanted }: ServiceStep) {
+  return { serving: instances, expected: Math.max(expected, Math.min(instances, wanted)), wanted }
+}
+
+const NO_SERVICE = { serving: 0, expected: 0, wanted: 0 }
+const COUNTS = ['serving', 'expected', 'wanted'] as const
+
+/** Each step that matters to a period, with the counts before and after it. */
+function changesIn({ service }: Workload, fromMs: number, toMs: number, lastOrdinal: number) {
+  const known = countStepsUntil(service, lastOrdinal)
+  const countUntil = (ms: number): number => partitionPoint(0, known, (k) => (service[k] as ServiceStep).atMs <= ms)
+  let before = NO_SERVICE
+  return service.slice(Math.max(0, countUntil(fromMs) - 1), countUntil(toMs)).map((step) => {
+    const change = { atMs: Math.max(fromMs, step.atMs), before, after: countsOf(step) }
+    before = change.after
+    return change
+  })
+}
+
+/**
+ * The levels of some workloads together. They cover exactly the period, and neighbours differ. The last one holds at
+ * `toMs`, and is the only one that may have no length. `lastOrdinal` hides the records after a cursor.
+ */
+export function serviceIn(
+  workloads: readonly Workload[],
+  fromMs: number,
+  toMs: number,
+  lastOrdinal = Infinity,
+): readonly Level[] {
+  const startMs = Math.min(fromMs, toMs)
+  const changes = workloads.flatMap((workload) => changesIn(workload, startMs, toMs, lastOrdinal))
+  changes.sort((a, b) => a.atMs - b.atMs)
+  const levels: Level[] = []
+  const total = { ...NO_SERVICE }
+  let level: Level = { fromMs: startMs, toMs, ...total }
+  for (const [index, { atMs, before, after }] of changes.entries()) {
+    for (const key of COUNTS) total[key] += after[key] - before[key]
+    if (changes[index + 1]?.atMs === atMs || COUNTS.every((key) => total[key] === level[key])) continue
+    if (atMs > level.fromMs) levels.push({ ...level, toMs: atMs })
+    level = { fromMs: atMs, toMs, ...total }
+  }
+  return [...levels, level]
+}
+
+export function summarize(levels: readonly Level[]): ServiceSummary {
+  const last = levels.at(-1) ?? { fromMs: 0, toMs: 0, ...NO_SERVICE }
+  const fewest = levels.reduce((least, { serving }) => Math.min(least, serving), last.serving)
+  const lowest = levels.filter(({ serving }) => serving === fewest)
+  return {
+    downMs: durationOf(levels.filter(isDown)),
+    shortMs: durationOf(levels.filter(isShort)),
+    fewest,
+    most: levels.reduce((most, { serving }) => Math.max(most, serving), 0),
+    fewestMs: durationOf(lowest),
+    expected: lowest.reduce((most, { expected }) => Math.max(most, expected), 0),
+    serving: last.serving,
+    isDown: isDown(last),
+    isShort: isShort(last),
+  }
+}
 
 export function serviceAt({ service }: Workload, ordinal: number): number {
   return stepAt(service, ordinal)?.instances ?? 0
@@ -50,56 +123,36 @@ export function serviceSpansOf({ service }: Workload, cursor: Cursor): readonly 
   return stepsToSpans(service, cursor).filter(({ fromMs, toMs, open }) => open || toMs > fromMs)
 }
 
-/** The groups of neighbouring spans for which a condition holds. */
-function groupsOf(spans: readonly ServiceSpan[], holds: (step: ServiceStep) => boolean): readonly ServiceSpan[][] {
+const levelOf = ({ step, fromMs, toMs }: ServiceSpan): Level => ({ fromMs, toMs, ...countsOf(step) })
+
+/** Joins the neighbouring spans whose levels meet a condition. */
+function periodsOf(workload: Workload, cursor: Cursor, holds: (level: Level) => boolean): readonly Shortfall[] {
+  const spans = serviceSpansOf(workload, cursor)
   const groups: ServiceSpan[][] = []
   for (const [index, span] of spans.entries()) {
-    if (!holds(span.step)) continue
+    if (!holds(levelOf(span))) continue
     const group = groups.at(-1)
     if (group && group.at(-1) === spans[index - 1]) group.push(span)
     else groups.push([span])
   }
-  return groups
-}
-
-function joined(group: readonly ServiceSpan[]): ServiceSpan {
-  const { toMs, open } = group.at(-1) as ServiceSpan
-  return { ...(group[0] as ServiceSpan), toMs, open }
-}
-
-function summaryOf(spans: readonly ServiceSpan[], fromMs: number): ServiceSummary {
-  const summary = { downMs: 0, shortMs: 0, fewest: Infinity, most: 0, expected: 0, isDown: false, isShort: false }
-  for (const span of spans) {
-    const { instances, expected } = span.step
-    const lengthMs = Math.max(0, span.toMs - Math.max(fromMs, span.fromMs))
-    summary.isDown = isDown(span.step)
-    summary.isShort = isShort(span.step)
-    if (summary.isDown) summary.downMs += lengthMs
-    if (summary.isShort) summary.shortMs += lengthMs
-    if (instances < summary.fewest || (instances === summary.fewest && expected > summary.expected))
-      Object.assign(summary, { fewest: instances, expected })
-    summary.most = Math.max(summary.most, instances)
-  }
-  return spans.length > 0 ? summary : { ...summary, fewest: 0 }
-}
-
-function shortfallOf(group: readonly ServiceSpan[]): Shortfall {
-  const { fewest, expected, downMs } = summaryOf(group, 0)
-  return { ...joined(group), fewest, expected, downMs }
+  return groups.map((group) => {
+    const { toMs, open } = group.at(-1) as ServiceSpan
+    const { fewest, fewestMs, expected, downMs } = summarize(group.map(levelOf))
+    return { ...(group[0] as ServiceSpan), toMs, open, fewest, fewestMs, expected, downMs }
+  })
 }
 
 export function shortfallsOf(workload: Workload, cursor: Cursor): readonly Shortfall[] {
-  return groupsOf(serviceSpansOf(workload, cursor), isShort).map(shortfallOf)
+  return periodsOf(workload, cursor, isShort)
 }
 
 /** The periods in which an app is down: it has served, is still wanted, and no instance serves. */
 export function serviceOutagesOf(workload: Workload, cursor: Cursor): readonly Shortfall[] {
-  return groupsOf(serviceSpansOf(workload, cursor), isDown).map(shortfallOf)
+  return periodsOf(workload, cursor, isDown)
 }
 
-export function serviceSince(workload: Workload, fromMs: number, cursor: Cursor): ServiceSummary {
-  const spans = serviceSpansOf(workload, cursor).filter(({ toMs, open }) => open || toMs > fromMs)
-  return summaryOf(spans, fromMs)
+export function serviceSince(workload: Workload, fromMs: number, { at, ordinal }: Cursor): ServiceSummary {
+  return summarize(serviceIn([workload], fromMs, at, ordinal))
 }
 
 /** The numbers of instances that served just before the record `from`, and after each change up to the record `to`. */

@@ -45,7 +45,9 @@ export interface ServiceStep extends RecordStamp {
    * first launch and scaling are none. Always 0 for a job, whose tasks are meant to end.
    */
   readonly expected: number
-  /** The task whose instance has begun or ceased to serve; null if only `expected` has changed. */
+  /** What its scheduler declares. Also 0 for a job. */
+  readonly wanted: number
+  /** The task whose instance has begun or ceased to serve; null if only `expected` or `wanted` has changed. */
   readonly task: Task | null
   /** Whether that task's program runs. If its instance ceases to serve nevertheless, it fails a check. */
   readonly isTaskUp: boolean

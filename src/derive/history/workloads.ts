@@ -135,6 +135,7 @@ export class WorkloadWriter {
       atMs: log.atMs,
       instances: 0,
       expected: 0,
+      wanted: 0,
       task: null,
       isTaskUp: false,
     })
@@ -202,14 +203,15 @@ export class WorkloadWriter {
   }
 
   private recordService(change: number, task: Task | null, isTaskUp: boolean): void {
-    const { workload, log, desiredState } = this
+    const { workload, log } = this
+    const { wanted } = this.desiredState
     const last = workload.service.at(-1) as ServiceStep
     // A process that ends in the millisecond of its start, as with the command `exit 1`, has not served.
     const haveServed = log.atMs > last.atMs ? last.instances : 0
-    const expected = Math.min(desiredState.wanted, Math.max(last.expected, haveServed))
-    if (change === 0 && expected === last.expected) return
+    const expected = Math.min(wanted, Math.max(last.expected, haveServed))
+    if (change === 0 && expected === last.expected && wanted === last.wanted) return
     const instances = last.instances + change
-    workload.service.push({ ordinal: log.ordinal, atMs: log.atMs, instances, expected, task, isTaskUp })
+    workload.service.push({ ordinal: log.ordinal, atMs: log.atMs, instances, expected, wanted, task, isTaskUp })
   }
 
   private addTally(

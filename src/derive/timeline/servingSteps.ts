@@ -33,7 +33,7 @@ export function servingStepsOf({ kind, counts, service }: Workload, { ordinal, a
   const steps: ServingStep[] = []
   let [lastCounts, lastService] = [pastCounts[0], service[0]]
   for (const [index, change] of changes.entries()) {
-    if ('wanted' in change) lastCounts = change
+    if ('presence' in change) lastCounts = change
     else lastService = change
     const nextMs = changes[index + 1]?.atMs
     if (!lastCounts || nextMs === change.atMs) continue
@@ -43,7 +43,7 @@ export function servingStepsOf({ kind, counts, service }: Workload, { ordinal, a
     if (!isBrief || isKnownToDiffer) steps.push(step)
     else if (!isJob) steps.push({ ...step, believed: step.serving })
     // A job wants each task until the master has heard of its end, so a task that has just finished is not missing.
-    else if ('wanted' in change) steps.push({ ...step, serving: step.believed })
+    else if ('presence' in change) steps.push({ ...step, serving: step.believed })
   }
   return steps
 }
