@@ -1,5 +1,5 @@
 /**
- * Converts a finished run's history to the JSON of `mesoscope run --format timeline` (docs/timeline-format.md). The history
+ * Converts a finished run's history to the JSON of `mesoscope run --format timeline` (docs/run-formats.md). The history
  * has a step for each change of a workload (app or job), task or component (master, agent or scheduler). The JSON has
  * spans instead: the period from one change to the next.
  */

@@ -1,4 +1,4 @@
-/** Checks the chapters of a run against `explain` and against the trace's own records (docs/overview.md#laws). */
+/** Checks the chapters of a run against `explain` and against the trace's own records (derive/overview/README.md#laws). */
 import { safePath } from '#model/marathon/ids.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'

@@ -1,6 +1,6 @@
 /**
  * The entry point of the Overview, which summarizes a run as chapters of one cause and its outcome each
- * (docs/overview.md). It connects and caches the parts: `scan/` sorts trace records into chapters, `lines/` writes
+ * (README.md). It connects and caches the parts: `scan/` sorts trace records into chapters, `lines/` writes
  * each chapter's summary (its line), `rows/` builds its diagram (its body), and `stops.ts` finds the records at which
  * the Back and Next buttons stop. An `ordinal` is the index of a trace record, here usually the playback position.
  */

@@ -6,7 +6,7 @@ interface FieldCheck<Fact, State, Value> {
   readonly corrupt: (fact: Fact, state: State) => Value | undefined
 }
 
-/** There is no default: a new field does not compile until it has its check. */
+/** There is no default: `falseFields` reports a new field until it has its check. */
 export type FieldChecks<Fact, State> = {
   readonly [Field in Exclude<keyof Fact, 'kind'>]-?: FieldCheck<Fact, State, Fact[Field]>
 }
