@@ -131,6 +131,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'framework.checkpoint': 'Whether its executors survive a restart of the agent.',
   'framework.failoverTimeoutMs': 'Time for which the master keeps the tasks of a disconnected framework.',
   'framework.refuseMs': 'Duration of the filters for declined and unused resources. Mesos: 5 s.',
+  'framework.suppressWhenIdle':
+    'Suppresses offers when it has no task left to launch, and revives them when another task is due.',
   'framework.onDone': 'Behaviour after the end of all its tasks: tear down, disconnect, or nothing.',
   'framework.executor': 'A command executor for each task, or one custom executor for all tasks on an agent.',
   'framework.requestResources':

@@ -164,6 +164,7 @@ const BATCH = object({
   checkpoint: withDefault(boolean(), false),
   failoverTimeoutMs: withDefault(ms(), 0),
   refuseMs: withDefault(ms(), 5000),
+  suppressWhenIdle: withDefault(boolean(), false),
   onDone: withDefault(nullable(choice('teardown', 'disconnect')), null),
   executor: withDefault(choice('command', 'custom'), 'command'),
   requestResources: withDefault(nullable(resources()), null),

@@ -135,6 +135,7 @@ const kindKeys = {
     checkpoint: flag,
     failoverTimeoutMs: ms,
     refuseMs: ms,
+    suppressWhenIdle: flag,
     onDone: fc.constantFrom(null, 'teardown', 'disconnect'),
     executor: fc.constantFrom('command', 'custom'),
     offerFilters: fc.constantFrom({}, { prod: 'cpus:2|mem:64' }, { '*': ['cpus:1.50;mem:32'], dev: [] }),

@@ -54,6 +54,17 @@ const ACKNOWLEDGED = 'StatusUpdateAcknowledgementMessage'
 const SHORT = { id: 't', cpus: 1, mem: 64, runMs: 100 }
 
 describe('a batch framework', () => {
+  it.each(['v0', 'v1'] as const)(
+    'suppresses offers while it is idle, and revives them for new work, over %s',
+    (api) => {
+      const tasks = [{ id: 'first' }, { id: 'second', atMs: 5000 }]
+      const calls = said(recordsOf({ framework: { api, suppressWhenIdle: true, refuseMs: 0, tasks } }))
+      const answers = calls.flatMap((call) => /ACCEPT|DECLINE|SUPPRESS|REVIVE/.exec(call) ?? [])
+      expect(answers).toEqual(['ACCEPT', 'SUPPRESS', 'REVIVE', 'ACCEPT', 'SUPPRESS'])
+      expect(calls).toContain('5000 REVIVE')
+    },
+  )
+
   it('declines offers without a waiting task, each time the filter has expired', () => {
     expect(said(recordsOf({ framework: { refuseMs: 2000 } }))).toEqual([
       '1000 SUBSCRIBE',

@@ -42,7 +42,7 @@ function batchData(input: unknown, scenario: Scenario): BatchData {
   const spec = frameworkSpec('batch', input, scenario)
   const store = initialStore(spec, scenario.agents)
   const filters = { refuseSeconds: spec.refuseMs / 1000 }
-  return { framework: spec.id, spec, driver: '', store, pending: 0, filters, answers: new Map() }
+  return { framework: spec.id, spec, driver: '', store, pending: 0, isIdle: false, filters, answers: new Map() }
 }
 
 /** Called when the process starts: reads the store of an earlier process, then creates and starts the driver. */
@@ -69,6 +69,15 @@ function refreshDueTasks(api: BatchApi): void {
   const { pending, nextAt } = countDue(api.data.store, api.now)
   api.data.pending = pending
   if (nextAt !== null) api.startTimer('taskDue', nextAt - api.now)
+  if (pending > 0 && api.data.isIdle) setIdle(api, false)
+}
+
+/** Suppresses or revives offers. Roles that the scenario suppresses from the start are left as they are. */
+function setIdle(api: BatchApi, isIdle: boolean): void {
+  const { roles, suppressedRoles } = api.data.spec
+  api.data.isIdle = isIdle
+  const activeRoles = roles.filter((role) => !suppressedRoles.includes(role))
+  calls.reviveOrSuppress(api, isIdle ? 'suppress' : 'revive', activeRoles)
 }
 
 function noteRegistered(
@@ -108,6 +117,9 @@ function answerOffers(
     else declineOrUnreserve(api, offer, manualAnswer)
   }
   refreshDueTasks(api)
+  // Any offer without work suppresses again, in case the call was lost. Releasing a reservation needs an offer.
+  const { spec, pending, store } = api.data
+  if (spec.suppressWhenIdle && pending === 0 && store.reserved.size === 0) setIdle(api, true)
 }
 
 /** Declines inverse offers for agents on which its tasks run, and accepts the others. */

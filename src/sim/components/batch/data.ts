@@ -44,6 +44,8 @@ export interface BatchData {
   readonly answers: OfferAnswers
   /** Number of tasks that are due and not launched. */
   pending: number
+  /** Whether it has suppressed offers for lack of work (`suppressWhenIdle`). */
+  isIdle: boolean
 }
 
 export type BatchApi = Api<BatchData, SentBy['scheduler']>
