@@ -5,6 +5,7 @@ import { AGENT_UNREACHABLE } from './agent-unreachable.ts'
 import { BCS_CRASH, BCS_LAUNCH, BCS_ORPHAN, BCS_STOP, BCS_STOP_SHORT_GRACE } from './bcs.ts'
 import { DECLINE_THEN_LAUNCH } from './decline-then-launch.ts'
 import { DOCKER_APP } from './docker-app.ts'
+import { EXAMPLES } from './examples.ts'
 import { FIRST_APP } from './first-app.ts'
 import * as ideas from './ideas.ts'
 import { OPERATORS_DAY } from './operators-day.ts'
@@ -66,4 +67,8 @@ export const SCENARIOS: readonly BuiltInScenario[] = [
 ]
 
 /** All scenarios that can be opened, including one whose run is too large for review. */
-export const BUILT_IN: readonly BuiltInScenario[] = [...SCENARIOS, { id: 'large', asks: BUSY, document: LARGE }]
+export const BUILT_IN: readonly BuiltInScenario[] = [
+  ...SCENARIOS,
+  { id: 'large', asks: BUSY, document: LARGE },
+  ...EXAMPLES.map(({ id, document }) => ({ id, asks: BUSY, document })),
+]

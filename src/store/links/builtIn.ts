@@ -2,9 +2,11 @@
 import { sameJson } from '#base/json.ts'
 import { translatedText } from '#content/locales/documentText.ts'
 import type { Lang } from '#content/locales/languages.ts'
+import { type Example, EXAMPLES } from '#content/scenarios/examples.ts'
 import { BUILT_IN, type BuiltInScenario } from '#content/scenarios/index.ts'
 import type { Cursor } from '#derive/view.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { currentBranch, type Session } from '../session/session.ts'
 
 /** The scenario of the introductory page. */
 export const FIRST_APP_ID = 'first-app'
@@ -13,9 +15,17 @@ export const PLAYGROUND = 'playground'
 /** Virtual ms by which the playground's agents have joined and Marathon is idle. */
 const PLAYGROUND_READY_MS = 10_000
 
-/** Where a scenario opens: the playground as a started cluster, all others before their first record. */
+const findExample = (id: string | null): Example | undefined => EXAMPLES.find((example) => example.id === id)
+
+/** Where a scenario opens: the playground and the examples on a started cluster, others before their first record. */
 export function initialCursorOf(id: string | null): Cursor {
-  return { ordinal: -1, at: id === PLAYGROUND ? PLAYGROUND_READY_MS : 0 }
+  return { ordinal: -1, at: id === PLAYGROUND ? PLAYGROUND_READY_MS : (findExample(id)?.opensAtMs ?? 0) }
+}
+
+/** The open example, as long as the user has not changed it. */
+export function exampleOf(session: Session): Example | null {
+  const example = findExample(session.base)
+  return example && sameJson(example.document, currentBranch(session).document) ? example : null
 }
 
 export function builtIn(id: string | null): ScenarioDocument | undefined {
