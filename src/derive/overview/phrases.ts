@@ -3,9 +3,8 @@
  * on `words`, the basic formats of the user's language: `say` fills in a text's placeholders, `series` joins items as
  * "a, b, c", `list` joins them as "a, b and c", and `gap` separates sentences.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { naturalOrder } from '#base/naturalOrder.ts'
-import chapterRows from '#content/locales/en/chapterRows.ts'
-import chapters from '#content/locales/en/chapters.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
 import type { Params, PlaceholderNames, Say, Sentence as Template, Value, TextsOf } from '#content/locales/words.ts'
 import type { ActionRefusal } from '#model/errors/refusal.ts'
@@ -49,17 +48,22 @@ const MAX_SENTENCES = 3
 
 /** The ordinary words with which our lower-case English labels begin. */
 const COMMON_FIRST_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
-const LABEL_TEMPLATES = Object.values<Template>({ ...chapters, ...chapterRows })
+
 /** The labels that begin with such a word, up to their first placeholder: `no agent has `. */
-const COMMON_BEGINNINGS = LABEL_TEMPLATES.flatMap((template) =>
-  typeof template === 'string' ? [template] : Object.values(template),
-)
-  .filter((text) => COMMON_FIRST_WORD.test(text))
-  .map((text) => text.replace(/\{.*/, ''))
+function commonBeginningsOf({ sentencesOf }: Formats): readonly string[] {
+  return Object.values<Template>({ ...sentencesOf('chapters'), ...sentencesOf('chapterRows') })
+    .flatMap((template) => (typeof template === 'string' ? [template] : Object.values(template)))
+    .filter((text) => COMMON_FIRST_WORD.test(text))
+    .map((text) => text.replace(/\{.*/, ''))
+}
+
+const COMMON_BEGINNINGS = new Map<string, readonly string[]>()
 
 /** The first word alone cannot tell, because a user may name an agent `a` ("a crashes"). */
-function beginsWithCommonWord(label: string): boolean {
-  return COMMON_FIRST_WORD.test(label) && COMMON_BEGINNINGS.some((beginning) => label.startsWith(beginning))
+function beginsWithCommonWord(words: Formats, label: string): boolean {
+  if (!COMMON_FIRST_WORD.test(label)) return false
+  const beginnings = getOrAdd(COMMON_BEGINNINGS, words.lang, () => commonBeginningsOf(words))
+  return beginnings.some((beginning) => label.startsWith(beginning))
 }
 
 /** Texts of which some are left out, as in `[first, isLate && second]`. */
@@ -122,7 +126,7 @@ export class Phrases {
 
   /** Capitalizes only a common first word such as "the". Any other might be a name, which must keep its case. */
   capitalize(label: string): string {
-    return beginsWithCommonWord(label) ? label.charAt(0).toUpperCase() + label.slice(1) : label
+    return beginsWithCommonWord(this.words, label) ? label.charAt(0).toUpperCase() + label.slice(1) : label
   }
 
   /** Capitalizes a label, and adds a full stop if it has none. */

@@ -58,7 +58,8 @@ function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Para
   if (facts.disk) return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, facts.needed ?? 0) })
   // An agent has more of the missing resource, but does not offer it to this app.
   if (facts.withheld) return say('why.InsufficientWithheld', params)
-  if (why === 'InsufficientPorts') return portText(words, causeTextKey(why, facts), params)
+  const key = causeTextKey(words.sentencesOf('why'), why, facts)
+  if (why === 'InsufficientPorts') return portText(words, key, params)
   // All scalar resources share two texts: "It needs 4 CPUs on one agent, and none has more than 2 (or: any) free."
   if (insufficientResource(why))
     return say(Number(facts.offered) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
@@ -66,7 +67,7 @@ function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Para
   // Every other cause has its own texts. Some embed a phrase: "3 instances", or "that agent is deactivated".
   const instances = say('instances', { count: facts.count ?? 1 })
   const agentStateText = facts.standing ? say(`standing.${facts.standing}`) : ''
-  return say(causeTextKey(why, facts), { count: 1, ...params, instances, standing: agentStateText })
+  return say(key, { count: 1, ...params, instances, standing: agentStateText })
 }
 
 /** "agent-1 comes closest, but port 80 is not free there." `reason` is the code of a cause. */

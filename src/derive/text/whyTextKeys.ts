@@ -7,12 +7,12 @@
  *     variant     why.Backoff.message   It failed: “Command exited”. The next launch is delayed until 5 s.
  *     side fact   why.factor            Each failure multiplies the delay by 1.15.
  */
-import whyTexts from '#content/locales/en/why.ts'
+import type { Texts } from '#content/locales/words.ts'
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 
 /** `why.CAUSE.VARIANT` for the best variant that has a text, or else `why.CAUSE`. */
-export function causeTextKey(why: Why, facts: WhyFacts): string {
+export function causeTextKey(whyTexts: Texts, why: Why, facts: WhyFacts): string {
   const keys = variantsOf(why, facts).flatMap((variant) => (variant ? `why.${why}.${variant}` : []))
   return keys.find((key) => key in whyTexts) ?? `why.${why}`
 }
