@@ -41,6 +41,13 @@ export function memberAt(value: unknown, path: readonly (string | number)[]): un
   return path.reduce((here, key) => (Array.isArray(here) ? here[Number(key)] : fieldOf(here, String(key))), value)
 }
 
+/** A copy with another value at a path of keys and indexes. Missing objects on the way are created. */
+export function withMemberAt<T>(root: T, [key, ...rest]: readonly (string | number)[], value: unknown): T {
+  if (key === undefined) return value as T
+  const member = withMemberAt(memberAt(root, [key]), rest, value)
+  return (Array.isArray(root) ? root.with(Number(key), member) : { ...asObject(root), [key]: member }) as T
+}
+
 /** The list under a key; empty if there is none. */
 export function listOf(value: unknown, key: string): readonly unknown[] {
   return asList(fieldOf(value, key))

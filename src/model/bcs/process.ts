@@ -2,6 +2,7 @@
  * Parses the Process documents of BCS (Tencent's bk-bcs, a Mesos framework that runs plain host processes). They are
  * its counterpart of Marathon's app definitions. Source: docs/reference/bcs.md#process-documents.
  */
+import type { Fields } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import { coded } from '../errors/coded.ts'
 import { parseCommand } from '../process.ts'
@@ -64,6 +65,11 @@ export function parseProcess(input: unknown): Result<ProcessSpec, readonly Parse
   if (issues.length > 0) return err(issues)
   const fullSpec = specOf(long, long.spec.instance, long.spec.template.spec.processes)
   return checkPortNames(fullSpec, (index) => `/spec/template/spec/processes/${index}`)
+}
+
+/** A valid document, with its keys in the letter case of the schema. */
+export function withProcessKeys(document: Fields): Fields {
+  return withSchemaKeys(fieldInAnyCase(document, 'spec', 'template') ? DOCUMENT : SHORT_DOCUMENT, document) as Fields
 }
 
 /** Refuses a process with two ports of the same name. `pathOf` gives the path of a process in the document. */

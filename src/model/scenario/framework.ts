@@ -156,7 +156,7 @@ const CONSTRAINT = tagged('predicate', {
   textNotMatches: { attribute, value: regex },
 })
 
-const BATCH = object({
+export const BATCH = object({
   kind: required(constant('batch')),
   ...COMMON_KEYS,
   ...FAILOVER_KEYS,

@@ -15,12 +15,15 @@ import type { Selection, Session } from '../session/session.ts'
 export function selectionText(selection: Selection | null): string | undefined {
   if (selection === null) return undefined
   if (selection.kind === 'losses') return `lost:${selection.chapter}.${selection.instance}`
+  if (selection.kind === 'whatIf') return ['what-if', selection.setting, selection.subject].filter(Boolean).join(':')
   return selection.kind === 'record' ? `ev:${selection.ordinal}` : `of:${selection.id}`
 }
 
 export function parseSelection(text: string | undefined): Selection | null {
   const [, chapter, instance] = /^lost:(.+)\.(\d{1,9})$/.exec(text ?? '') ?? []
   if (chapter !== undefined) return { kind: 'losses', chapter, instance: Number(instance) }
+  const [whatIf, setting = '', subject] = /^what-if(?::([^:]*)(?::(.*))?)?$/.exec(text ?? '') ?? []
+  if (whatIf) return { kind: 'whatIf', setting, ...(subject && { subject }) }
   const match = /^(ev|of):(.+)$/.exec(text ?? '')
   if (!match) return null
   const [, kind, rest = ''] = match

@@ -162,6 +162,15 @@ export type Selection =
   | { readonly kind: 'record'; readonly ordinal: number }
   | { readonly kind: 'component'; readonly id: string }
   | LossesSelection
+  | WhatIfSelection
+
+/** The view What if. A link may name any setting and subject, so the view checks both. */
+export interface WhatIfSelection {
+  readonly kind: 'whatIf'
+  readonly setting: string
+  /** The id of an app, pod, process, job, framework or role. */
+  readonly subject?: string
+}
 
 /** The map of what each lost message would do to the launch of a chapter. `instance` counts from 0. */
 export interface LossesSelection {

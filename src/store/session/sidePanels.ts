@@ -22,7 +22,7 @@ export const STORED_PANEL_KEYS = [...Object.values(STORAGE_KEY_BY_PANEL), ...LEG
 export type PanelChoices = Readonly<Partial<Record<(typeof STORED_PANEL_KEYS)[number], boolean>>>
 
 function hasContent(name: SidePanel, { selection }: Session): boolean {
-  return name === 'capacity' || (selection !== null && selection.kind !== 'losses')
+  return name === 'capacity' || selection?.kind === 'record' || selection?.kind === 'component'
 }
 
 export function isPanelOpen(name: SidePanel, session: Session): boolean {

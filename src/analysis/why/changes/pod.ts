@@ -5,11 +5,10 @@
 import type { Fields } from '#base/json.ts'
 import type { ScalarName } from '#model/shortages.ts'
 import { objectAt, objectsAt, numberOf, textAt } from '#model/import/dump/values.ts'
-import { canonicalPath } from '#model/marathon/ids.ts'
-import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { type AppSettings, type Definition, definitionsAt } from './settings.ts'
+import { type Definition, definitionsAt, podDefinitions } from '#model/scenario/definitions.ts'
+import type { AppSettings } from './settings.ts'
 import { type Path, setValueOp } from './patchOps.ts'
 
 /** Keys of an app that a pod has in another place. */
@@ -33,17 +32,12 @@ function settingsOf(pod: Fields, path: Path): AppSettings {
 
 /** The newest definition of a pod up to a time. `refusedActions` are the indexes of actions that had no effect. */
 export function findPodSettings(
-  { frameworks, actions = [] }: ScenarioDocument,
+  document: ScenarioDocument,
   id: string,
   atMs: number,
   refusedActions: readonly number[] = [],
 ): AppSettings | null {
-  const initial = frameworks.flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'pods'))
-  const submitted = actions.flatMap((action, index) => {
-    const pod = action.atMs <= atMs && !refusedActions.includes(index) ? podOfAction(action) : null
-    return pod ? [{ values: pod, path: ['actions', index, 'body'] }] : []
-  })
-  const last = [...initial, ...submitted].findLast(({ values }) => canonicalPath(textAt(values, 'id')) === id)
+  const last = podDefinitions(document, id, atMs, refusedActions).at(-1)
   return last ? settingsOf(last.values, last.path) : null
 }
 

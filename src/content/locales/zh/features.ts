@@ -66,6 +66,7 @@ import timeline from './timeline.ts'
 import timers from './timers.ts'
 import units from './units.ts'
 import warnings from './warnings.ts'
+import whatIf from './whatIf.ts'
 import why from './why.ts'
 import work from './work.ts'
 
@@ -137,6 +138,7 @@ export default {
   timers,
   units,
   warnings,
+  whatIf,
   why,
   work,
 }

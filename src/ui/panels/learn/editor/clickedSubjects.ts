@@ -35,7 +35,7 @@ export function clickedSubject(target: Element): Subject | null {
 }
 
 export function selectedSubject(selection: Selection | null): Subject | null {
-  if (!selection || selection.kind === 'losses') return null
+  if (selection?.kind !== 'record' && selection?.kind !== 'component') return null
   return selection.kind === 'record' ? { kind: 'row', ordinal: selection.ordinal } : { kind: 'lane', id: selection.id }
 }
 

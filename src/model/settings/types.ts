@@ -1,0 +1,99 @@
+import type { ScenarioDocument } from '../scenario/document.ts'
+import type { MasterFlags } from '../scenario/types.ts'
+
+/** In the unit of the document. Null: no limit. */
+export type SettingValue = number | null
+
+/** Whose setting is meant. A flag of the master needs none of these keys, and a framework's only `framework`. */
+export interface SettingTarget {
+  readonly framework?: string
+  readonly role?: string
+  readonly workload?: { readonly kind: 'app' | 'pod' | 'process' | 'job' | 'tasks'; readonly id: string }
+  /** Whether Marathon has had a status of the launch that it waits for. Another timeout applies then. */
+  readonly isStaging?: boolean
+  /** The indexes of the document's actions that were refused, and so have set nothing. */
+  readonly refused?: readonly number[]
+}
+
+export interface SettingDefault {
+  readonly of: 'Mesos' | 'Marathon' | 'BCS' | 'DC/OS'
+  readonly value: SettingValue
+}
+
+/** A setting in one document. */
+export interface Place {
+  /** The flag or key of the real program. */
+  readonly key: string
+  readonly value: SettingValue
+  readonly defaults: readonly SettingDefault[]
+  /** The document with another value: from the start, or from the action that last set it. */
+  readonly withValue: (value: SettingValue) => ScenarioDocument
+}
+
+/** Null if the target has no such setting. */
+export type PlaceFinder = (document: ScenarioDocument, target?: SettingTarget) => Place | null
+
+/** What has just happened in a run. */
+export type Situation =
+  | 'silentHost'
+  | 'lostHost'
+  | 'schedulerCrash'
+  | 'lostLaunch'
+  | 'heldOffer'
+  | 'filter'
+  | 'upgrade'
+  | 'checkKills'
+  | 'processLaunch'
+  | 'crashLoop'
+  | 'launch'
+  | 'lacksCpus'
+  | 'lacksMemory'
+  | 'contest'
+
+export type FigureId =
+  | 'down'
+  | 'duplicates'
+  | 'worst'
+  | 'most'
+  | 'completeAt'
+  | 'runsAt'
+  | 'reportedAt'
+  | 'doneAfter'
+  | 'killed'
+  | 'failures'
+  | 'declines'
+  | 'running'
+  | 'free'
+  | 'teams'
+
+/** Events that are drawn on a track. */
+export type MarkKind = 'missedPing' | 'failure' | 'kill' | 'decline' | 'rescind'
+
+/** The facts of a run on which the values and timers of a setting depend. */
+export interface RunFacts {
+  readonly master: MasterFlags
+  /** The run's own value. */
+  readonly own: SettingValue
+  readonly instances: number
+  readonly largestAgent: { readonly cpus: number; readonly mem: number }
+  /** How long Marathon waits before it replaces an unreachable instance. */
+  readonly replaceAfterMs: number
+  /** The longest backoff of an app whose launches were repaired; otherwise 0. */
+  readonly backoffAfterRepairMs: number
+}
+
+export interface Setting {
+  readonly place: PlaceFinder
+  readonly unit: 'count' | 'ms' | 'seconds' | 'share' | 'factor' | 'cpus' | 'mem'
+  /** The valid values. */
+  readonly range: { readonly min: number; readonly max: number; readonly isWhole?: true; readonly allowsNone?: true }
+  readonly usual: (facts: RunFacts) => readonly SettingValue[]
+  /** Further values at which the slider stops. */
+  readonly stops: (facts: RunFacts) => readonly number[]
+  /** How long after the last action a value may take to show its effect. */
+  readonly needsMs: (value: SettingValue, facts: RunFacts) => number
+  readonly suggestedAfter: readonly Situation[]
+  readonly picture: 'track' | 'agents'
+  readonly marks?: MarkKind
+  readonly figures: readonly FigureId[]
+}
