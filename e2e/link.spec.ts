@@ -84,7 +84,7 @@ test('a scenario from the menu waits at its premise, which the menu shows again 
   const title = 'BlueKing BCS: a process starts'
   await mesoscope.open()
   await mesoscope.button('scenario.menu', { title: 'First app: the 12 steps' }).click()
-  await page.getByRole('menu').getByText(title).click()
+  await page.getByRole('link', { name: 'Another scheduler: Tencent BCS' }).click()
   await expect(page.locator('[data-caption]')).toContainText('BlueKing Container Service')
   expect(await mesoscope.state()).toMatchObject({ record: -1, playing: false })
   await mesoscope.goto(50)

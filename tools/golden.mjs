@@ -9,6 +9,7 @@ const args = [
   'src/content/scenarios/golden.test.ts',
   'src/content/scenarios/large.fuzz.test.ts',
   'src/ui/acting/results.test.ts',
+  'src/ui/examples',
   'src/model/scenario/keys.test.ts',
   'src/model/lesson/parse.test.ts',
   'src/cli/manual.test.ts',

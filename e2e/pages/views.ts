@@ -181,10 +181,10 @@ const MENUS: readonly View[] = [
   faults('act.drain'),
   {
     name: 'scenarios',
-    within: '[role=menu]',
+    within: '[popover][data-wide]',
     open: async ({ page }) => {
       await page.getByRole('banner').getByRole('button').first().click()
-      await expect(page.getByRole('menu')).toBeVisible()
+      await expect(page.locator('[data-example]')).toHaveCount(12)
     },
   },
   {

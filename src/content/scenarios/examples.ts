@@ -1,17 +1,24 @@
 /** The examples: each is a question, a run that answers it, and a setting to try. Texts are in `locales/LANG/examples.ts`. */
 import type { FrameworkDocument, JsonDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import type { SettingId } from '#model/settings/ids.ts'
 import { submitApp } from '../appActions.ts'
+import type { TextsOf } from '../locales/words.ts'
+
+export const TOPICS = ['launching', 'sharing', 'failures'] as const
+
+type IdIn<Key> = Key extends `question.${infer Id}` ? Id : never
+export type ExampleId = IdIn<keyof TextsOf<'examples'>>
 
 export interface Example {
-  readonly id: string
-  readonly topic: 'launching' | 'sharing' | 'failures'
+  readonly id: ExampleId
+  readonly topic: (typeof TOPICS)[number]
   readonly document: ScenarioDocument
   /** It opens paused at this time. */
   readonly opensAtMs: number
-  /** Playback pauses at the result of what begins at this time. */
-  readonly resultOfMs: number
+  /** Playback pauses at the result of the action at `atMs`, or of the launches that begin at `worksAtMs`. */
+  readonly pause: { readonly atMs: number } | { readonly worksAtMs: number }
   /** The setting of What if, and its app, framework or role if there are several. */
-  readonly setting: string
+  readonly setting: SettingId
   readonly subject?: string
   readonly lesson: string
 }
@@ -61,7 +68,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 30_000,
     },
     opensAtMs: justBefore(SUBMIT_MS),
-    resultOfMs: SUBMIT_MS,
+    pause: { atMs: SUBMIT_MS },
     setting: 'cpus',
     lesson: 'why-waiting',
   },
@@ -75,7 +82,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 180_000,
     },
     opensAtMs: justBefore(SUBMIT_MS),
-    resultOfMs: SUBMIT_MS,
+    pause: { atMs: SUBMIT_MS },
     setting: 'gracePeriod',
     lesson: 'rolling-upgrades',
   },
@@ -93,7 +100,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 360_000,
     },
     opensAtMs: justBefore(SUBMIT_MS),
-    resultOfMs: 160_000,
+    pause: { atMs: 160_000 },
     setting: 'backoffFactor',
     lesson: 'rolling-upgrades',
   },
@@ -114,7 +121,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 180_000,
     },
     opensAtMs: justBefore(60_000),
-    resultOfMs: 60_000,
+    pause: { atMs: 60_000 },
     setting: 'minimumHealthCapacity',
     lesson: 'rolling-upgrades',
   },
@@ -131,8 +138,8 @@ export const EXAMPLES: readonly Example[] = [
       ],
       untilMs: 20_000,
     },
-    opensAtMs: AGENT_JOINS_MS,
-    resultOfMs: AGENT_JOINS_MS,
+    opensAtMs: 3921,
+    pause: { worksAtMs: 4000 },
     setting: 'cpus',
     subject: 'builds',
     lesson: 'who-is-next',
@@ -148,8 +155,8 @@ export const EXAMPLES: readonly Example[] = [
       roles: { builds: { weight: 2 } },
       untilMs: 30_000,
     },
-    opensAtMs: AGENT_JOINS_MS,
-    resultOfMs: AGENT_JOINS_MS,
+    opensAtMs: 3921,
+    pause: { worksAtMs: 4000 },
     setting: 'weight',
     subject: 'builds',
     lesson: 'who-is-next',
@@ -163,8 +170,8 @@ export const EXAMPLES: readonly Example[] = [
       frameworks: [{ id: 'reports', kind: 'batch', refuseMs: 30_000, tasks: [{ id: 'report', atMs: 13_000 }] }],
       untilMs: 150_000,
     },
-    opensAtMs: 1,
-    resultOfMs: 13_000,
+    opensAtMs: 22,
+    pause: { worksAtMs: 31_000 },
     setting: 'declineFor',
     lesson: 'saying-no',
   },
@@ -179,7 +186,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 180_000,
     },
     opensAtMs: justBefore(5000),
-    resultOfMs: SUBMIT_MS,
+    pause: { atMs: SUBMIT_MS },
     setting: 'offerTimeout',
     lesson: 'outside-marathon',
   },
@@ -193,7 +200,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 360_000,
     },
     opensAtMs: justBefore(FAULT_MS),
-    resultOfMs: FAULT_MS,
+    pause: { atMs: FAULT_MS },
     setting: 'missedPings',
     lesson: 'lost-and-found',
   },
@@ -210,7 +217,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 180_000,
     },
     opensAtMs: justBefore(FAULT_MS),
-    resultOfMs: FAULT_MS,
+    pause: { atMs: FAULT_MS },
     setting: 'perHost',
     lesson: 'lost-and-found',
   },
@@ -229,7 +236,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 150_000,
     },
     opensAtMs: justBefore(FAULT_MS),
-    resultOfMs: REPAIR_MS,
+    pause: { atMs: REPAIR_MS },
     setting: 'missedPings',
     lesson: 'lost-and-found',
   },
@@ -247,7 +254,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 150_000,
     },
     opensAtMs: justBefore(FAULT_MS),
-    resultOfMs: REPAIR_MS,
+    pause: { atMs: REPAIR_MS },
     setting: 'failoverTimeout',
     lesson: 'crashes',
   },

@@ -20,9 +20,12 @@ import { YOU_DECIDE } from './you-decide.ts'
 
 export interface BuiltInScenario {
   readonly id: string
-  /** Question that the scenario answers; menus are grouped by it. */
-  readonly asks: Bilingual
   readonly document: ScenarioDocument
+}
+
+interface ProtocolScenario extends BuiltInScenario {
+  /** Question that the scenario answers; their list is grouped by it. */
+  readonly asks: Bilingual
 }
 
 const LAUNCH = { en: 'How does a process start?', zh: '进程是怎样启动的？' }
@@ -34,7 +37,7 @@ const END = { en: 'How does a process end?', zh: '进程是怎样结束的？' }
 const BUSY = { en: 'What does a busy cluster do?', zh: '繁忙的集群在做什么？' }
 
 /** Scenarios with a reviewed golden text of their run. */
-export const SCENARIOS: readonly BuiltInScenario[] = [
+export const SCENARIOS: readonly ProtocolScenario[] = [
   { id: 'first-app', asks: LAUNCH, document: FIRST_APP },
   { id: 'playground', asks: LAUNCH, document: PLAYGROUND },
   { id: 'docker-app', asks: LAUNCH, document: DOCKER_APP },
@@ -67,8 +70,4 @@ export const SCENARIOS: readonly BuiltInScenario[] = [
 ]
 
 /** All scenarios that can be opened, including one whose run is too large for review. */
-export const BUILT_IN: readonly BuiltInScenario[] = [
-  ...SCENARIOS,
-  { id: 'large', asks: BUSY, document: LARGE },
-  ...EXAMPLES.map(({ id, document }) => ({ id, asks: BUSY, document })),
-]
+export const BUILT_IN: readonly BuiltInScenario[] = [...SCENARIOS, { id: 'large', document: LARGE }, ...EXAMPLES]

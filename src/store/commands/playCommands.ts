@@ -4,6 +4,7 @@
  * of playback. The diagram is divided into chapters (episodes, such as a launch), of which one is open. Its code loads
  * lazily, so a command may run before there are any rows.
  */
+import { play } from '../playback/example.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands } from './command.ts'
@@ -68,10 +69,10 @@ export const PLAY_COMMANDS: readonly Command[] = [
     play: {
       keys: ['Space', '.'],
       when: hasRun,
-      run: ({ intents, store, playback }) => {
-        const { playing } = store.getState()
-        if (!playing) playback.rewindAtEnd()
-        intents.setPlaying(!playing)
+      run: (app) => {
+        if (app.store.getState().playing) return app.intents.setPlaying(false)
+        app.playback.rewindAtEnd()
+        play(app)
       },
     },
     step: { keys: ['ArrowRight'], when: hasRun, run: ({ playback }) => playback.step(1) },

@@ -11,7 +11,7 @@
  */
 import { LANGS } from '#content/locales/languages.ts'
 import type { LinkCompared, LinkPosition, DecodedLink } from '#model/link/types.ts'
-import { initialCursorOf, titleOf } from './builtIn.ts'
+import { initialCursorOf, reopeningCursorOf, titleOf } from './builtIn.ts'
 import { addBranch, openDocument } from '../session/branches.ts'
 import { mergeMarkers, parseMarkers } from '../session/markers.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
@@ -124,7 +124,7 @@ function tryShowInWorkspaceOfEntry(
 }
 
 function restoreOrCreate({ writer }: Opener, stored: Workspace | null, { document, base, cursor }: Destination): void {
-  if (stored && restoreWorkspace(writer, stored, cursor)) return
+  if (stored && restoreWorkspace(writer, stored, cursor ?? reopeningCursorOf(base, document))) return
   const name = titleOf(document, writer.session.lang)
   openDocument(writer, document, { name, base, at: cursor ?? initialCursorOf(base) })
 }

@@ -22,6 +22,11 @@ export function initialCursorOf(id: string | null): Cursor {
   return { ordinal: -1, at: id === PLAYGROUND ? PLAYGROUND_READY_MS : (findExample(id)?.opensAtMs ?? 0) }
 }
 
+/** An unchanged example opens at its question again. Null for other stored work, which opens where it was left. */
+export function reopeningCursorOf(id: string | null, document: ScenarioDocument): Cursor | null {
+  return sameJson(findExample(id)?.document, document) ? initialCursorOf(id) : null
+}
+
 /** The open example, as long as the user has not changed it. */
 export function exampleOf(session: Session): Example | null {
   const example = findExample(session.base)

@@ -10,7 +10,7 @@ import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { Workspace } from '../persistence/workspace.ts'
-import { builtIn, initialCursorOf, titleOf } from './builtIn.ts'
+import { builtIn, initialCursorOf, reopeningCursorOf, titleOf } from './builtIn.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { openDocument, switchBranch, undoOrRedoTo } from '../session/branches.ts'
 import type { Intents } from '../session/intents.ts'
@@ -50,7 +50,9 @@ export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<O
   if (stored === 'superseded') return stored
   // A workspace that began with a link would start again at the sender's example.
   const isOwn = stored !== null && sameDocument(stored.opened ?? document, document)
-  return isOwn && restoreWorkspace(opener.writer, stored) ? 'opened' : openBuiltIn(opener, id)
+  return isOwn && restoreWorkspace(opener.writer, stored, reopeningCursorOf(id, document))
+    ? 'opened'
+    : openBuiltIn(opener, id)
 }
 
 const hasOpenScenario = ({ branchIds }: Session): boolean => branchIds.length > 0

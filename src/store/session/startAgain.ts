@@ -8,7 +8,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
-import { initialCursorOf } from '../links/builtIn.ts'
+import { initialCursorOf, reopeningCursorOf } from '../links/builtIn.ts'
 import { currentBranch, type Session } from './session.ts'
 import { sameDocument } from '../links/opening.ts'
 import { crossRestart } from './branches.ts'
@@ -77,7 +77,9 @@ export function startAgain(app: App): void {
   const restarted = lesson ? opened : withAgentsOf(document, opened)
   // The example in a link may begin before the time at which its built-in scenario opens.
   const beforeActions = (restarted.actions ?? []).reduce((first, { atMs = 0 }) => Math.min(first, atMs - 1), Infinity)
-  const at = Math.max(0, Math.min(initialCursorOf(session.base).at, beforeActions))
+  const at =
+    reopeningCursorOf(session.base, restarted)?.at ??
+    Math.max(0, Math.min(initialCursorOf(session.base).at, beforeActions))
   const cursor = { ordinal: at === 0 ? -1 : trace.ordinalAt(at), at }
   intents.compareWith(null)
   intents.select(null)

@@ -1,7 +1,6 @@
-/** Menu that opens a stored run (workspace), a file or a built-in scenario. Those are grouped by their question. */
-import { translatedText } from '#content/locales/documentText.ts'
-import { BUILT_IN } from '#content/scenarios/index.ts'
-import { titleOf } from '#store/links/builtIn.ts'
+/** Menu that opens the playground, a stored run (workspace) or a file, beside the cards of the built-in scenarios. */
+import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground.ts'
+import { PLAYGROUND, titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { resumeOrOpenBuiltIn, openStoredWorkspace } from '#store/links/opening.ts'
@@ -9,11 +8,23 @@ import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
+import { lazily } from '../widgets/lazily.tsx'
 import { Dropdown, type MenuGroup } from '../widgets/Menu.tsx'
 import { runNote, runTitle } from '../panels/navigate/runs/runText.ts'
 import { chooseFiles } from './chooseFiles.ts'
 import { commandEntry } from './commandEntry.ts'
+import { ErrorBoundary } from './ErrorBoundary.tsx'
 import styles from './topbar.module.css'
+
+const ExampleCards = lazily(async () => (await import('../examples/ExampleCards.tsx')).ExampleCards)
+
+function Cards({ close }: { readonly close: () => void }): ReactNode {
+  return (
+    <ErrorBoundary onDismiss={close}>
+      <ExampleCards close={close} />
+    </ErrorBoundary>
+  )
+}
 
 /** Number of recent runs in the menu, without the open one. */
 const MAX_RECENT = 4
@@ -50,7 +61,13 @@ export function ScenarioMenu(): ReactNode {
   const document = useBranch((branch) => branch.document)
   const title = titleOf(document, lang) || t('scenario.untitled')
   const [runs, refreshRuns] = useRecentRuns()
+  const playground = {
+    label: titleOf(PLAYGROUND_DOCUMENT, lang),
+    chosen: openBuiltInId === PLAYGROUND,
+    run: () => void resumeOrOpenBuiltIn(app.opener, PLAYGROUND),
+  }
   const groups = (): readonly MenuGroup[] => [
+    { items: [playground] },
     ...(runs.length === 0 ? [] : [recentGroup(app, words, runs)]),
     {
       items: [
@@ -62,19 +79,11 @@ export function ScenarioMenu(): ReactNode {
         ...commandEntry(app, words, 'logs'),
       ],
     },
-    ...[...new Set(BUILT_IN.map((scenario) => scenario.asks))].map((question) => ({
-      label: translatedText(question, lang),
-      items: BUILT_IN.filter((scenario) => scenario.asks === question).map(({ id, document: builtInDocument }) => ({
-        label: titleOf(builtInDocument, lang) || id,
-        chosen: id === openBuiltInId,
-        run: () => void resumeOrOpenBuiltIn(app.opener, id),
-      })),
-    })),
   ]
   return (
     <Dropdown
       groups={groups}
-      columns
+      beside={Cards}
       variant="bare"
       className={styles.scenario}
       aria-label={t('scenario.menu', { title })}

@@ -11,7 +11,7 @@ import { useListener } from '../widgets/useListener.ts'
 
 const TEXT_FIELDS = 'input:not([type=radio], [type=checkbox]), textarea, select, [contenteditable=true], .cm-editor'
 /** Elements that use all keys, for example letters to find an entry. */
-const USES_ALL_KEYS = '[role=menu], [role=menuitem], [role=menuitemradio], [role=dialog]'
+const USES_ALL_KEYS = '[role=menu], [role=menuitem], [role=menuitemradio], [role=dialog], [popover][data-wide]'
 /** Elements that use arrows, Home and End. */
 const USES_ARROWS = '[role=tab], [type=radio], [role=listbox]'
 const PRESSABLE = 'button, a[href], summary, input, [role=button]'

@@ -2,7 +2,18 @@
  * Menus that open from a button or at a position. The browser's popover provides the top layer, Esc, and closing by a
  * click outside; `MenuPopup.tsx` handles focus, arrows and letters (ADR 0006).
  */
-import { cloneElement, type ReactElement, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
+import {
+  cloneElement,
+  type ComponentType,
+  type FocusEvent,
+  type ReactElement,
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+} from 'react'
 import styles from './menu.module.css'
 import { Entries, focusFirst, type MenuGroup, onMenuKey } from './MenuPopup.tsx'
 import { Button, type ButtonProps } from './Button.tsx'
@@ -36,11 +47,11 @@ interface MenuButtonProps {
   readonly trigger: ReactElement<Record<string, unknown>>
   /** Called when the menu opens. */
   readonly groups: () => readonly MenuGroup[]
-  /** Whether many groups are placed in columns if the window is wide enough. */
-  readonly columns?: boolean
+  /** Wide content beside the entries. Tab moves into it. */
+  readonly beside?: ComponentType<{ readonly close: () => void }> | undefined
 }
 
-export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps): ReactNode {
+export function MenuButton({ trigger, groups, beside: Beside }: MenuButtonProps): ReactNode {
   const id = useId()
   const menu = useRef<HTMLDivElement>(null)
   const [open, setOpen] = useState(false)
@@ -54,6 +65,13 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
     menu.current?.hidePopover()
     findTrigger()?.focus({ preventScroll: true })
   }
+  const label = open ? String(trigger.props['aria-label'] ?? findTrigger()?.textContent ?? '') : undefined
+  const menuProps = { role: 'menu', tabIndex: 0, 'aria-label': label, onKeyDown: onMenuKey }
+  const closeOnLeaving = ({ currentTarget, relatedTarget }: FocusEvent<HTMLElement>): void => {
+    if (relatedTarget && relatedTarget !== findTrigger() && !currentTarget.contains(relatedTarget))
+      currentTarget.hidePopover()
+  }
+  const entries = open ? <Entries groups={groups()} placeAndFocus={onShown} close={close} /> : null
   return (
     <>
       {cloneElement(trigger, { popoverTarget: id, 'aria-haspopup': 'menu', 'aria-expanded': open })}
@@ -61,16 +79,19 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
         id={id}
         ref={menu}
         popover="auto"
-        role="menu"
-        tabIndex={0}
         className={styles.popup}
-        data-columns={columns || undefined}
-        aria-label={open ? String(trigger.props['aria-label'] ?? findTrigger()?.textContent ?? '') : undefined}
+        {...(Beside ? { 'data-wide': true, onBlur: closeOnLeaving } : menuProps)}
         onBeforeToggle={(event) => setOpen(event.newState === 'open')}
         onToggle={(event) => (event.newState === 'open' ? onShown() : menu.current?.removeAttribute('data-placed'))}
-        onKeyDown={onMenuKey}
       >
-        {open ? <Entries groups={groups()} placeAndFocus={onShown} close={close} /> : null}
+        {open && Beside ? (
+          <>
+            <div {...menuProps}>{entries}</div>
+            <Beside close={close} />
+          </>
+        ) : (
+          entries
+        )}
       </div>
     </>
   )
@@ -79,14 +100,14 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
 type DropdownProps = Omit<MenuButtonProps, 'trigger'> & ButtonProps
 
 /** A menu button that shows its children and a down arrow. */
-export function Dropdown({ groups, columns = false, children, ...button }: DropdownProps): ReactNode {
+export function Dropdown({ groups, beside, children, ...button }: DropdownProps): ReactNode {
   const trigger = (
     <Button {...button}>
       {children}
       <Icon name="down" />
     </Button>
   )
-  return <MenuButton trigger={trigger} groups={groups} columns={columns} />
+  return <MenuButton trigger={trigger} groups={groups} beside={beside} />
 }
 
 interface MenuAtProps {

@@ -41,9 +41,9 @@ const SELECTOR_BY_ARROW: Readonly<Record<string, string>> = {
   ArrowLeft: '[data-back]',
 }
 
-/** A letter moves to the next entry that starts with it; up and down wrap around; Tab closes the menu. */
+/** A letter moves to the next entry that starts with it; up and down wrap around; Tab closes a menu that stands alone. */
 export function onMenuKey(event: KeyboardEvent<HTMLElement>): void {
-  if (event.key === 'Tab') return event.currentTarget.hidePopover()
+  if (event.key === 'Tab' && event.currentTarget.hasAttribute('popover')) return event.currentTarget.hidePopover()
   const selectorToClick = SELECTOR_BY_ARROW[event.key]
   if (selectorToClick !== undefined) {
     event.preventDefault()

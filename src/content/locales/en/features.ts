@@ -22,6 +22,7 @@ import dialogs from './dialogs.ts'
 import drf from './drf.ts'
 import editing from './editing.ts'
 import editor from './editor.ts'
+import examples from './examples.ts'
 import explain from './explain.ts'
 import fixes from './fixes.ts'
 import gallery from './gallery.ts'
@@ -94,6 +95,7 @@ export default {
   drf,
   editing,
   editor,
+  examples,
   explain,
   fixes,
   gallery,

@@ -61,4 +61,26 @@ export default {
     'BCS, Tencent’s BlueKing Container Service, is told to stop a process whose package is still downloading. Watch the task end, and the daemon on the host start the process anyway, unknown to Mesos.',
   'premise.large':
     'Fifty frameworks share 10,000 agents, in a run of about a million events. Watch a single allocation round deal out thousands of agents, each to the framework with the lowest share.',
+  'premise.no-room': 'Three agents have 4 CPUs each, 12 in all. /web asks for 10 of them: four instances of 2.5 CPUs.',
+  'premise.slow-start': '/web needs about a minute to start. Its health check has a grace period of 10 s.',
+  'premise.crash-loop':
+    'The command of /web fails at every start. At 160 s the fault is repaired, but nobody tells Marathon.',
+  'premise.rolling-upgrade':
+    '/web gets a new version, which needs 18 s to become healthy. Three of its four instances must stay healthy, and no extra one may run.',
+  'premise.fair-shares':
+    'Two teams want all they can get of 9 CPUs and 18 GB. A task of analytics needs 1 CPU and 4 GB, and one of builds 3 CPUs and 1 GB.',
+  'premise.weights':
+    'Two teams with equal tasks compete for 12 CPUs. The role of builds has weight 2, and that of reports weight 1.',
+  'premise.declined-offers':
+    'The scheduler of reports has no work yet, and declines each offer for 30 s. At 13 s it gets a task.',
+  'premise.held-offers':
+    'The scheduler of analytics joins an idle cluster, and neither accepts nor declines its offers. Then you submit /web to Marathon.',
+  'premise.dead-host':
+    'All three instances of /web run on agent-1, which is about to lose power. The other two agents are empty.',
+  'premise.spread-out':
+    '/web allows at most two of its three instances on one host. agent-1 has two, and is about to lose power.',
+  'premise.short-partition':
+    '/web runs on agent-1, which is about to be cut off from the master for a minute. This master gives up on an agent after two missed pings.',
+  'premise.scheduler-crash':
+    'Marathon runs three instances of /web. It is about to crash, and is restarted a minute later.',
 } as const

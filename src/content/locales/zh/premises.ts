@@ -60,4 +60,19 @@ export default {
     'BCS（腾讯蓝鲸容器管理平台）被要求停止一个程序包还在下载的进程。请留意任务已经结束，主机上的常驻进程却照样启动了它，而 Mesos 并不知情。',
   'premise.large':
     '五十个框架共享 10,000 个代理节点，整个运行约有一百万个事件。请留意一轮分配就分出数千个代理节点，每个都给份额最低的框架。',
+  'premise.no-room': '三个代理节点各有 4 个 CPU，共 12 个。/web 要其中的 10 个：四个实例，每个 2.5 个 CPU。',
+  'premise.slow-start': '/web 启动需要大约一分钟。它的健康检查宽限期是 10 秒。',
+  'premise.crash-loop': '/web 的命令每次启动都失败。故障在第 160 秒修复，但没有人通知 Marathon。',
+  'premise.rolling-upgrade':
+    '/web 要升级到新版本，新实例需要 18 秒才能就绪。四个实例中必须有三个保持健康，且不能多运行实例。',
+  'premise.fair-shares':
+    '两个团队都想从 9 个 CPU 和 18 GB 内存中尽量多拿。analytics 的任务需要 1 个 CPU 和 4 GB，builds 的任务需要 3 个 CPU 和 1 GB。',
+  'premise.weights': '两个任务大小相同的团队争用 12 个 CPU。builds 的角色权重为 2，reports 的为 1。',
+  'premise.declined-offers': 'reports 的调度器还没有工作，于是把每份邀约都拒绝 30 秒。第 13 秒它有了一个任务。',
+  'premise.held-offers': 'analytics 的调度器加入一个空闲的集群，对邀约既不接受也不拒绝。随后你向 Marathon 提交 /web。',
+  'premise.dead-host': '/web 的三个实例都在 agent-1 上，而它即将断电。另外两个代理节点是空的。',
+  'premise.spread-out': '/web 有三个实例，每台主机最多放两个。agent-1 上有两个，而它即将断电。',
+  'premise.short-partition':
+    '/web 运行在 agent-1 上，它与管理节点的链路即将中断一分钟。这个管理节点错过两次 ping 就会放弃代理节点。',
+  'premise.scheduler-crash': 'Marathon 运行着 /web 的三个实例。它即将崩溃，一分钟后重启。',
 }
