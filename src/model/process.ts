@@ -31,6 +31,11 @@ export function parseCommand(command: string): ProcessScript {
   return { runMs, exitCode, ignoresSigterm }
 }
 
+/** Whether a command runs until it is killed only because it has a step that is not simulated. */
+export function isAssumedEndless(command: string): boolean {
+  return parseCommand(command).runMs === null && !/\bsleep\s+infinity\b/.test(command)
+}
+
 /** Behaviour of a process that its environment variables set. */
 export interface ProcessBehaviour {
   /** Ms from the start until health checks succeed, and until readiness checks succeed; null for never. */

@@ -108,13 +108,15 @@ type GeneralFacts = {
   task?: string
   /** The broken direction of a link that is cut one way only. */
   direction?: 'toMaster' | 'fromMaster'
-  /** For `Unhealthy` and `NotReady`: why the check has not passed. */
+  /** For `Unhealthy` and `NotReady`: why the check has not passed. For `KillUnanswered`: why the stop is not over. */
   check?:
     | 'cutOff' // The master cannot reach the agent.
     | 'ended' // The process has ended, and the scheduler does not know yet.
     | 'unseen' // The scheduler cannot reach the agent.
     | 'fails' // The health check has failed.
     | 'silent' // It has had no result yet.
+    | 'undelivered' // The kill has not reached the process.
+    | 'dropped' // The same, and it was first sent while no master led.
   /** When maintenance starts, the agent lost power, the master gave up on it, or a deployment started to hang. */
   fromMs?: number
   /** When the cause ends: a backoff, a decline filter, a maintenance window or an unreachable strategy runs out. */
@@ -145,6 +147,8 @@ type FitFacts = {
   /** What an instance needs (an amount, ports, roles or a constraint), and what `agent` offers instead. */
   needed?: string
   offered?: string
+  /** The part of `needed` that is for the executor of a pod or of a BCS process. */
+  forExecutor?: string
   /** Type of the missing disk. */
   disk?: string
   region?: string
@@ -171,6 +175,12 @@ type FitFacts = {
   unaccepted?: string
   /** An agent that has room, but violates a constraint. */
   excluded?: string
+  /** An agent that satisfies the constraints, and what it does not have free: like `together`, but `ports:80` too. */
+  eligible?: string
+  lacks?: string
+  /** For an unmet GROUP_BY: the instances in each group, as `west: 4, east: 1`, and the group of `agent`. */
+  groups?: string
+  fullGroup?: string
   /** The constraint that rules out the agents with enough resources. */
   constraint?: string
   /** An agent on which the instance would fit, but which the master cannot reach. */
@@ -185,6 +195,9 @@ type RoleFacts = {
   /** The quota limit of `role`, and how much of it is used. */
   limit?: string
   used?: string
+  /** Set if the limit leaves room for only `allowed` of the `missing` instances. */
+  allowed?: number
+  missing?: number
   /** The part of `used` that is reserved but idle, and the apps whose stopped instances keep reservations. */
   reserved?: string
   reservedFor?: string

@@ -34,10 +34,11 @@ export function explanationLines(
   const hasWaitBegun = findings.since !== null
   return nonEmptyTexts([
     statusText(words, subject, name, findings),
+    findings.assumesRunning && words.say(words.sentencesOf('why').assumesRunning, {}),
     // The cause leaves out Mesos' failure message, because the sentences about the failures quote it.
     findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
     obstaclesText(words, findings), // All unmet needs on the agent that comes closest.
-    findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap),
+    findings.failures && nonEmptyTexts(failureSentences(words, findings.failures, findings.facts)).join(words.gap),
     hasWaitBegun && hasForecast(findings) && nextText(words, findings),
     withoutFixText(words, findings, findings.instances),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
@@ -91,6 +92,6 @@ function noFixLines(words: Formats, remedies: Remedies): OptionalTexts {
   if (launchesAnywayAtMs !== null || changesTried === 0) return []
   return [
     translate(words, 'noFix', { count: changesTried }),
-    failureMessage !== undefined && translate(words, 'failsAnyway', { message: failureMessage }),
+    failureMessage && maskCredentials(words.say(words.sentencesOf('why').noneLasts, { message: failureMessage })),
   ]
 }

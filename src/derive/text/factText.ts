@@ -50,6 +50,7 @@ function placeholderOf(formats: NamingFormats, [name, value]: [string, unknown],
       return ['amount', exactSizeText(formats, value)]
     case 'needed': // without a `resource`, it is no amount but a list of ports, roles or constraints
     case 'offered':
+    case 'forExecutor':
     case 'limit':
     case 'used':
     case 'reserved':

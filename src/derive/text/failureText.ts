@@ -25,14 +25,23 @@ export function hasNoTasksLeft({ waiting, instances, failures }: Findings): bool
 }
 
 /** "It failed once: its task was lost.", Mesos' message, and a conclusion if no setting can cure the app (`broken`). */
-export function failureSentences(words: Formats, failures: Failures, facts: WhyFacts): readonly string[] {
+export function failureSentences(
+  words: Formats,
+  failures: Failures,
+  facts: WhyFacts,
+): readonly [history: string, status: string | null, verdict: string | null] {
   const say = (key: Key, params: Params = {}): string => words.say(words.sentencesOf('why')[key], params)
   const { count, kind, state, message, broken } = failures
   const timeoutSeconds = Number(facts['timeoutMs'] ?? 0) / 1000 // Only the texts about a time limit use it.
-  const how = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, { s: timeoutSeconds })
+  const how = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, {
+    s: timeoutSeconds,
+    ran: words.number(failures.ranMs / 1000, 1),
+  })
+  // After a failed health check, the message is Marathon's own note, or names only the signal.
+  const quotesStatus = message !== '' && (kind !== 'health' || failures.reported)
   return [
     say(failureCountKey(failures), { count, how, launched: failures.launched ?? count }),
-    ...(message === '' ? [] : [say('failures.message', { state, message })]),
-    ...(broken ? [brokenText(words, failures)] : []),
+    quotesStatus ? say('failures.message', { state, message }) : null,
+    broken ? brokenText(words, failures) : null,
   ]
 }

@@ -29,7 +29,12 @@ export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, waiting
   const resource = insufficientResource(facts.near ?? why)
   // The cause may name another framework, such as one that holds an offer. Side facts always mean the waiting one.
   const params = factsToParams(words, { framework: waitingFramework, ...(resource && { resource }), ...facts })
-  const sideParams = { ...params, framework: frameworkName(waitingFramework), count: facts.sentLater?.length ?? 1 }
+  const sideParams = {
+    ...params,
+    framework: frameworkName(waitingFramework),
+    count: facts.sentLater?.length ?? 1,
+    ...(facts.lacks && { lacks: words.list(needTexts(words, facts.lacks)) }),
+  }
   const sideSentences = sideFactNames(facts).map((name) => say(`why.${name}`, sideParams))
   return [...causeSentences(words, why, facts, params), ...sideSentences].join(words.gap) // A space in English.
 }
@@ -67,7 +72,8 @@ function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Para
   // Every other cause has its own texts. Some embed a phrase: "3 instances", or "that agent is deactivated".
   const instances = say('instances', { count: facts.count ?? 1 })
   const agentStateText = facts.standing ? say(`standing.${facts.standing}`) : ''
-  return say(key, { count: 1, ...params, instances, standing: agentStateText })
+  const stopping = say(facts.deleting ? 'stopping.deleted' : 'stopping.old')
+  return say(key, { count: 1, ...params, instances, stopping, standing: agentStateText })
 }
 
 /** "agent-1 comes closest, but port 80 is not free there." `reason` is the code of a cause. */
@@ -93,17 +99,22 @@ function portText(words: NamingFormats, key: string, params: Params): string {
   return whyTranslator(words)(port === '' ? `${key}.any` : key, { ...params, needed: port, count })
 }
 
+function needTexts(words: NamingFormats, needs: string): readonly string[] {
+  const say = whyTranslator(words)
+  return needs.split(';').map((part) => {
+    const [name = '', amount] = part.split(':')
+    const isDiskType = name === 'mount' || name === 'path'
+    if (isDiskType) return say('needs.disk', { disk: name, size: exactSizeText(words, amount) })
+    if (name === 'ports') return amount ? say('needs.port', { port: amount }) : say('needs.ports')
+    return capacityText(words, part)
+  })
+}
+
 /** `cpus:2;mem:2048` becomes `2 CPUs and 2 GB together`. */
 export function togetherText(words: NamingFormats, together: string): string {
-  const say = whyTranslator(words)
-  const needs = together.split(';').map((part) => {
-    const [name = '', sizeMb] = part.split(':')
-    const isDiskType = name === 'mount' || name === 'path'
-    if (isDiskType) return say('needs.disk', { disk: name, size: exactSizeText(words, sizeMb) })
-    return part === 'ports' ? say('needs.ports') : capacityText(words, part)
-  })
+  const needs = needTexts(words, together)
   const all = words.list(needs)
-  return needs.length === 1 ? all : say('needs.together', { all })
+  return needs.length === 1 ? all : whyTranslator(words)('needs.together', { all })
 }
 
 /** Drops `message` from the facts if there are failures, whose text already quotes Mesos' message. */

@@ -38,7 +38,7 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
     case 'Unhealthy':
     case 'NotReady':
     case 'KillUnanswered': // `check` says why the instance does not respond, such as that its agent is 'cutOff'.
-      return facts.deleting ? [`deleting.${facts.check}`, 'deleting'] : [facts.check, subcase]
+      return [facts.check, subcase]
     case 'QuotaLimit':
       return [subcase, facts.reserved && 'reserved']
     case 'AgentsUnavailable': // `standing` is the agent's state, such as 'draining'.
@@ -63,6 +63,10 @@ const OCCUPANT_FACTS = [
 ] as const
 
 const OTHER_SIDE_FACTS = [
+  'forExecutor', // A part of what an instance needs is for its executor.
+  'groups', // The instances in each group of a GROUP_BY.
+  'eligible', // An agent satisfies the constraints, but has no room.
+  'allowed', // A quota limit leaves room for only some of the missing instances.
   'unaccepted', // An agent has room in a role that the app does not accept.
   'excluded', // An agent has room, but violates a constraint.
   'unreachable', // An agent has room, but is out of reach.
@@ -79,6 +83,7 @@ const OTHER_SIDE_FACTS = [
 export function sideFactNames(facts: WhyFacts): readonly string[] {
   const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
   const names = facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []
+  if (facts.how === 'stuck') names.push(facts.deleting ? 'deletionHangs' : 'deploymentHangs')
   // If no agent meets a constraint on a field such as `rack`, a sentence lists the values that the agents do have.
   if (has('field')) names.push(facts.values ? 'values' : 'noValues')
   return [...names, ...OCCUPANT_FACTS.filter(has).slice(0, 1), ...OTHER_SIDE_FACTS.filter(has)]

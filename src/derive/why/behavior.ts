@@ -2,7 +2,8 @@
 import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
-import { behaviourInEnvironment, parseCommand } from '#model/process.ts'
+import { behaviourInEnvironment, isAssumedEndless, parseCommand } from '#model/process.ts'
+import { UNKNOWN_COMMAND } from '#model/secrets/placeholders.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
@@ -51,27 +52,41 @@ export function instanceBehavior(moment: TraceMoment, appState: AppPoint): Behav
 }
 
 /** One for each process: that of an app, or those of a pod's containers. */
-export function behaviorPerProcess(moment: TraceMoment, { id, app: definition }: AppPoint): readonly Behavior[] {
+export function behaviorPerProcess(moment: TraceMoment, appState: AppPoint): readonly Behavior[] {
+  return processesOf(appState).map((process) => behaviorOf(moment, appState.id, process))
+}
+
+const commandOf = ({ cmd, args = [] }: AppDocument): string => (cmd ?? args.join(' ')) || 'sleep infinity'
+
+export function hasUnsimulatedCommand(appState: AppPoint): boolean {
+  return processesOf(appState)
+    .map(commandOf)
+    .some((command) => command !== UNKNOWN_COMMAND && isAssumedEndless(command))
+}
+
+function processesOf({ app: definition }: AppPoint): readonly AppDocument[] {
   const pod = embeddedPod(definition) as PodDocument | null
-  if (!pod) return [behaviorOf(moment, id, definition ?? {})]
+  if (!pod) return [definition ?? {}]
   return pod.containers.map(({ environment, exec, image }) => {
     const { shell = null, argv = [] } = exec?.command ?? {}
     // Without an image, Mesos runs `argv` only with `overrideEntrypoint`. Otherwise the task fails, like `exit 1`.
     const cmd = shell ?? (image || exec?.overrideEntrypoint ? null : 'exit 1')
-    return behaviorOf(moment, id, { cmd, args: argv, env: { ...pod.environment, ...environment } })
+    return { cmd, args: argv, env: { ...pod.environment, ...environment } }
   })
 }
 
 /** Reads the command, the environment variables that script a simulated process, and `failLaunches` actions. */
-function behaviorOf({ scenario, at }: TraceMoment, id: string, { cmd, args = [], env = {} }: AppDocument): Behavior {
-  const textVariables = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
+function behaviorOf({ scenario, at }: TraceMoment, id: string, process: AppDocument): Behavior {
+  const textVariables = Object.entries(process.env ?? {}).filter(
+    (entry): entry is [string, string] => typeof entry[1] === 'string',
+  )
   const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(textVariables) }
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
   // A fault finds its app by MARATHON_APP_ID. Faults of one agent do not count here, so we name no agent.
   const injected = failuresOfLaunch(faults, /* agent */ '', environment)
 
   // The process ends with its command (`sleep 5; exit 1`), unless an injected exit comes first.
-  const { runMs, exitCode } = parseCommand((cmd ?? args.join(' ')) || 'sleep infinity')
+  const { runMs, exitCode } = parseCommand(commandOf(process))
   const endsByCommand = runMs !== null && runMs <= (injected.exit?.afterMs ?? Infinity)
   const exit = endsByCommand ? { afterMs: runMs, exitCode } : injected.exit
 

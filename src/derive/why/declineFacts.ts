@@ -5,6 +5,8 @@
  * An `AgentFit` is the result of trying the instance on one agent, and its misfits are the needs that the agent does
  * not meet. `agents` are those that the sentence is about, usually the active ones; `search.agentFits` has them all.
  */
+import { rollups } from 'd3'
+import { fieldAttribute } from '#model/marathon/constraints.ts'
 import { constraintText, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { distinctFieldValues } from '#model/marathon/hosts.ts'
@@ -16,6 +18,8 @@ import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
+import { sitesOfAgents } from './agentSnapshots.ts'
+import { executorShare } from './processDemand.ts'
 import { acceptingAnyRole, fitsWhenEmpty, isActive, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
 
 const MAX_SHOWN_VALUES = 5
@@ -34,12 +38,63 @@ export const listsConstraint = (list: string, constraint: string): boolean =>
 
 /** An example `agent` with what is `needed` and `offered` there, and further facts for a constraint or a shortage. */
 export function declineFacts(search: FitSearch, reason: NoMatchReason, agents: readonly AgentFit[]): WhyFacts {
-  if (reason.startsWith('Insufficient')) return shortageFacts(search, reason, agents)
+  if (reason.startsWith('Insufficient')) return withExecutorShare(search, reason, shortageFacts(search, reason, agents))
   const best = bestAgentFacts(reason, agents)
   if (reason !== 'UnfulfilledConstraint') return best
   // Agents that have room may each fail a different constraint. `needed` lists all of these, not only the best agent's.
   const { constraint } = unmetNeedsFacts(agents.filter(hasOneMisfit))
-  return { ...best, ...(constraint && { needed: constraint }), ...missingValueFacts(search) }
+  const example = agents.find(({ snapshot }) => snapshot.agent === best.agent)
+  return {
+    ...best,
+    ...(constraint && { needed: constraint }),
+    ...missingValueFacts(search),
+    ...(example && groupFacts(search, example)),
+    ...eligibleAgentFacts(search, agents),
+  }
+}
+
+function withExecutorShare({ workload }: FitSearch, reason: NoMatchReason, facts: WhyFacts): WhyFacts {
+  const resource = insufficientResource(facts.near ?? reason)
+  const share = resource && !facts.disk ? executorShare(workload, resource) : 0
+  return share > 0 ? { ...facts, forExecutor: String(share) } : facts
+}
+
+const isShortage = ({ reason }: Misfit): boolean => reason.startsWith('Insufficient')
+
+/** `cpus:2`, `mount:500` or `ports` */
+function needOf({ reason, disk, needed }: Misfit): string {
+  return reason === 'InsufficientPorts' ? 'ports' : `${disk ?? insufficientResource(reason)}:${needed}`
+}
+
+/** The closest agent that the constraints allow, and the resources that keep the instance from it. */
+function eligibleAgentFacts({ demand }: FitSearch, agents: readonly AgentFit[]): WhyFacts {
+  const [closest] = agents.filter((fit) => misfitsOf(fit).every(isShortage)).sort(byShortfall)
+  if (!closest) return {}
+  const freeRanges = portRanges(closest.ifOffersReturn.free)
+  const ports = demand.fixedPorts.filter((port) => !freeRanges.some(([low, high]) => low <= port && port <= high))
+  const needs = misfitsOf(closest)
+    .map(needOf)
+    .map((need) => (need === 'ports' && ports.length > 0 ? `ports:${ports.join(', ')}` : need))
+  return { eligible: closest.snapshot.agent, lacks: needs.join(';') }
+}
+
+/** If a GROUP_BY rules out an agent because its group has its share: the number of instances in each group. */
+function groupFacts({ demand, moment, workload }: FitSearch, fit: AgentFit): WhyFacts {
+  const unmet = demand.constraints.find(
+    (rule) => rule.operator === 'GROUP_BY' && listsConstraint(unmetConstraintsOf(fit), constraintText(rule)),
+  )
+  if (!unmet) return {}
+  const values = sitesOfAgents(moment, workload.placedOn).flatMap(
+    (site) => fieldAttribute(unmet.field, site)?.value ?? [],
+  )
+  const fullGroup = fieldAttribute(unmet.field, fit.snapshot.site)?.value
+  if (fullGroup === undefined || !values.includes(fullGroup)) return {}
+  const counts = rollups(values, ({ length }) => length, String).sort((a, b) => b[1] - a[1])
+  return { groups: shortList(counts.map(([value, count]) => `${value}: ${count}`)), fullGroup }
+}
+
+function shortList(values: readonly string[]): string {
+  return (values.length > MAX_SHOWN_VALUES ? [...values.slice(0, MAX_SHOWN_VALUES), '…'] : values).join(', ')
 }
 
 /** Says in what way the resource is short, with an example agent, and adds hints at agents that could have room. */
@@ -128,13 +183,11 @@ export function unmetNeedsFacts(agents: readonly AgentFit[]): WhyFacts {
   for (const fit of agents.toSorted((a, b) => misfitsOf(a).length - misfitsOf(b).length)) {
     const isRuledOut = misfitsOf(fit).some(({ reason }) => shortages.has(reason))
     if (isRuledOut) continue
-    const shortage = misfitsOf(fit).find(({ reason }) => reason.startsWith('Insufficient'))
+    const shortage = misfitsOf(fit).find(isShortage)
     if (shortage) shortages.set(shortage.reason, shortage)
     else for (const constraint of unmetConstraintsOf(fit).split(', ').filter(Boolean)) constraints.add(constraint)
   }
-  const amounts = NO_MATCH_REASONS.flatMap((reason) => shortages.get(reason) ?? []).map(({ reason, disk, needed }) =>
-    reason === 'InsufficientPorts' ? 'ports' : `${disk ?? insufficientResource(reason)}:${needed}`,
-  )
+  const amounts = NO_MATCH_REASONS.flatMap((reason) => shortages.get(reason) ?? []).map(needOf)
   return {
     ...(amounts.length > 0 && { together: amounts.join(';') }),
     ...(constraints.size > 0 && { constraint: [...constraints].join(', ') }),
@@ -163,6 +216,5 @@ function missingValueFacts({ demand, moment, agentFits }: FitSearch): WhyFacts {
   if (!unmetByAll) return {}
   const sites = agentFits.map(({ snapshot }) => snapshot.site)
   const values = distinctFieldValues(unmetByAll.field, sites, hostnamesAt(moment.scenario, moment.at))
-  const shown = values.length > MAX_SHOWN_VALUES ? [...values.slice(0, MAX_SHOWN_VALUES), '…'] : values
-  return { field: unmetByAll.field, values: shown.join(', ') }
+  return { field: unmetByAll.field, values: shortList(values) }
 }

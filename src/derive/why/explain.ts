@@ -10,6 +10,7 @@ import type { WhyFacts } from '#model/whyFacts.ts'
 import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { appAt, servingConditionSince } from '../trace/seriesIndex.ts'
 import { formatDemand } from '#model/demand.ts'
+import { hasUnsimulatedCommand } from './behavior.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { forgottenAppFacts } from './forgetting.ts'
 import { isRunning, isWaiting, STUCK_MS } from './instances.ts'
@@ -42,7 +43,15 @@ export type Diagnosis = Pick<Findings, 'why' | 'facts'>
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
   const pending = pendingWorkloadOf(moment, subject)
-  return { ...subject, ...(pending ? explainExisting(moment, pending) : explainMissing(moment, subject)) }
+  if (!pending) return { ...subject, ...explainMissing(moment, subject) }
+  const findings = explainExisting(moment, pending)
+  const { appState, kind, serving } = pending
+  const isWell = 'app' in subject && kind === 'marathon' && serving > 0 && !findings.waiting && !findings.failures
+  return {
+    ...subject,
+    ...findings,
+    ...(isWell && appState && hasUnsimulatedCommand(appState) && { assumesRunning: true }),
+  }
 }
 
 export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {

@@ -68,7 +68,7 @@ export function registrationTimeoutFacts(moment: TraceMoment, agent: string): Wh
 
 /** The timeout that ended the last attempt, by the name of its setting. */
 function timeoutFacts(moment: TraceMoment, framework: string, appState: AppPoint, failures: AppFailures): WhyFacts {
-  const { kind, agent, wasHealthy, message } = failures
+  const { kind, agent, wasHealthy, timeoutMs } = failures
   if (kind === 'register') return registrationTimeoutFacts(moment, agent)
   if (kind === 'health' && !wasHealthy) {
     const [check] = ((appState.app ?? {}) as AppDocument).healthChecks ?? []
@@ -76,9 +76,7 @@ function timeoutFacts(moment: TraceMoment, framework: string, appState: AppPoint
   }
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (kind !== 'overdue' || spec?.kind !== 'marathon') return {}
-  // Marathon has two timeouts for an overdue task. The trace tells them apart only by the duration in the message.
-  const mentionsLaunchTimeout = message.endsWith(` ${spec.flags.taskLaunchTimeoutMs / 1000} s`)
-  const timeout = mentionsLaunchTimeout ? 'taskLaunchTimeoutMs' : 'taskLaunchConfirmTimeoutMs'
+  const timeout = timeoutMs === spec.flags.taskLaunchTimeoutMs ? 'taskLaunchTimeoutMs' : 'taskLaunchConfirmTimeoutMs'
   return { timeout, timeoutMs: spec.flags[timeout] }
 }
 

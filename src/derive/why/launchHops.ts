@@ -15,7 +15,7 @@ export function launchedTask(moment: TraceMoment, framework: string, id: string)
 }
 
 /** Whether what follows from a record should have arrived by now. */
-function isOverdue({ trace, at }: TraceMoment, record = -1): boolean {
+export function isOverdue({ trace, at }: TraceMoment, record = -1): boolean {
   return at - (trace.at[record] ?? at) > MAX_DELIVERY_MS
 }
 

@@ -29,7 +29,7 @@ const RECENT_OFFERS_MS = 10_000
 /** Minimum number of offers to others in that period; fewer are coincidence. */
 const MIN_OFFERS_TO_OTHERS = 5
 
-/** The frameworks to which an agent is offered repeatedly, while `framework` gets no offer that `isEnough`. */
+/** The frameworks that repeatedly get an offer of an agent that `isEnough` for `framework`, which itself gets none. */
 export function frameworksServedFirst(
   moment: TraceMoment,
   agent: string,
@@ -44,7 +44,7 @@ export function frameworksServedFirst(
     if (ownOffer !== undefined && isEnough(resourcesOf(ownOffer))) return []
     // An offer that stays outstanding over several changes of the agent counts once.
     for (const [other, resources] of Object.entries(others))
-      if (resources !== newerOffers[other]) recipients.push(other)
+      if (resources !== newerOffers[other] && isEnough(resourcesOf(resources))) recipients.push(other)
     newerOffers = others
   }
   return recipients.length < MIN_OFFERS_TO_OTHERS ? [] : [...new Set(recipients)].toSorted()

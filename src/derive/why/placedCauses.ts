@@ -16,6 +16,7 @@ import { recordedStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { PlacedInstance } from './instances.ts'
 import { launchCause } from './launchCause.ts'
+import { pendingStopFacts } from './pendingStop.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 import { taskHistoryStepAt } from './taskReality.ts'
 import { unreachableCause } from './unreachableCause.ts'
@@ -86,20 +87,17 @@ export function notRescheduled({ appState }: PendingWorkload): Cause | null {
 }
 
 /** All wanted instances serve, and the deployment waits for another one to stop. */
-export function stuckStopCause(moment: TraceMoment, { placed, appState, isStuck }: PendingWorkload): Cause | null {
+export function stuckStopCause(
+  moment: TraceMoment,
+  { placed, appState, isStuck, framework }: PendingWorkload,
+): Cause | null {
   const fromMs = appState?.stopSinceMs
   if (!isStuck || fromMs === undefined) return null
   const outgoing = appState?.deleting ? placed : placed.filter(({ isOutgoing }) => isOutgoing)
-  const { agent = '', task = '' } = outgoing.find(({ stage }) => stage !== 'lost') ?? outgoing[0] ?? {}
-  const isCutOff = unreachableSince(moment, agent) !== null
-  const facts: WhyFacts = {
-    agent,
-    task,
-    how: 'stuck',
-    fromMs,
-    ...(isCutOff && { check: 'cutOff' }),
-  }
-  return { why: 'KillUnanswered', facts }
+  const instance = outgoing.find(({ stage }) => stage !== 'lost') ?? outgoing[0]
+  const { agent = '', task = '' } = instance ?? {}
+  const reason = instance && pendingStopFacts(moment, framework, instance)
+  return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs, ...reason } }
 }
 
 /** Cause for a KILL without an update that the task has ended. */
@@ -108,13 +106,19 @@ function killUnanswered(moment: TraceMoment, workload: PendingWorkload): Cause |
   // An upgrade does not wait for the kill of a lost instance, so we blame that last, and only if no launch is queued.
   const notLost = placed.filter(({ stage }) => stage !== 'lost')
   const lost = awaitingOfferCount > 0 ? [] : placed.filter(({ stage }) => stage === 'lost')
-  for (const { agent, task } of [...notLost, ...lost]) {
+  for (const instance of [...notLost, ...lost]) {
+    const { agent, task } = instance
     const kill = recordedStateAt(moment, `${framework}/kill:${task}`) // Marathon has a state machine for each kill.
     if (kill.state !== 'issued') continue
     // If the kill has worked and only its status update is missing, `missedUpdate` reports that.
     if (endMissedByScheduler && hasDied(taskHistoryStepAt(moment, framework, task))) continue
     const isReachable = unreachableSince(moment, agent) === null
-    return { why: 'KillUnanswered', facts: { agent, task, ...(isReachable && { how: 'slow' }) }, since: kill.since }
+    const reason = pendingStopFacts(moment, framework, instance)
+    return {
+      why: 'KillUnanswered',
+      facts: { agent, task, ...(isReachable && { how: 'slow' }), ...reason },
+      since: kill.since,
+    }
   }
   return null
 }

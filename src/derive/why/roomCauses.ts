@@ -3,13 +3,15 @@
  * the `facts` for its sentence. For each agent, `agentFits` has what is `free` for our framework's roles and the unmet
  * needs (`misfits`), both as they are now and `ifOffersReturn`: if other frameworks gave up their offers.
  */
+import { partitionPoint } from '#base/search.ts'
 import { ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { withoutLabels } from '#model/reservations.ts'
 import { withoutVolumes, addResources, formatMilli, type Resource, type Resources } from '#model/resources.ts'
-import { SCALARS } from '#model/shortages.ts'
+import { SCALARS, type ScalarName } from '#model/shortages.ts'
 import { declinedOffersCause } from './declined.ts'
 import { unmetNeedsFacts, withheldFacts } from './declineFacts.ts'
 import { windowFacts } from './maintenance.ts'
+import { demandOfMany } from './packing.ts'
 import {
   acceptingAnyRole,
   allocatableToRoles,
@@ -41,6 +43,24 @@ export function heldByOthers(search: FitSearch): Cause | null {
 export function blockingQuota({ checkQuota, workload, demand }: FitSearch, free: Resources): Cause | null {
   const quotaCauses = workload.roles.map((role) => checkQuota(role, demand, free))
   return quotaCauses.every((quotaCause) => quotaCause !== null) ? (quotaCauses[0] ?? null) : null
+}
+
+/**
+ * Cause if a limit allows some of BCS' missing instances, but not all. BCS keeps its offers, which count against the
+ * limit, so the rest of the quota may be tied up in pieces that are too small for any instance.
+ */
+export function tightLimitOfBcs(search: FitSearch): Cause | null {
+  const { workload, demand, agentFits } = search
+  if (workload.kind !== 'bcs') return null
+  const missing = workload.awaitingOfferCount
+  const free = agentFits.flatMap((fit) => fit.free)
+  const quotaFor = (count: number) => blockingQuota({ ...search, demand: demandOfMany(demand, count) }, free)
+  const allowed = partitionPoint(0, missing, (count) => quotaFor(count + 1) === null)
+  const cause = allowed < missing ? quotaFor(allowed + 1) : null
+  if (cause?.why !== 'QuotaLimit') return null
+  const { how: _how, ...facts } = cause.facts
+  const needed = formatMilli(demand.scalars[facts.resource as ScalarName])
+  return { why: 'QuotaLimit', facts: { ...facts, needed, allowed, missing } }
 }
 
 /** Constraints that spread an app's instances, so that a new agent could satisfy them as well as a lost one. */
@@ -114,6 +134,9 @@ function clusterFull(search: FitSearch): Cause | null {
   const { agentFits, demand, workload } = search
   const { kind, roles } = workload
   if (kind !== 'batch') return null
+  // A role that has used up its limit would not get the room that others free.
+  const quota = blockingQuota(search, /* free */ [])
+  if (quota?.why === 'QuotaLimit' && quota.facts.how !== 'large') return null
   const active = agentFits.filter(isActive)
   const free = active.map(({ ifOffersReturn }) => ifOffersReturn.free)
   // `ordinaryMilli` sums a resource in thousandths, leaving out revocable resources and path or mount disks.

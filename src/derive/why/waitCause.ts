@@ -21,7 +21,7 @@ import {
 } from './placedCauses.ts'
 import { canTakeInstance, type FitSearch } from './search.ts'
 import { slowSchedulerCause } from './slow.ts'
-import { noRoomCause } from './roomCauses.ts'
+import { noRoomCause, tightLimitOfBcs } from './roomCauses.ts'
 import type { Cause } from './cause.ts'
 
 /** `fitSearch` tells for each agent whether it has room for an instance. Null if no instance awaits an offer. */
@@ -33,7 +33,8 @@ export function waitCause(moment: TraceMoment, workload: PendingWorkload, fitSea
   if (outage) return marathonCheckCause(moment, workload) ?? outage
   // BCS gives up a launch that finds no offer in time. If there is still no room, that tells the user more.
   if (fitSearch && appState?.gaveUp && appState.queued === 0) {
-    const cause = noRoomCause(fitSearch) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
+    const cause = noRoomCause(fitSearch) ??
+      tightLimitOfBcs(fitSearch) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
     return { ...cause, facts: { ...cause.facts, gaveUp: true } }
   }
   // We follow the stages of a launch, and report the first one that is blocked.
@@ -92,7 +93,8 @@ function marathonCheckCause(moment: TraceMoment, workload: PendingWorkload): Cau
 const MAX_ANSWER_MS = 5000
 
 /** The scheduler is slow, is 'passed' over for its rivals, leaves an offer unanswered, or just awaits the next one. */
-function unusedRoomCause({ moment, workload, agentFits, misfitsOn }: FitSearch): Cause | null {
+function unusedRoomCause(search: FitSearch): Cause | null {
+  const { moment, workload, agentFits, misfitsOn } = search
   const { framework } = workload
   const agentsWithRoom = agentFits.filter(canTakeInstance).map(({ snapshot }) => snapshot)
   const [firstAgent] = agentsWithRoom
@@ -106,7 +108,8 @@ function unusedRoomCause({ moment, workload, agentFits, misfitsOn }: FitSearch):
   const rivals = frameworksServedFirst(moment, agent, framework, fitsInstance)
   if (rivals.length > 0) return { why: 'HeldByOthers', facts: { agent, framework: rivals.join(', '), how: 'passed' } }
   const ignored = agentsWithRoom.find((snapshot) => hasIgnoredOffer(moment, workload, snapshot.agent))
-  return { why: 'NoOffers', facts: ignored ? { agent: ignored.agent, framework, how: 'unanswered' } : { agent } }
+  if (!ignored) return { why: 'NoOffers', facts: { agent } }
+  return tightLimitOfBcs(search) ?? { why: 'NoOffers', facts: { agent: ignored.agent, framework, how: 'unanswered' } }
 }
 
 function hasIgnoredOffer(moment: TraceMoment, { framework, kind, appState }: PendingWorkload, agent: string): boolean {

@@ -120,6 +120,34 @@ export const RARE_FACTS: readonly Retold[] = [
     'UnfulfilledConstraint',
     { unreachable: 'n-2' },
   ),
+  row(
+    'a quota allows only some taskgroups',
+    {
+      ...bcs({}, { instance: 4, resources: { limits: { cpu: 2 } } }),
+      agents: [{ ...WITH_DISK, count: 3 }],
+      frameworks: [{ id: 'bcs', kind: 'bcs', role: 'games' }],
+      ...quota('games', 'cpus:5'),
+      seed: 4, // The rest of the quota is offered in pieces that are too small.
+    },
+    GAME,
+    40,
+    'QuotaLimit',
+    { allowed: 1, missing: 3 },
+  ),
+  row(
+    'one zone has its share, and the other is full',
+    cluster(
+      [
+        { id: 'small', resources: 'cpus:0.5;mem:512', attributes: { zone: 'east' } },
+        agents(1, undefined, { attributes: { zone: 'west' } }),
+      ],
+      [web({ instances: 4, constraints: [['zone', 'GROUP_BY', '2']] })],
+    ),
+    WEB,
+    30,
+    'UnfulfilledConstraint',
+    { groups: 'west: 2, east: 1', fullGroup: 'west', eligible: 'small', lacks: 'cpus:0.5' },
+  ),
   row('a real Marathon has given its reasons', cluster([agents(1)], [web(REPORTED)]), WEB, 30, 'InsufficientCpus', {
     reported: 'InsufficientCpus',
   }),

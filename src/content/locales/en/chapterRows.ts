@@ -70,6 +70,7 @@ export default {
   'tell.filter': 'The master will not offer these resources to {scheduler} again for {time}, unless it revives offers.',
   'tell.noFilter': 'The resources can be offered again in the next round.',
   'no.oldVersion': 'the old version of {name}',
+  'lack.oldVersion': '{lack} for the old version',
   'no.short': {
     one: 'it offers {offered}, {name} needs {needed}',
     other: 'they offer at most {offered}, {name} needs {needed}',

@@ -17,7 +17,6 @@ export default {
     one: 'The one change that was tried does not get a missing instance running.',
     other: 'None of the {count} changes that were tried gets a missing instance running.',
   },
-  failsAnyway: 'Whenever it is launched, it fails: “{message}”.',
   skipped: {
     one: '{count} further change was not tried; --thorough tries it.',
     other: '{count} further changes were not tried; --thorough tries them.',

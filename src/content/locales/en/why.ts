@@ -25,7 +25,7 @@ export default {
     'The taskgroup on {agent} has the status “{state}”, and with the restart policy {policy}, {framework} does not replace it.',
   'why.NotRescheduled.maxtimes':
     'The restart policy is used up (maxtimes: {maxtimes}), so {framework} does not replace the taskgroup on {agent}.',
-  'why.NotRescheduled': 'The missing instance would fit now, but no offer for it came in time.',
+  'why.NotRescheduled': 'One more instance would fit now, but no offer for it came in time.',
   'why.returned': '{agent} is back as a new agent, with a new id: the instance belongs to the old one.',
   'why.sentLater': {
     one: 'One more launch was sent there afterwards.',
@@ -79,6 +79,7 @@ export default {
     one: 'Role {role} is limited to {limit}, and {used} is in use.',
     other: 'Role {role} is limited to {limit}, and {used} are in use.',
   },
+  'why.allowed': 'That quota allows only {allowed} of the {missing} missing instances.',
   'why.QuotaLimit.reserved':
     'Role {role} is limited to {limit} and holds {used}. That includes {reserved} in reservations that no task uses.',
   'why.reservedFor': 'Stopped instances of {reservedFor} keep their resources reserved until they are wiped.',
@@ -112,6 +113,7 @@ export default {
   'why.together.others.constraint': 'No other agent that satisfies {constraint} offers {needs}.',
   'needs.together': '{all} together',
   'needs.ports': 'the requested ports',
+  'needs.port': 'port {port}',
   'needs.disk': 'a {disk} disk of {size}',
   'why.orphaned':
     'On {leftOn}, unused resources are still reserved for role {orphaned}, which no running framework has.',
@@ -147,7 +149,7 @@ export default {
   'failure.health': 'it was killed because it had not passed its health check after a grace period of {s} s',
   'failure.turnedUnhealthy': 'it had been healthy, then failed its health check too often and was killed',
   'failure.overdue': 'it did not start within Marathon’s timeout of {s} s',
-  'failure.finished': 'its process exited right after the start',
+  'failure.finished': 'its process finished after {ran} s',
   'failure.lost': 'its task was lost',
   'failure.other': 'its task ended unexpectedly',
   broken: 'The program itself is broken. No setting of the app or the cluster cures that.',
@@ -161,6 +163,9 @@ export default {
   'why.outdated': 'The waiting instance was queued before the last change, and still has the older definition.',
   'why.unaccepted': '{unaccepted} has room, but only in a role that the app does not accept.',
   'why.excluded': '{excluded} has room, but is ruled out by the constraint {constraint}.',
+  'why.forExecutor': 'What it needs includes {forExecutor} for its executor.',
+  'why.groups': 'The instances are spread as {groups}, and {fullGroup} may take no more.',
+  'why.eligible': '{eligible} would be allowed, but does not have {lacks} free.',
   'why.unreachable': 'An instance would fit on {unreachable}, which the master cannot reach.',
   'why.reservedOn': '{reservedOn} has more unused, but that is reserved for a volume or for another role.',
   'why.InsufficientPorts': 'It needs port {needed}, and {agent} has {offered}.',
@@ -230,16 +235,19 @@ export default {
     'A process on {agent} has ended, but that news has not yet come through the master to {framework}.',
   'why.Unreachable.lost': '{framework} counts {instances} on {agent} as unreachable, and does not launch a task again.',
   instances: { one: 'one instance', other: '{count} instances' },
-  'why.KillUnanswered': 'The old instance on {agent} must stop first, and is not responding.',
-  'why.KillUnanswered.slow': 'The old instance on {agent} must stop first, and has not ended yet.',
-  'why.KillUnanswered.stuck':
-    'The old instance on {agent} must stop and has not, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
-  'why.KillUnanswered.cutOff':
-    'The old instance on {agent} must stop, but the master cannot reach that agent, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
-  'why.KillUnanswered.deleting':
-    'Its instance on {agent} has not stopped, so the deletion has been hanging since {from} s. Until it ends, the app is locked against changes.',
-  'why.KillUnanswered.deleting.cutOff':
-    'Its instance on {agent} must stop, but the master cannot reach that agent, so the deletion has been hanging since {from} s. Until it ends, the app is locked against changes.',
+  'why.KillUnanswered': '{stopping} on {agent} must stop, and has not ended yet.',
+  'why.KillUnanswered.cutOff': '{stopping} on {agent} must stop, but the master cannot reach that agent.',
+  'why.KillUnanswered.ended':
+    '{stopping} on {agent} has died, but {framework} does not know, and still waits for it to stop.',
+  'why.KillUnanswered.undelivered': '{stopping} on {agent} must stop, but the kill has not reached it.',
+  'why.KillUnanswered.dropped':
+    '{stopping} on {agent} must stop, but the kill was dropped while no master led, and no retry has reached it yet.',
+  'stopping.old': 'The old instance',
+  'stopping.deleted': 'Its instance',
+  'why.deploymentHangs':
+    'So the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
+  'why.deletionHangs':
+    'So the deletion has been hanging since {from} s. Until it ends, the app is locked against changes.',
   'why.OldVersion':
     'Its update was interrupted. Old instances keep running, and nothing replaces them until it is restarted.',
   'why.OldVersion.stalled':
@@ -263,6 +271,8 @@ export default {
   'subject.framework': 'A framework',
   waits: '{name} is waiting',
   isWell: '{name} is not waiting: {running} of {wanted} running.',
+  assumesRunning:
+    'Its command is not simulated, and is assumed to keep running. If it ends, Marathon launches it again.',
   nobodyWaits: 'There are no apps or frameworks yet.',
   since: 'Waiting since {s} s; {running} of {wanted} running.',
   sinceOld: 'Waiting since {s} s; {running} of {wanted} running, plus {old} to be replaced or stopped.',
@@ -279,7 +289,7 @@ export default {
     one: 'The one change that was tried does not get a missing instance running.',
     other: 'None of the {count} changes tried gets a missing instance running.',
   },
-  noneLasts: 'No change helps for long: after each launch it fails with “{message}”.',
+  noneLasts: 'In a trial it was launched, and then failed: “{message}”.',
   skipped: {
     one: 'One more change was not tried, because it would take too long in a cluster of this size.',
     other: '{count} more changes were not tried, because they would take too long in a cluster of this size.',

@@ -62,6 +62,7 @@ export default {
   'tell.filter': '除非 {scheduler} 恢复接收邀约，否则管理节点在 {time}内不会再向它提供这些资源。',
   'tell.noFilter': '这些资源在下一轮就可以再次提供。',
   'no.oldVersion': '{name} 的旧版本',
+  'lack.oldVersion': '对旧版本而言，{lack}',
   'no.short': '最多提供 {offered}，而 {name} 需要 {needed}',
   'no.cpus': '邀约中没有 CPU，而 {name} 需要 {needed}',
   'no.backoff': '{name} 的启动因失败而被推迟',

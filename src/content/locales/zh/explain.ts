@@ -10,6 +10,5 @@ export default {
   fixes: '以下改动有效，每一项都在这次运行上试过：',
   fix: '{fix}：{effect}',
   noFix: '试过的 {count} 项改动都不能让缺少的实例运行。',
-  failsAnyway: '它每次启动后都会失败：“{message}”。',
   skipped: '还有 {count} 项改动没有尝试；可以用 --thorough 尝试。',
 }

@@ -132,7 +132,7 @@ function isUnreachable(world: World, { agent = '', how, task, untilMs = 0 }: Why
 }
 
 /** The states of the executors on an agent that have a task. */
-function executorStates({ view }: World, { agent = '', task = '' }: WhyFacts): readonly string[] {
+export function executorStates({ view }: World, { agent = '', task = '' }: WhyFacts): readonly string[] {
   const data = view.dataOf(agent) as AgentData | null
   const own = [...(data ? executorsOf(data) : [])].filter(
     ({ queued, launched }) => queued.has(task) || launched.has(task),
@@ -221,10 +221,10 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
     )
   },
   ClusterFull: (world, facts) => world.batch !== null && isShort(world, facts.resource ?? '', facts),
-  QuotaLimit: (world, { role, resource, limit, used, needed }) =>
+  QuotaLimit: (world, { role, resource, limit, used, needed, allowed = 0 }) =>
     role === world.role &&
     world.quota(role, 'limits', resource) === amount(limit) &&
-    amount(used) + amount(needed) > amount(limit),
+    amount(used) + (allowed + 1) * amount(needed) > amount(limit),
   Headroom: (world, { others = '', resource = '', kept, needed }) => {
     const spare = world.agents.reduce(
       (sum, one) =>

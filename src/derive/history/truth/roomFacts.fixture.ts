@@ -1,4 +1,5 @@
 /** The part of `WAIT_FACTS` that is about room: resources, constraints, roles and quotas. */
+import { fieldOf } from '#base/json.ts'
 import type { Why } from '#model/explanation.ts'
 import { portRanges, type Resources, resourcesOf, scalarMilli, toMilli } from '#model/resources.ts'
 import { insufficientResource, SCALARS } from '#model/shortages.ts'
@@ -8,6 +9,7 @@ import type { WhyFacts } from '#model/whyFacts.ts'
 import { batchSize } from '#sim/components/batch/data.ts'
 import { firstFit } from '#sim/components/batch/fit.ts'
 import { needsOf } from '#sim/components/bcs/scheduler/fit.ts'
+import { isLive } from '#sim/components/marathon/conditions.ts'
 import { prepareRequirements } from '#sim/components/marathon/fit.ts'
 import { instancesOf } from '#sim/components/marathon/data.ts'
 import { isTrueCause } from './causes.fixture.ts'
@@ -132,6 +134,44 @@ function hasReservedRoom(world: World, agent: string, roles?: readonly string[])
   return unused.some(({ role }) => (roles ? roles.includes(role) : role !== '*'))
 }
 
+function isLacking(need: string, { world, facts: { eligible } }: Context): boolean {
+  const [name = '', amount = ''] = need.split(':')
+  const record = recordOf(world, eligible)
+  if (!record || name === 'mount' || name === 'path' || need === 'ports') return !world.fitsOn(eligible)
+  if (name !== 'ports') return isDemand(world, name, milli(amount)) && world.freeOn(record, name) < milli(amount)
+  const ranges = portRanges(world.openOn(record))
+  return names(amount)
+    .map(Number)
+    .every((port) => !ranges.some(([low, high]) => low <= port && port <= high))
+}
+
+/** An agent's values of the fields that the app is grouped by. */
+function groupsOfAgent(world: World, agent = ''): readonly string[] {
+  const { attributes, domain } = world.specOf(agent) ?? {}
+  const values: Record<string, unknown> = { ...attributes, hostname: agent, '@zone': domain?.zone }
+  return (world.waiting[0]?.spec.app.constraints ?? []).flatMap(([field = '', operator]) =>
+    operator === 'GROUP_BY' ? String(values[field]) : [],
+  )
+}
+
+/** `west: 4` for each group of the instances that have the waiting one's version. */
+function groupSizes(world: World): readonly string[] {
+  const version = world.waiting[0]?.spec.configVersion
+  const placed = world.instances.filter((one) => one.spec.configVersion === version && isLive(one))
+  const groups = placed.flatMap(({ task }) => groupsOfAgent(world, task?.placement.agent))
+  return groups.map((group) => `${group}: ${groups.filter((one) => one === group).length}`)
+}
+
+/** The rest of what is needed is what the processes or containers ask for. */
+function isExecutorShare(share: string, { world, why, facts: { near, needed = '' } }: Context): boolean {
+  const resource = insufficientResource(near ?? why) ?? ''
+  const processes = world.bcs?.store.apps.get(world.workload.id)?.spec.processes
+  const parts: readonly unknown[] =
+    processes ?? world.waiting[0]?.spec.app.pod?.containers.map(({ resources }) => resources) ?? []
+  const amounts = parts.map((part) => toMilli(Number(fieldOf(part, resource) ?? 0)))
+  return amounts.reduce((sum, amount) => sum + amount, milli(share)) === milli(needed)
+}
+
 /** A corruption that the check of the whole cause must notice. */
 const ifCauseIs =
   <V>(why: Why, corrupt: (value: V) => V) =>
@@ -243,6 +283,36 @@ export const ROOM_FACTS = {
     'excluded',
     (agent, { world }) => reasonsOn(world, agent)?.some(({ reason }) => reason === 'UnfulfilledConstraint') === true,
     other,
+  ),
+  eligible: check(
+    'eligible',
+    (agent, { world }) =>
+      reasonsOn(world, agent)?.every(({ reason }) => reason !== 'UnfulfilledConstraint') ?? !world.isReachable(agent),
+    (_, { facts }) => facts.agent,
+  ),
+  lacks: check(
+    'lacks',
+    (needs, context) => needs.split(';').every((need) => isLacking(need, context)),
+    () => 'mem:0.001',
+  ),
+  groups: check(
+    'groups',
+    (groups, { world }) => names(groups).every((group) => group === '…' || groupSizes(world).includes(group)),
+    (groups) => `${groups}0`,
+  ),
+  fullGroup: check('fullGroup', (group, { world, facts }) => groupsOfAgent(world, facts.agent).includes(group), other),
+  forExecutor: check('forExecutor', isExecutorShare, slightlyMore),
+  allowed: check(
+    'allowed',
+    (allowed, { facts: { limit = '', used = '', needed = '' } }) =>
+      allowed === Math.floor((milli(limit) - milli(used)) / milli(needed)),
+    (allowed) => allowed + 1,
+  ),
+  missing: check(
+    'missing',
+    (missing, { world: { bcs, workload, groups } }) =>
+      missing + groups.filter(({ replaced }) => !replaced).length === bcs?.store.apps.get(workload.id)?.spec.instance,
+    (missing) => missing + 1,
   ),
   constraint: check('constraint', (text, { world }) => namesConstraints(world, text), other),
   unreachable: check(

@@ -7,7 +7,7 @@ import type { WhyFacts } from '#model/whyFacts.ts'
 import type { AllocatorData } from '#sim/components/allocator/data.ts'
 import { isScheduled } from '#sim/components/marathon/conditions.ts'
 import { simulate } from '#sim/simulate.ts'
-import { isTrueCause } from './causes.fixture.ts'
+import { executorStates, isTrueCause } from './causes.fixture.ts'
 import type { FieldChecks } from './fieldChecks.fixture.ts'
 import { isAlive, type World } from './world.fixture.ts'
 import { ROOM_FACTS } from './roomFacts.fixture.ts'
@@ -177,10 +177,15 @@ export const WAIT_FACTS: FieldChecks<WhyFacts, Situation> = {
   ),
   check: check(
     'check',
-    (reason, { world, facts: { agent, task } }) => {
+    (reason, { world, facts: { agent = '', task = '' } }) => {
       if (reason === 'cutOff') return !world.isReachable(agent)
       if (reason === 'ended') return !isAlive(world.view, task)
-      if (reason === 'unseen') return [...world.cuts].some((cut) => cut.split('>').includes(agent ?? ''))
+      if (reason === 'undelivered' || reason === 'dropped') {
+        const hasLostMaster = world.view.scenario.actions.some((action) => action.do.endsWith('Master'))
+        const isUntold = executorStates(world, { agent, task }).every((state) => /^(?:running|serving)$/.test(state))
+        return isAlive(world.view, task) && isUntold && (reason === 'undelivered' || hasLostMaster)
+      }
+      if (reason === 'unseen') return [...world.cuts].some((cut) => cut.split('>').includes(agent))
       return (instanceWith(world, task)?.healthy === false) === (reason === 'fails')
     },
     (reason) => ({ fails: 'silent', silent: 'fails' })[reason as 'fails'] as Value<'check'> | undefined,

@@ -123,7 +123,8 @@ function describeReasons(context: RowContext, reasons: readonly (DeclineReason |
   if (first.kind === 'backoff')
     return { brief: phrases.t('lack.backoff'), full: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
-  const brief = phrases.words.sentencesOf('arrows')[first.reason]
+  const lack = phrases.words.sentencesOf('arrows')[first.reason]
+  const brief = first.isOldVersion ? phrases.t('lack.oldVersion', { lack }) : lack
   const misfits = reasons.filter((reason) => reason?.kind === 'misfit')
   return { brief, full: misfitText(context, name, misfits) || brief }
 }

@@ -5,6 +5,7 @@
 import { formatIso } from '#base/units.ts'
 import { type EndStatus, failureKind, type FailureKind } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
+import { isTerminal } from '#model/taskState.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import { type MarathonApi, type MarathonData, markAppChanged } from './data.ts'
 import type { InstanceRecord } from './store.ts'
@@ -25,6 +26,7 @@ const SHORT_RUN_MS = 30_000
 export function noteIfFailed(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
   const { state, healthy } = status
   if (FAILED_STATES.has(state)) storeLastFailure(api, instance, status)
+  if (instance.task?.isCountedAsFailure && isTerminal(state)) noteEndOfKilledTask(api, instance, status)
   const isShortRun = state === 'TASK_FINISHED' && api.now - (instance.task?.startedAt ?? api.now) < SHORT_RUN_MS
   if (FAILED_STATES.has(state) || isShortRun || (state === 'TASK_KILLED' && healthy === false))
     countFailure(api, instance, status, failureKind(status))
@@ -37,9 +39,21 @@ export function noteUnhealthyKill(api: MarathonApi, instance: InstanceRecord, ca
   countFailure(api, instance, status, 'health')
 }
 
+/** The task has no final status yet. */
 export function noteOverdueKill(api: MarathonApi, instance: InstanceRecord, timeoutMs: number): void {
-  const message = `Marathon killed the task because it did not start within ${timeoutMs / 1000} s`
-  countFailure(api, instance, { state: 'TASK_KILLED', message }, 'overdue')
+  countFailure(api, instance, { state: instance.task?.state ?? 'TASK_STAGING' }, 'overdue', { timeoutMs })
+}
+
+/** A kill counts as a failure when it is decided. Mesos then reports how the task has ended, which may be otherwise. */
+function noteEndOfKilledTask({ data }: MarathonApi, { spec, task }: InstanceRecord, status: EndStatus): void {
+  const counted = data.store.failureCounts.get(spec.app.id)
+  if (!counted || counted.taskId !== task?.id) return
+  const { state, reason = null, message } = status
+  const { kind } = counted.failures
+  if ((kind !== 'overdue' && kind !== 'health') || state === counted.failures.state) return
+  const failures = { ...counted.failures, state, reason, message: message ?? '' }
+  data.store.failureCounts.set(spec.app.id, { ...counted, failures })
+  markAppChanged(data, spec.app.id)
 }
 
 function storeLastFailure({ data, now }: MarathonApi, { spec, task }: InstanceRecord, status: EndStatus): void {
@@ -57,7 +71,13 @@ function storeLastFailure({ data, now }: MarathonApi, { spec, task }: InstanceRe
 }
 
 /** Counts a task at most once, and only if it has the app's current configuration and was meant to keep running. */
-function countFailure(api: MarathonApi, instance: InstanceRecord, status: EndStatus, kind: FailureKind): void {
+function countFailure(
+  api: MarathonApi,
+  instance: InstanceRecord,
+  status: EndStatus,
+  kind: FailureKind,
+  details?: Pick<AppFailures, 'timeoutMs'>,
+): void {
   const { data, now } = api
   const { spec, task, goal } = instance
   const { id } = spec.app
@@ -65,8 +85,7 @@ function countFailure(api: MarathonApi, instance: InstanceRecord, status: EndSta
   if (!task || task.isCountedAsFailure || !isCurrent) return
   task.isCountedAsFailure = true
   const before = countedFailures(data, id)
-  const checks = kind === 'health' ? [...(data.healthByTask.get(task.id)?.values() ?? [])] : []
-  const wasHealthy = checks.length > 0 && checks.every(({ firstSuccess }) => firstSuccess !== null)
+  const wasHealthy = kind === 'health' && task.hasBeenHealthy
   const failures: AppFailures = {
     count: (before?.count ?? 0) + 1,
     state: status.state,
@@ -77,8 +96,9 @@ function countFailure(api: MarathonApi, instance: InstanceRecord, status: EndSta
     atMs: now,
     ranMs: task.startedAt === null ? 0 : now - task.startedAt,
     ...(wasHealthy ? { wasHealthy } : {}),
+    ...details,
   }
-  data.store.failureCounts.set(id, { configVersion: spec.configVersion, failures })
+  data.store.failureCounts.set(id, { configVersion: spec.configVersion, taskId: task.id, failures })
   markAppChanged(data, id)
 }
 

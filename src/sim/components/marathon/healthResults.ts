@@ -102,6 +102,7 @@ export function applyHealthResult(
 /** Updates the instance's health from its checks. Returns true if it changed. */
 export function refreshInstanceHealth(api: MarathonApi, instance: InstanceRecord): boolean {
   const healthy = instance.condition === 'Running' ? combinedHealth(api.data, instance) : null
+  if (instance.task && (healthy || instance.healthy)) instance.task.hasBeenHealthy = true
   if (healthy === instance.healthy) return false
   instance.healthy = healthy
   markInstanceChanged(api.data, instance)

@@ -50,6 +50,8 @@ export interface TaskRecord {
   mesosHealthy: boolean | null
   /** Set once the task counts as a failure of its app. */
   isCountedAsFailure?: true
+  /** Only the simulator keeps this: a new leader of Marathon forgets the results of its checks. */
+  hasBeenHealthy?: true
   /** Result of Marathon's own checks, as last written to the simulation's trace. */
   notedCheck?: CheckResult
   /** For the trace: whether the task's last answer to each of the app's health checks was a success, by index. */
@@ -167,7 +169,10 @@ export class MarathonStore {
   readonly versions = new Map<string, readonly RunSpec[]>()
   readonly failures = new Map<string, TaskFailure>()
   /** Failures by app, for the simulation's trace; Marathon itself does not count them. */
-  readonly failureCounts = new Map<string, { readonly configVersion: SimTime; readonly failures: AppFailures }>()
+  readonly failureCounts = new Map<
+    string,
+    { readonly configVersion: SimTime; readonly taskId: string; readonly failures: AppFailures }
+  >()
   /** Since when each app's deployment has only been waiting for old instances to stop. Also only for the trace. */
   readonly stopAwaitedSince = new Map<string, SimTime>()
   /** Last version assigned; every change gets a higher one. */

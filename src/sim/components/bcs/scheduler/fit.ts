@@ -1,4 +1,5 @@
 /** Divides an offer among the executor and the processes of a BCS taskgroup (one instance of an application). */
+import { EXECUTOR_RESOURCES } from '#model/bcs/executor.ts'
 import { must } from '#base/assert.ts'
 import { nextInt } from '#base/rng.ts'
 import type { ProcessSpec, ProcessTemplate } from '#model/bcs/process.ts'
@@ -19,7 +20,6 @@ import { toResources } from '../../resourceText.ts'
 import type { BcsApi, Offer } from './data.ts'
 
 const MAX_PORTS_PER_RANGE = 2000 // Bounds the list of single ports that `portsIn` builds.
-export const EXECUTOR_RESOURCES = 'cpus:0.01;mem:64;disk:64'
 /** `takeResources` picks only a process's cpus and memory from an offer; `choosePorts` picks its ports. */
 const NO_OTHER_NEEDS = { disk: 0, gpus: 0, ports: 0 }
 

@@ -3,6 +3,7 @@
  * `asImplemented`: follow the code of BCS where it differs from its design. Source: docs/reference/bcs.md#ids,
  * #process-documents.
  */
+import { EXECUTOR_RESOURCES } from '#model/bcs/executor.ts'
 import type { HealthCheck, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import { EPOCH_MS, NANOS_PER_SECOND } from '#base/units.ts'
 import type { ProcessSpec, ProcessTemplate } from '#model/bcs/process.ts'
@@ -10,7 +11,7 @@ import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.
 import { formatResources } from '#model/resources.ts'
 import { encodeData } from '../executor/data.ts'
 import type { BcsApi, Offer } from './data.ts'
-import { type AssignedProcess, assignResources, EXECUTOR_RESOURCES } from './fit.ts'
+import { type AssignedProcess, assignResources } from './fit.ts'
 
 const EXECUTOR_BINARY = 'file:///data/bcs/mesos/libexec/mesos/bcs-process-executor'
 /** Default of `gracePeriod`. Source: docs/reference/bcs.md#process-documents, #stopping-a-process. */

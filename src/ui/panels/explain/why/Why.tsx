@@ -119,7 +119,14 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
   if (hasNoTasksLeft(explanation)) return <h3 className={styles.head}>{words.t('noTasksLeft', { name })}</h3>
   const headline = <h3 className={styles.head}>{words.t(isFailing ? 'failing' : 'waits', { name })}</h3>
   if (!explanation.waiting || explanation.why === null)
-    return isFailing ? headline : <p className={styles.first}>{words.t('isWell', { name, ...counts })}</p>
+    return isFailing ? (
+      headline
+    ) : (
+      <p className={styles.first}>
+        {words.t('isWell', { name, ...counts })}
+        {explanation.assumesRunning ? words.gap + words.t('assumesRunning') : null}
+      </p>
+    )
   const sinceKey = `since${unready === 0 ? '' : 'Unready'}${old === 0 ? '' : 'Old'}` as const
   return (
     <div className="stack" aria-live="polite">
@@ -141,10 +148,12 @@ function Failures({ explanation: { failures, facts } }: { readonly explanation: 
   return (
     <div className={styles.failures} data-failures={failures.kind}>
       <p>{history}</p>
-      <p>
-        <samp>{message}</samp>
-      </p>
-      {verdict === undefined ? null : <p>{verdict}</p>}
+      {message === null ? null : (
+        <p>
+          <samp>{message}</samp>
+        </p>
+      )}
+      {verdict === null ? null : <p>{verdict}</p>}
     </div>
   )
 }
