@@ -14,9 +14,7 @@ async function form(mesoscope: Mesoscope): Promise<Locator> {
   const search = mesoscope.dialog.getByRole('searchbox', { name: mesoscope.word('palette.label') })
   await search.fill(mesoscope.word('command.editor'))
   await search.press('Enter')
-  const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
-  await editor.getByRole('radio', { name: mesoscope.word('editor.form') }).check()
-  return editor
+  return page.getByRole('dialog', { name: mesoscope.word('editor.title') })
 }
 
 type Scenario = {

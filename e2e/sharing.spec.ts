@@ -136,7 +136,6 @@ test('an edited scenario runs immediately, at the same moment @smoke', async ({ 
   const { at } = await mesoscope.state()
   await run(mesoscope, 'command.editor')
   const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
-  await editor.getByRole('radio', { name: mesoscope.word('editor.form') }).check()
   await editor.getByRole('button', { name: mesoscope.word('editor.addAgent') }).click()
   const agents = async () => (await mesoscope.state()).scenario as { agents?: { id: string }[] }
   await expect.poll(async () => (await agents()).agents?.length).toBe(2)
@@ -158,6 +157,7 @@ test('the editor completes keys of the schema', async ({ mesoscope, page }) => {
   await mesoscope.open()
   await run(mesoscope, 'command.editor')
   const editor = page.getByRole('dialog', { name: mesoscope.word('editor.title') })
+  await page.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
   await editor.getByRole('textbox', { name: mesoscope.word('editor.label') }).click()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.press('ArrowRight')

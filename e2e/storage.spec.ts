@@ -39,6 +39,7 @@ test.describe('unsubmitted text', () => {
     const editor = page.locator('.cm-content')
     const edit = async (): Promise<void> => {
       await mesoscope.command('command.editor')
+      await page.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
       await editor.waitFor()
     }
     await edit()
@@ -59,6 +60,7 @@ test.describe('unsubmitted text', () => {
     await page.evaluate(() => Object.assign(indexedDB, { open: () => ({}) }) && undefined)
     const editor = page.locator('.cm-content')
     await mesoscope.command('command.editor')
+    await page.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
     await editor.fill('HALF WRITTEN')
     await expect(mesoscope.dialog).not.toContainText(mesoscope.word('editor.good'))
     await page.reload()
@@ -71,6 +73,7 @@ test.describe('unsubmitted text', () => {
     await mesoscope.open()
     await page.evaluate((scenario) => window.mesoscope.load(scenario), own('Abc'))
     await mesoscope.command('command.editor')
+    await page.getByRole('radio', { name: mesoscope.word('editor.json') }).check()
     await page.locator('.cm-line', { hasText: '"title"' }).click()
     for (const key of ['End', 'ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key)
     await page.keyboard.type('XYZ')

@@ -148,7 +148,7 @@ const DIALOGS: readonly View[] = [
   dialog('command.share'),
   dialog('command.editor'),
   dialog('command.editor', (mesoscope) =>
-    mesoscope.page.getByRole('radio', { name: mesoscope.word('editor.form') }).check(),
+    mesoscope.page.getByRole('radio', { name: mesoscope.word('editor.json') }).check(),
   ),
   dialog('command.why'),
   dialog('command.settings'),

@@ -1,5 +1,6 @@
 /** The examples: each is a question, a run that answers it, and a setting to try. Texts are in `locales/LANG/examples.ts`. */
-import type { FrameworkDocument, JsonDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import type { JsonDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import { team } from '#model/scenario/team.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import { submitApp } from '../appActions.ts'
 import type { TextsOf } from '../locales/words.ts'
@@ -34,6 +35,7 @@ const FAULT_MS = 20_000
 const REPAIR_MS = 80_000
 /** Teams register before their agent does, so that all of them compete for its first offer. */
 const AGENT_JOINS_MS = 3000
+const BEFORE_FIRST_OFFER_MS = 3921
 
 const justBefore = (ms: number): number => ms - 1000
 
@@ -51,10 +53,6 @@ function healthyAfter(seconds: number, { gracePeriodSeconds }: { readonly graceP
     env: { MESOSCOPE_HEALTHY_AFTER: String(seconds) },
     healthChecks: [{ protocol: 'MESOS_HTTP', path: '/health', portIndex: 0, ...timing }],
   }
-}
-
-function team(id: string, tasks: Readonly<Record<'count' | 'cpus' | 'mem', number>>): FrameworkDocument {
-  return { id, kind: 'batch', role: id, refuseMs: 0, suppressWhenIdle: true, tasks: [{ id, perOffer: 1, ...tasks }] }
 }
 
 export const EXAMPLES: readonly Example[] = [
@@ -136,9 +134,9 @@ export const EXAMPLES: readonly Example[] = [
         team('analytics', { count: 10, cpus: 1, mem: 4096 }),
         team('builds', { count: 10, cpus: 3, mem: 1024 }),
       ],
-      untilMs: 20_000,
+      untilMs: 180_000,
     },
-    opensAtMs: 3921,
+    opensAtMs: BEFORE_FIRST_OFFER_MS,
     pause: { worksAtMs: 4000 },
     setting: 'cpus',
     subject: 'builds',
@@ -155,7 +153,7 @@ export const EXAMPLES: readonly Example[] = [
       roles: { builds: { weight: 2 } },
       untilMs: 30_000,
     },
-    opensAtMs: 3921,
+    opensAtMs: BEFORE_FIRST_OFFER_MS,
     pause: { worksAtMs: 4000 },
     setting: 'weight',
     subject: 'builds',

@@ -1,6 +1,7 @@
 /** Default names and settings for the agent or framework that the "Add agent" and "Add framework" buttons create. */
 import { formatResources } from '#model/resources.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import { team } from '#model/scenario/team.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { componentsOf } from '../trace/components.ts'
 
@@ -53,10 +54,8 @@ export function withFramework(
   startAtMs: number,
 ): ScenarioDocument {
   const id = unusedName(scenario, kind)
-  const common = { id, role: id, startAtMs }
-  // A batch framework launches one task per offer and sets no decline filter, so DRF decides anew before every task.
-  const tasks = [{ id, count: 8, cpus: 1, mem: 512, perOffer: 1 }]
-  return withLateFramework(document, kind === 'batch' ? { ...common, kind, refuseMs: 0, tasks } : { ...common, kind })
+  const framework = kind === 'batch' ? team(id, { count: 8, cpus: 1, mem: 512 }) : { id, kind, role: id }
+  return withLateFramework(document, { ...framework, startAtMs })
 }
 
 /** Adds a framework that starts during the run, and gives it time before the run ends. */

@@ -53,7 +53,7 @@ export function withTeams(document: ScenarioDocument, moment: TraceMoment): Scen
     const runMs = Math.round((runRounds - 0.3) * roundMs)
     const tasks = [{ id: task, count: QUEUE_LENGTH, ...sizes[name], runMs, perOffer: 1 }]
     // The filter passes an offer that one team cannot use on to the other.
-    return { id, kind: 'batch', role: id, startAtMs, refuseMs: roundMs, tasks } as const
+    return { id, kind: 'batch', role: id, startAtMs, refuseMs: roundMs, suppressWhenIdle: true, tasks } as const
   }
   const withBuilds = withLateFramework(document, team('builds', 'build', rounds), MIN_RUN_MS)
   return withLateFramework(withBuilds, team('reports', 'report', rounds + 2))

@@ -1,18 +1,21 @@
 // @vitest-environment happy-dom
 import { EditorView } from 'codemirror'
-import { act, cleanup, screen, waitFor } from '@testing-library/react'
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { useSession, useWords, WordsContext } from '../../../widgets/context.ts'
 import { fill, renderInApp } from '../../../render.fixture.tsx'
 import { Editor } from './Editor.tsx'
 
+const showJson = () => fireEvent.click(screen.getByRole('radio', { name: 'JSON' }))
+
 it('keeps invalid input in the form with its reason, and does not run it', async () => {
   const { user, branch } = await renderInApp(<Editor about={null} />)
   const before = branch().document
-  await user.click(screen.getByRole('radio', { name: 'Form' }))
   const id = screen.getAllByRole<HTMLInputElement>('textbox', { name: 'ID' })[0]
   const [valid, markup] = [id.value, '<img src=x onerror=alert(1)>']
   const enter = async (text: string) => {
@@ -31,6 +34,7 @@ it('keeps invalid input in the form with its reason, and does not run it', async
 
 it('reports errors in Chinese, while programs get them in English', async () => {
   const { app } = await renderInApp(<Editor about={null} />, { lang: 'zh', link: '#/s/first-app?v=1&lang=zh' })
+  showJson()
   const code = EditorView.findFromDOM(screen.getByRole('dialog'))
   act(() => code.dispatch({ changes: { from: code.state.doc.length, insert: 'x' } }))
   const firstError = () => screen.getAllByRole('listitem')[0].textContent
@@ -51,6 +55,7 @@ it('keeps the edited text when the language changes', async () => {
     )
   }
   const { app } = await renderInApp(<Translated />)
+  showJson()
   await act(async () => codeView().dispatch({ changes: { from: 0, insert: 'x' } }))
   await act(async () => app.intents.setLang('zh'))
   expect(codeView().state.sliceDoc(0, 2)).toBe('x{')
@@ -58,8 +63,77 @@ it('keeps the edited text when the language changes', async () => {
 
 it('does not apply a pending edit to a run that has been opened since', async () => {
   const { app, branch } = await renderInApp(<Editor />)
+  showJson()
   act(() => codeView().dispatch({ changes: { from: 0, insert: ' ' } }))
   act(() => void openScenarioInput(app.opener, { ...branch().document, seed: 99 }))
   cleanup() // Closing the editor runs what is pending.
   expect(branch().document.seed).toBe(99)
 })
+
+function enterAll(values: Readonly<Record<string, number | string>>, parent: HTMLElement = document.body): void {
+  for (const [label, value] of Object.entries(values)) {
+    const field = within(parent).getByLabelText<HTMLInputElement>(label)
+    fill(field, String(value))
+    fireEvent.blur(field)
+  }
+}
+
+it('takes times in seconds, and says why it refuses a text', async () => {
+  const { branch } = await renderInApp(<Editor />, { link: '#/s/playground?v=1' })
+  enterAll({
+    'Time until an offer is taken back, s': 1.5,
+    'Shortest image pull, s': 90,
+    'Time between pings, s': 'soon',
+  })
+  expect(screen.getByRole('alert').textContent).toContain('Enter a number')
+  cleanup()
+  expect(branch().document.master).toEqual({ offerTimeoutMs: 1500 })
+  expect(branch().document.agents[0].imagePullMs).toEqual([90_000, 90_000])
+})
+
+// A team is its number of tasks, and the CPUs and GB of one.
+it.each([
+  {
+    cpus: 18,
+    gb: 36,
+    teams: [
+      [20, 2, 8],
+      [20, 6, 2],
+    ],
+    split: [3, 2],
+    order: 'ABABA',
+  },
+  {
+    cpus: 10,
+    gb: 20,
+    teams: [
+      [20, 3, 2],
+      [20, 1, 5],
+    ],
+    split: [2, 3],
+    order: 'ABBAB',
+  },
+  {
+    cpus: 10,
+    gb: 20,
+    teams: [20, 26, 40, 50].map((count) => [count, 0.1, 0.125]),
+    split: [20, 26, 27, 27],
+    order: 'ABCDA',
+  },
+])(
+  'gives the textbook’s $split for a DRF exercise entered in the form',
+  { timeout: 60_000 },
+  async ({ cpus, gb, teams, split, order }) => {
+    const { branch } = await renderInApp(<Editor />, { link: '#/s/fair-shares?v=1' })
+    enterAll({ CPUs: cpus, 'Memory, MB': gb * 1024 })
+    for (const [k, [count, taskCpus, taskGb]] of teams.entries()) {
+      if (k >= 2) fireEvent.click(screen.getByText('Add a team'))
+      const row = screen.getByLabelText(['analytics', 'builds', 'team-3', 'team-4'][k])
+      enterAll({ ID: 'ABCD'[k], Tasks: count, 'CPUs per task': taskCpus, 'MB per task': taskGb * 1024 }, row)
+    }
+    cleanup()
+    const launches = historyOf(overviewOfRun(branch().document)).tasks.map(({ framework }) => framework)
+    expect(teams.map((_, k) => launches.filter((id) => id === 'ABCD'[k]).length)).toEqual(split)
+    expect(launches.slice(0, 5).join('')).toBe(order)
+  },
+)

@@ -69,7 +69,8 @@ export function Editor(): ReactNode {
   const { t } = useWords('editor')
   const editing = useEditing()
   const bottom = useFooterHeight()
-  const [mode, setMode] = useState<'json' | 'form'>(panels.getState().lesson ? 'form' : 'json')
+  // A draft with errors can only be repaired as JSON.
+  const [mode, setMode] = useState<'form' | 'json'>(editing.document ? 'form' : 'json')
   const { document, change } = editing
   const form = document ? (
     <FormContext value={{ document, change }}>
@@ -92,7 +93,7 @@ export function Editor(): ReactNode {
             <Segmented
               label={t('editor.title')}
               value={mode}
-              options={['json', 'form']}
+              options={['form', 'json']}
               nameOf={(value) => t(`editor.${value}`)}
               onChange={setMode}
             />

@@ -25,19 +25,18 @@ interface FieldProps<T> {
   readonly label: string
   readonly value: T
   readonly wide?: boolean
-  /** `whole`: only digits. */
-  readonly type?: 'text' | 'whole'
+  readonly hint?: string
+  readonly inputMode?: 'decimal'
   /** Applies the value; returns the reason if it is refused, else null. */
   readonly onChange: (value: T) => string | null
 }
 
-export function Field({ label, value, wide = false, type = 'text', onChange }: FieldProps<string>): ReactNode {
+export function Field({ label, value, wide = false, hint, inputMode, onChange }: FieldProps<string>): ReactNode {
   const [typed, setTyped] = useState<string | null>(null)
   const [error, setError] = useState<string | null>(null)
   const shown = typed ?? value
-  const isInvalid = type === 'whole' && !/^\d{0,15}$/.test(shown)
   const apply = (): void => {
-    if (typed === null || isInvalid) return
+    if (typed === null) return
     const why = typed === value ? null : onChange(typed)
     setError(why)
     if (why === null) setTyped(null)
@@ -47,10 +46,9 @@ export function Field({ label, value, wide = false, type = 'text', onChange }: F
   useEffect(() => () => applyOnClose(), [])
   return (
     <TextField
-      {...{ label, error, isInvalid }}
+      {...{ label, error, hint, inputMode }}
       value={shown}
       size={wide ? 'wide' : undefined}
-      inputMode={type === 'whole' ? 'numeric' : undefined}
       onChange={(text) => {
         setTyped(text)
         setError(null)
@@ -61,13 +59,24 @@ export function Field({ label, value, wide = false, type = 'text', onChange }: F
   )
 }
 
-/** A whole number; undefined while the field is empty. */
-export function NumberField({ value, onChange, ...field }: FieldProps<number | undefined>): ReactNode {
-  const apply = (text: string) => onChange(text === '' ? undefined : Number(text))
-  return <Field {...field} type="whole" value={String(value ?? '')} onChange={apply} />
+interface NumberProps extends FieldProps<number | undefined> {
+  /** The value is in ms, and is shown and typed in seconds. */
+  readonly inSeconds?: boolean
 }
 
-interface PathProps extends Pick<FieldProps<string>, 'label' | 'wide'> {
+/** Its value is undefined while the field is empty. */
+export function NumberField({ value, onChange, inSeconds = false, ...field }: NumberProps): ReactNode {
+  const { t } = useWords('editor')
+  const apply = (text: string): string | null => {
+    if (text.trim() === '') return onChange(undefined)
+    if (!/^(\d+\.?\d*|\.\d+)$/.test(text.trim())) return t('notANumber')
+    return onChange(inSeconds ? Math.round(Number(text) * 1000) : Number(text))
+  }
+  const shown = value === undefined ? '' : String(inSeconds ? value / 1000 : value)
+  return <Field {...field} inputMode="decimal" value={shown} onChange={apply} />
+}
+
+interface PathProps extends Pick<FieldProps<string>, 'label' | 'wide' | 'hint'> {
   readonly path: Path
 }
 
@@ -76,12 +85,36 @@ export function TextAt({ path, ...field }: PathProps): ReactNode {
   return <Field {...field} value={String(memberAt(document, path) ?? '')} onChange={(text) => set(path, text)} />
 }
 
-/** An optional whole number. An empty field restores the default, which is shown if it is given as `fallback`. */
-export function NumberAt({ path, fallback, ...field }: PathProps & { readonly fallback?: number }): ReactNode {
+interface NumberAtProps extends PathProps, Pick<NumberProps, 'inSeconds'> {
+  readonly fallback?: number
+}
+
+/** An optional number. An empty field restores the default, which is shown if it is given as `fallback`. */
+export function NumberAt({ path, fallback, ...field }: NumberAtProps): ReactNode {
   const { document, change } = useForm()
   const value = (memberAt(document, path) as number | undefined) ?? fallback // The document has been validated.
   return (
     <NumberField {...field} value={value} onChange={(next) => change(withValuePruningParent(document, path, next))} />
+  )
+}
+
+interface SpanAtProps extends Pick<NumberAtProps, 'path' | 'inSeconds'> {
+  readonly labels: readonly [min: string, max: string]
+  readonly fallback: readonly [number, number]
+}
+
+/** The two ends of a random duration. Setting one beyond the other changes both. */
+export function SpanAt({ path, labels, fallback, ...field }: SpanAtProps): ReactNode {
+  const { document, set } = useForm()
+  const value = (memberAt(document, path) ?? fallback) as number | readonly [number, number] // -- validated
+  const [minMs, maxMs] = typeof value === 'number' ? [value, value] : value
+  const setMin = (ms = 0) => set(path, [ms, Math.max(ms, maxMs)])
+  const setMax = (ms = 0) => set(path, [Math.min(minMs, ms), ms])
+  return (
+    <>
+      <NumberField {...field} label={labels[0]} value={minMs} onChange={setMin} />
+      <NumberField {...field} label={labels[1]} value={maxMs} onChange={setMax} />
+    </>
   )
 }
 

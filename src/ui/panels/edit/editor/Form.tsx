@@ -1,27 +1,27 @@
 /** Form for a scenario's most used settings. `TextAt`, `NumberAt` and `RemoveAt` edit its JSON document at a path. */
-import { memberAt } from '#base/json.ts'
-import { attributesText, withAttributes } from '#model/scenario/agentEdits.ts'
-import type { AgentDocument, FrameworkDocument } from '#model/scenario/document.ts'
+import { attributesText, resourceValues, withAttributes, withResource } from '#model/scenario/agentEdits.ts'
+import type { AgentDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
-import { FieldRow, SelectField } from '../../../widgets/Field.tsx'
+import { FieldRow } from '../../../widgets/Field.tsx'
 import styles from './editor.module.css'
-import { Field, NumberAt, NumberField, RemoveAt, TextAt, useForm } from './Field.tsx'
+import { Field, NumberAt, NumberField, RemoveAt, SpanAt, TextAt, useForm } from './Field.tsx'
 import {
   type Path,
   withEntry,
-  withKind,
   withNewAgent,
   withNewFramework,
   withNewRole,
+  withNewTeam,
   withRoleName,
-  withRoles,
   withValuePruningParent,
 } from './formEdits.ts'
+import { FrameworkRow } from './FrameworkRow.tsx'
+import { SettingField } from './SettingField.tsx'
 
-const FRAMEWORK_KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
-const DEFAULT_LATENCY_MS = [1, 5]
+const DEFAULT_LATENCY_MS = [1, 5] as const
+const DEFAULT_IMAGE_PULL_MS = [2000, 8000] as const
 
 function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly index: number }): ReactNode {
   const { t, set } = useForm()
@@ -37,51 +37,31 @@ function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly in
       <FieldRow>
         <TextAt path={[...path, 'id']} label={t('editor.id')} />
         <NumberAt path={[...path, 'count']} label={t('editor.count')} />
+        {(['cpus', 'mem'] as const).map((key) => (
+          <NumberField
+            key={key}
+            label={t(key)}
+            value={Number(resourceValues(agent).get(key) ?? 0)}
+            onChange={(amount = 0) => set(path, withResource(agent, key, String(amount)))}
+          />
+        ))}
         <RemoveAt path={path} label={t('editor.remove', { name: agent.id })} />
         <Field label={t('editor.attributes')} value={attributesText(agent)} wide onChange={setAttributes} />
-        <NumberAt path={timeoutPath} label={t('editor.executorTimeoutMs')} fallback={60_000} wide />
+        <NumberAt path={timeoutPath} label={t('executorTimeout')} fallback={60_000} inSeconds wide />
+        <SpanAt
+          path={[...path, 'imagePullMs']}
+          labels={[t('pullMin'), t('pullMax')]}
+          fallback={DEFAULT_IMAGE_PULL_MS}
+          inSeconds
+        />
       </FieldRow>
     </li>
   )
 }
 
-function FrameworkRow({ framework, index }: Readonly<{ framework: FrameworkDocument; index: number }>): ReactNode {
-  const { t, document, change } = useForm()
-  const path = ['frameworks', index]
-  const { id, kind, role, roles } = framework
-  const setKind = (next: typeof kind) => change(withKind(document, index, next))
-  const setRole = (text: string) => change(withRoles(document, index, text))
-  return (
-    <li>
-      <FieldRow>
-        <TextAt path={[...path, 'id']} label={t('editor.id')} />
-        <SelectField label={t('editor.kind')} value={kind} options={FRAMEWORK_KINDS} onChange={setKind} />
-        <Field label={t('editor.role')} value={role ?? roles?.join(', ') ?? '*'} onChange={setRole} />
-        <RemoveAt path={path} label={t('editor.remove', { name: id })} />
-        {kind === 'batch' ? (
-          <>
-            <NumberAt path={[...path, 'refuseMs']} label={t('editor.refuseMs')} fallback={5000} wide />
-            <NumberAt path={[...path, 'failoverTimeoutMs']} label={t('editor.failoverTimeoutMs')} fallback={0} wide />
-          </>
-        ) : null}
-      </FieldRow>
-    </li>
-  )
-}
-
-/** Fields for the minimum and maximum latency. Setting one beyond the other changes both. */
 function Latency({ path }: { readonly path: Path }): ReactNode {
-  const { t, document, set } = useForm()
-  const value = (memberAt(document, path) ?? DEFAULT_LATENCY_MS) as number | readonly [number, number] // -- validated
-  const [minMs, maxMs] = typeof value === 'number' ? [value, value] : value
-  const setMin = (ms = 0) => set(path, [ms, Math.max(ms, maxMs)])
-  const setMax = (ms = 0) => set(path, [Math.min(minMs, ms), ms])
-  return (
-    <>
-      <NumberField label={t('editor.latencyMin')} value={minMs} onChange={setMin} />
-      <NumberField label={t('editor.latencyMax')} value={maxMs} onChange={setMax} />
-    </>
-  )
+  const { t } = useForm()
+  return <SpanAt path={path} labels={[t('editor.latencyMin'), t('editor.latencyMax')]} fallback={DEFAULT_LATENCY_MS} />
 }
 
 function Network(): ReactNode {
@@ -140,6 +120,19 @@ export function Form(): ReactNode {
   return (
     <div className={styles.form}>
       <p className="muted">{t('editor.elsewhere')}</p>
+      <h3>{t('editor.master')}</h3>
+      <FieldRow>
+        <SettingField id="missedPings" />
+        <NumberAt
+          path={['master', 'agentPingTimeoutMs']}
+          label={t('pingTimeout')}
+          hint="--agent_ping_timeout"
+          fallback={15_000}
+          inSeconds
+          wide
+        />
+        <SettingField id="offerTimeout" />
+      </FieldRow>
       <h3>{t('editor.agents')}</h3>
       <ul>
         {agents.map((agent, index) => (
@@ -153,13 +146,11 @@ export function Form(): ReactNode {
           <FrameworkRow key={index} framework={framework} index={index} />
         ))}
       </ul>
-      <Button onClick={() => void change(withNewFramework(document))}>{t('editor.addFramework')}</Button>
-      <h3>{t('editor.master')}</h3>
       <FieldRow>
-        <NumberAt path={['master', 'offerTimeoutMs']} label={t('editor.offerTimeoutMs')} />
-        <NumberAt path={['master', 'agentPingTimeoutMs']} label={t('editor.agentPingTimeoutMs')} fallback={15_000} />
-        <NumberAt path={['master', 'maxAgentPingTimeouts']} label={t('editor.maxAgentPingTimeouts')} fallback={5} />
+        <Button onClick={() => void change(withNewTeam(document))}>{t('addTeam')}</Button>
+        <Button onClick={() => void change(withNewFramework(document))}>{t('editor.addFramework')}</Button>
       </FieldRow>
+      <p className="muted">{t('teamNote')}</p>
       <Network />
       <h3>{t('roles')}</h3>
       <p className="muted">{t('rolesNote')}</p>
@@ -173,7 +164,8 @@ export function Form(): ReactNode {
       <FieldRow>
         <NumberField label={t('editor.seed')} value={seed} onChange={(next) => set(['seed'], next ?? 0)} />
         <NumberField
-          label={t('editor.untilMs')}
+          label={t('endsAt')}
+          inSeconds
           value={untilMs ?? undefined}
           onChange={(ms) => set(['untilMs'], ms ?? null)}
         />

@@ -2,6 +2,7 @@
 import { asList, asObject, memberAt } from '#base/json.ts'
 import { expandedIds } from '#model/scenario/agent.ts'
 import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import { team } from '#model/scenario/team.ts'
 
 /** Keys of objects and indexes of lists. */
 export type Path = readonly (string | number)[]
@@ -56,6 +57,21 @@ export function withNewAgent(document: ScenarioDocument): ScenarioDocument {
 export function withNewFramework(document: ScenarioDocument): ScenarioDocument {
   const id = unusedId(document, 'batch', document.frameworks.length + 1)
   return withEntry(document, ['frameworks'], { id, kind: 'batch' })
+}
+
+export function withNewTeam(document: ScenarioDocument): ScenarioDocument {
+  const id = unusedId(document, 'team', document.frameworks.filter(({ kind }) => kind === 'batch').length + 1)
+  return withEntry(document, ['frameworks'], team(id, { count: 20, cpus: 1, mem: 128 }))
+}
+
+/** Renames a framework. A role of the same name follows, unless something else in the document may refer to it. */
+export function withFrameworkId(document: ScenarioDocument, index: number, id: string): ScenarioDocument {
+  const path = ['frameworks', index]
+  const { id: oldId = '', role } = document.frameworks[index] ?? {}
+  const rest = JSON.stringify(withValue(document, path, undefined))
+  const isOwnRole = role === oldId && !rest.includes(`"${role}"`) && !rest.includes(`(${role})`)
+  const renamed = withValue(document, [...path, 'id'], id)
+  return isOwnRole ? withValue(renamed, [...path, 'role'], id) : renamed
 }
 
 const KEYS_KEPT_ACROSS_KINDS = ['id', 'kind', 'name', 'role', 'roles', 'startAtMs', 'stopAtMs']
