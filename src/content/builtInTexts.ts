@@ -3,6 +3,7 @@ import { INCIDENTS } from './gallery/index.ts'
 import { INCIDENT_LESSONS } from './gallery/lessons.ts'
 import { loadLessons } from './lessons/index.ts'
 import { LOST_REPORT } from './lessons/lost-report.ts'
+import { CONCLUSIONS } from './scenarios/conclusions.ts'
 import { BUILT_IN } from './scenarios/index.ts'
 
 function textsIn(value: unknown): readonly string[] {
@@ -21,7 +22,7 @@ function addGroup(heading: string, documents: unknown): void {
 }
 
 // This runs on import: `tools/texts.mjs` closes its module loader afterwards, and `loadLessons` needs that loader.
-addGroup('Scenarios', BUILT_IN)
+addGroup('Scenarios', [BUILT_IN, CONCLUSIONS])
 for (const lesson of [...(await loadLessons()), LOST_REPORT])
   addGroup(`Lesson ${lesson.id ?? 'after the story'}`, lesson)
 for (const lesson of INCIDENT_LESSONS) {

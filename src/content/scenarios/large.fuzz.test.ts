@@ -1,9 +1,11 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { RUN_START, searchPattern } from '#derive/lessons/momentSearch.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
+import { CONCLUSIONS } from './conclusions.ts'
 import { countsOf } from './golden.fixture.ts'
 import { dataCentre, LARGE } from './large.ts'
 
@@ -42,6 +44,10 @@ describe('the data centre', () => {
     const trace = runOf(LARGE, 0)
     const digest = `${trace.count} records, checksum ${checksum(trace)}\n${countsOf(trace)}\n`
     await expect(digest).toMatchFileSnapshot(path.join(import.meta.dirname, '__golden__', 'large.txt'))
+    // The claims of its conclusion.
+    expect(digest).toMatch(/ 1000 {2}sent ACCEPT\n/)
+    expect(digest).toMatch(/ 4[89]\d{3} {2}sent DECLINE\n/)
+    expect(searchPattern(trace, CONCLUSIONS['large'].row, RUN_START)()).not.toBeNull()
   })
 
   it('violates no invariant in a smaller version, checked after every event', () => {

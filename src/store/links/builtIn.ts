@@ -46,3 +46,11 @@ export function findBuiltInOrigin({ title }: ScenarioDocument): BuiltInScenario 
 export function titleOf(document: ScenarioDocument, lang: Lang): string {
   return translatedText(document.title, lang)
 }
+
+/** The id of the scenario about the protocol whose unchanged run is at its end, or else null. */
+export function concludedScenarioOf(session: Session): string | null {
+  const { base, cursor } = session
+  const { trace, document } = currentBranch(session)
+  const isAtEnd = cursor.ordinal >= 0 && trace.typeOf(cursor.ordinal) === 'halted'
+  return isAtEnd && base !== PLAYGROUND && !findExample(base) && sameJson(builtIn(base), document) ? base : null
+}

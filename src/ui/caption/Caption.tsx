@@ -14,6 +14,7 @@ import styles from './caption.module.css'
 import { MomentText } from './MomentText.tsx'
 import { StepFields } from './Step.tsx'
 import { PremiseText, Premise } from './Premise.tsx'
+import { exampleAtStart, ExampleLesson, ExampleQuestion } from './Example.tsx'
 import { Experiments } from './Experiments.tsx'
 import { IfLost } from '../panels/explain/loss/IfLost.tsx'
 
@@ -54,6 +55,7 @@ function Text(): ReactNode {
       </div>
       {isAtRest && !isSummary ? <StepFields moment={moment} /> : null}
       {isAtRest ? <IfLost moment={moment} /> : null}
+      {isAtRest && isSummary ? <ExampleLesson /> : null}
       {hasExperiments ? <Experiments chapter={chapter} result={moment.result} isAtRow={!isSummary} /> : null}
     </>
   )
@@ -63,11 +65,20 @@ export function Caption(): ReactNode {
   const { t } = useWords('overview')
   const lossMap = useSession(({ selection }) => (selection?.kind === 'losses' ? selection : null))
   const hasPremise = useSession(({ base, cursor }) => base !== null && cursor.ordinal < 0 && cursor.at === 0)
+  const example = useSession(exampleAtStart)
   const isRunLoading = useSession((session) => session.opening || isAwaitingLink(session))
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action
     <section className={styles.caption} aria-label={t('caption')} tabIndex={0} data-caption>
-      {hasPremise ? <Premise /> : isRunLoading ? null : lossMap ? <MapCaption selection={lossMap} /> : <Text />}
+      {example ? (
+        <ExampleQuestion example={example} />
+      ) : hasPremise ? (
+        <Premise />
+      ) : isRunLoading ? null : lossMap ? (
+        <MapCaption selection={lossMap} />
+      ) : (
+        <Text />
+      )}
     </section>
   )
 }

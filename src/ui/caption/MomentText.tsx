@@ -1,13 +1,17 @@
 /** The words of the caption: the marked row's explanation, or else the result of the last action. */
 import type { Moment } from '#derive/moment/moment.ts'
+import { concludedScenarioOf } from '#store/links/builtIn.ts'
 import { msPerRow } from '#store/playback/rowPlayer.ts'
 import type { Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'
+import { lazily } from '../widgets/lazily.tsx'
 import { CaptionText } from './CaptionText.tsx'
 import { ResultView } from './ResultView.tsx'
 import { SpreadResult } from './SpreadResult.tsx'
 import { StepText } from './Step.tsx'
+
+const Conclusion = lazily(async () => (await import('./Conclusion.tsx')).Conclusion)
 
 const MIN_READING_MS = 2000
 
@@ -32,6 +36,8 @@ function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
 
 export function MomentText({ moment }: { readonly moment: Moment }): ReactNode {
   const isTooFast = useSession(isTooFastToRead)
+  const concluded = useSession(concludedScenarioOf)
+  if (concluded !== null && moment.result) return <Conclusion id={concluded} />
   if (moment.isSummary && !isBareLoss(moment)) return <OverviewText moment={moment} />
   return <StepText moment={moment} headline={isTooFast ? moment.caption?.headline : undefined} />
 }

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { useSession, useWords } from '../widgets/context.ts'
 import { useMoment } from '../widgets/useMoment.ts'
 import styles from './caption.module.css'
+import { exampleAtStart, ExampleQuestion } from './Example.tsx'
 import { Experiments } from './Experiments.tsx'
 import { MomentText } from './MomentText.tsx'
 
@@ -11,12 +12,11 @@ export function PresentedCaption(): ReactNode {
   const moment = useMoment()
   const { chapter, isSummary } = moment
   const isPlaying = useSession(({ playing }) => playing)
+  const example = useSession(exampleAtStart)
   return (
     <section className={styles.presented} aria-label={t('caption')}>
-      <div aria-live="polite">
-        <MomentText moment={moment} />
-      </div>
-      {isSummary && !isPlaying && chapter && chapter.kind !== 'start' ? (
+      <div aria-live="polite">{example ? <ExampleQuestion example={example} /> : <MomentText moment={moment} />}</div>
+      {!example && isSummary && !isPlaying && chapter && chapter.kind !== 'start' ? (
         <Experiments chapter={chapter} result={moment.result} isAtRow={false} />
       ) : null}
     </section>

@@ -1,0 +1,62 @@
+/** What the caption adds for an unchanged example: its question at the start, and its lesson after the answer. */
+import type { Example } from '#content/scenarios/examples.ts'
+import type { App } from '#store/app.ts'
+import { exampleOf } from '#store/links/builtIn.ts'
+import { hasReachedAnswer, play } from '#store/playback/example.ts'
+import { isAwaitingLink, type Session } from '#store/session/session.ts'
+import { type ReactNode, useRef } from 'react'
+import { Button } from '../widgets/Button.tsx'
+import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { useRefocusOnRemoval } from '../widgets/focus.ts'
+import { Icon } from '../widgets/Icon.tsx'
+import styles from './caption.module.css'
+import { PremiseText } from './Premise.tsx'
+
+/** The example that rests where it opens, or before its first record. */
+export function exampleAtStart(session: Session): Example | null {
+  const { playing, selection, cursor } = session
+  const example = playing || selection !== null || isAwaitingLink(session) ? null : exampleOf(session)
+  return cursor.at === example?.opensAtMs || cursor.ordinal < 0 ? example : null
+}
+
+export function ExampleQuestion({ example }: { readonly example: Example }): ReactNode {
+  const app = useApp()
+  const { t } = useWords('examples')
+  const button = useRef<HTMLButtonElement>(null)
+  useRefocusOnRemoval(button)
+  return (
+    <>
+      <div className={styles.text}>
+        <h2>{t(`question.${example.id}`)}</h2>
+        <PremiseText />
+      </div>
+      <Button ref={button} variant="primary" className={styles.watch} data-not-exported onClick={() => play(app)}>
+        <Icon name="play" />
+        {t('watch')}
+      </Button>
+    </>
+  )
+}
+
+function lessonAfterAnswer(session: Session): string | null {
+  const example = exampleOf(session)
+  return example && hasReachedAnswer(session, example) ? example.lesson : null
+}
+
+async function openLesson(app: App, id: string): Promise<void> {
+  const { beginLesson, loadBuiltInLesson } = await import('#store/learning/lessonOpening.ts')
+  const lesson = await app.opener.writer.lifetimes.loadForOpening(loadBuiltInLesson(id))
+  if (lesson && lesson !== 'superseded') beginLesson(app, lesson)
+}
+
+export function ExampleLesson(): ReactNode {
+  const app = useApp()
+  const { t } = useWords('examples')
+  const lesson = useSession(lessonAfterAnswer)
+  if (lesson === null) return null
+  return (
+    <Button variant="link" className={styles.link} data-not-exported onClick={() => void openLesson(app, lesson)}>
+      {t('lesson')}
+    </Button>
+  )
+}
