@@ -46,18 +46,38 @@ function explicitParts({ view: initialView, parts }: Lesson): readonly Part[] {
   return explicit
 }
 
-export function insertParts(lesson: Lesson, index: number, parts: readonly Part[]): Lesson {
-  return { ...lesson, parts: explicitParts(lesson).toSpliced(index, 0, ...parts) }
+/**
+ * Rearranges the parts. The keys that name a part by its number follow that part. They return to their defaults if it
+ * is gone, or if a prediction would be judged before it is asked.
+ */
+function rearranged(lesson: Lesson, arrange: (parts: readonly Part[]) => readonly Part[]): Lesson {
+  const before = explicitParts(lesson)
+  const after = arrange(before)
+  const renumbered = (number: number | undefined, lowest: number): number | undefined => {
+    const part = number === undefined ? undefined : before[number - 1]
+    const newNumber = part ? after.indexOf(part) + 1 : 0
+    return newNumber >= lowest ? newNumber : undefined
+  }
+  const parts = after.map((part, index) => {
+    const { question } = part
+    if (question?.judgedAt === undefined) return part
+    return { ...part, question: withChangedKeys(question, { judgedAt: renumbered(question.judgedAt, index + 2) }) }
+  })
+  const next = lesson.next && withChangedKeys(lesson.next, { part: renumbered(lesson.next.part, 1) })
+  return withChangedKeys(lesson, { parts, next })
+}
+
+export function insertParts(lesson: Lesson, index: number, added: readonly Part[]): Lesson {
+  return rearranged(lesson, (parts) => parts.toSpliced(index, 0, ...added))
 }
 
 export function removePart(lesson: Lesson, index: number): Lesson {
-  return { ...lesson, parts: explicitParts(lesson).toSpliced(index, 1) }
+  return rearranged(lesson, (parts) => parts.toSpliced(index, 1))
 }
 
 export function movePart(lesson: Lesson, index: number, by: 1 | -1): Lesson {
-  const parts = explicitParts(lesson)
-  const [moved, neighbour] = [parts[index], parts[index + by]]
-  return moved && neighbour ? { ...lesson, parts: parts.with(index, neighbour).with(index + by, moved) } : lesson
+  if (!lesson.parts[index] || !lesson.parts[index + by]) return lesson
+  return rearranged(lesson, (parts) => parts.toSpliced(index, 1).toSpliced(index + by, 0, parts[index] as Part))
 }
 
 /** Sets a part to another moment and view. Its stored picture shows the old one, so it is removed. */
@@ -108,10 +128,12 @@ function partWithoutBlanks(part: Part): Part {
 
 /** The draft without its blank optional fields, as it is played and shared. */
 export function playableLesson(lesson: Lesson): Lesson {
+  const takeaways = (lesson.takeaways ?? []).flatMap((text) => nonBlankText(text) ?? [])
   return withChangedKeys(lesson, {
     title: nonBlankText(lesson.title) ?? UNTITLED,
     subtitle: nonBlankText(lesson.subtitle),
     summary: nonBlankText(lesson.summary),
     parts: lesson.parts.map(partWithoutBlanks),
+    takeaways: takeaways.length > 0 ? takeaways : undefined,
   })
 }

@@ -1,10 +1,12 @@
 /** The lesson editor, in the left column. One tab edits the lesson's parts (pages); the other controls the run. */
 import type { Lesson } from '#model/lesson/document.ts'
 import { changeLesson } from '#store/authoring/editorState.ts'
+import { type Changes, withChangedKeys } from '#store/authoring/lessonEdits.ts'
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react'
 import { useApp } from '../../../widgets/context.ts'
 import { Tabs } from '../../../widgets/Tabs.tsx'
 import styles from './editor.module.css'
+import { EndingForm } from './EndingForm.tsx'
 import { TextField } from './fields.tsx'
 import { Footer } from './Footer.tsx'
 import formStyles from './form.module.css'
@@ -19,8 +21,8 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
   const saveStatus = useEditor((state) => state.saving)
-  const change: OnChange<Partial<Lesson>> = (changes, field = '') =>
-    changeLesson(app, (current) => ({ ...current, ...changes }), { field })
+  const change: OnChange<Changes<Lesson>> = (changes, field) =>
+    changeLesson(app, (current) => withChangedKeys(current, changes), { field })
   const isBilingual = lesson.parts.some(({ text }) => typeof text === 'object')
   return (
     <>
@@ -42,6 +44,7 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
               <PartItem key={index} lesson={lesson} index={index} />
             ))}
           </ol>
+          <EndingForm lesson={lesson} onChange={change} />
           <details className={formStyles.more}>
             <summary>{t('details')}</summary>
             <TextField of={lesson} field="subtitle" onChange={change} label={t('subtitle')} />

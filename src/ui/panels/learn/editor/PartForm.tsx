@@ -8,6 +8,7 @@ import type { Cursor } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
+import { CheckField } from '../../../widgets/Field.tsx'
 import { newGoal } from './conditions.ts'
 import { AddButton, Section, TextField } from './fields.tsx'
 import styles from './form.module.css'
@@ -97,7 +98,12 @@ export function PartForm({ lesson, index, stop }: PartFormProps): ReactNode {
       />
       <SubjectFields part={part} moment={moment} onChange={change} />
       <MomentControls lesson={lesson} index={index} stop={stop} />
-      {question ? <QuestionForm question={question} onChange={change} /> : null}
+      <CheckField
+        label={t('part.showsResult')}
+        checked={part.showsResult === true}
+        onChange={(isOn) => change({ showsResult: isOn || undefined })}
+      />
+      {question ? <QuestionForm question={question} parts={lesson.parts} index={index} onChange={change} /> : null}
       {task ? <TaskForm task={task} onChange={(next, field) => change({ task: next }, field)} /> : null}
       {goal ? <GoalForm lesson={lesson} goal={goal} onChange={(next, field) => change({ goal: next }, field)} /> : null}
       <div className={styles.buttons}>

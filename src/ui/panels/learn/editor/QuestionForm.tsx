@@ -1,11 +1,13 @@
 /** Editor form for a quiz question: its text, the answers with the correct one marked, and the explanation. */
-import type { Answer, Question } from '#model/lesson/document.ts'
+import type { Answer, Part, Question } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
-import { withChangedKeys } from '#store/authoring/lessonEdits.ts'
+import { type Changes, withChangedKeys } from '#store/authoring/lessonEdits.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
+import { CheckField } from '../../../widgets/Field.tsx'
 import { AddButton, Section, TextField } from './fields.tsx'
 import styles from './form.module.css'
+import { PartSelect } from './PartSelect.tsx'
 import { focusAfterRender, type OnChange, type PartChange, useEditorWords } from './useEditor.ts'
 
 export const NEW_QUESTION: Question = { text: '', answers: [{ text: '' }, { text: '' }] }
@@ -54,13 +56,17 @@ function AnswerRow({ answers, i, onChange }: AnswersProps & { readonly i: number
 
 interface QuestionFormProps {
   readonly question: Question
+  /** The lesson's parts, and the index of the one with this question. */
+  readonly parts: readonly Part[]
+  readonly index: number
   readonly onChange: PartChange
 }
 
-export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNode {
+export function QuestionForm({ question, parts, index, onChange }: QuestionFormProps): ReactNode {
   const { t } = useEditorWords()
   const { answers = [] } = question
-  const change: OnChange<Partial<Question>> = (edit, field) => onChange({ question: { ...question, ...edit } }, field)
+  const change: OnChange<Changes<Question>> = (edit, field) =>
+    onChange({ question: withChangedKeys(question, edit) }, field)
   const add = (): void => {
     change({ answers: [...answers, { text: '' }] })
     focusAfterRender(`[name=answer${answers.length}]`)
@@ -80,6 +86,21 @@ export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNo
       </ul>
       {answers.length < LESSON_LIMITS.answers ? (
         <AddButton name="addAnswer" label={t('answer.add')} onClick={add} />
+      ) : null}
+      <CheckField
+        label={t('question.predicts')}
+        checked={question.predicts === true}
+        onChange={(isOn) => change({ predicts: isOn || undefined, judgedAt: undefined })}
+      />
+      {question.predicts ? (
+        <PartSelect
+          label={t('question.judgedAt')}
+          parts={parts}
+          first={index + 2}
+          defaultName={t('question.nextPart')}
+          value={question.judgedAt}
+          onChange={(judgedAt) => change({ judgedAt })}
+        />
       ) : null}
       <TextField of={question} field="explanation" onChange={change} label={t('question.explanation')} isLong />
     </Section>

@@ -8,11 +8,14 @@ import { isConditionComplete } from './conditions.ts'
 import type { EditorWords } from './useEditor.ts'
 
 /** The text key of what is unfinished in a part (page) with a quiz question or a challenge's goal, or null. */
-function problemKeyOf({ question, goal }: Part, { scenario }: Lesson) {
+function problemKeyOf(part: Part, { scenario, parts }: Lesson) {
+  const { question, goal } = part
   if (question && !nonBlankText(question.text)) return 'problem.question'
   const answers = question?.answers ?? []
   const isOpenQuestion = answers.every(({ text }) => !nonBlankText(text))
   if (!isOpenQuestion && answers.some(({ text, correct }) => correct && !nonBlankText(text))) return 'problem.correct'
+  const playsOwnOutcome = answers.some(({ actions, moment }) => actions ?? moment)
+  if (question?.predicts && part === parts.at(-1) && !playsOwnOutcome) return 'problem.prediction'
   const isSolutionOutdated = goal?.solution && !solvedScenario(scenario, goal.solution)
   if (isSolutionOutdated) return 'problem.solution'
   return goal && !goal.conditions.every(isConditionComplete) ? 'problem.name' : null
