@@ -3,7 +3,7 @@
  * place, as the index (ordinal) of a trace record:
  *
  *     the change                          playback pauses when
- *     an action, such as a scaling        the action's chapter is settled
+ *     an action, such as a scaling        the action's chapter is settled, and any room that it made is used
  *     a new framework                     the framework has had its first offers
  *     a suggested fix for a waiting app   the app's new instances run
  *
@@ -18,10 +18,12 @@ import { pageChapterStarts } from './contest/pageOverview.ts'
 import { OFFER_FREE_SEARCH_MS, nextMomentWithoutOffers } from './drf/change.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
-import type { HistoryEvent, Workload } from './history/types.ts'
+import type { HistoryEvent, Task, Workload } from './history/types.ts'
 import type { Overview } from './overview/chapter.ts'
 import { scanOf } from './overview/overview.ts'
+import { endOfFollowingLaunches } from './followingLaunches.ts'
 import type { TraceMoment } from './trace/moment.ts'
+import { frameworksWithTurnover } from './why/leftovers.ts'
 
 /** An action or a new framework at `atMs`, or a fix with which more instances run at `worksAtMs`. */
 export type Change = { readonly atMs: number } | { readonly worksAtMs: number }
@@ -60,15 +62,32 @@ function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): n
   const chapter = isSimulatedBeyond(run, atMs) && firstChapterFrom(run, atMs)
   if (!chapter) return null
   const settledOrdinal = overview.settledAt(chapter.id)
+  if (settledOrdinal === null) return null
+  const launchedOrdinal = afterFollowingLaunches(run, atMs, settledOrdinal)
   const addsAgent = run.scenario.actions.some((action) => action.atMs === atMs && action.do === 'addAgent')
-  if (settledOrdinal === null || !addsAgent) return settledOrdinal
+  if (launchedOrdinal === null || (!addsAgent && !hasLaunchedJob(run, settledOrdinal, launchedOrdinal)))
+    return launchedOrdinal
   // In a contest, the news is how the teams split the new room. That phase begins with the action, but appears later.
   const phaseKnownByMs = (run.trace.at[settledOrdinal] as number) + 7 * run.scenario.master.allocationIntervalMs
   if (!isSimulatedBeyond(run, phaseKnownByMs)) return null
   const phase = contestOf(scanOf(run.trace, run.scenario))?.phases.find(
     (one) => one.firstOrdinal === chapter.firstOrdinal,
   )
-  return phase ? overview.settledAt(phase.id) : settledOrdinal
+  return phase ? overview.settledAt(phase.id) : launchedOrdinal
+}
+
+function afterFollowingLaunches(run: SimulatedSoFar, atMs: number, ordinal: number): number | null {
+  const { trace } = run
+  const end = endOfFollowingLaunches({ ...run, ordinal, at: trace.at[ordinal] as number }, atMs, run.at)
+  if (end === null || end === ordinal) return end
+  const reportedMs = (trace.at[end] as number) + REPORT_TO_CLIENT_MS
+  return isSimulatedBeyond(run, reportedMs) ? trace.ordinalAt(reportedMs) : null
+}
+
+function hasLaunchedJob(run: SimulatedSoFar, from: number, to: number): boolean {
+  const queues = frameworksWithTurnover(run.scenario)
+  const isLongJob = ({ app, framework }: Task): boolean => app === '' && !queues.includes(framework)
+  return historyOf(run).tasks.some((task) => task.acceptOrdinal > from && task.acceptOrdinal <= to && isLongJob(task))
 }
 
 /** A new framework shows its outcome after its first offers. If a chapter begins by then, we also await its result. */
@@ -76,7 +95,11 @@ function newFrameworkOutcome(overview: Overview, run: SimulatedSoFar, atMs: numb
   const firstOffersByMs = atMs + 2 * run.scenario.master.allocationIntervalMs // It may just miss the first allocation.
   if (!isSimulatedBeyond(run, firstOffersByMs)) return null
   const afterOffersOrdinal = run.trace.ordinalAt(firstOffersByMs)
-  const chapter = firstChapterFrom(run, atMs)
+  const joined = run.scenario.frameworks.filter(({ startAtMs }) => startAtMs === atMs).map(({ id }) => id)
+  const phase = contestOf(scanOf(run.trace, run.scenario))?.phases.find(({ teams }) =>
+    teams.some(({ workload }) => joined.includes(workload.framework)),
+  )
+  const chapter = phase ?? firstChapterFrom(run, atMs)
   if (!chapter || chapter.firstOrdinal > afterOffersOrdinal) return afterOffersOrdinal
   const settledOrdinal = overview.settledAt(chapter.id)
   return settledOrdinal === null ? null : Math.max(settledOrdinal, afterOffersOrdinal)

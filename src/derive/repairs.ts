@@ -5,14 +5,16 @@
  * An `ordinal` is the index of a trace record. A workload (an app, pod or job) has two lists of changes (steps): its
  * `versions`, and its `counts` of instances. `stepAt` returns the step that is in effect at a record.
  */
-import { type Fields, sameJson } from '#base/json.ts'
+import { asObject, type Fields } from '#base/json.ts'
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
-import { launchFaultsAt } from '#model/launchFaults.ts'
+import { launchFaultsAt, scopeIncludes } from '#model/launchFaults.ts'
+import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
 import type { ActionKeys, ActionName } from '#model/actions/actions.ts'
 import type { Action } from '#model/scenario/types.ts'
+import { isRollback } from './history/changes.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
-import type { Version, Workload } from './history/types.ts'
+import type { UserAction, Workload } from './history/types.ts'
 import { appAt } from './trace/seriesIndex.ts'
 import { isCrashLooping } from './why/failures.ts'
 import type { TraceMoment } from './trace/moment.ts'
@@ -31,6 +33,26 @@ function targetOf(action: Action): Fields | null {
 /** The same text for a fault and for the action that repairs it: `healLink agent-1 master`. */
 function repairKey(repair: ActionName, target: Fields): string {
   return [repair, ...Object.values(target).flat().toSorted()].join(' ')
+}
+
+function hasSameTarget(repair: Action, other: Action): boolean {
+  if (repair.do === 'repairLaunches')
+    return (other.do === 'failLaunches' || other.do === 'repairLaunches') && scopeIncludes(repair, other)
+  const [target, otherTarget] = [targetOf(repair), targetOf(other)]
+  return target !== null && otherTarget !== null && repairKey(repair.do, target) === repairKey(repair.do, otherTarget)
+}
+
+/** The fault that an action undoes: the first on the same target since that was last repaired. */
+export function faultRepairedBy(
+  actions: readonly UserAction[],
+  { action: repair, ordinal }: UserAction,
+): UserAction | undefined {
+  if (repair.impossible !== undefined || TRAITS[repair.do].kind !== 'recovery') return undefined
+  const earlier = stepsUntil(actions, ordinal - 1).filter(
+    ({ action }) => action.impossible === undefined && hasSameTarget(repair as Action, action as Action),
+  )
+  const sinceLastRepair = earlier.slice(earlier.findLastIndex(({ action }) => action.do === repair.do) + 1)
+  return sinceLastRepair.find(({ action }) => TRAITS[action.do].repair === repair.do)
 }
 
 /** Returns the repairs of the faults that are still in effect, the newest first. Refused actions are ignored. */
@@ -76,26 +98,29 @@ export const EMPTY_APP_FIELDS: Readonly<Record<string, unknown>> = {
   secrets: {},
 }
 
-function revertsChangesOf(version: Version, previous: Version): boolean {
-  const inverse = previous.changes.map(({ path, from, to }) => [path, to, from])
-  const changes = version.changes.map(({ path, from, to }) => [path, from, to])
-  return sameJson(inverse, changes)
+/** The update that brings back the definition from before an app's last update; null if that was a rollback itself. */
+function updateToPreviousDefinition({ trace, ordinal }: TraceMoment, workload: Workload): UntimedAction | null {
+  const { id, framework, kind, versions, counts } = workload
+  const [version, current] = [stepAt(versions, ordinal), stepAt(counts, ordinal)]
+  if (kind === 'process' || version?.cause !== 'update' || isRollback(version) || current?.presence !== 'present')
+    return null
+  const previousApp = appAt(trace, framework, id, version.ordinal - 1)?.point.app
+  const pod = embeddedPod(previousApp)
+  if (!pod) return previousApp ? updateToDefinition(framework, previousApp as Fields, current.wanted) : null
+  const scaling = { ...asObject(pod['scaling']), instances: current.wanted }
+  return { ...podRequest({ ...pod, scaling }, id, /* force */ true), framework }
 }
 
-/** An app that keeps failing since a completed update has no deployment to cancel; it gets its previous definition. */
-function updateToPreviousDefinition(moment: TraceMoment, workload: Workload): UntimedAction | null {
-  const { id, framework, kind, versions, counts } = workload
-  const { trace, ordinal } = moment
-  const version = stepAt(versions, ordinal)
-  // Version numbers start at 1, so the previous version has the index `number - 2`.
-  const previous = version?.cause === 'update' ? versions[version.number - 2] : undefined
-  const current = stepAt(counts, ordinal)
-  if (kind !== 'app' || !version || !previous || current?.presence !== 'present') return null
-  const isAlreadyRollback = revertsChangesOf(version, previous)
-  const snapshot = appAt(trace, framework, id, ordinal)
-  if (isAlreadyRollback || !snapshot || !isCrashLooping(moment, snapshot)) return null
-  const previousApp = appAt(trace, framework, id, version.ordinal - 1)?.point.app
-  return previousApp ? updateToDefinition(framework, previousApp as Fields, current.wanted) : null
+/** Cancels the deployment of an app's last update, or undoes the update if that is over. */
+export function rollbackOf(moment: TraceMoment, workload: Workload): UntimedAction | null {
+  if (!canRollBack(workload, moment.ordinal)) return updateToPreviousDefinition(moment, workload)
+  return { do: 'cancelDeployment', framework: workload.framework, app: workload.id }
+}
+
+/** Whether an app has failed again and again, and has not recovered, even if it runs at the moment. */
+export function keepsFailing(moment: TraceMoment, { framework, id }: Workload): boolean {
+  const app = appAt(moment.trace, framework, id, moment.ordinal)
+  return app ? isCrashLooping(moment, app) : false
 }
 
 /** The update that gives an app an earlier definition again, as Marathon has printed it. */
@@ -111,9 +136,6 @@ export function rollbacksAt(moment: TraceMoment): readonly UntimedAction[] {
   return workloadsUntil(historyOf(moment), ordinal)
     .filter(({ versions }) => stepAt(versions, ordinal)?.cause === 'update')
     .sort((a, b) => updateOrdinalOf(b) - updateOrdinalOf(a))
-    .flatMap((workload): UntimedAction | [] =>
-      canRollBack(workload, ordinal)
-        ? { do: 'cancelDeployment', framework: workload.framework, app: workload.id }
-        : (updateToPreviousDefinition(moment, workload) ?? []),
-    )
+    .filter((workload) => canRollBack(workload, ordinal) || keepsFailing(moment, workload))
+    .flatMap((workload) => rollbackOf(moment, workload) ?? [])
 }

@@ -121,3 +121,16 @@ it('a shortcut counts only if the goal allows it', () => {
   expect(unmet({ conditions, allow: ANYTHING }, CLUSTER, [remove('/actions/0')])).toBe('')
   expect(unmet({ conditions }, CLUSTER, [set('/seed', 7)])).toBe('editEvents:changed')
 })
+
+describe('availability counts what really serves', () => {
+  const goal = only({ kind: 'available', app: '/web', count: 2 })
+
+  it('so a dead host breaks it before the master notices', () => {
+    const { items } = verdictOf(goal, CLUSTER, [act(20_000, 'powerOff', { agent: 'node-1' })])
+    expect(items[0].finding).toEqual({ is: 'dropped', count: 1, atMs: 20_000 })
+  })
+
+  it('so a cut link does not', () => {
+    expect(unmet(goal, CLUSTER, [act(20_000, 'cutLink', { between: ['master', 'node-1'] })])).toBe('')
+  })
+})

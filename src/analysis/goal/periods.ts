@@ -1,7 +1,7 @@
 /** Judges the conditions of a lesson's goal that must hold throughout a period, such as "no task of /web fails". */
 import { historyOf } from '#derive/history/history.ts'
+import { serviceIn } from '#derive/history/service.ts'
 import type { GoalCondition, ItemVerdict } from '#model/lesson/goal.ts'
-import { appCounts } from './counts.ts'
 import type { JudgedRun } from './judgedRun.ts'
 import type { StateCondition } from './states.ts'
 import { recordsNamed } from '../recordsNamed.ts'
@@ -22,15 +22,11 @@ export function judgePeriod(condition: PeriodCondition, run: JudgedRun, untilMs:
 }
 
 function judgeUptime({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
-  // A step function of the instances of any version that run and pass their checks.
-  const steps = appCounts(run, app, ({ serving }) => serving).map((step) => ({ ...step, count: step.count ?? 0 }))
+  const workloads = [historyOf(run).workload(app) ?? []].flat()
   // Without `fromMs`, the period begins when the app first has the required `count`.
-  const startMs = fromMs ?? steps.find((step) => step.count >= count)?.atMs ?? untilMs
-  // A step lasts until the next one, so the step in force at `startMs` is included.
-  const inPeriod = steps.filter(({ atMs }, index) => atMs <= untilMs && (steps[index + 1]?.atMs ?? Infinity) > startMs)
-  const dip = inPeriod.find((step) => step.count < count)
-  if (!dip) return MET
-  return { met: false, finding: { is: 'dropped', count: dip.count, atMs: Math.max(dip.atMs, startMs) } }
+  const startMs = fromMs ?? serviceIn(workloads, 0, untilMs).find(({ serving }) => serving >= count)?.fromMs ?? untilMs
+  const dip = serviceIn(workloads, startMs, untilMs).find(({ serving }) => serving < count)
+  return dip ? { met: false, finding: { is: 'dropped', count: dip.serving, atMs: dip.fromMs } } : MET
 }
 
 function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {

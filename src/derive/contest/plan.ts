@@ -2,6 +2,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { max } from 'd3'
 import { drfOrderForGrant } from '../drf/order.ts'
+import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { Task } from '../history/types.ts'
 import type { PlaybackStop } from '../overview/chapter.ts'
 import { groupBy } from '../overview/context.ts'
@@ -88,7 +89,10 @@ export function planPhase(scan: Scan, phase: Bounds): PhasePlan {
   const unused = declined.filter(({ allocation }) => !used.has(allocation))
   unused.sort((a, b) => a.sentOrdinal - b.sentOrdinal)
 
-  const resultOrdinal = rows.length === 0 && phase.previous ? null : findResult(scan, phase, rows, steadyFromMs)
+  const resultOrdinal =
+    rows.length === 0 && phase.previous?.teams.length === teams.length
+      ? null
+      : findResult(scan, phase, rows, steadyFromMs)
   return { rows, unused, stops: planStops(scan, phase, rows, resultOrdinal), steadyFromMs, resultOrdinal }
 }
 
@@ -118,23 +122,26 @@ function planStops(scan: Scan, phase: Bounds, rows: readonly PlannedRow[], resul
 /** Short tasks have their result after a period, and long ones once a round launches no more. */
 function findResult(
   scan: Scan,
-  { visibleFromOrdinal, end }: Bounds,
+  { visibleFromOrdinal, end, teams }: Bounds,
   rows: readonly PlannedRow[],
   steadyFromMs: number | null,
 ) {
   const { trace } = scan
   if (visibleFromOrdinal >= trace.count) return null
   const roundMs = scan.scenario.master.allocationIntervalMs
+  // The last room may go to a team that declines it for some rounds, before another takes it for good.
+  const isForGood = teams.every(({ workload }) => workload.jobParts.every(({ spec }) => spec.runMs === null))
+  const patienceMs = Math.max(roundMs, isForGood ? NORMAL_WAIT_MS : 0)
   let dueMs = scan.timeOf(visibleFromOrdinal) + 2 * roundMs
   if (steadyFromMs !== null) dueMs = Math.max(dueMs, steadyFromMs + AVERAGED_MS)
   else
     for (const { completeOrdinal } of rows)
-      if (scan.timeOf(completeOrdinal) < dueMs + roundMs)
+      if (scan.timeOf(completeOrdinal) < dueMs + patienceMs)
         dueMs = Math.max(dueMs, scan.timeOf(completeOrdinal) + roundMs)
   // Halfway between two rounds, the offers are answered and the new tasks run.
   const atMs = (Math.floor(dueMs / roundMs) + 0.5) * roundMs
   const last = trace.count - 1
-  if (scan.timeOf(last) <= atMs + 2 * roundMs && !scan.isEndOfRun(last)) return null
+  if (scan.timeOf(last) <= atMs + roundMs + patienceMs && !scan.isEndOfRun(last)) return null
   // An action that the user takes at the result comes before that time, and must not take the result away.
   const endsEarlier = end <= last && scan.timeOf(end) <= atMs - roundMs / 2
   return endsEarlier ? null : Math.min(trace.ordinalAt(atMs), end - 1)

@@ -1,5 +1,5 @@
 /** Lists the fields that an update of an app changed, under the names that a user knows from the app's JSON. */
-import { fieldOf, isPlainObject } from '#base/json.ts'
+import { fieldOf, isPlainObject, sameJson } from '#base/json.ts'
 import type { FieldChange } from '#model/trace/causes.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Version } from './types.ts'
@@ -37,4 +37,15 @@ export function simulatedFailureOf(version: Version): 'healthyAfter' | 'readyAft
       ({ path, to }) => (path.endsWith(`.${variable}`) ? to : fieldOf(to, variable)) === 'never',
     )
   })
+}
+
+export const isRollback = (version: Version | null | undefined): boolean =>
+  version?.cause === 'rollback' || version?.restores !== undefined
+
+/** Whether some changes undo exactly the update that made a version. */
+export function undoesUpdate(changes: readonly FieldChange[], version: Version | undefined): boolean {
+  if (version?.cause !== 'update' || isRollback(version) || changes.length === 0) return false
+  const isUndone = (old: FieldChange): boolean =>
+    changes.some(({ path, from, to }) => sameJson([path, from, to], [old.path, old.to, old.from]))
+  return changes.length === version.changes.length && version.changes.every(isUndone)
 }

@@ -184,6 +184,7 @@ class HistoryReader extends HistoryLog {
     if (action.impossible !== undefined) return // The simulator has refused the action.
     if (action.do === 'addAgent') this.agentIds.add(addedAgent(action).id)
     this.componentWriter.onAction(userAction)
+    this.taskWriter.programs.onOutage()
   }
 
   private readTaskStatus(ordinal: number): void {

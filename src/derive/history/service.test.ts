@@ -44,11 +44,31 @@ describe('an instance', () => {
     expect(web({}, cut('master'), act(40_000, 'killTask', { task: '/web' })).counts).toEqual([0, 1])
   })
 
-  it('stops serving when it fails a check that the master does not hear of', () => {
-    const { outages } = web({ healthChecks: check('MESOS_HTTP') }, cut('master'), UNHEALTHY)
-    expect(outages).toHaveLength(1)
-    expect(outages[0].fromMs).toBeGreaterThan(40_000)
-    expect(outages[0].fromMs).toBeLessThanOrEqual(50_000)
+  it.each([
+    ['the master cannot hear of it', check('MESOS_HTTP'), cut('master')],
+    ['Marathon is down', check('HTTP'), act(30_000, 'crashScheduler')],
+    ['it has no check', [], cut('master')],
+  ])('does not serve exactly while it is unhealthy, although %s', (_, healthChecks, fault) => {
+    const { outages } = web({ healthChecks }, fault, UNHEALTHY, { ...UNHEALTHY, atMs: 45_000, healthy: true })
+    expect(outages).toMatchObject([{ fromMs: 40_000, toMs: 45_000, open: false }])
+  })
+
+  it.each([act(10_000, 'crashScheduler'), cut('marathon', 10_000)])(
+    'that nobody probes serves once it would pass its check: $do',
+    (fault) => {
+      const { service, workload } = web({ healthChecks: check('HTTP'), env: { MESOSCOPE_HEALTHY_AFTER: '20' } }, fault)
+      expect(service[1]).toEqual({ instances: 1, fromMs: workload.tasks[0].processChanges[0].atMs + 20_000 })
+    },
+  )
+
+  it('serves only when it is ready, also outside a deployment', () => {
+    const app = {
+      portDefinitions: [{ port: 0, name: 'http' }],
+      readinessChecks: [{ portName: 'http', intervalSeconds: 2, timeoutSeconds: 1 }],
+      env: { MESOSCOPE_READY_AFTER: '15' },
+    }
+    const { outages, workload } = web(app, { atMs: 30_000, do: 'failTask', task: '/web' })
+    expect(outages).toMatchObject([{ fromMs: 30_000, toMs: workload.tasks[1].processChanges[0].atMs + 15_000 }])
   })
 
   it('has not served if its process ends at once', () => {

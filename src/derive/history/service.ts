@@ -166,3 +166,9 @@ export function isPlannedOutage({ step: { task, ordinal } }: ServiceSpan): boole
   const taskStep = task && stepAt(task.steps, ordinal)
   return taskStep ? isPlannedStop(taskStep) : false
 }
+
+/** Whether a workload is down, short or waiting: in fact, or as far as its scheduler can tell. */
+export function lacksInstances(workload: Workload, ordinal: number): boolean {
+  const { wanted = 0, running = 0 } = stepAt(workload.counts, ordinal) ?? {}
+  return Math.min(running, serviceAt(workload, ordinal)) < wanted
+}

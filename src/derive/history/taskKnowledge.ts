@@ -3,7 +3,7 @@
  * process, and notes. A note is an entry in the trace in which a component records what no Mesos message tells, such as
  * a scheduler's reason for a kill.
  */
-import type { Checker, CheckResult, EndNote, Note } from '#model/trace/causes.ts'
+import type { Checker, CheckResult, EndNote, Note, ProcessHealth } from '#model/trace/causes.ts'
 import { isEndStatus } from './records.ts'
 import type { EndCause } from './types.ts'
 
@@ -31,8 +31,14 @@ export interface TaskKnowledge {
   isUp: boolean
   /** Whether it is a container of a pod that has exited with 0. */
   hasFinished: boolean
-  /** Those whose checks have not really passed yet, or failed the last time. `checks` has what they have reported. */
+  /** Those whose first passed check it waits for before it serves. `checks` has what they have reported. */
   unconvinced: readonly Checker[]
+  /** What its checks ask of its process. */
+  needs: readonly (keyof ProcessHealth)[]
+  /** Whether a scheduler with checks of its own has heard that it runs. */
+  isSeenRunning: boolean
+  /** programs.ts keeps this up to date. */
+  serves: boolean
   /** Why somebody decided to kill the task; the first decision counts. */
   killCause: EndCause | null
   /** Whether the master has received a KILL for the task. Draining the task's agent counts as one. */
@@ -43,7 +49,7 @@ export interface TaskKnowledge {
   endNote: EndNote | null
 }
 
-const NOBODY: readonly Checker[] = []
+const NONE: readonly never[] = []
 
 export function initialKnowledge(process: TaskProcess): TaskKnowledge {
   return {
@@ -54,7 +60,10 @@ export function initialKnowledge(process: TaskProcess): TaskKnowledge {
     checks: { executor: 'passed', scheduler: 'passed' },
     isUp: false,
     hasFinished: false,
-    unconvinced: NOBODY,
+    unconvinced: NONE,
+    needs: NONE,
+    isSeenRunning: false,
+    serves: false,
     killCause: null,
     isKillReceived: false,
     wasKillBeforeExit: false,
@@ -65,10 +74,14 @@ export function initialKnowledge(process: TaskProcess): TaskKnowledge {
 export function applyNote(known: TaskKnowledge, note: Note): void {
   if (note.note === 'launch') for (const checker of note.checkers) known.checks[checker] = 'pending'
   if (note.note === 'launch' && note.checkers.length > 0) known.unconvinced = note.checkers
+  if (note.note === 'launch' && note.needs) known.needs = note.needs
   if (note.note === 'probe') {
-    const others = known.unconvinced.filter((checker) => checker !== note.by)
-    known.unconvinced = note.result === 'passed' ? others : [...others, note.by]
+    if (note.result === 'pending') known.unconvinced = [...known.unconvinced, note.by]
+    if (note.result === 'passed') known.unconvinced = known.unconvinced.filter((checker) => checker !== note.by)
+    // Without a `launch` note, only a failure shows that a task has a health check.
+    if (note.result === 'failed' && known.needs.length === 0) known.needs = ['healthy']
   }
+  if (note.note === 'check' && note.by === 'scheduler') known.isSeenRunning = true
   if (note.note === 'finished') known.hasFinished = true
   if (note.note === 'check') known.checks[note.by] = note.result
   if (note.note === 'kill') known.killCause ??= note.reason
@@ -82,11 +95,9 @@ export function applyNote(known: TaskKnowledge, note: Note): void {
   if (note.note === 'dropped' && known.status === 'TASK_UNREACHABLE') known.status = 'TASK_UNKNOWN'
 }
 
-const doesTaskServe = ({ isUp, unconvinced }: TaskKnowledge): boolean => isUp && unconvinced.length === 0
-
 /** A pod goes on without a container that has finished, but needs all others. */
 export function doesInstanceServe(tasks: readonly TaskKnowledge[]): boolean {
-  return tasks.some(doesTaskServe) && tasks.every((known) => known.hasFinished || doesTaskServe(known))
+  return tasks.some(({ serves }) => serves) && tasks.every(({ hasFinished, serves }) => hasFinished || serves)
 }
 
 /** Whether the master has only lost track of the task: its process may live on, and the task may return. */

@@ -9,7 +9,7 @@ import type { ComponentWriter } from './components.ts'
 import type { Frameworks, TrackedTask } from './frameworks.ts'
 import type { HistoryLog } from './log.ts'
 import { ProcessTracker } from './processes.ts'
-import { ProgramTracker, reviewService } from './programs.ts'
+import { ProgramTracker } from './programs.ts'
 import { isEndStatus, type TaskStatusRecord } from './records.ts'
 import { applyNote, hasEndedForGood, mayReturn } from './taskKnowledge.ts'
 import { nextTaskStep } from './taskStep.ts'
@@ -40,7 +40,7 @@ export class TaskWriter {
     this.log = log
     this.components = components
     this.frameworks = frameworks
-    this.programs = new ProgramTracker(frameworks)
+    this.programs = new ProgramTracker(log, components, frameworks)
     this.processes = new ProcessTracker(log, components, frameworks, (tracked) => this.recordStep(tracked))
   }
 
@@ -67,6 +67,7 @@ export class TaskWriter {
 
   /** In a note, a component records what no Mesos message tells: what it wants to run, or why it kills a task. */
   onNote(note: CausePoint): void {
+    if (note.note === 'health') return this.programs.onHealth(note)
     const framework = this.frameworks.ensure(note.framework)
     if (note.note === 'workload') return framework.ensureWorkload(note.id, note.kind).setDesiredState(note)
     if (note.note === 'job') return framework.ensureWorkload(note.id, 'job').setUnlaunched(note.unlaunched)
@@ -79,13 +80,14 @@ export class TaskWriter {
     const tracked = framework.tasks.get(note.task)
     if (!tracked) return pushTo(framework.notesOfUntrackedTasks, note.task, note)
     applyNote(tracked.known, note)
-    if (note.note === 'probe' || note.note === 'finished') reviewService(tracked)
+    if (note.note === 'probe' || note.note === 'finished') this.programs.review(tracked)
     else this.recordStep(tracked)
   }
 
   /** An outage of an agent or of the master changes what the master can know, so we review the affected tasks. */
   onComponentChange({ id, kind }: Component, step: ComponentStep): void {
     if (kind === 'agent') this.onAgentChange(id, step.states)
+    this.programs.onOutage()
     if (kind !== 'master') return
     if (step.down === 'crash') this.masterCrashes += 1
     for (const tasks of this.liveTasksByAgent.values()) for (const tracked of tasks) this.recordStep(tracked)

@@ -33,9 +33,10 @@ export interface Workload {
 }
 
 /**
- * An instance serves from the start of its process, or from its first passed checks if it has some, until the process
- * ends or while it fails a check. A pod needs all containers that have not finished. What the master believes plays no
- * part: an instance serves behind a cut link, and does not on a dead host.
+ * An instance serves from the start of its process, or from its first passed checks if it has some; if nobody probes it,
+ * from when it would pass them. It stops when the process ends, and while that is unhealthy, whether or not a probe has
+ * noticed. A pod needs all containers that have not finished. What the master believes plays no part: an instance
+ * serves behind a cut link, and does not on a dead host.
  */
 export interface ServiceStep extends RecordStamp {
   /** Of any version. */
@@ -49,7 +50,7 @@ export interface ServiceStep extends RecordStamp {
   readonly wanted: number
   /** The task whose instance has begun or ceased to serve; null if only `expected` or `wanted` has changed. */
   readonly task: Task | null
-  /** Whether that task's program runs. If its instance ceases to serve nevertheless, it fails a check. */
+  /** Whether that task's program runs. If its instance ceases to serve nevertheless, it is unhealthy. */
   readonly isTaskUp: boolean
 }
 
@@ -60,7 +61,7 @@ export interface Version extends RecordStamp {
   readonly cause: VersionCause
   /** Differences from the version before, without `instances`. */
   readonly changes: readonly FieldChange[]
-  /** For a rollback, the number of the version whose definition returns. */
+  /** For a rollback, or an update that undoes the one before: the number of the version whose definition returns. */
   readonly restores?: number
 }
 

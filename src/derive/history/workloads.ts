@@ -9,6 +9,7 @@
  * tally). When one of its tasks changes, we subtract the old tally and add the new one.
  */
 import type { DefinitionNote, WorkloadNote } from '#model/trace/causes.ts'
+import { undoesUpdate } from './changes.ts'
 import type { Appendable, HistoryLog } from './log.ts'
 import { doesInstanceServe, type TaskKnowledge } from './taskKnowledge.ts'
 import type { InstanceCounts, ServiceStep, Task, Workload, WorkloadKind } from './types.ts'
@@ -177,7 +178,7 @@ export class WorkloadWriter {
     const { workload, log } = this
     const number = workload.versions.length + 1
     // A rollback names the earlier version that it restores.
-    const restores = this.versionWithKey(restoredKey)
+    const restores = this.versionWithKey(restoredKey) ?? (undoesUpdate(changes, workload.versions.at(-1)) && number - 2)
     const step = { ordinal: log.ordinal, atMs: log.atMs, number, cause, changes, ...(restores && { restores }) }
     this.versionByKey.set(key, number)
     // All existing instances become old, except at the first definition: earlier tasks already count as version 1.

@@ -168,11 +168,13 @@ export class Phrases {
     return id || frameworkName(framework)
   }
 
-  /** Lists tasks in groups: `/web × 3, job × 2, etl-0`. `age` marks them as the old or new instances of an update. */
-  tasks(tasks: readonly Task[], age: 'old' | 'new' | null = null): string {
-    const groupName = ({ id, app }: Task): string => {
+  /** Lists tasks in groups: `/web × 3, job × 2, etl-0`. `ageOf` marks the old and the new instances of an update. */
+  tasks(tasks: readonly Task[], ageOf?: (task: Task) => 'old' | 'new' | null): string {
+    const groupName = (task: Task): string => {
+      const { id, app } = task
       // A batch task has no app, so `job-0` and `job-1` are grouped as `job`.
       if (!app) return id.replace(/-\d+$/, '')
+      const age = ageOf?.(task)
       return age ? this.t(`age.${age}`, { name: app }) : app
     }
     const names = [...groupBy(oneTaskPerInstance(tasks), groupName)].map(([name, group]) => {

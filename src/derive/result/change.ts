@@ -1,4 +1,5 @@
 /** Finds the change that a result is about, and says what it was: "After agent-1 lost power". */
+import { isRollback } from '../history/changes.ts'
 import type { RecordStamp } from '../history/types.ts'
 import { eventsUntil } from '../overview/context.ts'
 import { versionCreatedBy } from '../overview/facts.ts'
@@ -7,6 +8,7 @@ import { actionText } from '../overview/lines/actionText.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { ChapterLog } from '../overview/scan/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
 
 /** Frameworks that start earlier are a part of the cluster's start. */
 const MIN_LATE_START_MS = 5000
@@ -41,14 +43,19 @@ export function lastChangeAt(scan: Scan, ordinal: number): Change {
   }
 }
 
+export function momentBefore({ trace, scenario }: TraceMoment, { ordinal, atMs }: RecordStamp): TraceMoment {
+  return { trace, scenario, ordinal: ordinal - 1, at: atMs }
+}
+
 /** The name of the text about an action that has taken effect; null if it has not. */
 function deedOf(chapter: ChapterLog, cursor: number): string | null {
   const { action } = chapter
   const events = eventsUntil(chapter.events, cursor)
   if (!action || action.impossible !== undefined || events.some(({ kind }) => kind === 'refusal')) return null
-  if (versionCreatedBy(chapter, cursor)?.cause === 'rollback') return 'rollBack'
+  if (isRollback(versionCreatedBy(chapter, cursor))) return 'rollBack'
   if (action.do === 'loseMessage' || action.do === 'loseNext')
     return events.some(({ kind }) => kind === 'lost') ? 'lost' : null
+  if (action.do === 'setHealth') return action['healthy'] ? 'recover' : 'sicken'
   if (action.do === 'cutLink' && action['between'] === undefined) return null
   return action.do === 'restartScheduler' && action['takeover'] === true ? null : action.do
 }

@@ -1,104 +1,121 @@
 /** Words an impact as a headline, as the sentence below it, and as the line of another app. */
-import { greatest, least } from 'd3'
-import { serviceAt, serviceOutagesOf, type Shortfall } from '../history/service.ts'
+import { durationOf, serviceAt } from '../history/service.ts'
 import { stepAt, stepsUntil } from '../history/steps.ts'
-import type { ServiceStep, Span } from '../history/types.ts'
-import type { Phrases } from '../overview/phrases.ts'
+import { nonEmptyTexts, type OptionalTexts, type Phrases } from '../overview/phrases.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import type { Impact } from './impacts.ts'
+import { type Impact, outagesIn } from './impacts.ts'
 
 /** From this length on, a headline gives whole seconds. */
 const WHOLE_SECONDS_MS = 10_000
 const JUST_NOW_MS = 100
 
-function roundedTime(phrases: Phrases, ms: number): string {
+export function roundedTime(phrases: Phrases, ms: number): string {
   return phrases.duration(ms < WHOLE_SECONDS_MS ? ms : Math.round(ms / 1000) * 1000)
 }
 
-/** The periods that the headline measures: the outages, or else the shortfalls. */
-export function gapsOf({ workload, shortfalls, severity }: Impact, now: TraceMoment): readonly Span<ServiceStep>[] {
-  if (severity === 'isShort' || severity === 'wasShort') return shortfalls
-  const fromMs = shortfalls[0]?.fromMs ?? 0
-  return serviceOutagesOf(workload, now).filter((outage) => outage.fromMs >= fromMs)
-}
+export const joinSentences = ({ words }: Phrases, sentences: OptionalTexts): string =>
+  nonEmptyTexts(sentences).join(words.gap)
 
 function figuresOf(phrases: Phrases, impact: Impact, now: TraceMoment) {
-  const { workload, shortfalls, downMs, shortMs } = impact
+  const { workload, fromMs, downMs, shortMs, fewest, fewestMs } = impact
   const { instances = 0, expected = 0 } = stepAt(workload.service, now.ordinal) ?? {}
-  const worst = least(shortfalls, ({ fewest }) => fewest) as Shortfall
+  const outages = outagesIn(impact, now)
   return {
     name: workload.id,
-    down: roundedTime(phrases, downMs),
-    short: roundedTime(phrases, shortMs),
-    now: { count: instances, expected },
-    worst: { count: worst.fewest, expected: worst.expected },
+    outages,
+    /** An outage from before the period has no length in it that would mean anything. */
+    isStillDown: outages.some(({ open, step }) => open && step.atMs < fromMs),
+    down: { count: outages.length, time: roundedTime(phrases, downMs) },
+    current: { count: instances, expected },
+    worst: {
+      count: fewest,
+      expected: impact.expected,
+      time: roundedTime(phrases, fewestMs),
+      short: roundedTime(phrases, shortMs),
+    },
   }
 }
 
 export function impactHeadline(phrases: Phrases, impact: Impact, now: TraceMoment): string {
-  const { name, down, short } = figuresOf(phrases, impact, now)
-  const count = gapsOf(impact, now).length
+  const { name, down } = figuresOf(phrases, impact, now)
   switch (impact.severity) {
     case 'isDown':
       return phrases.t('impact.isDown', { name })
-    case 'wasDown':
-      return phrases.t(count > 1 ? 'impact.wasDownOften' : 'impact.wasDown', { name, time: down, count })
     case 'isShort':
       return phrases.t('impact.isShort', { name })
+    case 'wasDown':
+      return phrases.t(down.count > 1 ? 'impact.wasDownOften' : 'impact.wasDown', { name, ...down })
     case 'wasShort':
-      return phrases.t('impact.wasShort', { name, time: short })
+      return phrases.t('impact.stayedUp', { name })
   }
 }
 
-/** Where the instances run that have come back since the first shortfall. */
-function recoveryText(phrases: Phrases, { workload, shortfalls, severity }: Impact, now: TraceMoment): string {
+/** Where the instances run that have come back in the period. */
+function recoveryText(
+  phrases: Phrases,
+  { workload, fromMs, severity }: Impact,
+  now: TraceMoment,
+  isRepaired: boolean,
+): string {
   if (serviceAt(workload, now.ordinal) === 0) return phrases.t('impact.unwanted')
-  const fromOrdinal = shortfalls[0]?.step.ordinal ?? 0
   const steps = stepsUntil(workload.service, now.ordinal)
   const serving = new Map<string, string>()
-  for (const [index, { ordinal, instances, task }] of steps.entries()) {
-    if (!task || ordinal < fromOrdinal) continue
-    if (instances > (steps[index - 1]?.instances ?? 0)) serving.set(task.instance, task.agent)
-    else serving.delete(task.instance)
+  for (const [index, { atMs, instances, task }] of steps.entries()) {
+    const before = steps[index - 1]
+    if (!task || !before || atMs < fromMs) continue
+    if (instances < before.instances) serving.delete(task.instance)
+    else if (severity === 'wasDown' || before.instances < before.expected) serving.set(task.instance, task.agent)
   }
-  if (serving.size === 0) return phrases.t('impact.fewerWanted')
+  if (serving.size === 0) return ''
   const params = { agents: phrases.agents([...serving.values()]), count: serving.size }
-  return phrases.t(severity === 'wasDown' ? 'impact.runsAgain' : 'impact.backInFull', params)
+  if (severity !== 'wasDown') return phrases.t('impact.backInFull', params)
+  return phrases.t(isRepaired ? 'impact.runsOn' : 'impact.runsAgain', params)
 }
 
-export function impactDetail(phrases: Phrases, impact: Impact, now: TraceMoment): string {
-  const { workload, severity, isOpen } = impact
-  const figures = figuresOf(phrases, impact, now)
-  const { gap } = phrases.words
+/** What an impact that is over has cost. Each count has its own duration. */
+export function costText(phrases: Phrases, impact: Impact, now: TraceMoment): string {
+  const { down, worst } = figuresOf(phrases, impact, now)
+  if (impact.downMs > 0) return phrases.t(down.count > 1 ? 'cost.downOften' : 'cost.down', down)
+  return phrases.t(worst.time === worst.short ? 'cost.served' : 'cost.short', worst)
+}
+
+function outageText(phrases: Phrases, impact: Impact, now: TraceMoment): string {
+  const { down, outages, isStillDown } = figuresOf(phrases, impact, now)
+  if (isStillDown) return phrases.t('impact.stillDown')
+  if (down.count > 1) return phrases.t('impact.downAgain', down)
+  return phrases.t(durationOf(outages) < JUST_NOW_MS ? 'impact.downJustNow' : 'impact.downSince', down)
+}
+
+export function impactDetail(phrases: Phrases, impact: Impact, now: TraceMoment, isRepaired: boolean): string {
+  const { workload, severity, isOpen, downMs } = impact
   if (!isOpen) {
-    const lowest = severity === 'wasShort' ? phrases.t('impact.lowest', figures.worst) + gap : ''
-    return lowest + recoveryText(phrases, impact, now)
+    const isInHeadline = severity === 'wasDown' && !isRepaired
+    return joinSentences(phrases, [
+      !isInHeadline && costText(phrases, impact, now),
+      recoveryText(phrases, impact, now, isRepaired),
+    ])
   }
-  const gaps = gapsOf(impact, now)
-  const last = greatest(gaps, ({ fromMs }) => fromMs)
-  const lastMs = (last?.toMs ?? 0) - (last?.fromMs ?? 0)
-  let text = phrases.t(lastMs < JUST_NOW_MS ? 'impact.downJustNow' : 'impact.downSince', {
-    time: roundedTime(phrases, lastMs),
-  })
-  if (gaps.length > 1) text = phrases.t('impact.downAgain', { count: gaps.length, time: figures.down })
-  if (severity !== 'isDown')
-    text = phrases.t(severity === 'wasDown' ? 'impact.backInPart' : 'impact.onlyServe', figures.now)
+  const { current } = figuresOf(phrases, impact, now)
   const believed = stepAt(workload.counts, now.ordinal)?.serving ?? 0
-  return believed > figures.now.count ? text + gap + phrases.t('impact.believed', { count: believed }) : text
+  return joinSentences(phrases, [
+    severity === 'isDown'
+      ? outageText(phrases, impact, now)
+      : phrases.t(downMs > 0 ? 'impact.backInPart' : 'impact.onlyServe', current),
+    severity === 'isShort' && downMs > 0 && costText(phrases, impact, now),
+    believed > current.count && phrases.t('impact.believed', { count: believed }),
+  ])
 }
 
 export function impactLineText(phrases: Phrases, impact: Impact, now: TraceMoment): string {
-  const { down, short, now: current, worst } = figuresOf(phrases, impact, now)
+  const { down, current, worst, isStillDown } = figuresOf(phrases, impact, now)
   switch (impact.severity) {
     case 'isDown':
-      return phrases.t('other.isDown', { time: down })
-    case 'wasDown':
-      return impact.isOpen
-        ? phrases.t('other.wasDownIsShort', { time: down, ...current })
-        : phrases.t('other.wasDown', { time: down })
+      return phrases.t(isStillDown ? 'other.stillDown' : 'other.isDown', down)
     case 'isShort':
-      return phrases.t('other.isShort', current)
+      return phrases.t(impact.downMs > 0 ? 'other.wasDownIsShort' : 'other.isShort', { ...down, ...current })
+    case 'wasDown':
+      return phrases.t('other.wasDown', down)
     case 'wasShort':
-      return phrases.t('other.wasShort', { time: short, ...worst })
+      return phrases.t(worst.time === worst.short ? 'other.served' : 'other.wasShort', worst)
   }
 }

@@ -1,80 +1,117 @@
-/** Measures what each app has lost since a change, and picks the one that a result is about. */
-import { sum } from 'd3'
+/** Measures what each app has lost in a result's period, and picks the one that the result is about. */
 import { historyOf } from '../history/history.ts'
-import { serviceAt, type Shortfall, shortfallsOf } from '../history/service.ts'
-import { stepAt, workloadsUntil } from '../history/steps.ts'
-import type { RecordStamp, Workload } from '../history/types.ts'
+import {
+  isShort,
+  serviceAt,
+  serviceIn,
+  serviceOutagesOf,
+  serviceSince,
+  type ServiceSummary,
+  shortfallsOf,
+  summarize,
+} from '../history/service.ts'
+import { stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
+import type { ServiceStep, Span, Task, Workload } from '../history/types.ts'
+import { keepsFailing } from '../repairs.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { appAt } from '../trace/seriesIndex.ts'
-import { isCrashLooping } from '../why/failures.ts'
+import { momentBefore } from './change.ts'
+import type { Period } from './period.ts'
 
-/** The worst first. */
-const SEVERITIES = ['isDown', 'wasDown', 'isShort', 'wasShort'] as const
+/** Trouble that lasts comes before trouble that is over. */
+const SEVERITIES = ['isDown', 'isShort', 'wasDown', 'wasShort'] as const
 
-export interface Impact {
+/** The figures are those of the levels at which the app was short. */
+export interface Impact extends Pick<ServiceSummary, 'downMs' | 'shortMs' | 'fewest' | 'fewestMs' | 'expected'> {
   readonly workload: Workload
   readonly severity: (typeof SEVERITIES)[number]
-  /** Never empty. The first may have begun before the change. */
-  readonly shortfalls: readonly Shortfall[]
-  /** The time without any instance, and the time with too few, which includes the former. */
-  readonly downMs: number
-  readonly shortMs: number
+  /** The start of the period. */
+  readonly fromMs: number
   /** Whether instances are still missing at the cursor. */
   readonly isOpen: boolean
 }
 
 export const isApp = ({ kind }: Workload): boolean => kind !== 'job' && kind !== 'tasks'
 
-function impactOn(workload: Workload, now: TraceMoment, sinceMs: number): Impact | null {
+function impactOn(workload: Workload, now: TraceMoment, fromMs: number): Impact | null {
   const last = stepAt(workload.service, now.ordinal)
-  // Most apps have had all their instances since before the change.
-  if (!last || (last.atMs < sinceMs && last.instances >= last.expected)) return null
-  const shortfalls = shortfallsOf(workload, now).filter(({ toMs, open }) => open || toMs > sinceMs)
-  if (shortfalls.length === 0) return null
-  const downMs = sum(shortfalls, (one) => one.downMs)
+  // Most apps have had all their instances since before the period.
+  if (!last || (last.atMs < fromMs && last.instances >= last.expected)) return null
+  const levels = serviceIn([workload], fromMs, now.at, now.ordinal).filter(isShort)
+  if (levels.length === 0) return null
+  const { downMs, shortMs, fewest, fewestMs, expected } = summarize(levels)
   const isOpen = last.instances < last.expected
-  let severity: Impact['severity'] = isOpen ? 'isShort' : 'wasShort'
-  if (downMs > 0) severity = 'wasDown'
-  if (isOpen && last.instances === 0) severity = 'isDown'
-  return { workload, severity, shortfalls, downMs, shortMs: sum(shortfalls, (one) => one.toMs - one.fromMs), isOpen }
+  const lasting = last.instances === 0 ? 'isDown' : 'isShort'
+  const past = downMs > 0 ? 'wasDown' : 'wasShort'
+  return { workload, severity: isOpen ? lasting : past, fromMs, isOpen, downMs, shortMs, fewest, fewestMs, expected }
 }
 
-/** The apps that have been short of instances at any time since `sinceMs`, the worst first. */
-export function impactsSince(now: TraceMoment, sinceMs: number): readonly Impact[] {
+/** The apps that have been short of instances at any time since `fromMs`, the worst first. */
+export function impactsSince(now: TraceMoment, fromMs: number): readonly Impact[] {
   const rank = ({ severity }: Impact): number => SEVERITIES.indexOf(severity)
   return workloadsUntil(historyOf(now), now.ordinal)
-    .flatMap((workload) => (isApp(workload) && impactOn(workload, now, sinceMs)) || [])
+    .flatMap((workload) => (isApp(workload) && impactOn(workload, now, fromMs)) || [])
     .sort((a, b) => rank(a) - rank(b) || b.downMs - a.downMs || b.shortMs - a.shortMs)
 }
 
-const beganBefore = ({ shortfalls: [first] }: Impact, { ordinal }: RecordStamp): boolean =>
-  first !== undefined && first.step.ordinal < ordinal
-
-/** An app that has failed again and again before the change goes on doing so whatever is done to others. */
-function wasCrashLooping({ framework, id }: Workload, now: TraceMoment, { ordinal, atMs }: RecordStamp): boolean {
-  const app = appAt(now.trace, framework, id, ordinal)
-  return app ? isCrashLooping({ ...now, ordinal, at: atMs }, app) : false
+/** A repair does not tell again of an app that had recovered without it. */
+export function impactsIn(now: TraceMoment, { fromMs, change, helped }: Period): readonly Impact[] {
+  return impactsSince(now, fromMs).filter(
+    ({ workload, isOpen }) =>
+      isOpen || helped.includes(workload) || serviceSince(workload, change.atMs, now).shortMs > 0,
+  )
 }
 
-/** Whether the app has lost or regained an instance since the change. */
-function isNews(impact: Impact, now: TraceMoment, change: RecordStamp): boolean {
-  const { workload, shortfalls } = impact
-  const [first] = shortfalls
-  if (!first || !beganBefore(impact, change) || shortfalls.length > 1) return true
-  const before = serviceAt(workload, change.ordinal - 1)
-  const after = serviceAt(workload, first.open ? now.ordinal : now.trace.ordinalAt(first.toMs))
-  return after !== before
+function inPeriod(spans: readonly Span<ServiceStep>[], fromMs: number): readonly Span<ServiceStep>[] {
+  return spans.flatMap((span) =>
+    span.open || span.toMs > fromMs ? { ...span, fromMs: Math.max(fromMs, span.fromMs) } : [],
+  )
+}
+
+export function outagesIn({ workload, fromMs }: Impact, now: TraceMoment): readonly Span<ServiceStep>[] {
+  return inPeriod(serviceOutagesOf(workload, now), fromMs)
+}
+
+/** The times that the headline is about: the outages, or else the shortfalls. */
+export function gapsOf(impact: Impact, now: TraceMoment): readonly Span<ServiceStep>[] {
+  const { workload, severity, fromMs } = impact
+  return severity === 'isDown' || severity === 'wasDown'
+    ? outagesIn(impact, now)
+    : inPeriod(shortfallsOf(workload, now), fromMs)
+}
+
+/** Whether the change has ended an app's trouble. In a crash loop, the tasks that it led to fail too. */
+export function isRepaired({ workload, isOpen }: Impact, now: TraceMoment, { helped, change }: Period): boolean {
+  const newest = stepAt(workload.versions, now.ordinal)?.number
+  const hasFailed = ({ acceptOrdinal, steps, version }: Task): boolean => {
+    const step = stepAt(steps, now.ordinal)
+    return acceptOrdinal > change.ordinal && version === newest && step?.state === 'ended' && !step.end.planned
+  }
+  if (isOpen || !helped.includes(workload)) return false
+  return !(keepsFailing(now, workload) && tasksUntil(workload, now.ordinal).some(hasFailed))
+}
+
+/** Whether the app has lost or regained an instance through the change. */
+function isNews({ workload }: Impact, now: TraceMoment, { change, helped }: Period): boolean {
+  const before = momentBefore(now, change)
+  const isOwn = change.actions.some((chapter) => chapter.workload?.history === workload)
+  const isHelped = helped.includes(workload)
+  if (stepAt(workload.service, now.ordinal)?.wanted === 0 && isOwn) return false
+  if (keepsFailing(before, workload)) return isOwn || isHelped
+  const served = serviceAt(workload, before.ordinal)
+  const wasShort = serviceSince(workload, before.at, before).isShort
+  const levels = serviceIn([workload], change.atMs, now.at, now.ordinal)
+  const hasLost = levels.some((level) => isShort(level) && (!wasShort || level.serving < served))
+  return hasLost || (isHelped && wasShort && serviceAt(workload, now.ordinal) > served)
 }
 
 /**
- * The impact for the headline; null if the change has left all of them as they were. A repair that has helped one app
- * is judged by the app that is worst off, also if it has done nothing for that one.
+ * The impact for the headline; null if the change has left all of them as they were. A repair of the cluster that has
+ * helped one app is judged by the app that is worst off, also if it has done nothing for that one.
  */
-export function mainImpact(impacts: readonly Impact[], now: TraceMoment, change: RecordStamp, subject: string | null) {
-  const candidates = impacts.filter(
-    ({ workload }) => workload.id === subject || !wasCrashLooping(workload, now, change),
-  )
-  const news = candidates.filter((impact) => isNews(impact, now, change))
-  const isRepair = news.some((impact) => beganBefore(impact, change))
-  return (isRepair ? candidates[0] : news[0]) ?? null
+export function mainImpact(impacts: readonly Impact[], now: TraceMoment, period: Period): Impact | null {
+  const { change, helped } = period
+  const news = impacts.find((impact) => isNews(impact, now, period))
+  if (!news || !helped.includes(news.workload) || change.actions.some(({ workload }) => workload)) return news ?? null
+  const before = momentBefore(now, change)
+  return impacts.find((impact) => impact === news || (impact.isOpen && !keepsFailing(before, impact.workload))) ?? news
 }

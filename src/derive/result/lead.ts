@@ -1,103 +1,67 @@
 /** The lead of a result: its headline, and the sentences and phases that belong to that. */
+import { once } from '#base/once.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { extent, rollup } from 'd3'
 import { serviceAt } from '../history/service.ts'
 import { IN_FLIGHT_MS, stepAt, tasksUntil, workloadOwner } from '../history/steps.ts'
 import type { Task, TaskStep, Workload } from '../history/types.ts'
-import { waitCauseAt } from '../history/waits.ts'
-import type { Chapter, Overview } from '../overview/chapter.ts'
-import { instanceCount } from '../overview/facts.ts'
-import { actionTextParams } from '../overview/lines/actionParams.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import { instanceCount, versionCreatedBy } from '../overview/facts.ts'
 import { nonEmptyTexts, type Phrases } from '../overview/phrases.ts'
-import { isFault } from '../overview/scan/actions.ts'
 import type { Scan } from '../overview/scan/scan.ts'
-import { whyText } from '../text/whyText.ts'
+import { keepsFailing } from '../repairs.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import type { Change } from './change.ts'
-import { type Impact, isApp } from './impacts.ts'
-import { gapsOf, impactDetail, impactHeadline } from './impactText.ts'
-import { standingOutageTexts } from './others.ts'
+import { momentBefore } from './change.ts'
+import type { Context, Lead } from './context.ts'
+import { gapsOf, type Impact, isApp, isRepaired, mainImpact } from './impacts.ts'
+import { costText, impactDetail, impactHeadline, joinSentences } from './impactText.ts'
+import { causeText, faultRule, impactNotes } from './notes.ts'
 import { type Phase, phasesOfGaps, phasesOfLaunch } from './phases.ts'
-import type { Result } from './types.ts'
+import { stayedUpLead } from './stayedUp.ts'
+import { isStuck, workloadOfChapter } from './subject.ts'
 
 const MANY_FRAMEWORKS = 10
 /** The scheduler may hear last of another task than the master. */
 const MAX_LAUNCHES_READ = 10
 
-export interface Context {
-  readonly now: TraceMoment
-  readonly scan: Scan
-  readonly overview: Overview
-  readonly phrases: Phrases
-  readonly change: Change
+function repairHeadline({ now, phrases, change }: Context, { workload, downMs }: Impact): string {
+  const before = momentBefore(now, change)
+  const wasDown = serviceAt(workload, before.ordinal) === 0 || (downMs > 0 && keepsFailing(before, workload))
+  return phrases.t(wasDown ? 'impact.repaired' : 'impact.complete', { name: workload.id })
 }
 
-/** What playback does not show is computed on demand. */
-export interface Lead extends Pick<Result, 'headline' | 'affected' | 'isTrouble' | 'owner' | 'waiting'> {
-  readonly detail: () => string
-  readonly phases: () => readonly Phase[]
-  readonly notes: () => readonly string[]
-}
-
-/** Why the app still lacks instances; else what a fault of this kind does. */
-function impactNotes(context: Context, { workload, isOpen }: Impact): readonly string[] {
-  const { now, overview, phrases, change } = context
-  if (phrases.words.hidesCauses) return []
-  if (isOpen) {
-    const chapter = overview.chaptersAt(now.ordinal).findLast(({ owner }) => owner?.app === workload.id)
-    const caption = chapter && overview.captionAt(chapter.id, now.ordinal)
-    if (caption && chapter.outcome === 'failing')
-      return nonEmptyTexts([phrases.sentence(caption.headline), caption.sentences[0], caption.rule])
-    const { why, facts = {} } = waitCauseAt(now, workload) ?? {}
-    // The result names an outage that began before the change in any case.
-    const isTold =
-      (why === 'MasterGone' || why === 'SchedulerGone') && standingOutageTexts(phrases, now, change).length > 0
-    if (isTold) return []
-    if (why) return nonEmptyTexts([whyText(phrases.words, why, facts, workload.framework), caption?.rule])
-  }
-  return hasLostMessage(context) ? lossStory(context, workload) : faultRule(context)
-}
-
-function hasLostMessage({ change }: Context): boolean {
-  return change.actions.some(({ action }) => action?.do === 'loseMessage' || action?.do === 'loseNext')
-}
-
-/** How a lost message has led to a shortfall is told by the launch that it belonged to. */
-function lossStory({ now, scan, overview }: Context, app: Workload): readonly string[] {
-  const launch = scan.chapters.findLast(
-    ({ workload, origin, firstOrdinal }) =>
-      workload?.history === app && origin === 'action' && firstOrdinal <= now.ordinal,
-  )
-  return launch ? overview.captionAt(launch.id, now.ordinal).sentences.slice(0, 1) : []
-}
-
-function faultRule({ now, scan, phrases, change }: Context): readonly string[] {
-  const chapter = change.actions.find(isFault)
-  if (!chapter?.action) return []
-  const params = actionTextParams({ scan, phrases, chapter, cursor: now.ordinal }, chapter.action)
-  return nonEmptyTexts([phrases.tOrEmpty(`about.${chapter.action.do}`, params)])
-}
-
-function impactLead(context: Context, impact: Impact): Lead {
-  const { now, phrases } = context
-  const { workload, downMs, isOpen } = impact
-  return {
-    headline: impactHeadline(phrases, impact, now),
+function impactLead(context: Context, impact: Impact, open: Chapter): Lead {
+  const { now, scan, overview, phrases, change, period } = context
+  const { workload, downMs, isOpen, severity } = impact
+  const hasWorked = isRepaired(impact, now, period)
+  const lead: Lead = {
+    headline: hasWorked ? repairHeadline(context, impact) : impactHeadline(phrases, impact, now),
+    subject: workload,
     affected: { id: workload.id, downMs },
-    isTrouble: true,
+    isTrouble: !hasWorked && severity !== 'wasShort',
     owner: workloadOwner(workload),
     waiting: isOpen ? { app: workload.id } : null,
-    detail: () => impactDetail(phrases, impact, now),
+    detail: () => impactDetail(phrases, impact, now, hasWorked),
     phases: () => phasesOfGaps(now, workload, gapsOf(impact, now)),
     notes: () => impactNotes(context, impact),
   }
+  const isUpgrade = change.actions.some(
+    (chapter) => chapter.workload?.history === workload && versionCreatedBy(chapter, now.ordinal),
+  )
+  const isUpgraded = isUpgrade && open.outcome === 'running' && workloadOfChapter(scan, open) === workload
+  if (!isUpgraded || hasWorked || severity !== 'wasShort') return lead
+  return {
+    ...lead,
+    headline: overview.captionAt(open.id, now.ordinal).headline,
+    detail: () => joinSentences(phrases, [phrases.sentence(lead.headline), costText(phrases, impact, now)]),
+    notes: () => (phrases.words.hidesCauses || workload.kind === 'process' ? [] : [phrases.t('cause.capacity')]),
+  }
 }
 
-/** Empty unless the chapter has brought new instances of an app to run. */
-function launchPhases({ now, scan }: Context, { id, outcome, toMs }: Chapter): readonly Phase[] {
+/** Empty unless the chapter has brought new tasks to run. */
+function launchPhases({ now, scan }: Context, { id, outcome, toMs }: Chapter, workload: Workload): readonly Phase[] {
   const log = scan.chaptersById.get(id)
-  const workload = log?.workload?.isAppOrBcsProcess ? log.workload.history : null
-  if (!log || !workload || outcome !== 'running' || log.root.origin === 'loss') return []
+  if (!log || outcome !== 'running' || log.root.origin === 'loss') return []
   const { firstOrdinal } = log.root
   const runningSince = (task: Task): number => {
     const step = stepAt(task.steps, now.ordinal)
@@ -135,22 +99,36 @@ function givenUpTexts({ now, scan, phrases }: Context, { id }: Chapter) {
   }
 }
 
+/** For an app that waits for only some of its instances. */
+function partlyRunningText({ now, phrases }: Context, workload: Workload): string {
+  const { wanted = 0, old = 0 } = stepAt(workload.counts, now.ordinal) ?? {}
+  const count = serviceAt(workload, now.ordinal)
+  return isApp(workload) && old === 0 && count > 0 && count < wanted
+    ? phrases.t('impact.onlyServe', { count, expected: wanted })
+    : ''
+}
+
 function chapterLead(context: Context, chapter: Chapter): Lead {
-  const { headline, sentences, rule } = context.overview.captionAt(chapter.id, context.now.ordinal)
-  const [first = '', ...others] = nonEmptyTexts([...sentences, rule])
+  const { now, scan, overview, phrases } = context
+  const { headline, sentences, rule } = overview.captionAt(chapter.id, now.ordinal)
+  const failures = chapter.outcome === 'failing' && sentences.length === 0 && phrases.sentence(chapter.result)
+  const [first = '', ...others] = nonEmptyTexts([failures, ...sentences, rule])
   const givenUp = givenUpTexts(context, chapter)
-  const waits = chapter.outcome === 'waiting' || chapter.outcome === 'failing'
+  const subject = workloadOfChapter(scan, chapter)
+  const phases = once(() => (subject ? launchPhases(context, chapter, subject) : []))
+  const waits = subject !== null && chapter.outcome === 'waiting'
   return {
     headline: givenUp?.headline ?? headline,
+    subject,
     affected: null,
     isTrouble: chapter.isResultTrouble || givenUp !== null,
     owner: chapter.owner,
-    waiting: waits && chapter.owner?.app ? { app: chapter.owner.app } : null,
-    detail: () => givenUp?.detail ?? first,
-    phases: () => launchPhases(context, chapter),
+    waiting: isStuck(chapter) && chapter.owner?.app ? { app: chapter.owner.app } : null,
+    detail: () => givenUp?.detail ?? joinSentences(phrases, [waits && partlyRunningText(context, subject), first]),
+    phases,
     notes: () => {
-      if (!givenUp?.detail) return others
-      return chapter.outcome === 'waiting' ? [first] : faultRule(context)
+      if (givenUp?.detail) return waits ? [first] : faultRule(context)
+      return nonEmptyTexts([...others, subject && causeText(context, subject, chapter, phases())])
     },
   }
 }
@@ -183,6 +161,7 @@ function largestRoundLead({ now, scan, phrases, change }: Context): Lead | null 
   const agents = phrases.t('agents', { count: new Set(grants.map(({ agent }) => agent)).size })
   return {
     headline: phrases.t('round.headline', { agents, frameworks }),
+    subject: null,
     affected: null,
     isTrouble: false,
     owner: null,
@@ -193,6 +172,14 @@ function largestRoundLead({ now, scan, phrases, change }: Context): Lead | null 
   }
 }
 
-export function leadOf(context: Context, impact: Impact | null, open: Chapter): Lead {
-  return impact ? impactLead(context, impact) : (largestRoundLead(context) ?? chapterLead(context, open))
+export function leadOf(context: Context, impacts: readonly Impact[], open: Chapter): Lead {
+  const { now, scan, change, period } = context
+  const impact = mainImpact(impacts, now, period)
+  // A launch that the change has left stuck is trouble that lasts.
+  const isLeftStuck =
+    isStuck(open) &&
+    change.actions.some((action) => action.kind !== 'fault' && action === scan.chaptersById.get(open.id)?.root)
+  if (impact && (impact.isOpen || !isLeftStuck || isRepaired(impact, now, period)))
+    return impactLead(context, impact, open)
+  return stayedUpLead(context) ?? largestRoundLead(context) ?? chapterLead(context, open)
 }

@@ -1,10 +1,12 @@
 /** The part of a result about everything but its headline: the other apps, and what else is still broken. */
+import { isObstacle } from '../history/causeClasses.ts'
 import { historyOf } from '../history/history.ts'
 import { serviceAt } from '../history/service.ts'
 import { stepAt, workloadOwner, workloadsUntil } from '../history/steps.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { Workload } from '../history/types.ts'
 import { waitPeriodsUntil } from '../history/waitPeriods.ts'
+import { waitCauseAt } from '../history/waits.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import { isFault } from '../overview/scan/actions.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -29,6 +31,11 @@ function isComplete({ ordinal }: TraceMoment, workload: Workload): boolean {
   return running >= wanted && serviceAt(workload, ordinal) === wanted
 }
 
+function isBlocked(now: TraceMoment, workload: Workload): boolean {
+  const why = waitCauseAt(now, workload)?.why
+  return why ? isObstacle(why) : false
+}
+
 /** For an app without a shortfall that has waited long for more instances, or has more than it should. */
 function troubleLine(phrases: Phrases, now: TraceMoment, workload: Workload): ResultLine | null {
   const { wanted = 0, deploying = false } = stepAt(workload.counts, now.ordinal) ?? {}
@@ -36,7 +43,7 @@ function troubleLine(phrases: Phrases, now: TraceMoment, workload: Workload): Re
   if (wanted > 0 && params.count > wanted && !deploying)
     return lineOf(workload, phrases.t('other.surplus', params), true)
   const wait = params.count < wanted ? waitPeriodsUntil(now, workload).at(-1) : undefined
-  return wait?.open && wait.toMs - wait.fromMs > NORMAL_WAIT_MS
+  return wait?.open && (wait.toMs - wait.fromMs > NORMAL_WAIT_MS || isBlocked(now, workload))
     ? lineOf(workload, phrases.t('other.waits', params), true)
     : null
 }

@@ -11,19 +11,26 @@ import type { Why } from '#model/explanation.ts'
 import { greatest, rollup, sum } from 'd3'
 import { launchOfTask, type Phase as LaunchPhase } from '../cluster/launch.ts'
 import { isObstacle } from '../history/causeClasses.ts'
-import { IN_FLIGHT_MS, stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
+import { historyOf } from '../history/history.ts'
+import { lacksInstances } from '../history/service.ts'
+import { IN_FLIGHT_MS, outagesOf, stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
+import { isSampledCoarsely, NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { ServiceStep, Span, Task, Wait, Workload } from '../history/types.ts'
-import { stretchesOf } from '../history/waits.ts'
+import { stretchesOf, stretchesSince } from '../history/waits.ts'
 import { isResourceShortage } from '../overview/lines/why.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 const WAITING_KINDS = [
   'offer',
+  'filter',
+  'heldOffer',
   'room',
+  'constraint',
   'backoff',
   'strategy',
   'master',
   'scheduler',
+  'removed',
   'lostLaunch',
   'failedLaunch',
   'stopping',
@@ -40,6 +47,7 @@ const STARTING_KINDS = [
   'reporting',
   'health',
   'readiness',
+  'warmUp',
 ] as const
 export type PhaseKind =
   | 'notice'
@@ -65,6 +73,10 @@ interface Part extends Period {
 
 /** A phase with a smaller part of the whole time is counted with the largest one of its group. */
 const MIN_SHARE = 0.03
+/** A longer phase always keeps its own name. */
+const MAX_SMALL_MS = 2000
+/** So many lost instances of one shortfall are followed. */
+const MAX_LOSSES = 100
 /** If all that follows the notice of a loss has a smaller part, it is one phase. */
 const MIN_RELAUNCH_SHARE = 0.1
 /** If there are more phases, the small ones are left out. */
@@ -77,7 +89,8 @@ const KIND_BY_CAUSE: Readonly<Partial<Record<Why, PhaseKind>>> = {
   Unreachable: 'strategy',
   AgentsUnavailable: 'room',
   MinAllocatable: 'room',
-  HeldByOthers: 'offer',
+  MasterUnreachable: 'master',
+  UnfulfilledConstraint: 'constraint',
   KillUnanswered: 'stopping',
   NotRescheduled: 'noRestart',
   DeploymentWaits: 'blocked',
@@ -91,8 +104,12 @@ export const isStarting = (kind: PhaseKind): boolean =>
   kind === 'relaunch' || STARTING_KINDS.some((one) => one === kind)
 export const isWaiting = (kind: PhaseKind): boolean => WAITING_KINDS.some((one) => one === kind)
 
-function kindOfWait({ why, facts }: Wait): PhaseKind {
+function kindOfWait({ step: { why, facts }, fromMs, toMs }: Span<Wait>, { kind }: Workload): PhaseKind {
   if (why === null) return 'offer'
+  // Filters and the offers of others are a part of every launch, until Marathon's next revive or the next allocation.
+  const isLong = toMs - fromMs > (kind === 'job' ? MAX_SMALL_MS : NORMAL_WAIT_MS)
+  if (why === 'Filtered') return isLong ? 'filter' : 'offer'
+  if (why === 'HeldByOthers') return isLong ? 'heldOffer' : 'offer'
   if (facts.how === 'acceptLost' || (why === 'Starting' && (facts.how === 'unheard' || facts.how === 'idle')))
     return 'lostLaunch'
   if (why === 'Starting' && facts.how === 'started') return 'reporting'
@@ -116,18 +133,34 @@ function launchParts(now: TraceMoment, task: Task | null | undefined): readonly 
   })
 }
 
-function waitParts(now: TraceMoment, workload: Workload): readonly Part[] {
-  const parts = stretchesOf(now, workload).map(({ step, fromMs, toMs }) => ({ kind: kindOfWait(step), fromMs, toMs }))
+function removedParts(now: TraceMoment, { framework }: Workload): readonly Part[] {
+  const scheduler = historyOf(now).component(framework)
+  const outages = scheduler ? outagesOf(scheduler, now) : []
+  return outages.flatMap(({ state, fromMs, toMs }) => (state === 'removed' ? { kind: 'removed', fromMs, toMs } : []))
+}
+
+/** A wait as short as a plain launch has no cause in `stretchesOf`, but a quick repair may have ended a real one. */
+function briefObstacles(now: TraceMoment, workload: Workload, sinceMs: number): readonly Part[] {
+  const hasLaterAction = (stepAt(historyOf(now).actions, now.ordinal)?.atMs ?? 0) > sinceMs
+  if (isSampledCoarsely(now.scenario) || !(hasLaterAction || lacksInstances(workload, now.ordinal))) return []
+  return stretchesSince(now, workload, sinceMs)
+    .filter(({ step: { why } }) => why !== null && (isObstacle(why) || why === 'Backoff'))
+    .map((stretch) => ({ ...stretch, kind: kindOfWait(stretch, workload) }))
+}
+
+function waitParts(now: TraceMoment, workload: Workload, sinceMs: number): readonly Part[] {
+  const parts = stretchesOf(now, workload).map((stretch) => ({ ...stretch, kind: kindOfWait(stretch, workload) }))
   // Only what follows a start shows that it has failed or was lost.
-  return parts.map((part, index) => {
+  const waits = parts.map((part, index): Part => {
     const next = parts[index + 1]
     if (!isStarting(part.kind) || next?.fromMs !== part.toMs) return part
     if (next.kind === 'backoff') return { ...part, kind: 'failedLaunch' }
     return next.kind === 'lostLaunch' ? { ...part, kind: 'lostLaunch' } : part
   })
+  return [...briefObstacles(now, workload, sinceMs), ...waits]
 }
 
-/** From the loss of an instance until the master knows of its end. One that fails a check is known at once. */
+/** From the loss of an instance until the master knows of its end. An unhealthy one may recover instead. */
 function lossPart(now: TraceMoment, { task, ordinal, atMs, isTaskUp }: ServiceStep): readonly Part[] {
   if (!task) return []
   const isKnown = ({ state }: Task['steps'][number]): boolean => state === 'ended' || state === 'unreachable'
@@ -138,7 +171,24 @@ function lossPart(now: TraceMoment, { task, ordinal, atMs, isTaskUp }: ServiceSt
   let kind: PhaseKind = known ? 'notice' : 'unnoticed'
   if (isStopped) kind = 'stopping'
   if (isTaskUp) kind = 'unhealthy'
-  return [{ kind, fromMs: atMs, toMs: known?.atMs ?? Infinity }]
+  const recovery = stepsUntil(task.workload.service, now.ordinal).find(
+    (step) => step.task === task && step.ordinal > ordinal,
+  )
+  return [{ kind, fromMs: atMs, toMs: Math.min(known?.atMs ?? Infinity, recovery?.atMs ?? Infinity) }]
+}
+
+/** The steps at which a gap began or grew. */
+function lossesIn(now: TraceMoment, { service }: Workload, { step, toMs }: Span<ServiceStep>): readonly ServiceStep[] {
+  const later = stepsUntil(service, now.ordinal).filter(
+    ({ atMs, instances }, k) => atMs > step.atMs && atMs < toMs && instances < (service[k - 1]?.instances ?? 0),
+  )
+  return [step, ...later.slice(-MAX_LOSSES)]
+}
+
+/** A task that counts as running may not serve yet: outside a deployment, Marathon does not check its readiness. */
+function warmUpPart(now: TraceMoment, task: Task | null): readonly Part[] {
+  const running = task && stepsUntil(task.steps, now.ordinal).find(({ state }) => state === 'running')
+  return running ? [{ kind: 'warmUp', fromMs: running.atMs, toMs: Infinity }] : []
 }
 
 /** Cuts a period wherever a part begins or ends, and names each piece after the first part that covers it. */
@@ -168,22 +218,22 @@ function totalsBy(pieces: readonly Phase[], kindOf: (piece: Phase) => PhaseKind)
 function joined(pieces: readonly Phase[]): readonly Phase[] {
   const exact = totalsBy(pieces, ({ kind }) => kind)
   const totalMs = sum(exact, ({ ms }) => ms)
-  const minMs = MIN_SHARE * totalMs
+  const minMs = Math.min(MAX_SMALL_MS, MIN_SHARE * totalMs)
   const afterLoss = exact.filter(({ kind }) => isWaiting(kind) || isStarting(kind))
   // Beside a long wait for the master, the parts of a quick relaunch are of no interest.
-  if (sum(afterLoss, ({ ms }) => ms) < MIN_RELAUNCH_SHARE * totalMs && afterLoss.some(({ kind }) => isStarting(kind)))
+  const isQuick = sum(afterLoss, ({ ms }) => ms) < MIN_RELAUNCH_SHARE * totalMs
+  const isPlain = afterLoss.every(({ kind, ms }) => ms < IN_FLIGHT_MS || kind === 'offer' || kind === 'starting')
+  if (isQuick && isPlain && afterLoss.some(({ kind }) => isStarting(kind)))
     return totalsBy(exact, (phase) => (afterLoss.includes(phase) ? 'relaunch' : phase.kind))
-  const largestOfGroup = ({ kind }: Phase): PhaseKind => {
+  const countedAs = ({ kind, ms }: Phase): PhaseKind => {
     const isInGroup = [isWaiting, isStarting].find((isIn) => isIn(kind))
-    return (
-      greatest(
-        exact.filter((other) => isInGroup?.(other.kind)),
-        ({ ms }) => ms,
-      )?.kind ?? kind
-    )
+    const group = exact.filter((other) => isInGroup?.(other.kind))
+    const largest = greatest(group, (other) => other.ms)
+    return largest && ms < Math.min(minMs, Math.max(IN_FLIGHT_MS, MIN_SHARE * largest.ms)) ? largest.kind : kind
   }
-  const phases = totalsBy(exact, (phase) => (phase.ms < minMs ? largestOfGroup(phase) : phase.kind))
-  return phases.filter(({ ms }) => phases.length <= USUAL_PHASES || ms >= minMs).sort((a, b) => rankOf(a) - rankOf(b))
+  const phases = totalsBy(exact, countedAs)
+  const isShown = ({ ms }: Phase): boolean => phases.length <= USUAL_PHASES || ms >= Math.min(minMs, IN_FLIGHT_MS)
+  return phases.filter(isShown).sort((a, b) => rankOf(a) - rankOf(b))
 }
 
 /** The task that has ended a gap in the service, or else the newest that is being launched to end it. */
@@ -191,7 +241,11 @@ function replacementIn(now: TraceMoment, workload: Workload, { step, toMs, open 
   if (!open) return stepAt(workload.service, Math.min(now.ordinal, now.trace.ordinalAt(toMs)))?.task ?? null
   const newest = tasksUntil(workload, now.ordinal).at(-1)
   const { state, discrepancy } = (newest && stepAt(newest.steps, now.ordinal)) ?? {}
-  const isUnderWay = (state === 'launching' || state === 'checking') && discrepancy === null
+  const isWarmingUp =
+    state === 'running' &&
+    workload.kind === 'app' &&
+    !stepsUntil(workload.service, now.ordinal).some(({ task }) => task === newest)
+  const isUnderWay = (state === 'launching' || state === 'checking' || isWarmingUp) && discrepancy === null
   return newest && isUnderWay && newest !== step.task ? newest : null
 }
 
@@ -201,7 +255,7 @@ export function phasesOfGaps(
   workload: Workload,
   gaps: readonly Span<ServiceStep>[],
 ): readonly Phase[] {
-  const waits = waitParts(now, workload)
+  const waits = [...removedParts(now, workload), ...waitParts(now, workload, gaps[0]?.fromMs ?? 0)]
   const piecesOfGap = (gap: Span<ServiceStep>): readonly Phase[] => {
     const replacement = replacementIn(now, workload, gap)
     // BCS can restart the process of a task, and an agent can report a task late. No launch is needed then.
@@ -211,9 +265,10 @@ export function phasesOfGaps(
     // A replacement that is under way before the master has noticed decides how long the gap lasts.
     return piecesOf(gap, [
       ...launch.filter(({ kind }) => isStarting(kind)),
-      ...lossPart(now, gap.step),
+      ...lossesIn(now, workload, gap).flatMap((step) => lossPart(now, step)),
       ...launch,
       ...waits,
+      ...warmUpPart(now, replacement),
     ])
   }
   return joined(gaps.flatMap(piecesOfGap))
@@ -225,5 +280,7 @@ export function phasesOfLaunch(now: TraceMoment, tasks: readonly Task[], period:
   const launch = greatest(launches, (parts) => parts.at(-1)?.toMs ?? 0)
   if (!launch || !tasks[0]) return []
   const toMs = launch.at(-1)?.toMs ?? period.toMs
-  return joined(piecesOf({ fromMs: period.fromMs, toMs }, [...launch, ...waitParts(now, tasks[0].workload)]))
+  return joined(
+    piecesOf({ fromMs: period.fromMs, toMs }, [...launch, ...waitParts(now, tasks[0].workload, period.fromMs)]),
+  )
 }

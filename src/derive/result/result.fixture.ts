@@ -9,9 +9,9 @@ import { findOutcomeRecord } from '../outcome.ts'
 import { cluster } from '../overview/chapters.fixture.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
+import { nextActionMs as nextActionMsAt } from './nextAction.ts'
 import { resultLines } from './resultText.fixture.ts'
 
-const SETTLE_MS = 5000
 const STEP_MS = 30_000
 const MAX_WAIT_MS = 3_600_000
 
@@ -34,7 +34,7 @@ export function pauseAfter(document, atMs: number) {
   throw new Error('no result within an hour')
 }
 
-export const nextActionMs = ({ at }): number => Math.ceil(at / SETTLE_MS + 1) * SETTLE_MS
+export const nextActionMs = (last): number => (last.trace ? nextActionMsAt(last) : 10_000)
 
 /** Three agents with 4 CPUs each. */
 export const START = { document: { ...cluster([]), untilMs: undefined }, at: 5000 }

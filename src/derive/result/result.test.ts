@@ -171,7 +171,7 @@ describe('a fault that interrupts no service', () => {
 it('a restarted Marathon gives no count that leaves out the old instance of a waiting app', () => {
   const full = after(web, submit('/api', { instances: 4 }), submit('/db', { cpus: 4 }))
   const actions = ['crashScheduler', 'restartScheduler'].map((name) => ({ do: name, ...MARATHON }))
-  expect(after(full, ...actions).result.headline).toBe('8 tasks are running')
+  expect(after(full, ...actions).result.headline).toBe('3 apps stayed up')
   const { result } = after(full, { do: 'restartApp', ...MARATHON, app: '/db' }, ...actions)
   expect(result.headline).toBe('1 instance of /db is being killed')
 })
@@ -179,7 +179,7 @@ it('a restarted Marathon gives no count that leaves out the old instance of a wa
 it('a restarted Marathon is awaited until it has replaced what was lost meanwhile', () => {
   const down = after(web, { do: 'crashScheduler', ...MARATHON }, powerOff(1))
   expect(down.result.notes).toEqual(['Marathon is still down, so it launches nothing.'])
-  expect(after(down, { do: 'restartScheduler', ...MARATHON }).result.detail).toMatch(/^It runs again/)
+  expect(after(down, { do: 'restartScheduler', ...MARATHON }).result.headline).toBe('/web runs again')
 })
 
 it('a drain is a shortfall, not an outage', () => {
@@ -188,7 +188,7 @@ it('a drain is a shortfall, not an outage', () => {
     { do: 'scaleApp', ...MARATHON, app: '/web', instances: 5 },
     { do: 'drainAgent', agent: 'agent-1' },
   )
-  expect(result.headline).toMatch(/^\/web was short of instances for/)
+  expect(result).toMatchObject({ headline: '/web stayed up', isTrouble: false })
   expect(result.affected).toEqual({ id: '/web', downMs: 0 })
 })
 
@@ -205,7 +205,7 @@ it('a rollback says why it replaces the healthy instances', () => {
       "After /web was rolled back",
       "Version 3 of /web is running",
       "3 instances: 2 on agent-1, 1 on agent-2.",
-      "[63 ms until the old task was gone] [0.9 s waiting for an offer] [0.1 s starting]",
+      "[63 ms until the old task was gone] [0.5 s starting]",
       "At least 3 instances of /web kept serving throughout.",
       "Marathon stores a rollback as a new version, so it also replaces the healthy instances of the version that returns.",
     ]

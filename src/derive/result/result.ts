@@ -8,10 +8,11 @@ import { scanOf } from '../overview/overview.ts'
 import { Phrases } from '../overview/phrases.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { afterText, lastChangeAt } from './change.ts'
-import { impactsSince, mainImpact } from './impacts.ts'
+import { afterText } from './change.ts'
+import { impactsIn } from './impacts.ts'
 import { leadOf } from './lead.ts'
 import { otherApps, standingOutageTexts } from './others.ts'
+import { periodAt } from './period.ts'
 import { subjectChapter } from './subject.ts'
 import type { Result } from './types.ts'
 
@@ -25,22 +26,22 @@ export function resultAt(now: TraceMoment, words: Formats, chapter?: Chapter): R
   if (!shown) return null
   const scan = scanOf(trace, scenario)
   const phrases = new Phrases(words)
-  const change = lastChangeAt(scan, ordinal)
-  const open = subjectChapter(scan, chapters, change, shown)
-  const impacts = impactsSince(now, change.atMs)
-  const impact = mainImpact(impacts, now, change, change.actions[0]?.subject ?? null)
-  const lead = leadOf({ now, scan, overview, phrases, change }, impact, open)
+  const period = periodAt(now)
+  const { change } = period
+  const open = subjectChapter(scan, chapters, period, shown)
+  const impacts = impactsIn(now, period)
+  const lead = leadOf({ now, scan, overview, phrases, change, period }, impacts, open)
 
   // The headline of a chapter does not tell the outage of its app, which therefore keeps its line.
-  const ownApp = scan.chaptersById.get(open.id)?.workload?.history ?? null
-  const main = impact?.workload ?? (impacts.some(({ workload }) => workload === ownApp) ? null : ownApp)
+  const main = lead.affected || !impacts.some(({ workload }) => workload === lead.subject) ? lead.subject : null
   const others = once(() => otherApps(phrases, now, change, impacts, main))
   const phases = once(() => (words.hidesCauses ? [] : lead.phases()))
   const detail = once(lead.detail)
   const notes = once(() => [...standingOutageTexts(phrases, now, change), ...lead.notes()])
-  const contestPhase = impact ? undefined : contestOf(scan)?.phases.find(({ id }) => id === open.id)
+  const contestPhase = lead.subject ? undefined : contestOf(scan)?.phases.find(({ id }) => id === open.id)
   return {
     ...lead,
+    period,
     after: afterText(scan, phrases, change, ordinal, open.id),
     get detail() {
       return detail()

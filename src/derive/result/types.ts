@@ -1,8 +1,10 @@
 import type { Subject } from '#model/explanation.ts'
+import type { Workload } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
+import type { Period } from './period.ts'
 import type { PhaseKind } from './phases.ts'
 
-/** An app that was short of instances, and the time in which none served. */
+/** An app that was short of instances, and the time of the result's period in which none served. */
 export interface AffectedApp {
   readonly id: string
   readonly downMs: number
@@ -35,6 +37,9 @@ export interface SplitBar {
 
 /** All texts are translated, and any but the headline may be empty. */
 export interface Result {
+  readonly period: Period
+  /** The app or job that the headline is about. */
+  readonly subject: Workload | null
   readonly after: string
   readonly headline: string
   /** Set if the headline is about an app's lost service. */

@@ -2,7 +2,7 @@
 import { TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { startsLate } from '#model/scenario/timedEntries.ts'
-import { changedFields } from '../history/changes.ts'
+import { changedFields, isRollback } from '../history/changes.ts'
 import { stepsUntil } from '../history/steps.ts'
 import type { UserAction } from '../history/types.ts'
 import type { ItemText, Mark, SeenRun } from './types.ts'
@@ -61,7 +61,8 @@ function versionText({ history, words, ordinal: lastSeenOrdinal }: SeenRun, acti
   const version = versions.find(({ ordinal }) => ordinal >= actionOrdinal)
   const nextActionOrdinal = history.actions[actionIndex + 1]?.ordinal ?? Infinity
   if (!version || version.ordinal > Math.min(lastSeenOrdinal, nextActionOrdinal)) return null
-  const { cause, number } = version
+  const { number } = version
+  const cause = isRollback(version) ? 'rollback' : version.cause
   if (cause !== 'update' && cause !== 'rollback') return null
   const what = words.t(`mark.${cause}`, { name, n: number })
   const fields = changedFields(version).map((field) => field.name)

@@ -68,6 +68,21 @@ export interface EndNote extends Omit<EndStatus, 'state'> {
   readonly task: string
 }
 
+/** Whether a process would pass a health check and a readiness check. */
+export interface ProcessHealth {
+  readonly healthy: boolean
+  readonly ready: boolean
+}
+
+/** The health of a process, whether or not anybody checks it. A process without such a note is healthy and ready. */
+export interface HealthNote extends ProcessHealth {
+  readonly note: 'health'
+  /** The id of its state machine. */
+  readonly process: string
+  /** Whether it has turned unhealthy, as opposed to not being healthy yet. */
+  readonly isSick: boolean
+}
+
 export type Note =
   | WorkloadNote
   /** Tasks of a batch framework became due; `unlaunched` counts all waiting tasks of the job, also older ones. */
@@ -75,7 +90,14 @@ export type Note =
   /** The scheduler starts without the state of an earlier one. */
   | { readonly note: 'fresh' }
   /** The scheduler launches a task of the definition `key`, which must pass the checks of `checkers`. */
-  | { readonly note: 'launch'; readonly task: string; readonly key: number; readonly checkers: readonly Checker[] }
+  | {
+      readonly note: 'launch'
+      readonly task: string
+      readonly key: number
+      readonly checkers: readonly Checker[]
+      /** What those checks ask of its process. */
+      readonly needs?: readonly (keyof ProcessHealth)[]
+    }
   /** The executor's results are noted when the master learns them. */
   | { readonly note: 'check'; readonly task: string; readonly by: Checker; readonly result: CheckResult }
   /**
@@ -101,4 +123,4 @@ export type Note =
   | EndNote
 
 /** A point of the series `causes`. `framework` is the id in the scenario. */
-export type CausePoint = Note & { readonly framework: string }
+export type CausePoint = (Note & { readonly framework: string }) | HealthNote

@@ -231,6 +231,7 @@ export interface WorldView {
   readonly scenario: Scenario
   dataOf(id: string): object | null
   stateOf(id: string): string | null
+  contextOf(id: string): object | null
   /** Ids of the running machines, in the order in which they started. */
   ids(): Iterable<string>
 }

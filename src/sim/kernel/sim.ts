@@ -108,6 +108,7 @@ export function viewOf(sim: Sim): WorldView {
     scenario: sim.scenario,
     dataOf: (id) => sim.world.instances.get(id)?.data ?? null,
     stateOf: (id) => sim.world.instances.get(id)?.state.value ?? null,
+    contextOf: (id) => sim.world.instances.get(id)?.state.context ?? null,
     ids: () => sim.world.instances.keys(),
   }
 }

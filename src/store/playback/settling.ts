@@ -1,19 +1,12 @@
-/**
- * Lets the cluster settle before the user's next action. Playback pauses at a result while its last acknowledgements
- * are still under way, so an action in the next millisecond would show a rare race instead of the usual case.
- *
- *     11.1 s   the result: /web runs
- *     20 s     the next action: 5 to 10 s later, on a multiple of 5 s. The cursor skips the time between.
- */
+/** Lets the cluster settle between a result and the user's next action. The cursor skips the time between. */
 import type { Words } from '#content/locales/words.ts'
 import { momentAt } from '#derive/moment/moment.ts'
+import { nextActionMs } from '#derive/result/nextAction.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import type { ActionDraft } from '../session/possible.ts'
 import { currentBranch, type Session, shownMoment } from '../session/session.ts'
-
-const SETTLE_MS = 5000
 
 /** The task, offer or message that the user has picked may be gone a few seconds later. */
 function hasFleetingTarget(draft: ActionDraft): boolean {
@@ -34,7 +27,7 @@ function settledTimeMs({ store, panels }: App, words: Words, draft?: ActionDraft
   if (session.playing || isLive(session) || lesson !== null || editor !== null) return null
   if ((draft && hasFleetingTarget(draft)) || !isAtResult(session, words)) return null
   const { at } = session.cursor
-  const settledMs = Math.ceil(at / SETTLE_MS + 1) * SETTLE_MS
+  const settledMs = nextActionMs(shownMoment(session))
   const { actions, frameworks } = currentBranch(session).scenario
   const ownTimes = [...actions.map(({ atMs }) => atMs), ...frameworks.map(({ startAtMs }) => startAtMs)]
   return ownTimes.some((atMs) => atMs > at && atMs <= settledMs) ? null : settledMs

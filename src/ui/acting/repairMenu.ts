@@ -1,13 +1,15 @@
 /** Menu entries that repair what is broken at the cursor, such as a crash, a cut link or a bad deployment. */
 import type { Words } from '#content/locales/words.ts'
 import { type UntimedAction, repairsAt } from '#derive/repairs.ts'
+import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
 import { shownMoment } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { actionMenuEntry } from './perform.ts'
 
 export function repairEntry(app: App, words: Words, repair: UntimedAction): MenuAction {
-  const name = repair.do === 'cancelDeployment' ? repair.app : repair.do === 'updateApp' && String(repair.app['id'])
+  const definition = repair.do === 'updateApp' ? repair.app : podOfAction(repair)
+  const name = repair.do === 'cancelDeployment' ? repair.app : definition && String(definition['id'])
   return actionMenuEntry(app, words, repair, name ? words.t('act.rollBack', { name }) : undefined)
 }
 

@@ -2,51 +2,72 @@
  * Menu entries for a Marathon app and for a task: only the actions that fit its framework and its state. `page` is this
  * web application, with its stores. A draft is a scenario action that has no time yet.
  */
+import { asObject } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
-import { embeddedPod } from '#model/marathon/podDocument.ts'
+import { embeddedPod, podRequest } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch, shownMoment } from '#store/session/session.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { canRollBack } from '#derive/repairs.ts'
+import { countStepsUntil } from '#derive/history/steps.ts'
+import { rollbackOf } from '#derive/repairs.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { shortTaskId } from '../widgets/names.ts'
 import { formatActionLabel } from './actionLabel.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
 import { actionMenuEntry } from './perform.ts'
+import { repairEntry } from './repairMenu.ts'
 
 function frameworkKind(page: App, framework: string): FrameworkKind | undefined {
   return frameworkKindById(currentBranch(page.store.getState()).scenario, framework)
 }
 
-export function appMenuEntries(page: App, words: Words, { framework, point }: AppSnapshot): readonly MenuAction[] {
+export function appMenuEntries(page: App, words: Words, app: AppSnapshot): readonly MenuAction[] {
+  const { framework, point } = app
   // The processes of the BCS framework need no menu, because the heads of their tracks have buttons.
   if (frameworkKind(page, framework) === 'bcs') return []
   const { t } = words.with('apps')
-  const { id, app: definition, queued, delayUntilMs, deployments } = point
+  const { id, app: definition, queued, delayUntilMs } = point
   const isInBackoff = queued > 0 && delayUntilMs !== null
   const entryFor = (action: 'restartApp' | 'resetDelay' | 'destroyApp'): MenuAction =>
     actionMenuEntry(page, words, { do: action, framework, app: id })
   return [
     { label: t('apps.scale'), run: () => openDialog(page.panels, 'scale', id) },
     { label: t('apps.edit'), run: () => openDialog(page.panels, 'submit', id) },
+    ...versionEntries(page, words, app),
     // Marathon has no request that restarts a pod.
     ...(embeddedPod(definition) ? [] : [entryFor('restartApp')]),
     ...(isInBackoff ? [entryFor('resetDelay')] : []),
-    ...(deployments.length > 0 ? [cancelDeploymentEntry(page, words, framework, id)] : []),
     entryFor('destroyApp'),
   ]
 }
 
-/** Cancelling the deployment of an update brings back the previous version, so the entry is then called “Roll back”. */
-function cancelDeploymentEntry(page: App, words: Words, framework: string, appId: string): MenuAction {
+/** An update that changes nothing but one variable, so that Marathon replaces the instances as in any upgrade. */
+function upgradeOf({ framework, point: { id, app } }: AppSnapshot, version: number): ActionDraft {
+  const withVersion = (variables: unknown) => ({ ...asObject(variables), DEPLOYED_VERSION: String(version) })
+  const pod = embeddedPod(app)
+  if (pod) return { ...podRequest({ ...pod, environment: withVersion(pod['environment']) }, id), framework }
+  return { do: 'updateApp', framework, app: { id, env: withVersion(asObject(app)?.['env']) } }
+}
+
+/** Marathon refuses an upgrade during a deployment. Cancelling the deployment of an update is called “Roll back”. */
+function versionEntries(page: App, words: Words, app: AppSnapshot): readonly MenuAction[] {
+  const {
+    framework,
+    point: { id, deployments },
+  } = app
   const moment = shownMoment(page.store.getState())
-  const appHistory = historyOf(moment).workload(appId, framework)
-  const rollsBack = appHistory && canRollBack(appHistory, moment.ordinal)
-  const label = rollsBack ? words.t('act.rollBack', { name: appId }) : undefined
-  return actionMenuEntry(page, words, { do: 'cancelDeployment', framework, app: appId }, label)
+  const workload = historyOf(moment).workload(id, framework)
+  const rollback = workload && rollbackOf(moment, workload)
+  const rollbackEntries = rollback ? [repairEntry(page, words, rollback)] : []
+  if (rollback?.do === 'cancelDeployment') return rollbackEntries
+  if (deployments.length > 0)
+    return [...rollbackEntries, actionMenuEntry(page, words, { do: 'cancelDeployment', framework, app: id })]
+  const version = countStepsUntil(workload?.versions ?? [], moment.ordinal) + 1
+  const label = words.with('apps').t('apps.upgrade', { version })
+  return [actionMenuEntry(page, words, upgradeOf(app, version), label), ...rollbackEntries]
 }
 
 interface MenuTask {

@@ -14,11 +14,11 @@ function impactAttributes(affected: AffectedApp | null) {
 }
 
 /** Neighbouring phases of one group get lighter shades of its colour. */
-function phaseColors({ phases, affected }: Result, ownerColor: string): readonly string[] {
+function phaseColors({ phases, isTrouble }: Result, ownerColor: string): readonly string[] {
   const baseOf = ({ kind }: ResultPhase): string => {
     if (isStarting(kind)) return ownerColor
-    if (!isWaiting(kind)) return 'var(--trouble)'
-    return affected ? 'var(--late)' : 'var(--control-edge)'
+    if (!isTrouble) return 'var(--control-edge)'
+    return isWaiting(kind) ? 'var(--late)' : 'var(--trouble)'
   }
   return phases.map((phase, index) => {
     const earlier = phases.slice(0, index).filter((other) => baseOf(other) === baseOf(phase)).length

@@ -13,6 +13,7 @@ export default {
   'apps.taskMenu': 'Actions for task {name}',
   'apps.scale': 'Scale…',
   'apps.edit': 'Edit…',
+  'apps.upgrade': 'Upgrade to version {version}',
   running: '{running} of {wanted} running',
   ready: '{running} of {wanted} ready',
   runningOn: '{running} of {wanted} running on {agent}',

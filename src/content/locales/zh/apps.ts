@@ -12,6 +12,7 @@ export default {
   'apps.taskMenu': '对任务 {name} 的操作',
   'apps.scale': '扩缩容…',
   'apps.edit': '编辑…',
+  'apps.upgrade': '升级到版本 {version}',
   running: '{running}/{wanted} 个运行中',
   ready: '{running}/{wanted} 个已就绪',
   runningOn: '{running}/{wanted} 个运行中，位于{agent}',

@@ -11,23 +11,29 @@ import { startRun } from '#sim/simulate.ts'
 import { scenarioOf } from '../../overview/overview.fixture.ts'
 import { historyOf } from '../history.ts'
 import { serviceAt } from '../service.ts'
+import { stepAt } from '../steps.ts'
 import { chance, pick, randomApp } from '../userRuns.fixture.ts'
 import { schedulerIn } from './world.fixture.ts'
 
 const SAMPLE_MS = 470
-const PASSES = { 200: true, connected: true, 503: false, refused: false }
+const PASSES = { 200: true, connected: true }
 
 export class Observer {
-  /** By task: the last response to each check, and what the task was launched with. */
-  readonly answers = new Map<string, Map<string, boolean>>()
+  /** By task: the checks that it has passed, and what it was launched with. */
+  readonly passed = new Map<string, Set<string>>()
   readonly apps = new Map()
   readonly supervised = new Map()
   readonly ready = new Set<string>()
+  readonly seenRunning = new Set<string>()
+  readonly wasHealthy = new Set<string>()
+  readonly hasServed = new Set<string>()
   readonly trace
+  readonly scenario
   recordsRead = 0
 
-  constructor(trace) {
+  constructor(trace, scenario) {
     this.trace = trace
+    this.scenario = scenario
   }
 
   readResponses(trace, count = trace.count): void {
@@ -36,49 +42,63 @@ export class Observer {
       const sent = trace.sentRecordOf(this.recordsRead)
       const [from, name] = [trace.fromAt(sent), trace.nameAt(sent)]
       const task = from.replace(/^(?:task|process):/, '')
-      if (task === from || (name !== 'checked' && !(name in PASSES))) continue
+      if (task === from || (name !== 'checked' && !PASSES[name])) continue
       const body = trace.body(sent)
-      if (!body.check?.includes('/readiness:'))
-        getOrAdd(this.answers, task, () => new Map()).set(body.check, PASSES[name] ?? body.healthy)
-      else if (PASSES[name]) this.ready.add(task)
+      if (body.check?.includes('/readiness:')) this.ready.add(task)
+      else if (body.healthy !== false) getOrAdd(this.passed, task, () => new Set()).add(body.check)
     }
   }
 
-  passesProbes(id: string, checks: number): boolean {
-    const answers = [...(this.answers.get(id)?.values() ?? [])]
-    return answers.length >= checks && answers.every(Boolean)
+  hasPassed(id: string, checks: number): boolean {
+    return (this.passed.get(id)?.size ?? 0) >= checks
+  }
+
+  /** The history's outages have a test of truth of their own. */
+  isIn(component: string, ...states): boolean {
+    const step = stepAt(historyOf(this).component(component)?.steps ?? [], this.recordsRead - 1)
+    return step?.states.some((state) => states.includes(state)) ?? false
+  }
+
+  canMarathonProbe({ id, framework, agent }): boolean {
+    const isCut = historyOf(this).links.cutAt([framework], [agent], this.recordsRead - 1) !== null
+    const canHear = ![framework, 'master', agent].some((component) => this.isIn(component, 'down', 'cutOff'))
+    return !isCut && !this.isIn(framework, 'down', 'removed') && (canHear || this.seenRunning.has(id))
   }
 
   processServes(view, { id, app, framework }): boolean {
     const spec = this.apps.get(id) ?? view.dataOf(schedulerIn(view, framework))?.store.apps.get(app)?.spec
     this.apps.set(id, spec)
     const isUp = /^(?:running|foreground)$/.test(view.stateOf(`process:${id}`) ?? '')
-    return isUp && this.passesProbes(id, spec?.processes.some(({ healthChecks }) => healthChecks.length > 0) ? 1 : 0)
+    const checks = spec?.processes.some(({ healthChecks }) => healthChecks.length > 0) ? 1 : 0
+    return isUp && view.contextOf(`process:${id}`).healthy && this.hasPassed(id, checks)
   }
 
-  taskServes(view, { id, framework, instance }): boolean {
+  taskServes(view, task): boolean {
+    const { id, framework, instance, agent, workload } = task
+    const isUp = view.stateOf(`task:${id}`) === 'running'
+    if (!isUp && this.apps.get(id)) return false
     const marathon = view.dataOf(schedulerIn(view, framework))
     const app = this.apps.get(id) ?? marathon?.store.instances.get(instance)?.spec.app
     this.apps.set(id, app)
-    if (view.stateOf(`task:${id}`) !== 'running') return false
-    const { info, awaitsFirstSuccess, consecutiveFailures } = this.supervised.get(id)
-    if (info.healthCheck && (awaitsFirstSuccess || consecutiveFailures > 0)) return false
-    // Outside a deployment, Marathon waives the readiness check of a task that it sees running.
-    const isSeenRunning = marathon?.store.instances.get(instance)?.condition === 'Running'
-    if (isSeenRunning && !isInDeployment(marathon, app.id)) this.ready.add(id)
-    if (app?.readinessChecks.length > 0 && !this.ready.has(id)) return false
-    return this.passesProbes(
-      id,
-      app?.healthChecks.filter(({ protocol }) => /^(?:HTTPS?|TCP)$/.test(protocol)).length ?? 0,
-    )
-  }
-
-  /** The executors' records of their tasks. */
-  readExecutors(view): void {
-    for (const id of view.ids()) {
-      const data = view.dataOf(id)
-      if (data?.traits) for (const [task, record] of data.tasks) this.supervised.set(task, record)
+    if (!isUp) return false
+    const { healthy, ready, healthyAfterMs, parent } = view.contextOf(`task:${id}`)
+    const { info, awaitsFirstSuccess } = getOrAdd(this.supervised, id, () => view.dataOf(parent).tasks.get(id))
+    const probes = app?.healthChecks.filter(({ protocol }) => /^(?:HTTPS?|TCP)$/.test(protocol)).length ?? 0
+    const needsReadiness = app?.readinessChecks.length > 0
+    if (healthy || healthyAfterMs === 0) this.wasHealthy.add(id)
+    if (marathon?.store.instances.get(instance)?.condition === 'Running') {
+      this.seenRunning.add(id)
+      // Outside a deployment, Marathon waives the readiness check.
+      if (!isInDeployment(marathon, app.id)) this.ready.add(id)
     }
+    if (!healthy && (info.healthCheck || probes > 0 || this.wasHealthy.has(id))) return false
+    if (needsReadiness && !ready) return false
+    if (this.hasServed.has(id)) return true
+    if (info.healthCheck && awaitsFirstSuccess && !(workload.kind === 'pod' && this.isIn(agent, 'down'))) return false
+    const awaitsMarathon = !this.hasPassed(id, probes) || (needsReadiness && !this.ready.has(id))
+    if (awaitsMarathon && this.canMarathonProbe(task)) return false
+    this.hasServed.add(id)
+    return true
   }
 
   hasFinished({ records }): boolean {
@@ -200,14 +220,13 @@ export function runWithChecks(seed: number) {
 /** Runs a scenario, and lists the first moments at which the history's service is not the simulator's. */
 export function checkedService(scenario) {
   const [run, trace] = [startRun(scenario), new TraceStore()]
-  const observer = new Observer(trace)
+  const observer = new Observer(trace, scenario)
   const problems: string[] = []
   for (let untilMs = SAMPLE_MS; run.halted === null && problems.length === 0; untilMs += SAMPLE_MS) {
     run.advance({ untilMs })
     trace.append(run.takeChunk())
     observer.readResponses(trace)
     const view = run.view()
-    observer.readExecutors(view)
     for (const workload of historyOf({ trace, scenario }).workloads) {
       if (workload.kind === 'job' || workload.kind === 'tasks') continue
       // How a container has ended shows only when its executor has noticed, up to 100 ms later.

@@ -1,6 +1,6 @@
 // @module-tag long
 /** `SEEDS=500` runs more seeds, and `FIRST_SEED` others. */
-import { range } from 'd3'
+import { range, sum } from 'd3'
 import { describe, expect, it } from 'vitest'
 import { WORDS } from '../../diagram/diagram.fixture.ts'
 import { overviewOf } from '../../overview/overview.ts'
@@ -21,7 +21,7 @@ function untoldOutages({ trace, scenario }): readonly string[] {
   return historyOf({ trace, scenario }).workloads.flatMap((workload) =>
     serviceOutagesOf(workload, { ordinal, at: trace.at[ordinal] }).flatMap(({ fromMs, toMs, open }) => {
       const at = open ? toMs : toMs - 1
-      const { affected, others } = resultAt({ trace, scenario, ordinal: trace.ordinalAt(at), at }, WORDS)
+      const { affected, others, period } = resultAt({ trace, scenario, ordinal: trace.ordinalAt(at), at }, WORDS)
       const told = [affected, ...others.map((line) => line.affected)].find((app) => app?.id === workload.id)
       // A chapter with several outages of an app gives the time of the first.
       const sentences = [...summary.matchAll(new RegExp(`${workload.id} (?:was|went) out of service.*`, 'g'))]
@@ -29,7 +29,10 @@ function untoldOutages({ trace, scenario }): readonly string[] {
         const toldMs = 1000 * Number(/(?:from|at) ([\d,.]+)\ss/.exec(text)?.[1].replaceAll(',', ''))
         return text.includes('times') ? toldMs <= fromMs + 50 : Math.abs(toldMs - fromMs) <= 50
       })
-      const lacking = [!(told?.downMs >= at - fromMs) && 'result', !isInSummary && 'summary'].filter(Boolean)
+      const downMs = sum(serviceOutagesOf(workload, { ordinal: trace.ordinalAt(at), at }), (outage) =>
+        Math.max(0, outage.toMs - Math.max(period.fromMs, outage.fromMs)),
+      )
+      const lacking = [told?.downMs !== downMs && 'result', !isInSummary && 'summary'].filter(Boolean)
       return lacking.map((place) => `the ${place} lacks the outage of ${workload.id} from ${fromMs} to ${toMs} ms`)
     }),
   )

@@ -23,14 +23,13 @@ export type ServiceBounds = readonly Bounds[]
 
 /** Repeats the run of `trace`, and stops after each millisecond in which it has a record. */
 export function serviceBoundsOf(workloads: readonly Workload[], trace: TraceStore, ledger: Ledger) {
-  const [run, observer] = [startRun(ledger.scenario, { bodies: false }), new Observer(trace)]
+  const [run, observer] = [startRun(ledger.scenario, { bodies: false }), new Observer(trace, ledger.scenario)]
   const apps = workloads.filter(({ kind }) => kind !== 'job' && kind !== 'tasks')
   const changes = new Map(apps.map((app) => [app, [] as Omit<Bounds, 'toMs'>[]]))
   for (const atMs of new Set([0, ...trace.at.slice(0, trace.count)])) {
     run.advance({ untilMs: atMs })
     const view = run.view()
     observer.readResponses(trace, trace.ordinalAt(atMs) + 1)
-    observer.readExecutors(view)
     for (const [{ id, kind, tasks: all }, steps] of changes) {
       const tasks = all.filter(({ acceptOrdinal }) => acceptOrdinal < observer.recordsRead)
       const least = observer.count(view, { kind, tasks })
@@ -55,9 +54,9 @@ const lowest = (bounds: ServiceBounds, side: 'least' | 'most'): number => Math.m
 const mostBefore = (bounds: ServiceBounds, ms: number): number =>
   Math.max(0, ...bounds.filter(({ atMs }) => atMs < ms).map(({ most }) => most))
 
-function timeWithout(fact: Shortfall, bounds: ServiceBounds, side: 'least' | 'most'): number {
+function timeWith(count: number, fact: Shortfall, bounds: ServiceBounds, side: 'least' | 'most'): number {
   const lengthOf = ({ atMs, toMs }: Bounds): number => Math.min(toMs, fact.toMs) - Math.max(atMs, fact.fromMs)
-  return during(fact, bounds).reduce((sum, one) => sum + (one[side] === 0 ? lengthOf(one) : 0), 0)
+  return during(fact, bounds).reduce((sum, one) => sum + (one[side] === count ? lengthOf(one) : 0), 0)
 }
 
 /** In an outage nothing serves, and in any shortfall fewer instances than once served and are wanted. */
@@ -98,6 +97,10 @@ export const SHORTFALL_CHECKS: FieldChecks<Shortfall, ServiceBounds> = {
       fact.fewest >= lowest(during(fact, bounds), 'least') && fact.fewest <= lowest(during(fact, bounds), 'most'),
     corrupt: ({ fewest }, bounds) => (isExact(bounds) ? fewest + 1 : undefined),
   },
+  fewestMs: {
+    holds: (fact, bounds) => !isExact(bounds) || fact.fewestMs === timeWith(fact.fewest, fact, bounds, 'least'),
+    corrupt: ({ fewestMs }, bounds) => (isExact(bounds) ? fewestMs + 1 : undefined),
+  },
   expected: {
     holds: (fact, bounds) =>
       fact.expected > fact.fewest &&
@@ -107,7 +110,7 @@ export const SHORTFALL_CHECKS: FieldChecks<Shortfall, ServiceBounds> = {
   },
   downMs: {
     holds: (fact, bounds) =>
-      fact.downMs >= timeWithout(fact, bounds, 'most') && fact.downMs <= timeWithout(fact, bounds, 'least'),
+      fact.downMs >= timeWith(0, fact, bounds, 'most') && fact.downMs <= timeWith(0, fact, bounds, 'least'),
     corrupt: ({ downMs }, bounds) => (isExact(bounds) ? downMs + 1 : undefined),
   },
 }

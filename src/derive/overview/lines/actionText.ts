@@ -12,6 +12,7 @@ import { fieldInAnyCase } from '#model/bcs/keyCase.ts'
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
+import { isRollback } from '../../history/changes.ts'
 import { changesAgentResources } from '../../history/agentRestarts.ts'
 import { changedFields, simulatedFailureOf } from '../../history/changes.ts'
 import { stepAt } from '../../history/steps.ts'
@@ -34,7 +35,7 @@ export function actionText(context: OverviewContext, { isBrief = false } = {}): 
   const action = chapter.action as ActionBody
   const params = actionTextParams(context, action)
   const version = versionOfAction(context)
-  if (version?.cause === 'rollback') return phrases.tUnchecked('do.rollBack', params)
+  if (isRollback(version)) return phrases.tUnchecked('do.rollBack', params)
   if (action.do === 'updateApp' && version) return updateText(context, version, params, isBrief)
   if (action.do === 'scaleApp' && chapter.workload) {
     const before = countsAt(chapter.workload, chapter.firstOrdinal)?.wanted

@@ -40,7 +40,7 @@ export function taskTextParams(context: RowContext) {
   // The app's name alone would suggest all of its instances, so a single one is called "an instance of /web".
   const isOneOfMany = task?.app && instanceCount(tasks) === 1 && (counts?.wanted ?? 0) > 1
   return {
-    what: phrases.tasks(tasks, oldOrNew(context)),
+    what: phrases.tasks(tasks, (one) => oldOrNew(context, one)),
     who: isOneOfMany ? phrases.t('instancesOf', { count: 1, name: task.app }) : phrases.tasksAsSubject(tasks),
     agents: phrases.agentsOf(tasks),
     scheduler: phrases.framework(task?.framework ?? ''),
@@ -49,12 +49,11 @@ export function taskTextParams(context: RowContext) {
   }
 }
 
-/** Whether the tasks of a row are old or new ones, in a chapter that replaces them. */
-function oldOrNew({ chapter, firstEvent: { ordinal, task } }: RowContext): 'old' | 'new' | null {
-  const newVersion = versionCreatedBy(chapter, ordinal)
-  if (!newVersion || !task) return null
-  const isKnownToMaster = taskStepAt(task, ordinal) !== undefined // If not, the task is only just being launched.
-  return isKnownToMaster && task.version < newVersion.number ? 'old' : 'new'
+/** Whether a task is an old or a new one, in a chapter that replaces them. One launch may have both. */
+function oldOrNew({ chapter, firstEvent }: RowContext, task: Task): 'old' | 'new' | null {
+  const newVersion = versionCreatedBy(chapter, firstEvent.ordinal)
+  if (!newVersion) return null
+  return task.version < newVersion.number ? 'old' : 'new'
 }
 
 /** The kinds whose texts need only the tasks and their agents. Other files handle 'status', 'pull' and 'fetch'. */

@@ -9,6 +9,7 @@ import type { SentBy } from '#model/messages/channels.ts'
 import type { Behaviour } from '#model/bcs/process.ts'
 import { assign } from 'xstate'
 import type { Api, Effects, ProcessPlan } from '../../kernel/definition.ts'
+import { recordCause } from '../causes.ts'
 import { setupMachine, defineComponent } from '../define.ts'
 import { daemonId, processId } from './info.ts'
 
@@ -87,7 +88,7 @@ export const osProcessMachine = os.createMachine({
           { actions: 'reportStopIgnored' },
         ],
         healthCheck: { actions: 'answerHealthCheck' },
-        setHealth: { actions: 'storeHealth' },
+        setHealth: { actions: ['storeHealth', 'noteHealth'] },
         ReloadCmd: { actions: 'runReloadScript' },
         [RELOAD_SCRIPT_ENDED]: { actions: 'reportReloaded' },
         SIGKILL: [
@@ -134,6 +135,10 @@ const EFFECTS = {
   answerHealthCheck: (api, event) => {
     const { id, healthy } = contextOf(api)
     api.send(event.from ?? '', 'checked', { id, healthy })
+  },
+  noteHealth: (api) => {
+    const { healthy } = contextOf(api)
+    recordCause(api, { note: 'health', process: api.id, healthy, ready: healthy, isSick: !healthy })
   },
   endProcess: (api) => api.endProcess(api.id),
 } satisfies Effects<OsApi>

@@ -4,8 +4,9 @@
  */
 import { secondsAt, NANOS_PER_MS } from '#base/units.ts'
 import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
-import { behaviourVariablesIn, parseCommand } from '#model/process.ts'
+import { behaviourInEnvironment, behaviourVariablesIn, parseCommand } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
+import { recordCause } from '../causes.ts'
 import { type ExecutorApi, SupervisedTask, timerNameOf } from './data.ts'
 import { forcedExit, hasOwnCgroup, msUntilOutOfMemory } from './forcedFailures.ts'
 import { startChecks } from './health.ts'
@@ -76,6 +77,9 @@ export function forkTask(api: ExecutorApi, info: TaskInfo, group: readonly strin
   }
   api.spawn('task', process, input)
   const environment = behaviourVariablesIn(info.command?.environment)
+  const { healthyAfterMs, readyAfterMs } = behaviourInEnvironment(environment)
+  const [healthy, ready] = [healthyAfterMs === 0, readyAfterMs === 0]
+  if (!healthy || !ready) recordCause(api, { note: 'health', process, healthy, ready, isSick: false })
   api.send(process, 'fork', { command: commandOf(info), ...(environment === undefined ? {} : { environment }) })
   return task
 }

@@ -103,9 +103,9 @@ export const taskMachine = task.createMachine({
         [SHUTDOWN_FINISHED]: { target: 'ended', actions: 'storeSigterm' },
         SIGKILL: { target: 'ended', actions: 'storeSigkill' },
         memoryLimit: { target: 'ended', actions: 'storeOutOfMemory' },
-        setHealth: { actions: ['storeHealth', 'cancelHealthTimers'] },
-        healthy: { actions: 'becomeHealthy' },
-        ready: { actions: 'becomeReady' },
+        setHealth: { actions: ['storeHealth', 'cancelHealthTimers', 'noteHealth'] },
+        healthy: { actions: ['becomeHealthy', 'noteHealth'] },
+        ready: { actions: ['becomeReady', 'noteHealth'] },
         'GET {path}': { actions: 'answerProbe' },
         connect: { actions: 'answerProbe' },
       },
@@ -157,6 +157,10 @@ const EFFECTS = {
     if (api.timerDueAt(SHUTDOWN_TIMER) === null) api.startTimer(SHUTDOWN_TIMER, shutdownMs, { type: SHUTDOWN_FINISHED })
   },
   cancelHealthTimers,
+  noteHealth: (api, { type }) => {
+    const { healthy, ready } = api.context as TaskProcess
+    recordCause(api, { note: 'health', process: api.id, healthy, ready, isSick: type === 'setHealth' && !healthy })
+  },
   /** An ended process is a zombie until its parent detects it. */
   startReapTimer: (api) => {
     noteFinishedContainer(api)

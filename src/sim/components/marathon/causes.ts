@@ -92,7 +92,13 @@ export function noteLaunch(api: MarathonApi, { app, configVersion: key }: RunSpe
     const hasMesosCheck =
       pod && container ? healthCheckOf(container, pod) !== null : app.healthChecks.some(isMesosLevel)
     const checkers: readonly Checker[] = hasMesosCheck ? ['executor', ...byMarathon] : byMarathon
-    recordCause(api, { note: 'launch', framework: api.data.framework, task: id, key, checkers })
+    const hasCheck = {
+      healthy: hasMesosCheck || !app.healthChecks.every(isMesosLevel),
+      ready: app.readinessChecks.length > 0,
+    }
+    const needs = (['healthy', 'ready'] as const).filter((need) => hasCheck[need])
+    const about = { framework: api.data.framework, task: id }
+    recordCause(api, { note: 'launch', ...about, key, checkers, ...(needs.length > 0 && { needs }) })
   }
 }
 

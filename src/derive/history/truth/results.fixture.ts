@@ -1,0 +1,135 @@
+/** Compares each duration and count of a result with the simulator's own state at every millisecond. */
+import { TRAITS } from '#model/actions/traits.ts'
+import { startRun } from '#sim/simulate.ts'
+import { max, min, sum } from 'd3'
+import { WORDS } from '../../diagram/diagram.fixture.ts'
+import { Phrases } from '../../overview/phrases.ts'
+import { roundedTime } from '../../result/impactText.ts'
+import { historyOf } from '../history.ts'
+import { Observer } from './service.fixture.ts'
+import { schedulerIn } from './world.fixture.ts'
+
+const PHRASES = new Phrases(WORDS)
+/** A bar leaves out a few phases, each shorter than half a second. */
+const MAX_UNSHOWN_MS = 1500
+
+/** By app: each change of how many instances serve, are expected and are wanted. */
+export function trueService({ trace, scenario }, untilMs: number) {
+  const [run, observer] = [startRun(scenario, { bodies: false }), new Observer(trace, scenario)]
+  const apps = historyOf({ trace, scenario }).workloads.filter(({ kind }) => kind === 'app')
+  const changes = new Map(apps.map(({ id }) => [id, [{ atMs: 0, serving: 0, expected: 0, wanted: 0 }]]))
+  for (const atMs of new Set(trace.at.slice(0, trace.ordinalAt(untilMs) + 1))) {
+    run.advance({ untilMs: atMs })
+    const view = run.view()
+    observer.readResponses(trace, trace.ordinalAt(atMs) + 1)
+    const store = view.dataOf(schedulerIn(view, 'marathon'))?.store
+    for (const { id, tasks } of apps) {
+      const last = changes.get(id).at(-1)
+      const serving = sum(tasks, (task) =>
+        Number(task.acceptOrdinal < observer.recordsRead && observer.taskServes(view, task)),
+      )
+      const wanted = store ? (store.apps.get(id)?.app.instances ?? 0) : last.wanted
+      const expected = Math.min(wanted, Math.max(last.expected, serving))
+      if (serving !== last.serving || wanted !== last.wanted) changes.get(id).push({ atMs, serving, expected, wanted })
+    }
+  }
+  return changes
+}
+
+const lengthOf = (parts): number => sum(parts, ({ ms }) => ms)
+const isDown = (part): boolean => part?.serving === 0 && part.expected > 0
+
+/** `knownMs` is the last millisecond whose changes count. */
+function figuresOf(changes, fromMs: number, toMs: number, knownMs: number) {
+  const parts = changes
+    .filter(({ atMs }) => atMs <= knownMs)
+    .map((change, k, all) => ({ ...change, ms: (all[k + 1]?.atMs ?? toMs) - Math.max(fromMs, change.atMs) }))
+    .filter(({ ms }, k, all) => ms > 0 || k === all.length - 1)
+  const short = parts.filter(({ serving, expected }) => serving < expected)
+  const [fewest, most] = [min(short, ({ serving }) => serving), max(parts, ({ serving }) => serving)]
+  const lowest = short.filter(({ serving }) => serving === fewest)
+  return {
+    ...parts.at(-1),
+    fewest,
+    most,
+    ofFewest: max(lowest, ({ expected }) => expected),
+    outages: parts.filter((part, k) => isDown(part) && !isDown(parts[k - 1])).length,
+    downMs: lengthOf(parts.filter(isDown)),
+    shortMs: lengthOf(short),
+    fewestMs: lengthOf(lowest),
+    mostMs: lengthOf(parts.filter(({ serving, wanted }) => serving === most && serving > wanted)),
+  }
+}
+
+/** Every wording with a figure, and the figure that it must have. */
+const CLAIMS = [
+  'down for {downMs}',
+  'No instance has served for {downMs}',
+  'down {outages} times, for {downMs} in all',
+  'short (?:of instances )?for {shortMs}',
+  '{fewest} of {ofFewest} (?:instances )?(?:served )?for {fewestMs}',
+  '(?:[Oo]nly|now) {serving} of {expected}',
+  'waiting, with {serving} of {wanted}',
+  '{serving} serve, {wanted} wanted',
+  'has {serving} instances instead of {wanted}',
+  'For {mostMs}, \\S+ had duplicates: {most} instances',
+].map(
+  (claim) =>
+    new RegExp(
+      claim.replace(/\{(\w+)\}/g, (_, name) => `(?<${name}>${name.endsWith('Ms') ? '[\\d.]+\\s\\w+' : '\\d+'})`),
+    ),
+)
+
+function falseClaims(text: string, affected, figures): readonly string[] {
+  const { serving, expected, wanted, downMs, shortMs } = figures
+  const truth = { ...figures, expected: affected ? expected : wanted }
+  const told = CLAIMS.flatMap((claim) => Object.entries(claim.exec(text)?.groups ?? {}))
+  const textOf = (name: string) => (name.endsWith('Ms') ? roundedTime(PHRASES, truth[name]) : String(truth[name]))
+  return [
+    ...told.map(([name, value]) => value !== textOf(name) && `${name} is ${textOf(name)}`),
+    affected && affected.downMs !== downMs && `it was down for ${downMs} ms, not ${affected.downMs}`,
+    affected && /^\S+ is down|still down|so far/.test(text) !== isDown(figures) && `${serving} serve`,
+    /^\/\w+ (?:runs again|has its|stayed up|was down)/.test(text) && serving < expected && 'it is still short',
+    text.includes('stayed up') && downMs > 0 && 'it was down',
+    text.includes('not affected') && shortMs > 0 && 'it was affected',
+  ].filter(Boolean)
+}
+
+function problemsOfApp(id: string, changes, { result, actionMs, at }, knownMs: number): readonly string[] {
+  const { period, subject, headline, detail, affected, others, phases } = result
+  const figures = figuresOf(changes, period.fromMs, at, knownMs)
+  const ownDetail = detail.replace(/For [^,]+, (\S+) had duplicates.*?of \d+\./g, (text, name) =>
+    name === id ? text : '',
+  )
+  const statements = [
+    ...(subject?.id === id ? [{ text: `${headline}. ${ownDetail}`, affected }] : []),
+    ...others.filter(({ name }) => name === id),
+  ]
+  const problems = statements.flatMap((one) => falseClaims(one.text, one.affected, figures))
+  const isAffected = figuresOf(changes, actionMs, at, knownMs).fewest !== undefined
+  if (isAffected && !statements.some((one) => one.affected)) problems.push('it is left out')
+  if (affected?.id === id) {
+    const isAboutOutage = isDown(figures) || (figures.downMs > 0 && figures.serving >= figures.expected)
+    const unshownMs = (isAboutOutage ? figures.downMs : figures.shortMs) - lengthOf(phases)
+    if (unshownMs < 0 || unshownMs > MAX_UNSHOWN_MS) problems.push(`its phases lack ${unshownMs} ms`)
+  }
+  return problems.map((problem) => `${id}: ${problem}`)
+}
+
+export function problemsOfPause(service, pause): readonly string[] {
+  const { result, action, clickMs, actionMs, at } = pause
+  if (!result) return ['there is no result']
+  const problems = [...service].flatMap(([id, changes]) => {
+    // A pause may come before or after the other records of its millisecond.
+    const found = problemsOfApp(id, changes, pause, at)
+    return found.length > 0 && problemsOfApp(id, changes, pause, at - 1).length > 0 ? found : []
+  })
+  const atClick = [...service.values()].map((changes) => changes.findLast(({ atMs }) => atMs <= clickMs))
+  if (atClick.some(({ serving, wanted }) => serving < wanted) && actionMs - clickMs > 1000)
+    problems.push('the action has waited although an app lacked instances')
+  const isNoRepair = !action || ['fault', 'launch'].includes(TRAITS[action.do].kind)
+  // Actions within 10 ms are one change.
+  if (isNoRepair && Math.abs(actionMs - result.period.fromMs) > 10)
+    problems.push('the period is not that of the action')
+  return problems
+}

@@ -1,0 +1,24 @@
+import type { Overview } from '../overview/chapter.ts'
+import type { Phrases } from '../overview/phrases.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { Change } from './change.ts'
+import type { Period } from './period.ts'
+import type { Phase } from './phases.ts'
+import type { Result } from './types.ts'
+
+export interface Context {
+  readonly now: TraceMoment
+  readonly scan: Scan
+  readonly overview: Overview
+  readonly phrases: Phrases
+  readonly change: Change
+  readonly period: Period
+}
+
+/** A headline with the sentences and phases that belong to it. What playback does not show is computed on demand. */
+export interface Lead extends Pick<Result, 'headline' | 'subject' | 'affected' | 'isTrouble' | 'owner' | 'waiting'> {
+  readonly detail: () => string
+  readonly phases: () => readonly Phase[]
+  readonly notes: () => readonly string[]
+}

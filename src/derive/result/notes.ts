@@ -1,0 +1,115 @@
+/** The last sentences of a result, which name its cause. */
+import { asObject, asObjects } from '#base/json.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
+import { behaviourInEnvironment } from '#model/process.ts'
+import { greatest } from 'd3'
+import { stepAt, tasksUntil } from '../history/steps.ts'
+import type { Workload } from '../history/types.ts'
+import { waitCauseAt } from '../history/waits.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import { actionTextParams } from '../overview/lines/actionParams.ts'
+import { nonEmptyTexts } from '../overview/phrases.ts'
+import { isFault } from '../overview/scan/actions.ts'
+import { whyText } from '../text/whyText.ts'
+import { appAt } from '../trace/seriesIndex.ts'
+import type { Context } from './context.ts'
+import type { Impact } from './impacts.ts'
+import { standingOutageTexts } from './others.ts'
+import type { Phase } from './phases.ts'
+
+/** Why the app still lacks instances; else what a fault of this kind does. */
+export function impactNotes(context: Context, { workload, isOpen }: Impact): readonly string[] {
+  const { now, overview, phrases, change } = context
+  if (phrases.words.hidesCauses) return []
+  if (isOpen) {
+    const chapter = overview.chaptersAt(now.ordinal).findLast(({ owner }) => owner?.app === workload.id)
+    const caption = chapter && overview.captionAt(chapter.id, now.ordinal)
+    if (caption && chapter.outcome === 'failing')
+      return nonEmptyTexts([
+        phrases.sentence(caption.headline),
+        slowStartText(context, workload) || caption.sentences[0] || phrases.sentence(chapter.result),
+      ])
+    const { why, facts = {} } = waitCauseAt(now, workload) ?? {}
+    // The result names an outage that began before the change in any case.
+    const isTold =
+      (why === 'MasterGone' || why === 'SchedulerGone') && standingOutageTexts(phrases, now, change).length > 0
+    if (isTold) return []
+    if (why) return nonEmptyTexts([whyText(phrases.words, why, facts, workload.framework), caption?.rule])
+  }
+  if (context.period.helped.includes(workload)) return nonEmptyTexts([!isOpen && backoffText(context, workload)])
+  return hasLostMessage(context) ? lossStory(context, workload) : faultRule(context)
+}
+
+function hasLostMessage({ change }: Context): boolean {
+  return change.actions.some(({ action }) => action?.do === 'loseMessage' || action?.do === 'loseNext')
+}
+
+/** How a lost message has led to a shortfall is told by the launch that it belonged to. */
+function lossStory({ now, scan, overview }: Context, app: Workload): readonly string[] {
+  const launch = scan.chapters.findLast(
+    ({ workload, origin, firstOrdinal }) =>
+      workload?.history === app && origin === 'action' && firstOrdinal <= now.ordinal,
+  )
+  return launch ? overview.captionAt(launch.id, now.ordinal).sentences.slice(0, 1) : []
+}
+
+export function faultRule({ now, scan, phrases, period }: Context): readonly string[] {
+  const chapter = period.opening.actions.find(isFault)
+  if (!chapter?.action || phrases.words.hidesCauses) return []
+  const params = actionTextParams({ scan, phrases, chapter, cursor: now.ordinal }, chapter.action)
+  return nonEmptyTexts([phrases.tOrEmpty(`about.${chapter.action.do}`, params)])
+}
+
+/** For an app whose health check kills it before its process has had the time to start. */
+function slowStartText({ now, phrases }: Context, { framework, id }: Workload): string {
+  const { app, failures } = appAt(now.trace, framework, id, now.ordinal)?.point ?? {}
+  if (failures?.kind !== 'health' || failures.wasHealthy) return ''
+  const pod = embeddedPod(app)
+  const checked = pod
+    ? asObjects(pod['containers']).map(({ healthCheck, environment }) => ({
+        check: asObject(healthCheck),
+        env: { ...asObject(pod['environment']), ...asObject(environment) },
+      }))
+    : asObjects(asObject(app)?.['healthChecks']).map((check) => ({
+        check,
+        env: asObject(asObject(app)?.['env']) ?? {},
+      }))
+  for (const { check, env } of checked) {
+    const startMs = behaviourInEnvironment(env as Record<string, string>).healthyAfterMs ?? 0
+    const graceMs = 1000 * Number(check?.['gracePeriodSeconds'])
+    if (startMs > graceMs)
+      return phrases.t('cause.slowStart', { start: phrases.duration(startMs), grace: phrases.duration(graceMs) })
+  }
+  return ''
+}
+
+/** The failed launches that a repair has ended, and the backoff that outlasted them. */
+function backoffText({ now, scan, phrases, change, period }: Context, workload: Workload): string {
+  const launches = tasksUntil(workload, now.ordinal).filter(({ acceptOrdinal }) => acceptOrdinal > period.ordinal)
+  const failed = launches.filter(({ steps }) => {
+    const step = stepAt(steps, now.ordinal)
+    return step?.state === 'ended' && !step.end.planned
+  })
+  const count = new Set(failed.map(({ instance, acceptOrdinal }) => `${instance} ${acceptOrdinal}`)).size
+  const untilMs = appAt(scan.trace, workload.framework, workload.id, change.ordinal)?.point.delayUntilMs ?? 0
+  if (period.fault?.action.do !== 'failLaunches' || count === 0 || untilMs <= change.atMs) return ''
+  return phrases.t('cause.backoff', { count, time: phrases.duration(untilMs - change.atMs) })
+}
+
+/** The timer or setting behind the outcome of a workload's chapter; empty if its caption says it all. */
+export function causeText(
+  context: Context,
+  workload: Workload,
+  { outcome, why }: Chapter,
+  phases: readonly Phase[],
+): string {
+  const { now, phrases } = context
+  if (phrases.words.hidesCauses) return ''
+  if (outcome === 'failing') return slowStartText(context, workload)
+  if (outcome === 'waiting')
+    return why === 'HeldByOthers' && now.scenario.master.offerTimeoutMs === null
+      ? phrases.t('cause.noOfferTimeout')
+      : ''
+  if (greatest(phases, ({ ms }) => ms)?.kind !== 'filter') return backoffText(context, workload)
+  return phrases.t('cause.filter', { scheduler: phrases.framework(workload.framework) })
+}

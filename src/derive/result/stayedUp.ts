@@ -1,0 +1,77 @@
+/** The result of a repair whose fault has cost no app an instance. */
+import { actsOn } from '#model/actions/traits.ts'
+import { durationOf, lacksInstances, serviceIn, serviceSince, summarize } from '../history/service.ts'
+import { stepAt, stepsUntil, workloadOwner, workloadsUntil } from '../history/steps.ts'
+import type { UserAction, Workload } from '../history/types.ts'
+import type { Context, Lead } from './context.ts'
+import { isApp } from './impacts.ts'
+import { joinSentences, roundedTime } from './impactText.ts'
+import { faultRule } from './notes.ts'
+import { standingOutageTexts } from './others.ts'
+
+/** Whether a fault has hit an app's scheduler, or an agent with one of its instances. */
+function wasExposed({ framework, tasks }: Workload, { action, ordinal }: UserAction): boolean {
+  if (!actsOn(action, 'scheduler', 'agent', 'link', 'daemon')) return false
+  const targets: readonly unknown[] = Object.values(action).flat()
+  return (
+    targets.includes(framework) ||
+    tasks.some(({ agent, steps }) => targets.includes(agent) && stepAt(steps, ordinal)?.state === 'running')
+  )
+}
+
+/** For an app whose instances ran on beside their replacements. */
+function duplicatesText({ now, phrases, period }: Context, app: Workload): string {
+  const wasGivenUp = app.tasks.some(({ steps }) =>
+    stepsUntil(steps, now.ordinal).some(
+      ({ ordinal, discrepancy }) => ordinal > period.ordinal && discrepancy === 'stillRunning',
+    ),
+  )
+  const surplus = serviceIn([app], period.fromMs, now.at, now.ordinal).filter(({ serving, wanted }) => serving > wanted)
+  if (!wasGivenUp || !surplus[0]) return ''
+  const { most } = summarize(surplus)
+  const highest = surplus.filter(({ serving }) => serving === most)
+  const time = roundedTime(phrases, durationOf(highest))
+  return phrases.t('cost.duplicates', { name: app.id, time, count: most, wanted: highest[0]?.wanted ?? 0 })
+}
+
+/** Null unless every app that the fault could have harmed has served in full, and all is well again. */
+export function stayedUpLead(context: Context): Lead | null {
+  const { now, scan, overview, phrases, change, period } = context
+  const { fault, fromMs, helped } = period
+  const [repair] = change.actions
+  if (phrases.words.hidesCauses) return null
+  if (!fault || !repair || helped.length > 0 || (overview.settledAt(repair.id) ?? Infinity) > now.ordinal) return null
+  const apps = workloadsUntil(scan.history, fault.ordinal).filter(
+    (app) => isApp(app) && wasExposed(app, fault) && serviceSince(app, fromMs, now).most > 0,
+  )
+  const hasStayedUp = (app: Workload): boolean => {
+    const { fewest, shortMs, serving } = serviceSince(app, fromMs, now)
+    return (
+      fewest > 0 &&
+      shortMs === 0 &&
+      serving === stepAt(app.counts, now.ordinal)?.wanted &&
+      !lacksInstances(app, now.ordinal)
+    )
+  }
+  const [first] = apps
+  if (!first || !apps.every(hasStayedUp) || standingOutageTexts(phrases, now, change).length > 0) return null
+  const duplicates = apps.map((app) => duplicatesText(context, app)).filter(Boolean)
+  const name =
+    apps.length > 2 ? phrases.t('impact.apps', { count: apps.length }) : phrases.words.list(apps.map(({ id }) => id))
+  const time = roundedTime(phrases, change.atMs - fault.atMs)
+  return {
+    headline: phrases.t('impact.stayedUp', { name }),
+    subject: first,
+    affected: null,
+    isTrouble: false,
+    owner: workloadOwner(first),
+    waiting: null,
+    detail: () => joinSentences(phrases, duplicates.slice(0, 2)) || phrases.t('cost.none', { time }),
+    phases: () => [],
+    notes: () => {
+      if (duplicates.length > 0) return [phrases.t('cause.duplicates')]
+      if (fault.action.do === 'crashScheduler') return [phrases.t('cause.failoverTimeout')]
+      return [phrases.sentence(overview.captionAt(repair.id, now.ordinal).headline), ...faultRule(context)]
+    },
+  }
+}

@@ -1,0 +1,92 @@
+/** A seeded user who takes actions from the page's menus, each at the result of the one before. */
+import { makeRng, nextInt } from '#base/rng.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
+import { teamSizes } from '#derive/contest/teams.ts'
+import { chance, pick } from '#derive/history/userRuns.fixture.ts'
+import { WORDS } from '#store/playback/watching.fixture.ts'
+import { MAX_SPEED } from '#store/session/intents.ts'
+import { actionContextAt } from './actionContext.ts'
+import { crashMenu, cutLinkMenu, drainAgentMenu } from './actionMenus.ts'
+import { addAgentEntry, addTeams } from './additionMenu.ts'
+import { actionMenuEntry } from './perform.ts'
+import { repairsMenu } from './repairMenu.ts'
+import { userOf } from './user.fixture.ts'
+import { appMenuEntries, taskMenuEntries } from './workMenus.ts'
+
+const APP_IDS = ['/web', '/api', '/db']
+const framework = 'marathon'
+
+function randomApp(rng, id: string) {
+  const check = { protocol: pick(rng, ['HTTP', 'MESOS_HTTP']), portIndex: 0, delaySeconds: 1, intervalSeconds: 30 }
+  return {
+    id,
+    cmd: './serve',
+    cpus: pick(rng, [0.5, 1, 1, 2]),
+    mem: 256,
+    instances: nextInt(rng, 1, 4),
+    ...(chance(rng, 25) && { constraints: [['hostname', 'UNIQUE']] }),
+    ...(chance(rng, 25) && { healthChecks: [check] }),
+    ...(chance(rng, 25) && { upgradeStrategy: { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 } }),
+  }
+}
+
+/** The menus, each as often as it should be chosen. Drafts stand for what the forms submit. */
+function menusAt({ app, moment }, rng) {
+  const { now } = moment()
+  const form = (draft) => actionMenuEntry(app, WORDS, draft)
+  const itemsOf = (menu) => menu(app, WORDS).flatMap(({ items }) => items)
+  const apps = existingApps(now.trace, now.ordinal)
+  const newId = APP_IDS.find((id) => !apps.some(({ point }) => point.id === id))
+  const submit = newId ? [form({ do: 'submitApp', framework, app: randomApp(rng, newId) })] : []
+  if (now.scenario.actions.length === 0) return [submit]
+  const tasks = actionContextAt(now).tasks.filter((task) => task.framework === framework)
+  const [crashes, repairs] = [itemsOf(crashMenu), itemsOf(repairsMenu)]
+  const ofApps = apps.flatMap((one) => appMenuEntries(app, WORDS, one)).filter(({ label }) => !label.endsWith('…'))
+  const rollbacks = ofApps.filter(({ label }) => label.startsWith('Roll back'))
+  const hasRoomForTeams = now.scenario.frameworks.length === 1 && teamSizes(now) && chance(rng, 30)
+  return [
+    ...[submit, repairs, repairs, rollbacks].flatMap((menu) => [menu, menu]),
+    ofApps,
+    crashes,
+    crashes.filter(({ label }) => label.startsWith('Power off')),
+    itemsOf(cutLinkMenu),
+    itemsOf(drainAgentMenu).filter(({ label }) => label.startsWith('Drain')),
+    tasks.flatMap(({ task: id, state }) => [
+      ...taskMenuEntries(app, WORDS, { id, framework, isRunning: state === 'TASK_RUNNING' }),
+      form({ do: 'setHealth', task: id, healthy: false }),
+    ]),
+    apps.flatMap(({ point: { id } }) => [
+      form({ do: 'scaleApp', framework, app: id, instances: nextInt(rng, 1, 9), force: true }),
+      form({ do: 'updateApp', framework, app: { id, cmd: 'sleep 5; exit 1' }, force: true }),
+    ]),
+    [addAgentEntry(app, WORDS)],
+    hasRoomForTeams ? [{ label: 'Let two teams compete', run: () => addTeams(app, WORDS) }] : [],
+  ]
+}
+
+export async function randomSession(seed: number, actionCount: number) {
+  const rng = makeRng(seed, 'session')
+  const user = await userOf()
+  user.app.intents.setSpeed(MAX_SPEED)
+  const pauses = []
+  while (pauses.length < actionCount) {
+    const menus = menusAt(user, rng).map((menu) => menu.filter(({ disabledReason }) => !disabledReason))
+    const { label, run } = pick(
+      rng,
+      pick(
+        rng,
+        menus.filter(({ length }) => length > 0),
+      ),
+    )
+    const clickMs = user.at()
+    run()
+    const actionMs = Math.floor(user.at()) + 1
+    const action = user.branch().scenario.actions.findLast(({ atMs }) => atMs === actionMs)
+    await user.watch()
+    const { now, result } = user.moment()
+    // A result computes its parts on demand, from a trace that the next action changes.
+    pauses.push({ label, action, clickMs, actionMs, at: now.at, result: result && { ...result }, lines: user.read() })
+  }
+  user.leave()
+  return { ...user.branch(), pauses }
+}

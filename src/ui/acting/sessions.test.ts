@@ -1,0 +1,41 @@
+/** `SEEDS=300` runs more seeds, `FIRST_SEED` others, and `PRINT=1` prints the results for reading. */
+import { problemsOfPause, trueService } from '#derive/history/truth/results.fixture.ts'
+import { range } from 'd3'
+import { expect, it } from 'vitest'
+import { randomSession } from './randomSession.fixture.ts'
+
+const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
+const SEEDS = range(FIRST, FIRST + Number(process.env['SEEDS'] ?? 4))
+const ACTIONS = 8
+
+const textOf = ({ label, actionMs, at, lines, result }): string =>
+  [`# ${label} (${actionMs} to ${at} ms)${result?.isTrouble ? ', in red' : ''}`, ...lines].join('\n')
+
+/** The result with each app's downtime multiplied, or without an app that was only short. */
+function corrupted({ affected, others, ...rest }) {
+  const corrupt = (app) => (app?.downMs > 0 ? { ...app, downMs: 10 * app.downMs } : null)
+  return {
+    ...rest,
+    affected: corrupt(affected),
+    others: others.map((line) => ({ ...line, affected: corrupt(line.affected) })),
+  }
+}
+
+it.each(SEEDS)(
+  'each result of a session has the figures of the simulator: seed %i',
+  { timeout: 300_000 },
+  async (seed) => {
+    const session = await randomSession(seed, ACTIONS)
+    const { pauses } = session
+    if (process.env['PRINT']) process.stdout.write(`\n## Seed ${seed}\n${pauses.map(textOf).join('\n')}\n`)
+    const service = trueService(session, pauses.at(-1).at)
+    expect(
+      pauses.flatMap((pause) => problemsOfPause(service, pause).map((problem) => `${problem}\n${textOf(pause)}`)),
+    ).toEqual([])
+    for (const pause of pauses.filter(
+      ({ result, actionMs, at }) =>
+        result.affected && result.period.fromMs === actionMs && at > actionMs && result.phases.length > 0,
+    ))
+      expect(problemsOfPause(service, { ...pause, result: corrupted(pause.result) }), textOf(pause)).not.toEqual([])
+  },
+)
