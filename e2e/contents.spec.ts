@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { deflateRawSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
 import type { Mesoscope } from './pages/mesoscope.ts'
+import { ScreenCheck } from './pages/screen.ts'
 import { LAPTOP, PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
@@ -69,6 +70,16 @@ test.describe('at rest', () => {
     const { x, y, width } = await contentsIn(page).boundingBox()
     await page.mouse.click(x + width / 2, y + 20)
     await expect(contentsIn(page, 'decline')).toBeVisible()
+  })
+
+  test('at Messages, they lie on no text of the messages that are still in flight', async ({ mesoscope, page }) => {
+    await openBefore(mesoscope, 'ACCEPT')
+    await page.getByRole('radio', { name: mesoscope.word('depth.1') }).check()
+    await stepTo(mesoscope, 'accept')
+    await expect(page.locator('[data-phase=flying]').first()).toBeAttached()
+    const check = new ScreenCheck(page)
+    await check.look('an accept')
+    check.expectNothingBroken()
   })
 
   test('in a low diagram they are one line', async ({ mesoscope, page }) => {

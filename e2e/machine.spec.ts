@@ -74,7 +74,12 @@ test('the state chart shows the path of an instance, stays still, opens a group,
 
 test('the strips are in view below the cluster, follow a step, and open their chart', async ({ mesoscope, page }) => {
   await mesoscope.open('#/s/first-app?v=1&at=0&view=overview')
+  const heading = page.locator('[data-machines-of]')
+  await expect(heading).toHaveAttribute('data-machines-of', 'cluster')
   await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'ACCEPT' }))
+  await expect(heading).toContainText('an instance of /')
+  const task = await heading.getAttribute('data-machines-of')
+  await expect(page.locator(`[data-machine-row="master/task:${task}"]`)).toContainText('in the master')
   const strips = page.locator('[data-machine-row]')
   const states = () => strips.evaluateAll((all) => all.map((strip) => strip.getAttribute('data-state')))
   await expect.poll(states).toEqual(['Provisioned', '', '', ''])

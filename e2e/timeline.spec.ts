@@ -51,7 +51,7 @@ test('the timeline scrubs without drawing anew, zooms, and explains a bar', asyn
   expect(await changes.evaluate((seen) => seen.length)).toBe(0)
 
   await page.mouse.move(...(await pointAt(page, 0.25, instances.nth(3))))
-  await expect(page.getByRole('tooltip')).toContainText(/version 2, on agent-\d: not healthy yet/)
+  await expect(page.getByRole('tooltip')).toContainText(/version 2, on agent-\d: awaited checks/)
   await page.mouse.click(...(await pointAt(page, 0.25, instances.nth(3))))
   await expect(timeline.getByRole('status')).toContainText('killed for failing its health check')
   await timeline.getByRole('button', { name: 'Go to its messages' }).click()

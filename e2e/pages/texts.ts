@@ -133,15 +133,11 @@ export function textProblems(scope: Locator): Promise<readonly string[]> {
       const above = coverOf(text, (left + right) / 2, (top + bottom) / 2)
       if (!isSticky(above)) texts.push({ text: said, element: text, quad: turnedQuad(text, SLACK_PX) })
     }
-    /** The contents of a row are an opaque card that lies over the later rows on purpose. */
-    const isCardOverRow = (a: Text, b: Text): boolean =>
-      a.element.closest('[data-contents]') !== null && b.element.closest('[data-row]') !== null
     texts.forEach((a, i) => {
       for (const b of texts.slice(i + 1)) {
         const [ax, ay] = middleOf(a.quad)
         const [bx, by] = middleOf(b.quad)
         if (Math.abs(ax - bx) > 600 || Math.abs(ay - by) > 200 || a.element === b.element) continue
-        if (isCardOverRow(a, b) || isCardOverRow(b, a)) continue
         if (overlap(a.quad, b.quad)) problems.add(`stacked: "${a.text}" on "${b.text}"`)
       }
     })

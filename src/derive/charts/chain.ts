@@ -1,7 +1,7 @@
 /** Chooses the machines that get a strip: those that one instance passes through, from its scheduler to its process. */
 import { baseComponentOf, ownerOf } from '#model/roles.ts'
 import { appOfId } from '#model/taskOwner.ts'
-import { least } from 'd3'
+import { greatest, least } from 'd3'
 import { instancesOfRecord, knownInstances, ownerIncludes } from '../diagram/instances.ts'
 import { toInstanceId } from '../diagram/participants.ts'
 import { runIndex } from '../diagram/runIndex.ts'
@@ -31,6 +31,8 @@ export interface Chain {
   /** Null before the first instance. The machines are then those of the components. */
   readonly instance: string | null
   readonly owner: Owner | null
+  /** The instance's current or coming task, if the run has one. */
+  readonly task?: Task | undefined
   readonly machines: readonly ChainMachine[]
 }
 
@@ -43,35 +45,54 @@ export function chainAt(moment: Pick<Moment, 'now' | 'row' | 'chapter'>, view: V
   return instance ? instanceChain(now, instance, currentTask(now, instance)) : componentChain(moment)
 }
 
-/** The followed instance, else the first that the row is about, else the chapter's that changed last. */
+/** The followed instance, else one that the row is about, else the chapter's that changed last. */
 function instanceAt({ now, row, chapter }: Pick<Moment, 'now' | 'row' | 'chapter'>, view: ViewOptions) {
   const { trace, scenario, ordinal } = now
-  const index = instanceIndex(trace)
-  const oldestOf = (ids: readonly string[]) => {
-    const begun = ids.flatMap((id) => index.byId.get(id) ?? []).filter(({ firstOrdinal }) => firstOrdinal <= ordinal)
-    return least(begun, ({ firstOrdinal }) => firstOrdinal)
-  }
   const hasSection = chapter && view.figure === 'sequence'
   const follow = hasSection ? new Sections(trace, scenario, view).forChapter(chapter.id)?.follow : null
-  const followed = follow?.kind === 'instance' && oldestOf([toInstanceId(follow.id)])
+  const followed = follow?.kind === 'instance' && slowestOf(now, [toInstanceId(follow.id)])
   if (followed) return followed
 
   const run = runIndex(trace, scenario)
-  const records = [...(row?.marks ?? []).map((mark) => mark.ordinal), ...(row?.records.slice(0, MAX_SEARCHED) ?? [])]
-  const inRow = oldestOf(records.flatMap((record) => instancesOfRecord(run, record)))
+  const slowestIn = (records: readonly number[] = []) =>
+    slowestOf(
+      now,
+      records.flatMap((record) => instancesOfRecord(run, record)),
+    )
+  const inRow = slowestIn(row?.records.slice(-MAX_SEARCHED))
   if (inRow) return inRow
 
-  const recent = index.changedLast(ordinal, MAX_SEARCHED)
+  const changeOf = ({ inScheduler }: InstanceMachines) => stateIndex(trace).at(inScheduler ?? '', ordinal)
+  const recent = instanceIndex(trace).changedLast(ordinal, MAX_SEARCHED)
   const owner = chapter?.owner
-  const latest = (owner && recent.find((one) => ownerIncludes(owner, ownerOfInstance(now, one)))) ?? recent[0]
-  if (!latest?.inScheduler) return latest
-  // Instances that move in step are represented by the oldest, as in a row, so that the strips stay with it.
-  const progressOf = ({ id, inScheduler }: InstanceMachines): string => {
-    const change = stateIndex(trace).at(inScheduler ?? '', ordinal)
-    return `${appOfId(id)} ${change?.state} ${change && trace.at[change.ordinal]}`
+  const own = owner ? recent.filter((one) => ownerIncludes(owner, ownerOfInstance(now, one))) : []
+  const candidates = own.length > 0 ? own : recent
+  // After an upgrade, the last change is the removal of an old instance. The one that has replaced it matters more.
+  const isKept = (one: InstanceMachines): boolean => !['', 'Expunged'].includes(changeOf(one)?.state ?? 'none')
+  const latest = slowestIn(row?.marks?.map((mark) => mark.ordinal)) ?? candidates.find(isKept) ?? candidates[0]
+  if (!latest || !['Scheduled', 'Provisioned', 'staging'].includes(changeOf(latest)?.state ?? '')) return latest
+  // Until their launch, instances move in step. We choose as in a row, so that the strips stay with one.
+  const progressOf = (one: InstanceMachines): string => {
+    const change = changeOf(one)
+    return `${appOfId(one.id)} ${change?.state} ${change && trace.at[change.ordinal]}`
   }
   const progress = progressOf(latest)
-  return oldestOf(recent.filter((one) => progressOf(one) === progress).map(({ id }) => id))
+  return slowestOf(
+    now,
+    [latest, ...recent].filter((one) => progressOf(one) === progress).map(({ id }) => id),
+  )
+}
+
+/**
+ * The instance that its scheduler is the last to see running. A row of several instances is complete when the slowest
+ * has got that far, and by then a faster one may be in the state of the next row.
+ */
+function slowestOf(now: TraceMoment, ids: readonly string[]): InstanceMachines | undefined {
+  const { trace, ordinal } = now
+  const { byId } = instanceIndex(trace)
+  const begun = [...new Set(ids)].flatMap((id) => byId.get(id) ?? []).filter((one) => one.firstOrdinal <= ordinal)
+  const isSeenRunning = (i: number): boolean => trace.nameAt(i) === 'TASK_RUNNING' && trace.seenBy(i) === 'scheduler'
+  return greatest(begun, (one) => currentTask(now, one)?.records.find(isSeenRunning) ?? -one.firstOrdinal)
 }
 
 function ownerOfInstance({ trace }: TraceMoment, { id, inScheduler }: InstanceMachines): Owner {
@@ -98,7 +119,7 @@ function currentTask(now: TraceMoment, instance: InstanceMachines): Task | undef
   )
 }
 
-/** The chain of a task that the user has selected. */
+/** The chain of a task that the user has selected, or that a lesson points at. */
 export function chainOfTask(now: TraceMoment, task: Task): Chain | null {
   const instance = instanceIndex(now.trace).byId.get(toInstanceId(task.id))
   return instance ? instanceChain(now, instance, task) : null
@@ -116,7 +137,7 @@ function instanceChain(now: TraceMoment, instance: InstanceMachines, task: Task 
     keeper: { role: 'master', component: 'master' },
     subject: 'task',
   }
-  const chain = (...machines: ChainMachine[]): Chain => ({ instance: instance.id, owner, machines })
+  const chain = (...machines: ChainMachine[]): Chain => ({ instance: instance.id, owner, task, machines })
   if (inScheduler?.includes('/taskgroup:'))
     return chain(
       { id: inScheduler, kind: 'bcs/taskgroup', keeper: scheduler, subject: 'taskgroup' },

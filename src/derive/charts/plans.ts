@@ -25,7 +25,7 @@ export interface Plan {
    */
   readonly frames?: Readonly<Record<string, string>>
   readonly folds?: Readonly<Record<string, Fold>>
-  /** The states of a run without failures, in order. Their arrows are always drawn from box to box. */
+  /** The states of a run without failures, in order, and after `|` other common ways. Their arrows are always drawn. */
   readonly usual?: string
   /** A frame whose states follow each other in any order. Its title says so, in place of the arrows. */
   readonly anyOrder?: string
@@ -115,7 +115,7 @@ const MARATHON_INSTANCE: Plan = {
       grid: ['launched launched outOfReach Scheduled', 'Finished Failed Killed Error', 'Gone Dropped Unknown .'],
     },
   },
-  usual: 'stored Scheduled Provisioned Starting Running Killing',
+  usual: 'stored Scheduled Provisioned Starting Running Killing | Provisioned Staging Starting',
   anyOrder: 'launched',
   restores: 'stored',
   fromAny: 'Expunged',
@@ -282,7 +282,7 @@ export const PLANS: Readonly<Record<string, Plan>> = {
   'bcs/taskgroup': {
     grid: ['staging starting running finish', '. restarting killing killed', '. lost fail error'],
     frames: { reported: 'staging starting running finish restarting killing killed lost fail error' },
-    usual: 'staging starting running killing killed',
+    usual: 'staging starting running killing killed | running finish | running restarting',
     anyOrder: 'reported',
   },
   'bcs/app': {

@@ -30,7 +30,13 @@ function stepThrough(document: unknown, options: Partial<ViewOptions>) {
     const { instance, machines } = chainAt(moment, view)
     const strips = machines.map((machine) => stripAt(now, machine))
     const changed = machines.filter((machine) => moment.row && isChangedBy(now, machine, moment.row, view))
-    steps.push({ ordinal: stop.ordinal, instance, strips, changed: changed.map(({ kind }) => kind) })
+    steps.push({
+      ordinal: stop.ordinal,
+      label: moment.row?.label,
+      instance,
+      strips,
+      changed: changed.map(({ kind }) => kind),
+    })
   }
   return { trace, steps }
 }
@@ -130,6 +136,19 @@ describe('the strips', () => {
   it('stay with one instance while three start together', () => {
     const { steps } = stepThrough(launch({ instances: 3 }), { figure: 'overview' })
     expect(new Set(steps.flatMap(({ instance }) => instance ?? [])).size).toBe(1)
+  })
+
+  it.each([1, 2, 3, 4, 5, 6, 7, 8])('are not ahead of a row of several instances: seed %i', (seed) => {
+    const { steps } = stepThrough({ ...launch({ instances: 2 * seed, cpus: 0.1 }), seed }, { figure: 'overview' })
+    const inMarathon = (word: string) => steps.findLast(({ label }) => label?.includes(word)).strips[0].state
+    expect(['starting', 'running'].map(inMarathon)).toEqual(['Starting', 'Running'])
+  })
+
+  it('show the instance that runs after an upgrade, not the one that was removed last', () => {
+    const update = { atMs: 20_000, do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cpus: 1 } }
+    const join = { atMs: 60_000, do: 'addAgent', agent: { id: 'late', resources: 'cpus:1;mem:512' } }
+    const { steps } = stepThrough(launch({ cpus: 9 }, update, join), { figure: 'overview' })
+    expect(steps.at(-1).strips[0].state).toBe('Running')
   })
 
   it('disagree behind a cut link', () => {

@@ -33,6 +33,8 @@ export interface Usage {
   readonly offeredTo: NamedAmounts
   /** Unused resources that are reserved. */
   readonly reservedFor: NamedAmounts
+  /** Unused resources that are held back for a role's quota guarantee. Only `withHeadroom` sets them. */
+  readonly heldBackFor?: NamedAmounts
 }
 
 export interface AgentView extends Usage {
@@ -155,5 +157,6 @@ export function sumUsage(agents: readonly Usage[]): Usage {
     usedBy: sumByName(agents.map(({ usedBy }) => usedBy)),
     offeredTo: sumByName(agents.map(({ offeredTo }) => offeredTo)),
     reservedFor: sumByName(agents.map(({ reservedFor }) => reservedFor)),
+    heldBackFor: sumByName(agents.map(({ heldBackFor = [] }) => heldBackFor)),
   }
 }

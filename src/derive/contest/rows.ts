@@ -1,6 +1,5 @@
 /** Writes the rows of a phase: the offers that a team uses, each with its decision, and the tasks that end. */
 import { getOrAdd } from '#base/collections.ts'
-import { isTerminal } from '#model/taskState.ts'
 import { sum } from 'd3'
 import type { Caption, OverviewRow } from '../overview/chapter.ts'
 import { eventsUntil, groupBy, ordinalsUntil, tasksOf, unique } from '../overview/context.ts'
@@ -57,8 +56,7 @@ function describeRow(scan: Scan, phrases: Phrases, planned: PlannedRow, cursor: 
   const tasks = unique(tasksOf(plan.events))
   const context = { scan, phrases, chapter, cursor, plan, kind: plan.kind, firstEvent, tasks }
   const rows = rowsOfPlan(context, [plan], completeOrdinal <= cursor ? completeOrdinal : Infinity)
-  const endsTasks = isTerminal(firstEvent.update?.state ?? '')
-  return rows.map((row) => (plan.kind === 'offer' ? withDecision(context, row) : { ...row, endsTasks }))
+  return plan.kind === 'offer' ? rows.map((row) => withDecision(context, row)) : rows
 }
 
 const NOTE = {

@@ -13,6 +13,7 @@ import {
   suppressedSeries,
 } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { seriesIndex } from '../trace/seriesIndex.ts'
 import { roleOfName } from './allocationIndex.ts'
 
 /** Returns the latest sample of the named time series at or before a record. */
@@ -49,4 +50,25 @@ export function sortersAt(trace: TraceStore, ordinal: number): Sorters | null {
     return { ...role, held, children }
   }
   return { resources, roles: roles.map(currentRole) }
+}
+
+export function isSuppressedInAnyRole(trace: TraceStore, ordinal: number, framework: string): boolean {
+  const prefix = suppressedSeries(framework, '')
+  return seriesIndex(trace)
+    .withTopic('suppressed')
+    .some(({ name }) => name.startsWith(prefix) && lastPoint(trace, name, ordinal)?.value === 1)
+}
+
+/**
+ * The record by which the allocator knows what the master knows at `ordinal`. The master tells it of a new agent, or of
+ * the rest of an offer, with calls that take a few records but no time.
+ */
+export function allocatorCaughtUp(trace: TraceStore, ordinal: number): number {
+  const isNews = (i: number): boolean =>
+    trace.at[i] !== trace.at[ordinal] ||
+    trace.typeOf(i) === 'allocation' ||
+    (trace.typeOf(i) === 'delivered' && trace.toAt(i) === 'master' && trace.fromAt(i) !== 'master')
+  let last = ordinal
+  while (last + 1 < trace.count && !isNews(last + 1)) last += 1
+  return last
 }

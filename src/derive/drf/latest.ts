@@ -1,5 +1,5 @@
 /**
- * Finds the allocation (one pass of the allocator over the agents) behind the latest offer, so that a lesson can
+ * Finds the allocation (one pass of the allocator over the agents) behind the offer under way, so that a lesson can
  * quote it. A grant is the decision to offer one agent's resources to one framework. An ordinal is the index of a
  * trace record.
  */
@@ -12,6 +12,7 @@ import type { Decision } from './decision.ts'
 const MAX_RECORDS_BACK = 2000
 /** How far we search for the allocation behind a message, since others may have run while its offer was under way. */
 const MAX_ALLOCATIONS_BACK = 6
+const MAX_ANSWER_MS = 500
 const ANY_FRAMEWORK = null
 const OFFER_OR_ANSWER = /^(?:ResourceOffersMessage|OFFERS|ACCEPT|DECLINE)$/
 
@@ -23,7 +24,8 @@ function lastOfferOrAnswer(trace: TraceStore, afterOrdinal: number, lastOrdinal:
     if (!OFFER_OR_ANSWER.test(trace.nameAt(i))) continue
     const schedulerEnd = [trace.toAt(i), trace.fromAt(i)].find((name) => name !== 'master')
     // `driver:marathon~2`, the driver of a second registration, gives `marathon`.
-    return { framework: baseComponentOf(schedulerEnd ?? ''), sentOrdinal: trace.sentRecordOf(i) }
+    const isAnswered = type === 'delivered' && trace.toAt(i) === 'master'
+    return { framework: baseComponentOf(schedulerEnd ?? ''), sentOrdinal: trace.sentRecordOf(i), isAnswered }
   }
   return null
 }
@@ -47,11 +49,13 @@ function recentAllocations(trace: TraceStore, ordinal: number): readonly number[
   return series.ordinals.slice(Math.max(0, lastPoint - MAX_ALLOCATIONS_BACK), lastPoint + 1).toReversed()
 }
 
-/** The latest offer among competing frameworks at or before a record; null if there is none. */
+/** The latest offer among competing frameworks at a record; null once the master has its answer, or it is being held. */
 export function latestDecision(trace: TraceStore, ordinal: number): Decision | null {
   const [newestAllocation] = recentAllocations(trace, ordinal)
   if (newestAllocation === undefined) return null
   const message = lastOfferOrAnswer(trace, newestAllocation, ordinal)
+  const ageMs = (trace.at[ordinal] as number) - (trace.at[message?.sentOrdinal ?? newestAllocation] as number)
+  if (message?.isAnswered || ageMs > MAX_ANSWER_MS) return null
   if (!message) return firstOfferTo(trace, newestAllocation, ANY_FRAMEWORK)
   // Prefer the allocation behind the offer or answer that the user saw last.
   for (const allocationOrdinal of recentAllocations(trace, message.sentOrdinal)) {

@@ -10,8 +10,9 @@ import type { LessonText } from '#model/lesson/text.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { parseAmounts, sumAmounts } from '../cluster/amounts.ts'
+import { allocatorCaughtUp } from '../drf/current.ts'
 import { latestDecision } from '../drf/latest.ts'
-import { drfOrderForGrant } from '../drf/order.ts'
+import { drfOrderAfter, drfOrderForGrant } from '../drf/order.ts'
 import { agentsAt, appsAt, tasksAt } from '../trace/seriesIndex.ts'
 import type { Cursor } from '../view.ts'
 import { findPartPositions, type PartPosition } from './lessonProgress.ts'
@@ -42,14 +43,16 @@ function usedResources({ trace, stop }: Context, framework: string) {
   return sumAmounts(usageByAgent.map((byFramework) => parseAmounts(byFramework.get(framework) ?? '')))
 }
 
-/** A framework's dominant share just before the latest offer, so that the text agrees with the DRF panel. */
+/** A framework's dominant share as the DRF panel shows it: before the offer that is under way, or else now. */
 function shareText(
   { words, trace, stop }: Context,
   framework: string,
   { isWeighted = false } = {},
 ): string | undefined {
   const latest = latestDecision(trace, stop.ordinal)
-  const order = latest && drfOrderForGrant(trace, latest.allocation, latest.grant)
+  const order =
+    (latest && drfOrderForGrant(trace, latest.allocation, latest.grant)) ??
+    drfOrderAfter(trace, allocatorCaughtUp(trace, stop.ordinal))
   const entry = order?.entries.find((ranked) => ranked.framework === framework)
   if (!entry) return undefined
   const percent = words.number((entry.share * 100) / (isWeighted ? entry.weight : 1), 0)

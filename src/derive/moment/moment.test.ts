@@ -112,3 +112,19 @@ it('explains the accept, not the declines that are still in flight, at a finer s
   const accept = trace.name.findIndex((name, i) => trace.text(name) === 'ACCEPT' && trace.typeOf(i) === 'delivered')
   expect(headlineAt(accept, 'sequence')).toMatch(/agent-1/)
 })
+
+it('has a decision at an offer, and none once its answer has changed the shares', () => {
+  const decided = [...momentsOfNext(runOf('two-frameworks'), OVERVIEW)].filter(({ decision }) => decision)
+  expect(decided.map(({ row }) => row.events.kind)).toEqual(Array(5).fill('offer'))
+})
+
+it('names only the agents of the instances that a new agent lets start', () => {
+  const { overview, end } = shop([
+    { atMs: 20_000, do: 'scaleApp', framework: 'marathon', app: '/shop', instances: 14 },
+    { atMs: 60_000, do: 'addAgent', agent: { id: 'agent-4', resources: 'cpus:4;mem:4096;ports:[31000-32000]' } },
+  ])
+  expect(overview.chaptersAt(end).at(-1)).toMatchObject({
+    label: '2 new instances of /shop',
+    result: 'running on agent-4',
+  })
+})

@@ -21,6 +21,7 @@ import { isPauseAfterChange } from './result.ts'
 const MAX_CHAPTER_RECORDS = 20_000
 /** In a detailed view, a row is explained for so long after it, unless the chapter has its outcome. */
 const ROW_LINGERS_MS = 1000
+const DECISION_ROWS: ReadonlySet<string | undefined> = new Set(['shareComparison', 'offer'])
 
 export type MomentWords = Words & Pick<Formats, 'hidesCauses'>
 
@@ -59,7 +60,7 @@ export interface Moment {
   readonly overviewRow: OverviewRow | null
   /** The caption of `overviewRow`, or else the chapter's summary. */
   readonly caption: Caption | null
-  /** The decision that the caption is about; null if it is about none in which frameworks competed. */
+  /** The decision behind the marked offer, if frameworks competed for it. Its answer changes the shares, and has none. */
   readonly decision: Decision | null
 }
 
@@ -119,8 +120,7 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
     },
     get decision() {
       const part = overviewRow()
-      if (!part) return caption().decision ?? null
-      return decisionOf(part, overview.bodyAt(chapter.id, ordinal).rows)
+      return (part && DECISION_ROWS.has(part.events?.kind) && part.decision) || null
     },
   }
 }
@@ -146,13 +146,6 @@ function isPastRow({ trace, ordinal, at }: TraceMoment, view: ViewOptions, chapt
   if (view.figure === 'overview' || row.shape === 'fold') return true
   const sinceMs = at - (trace.at[row.completeOrdinal] ?? at)
   return sinceMs >= ROW_LINGERS_MS || (sinceMs > 0 && chapter.outcome !== null)
-}
-
-/** The launch of a task belongs to the decision whose offer it has used. */
-function decisionOf(row: OverviewRow, rows: readonly OverviewRow[]): Decision | null {
-  if (row.endsTasks) return null
-  const [task = ''] = row.tasks
-  return row.decision ?? rows.find(({ decision, tasks }) => decision && tasks.includes(task))?.decision ?? null
 }
 
 function focusedChapterId(chapters: readonly Chapter[], focus: Focus, selectedId?: string): string | undefined {

@@ -25,8 +25,6 @@ export interface Caption {
   readonly sentences: readonly string[]
   /** A general rule, without figures of the run. A result shows it last. */
   readonly rule?: string
-  /** Set if a chapter's summary says why a framework came first. */
-  readonly decision?: Decision | undefined
 }
 
 /** A framework's place in the allocator's order. `share` is the unweighted dominant share, 0 to 1. */
@@ -68,8 +66,6 @@ export interface OverviewRow {
   readonly isTrouble: boolean
   readonly agents: readonly string[]
   readonly tasks: readonly string[]
-  /** In a contest: the row reports their end, long after the decision that launched them. */
-  readonly endsTasks?: boolean
   /** The ordinals of the row's messages or events, in ascending order. */
   readonly records: readonly number[]
   /** The kind of the row's events, and their records without those of repetitions. Absent for a note that sums up. */

@@ -6,6 +6,7 @@ import { lastAtMost } from '#base/search.ts'
 import { componentsOf } from '../trace/components.ts'
 import { historyOf } from '../history/history.ts'
 import { troubledComponentsUntil, stepAt } from '../history/steps.ts'
+import type { ComponentStep } from '../history/types.ts'
 import type { LaneId } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
@@ -16,8 +17,8 @@ export interface LaneFacts extends TaskCounts {
   /** Registered and active agents, as the master knows them. */
   readonly agents: number
   readonly agentsDown: number
-  /** Lanes whose components are all down, with the ordinal at which the last one went down. */
-  readonly down: ReadonlyMap<LaneId, number>
+  /** Lanes whose components are all down, with the step at which the last one went down. */
+  readonly down: ReadonlyMap<LaneId, Pick<ComponentStep, 'ordinal' | 'down'>>
 }
 
 type Run = Pick<TraceMoment, 'trace' | 'scenario'>
@@ -37,19 +38,19 @@ export function laneFacts(run: Run, ordinal: number): LaneFacts {
 }
 
 function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down'> {
-  const down = new Map<LaneId, number>()
+  const down = new Map<LaneId, Pick<ComponentStep, 'ordinal' | 'down'>>()
   const agentDownOrdinals: number[] = []
   for (const { id, kind, steps } of troubledComponentsUntil(historyOf(run), ordinal)) {
     const step = stepAt(steps, ordinal)
     // A recovering component has been started again, so it does not count as down.
     if (!step?.states.includes('down') || step.down === 'recovering') continue
     if (kind === 'agent') agentDownOrdinals.push(step.ordinal)
-    else down.set(kind === 'master' ? 'master' : `framework:${id}`, step.ordinal)
+    else down.set(kind === 'master' ? 'master' : `framework:${id}`, step)
   }
   const agentsDown = agentDownOrdinals.length
   if (agentsDown > 0 && agentsDown >= componentsOf(run.scenario).agents.length) {
     const lastDownOrdinal = agentDownOrdinals.reduce((a, b) => Math.max(a, b))
-    down.set('agents', lastDownOrdinal)
+    down.set('agents', { ordinal: lastDownOrdinal })
   }
   return { agentsDown, down }
 }

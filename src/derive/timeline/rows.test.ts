@@ -68,9 +68,9 @@ describe('the rows of the timeline', () => {
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version
-        agent-1: v2 · not healthy yet | v2 · not healthy yet | v2 · not healthy yet | v3 | v3
-        agent-2: v2 · not healthy yet | v2 · not healthy yet | v2 · not healthy yet | v3 | v3
-        agent-2: v2 · not healthy yet | v2 · not healthy yet | v2 · not healthy yet | v3 | v3"
+        agent-1: v2 · awaited checks | v2 · awaited checks | v2 · awaited checks | v3 | v3 · serving
+        agent-2: v2 · awaited checks | v2 · awaited checks | v2 · awaited checks | v3 | v3 · serving
+        agent-2: v2 · awaited checks | v2 · awaited checks | v2 · awaited checks | v3 | v3 · serving"
     `)
     expect(buildTimelineRows(upgrade, FOLDED)[0]?.content().notes?.[0]).toBe('6 killed: health check (v2)')
   })
@@ -79,16 +79,16 @@ describe('the rows of the timeline', () => {
     expect(read(cutOff)).toMatchInlineSnapshot(`
       "Your actions: submitApp | cutLink | healLink
       agent-1: cut off; the master has not noticed · 76 s | cut off, marked unreachable · 64 s
-      /shop: 3 of 3 serving; 1 out of contact | 3 serve; the master counts only 2
-        agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
-        agent-2:
-        agent-3:
-        agent-1:
-      /cache: 2 of 2 serving; 2 out of contact | 4 serve; the master counts only 2
-        agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
-        agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
-        agent-2:
-        agent-2:"
+      /shop: 3 of 3 serving; 1 out of contact | 3 processes alive; the master counted only 2
+        agent-1: was out of contact; the master still counted it | was marked unreachable, but kept running | killed on its return: already written off
+        agent-2: serving
+        agent-3: serving
+        agent-1: serving
+      /cache: 2 of 2 serving; 2 out of contact | 4 processes alive; the master counted only 2
+        agent-1: was out of contact; the master still counted it | was marked unreachable, but kept running | killed on its return: already written off
+        agent-1: was out of contact; the master still counted it | was marked unreachable, but kept running | killed on its return: already written off
+        agent-2: serving
+        agent-2: serving"
     `)
   })
 

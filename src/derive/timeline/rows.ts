@@ -16,7 +16,14 @@
  */
 import { once } from '#base/once.ts'
 import { sort } from 'd3'
-import { troubledComponentsUntil, workloadOwner, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
+import {
+  hasDied,
+  troubledComponentsUntil,
+  workloadOwner,
+  stepAt,
+  tasksUntil,
+  workloadsUntil,
+} from '../history/steps.ts'
 import type { Component, Workload } from '../history/types.ts'
 import { actionMarks } from './actionMarks.ts'
 import { componentBars } from './componentBars.ts'
@@ -143,11 +150,13 @@ function idleFrameworkRows(run: SeenRun, { isPointedAt, isRequested }: Unfolding
     }))
 }
 
+/** Rows that had ended before the newest version go last, where they do not push that version out of view. */
 function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
   const owner = workloadOwner(workload)
-  return timelineIndexOf(run.history)
+  const versionOrdinal = stepAt(workload.versions, run.ordinal)?.ordinal ?? 0
+  const rows = timelineIndexOf(run.history)
     .taskRowsUntil(workload, run.ordinal)
-    .map((tasks, index) => {
+    .map((tasks, index): TrackRow => {
       const content = once(() => {
         const seen = tasksUntil({ tasks }, run.ordinal)
         return { bars: seen.flatMap((task) => taskBars(run, task)), marks: seen.flatMap((task) => endMark(run, task)) }
@@ -156,6 +165,9 @@ function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
       const key = `${workloadKey(workload)} ${index}`
       return { key, kind: 'instance', track: workload.id, name, owner, workload, tasks, content }
     })
+  return sort(rows, ({ tasks = [] }) =>
+    hasDied(stepAt(tasksUntil({ tasks }, run.ordinal).at(-1)?.steps ?? [], versionOrdinal)),
+  )
 }
 
 /** The `content` is computed only when it is needed. */

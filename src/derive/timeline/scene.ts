@@ -83,6 +83,8 @@ export interface RowScene extends PlacedRow {
 export interface SceneContext {
   readonly axis: TimeAxis
   readonly seenMs: number
+  /** The time whose shares are labelled, if it is not `seenMs`. */
+  readonly cursorMs?: number
   readonly words: TimelineWords
   readonly measure: (text: string) => number
 }
@@ -103,8 +105,7 @@ export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
   // A workload that is unfolded (`isOpen`) gets no marks, because its instance rows show the failures.
   const glyphs = row.isOpen ? [] : glyphsOf(marks, band, context)
   const shapes = { band, boxes, glyphs, slivers: boxes.filter(isSliver) }
-  const labels =
-    row.kind === 'shares' ? shareLabels(lines, band, shareScale(lines, band), context) : rowLabels(row, shapes, context)
+  const labels = row.kind === 'shares' ? shareLabels(lines, band, context) : rowLabels(row, shapes, context)
   return { ...placed, boxes, glyphs, labels, curves: shareCurves(lines, band, context) }
 }
 

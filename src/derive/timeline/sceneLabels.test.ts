@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { rowLabels } from './sceneLabels.ts'
+import { rowLabels, shareLabels } from './sceneLabels.ts'
 
 it("starts a bar's label after a glyph that covers a thin box", () => {
   const band = { y: 0, height: 10 }
@@ -45,4 +45,37 @@ it('labels a partly filled bar in its higher part, and a serving one not at all'
   expect(labelsOf('missing', 1 / 4)).toEqual([[9, 'trouble']])
   expect(labelsOf('missing', 3 / 4)).toEqual([[15, 'solid']])
   expect(labelsOf('serving', 0)).toEqual([])
+})
+
+const PLOT = {
+  axis: { width: 300, window: [0, 300], x: (ms) => ms },
+  words: { t: (_, { n }) => `${n} %`, number: (n) => Math.round(n) },
+  measure: (text) => 6 * text.length,
+}
+
+it('names the state that an instance has just reached, beside its bar', () => {
+  const bar = { variant: 'serving', fromMs: 199, toMs: Infinity, text: () => ({ labels: ['serving'] }) }
+  const shapes = { band: { y: 0, height: 16 }, boxes: [{ x: 197, width: 3, bar }], glyphs: [], slivers: [] }
+  const labels = rowLabels({ kind: 'instance', content: () => ({ bars: [bar] }) }, shapes, { ...PLOT, seenMs: 200 })
+  expect(labels).toMatchObject([{ text: 'serving', x: 208, background: 'plain' }])
+})
+
+it.each([
+  [100, ['b 50 %', 'a 25 %']],
+  [200, ['a 50 %', 'b 50 %']],
+  [300, ['a 50 %', 'b 50 %']],
+])('labels the shares with their values at the cursor, at %i ms', (cursorMs, texts) => {
+  const lines = [
+    {
+      name: 'a',
+      steps: [
+        [0, 0.25],
+        [199, 0.5],
+      ],
+    },
+    { name: 'b', steps: [[0, 0.5]] },
+  ]
+  const labels = shareLabels(lines, { y: 0, height: 36 }, { ...PLOT, seenMs: 300, cursorMs })
+  expect(labels.map(({ text }) => text)).toEqual(texts)
+  expect(labels.map(({ y }) => y)).toEqual([10, 26])
 })

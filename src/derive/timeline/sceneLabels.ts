@@ -9,7 +9,8 @@
  * share. Each bar or mark offers several texts, longest first, and the first that fits is drawn. Bars grow during
  * playback, because they are cut off at `seenMs`, the furthest time that the user has seen.
  */
-import { greatest, min, sort } from 'd3'
+import { clamp } from '#base/clamp.ts'
+import { greatest, min, sort, sum } from 'd3'
 import type { Owner } from '../trace/owners.ts'
 import type { Area, Band, Box, Glyph, SceneContext } from './scene.ts'
 import { shareText } from './shareLines.ts'
@@ -44,12 +45,12 @@ const PADDING_PX = { tight: 2, normal: 4, wide: 8, afterDots: 12 }
 const OVERHANG_PX = { mark: 8, growingBar: 16 }
 const MIN_LABELLED_PX = 16
 const LINE_HEIGHT_PX = 16
-const HALF_TEXT_HEIGHT_PX = 6
 const MAX_NAMED_ACTIONS = 3
 const MAX_WORKLOAD_LABELS = 3
 
 /** A workload's head says how it is, so only these of its bars get a label. */
 const TROUBLE: ReadonlySet<BarVariant> = new Set(['missing', 'unhealthy', 'unconfirmed'])
+const ROUTINE: ReadonlySet<BarVariant> = new Set(['serving', 'starting', 'stopping'])
 
 const BACKGROUNDS: Readonly<Partial<Record<BarVariant, Label['background']>>> = {
   serving: 'solid',
@@ -71,7 +72,8 @@ export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContex
   if (row.kind === 'instance') {
     const ends = glyphs.flatMap((glyph, index) => taskEndLabel(glyph, glyphs[index + 1], boxes, context))
     const endExtents = ends.map(({ x, width }) => ({ x, width: width + PADDING_PX.wide }))
-    return [...ends, ...barLabels(boxes, [...glyphs, ...endExtents, ...slivers], context)]
+    const inRow = [...ends, ...barLabels(boxes, [...glyphs, ...endExtents, ...slivers], context)]
+    return [...inRow, ...growingBarLabel(bars, band, inRow, context)]
   }
   const isLabelled = ({ variant }: Bar): boolean => row.kind === 'component' || TROUBLE.has(variant)
   const widestFirst = sort(boxes, ({ width }) => -width).filter(({ bar }) => isLabelled(bar))
@@ -185,39 +187,40 @@ function widestGap(extent: Extent, obstacles: readonly Extent[]): Gap {
 function growingBarLabel(bars: readonly Bar[], band: Band, labels: readonly Label[], context: SceneContext): Label[] {
   const { axis, seenMs } = context
   const bar = bars.find(({ toMs }) => toMs > seenMs)
-  const [visibleFromMs] = axis.window
-  if (!bar || seenMs < visibleFromMs) return []
+  if (!bar || seenMs < axis.window[0]) return []
   const texts = bar.text(seenMs - bar.fromMs).labels
   const rightmost = greatest(labels, ({ x }) => x)
   // Add nothing if the bar has a label already, or the previous label says the same.
   if (rightmost && (rightmost.x >= axis.x(bar.fromMs) || texts.includes(rightmost.text))) return []
-  const start = { x: axis.x(seenMs) + PADDING_PX.wide, y: middleOf(band), background: 'trouble' } as const
+  const background = ROUTINE.has(bar.variant) ? 'plain' : 'trouble'
+  const start = { x: axis.x(seenMs) + PADDING_PX.wide, y: middleOf(band), background } as const
   return firstFittingLabel(texts, { ...start, freePx: axis.width + OVERHANG_PX.growingBar - start.x }, context)
 }
 
-/** The row of DRF shares has step lines in place of bars. Labels the longest step of each with its name and value. */
-export function shareLabels(
-  lines: readonly ShareLine[],
-  band: Band,
-  yOf: (share: number) => number,
-  context: SceneContext,
-): readonly Label[] {
-  const { axis, seenMs, words } = context
-  const labels: Label[] = []
-  for (const { owner, name, steps } of lines) {
-    const extents = steps.map(([fromMs, share], index) => {
-      const x = Math.max(0, axis.x(fromMs))
-      return { x, width: Math.min(axis.width, axis.x(steps[index + 1]?.[0] ?? seenMs)) - x, share }
+/**
+ * The row of DRF shares has step lines in place of bars. Their values at the cursor stand beside it in two lines of
+ * text, the higher shares above. They go to its left only if the right has no room, since there they cover the lines.
+ */
+export function shareLabels(lines: readonly ShareLine[], band: Band, context: SceneContext): readonly Label[] {
+  const { axis, seenMs, cursorMs = seenMs, words, measure } = context
+  const atMs = clamp(cursorMs, ...axis.window)
+  const current = lines
+    .filter(({ steps }) => steps.some(([, share]) => share > 0))
+    .map((line) => ({ ...line, share: line.steps.findLast(([fromMs]) => fromMs <= atMs)?.[1] ?? 0 }))
+    .sort((a, b) => b.share - a.share)
+  const half = Math.ceil(current.length / 2)
+  const place = (side: keyof Gap, hasNames: boolean): Label[] =>
+    [current.slice(0, half), current.slice(half)].flatMap((shares, n) => {
+      const texts = shares.map(({ name, share }) => (hasNames ? `${name} ` : '') + shareText(words, share))
+      const offsetOf = (count: number): number => sum(texts.slice(0, count), (text) => measure(text) + PADDING_PX.wide)
+      const left = axis.x(atMs) + (side === 'right' ? PADDING_PX.wide : -offsetOf(texts.length))
+      const y = middleOf(band) + (n - 0.5) * LINE_HEIGHT_PX
+      return shares.map(({ owner }, k): Label => {
+        const text = texts[k] as string
+        return { x: left + offsetOf(k), y, width: measure(text), text, background: 'busy', owner }
+      })
     })
-    const longest = greatest(extents, ({ width, share }) => (share > 0 ? width : 0))
-    if (!longest || longest.share === 0) continue
-    const y = Math.min(yOf(longest.share), band.y + band.height - HALF_TEXT_HEIGHT_PX)
-    const neighbours = labels.filter((label) => Math.abs(label.y - y) < LINE_HEIGHT_PX)
-    const gap = widestGap(longest, neighbours)
-    const x = gap.left + PADDING_PX.wide
-    const place: Place = { x, y, freePx: gap.right - x - PADDING_PX.normal, background: 'busy', owner }
-    const value = shareText(words, longest.share)
-    labels.push(...firstFittingLabel([`${name} ${value}`, value], place, context))
-  }
-  return labels
+  const fits = ({ x, width }: Label): boolean => x >= 0 && x + width <= axis.width + OVERHANG_PX.growingBar
+  const choices = [place('right', true), place('right', false), place('left', true), place('left', false)]
+  return choices.find((labels) => labels.every(fits)) ?? []
 }

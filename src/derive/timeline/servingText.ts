@@ -34,7 +34,8 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
 /** “down; the master still counts 3” */
 function withBelief(run: SeenRun, { serving, believed, toMs }: Segment, fact: string): string {
   const params = { fact, believed, who: whoCountsAsRunning(run, toMs) }
-  return run.words.t(believed > serving ? 'count.believesMore' : 'count.believesFewer', params)
+  const tense = toMs < Infinity ? 'believed' : 'believes'
+  return run.words.t(`count.${tense}${believed > serving ? 'More' : 'Fewer'}`, params)
 }
 
 /** The alternative labels of a job's bar, longest first. */
@@ -53,7 +54,7 @@ function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: 
   const { serving, expected, wanted, believed, unconfirmed, outgoing, upgraded } = segment
   const counts = serving === 0 && expected > 0 ? t('count.down') : t('count.short', { serving, wanted }) // “2 of 4”
   if (believed !== serving) {
-    const fact = serving < wanted ? counts : t('count.serve', { count: serving })
+    const fact = serving < wanted ? counts : t('count.alive', { count: serving })
     return [withBelief(run, segment, fact), fact]
   }
   if (unconfirmed > 0)

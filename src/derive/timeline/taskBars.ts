@@ -29,9 +29,9 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
     const toMs = span.open ? Infinity : span.toMs
     const previousStep = task.steps[index - 1]
     const extendsLastBar = previousStep?.state === step.state && previousStep.discrepancy === step.discrepancy
-    const text = (durationMs: number): ItemText => barText(run, task, step, durationMs)
-    if (extendsLastBar) bars.push({ ...(bars.pop() as Bar), toMs })
-    else bars.push({ variant, fromMs, toMs, ordinal: step.ordinal, task, text })
+    const start = extendsLastBar ? (bars.pop() as Bar) : { fromMs, ordinal: step.ordinal }
+    const text = (): ItemText => barText(run, task, step, toMs)
+    bars.push({ ...start, variant, toMs, task, text })
   }
   return bars
 }
@@ -42,10 +42,11 @@ function variantOf(step: TaskStep): BarVariant | null {
   return step.discrepancy !== null && step.state === 'running' ? 'unconfirmed' : VARIANT_BY_STATE[step.state]
 }
 
-function barText(run: SeenRun, task: Task, step: TaskStep, durationMs: number): ItemText {
-  const texts = stateTexts(run, step, step.atMs + durationMs)
+function barText(run: SeenRun, task: Task, step: TaskStep, toMs: number): ItemText {
+  const texts = stateTexts(run, step, toMs)
   const version = versionLabel(run, task)
-  const stateLabels = variantOf(step) === 'serving' ? [] : texts // The normal state needs no label.
+  // The normal state is named only while it lasts, so that the label of the bar before is not taken for the present.
+  const stateLabels = variantOf(step) === 'serving' && toMs < Infinity ? [] : texts
   // Patterned bars get no version label: it would cover the pattern, and the previous bar names the version.
   const isPatterned = step.state === 'unhealthy' || step.discrepancy !== null
   const labels =
@@ -58,9 +59,10 @@ function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number
   const { t } = run.words
   // An ended task has a bar only if the master has lost it while its process still runs.
   if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
-  return discrepancy === null
-    ? [t(`task.${state}`)]
-    : [t(`fact.${discrepancy}`, { who: whoCountsAsRunning(run, toMs) }), t(`fact.short.${discrepancy}`)]
+  const isOver = toMs < Infinity
+  if (discrepancy === null) return [t(isOver && state === 'checking' ? 'task.checked' : `task.${state}`)]
+  const fact = t(isOver ? `fact.past.${discrepancy}` : `fact.${discrepancy}`, { who: whoCountsAsRunning(run, toMs) })
+  return [fact, ...(discrepancy === 'stillRunning' ? [t('fact.givenUp')] : []), t(`fact.short.${discrepancy}`)]
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Small global stores through which the open lesson informs the diagram, the forms and its own card. */
+import type { Task } from '#derive/history/types.ts'
 import type { DiagramSubjects } from '#derive/lessons/lessonSubject.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { createStore } from 'zustand/vanilla'
@@ -13,6 +14,9 @@ export const NO_SUBJECTS: DiagramSubjects & { readonly chapter: string | null } 
 
 /** What the open lesson points at in the diagram. Global: the page has only one lesson. */
 export const diagramSubjectsStore = createStore(() => NO_SUBJECTS)
+
+/** The task whose state machines the open lesson shows, in place of those of the marked row. */
+export const subjectTaskStore = createStore<{ readonly task: Task | null }>(() => ({ task: null }))
 
 /** The text of the lesson's open task. Forms cover the lesson's card, so they repeat it. */
 export const taskReminderStore = createStore<string | null>(() => null)

@@ -8,10 +8,11 @@ import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { textMeasurer } from '../widgets/textWidth.ts'
 import type { ShownContents } from './contents/chooseContents.ts'
+import { drawingOf } from './contents/drawCard.ts'
 import { HangingContents } from './contents/HangingContents.tsx'
 import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
-import { layoutRows, type PlacedRow, type RowLayoutContext } from './rowStack.ts'
+import { layoutRows, type PlacedRow, type RowLayout, type RowLayoutContext } from './rowStack.ts'
 import styles from './rows.module.css'
 import type { TargetWithRoom } from './scrollToTarget.ts'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
@@ -55,15 +56,15 @@ export function Rows(props: RowsProps): ReactNode {
   return <RowsInWindow {...props} rowWindow={useRowWindow(props.body.count, props.height, props.target)} />
 }
 
-function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): ReactNode {
-  const { title, body, columns, target, markers = [], area, rowWindow, times, fromMs } = props
-  const svg = useRef<SVGSVGElement>(null)
-  const words = useWords('overview')
-  const { first, end, above: marginTop, below: marginBottom } = rowWindow
+type WindowProps = RowsProps & { readonly rowWindow: RowWindow }
+
+function layoutWindow(words: DiagramWords, props: WindowProps): RowLayout {
+  const { body, columns, markers = [], rowWindow, times, fromMs } = props
+  const { first, end } = rowWindow
   const drawnRows = body.slice(first, end)
   const hasRowsBelow = end < body.count
   const stackRows = first > 0 || hasRowsBelow ? layoutRows : (props.stackRows ?? layoutRows)
-  const layout = stackRows(drawnRows, {
+  return stackRows(drawnRows, {
     columns,
     times,
     fromMs,
@@ -75,16 +76,37 @@ function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): Rea
     markersAfter: (row) =>
       markers.filter((marker) => rowAboveMarker(marker, drawnRows, hasRowsBelow) === row).map(({ name }) => name),
   })
+}
+
+function RowsInWindow(props: WindowProps): ReactNode {
+  const { title, columns, target, area, rowWindow } = props
+  const svg = useRef<SVGSVGElement>(null)
+  const words = useWords('overview')
+  const { first, above: marginTop, below: marginBottom } = rowWindow
+  const layout = layoutWindow(words, props)
+  const isSubject = ({ row }: PlacedRow, index: number): boolean =>
+    props.emphasisOf(row, first + index).subject === true ||
+    (row.marks ?? []).some(({ ordinal }) => props.subjects?.includes(ordinal))
+  const setting = { words, layout, isSubject, width: columns.width, isOneLine: props.isLow, colorOf: props.colorOf }
+  const card = props.contents ? drawingOf(setting, props.contents.own, props.contents.atMs) : null
   useLayoutEffect(() => {
     // A column of the diagram may hold several lanes.
     const lanes = columns.all.flatMap((column) => column.lanes)
     const nameOf = (row: DiagramRow): string => rowName(words, lanes, row)
+    const emphasisOf: Scene['emphasisOf'] = (row, index) => ({
+      ...props.emphasisOf(row, index),
+      underCard: card?.covered.some((placed) => placed.row === row) ?? false,
+    })
     if (svg.current)
-      drawRows(svg.current, { ...props, layout, first, nameOf, waitPart: props.contents?.awaited?.part ?? 0 })
+      drawRows(svg.current, {
+        ...props,
+        layout,
+        first,
+        nameOf,
+        emphasisOf,
+        waitPart: props.contents?.awaited?.part ?? 0,
+      })
   })
-  const isSubject = ({ row }: PlacedRow, index: number): boolean =>
-    props.emphasisOf(row, first + index).subject === true ||
-    (row.marks ?? []).some(({ ordinal }) => props.subjects?.includes(ordinal))
   const events = useRowEvents(props)
   useScrolling({ area, svg, layout, rows: rowWindow, target, flightMs: props.flight?.durationMs ?? 0 })
   return (
@@ -106,12 +128,10 @@ function RowsInWindow(props: RowsProps & { readonly rowWindow: RowWindow }): Rea
       {props.contents ? (
         <HangingContents
           shown={props.contents}
-          {...{ layout, isSubject }}
+          {...setting}
+          atRest={card}
           strong={layout.rows[props.contents.index - first]}
           belowPx={marginBottom}
-          width={columns.width}
-          isOneLine={props.isLow}
-          colorOf={props.colorOf}
         />
       ) : null}
     </>

@@ -29,6 +29,8 @@ export interface Emphasis {
   /** A cause or an effect of the selected row. */
   readonly related?: boolean
   readonly dimmed?: boolean
+  /** Hidden, because the contents of an earlier row hang in its place. */
+  readonly underCard?: boolean
 }
 
 export interface Scene extends RowScene {

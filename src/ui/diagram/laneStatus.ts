@@ -30,7 +30,7 @@ export function laneStatuses(
   ordinal: number,
 ): (lane: Lane, headerKind: Head['kind']) => LaneStatus {
   const { t } = words
-  const { down: downSinceByOverviewLane, runningTasks, outOfContact, agents, agentsDown } = laneFacts(run, ordinal)
+  const { down: downByOverviewLane, runningTasks, outOfContact, agents, agentsDown } = laneFacts(run, ordinal)
   const downStatus = (downSince: number): LaneStatus => ({ text: t('state.down'), outage: 'all', downSince })
   // `outOfContact` counts the tasks that still run although the master has given them up.
   const executorsText =
@@ -50,9 +50,10 @@ export function laneStatuses(
   return (lane, headerKind) => {
     // On a narrow screen, several programs share one header, which must not show the state of just one of them.
     const isShared = headerKind === 'shared'
-    const schedulerDownSince = downSinceByOverviewLane.get(`framework:${lane.program}`)
-    const downSince = downSinceByOverviewLane.get(lane.id as LaneId) ?? schedulerDownSince
-    if (downSince !== undefined && !isShared) return downStatus(downSince)
+    const outage = downByOverviewLane.get(lane.id as LaneId) ?? downByOverviewLane.get(`framework:${lane.program}`)
+    // Marathon exits by itself when it loses its master. Nobody has crashed it, so the head gives the reason.
+    const reason = outage?.down === 'restarting' && headerKind !== 'folded' && { text: t('lane.lostMaster') }
+    if (outage && !isShared) return { ...downStatus(outage.ordinal), ...reason }
     if (lane.role === 'client') return { text: t('lane.client.detail') }
     if (lane.id === 'daemons') return { text: t('lane.daemons.detail') }
     if (lane.role === 'executor') return { text: BCS_SERVICES.includes(lane.id) ? lane.name : executorsText }

@@ -17,6 +17,7 @@ export default {
   'label.newInstances': { one: 'A new instance of {name}', other: '{count} new instances of {name}' },
   'label.newTasks': { one: '{name} starts another task', other: '{name} starts {count} more tasks' },
   'label.offer': 'It is {who}’s turn',
+  'label.offers': '{who} get offers',
   'label.idle': 'Unused offers',
   // Results for a workload
   'brief.launching': 'launching',
@@ -52,6 +53,7 @@ export default {
   'brief.offerLost': 'the offer never arrives',
   'brief.starts': 'starts {what} on {agents}',
   'brief.share': 'starts {what}; share {before} → {after}',
+  'brief.allStart': 'they launch {count} tasks',
   'brief.launchRefused': 'its launch is rejected',
   'brief.launchLost': 'its launch cannot reach {agents}',
   // Results of faults and repairs

@@ -11,6 +11,9 @@ export default {
   offered: '{amount} unused, on offer to {framework}',
   reserved: '{amount} unused, reserved for role {role}',
   reservedFor: 'for {role}',
+  heldBack:
+    '{amount} held back for the quota guarantee of role {role}. Mesos keeps it free on any agent, not just this one',
+  heldBackFor: 'held back for {role}',
   executors: '{amount} for executors',
   'status.active': 'active',
   'status.joining': 'joining',
@@ -46,6 +49,8 @@ export default {
     other: '{count} status updates are not acknowledged yet',
   },
   'note.reserved': 'Dotted: reserved for role {role}',
+  'note.headroom': 'Headroom for the quota of {role}',
+  'brief.headroom': 'headroom',
   'note.pulling': 'Pulling {image}: {time} so far',
   'note.imageOf': 'the image of {name}',
   'note.fetching': 'Fetching the files of {name}: {time} so far',

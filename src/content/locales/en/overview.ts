@@ -18,6 +18,7 @@ export default {
   'lane.client': 'You',
   'lane.client.detail': 'the client',
   'lane.scheduler': 'scheduler',
+  'lane.lostMaster': 'quit: master lost',
   'lane.anyScheduler': 'Scheduler',
   'lane.master': 'Master',
   'lane.agents': 'Agents',

@@ -17,6 +17,7 @@ export default {
   'lane.client': '你',
   'lane.client.detail': '客户端',
   'lane.scheduler': '调度器',
+  'lane.lostMaster': '失去管理节点而退出',
   'lane.anyScheduler': '调度器',
   'lane.master': '管理节点',
   'lane.agents': '代理节点',

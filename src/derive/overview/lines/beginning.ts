@@ -18,7 +18,7 @@ import { endCauseOfStep, instanceCount, taskStepAt } from '../facts.ts'
 import { endReasonOf, type LostTasks, lostTasks } from '../lostTasks.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
-import { newRunningTasks } from './launchTime.ts'
+import { ownRunningTasks } from './launchTime.ts'
 
 import { isDeploymentHanging } from './waiting.ts'
 import { lossWords } from './wording.ts'
@@ -46,9 +46,8 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   if (state === 'waiting') return phrases.t('label.stillWaits', { name })
   if (state === 'failing') return phrases.t('label.continues', { name })
   const isRunning = state === 'running'
-  const launched = acceptedTasks(chapter, context.cursor)
   // Once the workload runs, only the launches that have succeeded count.
-  const count = instanceCount(isRunning ? newRunningTasks(context).filter((task) => launched.includes(task)) : launched)
+  const count = instanceCount(isRunning ? ownRunningTasks(context) : acceptedTasks(chapter, context.cursor))
   if (count === 0) return phrases.t(isRunning ? 'label.recovers' : 'label.continues', { name })
   return phrases.t(workload.isAppOrBcsProcess ? 'label.newInstances' : 'label.newTasks', { name, count })
 }

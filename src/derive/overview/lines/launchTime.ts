@@ -9,6 +9,7 @@ import { launchOfTask } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
 import { isSampledCoarsely } from '../../history/thresholds.ts'
 
+import { acceptedTasks } from '../context.ts'
 import { runningTasks, taskStepAt } from '../facts.ts'
 
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -57,6 +58,13 @@ export function newRunningTasks({ workload, chapter, moment }: WorkloadContext):
   return runningTasks(workload, moment.ordinal)
     .filter((task) => task.acceptOrdinal >= chapter.root.firstOrdinal)
     .sort((a, b) => lastChangeOrdinal(a) - lastChangeOrdinal(b))
+}
+
+/** Those of `newRunningTasks` that this chapter has launched, and not the one before a wait. */
+export function ownRunningTasks(context: WorkloadContext): readonly Task[] {
+  if (!context.chapter.isSequel) return newRunningTasks(context)
+  const launched = new Set(acceptedTasks(context.chapter, context.cursor))
+  return newRunningTasks(context).filter((task) => launched.has(task))
 }
 
 /** The time from the beginning of the root chapter until `moment`, at which all instances run. */

@@ -18,14 +18,7 @@ import type { GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { acceptedTasks, type LineContext, type OverviewContext } from '../context.ts'
-import {
-  activeOrderEntries,
-  decisionOfRound,
-  explainOrder,
-  firstOrderOf,
-  orderForRound,
-  QUOTA_STAGE,
-} from '../rows/shares.ts'
+import { activeOrderEntries, explainOrder, firstOrderOf, orderForRound, QUOTA_STAGE } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import { frameworkParams, idleLine, latestUntil, mayHoldOffers } from './idleLine.ts'
 import type { ChapterLine } from './line.ts'
@@ -55,7 +48,8 @@ function contestLine(
   // `clause` says in a few words why the winner came first, and `sentences` say it in full.
   const { clause = '', sentences = [] } = order ? explainOrder(context, order) : {}
 
-  const winnerTasks = acceptedTasks(chapter, cursor).filter(({ framework }) => framework === winner)
+  const allTasks = acceptedTasks(chapter, cursor)
+  const winnerTasks = allTasks.filter(({ framework }) => framework === winner)
   const hasLaunched = winnerTasks.length > 0
   const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
   const shares = order && hasLaunched && outcome !== 'launchRefused' ? shareChange(context, order, round) : null
@@ -65,18 +59,20 @@ function contestLine(
   const params = { clause, ...launchParams(context, winnerTasks), ...shares }
   const statement = phrases.tUnchecked(`line.${outcome}`, params)
   const quotaText = quotaFirstText(context, round, initialOrder)
+  const served = frameworkParams(phrases, [round, ...allTasks])
+  const brief = phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params)
+  const isShared = served.count > 1
   return {
-    label: phrases.t('label.offer', { who: phrases.framework(round.framework) }),
-    result: phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params),
+    label: isShared
+      ? phrases.t('label.offers', served)
+      : phrases.t('label.offer', { who: phrases.framework(round.framework) }),
+    result: isShared && outcome === 'starts' ? phrases.t('brief.allStart', { count: allTasks.length }) : brief,
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
     title: phrases.paragraph([quotaText, statement, othersStartText(context, round)]),
     remark: shares ? phrases.t('remark.share', { ...shares, after: shares.afterInFull }) : '',
     // The line may still change while it waits for the share after a launch, or for the answers to the offers.
     dependsOnTime: hasLaunched ? shares === null && outcome !== 'launchRefused' : round.hasOpenOffers(cursor),
-    caption: () => ({
-      ...phrases.caption(clause || statement, ...sentences),
-      decision: decisionOfRound(context, round),
-    }),
+    caption: () => phrases.caption(clause || statement, ...sentences),
   }
 }
 

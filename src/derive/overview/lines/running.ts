@@ -26,7 +26,7 @@ import type { ChapterLog } from '../scan/types.ts'
 import { stepExplainingLoss } from './beginning.ts'
 
 import { failedTasks } from './failures.ts'
-import { describeLaunchTime, type LaunchTime, newRunningTasks } from './launchTime.ts'
+import { describeLaunchTime, type LaunchTime, newRunningTasks, ownRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { processEventSentences } from './stopped.ts'
 import { upgradeSentences } from './versions.ts'
@@ -37,7 +37,7 @@ import { endsOfJob, runningInstances, type WorkloadContext } from './workloadSta
 export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, cursor, moment } = context
   const running = runningInstances(context)
-  const launched = instancesInMaster(newRunningTasks(context), 'TASK_RUNNING', moment.atMs)
+  const launched = instancesInMaster(ownRunningTasks(context), 'TASK_RUNNING', moment.atMs)
   const spared = sparedInstances(context)
   const [manner, ends] = [chooseManner(context), endsOfJob(context)]
   const { headline, statement, sentence } = runningWords(phrases, running, manner)

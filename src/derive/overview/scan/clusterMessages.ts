@@ -10,6 +10,7 @@ import { ignoredAgents } from '#model/scenario/domains.ts'
 import { pushTo } from '#base/collections.ts'
 import { listOf } from '#base/json.ts'
 import type { ActionName } from '#model/actions/actions.ts'
+import { isSuppressedInAnyRole } from '../../drf/current.ts'
 import {
   chapterOfSameInstant,
   ensureRegistrationChapter,
@@ -135,9 +136,12 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   SUPPRESS: scanSuppress,
   // Marathon revives and suppresses offers by updating its list of suppressed roles. After startup, that is routine.
   UPDATE_FRAMEWORK(scan, ordinal) {
-    const isRevive = listOf(scan.trace.body(ordinal), 'suppressedRoles').length === 0
-    if (isRevive) pushTo(scan.reviveOrdinals, scan.sendingFramework(ordinal), ordinal)
-    else if (isClusterStarting(scan, ordinal)) scanSuppress(scan, ordinal)
+    const framework = scan.sendingFramework(ordinal)
+    const suppresses = listOf(scan.trace.body(ordinal), 'suppressedRoles').length > 0
+    if (suppresses && isClusterStarting(scan, ordinal)) scanSuppress(scan, ordinal)
+    // The update clears the filters only of a role that was suppressed.
+    const revives = !suppresses && isSuppressedInAnyRole(scan.trace, ordinal, framework)
+    if (revives) pushTo(scan.reviveOrdinals, framework, ordinal)
   },
   ACCEPT_INVERSE_OFFERS: (scan, ordinal) =>
     addFromScheduler(scan, ordinal, 'inverseAccept', scan.causes.chapterBehind(ordinal)),

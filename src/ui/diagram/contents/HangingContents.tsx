@@ -5,18 +5,18 @@
 import { type CSSProperties, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import sceneStyles from '../../panels/inspect/cluster/scene.module.css'
 import { Hatchings } from '../../panels/inspect/cluster/SceneView.tsx'
-import { useWords } from '../../widgets/context.ts'
 import type { PlacedRow } from '../rowStack.ts'
 import type { ShownContents } from './chooseContents.ts'
 import styles from './contents.module.css'
-import { type CardSetting, drawCard, drawingOf } from './drawCard.ts'
+import { type CardSetting, drawCard, type Drawing } from './drawCard.ts'
 import { hangingY, POINTER_PX, ROOM_PX } from './placeCard.ts'
 
 /** Below the card: room for its drop and its shadow. */
 const MARGIN_PX = 14
 
-interface HangingContentsProps extends Omit<CardSetting, 'words'> {
+interface HangingContentsProps extends CardSetting {
   readonly shown: ShownContents
+  readonly atRest: Drawing | null
   /** Height of the rows below the drawn ones. */
   readonly belowPx: number
   /** The strong row, if it is drawn. */
@@ -24,10 +24,9 @@ interface HangingContentsProps extends Omit<CardSetting, 'words'> {
 }
 
 export function HangingContents(props: HangingContentsProps): ReactNode {
-  const { shown, layout, belowPx, strong } = props
+  const { shown, atRest, layout, belowPx, strong } = props
   const svg = useRef<SVGSVGElement>(null)
-  const setting = { ...props, words: useWords(), sceneId: useId().replaceAll(/\W/g, '') }
-  const atRest = drawingOf(setting, shown.own, shown.atMs)
+  const setting = { ...props, sceneId: useId().replaceAll(/\W/g, '') }
   useLayoutEffect(() => (svg.current ? drawCard(svg.current, setting, shown, atRest) : undefined))
   const overhangPx = Math.max(0, (atRest?.bottom ?? 0) + MARGIN_PX - layout.height)
   // A later chapter stays below the room also of a row without contents, or it would move up and down as rows arrive.

@@ -23,11 +23,13 @@ export interface CardSetting extends Omit<CardRoom, 'maxWidth'> {
   readonly isSubject: (placed: PlacedRow, index: number) => boolean
 }
 
-interface Drawing {
+export interface Drawing {
   readonly row: PlacedRow
   readonly scene: CardScene
   /** Of the card at rest, from the top of the rows. */
   readonly bottom: number
+  /** The later rows on which it lies. */
+  readonly covered: readonly PlacedRow[]
   readonly kind: Contents['kind']
   readonly text: string
   /** False for a wait, and for a check that no message reports. These fill up in place. */
@@ -47,7 +49,7 @@ export function drawingOf(setting: CardSetting, hanging: RowContents | null, atM
   if (layout.rows.some((placed, index) => isCovered(placed) && isSubject(placed, index))) return null
   const { kind } = hanging.contents
   const isCarried = kind !== 'wait' && (kind !== 'check' || row.hops.length > 0)
-  return { row, scene, bottom, kind, text: card.text, isCarried }
+  return { row, scene, bottom, covered: layout.rows.filter(isCovered), kind, text: card.text, isCarried }
 }
 
 /** The card's origin is at the end of the rows, `rowsPx` below their top. Whole pixels keep its text sharp. */

@@ -59,6 +59,7 @@ function SpreadField({ form }: { form: NewAppForm }): ReactNode {
           </option>
         ))}
       </select>
+      {form.fields.spread ? <p className={styles.outlook}>{t('spread.note')}</p> : null}
     </>
   )
 }

@@ -78,9 +78,7 @@ export function Cluster({ agentEditor, room = Infinity }: ClusterProps): ReactNo
   const [openGroup, setOpenGroup] = useState<string | null>(null)
   const focusedOwner = sceneContext.highlight.owner ?? playingOwner
   // The model's `fit` says, for each agent, whether a waiting instance of the focused owner fits there.
-  const modelWithFit = clusterModel(moment, focusedOwner)
-  // While a lesson asks why an app waits, hide the notes on whether it fits: they give the answer away.
-  const model = useHidesCauses() ? { ...modelWithFit, fit: null } : modelWithFit
+  const model = clusterModel(moment, focusedOwner, useHidesCauses())
   const { agents } = model
   const showsAllNotes = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === true && !lessonPanels.order)
   // The master's state machine has the empty state while the process is down.

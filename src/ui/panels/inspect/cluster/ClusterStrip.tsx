@@ -15,7 +15,15 @@ import { clusterModel, type ClusterView, MIN_AGENTS_FOR_TILES } from './model.ts
 import { type Target, type Box, type Label, type Scene, combined, shifted, TEXT_LINE_HEIGHT } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
 import { selectTarget, useSceneContext } from './useCluster.ts'
-import { barScale, MIN_LABELLED_HEIGHT, summedBar } from './bars.ts'
+import {
+  type Bar,
+  barScale,
+  barSegment,
+  firstTextThatFits,
+  MIN_LABELLED_HEIGHT,
+  summedBar,
+  sumOfTaskAmounts,
+} from './bars.ts'
 import { agentBar } from './taskBlocks.ts'
 import { agentSummary } from './cards.ts'
 import { CPUS_AND_MEM } from './clusterText.ts'
@@ -43,7 +51,22 @@ function agentCell(view: ClusterView, agent: AgentView): Scene {
   const ariaLabel = `${agent.id}${words.colon}${agentSummary(view, agent)}`
   const target = { kind: 'agent', agent: agent.id } as const
   const area: Box = { key, x: 0, y: 0, width, height: HEIGHT, variant: 'area', ariaLabel, target }
-  return { height: HEIGHT, boxes: [area, ...agentBar(view, { key, measure: 'cpus', scale, ...BAR }, agent)], labels }
+  const bar: Bar = { key, measure: 'cpus', scale, ...BAR }
+  const unusable = agent.status === 'active' ? [] : unusableBox(view, bar, agent, text ? [] : (note?.short ?? []))
+  return {
+    height: HEIGHT,
+    boxes: [area, ...agentBar(view, bar, unusable.length > 0 ? { ...agent, reservedFor: [] } : agent), ...unusable],
+    labels,
+  }
+}
+
+/** Covers the unused part of an agent that is not offered, which would otherwise look like free room. */
+function unusableBox(view: ClusterView, bar: Bar, agent: AgentView, texts: readonly string[]): Box[] {
+  const taken = Math.max(agent.used.cpus, sumOfTaskAmounts(view.tasksOf(agent), bar))
+  if (taken >= agent.total.cpus) return []
+  const rect = barSegment(bar, taken, agent.total.cpus - taken)
+  const label = firstTextThatFits([...texts, '✕'], rect)
+  return [{ key: `${bar.key} unusable`, ...rect, variant: 'faded', color: view.color(null), label, isOverlay: true }]
 }
 
 function totalCell(view: ClusterView, measure: (typeof CPUS_AND_MEM)[number]): Scene {
@@ -76,13 +99,12 @@ function stripScene(view: ClusterView): Scene {
 export function ClusterStrip(): ReactNode {
   const { highlight, panels } = useApp()
   const context = useSceneContext()
-  const model = clusterModel(useShownMoment(), context.highlight.owner)
-  const hidesCauses = useHidesCauses()
+  const model = clusterModel(useShownMoment(), context.highlight.owner, useHidesCauses())
   const onSelect = (target: Target): void => {
     highlight.clear()
     selectTarget(highlight, target)
     panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
   }
-  const layout = (width: number) => stripScene({ ...model, ...context, width, fit: hidesCauses ? null : model.fit })
+  const layout = (width: number) => stripScene({ ...model, ...context, width })
   return <SceneView label={context.words.t('strip.title')} layout={layout} onSelect={onSelect} />
 }

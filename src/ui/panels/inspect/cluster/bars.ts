@@ -95,7 +95,7 @@ function stackParts(parts: NamedAmounts, measure: Measure, start = 0) {
 }
 
 /**
- * Boxes in the unused part of a bar: offers from its left, reservations from its right. They are clipped so as not to
+ * Boxes in the unused part of a bar: offers from its left, reservations and headroom from its right. They do not
  * cover the blocks, which reach to `taskAmount`. That exceeds `used` if tasks run that the master no longer counts.
  */
 export function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usage, taskAmount = 0): Box[] {
@@ -110,13 +110,16 @@ export function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usag
     color: color({ framework, app: null }),
     tip: words.t('offered', { amount: amountText(words, measure, amount), framework: frameworkName(framework) }),
   }))
-  const reservations = stackParts(usage.reservedFor, measure).map(({ name: role, amount, from, to }): Box => {
-    const rect = clipped(total - to, total - from)
-    const tip = words.t('reserved', { amount: amountText(words, measure, amount), role })
-    const label = firstTextThatFits([words.t('reservedFor', { role }), role], rect)
-    return { key: `${bar.key} reserved ${role}`, ...rect, variant: 'outline', label, tip }
-  })
-  return [...offers, ...reservations]
+  const keptBoxes = (kind: 'reserved' | 'heldBack', byRole: NamedAmounts, start: number): Box[] =>
+    stackParts(byRole, measure, start).map(({ name: role, amount, from, to }) => {
+      const rect = clipped(total - to, total - from)
+      const tip = words.t(kind, { amount: amountText(words, measure, amount), role })
+      const label = firstTextThatFits([words.t(`${kind}For`, { role }), words.t('reservedFor', { role }), role], rect)
+      return { key: `${bar.key} ${kind} ${role}`, ...rect, variant: 'outline', label, tip }
+    })
+  const { reservedFor, heldBackFor = [] } = usage
+  const reserved = sum(reservedFor, ([, amounts]) => amounts[measure])
+  return [...offers, ...keptBoxes('reserved', reservedFor, 0), ...keptBoxes('heldBack', heldBackFor, reserved)]
 }
 
 export function backgroundTrack(bar: Bar, usage: Usage): Box[] {

@@ -48,3 +48,8 @@ it('groups the agents by zone and rack', () => {
   const texts = textsOf({ labels: labels.filter(({ tone }) => tone === 'title' || tone === 'strong') })
   expect(texts).toEqual(['Rack b', 'b1', 'b2', 'Zone west, Rack 7', 'z1', 'No rack or zone', 'plain'])
 })
+
+it.each([3, 6])('gives the size of each of %i agents in racks', (count) => {
+  const agents = Array.from({ length: count }, (_, n) => ({ id: `agent-${n}`, attributes: { rack: `r${n % 3}` } }))
+  expect(textsOf(sceneOf(agents, { cpus: 1 }, 255)).filter((text) => text.startsWith('16 CPUs'))).toHaveLength(count)
+})

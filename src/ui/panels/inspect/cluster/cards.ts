@@ -33,7 +33,7 @@ export function cardsScene(view: ClusterView, agentsWithCard = view.agents): Sce
   const { room = Infinity } = view
   const places = agentsByPlace(view.moment, agentsWithCard)
   const notes = new Map(agentsWithCard.map((agent) => [agent, agentCardNotes(view.words, view, agent)]))
-  const sideNotes = [...notes.values()].flatMap((all) => sideNoteOf(view, all)?.short?.at(-1) ?? [])
+  const sideNotes = [...notes].flatMap(([agent, all]) => sideNoteOf(view, agent, all).short?.at(-1) ?? [])
   const sceneIn = (shape: CardShape, openAgent: string | null): Scene => {
     const layout = cardLayout(view, shape, sideNotes)
     const card = (agent: AgentView) => agentCard(view, layout, agent, notes.get(agent) ?? [], agent.id === openAgent)
@@ -64,18 +64,23 @@ export function agentButtonProps({ words, highlight }: ClusterView, agent: strin
   return { ariaLabel, target: { kind: 'agent', agent }, isSelected: highlight.agent === agent } as const
 }
 
-/** The note of a card that is one line. Minor ones would change the bars' length with every round of offers. */
-function sideNoteOf({ showsAllNotes }: ClusterView, notes: readonly Note[]): Note | undefined {
-  return notes.find(({ isMinor, short }) => short && (showsAllNotes || !isMinor))
+/** An agent's size, and a shorter form of it. */
+function sizeTexts({ words }: ClusterView, { total }: AgentView): readonly [string, string] {
+  return [amountsText(words, total, CPUS_AND_MEM), amountText(words, 'cpus', total.cpus)]
 }
 
-/** An agent's name and, at the other end of that line, the longest form of a note that fits. */
+/** The note of a one-line card, or else its size. Minor notes would change the bars' length with every round of offers. */
+function sideNoteOf(view: ClusterView, agent: AgentView, notes: readonly Note[]): Note {
+  const [text, cpus] = sizeTexts(view, agent)
+  return notes.find(({ isMinor, short }) => short && (view.showsAllNotes || !isMinor)) ?? { text, short: [cpus] }
+}
+
+/** An agent's name, its size if the bars lack it, and at the other end of that line the longest form of a note that fits. */
 function headLabels(view: ClusterView, layout: CardLayout, agent: AgentView, notes: readonly Note[]) {
   const { title, left, right, hasAmounts } = layout
   const key = `agent ${agent.id}`
   const [end, y] = [view.width - SIDE_PADDING, title > 0 ? title / 2 - 1 : layout.cpus / 2]
-  const size: Note = { text: amountsText(view.words, agent.total, CPUS_AND_MEM) }
-  const note = title > 0 ? (notes[0] ?? (hasAmounts ? undefined : size)) : sideNoteOf(view, notes)
+  const note = title > 0 ? notes[0] : sideNoteOf(view, agent, notes)
   const forms = note ? [...(note.offeredTo === undefined ? [note.text] : []), ...(note.short ?? [])] : []
   const shortestPx = note?.short ? textWidth(forms.at(-1) ?? '') + 2 * LABEL_GAP : 0
   const nameRoom = title > 0 ? end - SIDE_PADDING - shortestPx : left - SIDE_PADDING - LABEL_GAP
@@ -86,6 +91,9 @@ function headLabels(view: ClusterView, layout: CardLayout, agent: AgentView, not
   const labels: Label[] = [{ key, x: SIDE_PADDING, y, text: name, tone: 'title' }]
   const color = note?.offeredTo === undefined ? undefined : view.color({ framework: note.offeredTo, app: null })
   if (text) labels.push({ key: `${key} state`, x: end, y, text, anchor: 'end', tone: note?.tone, color })
+  const sizeRoom = title > 0 && !hasAmounts ? noteRoom - LABEL_GAP - textWidth(text ?? '') : 0
+  const size = sizeTexts(view, agent).find((form) => textWidth(form) <= sizeRoom)
+  if (size) labels.push({ key: `${key} size`, x: end - noteRoom, y, text: size })
   return { labels, saidInFull: text === note?.text ? note : undefined }
 }
 

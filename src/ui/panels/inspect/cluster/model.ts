@@ -2,6 +2,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { type AgentView, agentViews } from '#derive/cluster/agents.ts'
 import { type Measure, MEASURES } from '#derive/cluster/amounts.ts'
+import { withHeadroom } from '#derive/cluster/headroom.ts'
 import { type TaskView, tasksOn } from '#derive/cluster/tasks.ts'
 import { type Waiting, waitingAt } from '#derive/cluster/waiting.ts'
 import type { Owner } from '#derive/trace/owners.ts'
@@ -53,12 +54,13 @@ function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner
   return { owner, candidates: agents, filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [] }
 }
 
-export function clusterModel(moment: TraceMoment, selected: Owner | null) {
-  const agents = agentViews(moment)
+/** `hidesCauses`: the learner is to find out why an app waits, which its fit and the headroom would give away. */
+export function clusterModel(moment: TraceMoment, selected: Owner | null, hidesCauses = false) {
+  const agents = hidesCauses ? agentViews(moment) : withHeadroom(moment, agentViews(moment))
   const { shown: waiting, more: moreWaiting } = waitingAt(moment, MAX_WAITING)
   const tasks = new Map<AgentView, readonly TaskView[]>()
   const tasksOf = (agent: AgentView): readonly TaskView[] => getOrAdd(tasks, agent, () => tasksOn(moment, agent))
-  const fit = agents.length < MIN_AGENTS_FOR_TILES ? fitOf(moment, waiting, selected) : null
+  const fit = agents.length < MIN_AGENTS_FOR_TILES && !hidesCauses ? fitOf(moment, waiting, selected) : null
   return { moment, agents, tasksOf, waiting, moreWaiting, fit }
 }
 

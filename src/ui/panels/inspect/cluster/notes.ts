@@ -28,10 +28,19 @@ function activeAgentNotes(words: ClusterWords, model: ClusterModel, agent: Agent
   const activity = activityNotes(words, model, agent)
   if (aboutFit?.tone === 'trouble') return [aboutFit, ...activity] // The waiting app fits on no agent.
   if (activity.length > 0) return activity
+  const headroom = headroomNote(words, agent)
+  if (headroom) return [headroom]
   const fitAndDecline = [aboutFit, declineNote(words, model, agent)].filter((note) => note !== null)
   if (fitAndDecline.length > 0) return fitAndDecline
   const roles = agent.reservedFor.map(([role]) => role)
   return roles.length > 0 ? [{ text: words.t('note.reserved', { role: words.list(roles) }) }] : []
+}
+
+/** Headroom comes and goes with each offer to its role, so the note is a minor one. */
+function headroomNote({ t, list }: ClusterWords, { heldBackFor = [] }: AgentView): Note | null {
+  if (heldBackFor.length === 0) return null
+  const role = list(heldBackFor.map(([name]) => name))
+  return { text: t('note.headroom', { role }), isMinor: true, short: [t('brief.headroom')] }
 }
 
 function downloadNote(words: ClusterWords, model: ClusterModel, agent: AgentView): Note | null {

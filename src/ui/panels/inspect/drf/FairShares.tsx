@@ -1,5 +1,6 @@
-/** The tab "Fair shares": the allocator's decision behind the marked row, or between decisions what each holds. */
+/** The tab "Fair shares": the allocator's decision behind the marked offer, or else what each framework holds. */
 import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
+import { allocatorCaughtUp } from '#derive/drf/current.ts'
 import type { Decision } from '#derive/drf/decision.ts'
 import { latestDecision } from '#derive/drf/latest.ts'
 import { quotaAt } from '#derive/drf/quota.ts'
@@ -52,8 +53,10 @@ function Shares({ now, decision, hasControls, isBrief = false }: SharesProps): R
   const { t } = words
   const { trace } = now
   const decided = decision && drfOrderForGrant(trace, decision.allocation, decision.grant)
-  const then = decided ? { ...now, ordinal: decision.allocation, at: trace.at[decision.allocation] as number } : now
-  const order = decided ?? { entries: drfOrderAfter(trace, now.ordinal)?.entries ?? [], winner: -1 }
+  const then = decided
+    ? { ...now, ordinal: decision.allocation, at: trace.at[decision.allocation] as number }
+    : { ...now, ordinal: allocatorCaughtUp(trace, now.ordinal) }
+  const order = decided ?? { entries: drfOrderAfter(trace, then.ordinal)?.entries ?? [], winner: -1 }
   if (order.entries.length === 0) return <p>{t('next.noFramework')}</p>
   if (recordedStateAt(then, 'master').state === '') return <p data-lead>{t('next.noMaster')}</p>
 
@@ -110,7 +113,7 @@ export function FairShares(): ReactNode {
   const { decision } = moment
   // A decision has the shares of its own time.
   const now = decision ? moment.now : runAtMarkedRow(moment)
-  // A lesson's text quotes the shares before the latest offer, wherever the part stops.
+  // A lesson's part may stop anywhere on an offer's way, and not only at its row.
   const isQuoted = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
   const shown = decision ?? (isQuoted ? latestDecision(now.trace, now.ordinal) : null)
   return (

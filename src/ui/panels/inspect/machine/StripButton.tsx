@@ -4,16 +4,12 @@ import type { Words } from '#content/locales/words.ts'
 import { stateMeaning } from '#derive/charts/meanings.ts'
 import { NOT_BEGUN, type Strip, type StripStop, VANISHED } from '#derive/charts/strips.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
-import { type CSSProperties, memo, type ReactNode } from 'react'
+import { memo, type ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
-import { componentName, shortTaskId, stateText } from '../../../widgets/names.ts'
-import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
+import { componentName, stateText } from '../../../widgets/names.ts'
 import styles from './strips.module.css'
 
 const STOP_WIDTH = 22
-
-/** A long name keeps its end, which tells the instances of an app apart. */
-const instanceName = (id: string): string => shortTaskId(id).replace(/^.{2,}(.{11})$/, '…$1')
 
 type NamedStop = StripStop & { readonly name: string; readonly meaning: string }
 
@@ -28,6 +24,13 @@ function describe(words: Words, { kind, subject, keeper }: Strip, state: string)
   if (!isItself) return { name: t('strip.notKept'), meaning: t('strip.forgotten') }
   const name = t(keeper.role === 'process' ? 'state.gone' : 'state.down')
   return { name, meaning: t('strip.ended') }
+}
+
+/** Where an instance has this machine. A bare "Master" beside "killed" would read as the master's own state. */
+function placeText(words: Words, { role, component }: Strip['keeper']): string {
+  const { t } = words.with('machine')
+  if (role === 'agent' && component === undefined) return t('keeper.anyAgent')
+  return t(`keeper.${role}`, { name: componentName(words, component ?? '') })
 }
 
 /** The states as dots on a line, which is squeezed if they are many. */
@@ -68,30 +71,23 @@ function Stops({ stops }: { readonly stops: readonly NamedStop[] }): ReactNode {
 
 interface StripProps {
   readonly strip: Strip
-  /** The instance to name, if any. */
-  readonly instance: string | null
+  /** Whether the machine is about an instance, and not about a component itself. */
+  readonly isOfInstance: boolean
   readonly isChanged: boolean
-  /** An open line also says what the machine tracks, and what its state means. */
+  /** An open line also says what its state means. */
   readonly isOpen: boolean
 }
 
-function UnmemoizedStrip({ strip, instance, isChanged, isOpen }: StripProps): ReactNode {
+function UnmemoizedStrip({ strip, isOfInstance, isChanged, isOpen }: StripProps): ReactNode {
   const words = useWords('machine')
   const { t } = words
-  const ownerColor = useOwnerColor()
   const { id, keeper, subject } = strip
   const stops = strip.stops.map((stop) => ({ ...stop, ...describe(words, strip, stop.state) }))
   const current = stops.find(({ phase }) => phase === 'current') as NamedStop
-  const tracked = subject === 'itself' ? [] : [t(`strip.${subject}`), ...(instance ? [instanceName(instance)] : [])]
-  const color =
-    keeper.role === 'scheduler'
-      ? ownerColor({ framework: keeper.component, app: null })
-      : `var(--lane-${keeper.role}, var(--lane-executor))`
   return (
     <button
       type="button"
       className={styles.strip}
-      style={{ '--keeper': color } as CSSProperties}
       data-machine-row={id ?? undefined}
       data-state={strip.state}
       data-changed={isChanged || undefined}
@@ -99,9 +95,9 @@ function UnmemoizedStrip({ strip, instance, isChanged, isOpen }: StripProps): Re
       disabled={id === null}
       onClick={() => id !== null && openStateChart(id)}
     >
-      <b className={styles.keeper}>
-        {keeper.component === undefined ? t(`keeper.${keeper.role}`) : componentName(words, keeper.component)}
-      </b>{' '}
+      <span className={styles.keeper}>
+        {isOfInstance ? placeText(words, keeper) : componentName(words, keeper.component ?? '')}
+      </span>{' '}
       <Stops stops={stops} />
       <span
         className={styles.state}
@@ -111,7 +107,7 @@ function UnmemoizedStrip({ strip, instance, isChanged, isOpen }: StripProps): Re
         {current.name}
       </span>{' '}
       <span className={styles.meaning}>
-        {tracked.length > 0 ? <i>{tracked.join(' ') + words.colon}</i> : null}
+        {subject === 'executor' ? <i>{t('strip.executor') + words.colon}</i> : null}
         {current.meaning}
       </span>
       {isChanged ? <span className="unseen">{t('strip.changed')}</span> : null}

@@ -5,12 +5,15 @@ import { isChangedBy, stripAt } from '#derive/charts/strips.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { taskAt } from '#derive/history/steps.ts'
 import type { Moment } from '#derive/moment/moment.ts'
+import { subjectTaskStore } from '#store/learning/lessonStores.ts'
 import { shownMoment } from '#store/session/session.ts'
 import { type CSSProperties, type ReactNode, useState } from 'react'
+import { useStore } from 'zustand'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { runAtMarkedRow } from '../../../widgets/moment.ts'
 import { useMoment } from '../../../widgets/useMoment.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
+import { ChainHeading } from './ChainHeading.tsx'
 import { MachineList } from './MachineList.tsx'
 import { StripButton } from './StripButton.tsx'
 import styles from './strips.module.css'
@@ -33,11 +36,12 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   const open = Math.max(0, changed.lastIndexOf(true))
   return (
     <div className={styles.strips} style={{ '--color': color } as CSSProperties}>
+      <ChainHeading chain={chain} ordinal={moment.now.ordinal} />
       {chain.machines.map((machine, n) => (
         <StripButton
           key={machine.kind}
           strip={stripAt(now, machine)}
-          instance={n === 0 ? chain.instance : null}
+          isOfInstance={chain.instance !== null}
           isChanged={changed[n] === true}
           isOpen={n === open}
         />
@@ -57,10 +61,12 @@ export function Strips(): ReactNode {
   const { t } = useWords('machine')
   const moment = useMoment()
   const view = useSession((session) => session.view)
+  const { task } = useStore(subjectTaskStore)
+  const chain = (task && !moment.isSelected && chainOfTask(moment.now, task)) || chainAt(moment, view)
   const [isListOpen, setListOpen] = useState(false)
   return (
     <>
-      <ChainStrips chain={chainAt(moment, view)} moment={moment} />
+      <ChainStrips chain={chain} moment={moment} />
       <details className={styles.list} onToggle={({ currentTarget }) => setListOpen(currentTarget.open)}>
         <summary className="muted">{t('machine.list')}</summary>
         {isListOpen ? <MachineList now={runAtMarkedRow(moment)} /> : null}

@@ -2,9 +2,10 @@
 import type { Words } from '#content/locales/words.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { diagramSubjects, machineOfSubject, type DisplayedRun, timelineTargets } from '#derive/lessons/lessonSubject.ts'
+import { taskOfSubjects } from '#derive/lessons/subjectTask.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
-import { NO_SUBJECTS, diagramSubjectsStore } from '#store/learning/lessonStores.ts'
+import { NO_SUBJECTS, diagramSubjectsStore, subjectTaskStore } from '#store/learning/lessonStores.ts'
 import { dockStore } from '#store/session/dock.ts'
 import { machineChoice, openStateChart } from '#store/session/machineChoice.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -54,6 +55,7 @@ export function markSubjects({ store }: App, words: Words, subjects: readonly Su
   const inTimeline = timelineTargets(shown, shown.cursor, subjects)
   const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
   pointAtTimeline(inTimeline, apps)
+  subjectTaskStore.setState({ task: taskOfSubjects(shown, subjects) })
   const chart = openChart(shown, subjects)
   const isInDiagram = showInDiagram(shown, subjects)
   const selectors = subjects.flatMap((subject) => panelSelector(subject) ?? [])
@@ -67,6 +69,7 @@ export function markSubjects({ store }: App, words: Words, subjects: readonly Su
     unmark()
     chart?.close()
     pointAtTimeline([])
+    subjectTaskStore.setState({ task: null })
     diagramSubjectsStore.setState(NO_SUBJECTS)
   }
 }

@@ -1,0 +1,38 @@
+/**
+ * Finds the headroom: what the allocator offers to no other role, because a role has not used its quota guarantee.
+ * The allocator keeps only a total for the cluster. To draw it, we place it on the agents with the most room.
+ */
+import { sort } from 'd3'
+import type { TraceMoment } from '../trace/moment.ts'
+import { quotasAt } from '../why/quota.ts'
+import type { AgentView } from './agents.ts'
+import { type Amounts, mapAmounts, MEASURES, subtractAmounts, sumAmounts } from './amounts.ts'
+
+const hasAny = (amounts: Amounts): boolean => MEASURES.some((measure) => amounts[measure] > 0)
+
+/** What is neither used, offered, reserved nor held back already. */
+function roomOn({ unused, offeredTo, reservedFor, heldBackFor = [] }: AgentView): Amounts {
+  const taken = [...offeredTo, ...reservedFor, ...heldBackFor].map(([, amounts]) => amounts)
+  return subtractAmounts(unused, sumAmounts(taken))
+}
+
+function holdBack(agents: readonly AgentView[], role: string, unmet: Amounts): readonly AgentView[] {
+  const changed = new Map<AgentView, AgentView>()
+  const active = agents.filter(({ status }) => status === 'active')
+  let rest = unmet
+  for (const agent of sort(active, ({ unused }) => -unused.cpus)) {
+    if (!hasAny(rest)) break
+    const [room, wanted] = [roomOn(agent), rest]
+    const held = mapAmounts((measure) => Math.max(0, Math.min(room[measure], wanted[measure])))
+    if (hasAny(held)) changed.set(agent, { ...agent, heldBackFor: [...(agent.heldBackFor ?? []), [role, held]] })
+    rest = subtractAmounts(rest, held)
+  }
+  return agents.map((agent) => changed.get(agent) ?? agent)
+}
+
+export function withHeadroom(moment: TraceMoment, agents: readonly AgentView[]): readonly AgentView[] {
+  return [...quotasAt(moment)].reduce((views, [role, { guarantees, consumed }]) => {
+    const unmet = mapAmounts((measure) => Math.max(0, (guarantees[measure] ?? 0) - (consumed[measure] ?? 0)) / 1000)
+    return hasAny(unmet) ? holdBack(views, role, unmet) : views
+  }, agents)
+}

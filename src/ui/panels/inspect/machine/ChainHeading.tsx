@@ -1,0 +1,34 @@
+/** Says whose state machines the strips are: those of one instance or task, or those of the cluster's components. */
+import type { Chain } from '#derive/charts/chain.ts'
+import { countStepsUntil } from '#derive/history/steps.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import { shortTaskId } from '../../../widgets/names.ts'
+import { ownerName } from '../cluster/clusterText.ts'
+import styles from './strips.module.css'
+
+/** A long name keeps its end, which tells the instances of an app apart. */
+const shortName = (id: string): string => shortTaskId(id).replace(/^.{2,}(.{15})$/, '…$1')
+
+export function ChainHeading({ chain, ordinal }: { readonly chain: Chain; readonly ordinal: number }): ReactNode {
+  const { t } = useWords('machine')
+  const { instance, owner, task } = chain
+  if (instance === null || owner === null)
+    return (
+      <h3 className={styles.heading} data-machines-of="cluster">
+        <b>{t('whose.cluster')}</b> <span>{t('whose.components')}</span>
+      </h3>
+    )
+  const id = task?.id ?? instance
+  const name = task?.app || ownerName(owner)
+  const hasVersions =
+    task !== undefined && countStepsUntil(task.workload.versions, ordinal) >= Math.max(2, task.version)
+  const description = hasVersions
+    ? t('whose.version', { name, version: task.version })
+    : t(owner.app === null ? 'whose.task' : 'whose.instance', { name })
+  return (
+    <h3 className={styles.heading} data-machines-of={id}>
+      <b>{shortName(id)}</b> <span>{description}</span>
+    </h3>
+  )
+}
