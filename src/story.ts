@@ -7,11 +7,12 @@ import type { PageApi } from '#store/api/pageApi.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { giveSimulator, takeSimulator } from './simulator.ts'
 import { onFirstEdit } from '#store/live/firstEdit.ts'
-import { isStoryAddress, parseStoryAddress } from '#store/links/storyAddress.ts'
+import { leaveStoryAddress, parseStoryAddress } from '#store/links/storyAddress.ts'
 import { currentLang } from './ui/story/settings.ts'
 import { prefetchLab } from './ui/story/prefetch.ts'
 import { startRun } from './ui/story/engine.ts'
 import { showAddressedPage, addStoryListeners } from './ui/story/input.ts'
+import { writeCards } from './ui/story/opening/gallery.ts'
 import { storyApi } from './ui/story/storyApi.ts'
 import { StoryPage } from './ui/story/storyPage.ts'
 
@@ -19,8 +20,8 @@ import { StoryPage } from './ui/story/storyPage.ts'
 const LAB_AFTER_MS = 4000
 
 /** A step of the story opens in the sequence diagram, which has the same arrows; an action or lesson in the overview. */
-function labAddress({ isPlayground, record, actionAtMs, lesson }: LabHandover): string {
-  if (isPlayground) return '#/s/playground?v=1&view=overview'
+function labAddress({ builtInId, record, actionAtMs, lesson }: LabHandover): string {
+  if (builtInId) return `#/s/${builtInId}?v=1&view=overview`
   const firstApp = '#/s/first-app?v=1'
   if (record !== undefined) return `${firstApp}&view=sequence`
   return actionAtMs !== undefined || lesson ? `${firstApp}&view=overview` : firstApp
@@ -31,9 +32,7 @@ async function leave(story: StoryPage, removeListeners: () => void, handover: La
   story.stopTimers()
   const [{ openLab }, words] = await Promise.all([import('./main.tsx'), loadWords(currentLang())])
   removeListeners()
-  // From now on an address without a fragment opens the lab, so the opening needs its own.
-  if (!isStoryAddress(location.hash)) history.replaceState(null, '', '#/story')
-  history.pushState(null, '', labAddress(handover))
+  leaveStoryAddress(labAddress(handover))
   const worker = story.run.release()
   if (worker) giveSimulator(worker)
   document.documentElement.dataset['opens'] = 'lab'
@@ -74,6 +73,7 @@ export function openStory(): PageApi {
     story.onRunFinished()
     if (story.state.phase === 'opening' && parseStoryAddress(location.hash).is !== 'opening')
       showAddressedPage(story, openLab)
+    void writeCards(host)
     setTimeout(prefetchLab, LAB_AFTER_MS)
   })
   return page

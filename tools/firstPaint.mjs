@@ -7,7 +7,9 @@ import { runnerImport } from 'vite'
 const root = path.resolve(import.meta.dirname, '..')
 
 /** The story's style sheets: shared styles first, then those of each scene. */
-const STORY_STYLES = ['frame', 'map', 'arrows', 'opening', 'told', 'end'].map((name) => `src/ui/story/${name}.css`)
+const STORY_STYLES = ['frame', 'map', 'arrows', 'opening/page', 'opening/scene', 'told', 'end'].map(
+  (name) => `src/ui/story/${name}.css`,
+)
 
 /** Styles of both the lab and the story, and those shown before the lab's own style sheet is loaded. */
 const COMMON_STYLES = ['theme/tokens', 'theme/unseen', 'shell/skeleton', 'shell/gone'].map(
@@ -19,7 +21,7 @@ const COMMON_STYLES = ['theme/tokens', 'theme/unseen', 'shell/skeleton', 'shell/
  * whitespace.
  */
 function inlineStyle() {
-  return [...COMMON_STYLES, ...STORY_STYLES]
+  return [...COMMON_STYLES, ...STORY_STYLES, 'src/ui/examples/cards.css']
     .map((file) => readFileSync(path.join(root, file), 'utf8'))
     .join('\n')
     .replace(/\/\*[\s\S]*?\*\//g, '')
@@ -87,19 +89,21 @@ function withIcon(html) {
   return html.replace('href="./icon.svg"', `href="data:image/svg+xml;base64,${icon}"`)
 }
 
+const evaluate = async (file) => (await runnerImport(path.resolve(root, file), { configFile: false, root })).module
+
 export function firstPaint() {
   return {
     name: 'first-paint',
+    load: {
+      filter: { id: /\/src\/ui\/story\/opening\/cards\.ts$/ },
+      handler: async (id) => `export const CARDS = ${JSON.stringify((await evaluate(id)).CARDS)}`,
+    },
     transformIndexHtml: {
       order: 'post',
       handler: async (html, { bundle, path: served }) => {
         // The development server also serves other pages, which the opening would hide.
         if (served !== '/index.html') return html
-        const { module } = await runnerImport(path.join(root, 'src/ui/story/firstPicture.ts'), {
-          configFile: false,
-          root,
-        })
-        const picture = module.firstPicture()
+        const picture = (await evaluate('src/ui/story/firstPicture.ts')).firstPicture()
         const early = `{const TAGS = ${JSON.stringify(picture.tags)}, FILES = ${JSON.stringify(filesOf(bundle, Object.keys(picture.tags)))}\n${inlined('src/ui/shell/early.js')}}`
         const gone = `{const WORDS = ${JSON.stringify(picture.loadErrors)}\n${inlined('src/ui/shell/gone.js')}}`
         const page = withIcon(withOpening(bundle ? withoutStyles(html) : html, picture))

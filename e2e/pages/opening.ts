@@ -32,6 +32,14 @@ export class Opening {
     return this.page.getByRole('link', { name: this.word(key), exact: true })
   }
 
+  get scene(): Locator {
+    return this.page.getByRole('region', { name: this.word('scene') })
+  }
+
+  size(cpus: number): Locator {
+    return this.scene.getByRole('radio', { name: String(cpus) })
+  }
+
   get question(): Locator {
     return this.page.getByRole('heading', { level: 1, name: this.word('question').replaceAll('\n', ' ') })
   }

@@ -63,14 +63,12 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
     await browser.open(server.url)
     await browser.click(TEXTS.en.story.follow)
     const steps = Array.from({ length: 12 }, (_, k) => written('en', TEXTS.en.story.step, { n: k + 1, count: 12 }))
-    const result = new Set<string>()
-    // Each press finishes a message in flight, or continues to the next one.
-    for (let presses = 0; presses < 40 && result.size < steps.length; presses += 1) {
-      const text = await browser.run(() => document.querySelector('#story')?.textContent ?? '')
-      for (const step of steps) if (new RegExp(`${step}(?!\\d)`).test(text)) result.add(step)
+    for (const step of steps) {
+      await expect
+        .poll(() => browser.run(() => document.querySelector('#story')?.textContent), { timeout: 30_000 })
+        .toContain(step)
       await browser.press('ArrowRight')
     }
-    expect([...result]).toEqual(steps)
     await browser.press('End')
     await browser.says(TEXTS.en.story['door.decide'])
   })

@@ -52,7 +52,7 @@ function appIn({ body: appDefinition, operations, task }: MessageBody): string |
 }
 
 /** Delivered messages of the twelve steps, in the order of sending. */
-function storyMessages(trace: TraceStore): readonly StoryMessage[] {
+export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
   let app: string | undefined
   const found: StoryMessage[] = []
   for (let i = 0; i < trace.count; i += 1) {

@@ -21,6 +21,7 @@ function windowOf(entries: string[]): Window {
       replaceState: (state: never) => note(state, Math.max(0, entries.length - 1)),
     },
     location: { hash: '' },
+    document: {},
     performance,
     addEventListener: () => undefined,
     removeEventListener: () => undefined,

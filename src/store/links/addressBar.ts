@@ -69,6 +69,7 @@ export class AddressBar {
       app.panels.subscribe((now, before) => {
         const [lesson, former] = [lessonForAddressBar(now), lessonForAddressBar(before)]
         if (lesson?.source !== former?.source || lesson?.part !== former?.part) this.scheduleUrlWrite()
+        if (now.lesson !== before.lesson) this.writer.writeTitle()
       }),
       () => listening.abort(),
       () => this.writer.dropWrites(),
@@ -103,5 +104,6 @@ export class AddressBar {
     if (this.navigation || before.branchIds.length === 0) return
     if (differ(screenOf(session), screenOf(before))) this.writer.addEntry(before)
     else if (differ(detailsOf(session), detailsOf(before))) this.writer.rewriteEntry()
+    if (session.words !== before.words) this.writer.writeTitle()
   }
 }

@@ -9,6 +9,7 @@
 import type { App } from '../app.ts'
 import { currentBranch, isAwaitingLink, type Session } from '../session/session.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
+import { tabTitle } from './tabTitle.ts'
 import { workspaceIdInFragment, workspaceIdInHistory } from './workspaceAddress.ts'
 import { addressBarFragment, hasPrivateData } from './writeLink.ts'
 
@@ -47,6 +48,14 @@ export class HistoryWriter {
     this.plan('add', 0)
   }
 
+  /** A title names the current entry, so it waits for a new entry that is under way. */
+  writeTitle(): void {
+    const write = (): void => {
+      if (this.planned?.kind !== 'add') this.page.document.title = tabTitle(this.app)
+    }
+    this.queue = this.queue.then(write, write)
+  }
+
   isAtOtherEntry(): boolean {
     const { fragment, workspace } = this.entry
     return (
@@ -67,6 +76,7 @@ export class HistoryWriter {
     if (session.branchIds.length === 0 || this.isAtOtherEntry()) return
     this.entry = { ...this.entry, workspace }
     this.page.history.replaceState({ workspace }, '')
+    this.writeTitle()
     if (workspaceIdInFragment(this.entry.fragment) !== null) return
     this.enqueue(async () => (hasPrivateData(session, null) ? addressBarFragment(session) : null), workspace, 'rewrite')
   }
@@ -101,6 +111,7 @@ export class HistoryWriter {
       return isOutdated ? null : addressBarFragment(session, lesson)
     }
     this.enqueue(encode, session.workspace, kind)
+    if (kind === 'add') this.writeTitle()
   }
 
   /** `encode` gives null to keep the address. */

@@ -17,7 +17,8 @@ export interface LabHandover {
   readonly actionAtMs?: number
   /** Loads a lesson to play. */
   readonly lesson?: () => Promise<Lesson>
-  readonly isPlayground?: boolean
+  /** A built-in scenario to open in place of the story's. */
+  readonly builtInId?: string
   /** Whether the user came to submit an app. */
   readonly opensForm?: boolean
   readonly dialog?: { readonly name: DialogName; readonly about: string | null }

@@ -25,12 +25,14 @@ export interface Arrow {
 }
 
 /** Arrow heads point to the right, with their tips at 0. `tipGap`: distance between the end of the line and the tip. */
-const HEADS: Readonly<Record<Arrow['kind'], { shape: string; isOpen: boolean; tipGap: number }>> = {
-  control: { shape: 'M-9.5-4.5 0 0-9.5 4.5Z', isOpen: true, tipGap: 9.5 },
-  offer: { shape: 'M-13 0-6.5-5.5 0 0-6.5 5.5Z', isOpen: false, tipGap: 11 },
-  launch: { shape: 'M-11.5-5.5 0 0-11.5 5.5Z', isOpen: false, tipGap: 10.5 },
-  decline: { shape: 'M-10 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0M-8.5 3.5-1.5-3.5', isOpen: true, tipGap: 10 },
-  status: { shape: 'M-9 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0', isOpen: false, tipGap: 8 },
+const OPEN_HEAD = { shape: 'M-9.5-4.5 0 0-9.5 4.5Z', isOpen: true, tipGap: 9.5 }
+const FILLED_HEAD = { shape: 'M-11.5-5.5 0 0-11.5 5.5Z', isOpen: false, tipGap: 10.5 }
+const HEADS: Readonly<Record<Arrow['kind'], typeof OPEN_HEAD>> = {
+  control: OPEN_HEAD,
+  offer: { shape: 'M-13-6 0 0-13 6-9 0Z', isOpen: false, tipGap: 8 },
+  launch: FILLED_HEAD,
+  decline: OPEN_HEAD,
+  status: FILLED_HEAD,
 }
 
 /** The number is in the middle of the line; on a short line it moves towards the sender, clear of the head. */

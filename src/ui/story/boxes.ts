@@ -19,18 +19,16 @@ export interface BoxInputs {
   readonly trace: TraceStore
   /** Delivered messages. */
   readonly past: readonly StoryMessage[]
-  /** Whether the start screen's looping animation is shown, in which an app is already being requested. */
-  readonly isOpening: boolean
 }
 
 /** Id of the requested app. */
 const appOf = (past: readonly StoryMessage[]): string => past.at(-1)?.app ?? 'my-app'
 
-function agentText({ trace, past, isOpening }: BoxInputs, { say, amount, cpus }: StoryWords): string {
+function agentText({ trace, past }: BoxInputs, { say, amount, cpus }: StoryWords): string {
   // `registration` and `delivered` are indexes of trace records. At registration, the whole agent is free.
   const registration = trace.series.get(`agent/${AGENT}`)?.ordinals[0]
   const initial = registration === undefined ? null : freeOnAgent(trace, AGENT, registration)
-  if (isOpening || !initial) return say('at.agent', { amount: amount(initial ?? PLACEHOLDER_RESOURCES) })
+  if (!initial) return say('at.agent.free', { amount: amount(PLACEHOLDER_RESOURCES) })
   const lastMessage = past.at(-1)
   const free = (lastMessage && freeOnAgent(trace, AGENT, lastMessage.delivered)) ?? initial
   return free.cpus > 0
@@ -39,7 +37,7 @@ function agentText({ trace, past, isOpening }: BoxInputs, { say, amount, cpus }:
 }
 
 export function boxTexts(inputs: BoxInputs, words: StoryWords): Readonly<Record<BoxRole, string>> {
-  const { past, isOpening } = inputs
+  const { past } = inputs
   const { say } = words
   const isAppRequested = past.some(({ meaning }) => meaning === 'asks')
   const app = appOf(past)
@@ -47,7 +45,7 @@ export function boxTexts(inputs: BoxInputs, words: StoryWords): Readonly<Record<
   // The process already runs when its first report reaches the client, in the last step.
   const isRunning = past.some(({ step }) => step === LAST_STEP)
   return {
-    client: isAppRequested || isOpening ? say('at.client', { app }) : say('at.client.idle'),
+    client: isAppRequested ? say('at.client', { app }) : say('at.client.idle'),
     scheduler: say('at.scheduler'),
     master: say('at.master'),
     agent: agentText(inputs, words),

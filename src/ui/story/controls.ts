@@ -1,8 +1,12 @@
 /** DOM helpers of the landing page, and updates of its buttons, progress dots and static texts. */
 import type { StoryState } from './player.ts'
-import type { StoryKey, StoryWords } from './storyWords.ts'
+import type { StoryWords } from './storyWords.ts'
 
-const ICONS = { pause: 'M7.5 5v10M12.5 5v10', play: 'M7 4.5v11l8.5-5.5z' } as const
+const ICONS = {
+  pause: 'M7.5 5v10M12.5 5v10',
+  play: 'M7 4.5v11l8.5-5.5z',
+  again: 'M4.5 10a5.5 5.5 0 105.5-5.5H6.5M9 2L6.5 4.5 9 7',
+} as const
 
 export function element(tag: string, className: string, text = ''): HTMLElement {
   const node = document.createElement(tag)
@@ -17,9 +21,8 @@ export function find(host: HTMLElement, selector: string): HTMLElement {
   return found
 }
 
-/** Labels a toggle button with the action that it would perform: play or pause. */
-export function setPausable(button: HTMLElement, isRunning: boolean, { say }: StoryWords): void {
-  const name = isRunning ? 'pause' : 'play'
+/** Labels a toggle button with the action that it would perform. */
+export function setPlayButton(button: HTMLElement, name: keyof typeof ICONS, { say }: StoryWords): void {
   if (button.dataset['icon'] !== name) {
     button.dataset['icon'] = name
     button.innerHTML = `<svg viewBox="0 0 20 20" aria-hidden="true"><path d="${ICONS[name]}" class="${name}"/></svg>`
@@ -37,15 +40,15 @@ export function setDots(list: HTMLElement, count: number, now: number): void {
 }
 
 /** Translates all texts that do not depend on the run. */
-export function translate(host: HTMLElement, { say }: StoryWords): void {
+export function translate(host: HTMLElement, { staticText }: StoryWords): void {
   for (const one of host.querySelectorAll<HTMLElement>('[data-word]'))
-    one.textContent = say(one.dataset['word'] as StoryKey)
+    one.textContent = staticText(one.dataset['word'] ?? '')
   for (const one of host.querySelectorAll<HTMLElement>('[data-name]'))
-    one.setAttribute('aria-label', say(one.dataset['name'] as StoryKey))
+    one.setAttribute('aria-label', staticText(one.dataset['name'] ?? ''))
 }
 
 export function setControls(host: HTMLElement, state: StoryState, count: number, words: StoryWords): void {
   setDots(find(host, '.foot .dots'), count, state.n)
-  setPausable(find(host, '[data-do="play"]'), state.isPlaying, words)
+  setPlayButton(find(host, '[data-do="play"]'), state.isPlaying ? 'pause' : 'play', words)
   find(host, '[data-do="more"]').setAttribute('aria-expanded', String(state.isCardExpanded))
 }

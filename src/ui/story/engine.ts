@@ -1,11 +1,10 @@
-/** Simulates the launch shown on the landing page, in a worker that the full simulator (the lab) can take over. */
+/** Simulates the launches shown on the landing page, in a worker that the full simulator (the lab) can take over. */
 import { SimClient } from '#store/simulator/simClient.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { TraceStore } from '#model/trace/store.ts'
 
 const RUN = 'story'
-/** The run is never edited, so it stays in its first epoch, and it is no branch of another run. */
-const EPOCH = 1
 const PARENT_RUN = null
 const NO_LIMIT = Number.MAX_SAFE_INTEGER
 
@@ -18,28 +17,46 @@ function deferred() {
   return { promise, ...settle }
 }
 
+/** The worker simulates one document at a time, each as a new epoch of the same run. The story's comes first. */
 export function startRun(makeWorker: () => Worker) {
-  const trace = new TraceStore()
   const ready = deferred()
-  const finished = deferred()
-  const fail = (message?: string): void => [ready, finished].forEach(({ reject }) => reject(new Error(message)))
+  let current = { epoch: 1, trace: new TraceStore(), finished: deferred() }
+  const { trace, finished } = current
+  const fail = (message?: string): void => [ready, current.finished].forEach(({ reject }) => reject(new Error(message)))
   const client = new SimClient(makeWorker, {
-    onReset: (_, records, strings) => trace.truncate(records, strings),
-    onChunk: (_, chunk) => trace.append(chunk),
+    onReset: (_, records, strings) => current.trace.truncate(records, strings),
+    onChunk: (_, chunk) => current.trace.append(chunk),
     onProgress: (_, __, halted) => {
       if (trace.count > 0) ready.resolve()
-      if (halted !== null) finished.resolve()
+      if (halted !== null) current.finished.resolve()
     },
     onIssues: (_, issues) => fail(issues.map(({ message }) => message).join('\n')),
     onCrash: (_, message) => fail(message),
     onRestart: () => undefined,
   })
+  const runToEnd = (document: ScenarioDocument): void => {
+    client.open(RUN, current.epoch, JSON.stringify(document), PARENT_RUN)
+    client.setGoal(RUN, NO_LIMIT, NO_LIMIT)
+  }
+  let queue: Promise<unknown> = finished.promise
+  const simulate = (document: ScenarioDocument): Promise<TraceStore> => {
+    const result = queue.then(async () => {
+      client.close(RUN)
+      current = { epoch: current.epoch + 1, trace: new TraceStore(), finished: deferred() }
+      runToEnd(document)
+      await current.finished.promise
+      return current.trace
+    })
+    queue = result
+    return result
+  }
   client.start()
-  client.open(RUN, EPOCH, JSON.stringify(FIRST_APP), PARENT_RUN)
-  // Simulate to the end: neither virtual time nor the number of records is limited.
-  client.setGoal(RUN, NO_LIMIT, NO_LIMIT)
+  runToEnd(FIRST_APP)
   return {
+    /** The story's run. */
     trace,
+    /** Runs a further document, which must have an end. */
+    simulate,
     /** Resolves when the run has its first records. */
     ready: ready.promise,
     /** Resolves when the run has ended. */

@@ -2,25 +2,23 @@
  * Runs at build time. Fills the `{{key}}` placeholders of the landing page's first screen in English, for index.html,
  * so that it is visible before any script runs. Also returns the translations that the inline scripts there need.
  */
-import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
-import { parseCpusAndMemory } from '#derive/story/amount.ts'
 import { type Lang, LANGS, LANGUAGES } from '#content/locales/languages.ts'
-import template from './story.html?raw'
-import { type StoryKey, storyWords } from './storyWords.ts'
+import { CARDS } from './opening/cards.ts'
+import { SCENE_HTML } from './opening/sceneHtml.ts'
+import pageHtml from './story.html?raw'
+import { storyWords } from './storyWords.ts'
 
 function textOf(lang: Lang): (key: string) => string {
-  const { say, amount } = storyWords(lang)
-  const [agent] = FIRST_APP.agents ?? []
-  const params = { app: 'my-app', amount: amount(parseCpusAndMemory(agent?.resources ?? '')) }
+  const { staticText } = storyWords(lang)
   return (key) => {
-    // `say` knows `language`, the label of the language switch, without an entry in the texts.
-    if (key !== 'language' && !(key in TEXTS.en.story))
-      throw new Error(`story.html has a word that nobody wrote: ${key}`)
-    return say(key as StoryKey, params)
+    const text = staticText(key)
+    if (text === key) throw new Error(`story.html has a word that nobody wrote: ${key}`)
+    return text
   }
 }
 
+const template = pageHtml.replace('<!-- scene -->', SCENE_HTML).replace('<!-- cards -->', () => CARDS.en.featured)
 const PLACEHOLDER = /\{\{([\w.]+)\}\}/g
 
 /** One value per language, by its BCP 47 tag. */
@@ -34,7 +32,10 @@ export function firstPicture() {
   const others = LANGS.filter((lang) => lang !== 'en')
   return {
     html: template.replace(PLACEHOLDER, (_, key: string) => en(key)).replace(/>\s+</g, '><'),
-    translations: byTag(others, (lang) => Object.fromEntries(keys.map((key) => [key, textOf(lang)(key)]))),
+    translations: byTag(others, (lang) => ({
+      ...Object.fromEntries(keys.map((key) => [key, textOf(lang)(key)])),
+      cards: CARDS[lang].featured,
+    })),
     loadErrors: byTag(LANGS, (lang) => TEXTS[lang].loadErrors),
     tags: Object.fromEntries(LANGS.map((lang) => [lang, LANGUAGES[lang].tag])),
   }

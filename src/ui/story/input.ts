@@ -10,7 +10,8 @@ import { savePendingDrop } from '#store/links/pendingFiles.ts'
 import { isStoryAddress, parseStoryAddress, writeStoryAddress } from '#store/links/storyAddress.ts'
 import { hasSingleKeys, saveSetting, toggleTheme } from './settings.ts'
 import { find } from './controls.ts'
-import { LAB_LINKS } from './labLinks.ts'
+import { LAB_LINKS, WAITING_APP } from './labLinks.ts'
+import { scrollToGallery, writeCards } from './opening/gallery.ts'
 import type { StoryEvent } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 
@@ -20,7 +21,7 @@ type OpenLab = (handover: LabHandover) => unknown
 const COPIED_LABEL_MS = 2000
 const CONCLUSION_SELECTOR = '.thought'
 /** The playground is the lab's cluster in which users run their own apps. */
-const OPEN_PLAYGROUND: LabHandover = { isPlayground: true }
+const OPEN_PLAYGROUND: LabHandover = { builtInId: 'playground' }
 const OPEN_APP_FORM: LabHandover = { ...OPEN_PLAYGROUND, opensForm: true }
 const OPEN_LESSON_LIST: LabHandover = { ...OPEN_PLAYGROUND, dialog: { name: 'learn', about: null } }
 
@@ -41,6 +42,11 @@ const STORY_KEYS: Readonly<Record<string, StoryEvent>> = {
   '0': SKIP_TO_END,
 }
 
+/** Call this after the address is written, because the title names the current history entry. */
+function writeTabTitle({ state, words }: StoryPage): void {
+  document.title = state.phase === 'opening' ? 'Mesoscope' : `${words.say('title')} · Mesoscope`
+}
+
 /** Sends an event to the story, then updates the URL and moves the focus to the new phase's screen. */
 function dispatch(story: StoryPage, event: StoryEvent): void {
   const before = story.state
@@ -51,6 +57,7 @@ function dispatch(story: StoryPage, event: StoryEvent): void {
   const addsHistoryEntry = before.phase === 'opening'
   if (state.phase !== before.phase || state.n !== before.n) writeStoryAddress(addressPart, addsHistoryEntry)
   if (state.phase === before.phase) return
+  writeTabTitle(story)
   if (state.phase === 'told') find(host, '[data-do="next"]').focus({ preventScroll: true })
   // The conclusion is written only once the launch is simulated.
   if (state.phase === 'end' && !state.isMoving)
@@ -76,7 +83,15 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
     whole: dispatching(SKIP_TO_END),
     again: dispatching({ do: 'go', n: 1 }),
     play: () => dispatch(story, { do: story.state.isPlaying ? 'pause' : 'play' }),
-    loop: () => story.toggleLoop(), // The start screen's animation.
+    loop: () => story.scene.toggle(),
+    examples: () => {
+      writeStoryAddress('examples', /* isNewEntry */ false)
+      void scrollToGallery(story.host)
+    },
+    // A card. The story itself tells the first app.
+    scenario: ({ dataset: { scenario: builtInId = '' } }) =>
+      builtInId === 'first-app' ? dispatch(story, { do: 'next' }) : openLab({ builtInId }),
+    waiting: () => openLab(WAITING_APP),
     lab: () => openLab(story.state.phase === 'told' ? story.currentHandover() : OPEN_PLAYGROUND),
     submit: () => openLab(OPEN_APP_FORM),
     learn: () => openLab(OPEN_LESSON_LIST),
@@ -87,6 +102,8 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
       document.documentElement.lang = LANGUAGES[lang].tag
       saveSetting({ lang })
       story.setLang(lang)
+      writeTabTitle(story)
+      void writeCards(story.host)
     },
     // The cards (doors) on the last screen, each of which opens a variation of the launch.
     ...Object.fromEntries(LAB_LINKS.map(({ id, leadsTo }) => [`door.${id}`, () => openLab(leadsTo())])),
@@ -99,9 +116,12 @@ export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
   if (location.hash !== '' && !isStoryAddress(location.hash)) return false
   if (address.is === 'submit') openLab(OPEN_APP_FORM)
   else if (address.is === 'learn') openLab(OPEN_LESSON_LIST)
+  else if (address.is === 'waiting') openLab(WAITING_APP)
   else if (address.is === 'end') story.send(SKIP_TO_END)
   else if (address.is === 'step') story.send({ do: 'go', n: address.n })
   else story.send(BACK_TO_OPENING)
+  if (address.is === 'examples') void scrollToGallery(story.host)
+  writeTabTitle(story)
   return true
 }
 
@@ -109,8 +129,13 @@ export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
 function isLeftToBrowser({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
   // The user can turn off shortcuts that are a single printable character.
   const isTurnedOff = /^\S$/.test(key) && !hasSingleKeys()
-  const activatesControl = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a')
+  const activatesControl = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a, summary')
   return ctrlKey || metaKey || altKey || isTurnedOff || Boolean(activatesControl)
+}
+
+/** Whether a key scrolls the opening page, or chooses a size there. */
+function isForOpeningPage({ key, target }: KeyboardEvent): boolean {
+  return target instanceof HTMLInputElement || [' ', 'PageDown', 'PageUp', 'Home', 'End'].includes(key)
 }
 
 /** Adds listeners for buttons and keys; returns a function that removes them. */
@@ -120,8 +145,8 @@ export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => voi
   const listening = new AbortController()
   const { signal } = listening
   const onClick = (event: MouseEvent): void => {
-    const button = (event.target as Element).closest<HTMLElement>('[data-do]')
-    const handler = handlers[button?.dataset['do'] ?? '']
+    const button = (event.target as Element).closest<HTMLElement>('[data-do], [data-scenario]')
+    const handler = handlers[button?.dataset['do'] ?? 'scenario']
     // A click with Ctrl, ⌘ or Shift opens the link in a new tab or window, so it is left to the browser.
     if (!button || !handler || event.ctrlKey || event.metaKey || event.shiftKey) return
     event.preventDefault()
@@ -131,7 +156,7 @@ export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => voi
     const opensPalette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k'
     if (!opensPalette && isLeftToBrowser(event)) return
     const command = opensPalette ? 'palette' : LAB_KEYS[event.key]
-    const storyEvent = STORY_KEYS[event.key]
+    const storyEvent = story.state.phase === 'opening' && isForOpeningPage(event) ? undefined : STORY_KEYS[event.key]
     if (command) openLab({ ...story.currentHandover(), command })
     else if (storyEvent) dispatch(story, storyEvent)
     else return

@@ -3,6 +3,7 @@
  * the launch: an app that is too big, a lost status update, or the user as scheduler.
  */
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import { OPENING_SIZES, OPENING_SUBMIT_MS, openingScenario } from '#content/scenarios/opening.ts'
 import { YOU_DECIDE } from '#content/scenarios/you-decide.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { LabHandover } from '#store/session/handover.ts'
@@ -13,6 +14,12 @@ export interface LabLink {
   /** Content of an SVG of 72 by 48. */
   readonly picture: string
   readonly leadsTo: () => LabHandover
+}
+
+/** The opening scene's run in which the app waits. */
+export const WAITING_APP: LabHandover = {
+  document: openingScenario(Math.max(...OPENING_SIZES)),
+  actionAtMs: OPENING_SUBMIT_MS,
 }
 
 const TOO_MANY_CPUS = 4

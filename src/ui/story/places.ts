@@ -1,4 +1,4 @@
-/** Measures the landing page's component boxes and sequence area on unanimated elements, to get final positions. */
+/** Measures the landing page's component boxes and sequence area. */
 import type { StoryRole } from '#derive/story/messages.ts'
 
 export interface Bounds {
@@ -12,9 +12,9 @@ export interface StoryLayout {
   readonly boxes: Readonly<Record<StoryRole, Bounds>>
   /** Area of the sequence diagram. */
   readonly sequenceArea: Bounds
-  /** Whether the boxes are above the sequence diagram instead of next to it. The style sheet decides that. */
-  readonly isStacked: boolean
 }
+
+const MIN_DIAGRAM_PX = 150
 
 /** Bounds of an element relative to `host`, px. */
 function placeOf(host: HTMLElement, selector: string): Bounds {
@@ -24,7 +24,11 @@ function placeOf(host: HTMLElement, selector: string): Bounds {
 }
 
 export function measureStoryLayout(host: HTMLElement): StoryLayout {
-  const box = (role: StoryRole): Bounds => placeOf(host, `.place.${role}`)
+  const box = (role: StoryRole): Bounds => placeOf(host, `.box.${role}`)
+  const room = placeOf(host, '.room')
+  const card = placeOf(host, '.step-card')
+  // The diagram makes way for a long caption, as far as it can.
+  const bottom = card.bottom > card.top ? Math.max(room.top + MIN_DIAGRAM_PX, card.top) : room.bottom
   return {
     boxes: {
       client: box('client'),
@@ -33,7 +37,6 @@ export function measureStoryLayout(host: HTMLElement): StoryLayout {
       agent: box('agent'),
       executor: box('executor'),
     },
-    sequenceArea: placeOf(host, '.room'),
-    isStacked: getComputedStyle(host).getPropertyValue('--stacked').trim() === '1',
+    sequenceArea: { ...room, bottom },
   }
 }

@@ -8,14 +8,13 @@ const run = (events: readonly StoryEvent[], from: StoryState = OPENING): StorySt
 const presses = (n: number): readonly StoryEvent[] => Array.from({ length: n }, () => ({ do: 'next' }))
 
 describe('Next', () => {
-  it('sends the first message, ends its flight, and sends the next one', () => {
+  it('sends the next message, even while one is in flight', () => {
     expect(run(presses(1))).toMatchObject({ phase: 'told', n: 1, isMoving: true })
-    expect(run(presses(2))).toMatchObject({ phase: 'told', n: 1, isMoving: false })
-    expect(run(presses(3))).toMatchObject({ phase: 'told', n: 2, isMoving: true })
+    expect(run(presses(2))).toMatchObject({ phase: 'told', n: 2, isMoving: true })
   })
 
   it('reaches the whole run and stays there, however often it is pressed', () => {
-    const end = run(presses(2 * COUNT + 2))
+    const end = run(presses(COUNT + 2))
     expect(end).toMatchObject({ phase: 'end', isMoving: false })
     expect(run(presses(5), end)).toEqual(end)
   })

@@ -1,7 +1,6 @@
 /**
  * State and reducer of the landing page's guided tour (the story). It has three phases: `opening` is the start screen,
- * `told` animates and explains one message at a time, and `end` shows the whole launch. Pressing Next while a message
- * is moving only ends its animation.
+ * `told` animates and explains one message at a time, and `end` shows the whole launch.
  */
 export interface StoryState {
   readonly phase: 'opening' | 'told' | 'end'
@@ -26,8 +25,7 @@ const atMessage = (n: number): StoryState => ({ ...OPENING, phase: 'told', n })
 const atEnd = (n: number): StoryState => ({ ...OPENING, phase: 'end', n })
 
 function next(state: StoryState, count: number): StoryState {
-  if (state.isMoving) return { ...state, isMoving: false }
-  if (state.phase === 'end') return state
+  if (state.phase === 'end') return { ...state, isMoving: false }
   if (state.n < count) return { ...atMessage(state.n + 1), isMoving: true, isPlaying: state.isPlaying }
   return { ...atEnd(count), isMoving: true }
 }
@@ -44,7 +42,7 @@ export function reduceStory(state: StoryState, event: StoryEvent, count: number)
       return { ...state, isMoving: false }
     case 'play':
       if (state.phase !== 'told') return state
-      return { ...next({ ...state, isMoving: false }, count), isPlaying: state.n < count }
+      return { ...next(state, count), isPlaying: state.n < count }
     case 'pause':
       return { ...state, isPlaying: false }
     case 'more':

@@ -34,10 +34,11 @@ export function headWidth(role: StoryRole, isTight: boolean, words: StoryWords):
 }
 
 /** Distances from the top of the area, and the maximum height of a row, px. */
-const SMALL_AREA = { headY: 14, lifeTop: 28, firstRowY: 56, maxRowHeight: 44 }
+const SMALL_AREA = { headY: 14, lifeTop: 28, firstRowY: 46, maxRowHeight: 44 }
 const LARGE_AREA = { headY: 32, lifeTop: 46, firstRowY: 76, maxRowHeight: 48 }
 const BOTTOM_MARGIN = 16
 const MIN_ROW_HEIGHT_FOR_LABEL = 40
+const MIN_LANE_GAP_FOR_LABEL = 130
 
 /** Positions of heads, rows and lanes within an area, for a number of rows. The outer names end at its edges. */
 export function gridOf({ left, right, top, bottom }: Bounds, rowCount: number, words: StoryWords): Grid {
@@ -86,34 +87,32 @@ export interface StoryRow extends Pick<Arrow, 'key' | 'variant' | 'turn'> {
   /** The row's position from 1; by default the message's step. */
   readonly row?: number
   readonly hasNumber?: boolean
-  /** Text above the arrow, if there is room. */
+  /** Text above or beside the arrow, if there is room. */
   readonly label?: string
+}
+
+/** In a tight grid a label stands in the next gap between two lanes, if that is wide enough. */
+function labelPlace(x1: number, x2: number, grid: Grid): SvgNode['attributes'] | null {
+  const [left, right] = [Math.min(x1, x2), Math.max(x1, x2)]
+  if (!grid.isTight) return { x: (left + right) / 2, y: -16, 'text-anchor': 'middle' }
+  if (right - left < MIN_LANE_GAP_FOR_LABEL || grid.rowY(2) - grid.rowY(1) < 2 * grid.radius) return null
+  return right < grid.laneX('executor') ? { x: right + 12, y: 4 } : { x: left - 12, y: 4, 'text-anchor': 'end' }
 }
 
 export function rowNode(spec: StoryRow, grid: Grid): SvgNode {
   const { key, message, variant, turn, label = '', row = message.step, hasNumber = true } = spec
   const number = hasNumber ? message.step : 0 // `arrow` draws no badge for 0.
   const [x1, x2] = [grid.laneX(message.from), grid.laneX(message.to)]
-  const middleX = (x1 + x2) / 2
   const inset = x1 < x2 ? 5 : -5 // Keeps the arrow's ends off the dots on the lifelines.
   const dots = [message.from, message.to].map((role) =>
     svgNode('circle', { key: role, class: `dot ${role}`, cx: grid.laneX(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
   )
   const ends = { from: [x1 + inset, 0], to: [x2 - inset, 0] } as const
   const shape = arrow({ ...ends, key: 'arrow', kind: message.kind, number, variant, turn, radius: grid.radius })
-  const text = svgNode('text', { key: 'label', x: middleX, y: -16, 'text-anchor': 'middle', class: 'label' }, label)
+  const place = label === '' ? null : labelPlace(x1, x2, grid)
   return svgNode('g', { key, class: `row ${variant}`, style: `transform: translateY(${grid.rowY(row)}px)` }, [
     ...dots,
     shape,
-    ...(label === '' ? [] : [text]),
-  ])
-}
-
-/** A message that has not been sent yet, shown only by its number. */
-export function upcomingNumberNode({ from, to, step }: StoryMessage, grid: Grid): SvgNode {
-  const x = (grid.laneX(from) + grid.laneX(to)) / 2
-  return svgNode('g', { key: `ghost ${step}`, class: 'n ghost', transform: `translate(${x} ${grid.rowY(step)})` }, [
-    svgNode('circle', { r: grid.radius }),
-    svgNode('text', { y: 4.3 }, String(step)),
+    ...(place ? [svgNode('text', { key: 'label', class: 'label', ...place }, label)] : []),
   ])
 }

@@ -1,21 +1,19 @@
 /**
  * Controller of the landing page, which tells the story of one app's launch over a map of component boxes. Its phases:
- * - `opening`: the start screen. A `Loop` animates the launch's messages again and again.
- * - `told`: the guided tour. The arrow of message number `state.n` (from 1) is animated (`state.isMoving`), and when it
- *   has arrived, a card explains it.
+ * - `opening`: the start screen. An `OpeningScene` plays a launch of its own there.
+ * - `told`: the guided tour. The arrow of message number `state.n` (from 1) is animated (`state.isMoving`), and a card
+ *   explains it.
  * - `end`: the TASK_RUNNING updates are animated (`state.isMoving` again), and then the whole launch is shown.
  */
 import { FIRST_MESSAGE, type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { boxTexts, EXECUTOR_LAUNCH_STEP } from './boxes.ts'
-import { fitCard, placeCard, writeCard } from './card.ts'
-import { cardPlace } from './cardPlace.ts'
-import { find, setControls, setDots, setPausable, translate } from './controls.ts'
+import { newcomerOf, writeCard } from './card.ts'
+import { find, setControls, translate } from './controls.ts'
 import { writeEnd } from './endView.ts'
 import type { StoryRun } from './engine.ts'
-import { LOOP_DELAY_MS, Loop, type LoopView } from './loop.ts'
 import { renderSvgNodes, type SvgNode } from '../diagram/nodes.ts'
-import { openingPicture } from './openingView.ts'
+import { OpeningScene } from './opening/scene.ts'
 import { measureStoryLayout } from './places.ts'
 import { reduceStory, readingTimeMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
 import { gridOf } from './sequence.ts'
@@ -26,10 +24,6 @@ import type { Lang } from '#content/locales/words.ts'
 
 /** Number of messages in the tour. The controls show it before the launch is simulated. */
 const MESSAGE_COUNT = 12
-/** Index of the message at which the opening stands still if the user prefers reduced motion. */
-const STILL_MESSAGE_INDEX = 5
-/** Same duration as `--time-slow-2` in the theme. */
-const GLIDE_MS = 700
 const FLIGHT_MS = 1000
 const LATER_UPDATES_MS = 2000
 
@@ -44,12 +38,8 @@ export class StoryPage {
   narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
   /** The TASK_RUNNING updates that follow those messages. They get no cards. */
   private laterUpdates: readonly StoryMessage[] = []
-  /** The message that the opening shows (-1 before the first), and whether the launch's last message has arrived. */
-  private loopView: LoopView = { index: -1, hasLastArrived: false }
   private timer: ReturnType<typeof setTimeout> | undefined
-  /** Whether the map is sliding from the opening's layout to that of `told`; it has no arrows then. */
-  private isGliding = false
-  private readonly loop: Loop
+  readonly scene: OpeningScene
   readonly host: HTMLElement
   readonly run: StoryRun
   private readonly isMotionReduced: boolean
@@ -59,24 +49,16 @@ export class StoryPage {
     this.run = run
     this.isMotionReduced = isMotionReduced
     this.words = storyWords(lang)
-    this.loop = new Loop(
-      () => this.narrated.length,
-      (view) => {
-        if (this.loopView.index < 0) performance.mark('first message')
-        this.loopView = view
-        this.render()
-      },
-    )
+    this.scene = new OpeningScene(find(host, '.scene'), run, () => this.words, isMotionReduced)
   }
 
   /** Starts the opening. If the page opens in a later phase, only sets its layout, as nothing is simulated yet. */
   start(phase: StoryState['phase']): void {
     if (phase !== 'opening') this.host.dataset['phase'] = phase
     else {
-      // The loop's delay counts from the first paint, so that the time to load this script does not add to it.
+      // The first frame counts from the first paint, so that the time to load this script does not add to it.
       const firstPaintMs = performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? performance.now()
-      if (!this.isMotionReduced) this.loop.start(Math.max(0, LOOP_DELAY_MS - (performance.now() - firstPaintMs)))
-      this.render()
+      this.scene.start(performance.now() - firstPaintMs)
     }
   }
 
@@ -85,8 +67,6 @@ export class StoryPage {
     const { narrated, laterUpdates } = storyOf(this.run.trace)
     this.narrated = narrated
     this.laterUpdates = laterUpdates
-    if (this.isMotionReduced)
-      this.loopView = { index: Math.min(STILL_MESSAGE_INDEX, narrated.length - 1), hasLastArrived: false }
     this.render()
     if (!this.state.isMoving) this.scheduleNext() // Playing may have been waiting for the messages.
   }
@@ -97,22 +77,16 @@ export class StoryPage {
     this.render()
   }
 
-  toggleLoop(): void {
-    if (this.loop.isRunning) this.loop.stop()
-    else this.loop.start()
-    this.render()
-  }
-
   /** Applies an event from a control or a timer, such as `next`, renders the result and sets the next timer. */
   send(event: StoryEvent): void {
     const { host, state: before } = this
     const next = reduceStory(before, event, MESSAGE_COUNT)
     this.state = this.isMotionReduced ? { ...next, isMoving: false } : next
-    const { phase, isMoving } = this.state
-    const wasOpening = before.phase === 'opening'
-    this.isGliding = wasOpening && isMoving && event.do === 'next'
-    if (phase !== 'opening') this.loop.reset()
-    else if (!wasOpening && !this.isMotionReduced) this.loop.start()
+    const { phase } = this.state
+    const wasOpening = host.dataset['phase'] === 'opening'
+    if (phase !== 'opening') this.scene.stop()
+    else if (!wasOpening) this.scene.start()
+    if (phase !== before.phase) scrollTo(0, 0)
     // If the user presses Next again at the end, `data-settled` makes the CSS skip the rest of the entrance animation.
     const staysAtEnd = displayedPhase(before) === 'end' && phase === 'end'
     host.toggleAttribute('data-settled', staysAtEnd)
@@ -128,58 +102,45 @@ export class StoryPage {
       this.timer = setTimeout(() => this.send(event), ms)
     }
     const message = this.narrated[n - 1]
-    if (this.isGliding) this.timer = setTimeout(() => this.endGlide(), GLIDE_MS)
-    else if (isMoving) sendAfter(phase === 'end' ? LATER_UPDATES_MS : FLIGHT_MS, { do: 'arrive' })
-    else if (isPlaying && message) sendAfter(readingTimeMs(this.words.sentenceFor(message)), { do: 'next' })
-  }
-
-  /** Called when the map has reached its position: the first message is sent. */
-  private endGlide(): void {
-    this.isGliding = false
-    this.render()
-    this.scheduleNext()
+    const newcomer = newcomerOf(this.narrated, n)
+    const introduction = newcomer ? this.words.say(`meet.${newcomer}`) : ''
+    if (isMoving) sendAfter(phase === 'end' ? LATER_UPDATES_MS : FLIGHT_MS, { do: 'arrive' })
+    else if (isPlaying && message)
+      sendAfter(readingTimeMs(`${this.words.sentenceFor(message)} ${introduction}`), { do: 'next' })
   }
 
   render(): void {
     const { host, state, words } = this
     const phase = displayedPhase(state)
     if (host.dataset['phase'] !== phase) host.dataset['phase'] = phase
-    host.dataset['gliding'] = String(this.isGliding)
-    host.dataset['loop'] = String(this.loop.isRunning)
+    if (phase === 'opening') return this.scene.render()
     setControls(host, state, MESSAGE_COUNT, words)
-    setDots(find(host, '.loop .dots'), MESSAGE_COUNT, this.loopView.index + 1)
-    setPausable(find(host, '[data-do="loop"]'), this.loop.isRunning, words)
     this.writeBoxes()
     if (phase === 'end') writeEnd(find(host, '.end'), [...this.narrated, ...this.laterUpdates], words)
     renderSvgNodes(host.querySelector('.picture') as SVGSVGElement, this.layOutCardAndPicture(phase))
   }
 
-  /** Writes and places the card, and returns the picture around it. */
+  /** Writes the card, and returns the picture above it. */
   private layOutCardAndPicture(phase: StoryState['phase']): readonly SvgNode[] {
     const { host, words, narrated, state } = this
-    const layout = measureStoryLayout(host)
-    const card = find(host, '.step-card')
     const { n, isMoving } = state
-    const message = narrated[n - 1]
-    const showsCard = message && phase === 'told' && !isMoving
-    const explanation = showsCard && state.isCardExpanded ? words.explain(message) : ''
-    writeCard(card, showsCard ? { message, n, count: MESSAGE_COUNT, more: explanation } : null, words)
-    if (phase === 'opening') return openingPicture(narrated, this.loopView, layout, words)
+    const message = phase === 'told' ? narrated[n - 1] : undefined
+    const more = message && state.isCardExpanded ? words.explain(message) : ''
+    const sentence = message && { message, n, count: MESSAGE_COUNT, newcomer: newcomerOf(narrated, n), more }
+    writeCard(find(host, '.step-card'), sentence ?? null, words)
+    const layout = measureStoryLayout(host)
     if (phase === 'end') return wholePicture(narrated, this.laterUpdates, layout, words)
-    if (this.isGliding || !message) return []
-    const grid = gridOf(layout.sequenceArea, narrated.length, words)
-    const place = showsCard ? cardPlace(narrated, n, layout, grid, fitCard(card)) : null
-    if (place) placeCard(card, place)
+    if (!message) return []
+    const grid = gridOf(layout.sequenceArea, MESSAGE_COUNT, words)
     const laterUpdates = showsLaterUpdates(state) ? this.laterUpdates : []
-    return stepPicture({ narrated, grid, n, isMoving, laterUpdates }, layout, words, place)
+    return stepPicture({ narrated, grid, n, isMoving, laterUpdates }, layout, words)
   }
 
   /** The newest message on the screen, and all messages that have arrived. */
   private progress() {
-    const { state, loopView, narrated } = this
-    const isOpening = state.phase === 'opening'
-    const index = isOpening ? loopView.index : state.n - 1
-    const isInFlight = isOpening ? !loopView.hasLastArrived : state.phase === 'told' && state.isMoving
+    const { state, narrated } = this
+    const index = state.n - 1
+    const isInFlight = state.phase === 'told' && state.isMoving
     const arrivedCount = isInFlight ? Math.max(0, index) : index + 1
     return { currentMessage: narrated[index], arrived: narrated.slice(0, arrivedCount) }
   }
@@ -187,7 +148,7 @@ export class StoryPage {
   private writeBoxes(): void {
     const { host, state } = this
     const { currentMessage, arrived } = this.progress()
-    const texts = boxTexts({ trace: this.run.trace, past: arrived, isOpening: state.phase === 'opening' }, this.words)
+    const texts = boxTexts({ trace: this.run.trace, past: arrived }, this.words)
     const hasExecutor = arrived.length >= EXECUTOR_LAUNCH_STEP
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')
@@ -204,7 +165,7 @@ export class StoryPage {
   }
 
   stopTimers(): void {
-    this.loop.stop()
+    this.scene.stop()
     clearTimeout(this.timer)
   }
 

@@ -3,6 +3,7 @@ import { runOf } from '#content/scenarios/golden.fixture.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { FIRST_MESSAGE, storyOf } from '#derive/story/messages.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
+import { newcomerOf } from './card.ts'
 import { storyWords } from './storyWords.ts'
 
 const parsed = parseScenario(FIRST_APP)
@@ -29,9 +30,14 @@ describe('the sentences of the story', () => {
 
   it('have no empty placeholder', () => {
     for (const lang of ['en', 'zh'] as const) {
-      const { sentenceFor: tell, quoteFor: said, labelFor: means, term } = storyWords(lang)
-      const texts = narrated.flatMap((one) => [tell(one), said(one), means(one), means(one, true), term(one)])
+      const { sentenceFor: tell, labelFor: means, term } = storyWords(lang)
+      const texts = narrated.flatMap((one) => [tell(one), means(one), means(one, true), term(one)])
       expect(texts.filter((text) => /[{}]/.test(text) || text === '')).toEqual([])
     }
   })
+})
+
+it('introduces each component once, in its first message', () => {
+  const introductions = narrated.map(({ step }) => [step, newcomerOf(narrated, step)]).filter(([, role]) => role)
+  expect(Object.fromEntries(introductions)).toEqual({ 1: 'scheduler', 2: 'master', 7: 'agent', 8: 'executor' })
 })

@@ -1,9 +1,8 @@
 /**
  * The translated texts of the landing page's guided tour (the story), which explains one launch message by message.
- * A message's `meaning` is a verb such as `offers`. The locale files word each meaning in five ways:
+ * A message's `meaning` is a verb such as `offers`. The locale files word each meaning in four ways:
  *
  *     tell.offers    the narrator's sentence   “The master offers Marathon what is free: 1 CPU, 128 MB.”
- *     said.offers    a quote of the sender     “1 CPU is free. Want it?”
  *     means.offers   the arrow's label         “offers 1 CPU”
  *     brief.offers   a shorter label           “offers”
  *     term.offers    the name in DC/OS' docs   “resource offer”
@@ -25,7 +24,7 @@ const taskStateKey = ({ state }: StoryMessage) => (state === 'TASK_RUNNING' ? 'r
 /** The tour numbers the steps of a launch. This is the step in which the master makes its first offer. */
 const FIRST_OFFER_STEP = 2
 
-function quoteOrLabelKey(prefix: 'said' | 'means' | 'brief', message: StoryMessage): StoryKey {
+function labelKey(prefix: 'means' | 'brief', message: StoryMessage): StoryKey {
   // The tour's only decline happens because no app waits yet.
   if (message.meaning === 'declines') return `${prefix}.nothingWaits`
   if (message.meaning === 'reports') return `${prefix}.${taskStateKey(message)}`
@@ -58,6 +57,8 @@ export function storyWords(lang: Lang) {
     lang,
     /** Translates a key. */
     say,
+    /** The text for a `data-word` or `data-name` in the page's markup: a key, or `cpus.4` for “4 CPUs”. */
+    staticText: (key: string) => (key.startsWith('cpus.') ? cpus(Number(key.slice(5))) : say(key as StoryKey)),
     cpus,
     /** `1 CPU, 128 MB` */
     amount,
@@ -67,13 +68,7 @@ export function storyWords(lang: Lang) {
     sentenceFor: (message: StoryMessage) => say(sentenceKey(message), paramsOf(message)),
     /** Shown by “Tell me more”: the explanation of the message's step. */
     explain: ({ step }: StoryMessage) => features.steps[`step.${step}.text`],
-    quoteFor: (message: StoryMessage, isLastQuote = false) => {
-      if (isLastQuote) return say('said.last') // It sums up the status reports: “Starting, then running.”
-      if (!message.offered) return say(quoteOrLabelKey('said', message), paramsOf(message))
-      const cpusWithVerb = say('cpus.are', { count: message.offered.cpus }) // “1 CPU is”, “2 CPUs are”
-      return say('said.offers', { cpus: cpusWithVerb })
-    },
     labelFor: (message: StoryMessage, isBrief = false) =>
-      say(quoteOrLabelKey(isBrief ? 'brief' : 'means', message), paramsOf(message)),
+      say(labelKey(isBrief ? 'brief' : 'means', message), paramsOf(message)),
   } as const
 }

@@ -29,7 +29,7 @@ export interface WholeLayout extends Grid {
  */
 const ROOMY = { headY: 28, headStagger: 0, lifeTop: 40, radius: 10, bracketWidth: 8, bracketTextGap: 10 }
 const TIGHT = { headY: 8, headStagger: 14, lifeTop: 36, radius: 9, bracketWidth: 5, bracketTextGap: 6 }
-const MIN_FOR_ROOMY = { width: 640, height: 520, rowHeight: 34 }
+const MIN_FOR_ROOMY = { width: 640, height: 520, rowHeight: 30 }
 const BOTTOM_MARGIN = 14
 /** The gap between a label's step number and its text. */
 export const STEP_NUMBER_GAP_PX = 5

@@ -1,0 +1,59 @@
+import { axeOn } from './pages/axe.ts'
+import { Opening } from './pages/opening.ts'
+import { Overview } from './pages/overview.ts'
+import { LAPTOP } from './pages/windows.ts'
+import { expect, test } from './test.ts'
+
+test.use({ viewport: LAPTOP })
+
+test('the request starts without the worker, and a size that is chosen meanwhile lands', async ({ page }) => {
+  const opening = new Opening(page)
+  let release!: () => void
+  const released = new Promise<void>((resolve) => (release = resolve))
+  await page.context().route('**/host-*.js', (route) => released.then(() => route.continue()))
+  await page.goto('/', { waitUntil: 'commit' })
+  await expect(opening.scene).toHaveAttribute('data-frame', 'queued', { timeout: 20_000 })
+  await opening.size(1).check()
+  release()
+  await expect(opening.scene).toHaveAttribute('data-opening', 'running', { timeout: 30_000 })
+  await expect(opening.scene).toContainText('my-app runs on agent-1')
+  await opening.button('again').click()
+  await opening.button('pause').click()
+  await expect(opening.button('play')).toBeVisible()
+})
+
+test.describe('with reduced motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+  test('the keys choose a size, and an app that waits leads to its run in the lab', async ({ page, mesoscope }) => {
+    const [opening, overview] = [new Opening(page), new Overview(mesoscope)]
+    await opening.open()
+    await expect(opening.scene).toHaveAttribute('data-opening', 'choice')
+    await expect(opening.scene.getByText('1 CPU short')).toHaveCount(2)
+    for (const cpus of [2, 3, 4]) await opening.size(cpus).press('ArrowRight')
+    await expect(opening.scene).toContainText('6 CPUs are free, but no agent has 5.')
+    expect((await axeOn(page).analyze()).violations).toEqual([])
+    await opening.link('scene.toLab').click()
+    await overview.paused()
+    await expect(overview.caption).toContainText(/\/my-app is waiting.*5 CPUs/)
+    await expect(page).toHaveTitle('Who decides where? · Mesoscope')
+  })
+
+  test('four cards are whole, all follow, and one opens in a tab with its name', async ({ page }) => {
+    const opening = new Opening(page)
+    const cards = page.locator('[data-example]')
+    await opening.open()
+    await expect(cards).toHaveCount(4 + 12)
+    await expect(cards.nth(3)).toBeInViewport({ ratio: 1 })
+    await page.getByRole('button', { name: '中文' }).click()
+    await expect(cards.filter({ hasText: /[一-鿿]/ })).toHaveCount(4 + 12)
+    await page.getByRole('button', { name: 'English' }).click()
+    await opening.link('allExamples').click()
+    await expect(cards.nth(4)).toBeInViewport()
+    await cards.filter({ hasText: 'A host dies' }).last().click()
+    await expect(page).toHaveTitle('A host dies · Mesoscope', { timeout: 20_000 })
+    await page.goBack()
+    await expect(cards.nth(4)).toBeInViewport({ timeout: 20_000 })
+    await expect(page).toHaveTitle('Mesoscope')
+  })
+})
