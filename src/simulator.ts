@@ -1,6 +1,18 @@
 /** Starts the simulator's worker. The first starts before the page's script, so that both are loaded in parallel. */
-export function makeSimulator(): Worker {
-  return new Worker(new URL('./worker/host.ts', import.meta.url), { type: 'module', name: 'simulator' })
+import type { FromWorker } from '#model/protocol.ts'
+
+/** Makes the page offer a reload (`ui/shell/gone.js`): a new version may have replaced the files of this tab. */
+const reportMissingFile = () => dispatchEvent(new Event('vite:preloadError'))
+
+function makeSimulator(): Worker {
+  const worker = new Worker(new URL('./worker/host.ts', import.meta.url), { type: 'module', name: 'simulator' })
+  // An exception in the worker has a message; a script that could not be loaded has none.
+  worker.addEventListener('error', ({ message }) => !message && reportMissingFile())
+  worker.addEventListener(
+    'message',
+    ({ data }: MessageEvent<FromWorker>) => data.type === 'loadFailed' && reportMissingFile(),
+  )
+  return worker
 }
 
 let waiting: Worker | null = null

@@ -58,6 +58,8 @@ export type FromWorker =
   | (OfEpoch & { readonly type: 'issues'; readonly issues: readonly ParseIssue[] })
   | { readonly type: 'pong'; readonly n: number }
   | ({ readonly type: 'answer'; readonly n: number } & Reply)
+  /** The code that answers questions could not be loaded. */
+  | { readonly type: 'loadFailed' }
   /** A partial result for question `n`; the complete `answer` follows. */
   | { readonly type: 'part'; readonly n: number; readonly answer: unknown }
   /** A bug of the simulator ended the run; without `message`, its code could not be loaded. Sent records stay valid. */

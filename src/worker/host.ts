@@ -46,7 +46,8 @@ let questionsModule: Promise<typeof QuestionsModule> | undefined
 /** Loads the analysis layer with the first question, so that the first run does not wait for it. */
 async function ask(n: number, question: Question): Promise<void> {
   try {
-    const module = await (questionsModule = import('./questions.ts'))
+    const module = await (questionsModule = import('./questions.ts')).catch(() => null)
+    if (!module) return post({ type: 'loadFailed' })
     questions ??= new module.Questions(nowMs, post)
     questions.ask(n, question)
     scheduleSlice()

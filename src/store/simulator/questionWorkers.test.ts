@@ -41,6 +41,18 @@ describe('asking a worker', () => {
     expect(ended()).toEqual([true])
   })
 
+  it.each([
+    ['its script', (worker) => worker.onerror({})],
+    ['its code for questions', (worker) => worker.onmessage({ data: { type: 'loadFailed' } })],
+  ])('does not blame the simulator if %s cannot be loaded, and uses a new worker next time', async (_what, fail) => {
+    const { ask, answer, made, ended } = setUp({ mute: true })
+    const reply = ask(CHART)
+    fail(made[0])
+    expect(await reply).toEqual({ ok: false, answer: 'a file of the page could not be loaded; reload the page' })
+    expect(await answer(CHART)).toMatchObject({ ok: true })
+    expect(ended()).toEqual([true, false])
+  })
+
   it('replies with the reason if no worker can be created', async () => {
     const workers = new QuestionWorkers(() => {
       throw new Error('workers are blocked')

@@ -21,6 +21,7 @@ const KEEP_WORKER_MS = 30_000
 /** Answers are remembered for this many scenarios, and for this many questions about each. */
 const MAX_REMEMBERED = { scenarios: 4, questions: 200 }
 const ABORTED = { ok: false, answer: 'aborted' } as const
+const LOAD_FAILED = { ok: false, answer: 'a file of the page could not be loaded; reload the page' } as const
 
 /** The scenario's text, which can be long, and the rest of the question as JSON. Equal questions have equal keys. */
 export function keysOf(question: Question): readonly [text: string, rest: string] {
@@ -83,7 +84,7 @@ export class QuestionWorkers {
         signal.removeEventListener('abort', abort)
         worker.onmessage = null
         worker.onmessageerror = null
-        if (reply) this.startIdling(worker)
+        if (reply && reply !== LOAD_FAILED) this.startIdling(worker)
         else worker.terminate()
         resolve(reply)
       }
@@ -96,10 +97,11 @@ export class QuestionWorkers {
       const watchdog = createWatchdog({ nowMs: () => performance.now(), ping, onHang: fail })
       watchdog.watchNewWorker()
       signal.addEventListener('abort', abort)
-      worker.onerror = fail
+      worker.onerror = ({ message }) => finish(message ? null : LOAD_FAILED) // Only an exception has a message.
       worker.onmessageerror = fail
       worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
         watchdog.onMessage(data)
+        if (data.type === 'loadFailed') finish(LOAD_FAILED)
         if (data.type === 'part' && data.n === n) onPart?.(data.answer as QuestionMap[Kind]['answer'])
         if (data.type === 'answer' && data.n === n) finish(data)
       }

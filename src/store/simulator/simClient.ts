@@ -31,7 +31,7 @@ export interface SimHandlers {
 }
 
 /** All messages except replies to pings and to questions (`part` is a partial answer). */
-type RunMessage = Exclude<FromWorker, { type: 'pong' | 'answer' | 'part' }>
+type RunMessage = Extract<FromWorker, { run: string }>
 
 /** Number of restarts at the same record after which the run is not started again. */
 const MAX_RESTARTS_PER_RECORD = 2

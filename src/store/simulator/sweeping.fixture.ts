@@ -14,7 +14,7 @@ export interface Behaviour {
 
 export class FakeWorker {
   onmessage: ((event: MessageEvent<FromWorker>) => void) | null = null
-  onerror: (() => void) | null = null
+  onerror: ((event: { message?: string }) => void) | null = null
   onmessageerror: (() => void) | null = null
   ended = false
   private readonly behaviour: Behaviour
@@ -34,7 +34,7 @@ export class FakeWorker {
   private hear(message: ToWorker): void {
     if (this.ended || this.behaviour.mute === true) return
     if (this.behaviour.dies?.(message) === true) {
-      this.onerror?.()
+      this.onerror?.({ message: 'Uncaught Error' })
       return
     }
     if (message.type === 'ping') this.say({ type: 'pong', n: message.n })

@@ -23,7 +23,10 @@ function useParsedLogs(files: readonly LogFileRef[]): LogAnswer {
   useEffect(() => {
     const worker = new Worker(new URL('../../../../worker/logs.ts', import.meta.url), { type: 'module', name: 'logs' })
     worker.onmessage = ({ data }: MessageEvent<LogAnswer>) => setAnswer(data)
-    worker.onerror = ({ message }) => setAnswer({ state: 'failed', why: message })
+    worker.onerror = ({ message = '' }) => {
+      if (!message) dispatchEvent(new Event('vite:preloadError')) // Its script is missing: `gone.js` offers a reload.
+      setAnswer({ state: 'failed', why: message })
+    }
     worker.postMessage(files)
     return () => worker.terminate()
   }, [files, setAnswer])
