@@ -11,6 +11,7 @@ import type { Findings } from './findings.ts'
 import type { Unattributed } from './unattributed.ts'
 import { canResultFromKill, CAUSES, type LogCause, STEP, byPriority } from './causes.ts'
 import { FAILED_STATES, type Finding, isTerminal, type LoggedTask, type LogReport, type StepLines } from './report.ts'
+import { isStartFailure } from './taskFinding.ts'
 
 const MAX_EVIDENCE = 5
 
@@ -63,6 +64,13 @@ function explainsTaskFailure({ finding: { cause } }: Unattributed): boolean {
   return CAUSES[cause].failsTask || isRejectedByMaster
 }
 
+/** The agent reports the end of an executor even if its container never started. */
+function followsFailedStart({ finding, subject }: Unattributed, all: readonly Unattributed[]): boolean {
+  const isItsFailedStart = (other: Unattributed): boolean =>
+    other.subject === subject && other.finding.cause !== finding.cause && isStartFailure(other.finding)
+  return finding.cause === 'executor-exited' && all.some(isItsFailedStart)
+}
+
 /** Drops the unattributed findings that the rest of the logs disproves or makes irrelevant. */
 function withoutDisproved(all: readonly Unattributed[], tasks: readonly LoggedTask[], steps: StepLines): Finding[] {
   const hasTasks = tasks.length > 0
@@ -87,7 +95,7 @@ function withoutDisproved(all: readonly Unattributed[], tasks: readonly LoggedTa
         return true
     }
   }
-  return all.filter(stillApplies).map(({ finding }) => finding)
+  return all.filter((one) => stillApplies(one) && !followsFailedStart(one, all)).map(({ finding }) => finding)
 }
 
 function withoutConsequences(findings: readonly Finding[]): Finding[] {

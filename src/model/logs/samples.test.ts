@@ -174,3 +174,14 @@ it.each([
   const logged = lines.map((line) => marathon(line).replace('Example', 'MarathonScheduler'))
   expect(adviceFor(report(logged).evidence[0])).toBe(advice)
 })
+
+it.each([
+  ['Container destroyed during launch', 'the executor did not register in time (not proven)'],
+  ["Failed to run 'docker pull shop:9': exited with status 1", expect.stringMatching(/image/)],
+])('does not say that an executor exited after “%s”', (reason, title) => {
+  const found = report([
+    glog('slave', `Container 'c' for executor '${T}' of framework '${F}' failed to start: ${reason}`),
+    glog('slave', `Termination of executor '${T}' of framework '${F}' failed: Unknown container: c`),
+  ])
+  expect(logChapters(say, found).map((chapter) => chapter.title.replace('/shop: ', ''))).toEqual([title])
+})

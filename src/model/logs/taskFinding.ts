@@ -10,7 +10,7 @@ export function keepBetterFinding(task: LoggedTask, finding: Finding): void {
 }
 
 /** Whether the agent failed to start the container or the executor. */
-const isStartFailure = ({ cause }: Finding): boolean => CAUSES[cause].step === STEP.taskToExecutor
+export const isStartFailure = ({ cause }: Finding): boolean => CAUSES[cause].step === STEP.taskToExecutor
 
 /** Whether a later finding should replace the one that the task has. */
 function isBetterExplanation(later: Finding, { finding: known, updates }: LoggedTask): boolean {

@@ -166,11 +166,6 @@ export const RUNNING_PATTERNS: readonly CausePattern[] = [
       'slave.cpp',
       'Abnormal executor termination: unknown container',
     ],
-    [
-      'Termination of executor <EXECUTOR> of framework \\S+ failed',
-      'slave.cpp',
-      "Termination of executor 'e' of framework F1 failed: unknown container",
-    ],
     ['(?:Agent|Slave) exited \\.\\.\\. shutting down', 'exec.cpp', 'Agent exited ... shutting down'],
     ['Recovery timeout of \\S+ exceeded', 'exec.cpp', 'Recovery timeout of 15mins exceeded; Shutting down'],
     ["Expecting 'MESOS_\\w+' to be set", 'exec.cpp', "Expecting 'MESOS_SLAVE_PID' to be set in the environment"],
@@ -178,6 +173,14 @@ export const RUNNING_PATTERNS: readonly CausePattern[] = [
       'REASON_EXECUTOR_(?:TERMINATED|REREGISTRATION_TIMEOUT)',
       'mesos.proto',
       'job-1 TASK_FAILED REASON_EXECUTOR_TERMINATED',
+    ],
+  ]),
+  // The agent logs this also for a container that was destroyed before its executor started.
+  ...guessedCause('executor-exited', null, [
+    [
+      'Termination of executor <EXECUTOR> of framework \\S+ failed',
+      'slave.cpp',
+      "Termination of executor 'e' of framework F1 failed: unknown container",
     ],
   ]),
   ...provenCause('task-lost', null, [
