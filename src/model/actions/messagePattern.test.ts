@@ -38,3 +38,24 @@ it('accepts either an id or a whole pattern', () => {
     { seed: 1, numRuns: 300 },
   )
 })
+
+it.each([
+  ['*', true],
+  ['agent-*', true],
+  ['*-2', true],
+  ['updates:agent-*', true],
+  ['execdriver:*', true],
+  ['mara*', true],
+  ['node-*', false],
+  ['execdriver:*@node-1', false],
+  ['agnet:*', false],
+])('accepts the end %s if a component can match it', (from, isValid) => {
+  const cluster = {
+    version: 1,
+    agents: [{ id: 'agent', count: 2 }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+  }
+  const pattern = { name: 'StatusUpdateMessage', from, to: '*' }
+  for (const action of [{ do: 'loseMessage' }, { do: 'deliverAt', deliverMs: 9000 }])
+    expect(parseScenario({ ...cluster, actions: [{ ...action, ...pattern }] }).ok).toBe(isValid)
+})

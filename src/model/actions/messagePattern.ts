@@ -37,7 +37,7 @@ const GENERATED = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d{16,}/g
 /** The end of a pattern that matches a component whatever its generated id. */
 export const withoutGeneratedIds = (component: string): string => component.replace(GENERATED, '*')
 
-function matchesWildcards(pattern: string, text: string): boolean {
+export function matchesWildcards(pattern: string, text: string): boolean {
   if (!pattern.includes('*')) return pattern === text
   const [first = '', ...parts] = pattern.split('*')
   const last = parts.pop() ?? ''
@@ -52,7 +52,8 @@ function matchesWildcards(pattern: string, text: string): boolean {
 /** As in the other network actions, a scheduler includes its driver. */
 function matchesEnd(pattern: string, component: string): boolean {
   return (
-    matchesWildcards(pattern, component) || (component.startsWith('driver:') && pattern === baseComponentOf(component))
+    matchesWildcards(pattern, component) ||
+    (component.startsWith('driver:') && matchesWildcards(pattern, baseComponentOf(component)))
   )
 }
 

@@ -6,6 +6,7 @@
 import { asList, asObject, asText, fieldOf, type Fields, isPlainObject, listOf } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTIONS, type ActionName } from '../actions/actions.ts'
+import { actsOnOneMessage, matchesWildcards } from '../actions/messagePattern.ts'
 import { MAX_AGENTS, agentIdsOf } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'
 import { RESERVED_IDS } from './leaves.ts'
@@ -164,6 +165,18 @@ function componentError(id: string, known: KnownIds): CodedError | null {
   }
 }
 
+const COMPONENT_KINDS = ['driver', 'observer', 'updates', 'daemon', 'executor', 'execdriver', 'task', 'process']
+
+/** A pattern with `*` is refused only if no component can match it. The ids of tasks are not known before the run. */
+function patternError(pattern: string, known: KnownIds): CodedError | null {
+  const agent = /@([^@*]+)$/.exec(pattern)?.[1]
+  if (agent !== undefined && pattern.startsWith('exec')) return agentError(agent, known)
+  const start = pattern.slice(0, pattern.indexOf('*'))
+  if (COMPONENT_KINDS.some((kind) => kind.startsWith(start) || start.startsWith(`${kind}:`))) return null
+  const ids = [...RESERVED_IDS, ...known.agents.keys(), ...known.frameworks.keys()]
+  return ids.some((id) => matchesWildcards(pattern.replace(/~.*/, ''), id)) ? null : componentError(pattern, known)
+}
+
 function checkLinkEnds(value: unknown, path: string, known: KnownIds, issues: Issues): void {
   const ends = asList(value)
   if (ends.length !== 2) return
@@ -197,7 +210,8 @@ function checkAction(action: unknown, path: string, known: KnownIds, issues: Iss
   }
   for (const key of ['from', 'to']) {
     const id = textOf(action, key)
-    if (id) report(issues, childPath(path, key), componentError(id, known))
+    const errorOf = id?.includes('*') && actsOnOneMessage({ do: name }) ? patternError : componentError
+    if (id) report(issues, childPath(path, key), errorOf(id, known))
   }
 }
 
