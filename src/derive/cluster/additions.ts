@@ -1,5 +1,7 @@
 /** Default names and settings for the agent or framework that the "Add agent" and "Add framework" buttons create. */
 import { formatResources } from '#model/resources.ts'
+import { AGENT_FLAGS } from '#model/scenario/agent.ts'
+import { canonical } from '#model/scenario/canonical.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { team } from '#model/scenario/team.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -33,11 +35,13 @@ export function nextAgentId(scenario: Scenario, count = 1, wanted?: string): str
   return freeName(taken, stemOfFirstAgent ?? 'agent', scenario.agents.length + 1)
 }
 
-/** An agent of the size of the first one. */
+/** An agent with the size and the flags of the first one. */
 export function nextAgent(scenario: Scenario): AgentDocument {
   const [first] = scenario.agents
   const id = nextAgentId(scenario)
-  return first ? { id, resources: formatResources(first.resources) } : { id }
+  if (!first) return { id }
+  const flags = canonical(AGENT_FLAGS, first.flags) as NonNullable<AgentDocument['flags']>
+  return { id, resources: formatResources(first.resources), ...(Object.keys(flags).length > 0 && { flags }) }
 }
 
 /** A name for a new framework and its role: `wanted`, or else `wanted-2`. */

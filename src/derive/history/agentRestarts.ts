@@ -1,12 +1,11 @@
-/** Tells a restart that changes an agent's resources, and so its id, from one that only repeats them. */
-import { resourcesOf } from '#model/resources.ts'
+/** Tells a restart whose resources give an agent a new id from one with which it keeps its id. */
 import { addedAgent } from '#model/scenario/action.ts'
-import { isSameResourcesFlag } from '#model/scenario/resourcesFlag.ts'
+import { isCompatibleResourcesFlag, resourcesOfFlag } from '#model/scenario/resourcesFlag.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { stepsUntil } from './steps.ts'
 import type { History } from './types.ts'
 
-/** Whether the action at a record is such a restart. */
+/** Whether the action at a record is a restart with incompatible resources. */
 export function changesAgentResources(history: History, scenario: Scenario, ordinal: number): boolean {
   const actions = stepsUntil(history.actions, ordinal).map(({ action }) => action)
   const restart = actions.pop()
@@ -16,7 +15,9 @@ export function changesAgentResources(history: History, scenario: Scenario, ordi
     return isEarlierRestart ? (action.resources ?? []) : []
   })
   const added = scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [addedAgent(action)] : []))
-  const initial = [...scenario.agents, ...added].find(({ id }) => id === restart.agent)?.resources ?? []
+  const spec = [...scenario.agents, ...added].find(({ id }) => id === restart.agent)
+  if (!spec) return false
   const lastFlag = earlierFlags.at(-1)
-  return !isSameResourcesFlag(lastFlag === undefined ? initial : resourcesOf(lastFlag), restart.resources)
+  const current = lastFlag === undefined ? spec.resources : resourcesOfFlag(lastFlag)
+  return !isCompatibleResourcesFlag(spec.flags.reconfigurationPolicy, current, restart.resources)
 }

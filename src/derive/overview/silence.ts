@@ -9,8 +9,8 @@ const DEFAULT_SILENCE_MS = 2500
 const LONG_SILENCE_MS = 15_000
 /** Playback does not wait for a longer failover timeout. */
 const MAX_AWAITED_FAILOVER_MS = 70_000
-/** An agent whose link is repaired may first have to miss the master's pings, and backs off before it registers. */
-const AGENT_RETURN_MS = 140_000
+/** An agent whose link is repaired may first have to miss the master's pings, and then backs off for up to this long. */
+const AGENT_BACKOFF_MS = 65_000
 
 /** `chapter` is the action's part of the Overview, and `events` are its events so far. */
 export function maxSilenceMs(scan: Scan, chapter: ChapterLog, events: readonly ChapterEvent[]): number {
@@ -29,7 +29,8 @@ export function maxSilenceMs(scan: Scan, chapter: ChapterLog, events: readonly C
   if (awaitsPingTimeouts) return master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1) + DEFAULT_SILENCE_MS
 
   const awaitsAgent = isAboutAgent && action.do === 'healLink' && !seen.has('agentBack') && !seen.has('shutdown')
-  if (awaitsAgent && wasMarkedUnreachableBefore(scan, chapter)) return AGENT_RETURN_MS
+  if (awaitsAgent && wasMarkedUnreachableBefore(scan, chapter))
+    return master.agentPingTimeoutMs * master.maxAgentPingTimeouts + AGENT_BACKOFF_MS
 
   const awaitsFailover = action.do === 'crashScheduler' && framework?.kind === 'batch' && !seen.has('frameworkRemoved')
   if (awaitsFailover && framework.failoverTimeoutMs <= MAX_AWAITED_FAILOVER_MS)

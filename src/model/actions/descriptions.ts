@@ -49,7 +49,7 @@ export const ACTION_GROUPS = {
       "The agent's host dies with all its processes. No connection is closed, so the master notices only by its pings. `restartAgent` then counts as a reboot.",
     crashAgent: "Ends the agent's process. Its executors continue to run.",
     restartAgent:
-      "Starts the agent's process again: with `rebooted` after a reboot of its host, with `newId` as a new agent. Other `resources` need one of the two, make it a new agent, and must cover its reservations.",
+      "Starts the agent's process again: with `rebooted` after a reboot of its host, with `newId` as a new agent. Other `resources` need one of the two, make it a new agent, and must cover its reservations. Added resources need neither if its `reconfigurationPolicy` is `additive`.",
     markAgentGone: 'Tells the master that the agent will not return.',
     deactivateAgent: 'The agent is no longer offered.',
     reactivateAgent: 'The agent is offered again.',

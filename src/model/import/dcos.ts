@@ -29,6 +29,7 @@ export const DCOS_FLAGS = {
     executorRegistrationTimeoutMs: 600_000,
     executorReregistrationTimeoutMs: 10_000,
     recoveryTimeoutMs: 86_400_000,
+    reconfigurationPolicy: 'additive',
   } satisfies AgentDocument['flags'],
   marathon: {
     ...DCOS_COMMON_MARATHON_FLAGS,

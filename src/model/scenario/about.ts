@@ -102,6 +102,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'agent.flags.executorShutdownGracePeriodMs':
     'Time between the request to shut down and the end of the container. Mesos: 5 s.',
   'agent.flags.recoveryTimeoutMs': 'Time for which an executor waits for its agent. Mesos: 15 min.',
+  'agent.flags.reconfigurationPolicy':
+    'With `additive`, an agent that restarts with more resources keeps its id and its tasks. Mesos: `equal`.',
   'agent.flags.httpCommandExecutor': 'The command executor uses the v1 API.',
   'agent.flags.gcDelayMs': 'Time for which sandboxes are kept.',
   'agent.flags.diskWatchIntervalMs': 'Interval between two checks of the disk.',

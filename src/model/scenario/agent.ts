@@ -32,6 +32,7 @@ export const AGENT_FLAGS = object({
   executorReregistrationRetryIntervalMs: withDefault(nullable(ms(1)), null),
   executorShutdownGracePeriodMs: withDefault(ms(), 5000),
   recoveryTimeoutMs: withDefault(ms(1), 900_000),
+  reconfigurationPolicy: withDefault(choice('equal', 'additive'), 'equal'),
   httpCommandExecutor: withDefault(boolean(), false),
   gcDelayMs: withDefault(ms(), 604_800_000),
   diskWatchIntervalMs: withDefault(ms(1), 60_000),

@@ -76,6 +76,7 @@ function agent(id: string): fc.Arbitrary<AgentDocument> {
       registrationBackoffFactorMs: ms,
       executorShutdownGracePeriodMs: ms,
       executorReregistrationRetryIntervalMs: fc.option(someMs),
+      reconfigurationPolicy: fc.constantFrom('equal', 'additive'),
       gcDiskHeadroom: fc.constantFrom(0, 0.1, 1),
       httpCommandExecutor: flag,
     }),

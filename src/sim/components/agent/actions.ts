@@ -9,7 +9,7 @@ import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/defi
 import { agentProcess } from './agent.ts'
 import { orFailLaunch } from './launchActions.ts'
 import { exceedMemory } from './memory.ts'
-import { changedResources, refuseBelowReservations } from './resourcesFlag.ts'
+import { refuseBelowReservations, resourcesChange } from './resourcesFlag.ts'
 import { refuseNotRunning } from '../parts/notRunning.ts'
 
 /** Spec of an agent from the scenario, or of one added later. */
@@ -43,19 +43,19 @@ const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
     const spec = specOf(api, agent)
     if (!spec) return refuse('noAgent', { agent })
     if (api.processUp(agent)) return refuse('alreadyRunning', { id: agent })
-    const newResources = changedResources(api, spec, resources)
-    if (newResources === undefined) return null
+    const change = resourcesChange(api, spec, resources)
+    if (!change?.needsNewId) return null
     const mayChangeResources = rebooted === true || newId === true || api.isPoweredOff(agent)
     if (!mayChangeResources) return refuse('agentResourcesChanged', { agent })
-    return refuseBelowReservations(api, agent, newResources)
+    return refuseBelowReservations(api, agent, change.resources)
   },
-  /** Starts the agent again. Other resources after a reboot make it a new agent. Source: slave.cpp, recover. */
+  /** Starts the agent again. Incompatible resources after a reboot make it a new agent. Source: slave.cpp, recover. */
   perform: (api, { agent, resources, rebooted, newId }) => {
     const spec = specOf(api, agent)
     if (!spec) return
-    const newResources = changedResources(api, spec, resources)
-    const isNew = newId === true || newResources !== undefined
-    api.startProcess(agentProcess(spec, { rebooted: rebooted === true, isNew, newResources }))
+    const change = resourcesChange(api, spec, resources)
+    const isNew = newId === true || change?.needsNewId === true
+    api.startProcess(agentProcess(spec, { rebooted: rebooted === true, isNew, newResources: change?.resources }))
   },
 }
 

@@ -25,7 +25,9 @@ describe('a restarted agent', () => {
   it('keeps the resources of an earlier restart', () => {
     const resized = { ...restart, atMs: 2500, rebooted: true, resources: 'cpus:1;mem:64' }
     const { records } = tell(anAgent({ actions: [{ ...crash, atMs: 2000 }, resized, crash, restart] }))
-    expect(reregistration(records)).toMatchObject({ body: { slave: { resources: resized.resources } } })
+    expect(reregistration(records)).toMatchObject({
+      body: { slave: { resources: `${resized.resources};ports:[31000-32000]` } },
+    })
   })
 
   it.each([{ rebooted: true }, {}])('keeps its id if it is given the resources that it had: %o', (fields) => {
