@@ -70,6 +70,9 @@ const BY_PHRASE: readonly (readonly [string, AdviceKey])[] = [
   ['discovery is not allowed for Docker containers', 'discovery'],
 ]
 
+/** In seconds. */
+const CHECK_DEFAULTS = { health: { timeout: '20', interval: '60' }, readiness: { timeout: '10', interval: '30' } }
+
 /** Advice for an error, or null if Marathon's own text is clear enough. `value` is what the app has at `path`. */
 export function adviceFor(path: string, error: string, value: unknown): Advice | null {
   const stringAdvice = typeof value === 'string' ? adviceForString(value, path, error) : null
@@ -81,7 +84,8 @@ export function adviceFor(path: string, error: string, value: unknown): Advice |
   if (phraseKey === 'command' && isPlainObject(value) && 'cmd' in value && 'args' in value) return advice('oneCommand')
   if (phraseKey !== undefined) return advice(phraseKey)
   const isOutOfRange = error.startsWith('got ')
-  if (path.endsWith('/timeoutSeconds') && isOutOfRange) return advice('checkTimeout')
+  if (path.endsWith('/timeoutSeconds') && isOutOfRange)
+    return advice('checkTimeout', CHECK_DEFAULTS[path.includes('/readinessChecks') ? 'readiness' : 'health'])
   const isUnquoted = typeof value === 'number' || typeof value === 'boolean'
   // An env value is a text or an object with the name of a secret. Marathon's parser only mentions the second form.
   const isBadEnvValue = error === 'error.expected.jsobject' && path.startsWith('/env/')

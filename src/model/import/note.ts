@@ -20,6 +20,8 @@ export type NoteKey =
   | 'inactiveFramework'
   | 'waits'
   | 'failed'
+  | 'failedTasks'
+  | 'onlyFailedTasks'
   | 'offeredAgents'
   | 'foreign'
   | 'run'

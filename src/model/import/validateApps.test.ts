@@ -30,7 +30,7 @@ describe('an error in an app', () => {
     ['{"id": "/a", "cmd": "run", "args": ["run"]}', ['1 /: oneCommand']],
     [
       '{"id": "/a", "cmd": "run", "portDefinitions": [{"port": 0, "name": "web"}], "readinessChecks": [{"portName": "web", "intervalSeconds": 5}]}',
-      ['1 /readinessChecks(0)/timeoutSeconds: checkTimeout'],
+      ['1 /readinessChecks(0)/timeoutSeconds: checkTimeout 10 30'],
     ],
   ])('%s', (text, expected) => {
     expect(described(text)).toEqual(expected)
@@ -76,4 +76,11 @@ it('gives no advice that belongs to another error', () => {
 it('locates an error after a comment', () => {
   const text = '{ // the cart of the shop\n"id": "/a", "cmd": "run", "cpus": "1"}'
   expect(validateAppsText(text).apps[0].problems[0].offset).toBeGreaterThanOrEqual(text.indexOf('"cpus"'))
+})
+
+it.each([
+  ['/containers(0)/healthCheck', { timeout: '20', interval: '60' }],
+  ['/readinessChecks(0)', { timeout: '10', interval: '30' }],
+])('names the defaults of %s', (check, params) => {
+  expect(adviceFor(`${check}/timeoutSeconds`, 'got 20, expected less than 5', undefined).params).toEqual(params)
 })

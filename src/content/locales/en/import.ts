@@ -23,6 +23,10 @@ export default {
   'note.inactiveAgent': 'Not connected in the dump, and after 4 s here: {names}',
   'note.inactiveFramework': 'Not connected in the dump, and not here either: {names}',
   'note.failed': 'Marathon reported a failed task, which “Why?” shows but the run does not repeat: {names}',
+  'note.failedTasks':
+    'The dump has failed tasks in completed_tasks, which the run does not repeat. Number of failed tasks: {names}',
+  'note.onlyFailedTasks':
+    'Apps with failed tasks and no running one are left out: they were deleted, or are between two attempts. The answer of GET /v2/apps tells which. Number of failed tasks: {names}',
   'note.offeredAgents':
     'The agents have only what they last offered to the waiting apps. Add the answer of GET /state for the whole cluster: {names}',
   'note.waits': 'Waiting for offers in the dump: {names}',
@@ -101,7 +105,8 @@ export default {
   'advice.oneCommand': 'keep "cmd" or "args", not both',
   'advice.gpuContainer': 'GPUs need a container of "type": "MESOS"; it runs Docker images too',
   'advice.discovery': 'list the ports as "portMappings" of the container, without "discovery"',
-  'advice.checkTimeout': '"timeoutSeconds" must be less than "intervalSeconds"; it is 10 where nothing is written',
+  'advice.checkTimeout':
+    '"timeoutSeconds" must be less than "intervalSeconds"; they default to {timeout} and {interval}',
   'advice.setting': "this Marathon's settings forbid it",
   'plan.title': 'Your apps in this cluster',
   'plan.sum': '{running} of {count} running. Rejected: {refused}.',

@@ -9,6 +9,9 @@ export default {
   'note.inactiveAgent': '在转储中未连接，这里 4 秒后也断开：{names}',
   'note.inactiveFramework': '在转储中未连接，这里也不连接：{names}',
   'note.failed': 'Marathon 报告过任务失败；“为什么？”会显示它，但本次运行不会重现：{names}',
+  'note.failedTasks': '转储的 completed_tasks 中有失败的任务，本次运行不会重现。失败任务数：{names}',
+  'note.onlyFailedTasks':
+    '只有失败任务而没有运行中任务的应用未导入：它们已被删除，或正处于两次尝试之间，GET /v2/apps 的应答可以区分。失败任务数：{names}',
   'note.offeredAgents': '代理节点只有最近一次提供给等待中应用的资源。要得到完整集群，请加上 GET /state 的应答：{names}',
   'note.waits': '转储时正在等待邀约：{names}',
   'note.noAgents': '{names} 没有列出代理节点。GET /state 和 GET_AGENTS 的应答会列出它们。',
@@ -80,7 +83,7 @@ export default {
   'advice.oneCommand': '"cmd" 和 "args" 只保留一个',
   'advice.gpuContainer': 'GPU 需要 "type": "MESOS" 的容器；它也能运行 Docker 镜像',
   'advice.discovery': '把端口写成容器的 "portMappings"，去掉 "discovery"',
-  'advice.checkTimeout': '"timeoutSeconds" 必须小于 "intervalSeconds"；不写时为 10',
+  'advice.checkTimeout': '"timeoutSeconds" 必须小于 "intervalSeconds"；两者的默认值分别为 {timeout} 和 {interval}',
   'advice.setting': '是这个 Marathon 的设置不允许',
   'plan.title': '你的应用会怎样',
   'plan.sum': '{running}/{count} 个运行中，{refused} 个被拒绝。',

@@ -10,6 +10,7 @@ import { CAPABILITIES } from '../../scenario/framework.ts'
 import { withExplicitPorts } from '../../scenario/leaves.ts'
 import { MAX_MS } from '../../scenario/shape.ts'
 import type { Notes } from '../note.ts'
+import { noteFailedTasks } from './failedTasks.ts'
 import { masterSettingsFromDump } from './flags.ts'
 import { allocateOnAgent, ROUNDING_ERROR_MILLI } from './freeResources.ts'
 import { marathonFlagsFor, savedOrGuessedApps } from './marathon.ts'
@@ -114,8 +115,9 @@ function frameworkDocument(draft: FrameworkDraft, savedApps: SavedApps | undefin
     // An inactive framework with tasks is simulated as after a master failover: its scheduler never connects.
     ...(active || tasks.length === 0 ? {} : { startAtMs: NEVER_MS }),
   }
-  if (!savedApps) return { ...common, kind: 'batch', checkpoint: framework.checkpoint, failoverTimeoutMs }
-  const apps = savedOrGuessedApps(tasks, savedApps, role, notes)
+  const apps = savedApps ? savedOrGuessedApps(tasks, savedApps, role, notes) : null
+  noteFailedTasks(framework, apps, notes)
+  if (!apps) return { ...common, kind: 'batch', checkpoint: framework.checkpoint, failoverTimeoutMs }
   const pods = apps.filter(isPodDocument)
   return {
     ...common,

@@ -122,6 +122,10 @@ function frameworkOf(framework: Fields) {
     tasks: tasks.filter((task) => !isUnreachable(task)),
     /** Ids of tasks on unreachable agents; these tasks are not simulated. */
     unreachable: [...tasks.filter(isUnreachable), ...listedSeparately].map(({ id }) => id),
+    /** Ids of the failed tasks among the completed ones that the master remembers. */
+    failed: objectsAt(framework, 'completed_tasks').flatMap((task) =>
+      /^TASK_(?:FAILED|ERROR)$/.test(textAt(task, 'state')) ? textAt(task, 'id', 'task_id') : [],
+    ),
     executors: objectsAt(framework, 'executors').map(executorOf),
   }
 }
@@ -195,6 +199,7 @@ function groupByFrameworkId(list: readonly Fields[]): ReadonlyMap<string, readon
 function clusterOfOperatorApi(state: Fields): DumpedCluster {
   const tasks = groupByFrameworkId(objectsAt(state['get_tasks'], 'tasks'))
   const unreachableTasks = groupByFrameworkId(objectsAt(state['get_tasks'], 'unreachable_tasks'))
+  const completedTasks = groupByFrameworkId(objectsAt(state['get_tasks'], 'completed_tasks'))
   const flatten = (executor: Fields) => ({ ...objectAt(executor, 'executor_info'), agent_id: executor['agent_id'] })
   const executors = groupByFrameworkId(objectsAt(state['get_executors'], 'executors').map(flatten))
   const frameworks = objectsAt(state['get_frameworks'], 'frameworks').map((framework): DumpedFramework => {
@@ -202,7 +207,7 @@ function clusterOfOperatorApi(state: Fields): DumpedCluster {
     const id = textAt(info, 'id')
     const capabilities = objectsAt(info, 'capabilities').map((capability) => textAt(capability, 'type'))
     const lists = { tasks: tasks.get(id), unreachable_tasks: unreachableTasks.get(id), executors: executors.get(id) }
-    return frameworkOf({ ...framework, ...info, ...lists, capabilities })
+    return frameworkOf({ ...framework, ...info, ...lists, completed_tasks: completedTasks.get(id), capabilities })
   })
   const agents = objectsAt(state['get_agents'], 'agents').map(agentOfOperatorApi)
   return { name: '', agents, frameworks, flags: {}, domain: null }
