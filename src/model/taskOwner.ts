@@ -4,11 +4,14 @@
  */
 import { appOfSafePath, parsePodTaskId, parseTaskId, type TaskName } from './marathon/ids.ts'
 import type { FrameworkSpec } from './scenario/types.ts'
+import { appSeries } from './trace/series.ts'
+import type { TraceStore } from './trace/store.ts'
 
 /** `TIME.N.INDEX.NAME.NAMESPACE.CLUSTER`, for the N-th process of a taskgroup. */
 const BCS_TASK = /^(\d{19})\.\d+\.(\d+\.([^.]+)\..*)$/
 /** `INDEX.NAME.NAMESPACE.CLUSTER.TIME`: a taskgroup and its executor. */
 const BCS_GROUP = /^\d+\.([^.]+)\..*\.\d{19}$/
+const BCS_LONG_ID = /^(?:\d+\.)+([^.]+\.[^.]+)\.(.*?)(?:\.\d{19})?$/
 /** `SAFE_PATH.instance-UUID` and `instance-SAFE_PATH.UUID`. The safe path of `/prod/web` is `prod_web`. */
 const MARATHON_INSTANCE = /^(.+)\.(?:instance|marathon)-[0-9a-f-]{36}$/
 const POD_EXECUTOR = /^instance-(.+)\.[0-9a-f-]{36}$/
@@ -22,8 +25,19 @@ export function ownerOfTaskId(id: string, kind?: FrameworkSpec['kind']): TaskNam
   return app === undefined ? null : { app, instance: `${group}.${time}`, incarnation: 1 }
 }
 
-/** The app of a task, an instance, a taskgroup or an executor; null for an id of another form. */
-export function appOfId(id: string): string | null {
+/** `NAME.NAMESPACE` in the id of a BCS task or taskgroup. It is the id of a process with a namesake (`processIds.ts`). */
+export function longProcessIdOf(id: string): { readonly app: string; readonly framework: string } | null {
+  const [, app, framework = ''] = BCS_LONG_ID.exec(id) ?? []
+  return app === undefined ? null : { app, framework }
+}
+
+/**
+ * The app of a task, an instance, a taskgroup or an executor; null for an id of another form. Only with `trace` are BCS
+ * processes of one name told apart.
+ */
+export function appOfId(id: string, trace?: TraceStore): string | null {
+  const long = trace && longProcessIdOf(id)
+  if (long && trace.series.has(appSeries(long.framework, long.app))) return long.app
   const safePath = (POD_EXECUTOR.exec(id) ?? MARATHON_INSTANCE.exec(id))?.[1]
   if (safePath !== undefined) return appOfSafePath(safePath)
   return ownerOfTaskId(id)?.app ?? BCS_GROUP.exec(id)?.[1] ?? null

@@ -147,7 +147,7 @@ function processStarts(trace: TraceStore, launch: Launch, last: number): readonl
   for (const record of taskRecordsOf(trace, launch, last)) {
     const task = trace.taskIdAt(record)
     if (trace.nameAt(record) !== 'TASK_RUNNING' || trace.seenBy(record) !== 'executor' || starts.has(task)) continue
-    if (launch.app === null ? jobTasks.has(task) : appOfId(task) === launch.app)
+    if (launch.app === null ? jobTasks.has(task) : appOfId(task, trace) === launch.app)
       starts.set(task, trace.at[record] as number)
   }
   return [...starts.values()]

@@ -1,5 +1,5 @@
 /** Answers why an app or a framework (the subject) waits, and which changes help. Used by the CLI and the library. */
-import { processNameOf } from '#model/bcs/keyCase.ts'
+import { processIdOf } from '#model/bcs/processIds.ts'
 import { explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -30,7 +30,9 @@ export function explainWithFixes<S extends Subject>(
 
 /** The subject that a user's id means: Marathon's apps have paths, the processes of Tencent's BCS plain names. */
 export function appSubject(id: string, { actions = [] }: ScenarioDocument): { readonly app: string } {
-  const isBcsProcess = actions.some((action) => action.do === 'submitProcess' && processNameOf(action.process) === id)
+  const isBcsProcess = actions.some(
+    (action) => action.do === 'submitProcess' && processIdOf({ actions }, action.framework, action.process) === id,
+  )
   return { app: isBcsProcess ? id : canonicalPath(id) }
 }
 

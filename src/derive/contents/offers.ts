@@ -2,7 +2,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { asObjects, asTexts, fieldOf } from '#base/json.ts'
 import type { Operation, TaskInfo } from '#model/messages/objects.ts'
-import { ownerOfTaskId } from '#model/taskOwner.ts'
+import { appOfId } from '#model/taskOwner.ts'
 import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
 import { greatest } from 'd3'
 import { NO_AMOUNTS, parseAmounts, mapAmounts, subtractAmounts, sumAmounts } from '../cluster/amounts.ts'
@@ -65,7 +65,7 @@ function launchedInstances(context: ContentsContext, framework: string, answer: 
   const { history, ordinal } = context
   const sized = ({ taskId }: TaskInfo, resources: readonly string[]): SizedInstances => {
     const task = history.task(taskId, framework)
-    const app = ownerOfTaskId(taskId)?.app ?? null
+    const app = appOfId(taskId, context.trace)
     const instance = task
       ? instanceOf(task, ordinal)
       : { owner: { framework, app }, name: app ?? taskId, version: null }

@@ -35,7 +35,7 @@ export class FollowFilter {
     if (this.instance !== null) return id === this.instance
     const owner = knownInstances(this.run.trace).byId.get(id)?.owner
     // If the instance is not known yet, we read its app from its id.
-    return ownerIncludes(this.owner, owner ?? { framework: this.owner.framework, app: appOfId(id) })
+    return ownerIncludes(this.owner, owner ?? { framework: this.owner.framework, app: appOfId(id, this.run.trace) })
   }
 
   private followsApp(name: string): boolean {

@@ -63,7 +63,7 @@ class Instances {
       // The name is `task/FRAMEWORK/TASK`. `baseComponentOf` turns a re-registered `marathon~2` into `marathon`.
       const [, frameworkKey = '', task = ''] = series.name.split('/')
       const id = toInstanceId(task)
-      const owner = { framework: baseComponentOf(frameworkKey), app: appOfId(task) }
+      const owner = { framework: baseComponentOf(frameworkKey), app: appOfId(task, this.trace) }
       const instance = getOrAdd(this.byId, id, () => ({ id, owner, tasks: [] }))
       instance.tasks.push(series)
       this.launches.push({ instance, ordinal: series.ordinals[0] as number })
@@ -126,5 +126,5 @@ function ownersInMessage(run: RunIndex, sentOrdinal: number): (Owner | undefined
   if (isApiMessage && instances.length === 0) return appNamesIn(run.trace, sentOrdinal).map(appNamed)
   const { byId } = knownInstances(run.trace)
   // An instance is not indexed until the master knows its task, but its id contains the name of its app.
-  return instances.map((id) => byId.get(id)?.owner ?? appNamed(appOfId(id) ?? ''))
+  return instances.map((id) => byId.get(id)?.owner ?? appNamed(appOfId(id, run.trace) ?? ''))
 }

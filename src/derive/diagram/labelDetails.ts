@@ -131,7 +131,7 @@ function suppressionText({ run, words }: LabelContext, sent: number): string {
 }
 
 function launchedApps(run: RunIndex, sent: number): string[] {
-  return [...new Set(instancesInMessage(run, sent).flatMap((id) => appOfId(id) ?? []))].slice(0, MAX_NAMES)
+  return [...new Set(instancesInMessage(run, sent).flatMap((id) => appOfId(id, run.trace) ?? []))].slice(0, MAX_NAMES)
 }
 
 /** "3 instances", or the short id of a single one. The id is left out if the diagram shows no other instance. */

@@ -69,14 +69,18 @@ function marksOf(
   // The lane on which to mark the changes of a state machine, or null to leave them out.
   const laneOf = (machine: TraceParticipant): LaneId | null => {
     const lane = overviewLane(machine)
-    return reachedLanes.includes(lane) && !belongsToOtherApp(machine, rowApp) ? lane : null
+    return reachedLanes.includes(lane) && !belongsToOtherApp(run, machine, rowApp) ? lane : null
   }
   return chooseStateMarks(run, words, stateRecords, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
 }
 
 /** The state machine of a task or an executor has the id of its `instance`, from which we read the app. */
-function belongsToOtherApp({ instance }: TraceParticipant, rowApp: OverviewDiagramContext['app']): boolean {
-  const machineApp = instance && appOfId(instance)
+function belongsToOtherApp(
+  { trace }: OverviewDiagramContext['run'],
+  { instance }: TraceParticipant,
+  rowApp: OverviewDiagramContext['app'],
+): boolean {
+  const machineApp = instance && appOfId(instance, trace)
   if (!machineApp || !rowApp) return false
   return canonicalPath(machineApp) !== canonicalPath(rowApp)
 }

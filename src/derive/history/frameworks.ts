@@ -10,7 +10,7 @@
  */
 import { getOrAdd, pushTo } from '#base/collections.ts'
 import type { TaskName } from '#model/marathon/ids.ts'
-import { ownerOfTaskId } from '#model/taskOwner.ts'
+import { longProcessIdOf, ownerOfTaskId } from '#model/taskOwner.ts'
 import type { Note } from '#model/trace/causes.ts'
 import type { LaunchRequest } from './launches.ts'
 import type { Appendable, HistoryLog } from './log.ts'
@@ -93,11 +93,18 @@ class FrameworkWriter {
     return tracked
   }
 
+  private ownerOf(taskId: string) {
+    const kind = this.log.frameworkKind(this.name)
+    const owner = ownerOfTaskId(taskId, kind)
+    const app = kind === 'bcs' && longProcessIdOf(taskId)?.app
+    return owner && app && this.workloads.has(app) ? { ...owner, app } : owner
+  }
+
   private createTask(request: LaunchRequest): CreatedTask {
     const { id, executor } = request
     const { log, name } = this
     // The task ids of Marathon and BCS name their owner: the app, the instance, and the container of a pod.
-    const owner = ownerOfTaskId(id, log.frameworkKind(name))
+    const owner = this.ownerOf(id)
     const workloadWriter = owner ? this.ensureWorkload(owner.app, this.kindOf(owner)) : this.workloadOfBatchTask(id)
     // The note's `key` identifies the version of the app that is launched.
     const launchNote = this.notesOfUntrackedTasks.get(id)?.find((note) => note.note === 'launch')

@@ -63,6 +63,6 @@ function concerns({ trace, scenario }: Scan, launch: Launch, sent: number): bool
   if (owner) return ownerIncludes(owner, launch)
   const ends = [run.from(sent), run.to(sent)]
   if (ends.some(({ role }) => role === 'registry'))
-    return appOfId(String(fieldOf(trace.body(sent), 'process'))) === launch.app
+    return appOfId(String(fieldOf(trace.body(sent), 'process')), trace) === launch.app
   return !run.messageTypeOf(sent).isPeriodic && ends.some(({ framework }) => framework === launch.framework)
 }

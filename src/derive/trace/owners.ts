@@ -2,7 +2,7 @@
  * Assigns colours to apps and frameworks in the order of their first appearance in the scenario, so that a later
  * arrival or departure changes no earlier colour.
  */
-import { processNameOf } from '#model/bcs/keyCase.ts'
+import { processIdOf } from '#model/bcs/processIds.ts'
 import { getOrAdd } from '#base/collections.ts'
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -46,13 +46,13 @@ function appsOfRequest({ method, path, body, list }: Extract<Action, { do: 'requ
 }
 
 /** Ids of the apps, pods or processes that an action may create. */
-function appsOfAction(action: Action): string[] {
+function appsOfAction(scenario: Scenario, action: Action): string[] {
   if (action.do === 'submitApp' || action.do === 'updateApp')
     return [idOfDefinition(action.app)].filter((id) => id !== null)
   if (action.do === 'submitGroup') return appsOfGroup(action.group, '/')
   if (action.do === 'request') return appsOfRequest(action)
   if (action.do !== 'submitProcess') return []
-  const name = processNameOf(action.process)
+  const name = processIdOf(scenario, action.framework, action.process)
   return typeof name === 'string' ? [name] : []
 }
 
@@ -74,7 +74,7 @@ function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
     ]
   })
   const submitted = scenario.actions.flatMap((action) =>
-    appsOfAction(action).map((app) => ({
+    appsOfAction(scenario, action).map((app) => ({
       framework: String(action['framework']),
       app,
       atMs: action.atMs,

@@ -21,7 +21,10 @@ export function processNameOf(document: unknown): string | null {
   return typeof name === 'string' ? name : null
 }
 
-/** Spells the keys as the schema does. The keys of maps, such as labels, are data and stay as they are. */
+/**
+ * Spells the keys as the schema does, and drops those that are null, as Go does. The keys of maps, such as labels, are
+ * data and stay as they are.
+ */
 export function withSchemaKeys(spec: Spec, value: unknown): unknown {
   if (spec.kind === 'list' && Array.isArray(value)) return value.map((item) => withSchemaKeys(spec.of, item))
   if (spec.kind !== 'object' || !isPlainObject(value)) return value
@@ -31,5 +34,5 @@ export function withSchemaKeys(spec: Spec, value: unknown): unknown {
     const shape = key === undefined ? undefined : spec.keys[key]?.shape
     return [key ?? written, shape ? withSchemaKeys(shape, member) : member]
   })
-  return Object.fromEntries(entries)
+  return Object.fromEntries(entries.filter(([, member]) => member !== null))
 }

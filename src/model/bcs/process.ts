@@ -28,6 +28,8 @@ export interface ProcessTemplate extends Omit<ParsedProcess, 'simulate' | 'resou
   readonly cpus: number
   /** MiB */
   readonly mem: number
+  /** MiB of disk, which the simulated scheduler does not claim. */
+  readonly storage: number
   /** Seconds between StopCmd and SIGKILL; null if the document does not set it. */
   readonly gracePeriod: number | null
   readonly behaviour: Behaviour
@@ -35,6 +37,8 @@ export interface ProcessTemplate extends Omit<ParsedProcess, 'simulate' | 'resou
 
 /** An application: `instance` task groups, each with all the processes. */
 export interface ProcessSpec {
+  /** The name, until the scheduler gives it the id of `processIds.ts`. */
+  readonly id: string
   readonly name: string
   readonly namespace: string
   readonly labels: Readonly<Record<string, string>>
@@ -90,6 +94,7 @@ function specOf(shared: SharedFields, instance: number, processes: readonly Pars
   const { metadata, restartPolicy, killPolicy, constraint } = shared
   const { name, namespace, labels } = metadata
   return {
+    id: name,
     name,
     namespace,
     labels,
@@ -102,9 +107,16 @@ function specOf(shared: SharedFields, instance: number, processes: readonly Pars
 
 function templateOf(process: ParsedProcess, defaultGracePeriod: number | null): ProcessTemplate {
   const { simulate: _simulate, resources, killPolicy, ...rest } = process
-  const { cpu, memory } = resources.limits
+  const { cpu, memory, storage = 0 } = resources.limits
   const gracePeriod = killPolicy?.gracePeriod ?? defaultGracePeriod
-  return { ...rest, cpus: Number(cpu), mem: Number(memory), gracePeriod, behaviour: behaviourOf(process) }
+  return {
+    ...rest,
+    cpus: Number(cpu),
+    mem: Number(memory),
+    storage: Number(storage),
+    gracePeriod,
+    behaviour: behaviourOf(process),
+  }
 }
 
 function behaviourOf({ startCmd, stopCmd, simulate }: ParsedProcess): Behaviour {

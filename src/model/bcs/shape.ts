@@ -6,6 +6,7 @@
 import { coded } from '../errors/coded.ts'
 import {
   type ParsedKeys,
+  anyObject,
   boolean,
   choice,
   constant,
@@ -23,6 +24,7 @@ import {
   text,
   integer,
 } from '../scenario/shape.ts'
+import { DEFAULT_NAMESPACE } from './processIds.ts'
 
 const shortText = () => text('text', 500)
 
@@ -32,10 +34,14 @@ const nameText = () => text('name', 100, (name) => (/^[A-Za-z][A-Za-z0-9-]*$/.te
 const amountText = () => text('amount', 20, (value) => (/^\d+(\.\d+)?$/.test(value) ? null : coded('badAmountText')))
 const amount = () => textOr(amountText(), number(0, 1e6))
 
+const TEXTS = optional(map(shortText(), text('text', 100_000)))
+
 const PORT = object({
   name: required(text('name', 100)),
   hostPort: withDefault(integer(0, 65_535), 0),
   protocol: withDefault(shortText(), 'TCP'),
+  containerPort: optional(integer(0, 65_535)),
+  hostIP: optional(shortText()),
 })
 
 const URI = object({
@@ -105,9 +111,26 @@ const RESTART_POLICY = object({
   interval: withDefault(integer(0, 1_000_000), 0),
   backoff: withDefault(integer(0, 1_000_000), 0),
   maxtimes: withDefault(integer(0, 1_000_000), 0),
+  hostRetainTime: optional(integer()),
 })
 
 const KILL_POLICY = object({ gracePeriod: optional(integer(0, 1_000_000)) })
+
+const RESOURCES = object({
+  limits: withDefault(
+    object({ cpu: withDefault(amount(), 0.1), memory: withDefault(amount(), 64), storage: optional(amount()) }),
+    {},
+  ),
+  // BCS reads these only for containers.
+  requests: optional(anyObject()),
+  extendedResources: optional(list(anyObject(), 100)),
+})
+
+const VARIABLE = object({
+  name: required(shortText()),
+  value: withDefault(text('text', 1000), ''),
+  valueFrom: optional(anyObject()),
+})
 
 const PROCESS_KEYS = {
   procName: required(text('executableName', 200)),
@@ -124,20 +147,26 @@ const PROCESS_KEYS = {
   restartCmd: withDefault(shortText(), ''),
   reloadCmd: withDefault(shortText(), ''),
   healthChecks: withDefault(list(CHECK, 3), []),
-  resources: withDefault(
-    object({ limits: withDefault(object({ cpu: withDefault(amount(), 0.1), memory: withDefault(amount(), 64) }), {}) }),
-    {},
-  ),
-  env: withDefault(list(object({ name: required(shortText()), value: withDefault(text('text', 1000), '') }), 1000), []),
+  resources: withDefault(RESOURCES, {}),
+  env: withDefault(list(VARIABLE, 1000), []),
   secrets: withDefault(list(object({ secretName: required(shortText()), items: DATA_ITEMS }), 100), []),
   configmaps: withDefault(list(object({ name: required(shortText()), items: DATA_ITEMS }), 100), []),
   simulate: withDefault(SIMULATE, {}),
+  // BCS accepts these, but its daemon never gets them.
+  killCmd: optional(shortText()),
+  checkCmd: optional(shortText()),
+  logPath: optional(shortText()),
+  cfgPath: optional(shortText()),
+  procGroup: optional(shortText()),
 }
 
 const CONSTRAINT_ENTRY = object({
   name: required(shortText()),
-  operate: required(choice('UNIQUE', 'MAXPER', 'CLUSTER', 'LIKE', 'UNLIKE', 'GROUPBY', 'EXCLUDE', 'GREATER')),
-  type: optional(integer(1, 4)),
+  operate: required(
+    choice('UNIQUE', 'MAXPER', 'CLUSTER', 'LIKE', 'UNLIKE', 'GROUPBY', 'EXCLUDE', 'GREATER', 'TOLERATION'),
+  ),
+  type: optional(integer(0, 4)),
+  ranges: optional(list(anyObject(), 100)),
   scalar: optional(object({ value: required(number(-1e9, 1e9)) })),
   text: optional(object({ value: required(shortText()) })),
   set: optional(object({ item: required(nonEmptyList(shortText(), 1000)) })),
@@ -145,18 +174,25 @@ const CONSTRAINT_ENTRY = object({
 
 const CONSTRAINT = object({
   intersectionItem: withDefault(list(object({ unionData: required(nonEmptyList(CONSTRAINT_ENTRY, 100)) }), 100), []),
+  nodeSelector: TEXTS,
 })
 
-const LABELS = withDefault(map(shortText(), shortText()), {})
+const METADATA_KEYS = {
+  labels: withDefault(map(shortText(), shortText()), {}),
+  annotations: TEXTS,
+  creationTimestamp: optional(shortText()),
+  clusterName: optional(shortText()),
+}
 
 const COMMON_KEYS = {
   apiVersion: withDefault(shortText(), 'v4'),
   kind: required(constant('process')),
   restartPolicy: withDefault(RESTART_POLICY, {}),
   killPolicy: withDefault(KILL_POLICY, {}),
+  updatePolicy: optional(anyObject()),
   constraint: withDefault(CONSTRAINT, {}),
   metadata: required(
-    object({ name: required(nameText()), namespace: withDefault(nameText(), 'defaultGroup'), labels: LABELS }),
+    object({ name: required(nameText()), namespace: withDefault(nameText(), DEFAULT_NAMESPACE), ...METADATA_KEYS }),
   ),
 }
 
@@ -168,10 +204,21 @@ export const DOCUMENT = object({
   spec: required(
     object({
       instance: INSTANCE,
+      selector: TEXTS,
       template: required(
         object({
-          metadata: optional(object({ name: optional(shortText()), labels: LABELS })),
-          spec: required(object({ processes: required(nonEmptyList(object(PROCESS_KEYS), 20)) })),
+          metadata: optional(
+            object({ name: optional(shortText()), namespace: optional(shortText()), ...METADATA_KEYS }),
+          ),
+          spec: required(
+            object({
+              processes: required(nonEmptyList(object(PROCESS_KEYS), 20)),
+              nodeSelector: TEXTS,
+              networkMode: optional(shortText()),
+              networktype: optional(shortText()),
+              netLimit: optional(anyObject()),
+            }),
+          ),
         }),
       ),
     }),

@@ -3,7 +3,7 @@
  * invalid, so it has to go. An action on a missing app or role is valid, and stays.
  */
 import { memberAt } from '#base/json.ts'
-import { processNameOf } from '../bcs/keyCase.ts'
+import { processIdOf } from '../bcs/processIds.ts'
 import { listDefinitions } from '../import/members.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
@@ -60,10 +60,10 @@ const appKey = (id: unknown): string => `app ${canonicalPath(String(id))}`
 const agentKeys = (agent: AgentDocument): readonly string[] => agentIdsOf(agent).map((one) => `host ${one}`)
 const hostKey = (component: string): string => `host ${agentOf(component) ?? baseComponentOf(component)}`
 
-function subjectsCreatedBy(action: Action): readonly string[] {
+function subjectsCreatedBy(action: Action, actions: readonly Action[]): readonly string[] {
   if (action.do === 'submitApp') return [appKey(action.app['id'])]
   if (action.do === 'submitGroup') return listDefinitions(action.group).map(({ id }) => appKey(id))
-  if (action.do === 'submitProcess') return [`process ${processNameOf(action.process)}`]
+  if (action.do === 'submitProcess') return [`process ${processIdOf({ actions }, action.framework, action.process)}`]
   if (action.do === 'addAgent') return agentKeys(action.agent)
   const pod = podOfAction(action)
   return pod ? [appKey(pod['id'])] : []
@@ -94,7 +94,8 @@ function subjectTimes({ agents, frameworks, actions = [] }: ScenarioDocument): R
   ])
   const times = new Map([...agents.flatMap(agentKeys), ...ofFrameworks].map((key) => [key, 0]))
   for (const action of actions)
-    for (const key of subjectsCreatedBy(action)) times.set(key, Math.min(times.get(key) ?? Infinity, action.atMs ?? 0))
+    for (const key of subjectsCreatedBy(action, actions))
+      times.set(key, Math.min(times.get(key) ?? Infinity, action.atMs ?? 0))
   return times
 }
 

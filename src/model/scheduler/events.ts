@@ -1,4 +1,5 @@
 /** Converts events of the v1 scheduler API to JSON. Source: include/mesos/v1/scheduler/scheduler.proto, Event. */
+import { isScalarAttribute } from '../attributes.ts'
 import type { Evolved } from '../dialects.ts'
 import type { MessageBodies } from '../messages/bodies.ts'
 import type { MasterInfo, Offer, TaskStatus, InverseOffer, Unavailability } from '../messages/objects.ts'
@@ -15,10 +16,8 @@ export const wrapId = (text: string) => ({ value: text })
 const IP = '127.0.0.1'
 const AGENT_PORT = 5051
 
-const NUMBER = /^[+-]?(?:\d+\.?\d*|\.\d+)$/
-
 export function attributeJson(name: string, text: string): object {
-  return NUMBER.test(text)
+  return isScalarAttribute(text)
     ? { name, type: 'SCALAR', scalar: { value: Number(text) } }
     : { name, type: 'TEXT', text: { value: text } }
 }

@@ -141,3 +141,51 @@ it('warns that a limit does not bind a nested role', () => {
     { code: 'limitNotInherited' },
   ])
 })
+
+describe('a role without a framework', () => {
+  const paths = (parts) => warningsOf(parts).flatMap(({ code, path }) => (code === 'unusedRole' ? path : []))
+  const roles = { red: { weight: 3 } }
+
+  it('has no use for a weight or a limit', () => {
+    expect(paths({ roles: { ...roles, blue: { quota: { limits: 'cpus:1' } } } })).toEqual([
+      '/roles/red/weight',
+      '/roles/blue/quota/limits',
+    ])
+    expect(paths(acting({ do: 'setWeight', role: 'red', weight: 2 }))).toEqual(['/actions/0/role'])
+  })
+
+  it('may have a guarantee, a role below it, or an app', () => {
+    expect(paths({ roles: { red: { quota: { guarantees: 'cpus:1' } } } })).toEqual([])
+    expect(paths({ roles, frameworks: [{ id: 'b', kind: 'batch', role: 'red/web' }] })).toEqual([])
+    expect(paths({ roles, ...submitting({ id: '/red/web', role: 'red' }) })).toEqual([])
+  })
+})
+
+describe('a BCS process', () => {
+  const ports = [{ name: 'main', hostPort: 6400 }]
+  const only = (entry) => ({ constraint: { intersectionItem: [{ unionData: [entry] }] } })
+  const set = { type: 4, set: { item: ['1'] } }
+
+  it.each([
+    [[{ ports, instance: 2 }], ['fixedPort']],
+    [[{ ports }], []],
+    [[{ ports, instance: 2, ...only({ name: 'hostname', operate: 'UNIQUE' }) }], []],
+    [[{ ports }, { ports }], ['fixedPortShared']],
+    [[only({ name: 'hostname', operate: 'UNLIKE', text: { value: 'a' } })], ['untypedHolds']],
+    [[only({ name: 'hostname', operate: 'MAXPER', text: { value: '2' } })], ['untypedFails']],
+    [[only({ name: 'rack', operate: 'CLUSTER', ...set })], ['numericHolds']],
+    [[only({ name: 'rack', operate: 'GROUPBY', ...set })], ['numericFails']],
+    [[{ resources: { limits: { storage: '100' } } }], ['notSimulated']],
+  ])('%j gets %j', (specs, codes) => {
+    const actions = specs.map((spec, n) => {
+      const process = {
+        kind: 'process',
+        metadata: { name: `p${n}` },
+        spec: { procName: 'p', startCmd: './s', ...spec },
+      }
+      return { atMs: 3000, do: 'submitProcess', framework: 'bcs', process }
+    })
+    const cluster = { agents: [{ id: 'a', attributes: { rack: 1 } }], frameworks: [{ id: 'bcs', kind: 'bcs' }] }
+    expect(warningsOf({ ...cluster, actions }).map(({ code }) => code)).toEqual(codes)
+  })
+})

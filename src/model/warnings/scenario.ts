@@ -6,9 +6,11 @@ import { MESSAGE_ENTRIES } from '../messages/index.ts'
 import { agentIdsOf } from '../scenario/agent.ts'
 import { closestName } from '../scenario/closest.ts'
 import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument, TaskDocument } from '../scenario/document.ts'
+import { childPath } from '../scenario/read.ts'
 import { MAX_MS } from '../scenario/shape.ts'
 import type { Scenario } from '../scenario/types.ts'
 import { appWarnings } from './apps.ts'
+import { processWarnings } from './processes.ts'
 import { suggestionParam, warning, type Warning } from './warning.ts'
 
 /** Keys that are accepted because the real programs have them, and that nothing simulates. @internal */
@@ -49,6 +51,7 @@ export function scenarioWarnings(document: ScenarioDocument, scenario: Scenario,
     ...notSimulatedWarnings(document.master, NOT_SIMULATED.master, '/master'),
     ...whitelistWarnings(context),
     ...nestedRoleWarnings(context),
+    ...unusedRoleWarnings(context),
     ...document.agents.flatMap((agent, i) => [
       ...agentWarnings(agent, `/agents/${i}`, context),
       ...afterEndWarnings(agent.startAtMs, `/agents/${i}/startAtMs`, context),
@@ -56,6 +59,7 @@ export function scenarioWarnings(document: ScenarioDocument, scenario: Scenario,
     ...document.frameworks.flatMap((framework, i) => [...frameworkWarnings(framework, `/frameworks/${i}`, context)]),
     ...(document.actions ?? []).flatMap((action, i) => [...actionWarnings(action, `/actions/${i}`, context)]),
     ...appWarnings(document, scenario),
+    ...processWarnings(document, scenario),
   ]
 }
 
@@ -181,4 +185,30 @@ function* nestedRoleWarnings({ document, scenario }: Context): Generator<Warning
       const [parent = role] = role.split('/')
       if (parent !== role && isLimited(parent)) yield warning('limitNotInherited', `/frameworks/${i}`, { role, parent })
     }
+}
+
+/** A weight or a limit needs a framework in its role, or below it. A guarantee does not: it holds resources back. */
+function* unusedRoleWarnings({ document, scenario }: Context): Generator<Warning> {
+  // An outside scheduler chooses its roles when it subscribes.
+  if (scenario.frameworks.some(({ kind }) => kind === 'external')) return
+  const used = [...new Set(scenario.frameworks.flatMap(({ roles }) => roles))]
+  let definitions: string | undefined
+  // Marathon also subscribes to the role that an app or pod names.
+  const isRoleOfApp = (role: string): boolean =>
+    (definitions ??= JSON.stringify([
+      document.frameworks,
+      scenario.actions.filter((one) => 'framework' in one),
+    ])).includes(`"role":${JSON.stringify(role)}`)
+  const check = (role: string, path: string): readonly Warning[] =>
+    used.some((one) => one === role || one.startsWith(`${role}/`)) || isRoleOfApp(role)
+      ? []
+      : [warning('unusedRole', path, { role, ...suggestionParam(closestName(role, used)) })]
+  for (const [role, { weight = 1, quota }] of Object.entries(document.roles ?? {})) {
+    const path = childPath('/roles', role)
+    if (weight !== 1) yield* check(role, `${path}/weight`)
+    if (isSet(quota?.limits) && !isSet(quota?.guarantees)) yield* check(role, `${path}/quota/limits`)
+  }
+  for (const [i, action] of (document.actions ?? []).entries())
+    if (action.do === 'setWeight' || (action.do === 'setQuota' && isSet(action.limits) && !isSet(action.guarantees)))
+      yield* check(action.role, `/actions/${i}/role`)
 }

@@ -27,6 +27,11 @@ export type WarningCode =
   | 'killsAtOnce' // In a health check that Mesos runs, a limit of 0 failures does not mean "never kill".
   | 'checkWithoutPort'
   | 'limitNotInherited' // A role's limit does not bind the roles below it.
+  | 'unusedRole'
+  | `untyped${'Holds' | 'Fails'}` // The `type` of a BCS constraint does not name its operand.
+  | `numeric${'Holds' | 'Fails'}` // A BCS constraint for text meets a numeric attribute.
+  | 'fixedPort'
+  | 'fixedPortShared'
   | 'appRefused'
   | 'appRepeated'
   | 'didNothing' // An action was impossible when it was due.

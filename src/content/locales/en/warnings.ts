@@ -31,6 +31,17 @@ export default {
     'the limit of {parent} does not bind {role}: Mesos charges its resources to {parent}, but does not cut its offers',
   'warning.killsAtOnce':
     'in a check that Mesos runs, 0 kills the task at its first failure; it means "never kill" only for HTTP, HTTPS and TCP',
+  'warning.unusedRole': 'has no effect: no framework has the role "{role}"',
+  'warning.untypedHolds': 'without "type": {type} and "{key}", BCS lets any value pass {operate}',
+  'warning.untypedFails': 'without "type": {type} and "{key}", BCS lets no agent pass {operate}',
+  'warning.numericHolds':
+    'the attribute {name}:{value} is a number, and BCS lets any number pass {operate}; give the agents values with a letter',
+  'warning.numericFails':
+    'the attribute {name}:{value} is a number, and BCS lets no number pass {operate}; give the agents values with a letter',
+  'warning.fixedPort':
+    'two instances on one host both use hostPort {port}. BCS does not prevent that, and real processes would collide; add the constraint UNIQUE on hostname, or use port 0',
+  'warning.fixedPortShared':
+    '{other} uses hostPort {port} too. BCS does not keep the two apart, and on one host real processes would collide',
   'warning.appRefused': 'Marathon refuses the app {id}: {errors}',
   'warning.appRepeated': 'is ignored: {id} is already in this list',
   'warning.didNothing': '{action} at {at} s did nothing: {reason}',

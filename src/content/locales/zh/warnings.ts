@@ -28,6 +28,14 @@ export default {
   'warning.limitNotInherited': '{parent} 的上限约束不了 {role}：Mesos 把它的资源计入 {parent}，但不会削减给它的邀约',
   'warning.killsAtOnce':
     '在由 Mesos 执行的检查中，0 表示第一次失败就终止任务；只有对 HTTP、HTTPS 和 TCP 才表示“永不终止”',
+  'warning.unusedRole': '没有作用：没有框架使用角色 "{role}"',
+  'warning.untypedHolds': '没有 "type": {type} 和 "{key}" 时，BCS 会让任何值都通过 {operate}',
+  'warning.untypedFails': '没有 "type": {type} 和 "{key}" 时，BCS 不会让任何代理节点通过 {operate}',
+  'warning.numericHolds': '属性 {name}:{value} 是数字，而 BCS 会让任何数字都通过 {operate}；请给代理节点使用带字母的值',
+  'warning.numericFails': '属性 {name}:{value} 是数字，而 BCS 不会让任何数字通过 {operate}；请给代理节点使用带字母的值',
+  'warning.fixedPort':
+    '同一主机上的两个实例都会使用 hostPort {port}。BCS 不会阻止，而真实的进程会冲突；请对 hostname 加上 UNIQUE 约束，或使用端口 0',
+  'warning.fixedPortShared': '{other} 也使用 hostPort {port}。BCS 不会把两者分开，而真实的进程在同一主机上会冲突',
   'warning.appRefused': 'Marathon 拒绝应用 {id}：{errors}',
   'warning.appRepeated': '会被忽略：列表中已有 {id}',
   'warning.didNothing': '{at} 秒时的 {action} 没有作用：{reason}',

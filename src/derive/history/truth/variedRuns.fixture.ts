@@ -127,7 +127,7 @@ const WORKLOADS: readonly ((draft: Draft) => void)[] = [
     const unionData = [
       pick(draft.rng, [
         { name: 'hostname', operate: 'UNIQUE' },
-        { name: 'rack', operate: 'CLUSTER', set: { item: ['z'] } },
+        { name: 'rack', operate: 'CLUSTER', type: 4, set: { item: ['z'] } },
       ]),
     ]
     withProcess(draft, {}, { constraint: { intersectionItem: [{ unionData }] } })

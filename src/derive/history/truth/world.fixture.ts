@@ -243,9 +243,12 @@ export class World {
       hostname,
       attributes: this.view.scenario.agents.find(({ id }) => id === hostname)?.attributes ?? {},
     })
-    const placed = this.groups.flatMap(({ status, app, agent: host }) =>
-      isFinalStatus(status) ? [] : { ...placeOf(host), app, labels: {} },
-    )
+    const placed = this.groups.map(({ status, app, agent: host }) => ({
+      ...placeOf(host),
+      app,
+      hasEnded: isFinalStatus(status),
+      labels: {},
+    }))
     const needed = unmetConstraint(spec, placeOf(agent.name), placed)
     if (needed !== null) return [{ reason: 'UnfulfilledConstraint', needed }]
     return fits(spec, { resources: formatResources(offered) } as BcsOffer) ? null : []

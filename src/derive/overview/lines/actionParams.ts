@@ -23,7 +23,8 @@ export function actionTextParams(context: OverviewContext, action: ActionBody): 
   return {
     ...Object.fromEntries(ownFields),
     // The app, or group of apps, that the action is about.
-    name: chapter.workload?.id || appOfAction(action) || groupOfAction(action) || phrases.t('anApp'),
+    name:
+      chapter.workload?.id || appOfAction(action, context.scan.scenario) || groupOfAction(action) || phrases.t('anApp'),
     scheduler: phrases.framework(String(action['framework'])),
     count: Number(action['instances'] ?? action['count'] ?? 1),
     task: targetTaskText(context, action),

@@ -46,7 +46,7 @@ export function ensureWorkloadOfAction(scan: Scan, action: ActionBody, task: Tas
   if (typeof framework !== 'string') return null
   if (action.do === 'submitTasks')
     return scan.workloads.addJob(framework, submittedTasks(action as ActionOf<'submitTasks'>))
-  const app = appOfAction(action)
+  const app = appOfAction(action, scan.scenario)
   return app === null ? null : scan.workloads.ensure(framework, app)
 }
 

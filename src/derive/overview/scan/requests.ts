@@ -3,7 +3,7 @@
  * `{ do: 'scaleApp', app: '/web', instances: 3 }`. It goes to Marathon, or to BCS, a framework whose apps are called
  * processes.
  */
-import { processNameOf } from '#model/bcs/keyCase.ts'
+import { processIdOf, type WithActions } from '#model/bcs/processIds.ts'
 import { listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
@@ -42,11 +42,11 @@ export function normalizeRequestAction(action: ActionBody): ActionBody {
 }
 
 /** Id of the one app or process that an action names, or null. `app` and `process` hold an id or a definition. */
-export function appOfAction({ app, process, task, framework }: ActionBody): string | null {
+export function appOfAction({ app, process, task, framework }: ActionBody, scenario: WithActions): string | null {
   if (typeof app === 'string') return canonicalPath(app)
   if (app !== undefined) return idOfDefinition(app)
   if (typeof process === 'string') return process
-  const processName = processNameOf(process)
+  const processName = processIdOf(scenario, String(framework), process)
   if (typeof processName === 'string') return processName
   // An action that asks a framework to kill a task is about the app whose id is part of the task's id.
   return typeof task === 'string' && framework !== undefined ? (parseTaskId(task)?.app ?? null) : null

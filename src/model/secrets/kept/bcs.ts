@@ -41,10 +41,12 @@ const PROCESS = {
   stopCmd: COMMAND,
   restartCmd: COMMAND,
   reloadCmd: COMMAND,
+  killCmd: COMMAND,
+  checkCmd: COMMAND,
   healthChecks: [
     { command: { value: COMMAND }, http: { portName: KEEP, path: URI, headers: CREDENTIAL }, tcp: { portName: KEEP } },
   ],
-  resources: { limits: { cpu: NUMBER, memory: NUMBER } },
+  resources: { limits: { cpu: NUMBER, memory: NUMBER, storage: NUMBER } },
   env: [{ name: KEEP, value: variable }],
   secrets: [{ secretName: KEEP, items: SECRET_ITEMS }],
 } as const satisfies Allowlist<ParsedProcess>

@@ -5,6 +5,7 @@
  */
 import type { AnswerStatus } from '#model/messages/marathon.ts'
 import { parseProcess } from '#model/bcs/process.ts'
+import { processIdOf } from '#model/bcs/processIds.ts'
 import type { HttpAnswer, HttpRequest } from '#model/messages/marathonBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../../kernel/handlers.ts'
@@ -36,17 +37,24 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
   const parsed = parseProcess(event.body.body)
   if (!parsed.ok) return respond(api, event, '400', { message: 'the document is refused', details: parsed.error })
   const { name, instance: instanceCount } = parsed.value
-  if (api.data.store.apps.has(name)) return respond(api, event, '409', { message: `${name} is there already` })
+  const id = processIdOf(api.scenario, api.data.framework, event.body.body) ?? name
+  if (api.data.store.apps.has(id)) return respond(api, event, '409', { message: `${name} is there already` })
   respond(api, event, '201', { name })
-  const newApp: App = { spec: parsed.value, status: 'staging', stopping: false, gaveUp: false, unusableAgents: {} }
-  api.data.store.apps.set(name, newApp)
-  recordAppPresence(api, name, 'present')
+  const newApp: App = {
+    spec: { ...parsed.value, id },
+    status: 'staging',
+    stopping: false,
+    gaveUp: false,
+    unusableAgents: {},
+  }
+  api.data.store.apps.set(id, newApp)
+  recordAppPresence(api, id, 'present')
   openTransaction(api, {
     kind: 'launch',
-    app: name,
+    app: id,
     indexesToLaunch: Array.from({ length: instanceCount }, (_, index) => index),
   })
-  api.spawn('bcs/app', appMachineId(api, name), { id: name })
+  api.spawn('bcs/app', appMachineId(api, id), { id })
   recordUnusableAgents(api, newApp)
 }
 
@@ -79,7 +87,7 @@ export function reloadOrRestart(api: BcsApi, event: HttpEvent): void {
   if (!app) return
   respond(api, event, '200', { name: app.spec.name })
   const data = event.type.endsWith('reload') ? 'RELOAD' : 'RESTART'
-  for (const { id, slaveId, status } of taskgroupsOfApp(api.data, app.spec.name))
+  for (const { id, slaveId, status } of taskgroupsOfApp(api.data, app.spec.id))
     if (!isFinalStatus(status)) sendCall(api, 'MESSAGE', { agentId: slaveId, executorId: id, data })
 }
 

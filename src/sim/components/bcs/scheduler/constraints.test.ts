@@ -63,6 +63,26 @@ describe('a constraint', () => {
     expect(mayGo(wanted, place(not), placed)).toBe(false)
   })
 
+  it.each([
+    ['CLUSTER', set('2'), true],
+    ['LIKE', text('2'), true],
+    ['UNLIKE', text('1'), true],
+    ['GROUPBY', set('1', '2'), false],
+  ])('%s does not compare a numeric attribute', (operate, fields, holds) => {
+    expect(mayGo(spec([[{ name: 'rack', operate, ...fields }]]), place('a', { rack: '1' }), [])).toBe(holds)
+  })
+
+  it.each([
+    ['CLUSTER', set('b'), true],
+    ['LIKE', text('b'), true],
+    ['UNLIKE', text('a'), true],
+    ['MAXPER', text('2'), false],
+    ['GROUPBY', set('a'), false],
+    ['EXCLUDE', set('tier:db'), false],
+  ])('%s ignores its operand without a type', (operate, { type: _type, ...operand }, holds) => {
+    expect(mayGo(spec([[{ name: 'hostname', operate, ...operand }]]), place('a'), [])).toBe(holds)
+  })
+
   it('GREATER compares numbers of an attribute', () => {
     const wanted = spec([[{ name: 'cores', operate: 'GREATER', type: 1, scalar: { value: 8 } }]])
     expect(mayGo(wanted, place('a', { cores: '16' }), [])).toBe(true)

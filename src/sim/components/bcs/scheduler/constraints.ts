@@ -2,14 +2,17 @@
  * Placement constraints of a BCS taskgroup (an application's instance). `[[a, b], [c]]` means "(a or b) and c", where
  * each `ConstraintEntry` has an attribute, an operator and values. Source: docs/reference/bcs.md#process-documents.
  */
+import { canCompare, hasUsableOperand, OPERAND_TYPES, OPERATORS } from '#model/bcs/constraintEntry.ts'
 import type { ProcessSpec, ConstraintEntry } from '#model/bcs/process.ts'
 import type { Hosts } from '#model/marathon/hostnames.ts'
 import type { Offer } from '#model/messages/objects.ts'
 import { compilePattern, matchesPart, matchesWhole } from '#model/pattern.ts'
 
-/** A running taskgroup: its host's attributes, and the labels of its application. */
+/** A taskgroup that the scheduler has stored: its host's attributes, and the labels of its application. */
 export interface Placed extends AgentPlace {
   readonly app: string
+  /** A lost taskgroup has not ended. */
+  readonly hasEnded?: boolean
   readonly labels: Readonly<Record<string, string>>
 }
 
@@ -28,8 +31,8 @@ export function unmetConstraint(
   })
   const isMet = (entry: ConstraintEntry): boolean =>
     comparesHostnames(entry, hosts)
-      ? holds(entry, spec.name, withHostname(agent), placed.map(withHostname))
-      : holds(entry, spec.name, agent, placed)
+      ? holds(entry, spec.id, withHostname(agent), placed.map(withHostname))
+      : holds(entry, spec.id, agent, placed)
   const unmet = spec.constraint.find((entries) => !entries.some(isMet))
   return unmet?.map(entryText).join(' or ') ?? null
 }
@@ -47,21 +50,23 @@ function comparesHostnames(entry: ConstraintEntry, hosts: Hosts): boolean {
 }
 
 function holds(entry: ConstraintEntry, app: string, agent: AgentPlace, placed: readonly Placed[]): boolean {
+  if (entry.operate === 'TOLERATION') return true // No simulated agent is tainted.
   if (entry.operate === 'EXCLUDE') {
+    if (!hasUsableOperand(entry)) return false
     // An application does not exclude itself. Source: strategy.go, checkExclude.
     const neighbours = placed.filter((taskgroup) => taskgroup.hostname === agent.hostname && taskgroup.app !== app)
     return !neighbours.some((taskgroup) => operandsOf(entry).some((label) => hasLabel(taskgroup, label)))
   }
   const value = valueOf(agent, entry.name)
   if (value === null) return false
-  /** Number of the application's taskgroups on hosts with this value. */
-  const countAt = (hostValue: string) =>
-    placed.filter((taskgroup) => taskgroup.app === app && valueOf(taskgroup, entry.name) === hostValue).length
+  if (!hasUsableOperand(entry) || !canCompare(entry, value)) return OPERATORS[entry.operate].otherwise
+  const own = placed.filter((taskgroup) => taskgroup.app === app)
+  const countHere = own.filter((taskgroup) => !taskgroup.hasEnded && valueOf(taskgroup, entry.name) === value).length
   switch (entry.operate) {
     case 'UNIQUE':
-      return countAt(value) === 0
+      return countHere === 0
     case 'MAXPER':
-      return countAt(value) < Number(entry.text?.value ?? 0)
+      return countHere < Number(entry.text?.value ?? 0)
     case 'CLUSTER':
       return operandsOf(entry).includes(value)
     case 'LIKE':
@@ -69,8 +74,8 @@ function holds(entry: ConstraintEntry, app: string, agent: AgentPlace, placed: r
     case 'UNLIKE':
       return !operandsOf(entry).some((pattern) => matches(pattern, value))
     case 'GROUPBY':
-      // No other value of the set may have fewer taskgroups, so that the counts differ by at most 1.
-      return operandsOf(entry).includes(value) && countAt(value) <= Math.min(...operandsOf(entry).map(countAt))
+      // The limit also counts the taskgroups that wait to be replaced, so the other values can take some of them over.
+      return operandsOf(entry).includes(value) && countHere < Math.ceil((own.length + 1) / operandsOf(entry).length)
     case 'GREATER':
       return Number(value) > (entry.scalar?.value ?? Number.POSITIVE_INFINITY)
   }
@@ -95,8 +100,8 @@ function globAsExpression(glob: string): string {
   })
 }
 
-function operandsOf({ set, text }: ConstraintEntry): readonly string[] {
-  return set?.item ?? (text ? [text.value] : [])
+function operandsOf({ type, set, text }: ConstraintEntry): readonly string[] {
+  return text && (type === OPERAND_TYPES.text || !set) ? [text.value] : (set?.item ?? [])
 }
 
 /** `label` is `key:value`. */

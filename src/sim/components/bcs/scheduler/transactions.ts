@@ -83,14 +83,13 @@ export function attempt(api: BcsApi): void {
 function placedGroups(api: BcsApi): readonly Placed[] {
   const { apps, groups } = api.data.store
   const attributes = new Map(agentsSoFar(api).map((agent) => [agent.id, agent.attributes]))
-  return [...groups.values()]
-    .filter(({ status }) => !isFinalStatus(status))
-    .map(({ app, agent }) => ({
-      app,
-      hostname: agent,
-      attributes: attributes.get(agent) ?? {},
-      labels: apps.get(app)?.spec.labels ?? {},
-    }))
+  return [...groups.values()].map(({ app, agent, status }) => ({
+    app,
+    hasEnded: isFinalStatus(status),
+    hostname: agent,
+    attributes: attributes.get(agent) ?? {},
+    labels: apps.get(app)?.spec.labels ?? {},
+  }))
 }
 
 function unmetConstraintsByAgent(api: BcsApi, { spec }: App) {
@@ -117,7 +116,7 @@ export function recordUnusableAgents(api: BcsApi, app: App): void {
   }
   if (sameJson(unusableAgents, app.unusableAgents)) return
   app.unusableAgents = unusableAgents
-  recordAppState(api, app.spec.name)
+  recordAppState(api, app.spec.id)
 }
 
 /** Launches each missing taskgroup on the best offer that fits and meets the constraints. An offer is used once. */
@@ -197,7 +196,7 @@ export function giveUp(api: BcsApi): void {
 /** Cancels all transactions of an application and shuts down its taskgroups. */
 export function stopApp(api: BcsApi, app: App): void {
   const { store } = api.data
-  const { name } = app.spec
+  const name = app.spec.id
   app.stopping = true
   app.stopSinceMs ??= api.now
   recordAppPresence(api, name, 'deleted')
