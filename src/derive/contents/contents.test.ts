@@ -168,6 +168,12 @@ describe('a wait', () => {
     expect(textAt(run, stop, 161_005)).toBe('Waiting: launch timeout: 150 of 300 s')
   })
 
+  it('fills the executor’s registration timeout, which comes before Marathon’s', () => {
+    const run = playground([submit({ ...WEB, instances: 1, env: { MESOSCOPE_REGISTER: 'fail' } })], 65_000)
+    const stop = contentsAtStops(run).findLast(({ contents }) => contents?.kind === 'launch')
+    expect(textAt(run, stop, stop.request.at + 38_100)).toBe('Waiting: executor registration timeout: 38 of 60 s')
+  })
+
   it('fills a backoff, and the grace period of BCS', () => {
     const run = playground([submit({ ...WEB, cmd: 'exit 1', instances: 1, backoffSeconds: 20 })], 25_000)
     const stop = contentsAtStops(run).find(({ contents }) => contents?.kind === 'wait')

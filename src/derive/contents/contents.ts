@@ -87,7 +87,8 @@ function lastingWait(context: ContentsContext): Contents | null {
   const { owner, at } = context
   if (!owner) return null
   const wait = waitOfApp(context, owner)
-  const isLasting = wait && (wait.timer !== 'launchTimeout' || at - wait.fromMs >= MIN_WAITED_MS)
+  const isPartOfEveryLaunch = wait?.timer === 'launchTimeout' || wait?.timer === 'registrationTimeout'
+  const isLasting = wait && (!isPartOfEveryLaunch || at - wait.fromMs >= MIN_WAITED_MS)
   return isLasting ? wait : checkOfApp(context, owner)
 }
 

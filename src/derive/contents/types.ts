@@ -108,7 +108,7 @@ export interface StatusContents extends Omit<TaskContents, 'kind'> {
 
 export interface WaitContents {
   readonly kind: 'wait'
-  readonly timer: 'pings' | 'launchTimeout' | 'backoff' | 'gracePeriod'
+  readonly timer: 'pings' | 'launchTimeout' | 'registrationTimeout' | 'backoff' | 'gracePeriod'
   readonly fromMs: number
   readonly dueMs: number
   /** The number of pings; 1 for any other timer. */

@@ -3,6 +3,8 @@ import { readAppSummary } from '#model/trace/appPoints.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { appSeries, type AppPoint } from '#model/trace/series.ts'
 import { appOfId } from '#model/taskOwner.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { stepAt } from '../history/steps.ts'
 import type { Owner } from '../trace/owners.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
@@ -85,7 +87,7 @@ export function waitOfTimer({ run, trace, scenario, history, ordinal }: Contents
   if (name === 'backoff') return timerWait('backoff', { framework: framework ?? '', app: key }, fromMs, dueMs)
   if (name !== 'startGracePeriod') return null
   const bcs = history.tasksWithId(key, ordinal).at(-1)?.framework ?? scenario.frameworks[0]?.id ?? ''
-  return timerWait('gracePeriod', { framework: bcs, app: appOfId(key) }, fromMs, dueMs)
+  return timerWait('gracePeriod', { framework: bcs, app: appOfId(key, trace) }, fromMs, dueMs)
 }
 
 function backoffOf({ trace, ordinal, at }: ContentsContext, owner: Owner, { id, delayUntilMs }: AppPoint) {
@@ -112,15 +114,43 @@ function launchTimeoutOf({ run, scenario, history, ordinal }: ContentsContext, o
   return timerWait('launchTimeout', owner, run.timeOf(accept), run.timeOf(accept) + timeoutMs)
 }
 
+/** The agent gives an executor a limited time to register, which includes the pull and the downloads. */
+function registrationTimeoutOf({ trace, history, ordinal }: ContentsContext, owner: Owner, { tasks }: AppPoint) {
+  for (const { id, leaves } of tasks) {
+    const task = leaves ? undefined : history.tasksWithId(id, ordinal).at(-1)
+    if (!task) continue
+    const machine = `${task.agent}/executor:${task.executor}`
+    const newestFirst = stateIndex(trace).history(machine, ordinal, MAX_READ_BACK)
+    const isRegistering = newestFirst.every(({ state }) => /^registering(?!\.returning)/.test(state))
+    const isAgentDown = stepAt(history.component(task.agent)?.steps ?? [], ordinal)?.down
+    const armed =
+      isRegistering && !isAgentDown ? timerNear(trace, newestFirst.at(-1), 'executorRegistrationTimeout') : null
+    if (armed !== null)
+      return timerWait('registrationTimeout', owner, trace.at[armed] as number, trace.due[armed] as number)
+  }
+  return null
+}
+
+/** The record of a timer that a change of state has armed. */
+function timerNear(
+  trace: TraceStore,
+  change: { of: string; ordinal: number } | undefined,
+  name: string,
+): number | null {
+  if (!change) return null
+  const end = Math.min(trace.count, change.ordinal + TIMER_SEARCH_RECORDS)
+  for (let i = Math.max(0, change.ordinal - TIMER_SEARCH_RECORDS); i < end; i += 1)
+    if (trace.nameAt(i) === name && trace.machineAt(i) === change.of) return i
+  return null
+}
+
 function gracePeriodOf(context: ContentsContext, { tasks }: AppPoint): WaitContents | null {
   const { trace, ordinal } = context
   for (const { id, agent } of tasks) {
     const machine = `daemon:${agent}/process:${id}`
     const change = stateIndex(trace).at(machine, ordinal)
-    if (change?.state !== 'starting') continue
-    const end = Math.min(trace.count, change.ordinal + TIMER_SEARCH_RECORDS)
-    for (let i = Math.max(0, change.ordinal - TIMER_SEARCH_RECORDS); i < end; i += 1)
-      if (trace.nameAt(i) === 'startGracePeriod' && trace.machineAt(i) === machine) return waitOfTimer(context, i)
+    const armed = change?.state === 'starting' ? timerNear(trace, change, 'startGracePeriod') : null
+    if (armed !== null) return waitOfTimer(context, armed)
   }
   return null
 }
@@ -131,8 +161,9 @@ export function waitOfApp(context: ContentsContext, owner: Owner): WaitContents 
     owner.app === null ? undefined : appAt(context.trace, owner.framework, owner.app, context.ordinal)?.point
   if (!point) return null
   const isProcess = point.needs !== undefined
-  return (
-    backoffOf(context, owner, point) ??
-    (isProcess ? gracePeriodOf(context, point) : launchTimeoutOf(context, owner, point))
-  )
+  const backoff = backoffOf(context, owner, point)
+  if (backoff) return backoff
+  const ofScheduler = isProcess ? gracePeriodOf(context, point) : launchTimeoutOf(context, owner, point)
+  const ofAgent = isProcess || ofScheduler ? registrationTimeoutOf(context, owner, point) : null
+  return ofAgent && ofAgent.dueMs < (ofScheduler?.dueMs ?? Infinity) ? ofAgent : ofScheduler
 }

@@ -1,6 +1,6 @@
 /** Which instances there are, in whose view, and when. A count that a chapter prints is the length of such a list. */
 import { stepAt } from './steps.ts'
-import type { RecordStamp, Task, TaskStep } from './types.ts'
+import type { RecordStamp, Task, TaskStep, Workload } from './types.ts'
 
 export interface Instances {
   readonly kind: 'instances'
@@ -56,13 +56,13 @@ export function isAlive({ processChanges }: Task, ordinal: number): boolean {
   return stepAt(processChanges, ordinal)?.isAlive === true
 }
 
-/** Extends a moment at which processes run to the period in which they all ran together, up to `now`. */
-export function whileAllRun(fact: Instances, ordinal: number, now: RecordStamp): Instances {
+/** The period around a record, up to `now`, in which a workload had these very processes and wanted as many. */
+export function periodOfSameProcesses({ tasks, counts }: Workload, ordinal: number, now: RecordStamp) {
+  const rescalings = counts.filter(({ wanted }, k) => wanted !== counts[k - 1]?.wanted)
   let [fromMs, toMs] = [0, now.atMs]
-  for (const { processChanges } of fact.tasks) {
-    const exit = processChanges.find((change) => change.ordinal > ordinal && change.ordinal <= now.ordinal)
-    fromMs = Math.max(fromMs, stepAt(processChanges, ordinal)?.atMs ?? fact.fromMs)
-    toMs = Math.min(toMs, exit?.atMs ?? toMs)
+  for (const change of [...rescalings, ...tasks.flatMap(({ processChanges }) => processChanges)]) {
+    if (change.ordinal <= ordinal) fromMs = Math.max(fromMs, change.atMs)
+    else if (change.ordinal <= now.ordinal) toMs = Math.min(toMs, change.atMs)
   }
-  return { ...fact, fromMs, toMs }
+  return { fromMs, toMs }
 }

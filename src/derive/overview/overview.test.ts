@@ -79,7 +79,7 @@ describe('the chapters of three apps', () => {
     expect(overview.chaptersAt(stop).at(-1)).toMatchObject({
       title: '/api is launching',
       outcome: null,
-      remark: '2 of 3 running',
+      remark: expect.stringMatching(/^2 of 3 running since 28\.9\ss$/),
     })
   })
 

@@ -152,7 +152,7 @@ describe('two teams', () => {
     const lines = summaryLines(summaryOverviewOf(trace, scenario, wordsFor('en', 'chapters')), end, ' ')
     expect(lines.filter((line) => /builds and reports: /.test(line))).toHaveLength(1)
     expect(lines.length).toBeLessThan(10)
-    expect(lines.join('\n')).toMatch(/reports is waiting: .* \(\d+ of \d+ running, \d+ finished\)/)
+    expect(lines.join('\n')).toMatch(/reports is waiting: .* \(\d+ of \d+ running since [\d.]+\ss, \d+ finished\)/)
     expect(chapters.filter(({ kind }) => kind === 'offer').length).toBeGreaterThan(8)
   })
 

@@ -73,6 +73,7 @@ describe('the lines and rows of chapters', () => {
     const settled = overview.settledAt(of('/big')[0].id)
     expect(trace.at[settled]).toBeLessThan(9000)
     expect(overview.chaptersAt(settled).at(-1).title).toBe('/big is waiting: no agent has 6 CPUs free')
+    expect(of('/big')[0].remark).toBe('')
   })
 
   it('say that an app waits for an offer until one comes, and that an upgrade waits for a check', () => {

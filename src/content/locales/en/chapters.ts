@@ -163,6 +163,8 @@ export default {
   'phase.grace': 'in the grace period of its daemon',
   'remark.running': '{running} of {wanted} running',
   'remark.replaced': '{running} of {wanted} replaced',
+  'remark.from': 'from {at} on',
+  'remark.since': '{what} since {at}',
   'remark.share': 'share of {who}: {before} → {after}',
   'remark.simulated': 'the messages are simulated',
   'result.masterLeads': 'The master takes the lead',

@@ -70,6 +70,7 @@ export default {
   // Waits and checks
   pings: '{missed} of {parts} pings missed',
   'pings.first': 'waiting for ping 1 of {parts}',
+  'wait.registrationTimeout': 'executor registration timeout',
   'wait.launchTimeout': 'launch timeout',
   'wait.backoff': 'backoff',
   'wait.gracePeriod': 'start grace period',

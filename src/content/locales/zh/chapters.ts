@@ -158,6 +158,8 @@ export default {
   'phase.grace': '等待常驻进程的宽限期',
   'remark.running': '{wanted} 个中有 {running} 个在运行',
   'remark.replaced': '{wanted} 个中已替换 {running} 个',
+  'remark.from': '从 {at}起',
+  'remark.since': '自 {at}起 {what}',
   'remark.share': '{who} 的份额：{before} → {after}',
   'remark.simulated': '消息是模拟的',
   'result.masterLeads': '它当选为主管理节点',

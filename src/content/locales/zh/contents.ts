@@ -64,6 +64,7 @@ export default {
   'skip.other': '跳过：这里没有可给它的资源',
   pings: '{parts} 次探测已错过 {missed} 次',
   'pings.first': '等待第 1 次探测的回应，共 {parts} 次',
+  'wait.registrationTimeout': '执行器注册超时',
   'wait.launchTimeout': '启动超时',
   'wait.backoff': '退避',
   'wait.gracePeriod': '启动宽限期',

@@ -11,6 +11,7 @@ import { whyText } from '../../text/whyText.ts'
 import { endCauseOf, instanceCount, taskStepAt } from '../facts.ts'
 
 import { currentObstacle, diagnoseAt } from '../waits.ts'
+import { datedCount } from './laterFacts.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
 import { waitingWords } from './wording.ts'
@@ -26,7 +27,7 @@ export function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   const parts: WorkloadLineParts = {
     result: progress || phrases.t(`brief.${situation}`),
     statement: (name) => phrases.t(`line.${situation}`, { name }),
-    remark: progress,
+    remark: datedCount(context, progress),
     sentences: () => [pendingCheckText(context)],
     facts: () => (isCounted ? [fact] : []),
   }

@@ -13,7 +13,7 @@
 import { TRAITS } from '#model/actions/traits.ts'
 import { isKind } from '../scan/eventKinds.ts'
 import { type EndedTasks, endedTasksAt } from '../../history/endedTasks.ts'
-import { type Instances, instancesOnHosts, isAlive, whileAllRun } from '../../history/instances.ts'
+import { type Instances, instancesOnHosts, isAlive, periodOfSameProcesses } from '../../history/instances.ts'
 import { eventsUntil, type LineContext, type OverviewContext, tasksOf, unique } from '../context.ts'
 import { countsAt, endCauseOf, hasEnded, instanceCount, isKilledOnReturn, NO_COUNTS, taskStepAt } from '../facts.ts'
 import { SAME_FAULT_MS } from '../scan/incidentStart.ts'
@@ -108,6 +108,10 @@ function duplicatesAt({ scan, cursor }: OverviewContext, workload: WorkloadLog, 
   if (!running.tasks.some((task) => taskStepAt(task, ordinal)?.discrepancy === 'stillRunning')) return null
   // During a stop or an upgrade, extra processes are normal and prove no duplicate.
   const { wanted, old } = countsAt(workload, ordinal) ?? NO_COUNTS
-  if (instanceCount(running.tasks) <= wanted || wanted === 0 || old > 0) return null
-  return { ...whileAllRun(running, ordinal, scan.momentOfRecord(cursor)), goal: { workload, wanted } }
+  if (instanceCount(running.tasks) <= wanted || wanted === 0 || old > 0 || !workload.history) return null
+  return {
+    ...running,
+    ...periodOfSameProcesses(workload.history, ordinal, scan.momentOfRecord(cursor)),
+    goal: { workload, wanted },
+  }
 }

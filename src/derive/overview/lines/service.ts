@@ -1,9 +1,10 @@
 /** Gives each shortfall of service to one chapter, so that a summary tells every outage, and tells it once. */
 import { getOrAdd, pushTo } from '#base/collections.ts'
-import { isPlannedOutage, serviceOutagesOf, type Shortfall, shortfallsOf } from '../../history/service.ts'
+import { durationOf, serviceOutagesOf, type Shortfall, shortfallsOf } from '../../history/service.ts'
 import type { Workload } from '../../history/types.ts'
 import type { Cursor } from '../../view.ts'
 import { groupBy } from '../context.ts'
+import { endCauseOf } from '../facts.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 
@@ -22,19 +23,37 @@ export function shortfallsByChapter(scan: Scan, ordinal: number): ShortfallsByCh
   const told = new Map<ChapterLog, Map<Workload, Shortfall[]>>()
   for (const app of scan.history.workloads) {
     const own = chaptersByApp.get(app)?.filter(({ takeoverOrdinal }) => takeoverOrdinal <= ordinal) ?? []
-    for (const shortfall of [...serviceOutagesOf(app, cursor), ...partialShortfallsOf(app, cursor)]) {
-      const chapter = ownChapterOf(scan, own, shortfall, ordinal) ?? chapterOfCause(visible, shortfall)
+    const outages = serviceOutagesOf(app, cursor).map((outage): Episode => [outage])
+    for (const episode of [...outages, ...partialShortfallsOf(app, cursor)]) {
+      const [first] = episode
+      const chapter = ownChapterOf(scan, own, episode.at(-1) ?? first, ordinal) ?? chapterOfCause(visible, first)
       const byApp = getOrAdd(told, chapter ?? scan.startChapter, () => new Map<Workload, Shortfall[]>())
-      if (shortfall.fewest === 0 || byApp.get(app)?.[0]?.fewest !== 0) pushTo(byApp, app, shortfall)
+      if (first.fewest === 0 || byApp.get(app)?.[0]?.fewest !== 0) for (const one of episode) pushTo(byApp, app, one)
     }
   }
   return told
 }
 
+type Episode = [Shortfall, ...Shortfall[]]
+
+/** Joins the shortfalls that a scale-down parts only for a moment, because it goes on to stop a sound instance. */
+export function episodesOf(shortfalls: readonly Shortfall[]): readonly Episode[] {
+  const episodes: Episode[] = []
+  for (const [index, one] of shortfalls.entries()) {
+    const previous = shortfalls[index - 1]
+    const continues =
+      previous && one.step.wanted < previous.step.wanted && one.fromMs - previous.toMs < MIN_SHORTFALL_MS
+    if (continues) episodes.at(-1)?.push(one)
+    else episodes.push([one])
+  }
+  return episodes
+}
+
 /** An upgrade that stops some instances first is told by what kept serving, unless it stays so. */
-function partialShortfallsOf(app: Workload, cursor: Cursor): readonly Shortfall[] {
-  const isNews = (one: Shortfall) => one.toMs - one.fromMs >= MIN_SHORTFALL_MS && (one.open || !isPlannedOutage(one))
-  return shortfallsOf(app, cursor).filter((one) => one.fewest > 0 && isNews(one))
+function partialShortfallsOf(app: Workload, cursor: Cursor): readonly Episode[] {
+  const isUpgrade = ({ step: { task, ordinal } }: Shortfall) => task !== null && endCauseOf(task, ordinal) === 'upgrade'
+  const partial = shortfallsOf(app, cursor).filter((one) => one.fewest > 0 && (one.open || !isUpgrade(one)))
+  return episodesOf(partial).filter((episode) => durationOf(episode) >= MIN_SHORTFALL_MS)
 }
 
 /** The app's chapter in which a shortfall ends, unless that had its outcome before the shortfall began. */

@@ -71,8 +71,9 @@ export function oldVersionServesText(context: WorkloadContext): string {
   if (context.state !== 'failing' && context.state !== 'waiting') return ''
   const old = oldInstances(context)
   if (old.tasks.length === 0) return ''
-  const isWholeVersion =
-    mentionedVersion(context) !== null && instanceCount(old.tasks) >= instanceCount(tasksToReplace(context))
+  // A chapter that follows the update, such as its cancellation, has no tasks of its own to replace.
+  const fullCount = instanceCount(tasksToReplace(context)) || context.counts.wanted
+  const isWholeVersion = mentionedVersion(context) !== null && instanceCount(old.tasks) >= fullCount
   return oldInstancesText(context.phrases, old, isWholeVersion)
 }
 

@@ -6,6 +6,7 @@ import { whyText } from '../../text/whyText.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { nonEmptyTexts } from '../phrases.ts'
 import { healthCheckRuleText } from '../rows/rules.ts'
+import { datedCount, laterCauseMs } from './laterFacts.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { progressText } from './versions.ts'
 import { endCountsText, waitingWords } from './wording.ts'
@@ -20,14 +21,15 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   const tense = isChapterOver || isCauseGone ? 'waited' : 'waiting'
   const hasCount = progress.goal.wanted > 0 && !isDeploymentHanging(context)
   const unhealthy = why === 'Unhealthy' && !phrases.words.hidesCauses ? tasksInStates(context, 'unhealthy') : []
+  const causeFromMs = phrases.words.hidesCauses ? null : laterCauseMs(context, diagnosis)
+  const from = causeFromMs !== null && phrases.t('remark.from', { at: phrases.timestamp(causeFromMs) })
+  const count = hasCount && datedCount(context, progressText(context, progress), causeFromMs ?? undefined)
   return {
     ...waitingWords(phrases, progress, diagnosis, isInLabel ? null : tense),
     outcome: 'waiting',
     why: () => why,
     isTrouble: true,
-    remark: phrases.words.series(
-      nonEmptyTexts([hasCount && progressText(context, progress), endCountsText(phrases, ends)]),
-    ),
+    remark: phrases.words.series(nonEmptyTexts([from, count, endCountsText(phrases, ends)])),
     sentences: () => [
       why && whyText(phrases.words, why, facts, workload.framework),
       unhealthy.length > 0 && healthCheckRuleText(context, unhealthy, cursor),

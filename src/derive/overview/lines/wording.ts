@@ -5,13 +5,14 @@
 import { isTerminal } from '#model/taskState.ts'
 import type { EndedTasks } from '../../history/endedTasks.ts'
 import type { Instances, Progress } from '../../history/instances.ts'
-import type { Shortfall } from '../../history/service.ts'
+import { durationOf, type Shortfall } from '../../history/service.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { unique } from '../context.ts'
 import { endReasonText, mesosStateText } from '../endWording.ts'
 import { instanceCount } from '../facts.ts'
 import type { LostTasks } from '../lostTasks.ts'
 import type { Phrases } from '../phrases.ts'
+import { episodesOf } from './service.ts'
 import { shortCauseText } from './why.ts'
 
 export type RunningManner = 'running' | 'runningAgain' | 'keepsRunning' | 'restarted' | 'relaunched'
@@ -149,9 +150,10 @@ export function earlierEndWords(phrases: Phrases, fact: EndedTasks) {
 export function shortfallsText(phrases: Phrases, name: string, shortfalls: readonly Shortfall[]): string {
   const [first] = shortfalls as [Shortfall]
   const { fewest, expected } = shortfalls.reduce((a, b) => (b.fewest < a.fewest ? b : a))
-  const time = phrases.duration(shortfalls.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0))
-  const params = { name, time, fewest, expected, count: shortfalls.length, at: phrases.timestamp(first.fromMs) }
+  const time = phrases.duration(durationOf(shortfalls))
+  const count = episodesOf(shortfalls).length
+  const params = { name, time, fewest, expected, count, at: phrases.timestamp(first.fromMs) }
   const kind = fewest === 0 ? 'outage' : 'shortfall'
-  if (shortfalls.length > 1) return phrases.t(`tell.${kind}.many`, params)
-  return phrases.t(first.open ? `tell.${kind}.open` : `tell.${kind}`, params)
+  if (count > 1) return phrases.t(`tell.${kind}.many`, params)
+  return phrases.t(shortfalls.at(-1)?.open ? `tell.${kind}.open` : `tell.${kind}`, params)
 }

@@ -17,7 +17,7 @@ import { type OverviewContext, subjectsOf } from '../context.ts'
 import { type ClusterEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
-import { unreachableRuleText } from './rules.ts'
+import { unreachableAfterMs, unreachableRuleText } from './rules.ts'
 
 export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   const { phrases, plan, scan, firstEvent, chapter, kind } = context
@@ -52,7 +52,10 @@ export function clusterEventParams(context: OverviewContext, event: ChapterEvent
 }
 
 /** The text of a late message mentions its time in transit. Other texts mention the time since the chapter began. */
-function mentionedDurationMs({ scan, chapter }: OverviewContext, event: ChapterEvent): number {
+function mentionedDurationMs(context: OverviewContext, event: ChapterEvent): number {
+  const { scan, chapter } = context
+  // Without an action, the chapter begins only when the master gives up, as on pongs that come too late.
+  if (event.kind === 'agentUnreachable' && !chapter.action) return unreachableAfterMs(context, event.ordinal)
   if (event.kind === 'late') return scan.delayMs(sentOrdinalOf(event)) || 0 // NaN if the message is dropped.
   return scan.timeOf(event.ordinal) - scan.timeOf(chapter.firstOrdinal)
 }

@@ -56,10 +56,23 @@ export function healthCheckRuleText(context: OverviewContext, tasks: readonly Ta
 }
 
 /** Why an agent is unreachable: it missed its pings, or did not reregister with a new master that had recovered it. */
-export function unreachableRuleText({ scan, phrases }: OverviewContext, ordinal: number): string {
+export function unreachableRuleText(context: OverviewContext, ordinal: number): string {
+  const { phrases } = context
+  const time = phrases.duration(unreachableAfterMs(context, ordinal))
+  return hasMissedFailover(context, ordinal)
+    ? phrases.t('tell.agentMissed', { time })
+    : phrases.t('tell.agentUnreachable')
+}
+
+/** For how long the master has waited for the agent that it marks unreachable at this record. */
+export function unreachableAfterMs(context: OverviewContext, ordinal: number): number {
+  const { agentReregisterTimeoutMs, agentPingTimeoutMs, maxAgentPingTimeouts } = context.scan.scenario.master
+  return hasMissedFailover(context, ordinal) ? agentReregisterTimeoutMs : agentPingTimeoutMs * maxAgentPingTimeouts
+}
+
+function hasMissedFailover({ scan }: OverviewContext, ordinal: number): boolean {
   const agentMachine = scan.trace.machineAt(ordinal) // The master's state machine for the agent.
   const newestFirst = stateIndex(scan.trace).history(agentMachine, ordinal, MAX_STATES_BACK)
   const before = newestFirst.find(({ state }) => /^(?:registered|recovered)/.test(state))?.state
-  const time = phrases.duration(scan.scenario.master.agentReregisterTimeoutMs)
-  return before?.startsWith('recovered') ? phrases.t('tell.agentMissed', { time }) : phrases.t('tell.agentUnreachable')
+  return before?.startsWith('recovered') === true
 }

@@ -10,11 +10,12 @@
  *
  * `ordinal` is the index of the trace record being read.
  */
-import { hasEnded } from '../facts.ts'
+import type { ChapterKind } from '../chapter.ts'
+import { countsAt, hasEnded, versionAt } from '../facts.ts'
 import { beginNextChapter, hasWorkload, resolveCurrentChapter } from './chapters.ts'
 import { appsOfBulkAction } from './requests.ts'
 import type { Scan } from './scan.ts'
-import type { ActionBody, ChapterLog } from './types.ts'
+import type { ActionBody, ChapterLog, WorkloadLog } from './types.ts'
 
 export function scanRequest(scan: Scan, ordinal: number): void {
   if (scan.senderOf(ordinal) !== 'client') return
@@ -52,6 +53,8 @@ function recordRefusal(chapter: ChapterLog, ordinal: number): void {
 function recordAcceptance(scan: Scan, chapter: ChapterLog, action: ActionBody, ordinal: number): void {
   const { workload } = chapter
   chapter.invalidateSummary(ordinal)
+  if (action.do === 'cancelDeployment' || String(action['path']).startsWith('/v2/deployments/'))
+    beginChaptersOfRollback(scan, chapter, ordinal)
   if (!workload) return beginChapterPerApp(scan, chapter, action, ordinal)
   resolveCurrentChapter(scan, workload, ordinal)
   // Tencent's scheduler BCS needs offers for its app (`process`) now, whereas Marathon first has to queue the app.
@@ -73,15 +76,31 @@ function beginChapterPerApp(scan: Scan, requestChapter: ChapterLog, action: Acti
   for (const id of appsOfBulkAction(action, listRunningApps)) {
     const workload = scan.workloads.ensure(framework, id)
     const kind = workload.tasks.length === 0 ? 'launch' : kindIfExisting
-    const appChapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand', kind })
-    const subject = requestChapter.subject ?? ''
-    appChapter.addEvent({
-      ordinal,
-      kind: 'member',
-      subject,
-      sinceOrdinal: requestChapter.firstOrdinal,
-      isSkippedByNext: true,
-    })
-    requestChapter.affectedChapters.push(appChapter)
+    beginMemberChapter(scan, requestChapter, workload, kind, ordinal)
   }
+}
+
+/** A rollback names one app or none, but restores all apps of the deployment. */
+function beginChaptersOfRollback(scan: Scan, requestChapter: ChapterLog, ordinal: number): void {
+  const beforeArrival = scan.causes.causeOf(ordinal) - 1
+  for (const workload of scan.workloads.all()) {
+    if (workload.kind !== 'app' || workload === requestChapter.workload) continue
+    const wanted = countsAt(workload, ordinal)?.wanted
+    const isRescaled = wanted !== countsAt(workload, beforeArrival)?.wanted
+    if (isRescaled || versionAt(workload, ordinal) !== versionAt(workload, beforeArrival))
+      beginMemberChapter(scan, requestChapter, workload, wanted === 0 ? 'kill' : 'change', ordinal)
+  }
+}
+
+function beginMemberChapter(
+  scan: Scan,
+  request: ChapterLog,
+  workload: WorkloadLog,
+  kind: ChapterKind,
+  ordinal: number,
+) {
+  const chapter = beginNextChapter(scan, workload, ordinal, { origin: 'demand', kind })
+  const subject = request.subject ?? ''
+  chapter.addEvent({ ordinal, kind: 'member', subject, sinceOrdinal: request.firstOrdinal, isSkippedByNext: true })
+  request.affectedChapters.push(chapter)
 }

@@ -4,7 +4,7 @@
  */
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { schedulerDisconnectionCause } from '../../why/connections.ts'
-import { endCauseOfStep, launchKey, versionAt } from '../facts.ts'
+import { endCauseOf, endCauseOfStep, launchKey, versionAt } from '../facts.ts'
 import { resolveCurrentChapter } from './chapters.ts'
 import { beginChapterAtIncident } from './incidentStart.ts'
 import type { Scan } from './scan.ts'
@@ -21,8 +21,18 @@ export function isFailure(scan: Scan, task: Task, step: TaskStep): boolean {
   const { workload, actionChapter } = scan.taskLog(task)
   const isCausedByUser = actionChapter !== null
   const isOldVersion = task.version < (versionAt(workload, step.ordinal)?.number ?? 0)
-  if (isCausedByUser || isOldVersion || (step.state === 'ended' && step.end.planned)) return false
+  if (isCausedByUser || isOldVersion || isPlannedEnd(task, step)) return false
   return step.state === 'unhealthy' || FAILURE_CAUSES.has(endCauseOfStep(step)) || isRefusedByAgent(step)
+}
+
+/** A container of a pod may finish. With the last one the instance ends, and Marathon launches another, as for an app. */
+export function isPlannedEnd(task: Task, step: TaskStep): boolean {
+  if (step.state !== 'ended' || !step.end.planned) return false
+  if (task.workload.kind !== 'pod' || step.end.cause !== 'finished') return true
+  const containers = task.workload.tasks.filter(
+    (other) => other.instance === task.instance && launchKey(other) === launchKey(task),
+  )
+  return containers.some((container) => endCauseOf(container, step.ordinal) !== 'finished')
 }
 
 function isRefusedByAgent(step: TaskStep): boolean {

@@ -12,7 +12,7 @@ import { minStableRunMs, resolveCurrentChapter } from './chapters.ts'
 import { beginChapterAtIncident, SAME_FAULT_MS } from './incidentStart.ts'
 import { linkIdOf } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
-import { isInstanceFailing } from './taskFailures.ts'
+import { isInstanceFailing, isPlannedEnd } from './taskFailures.ts'
 import type { ChapterLog, WorkloadChapter } from './types.ts'
 
 /**
@@ -25,7 +25,7 @@ export function isLoss(scan: Scan, task: Task, step: TaskStep, previous: TaskSte
   // A state that did not last a millisecond was only the master's bookkeeping, and does not count.
   const wasServing = isServing(previous) && previous.atMs !== step.atMs
   if (!wasServing || isServing(step)) return false
-  const hasCompletedWork = step.state === 'ended' && step.end.cause === 'finished' && step.end.planned
+  const hasCompletedWork = endCauseOfStep(step) === 'finished' && isPlannedEnd(task, step)
   if (hasCompletedWork) return false
   // If the user has aimed an action at this very task, even an intended kill counts, so that its recovery is told.
   return scan.taskLog(task).actionChapter !== null || !INTENDED_KILLS.has(endCauseOfStep(step))

@@ -13,6 +13,7 @@ import {
   type MarathonApi,
   type MarathonData,
   endMachine,
+  isInDeployment,
   subjectIdOf,
   type ReadinessResult,
   markAppChanged,
@@ -63,9 +64,9 @@ function readinessMachineId(data: MarathonData, task: string): string {
   return `${data.id}/readiness:${task}`
 }
 
-/** Whether the readiness check of a task is still running. */
+/** Whether the readiness check of a task is still running. It ends with the deployment; its machine, at its next probe. */
 export function isBecomingReady(api: MarathonApi, task: string): boolean {
-  return api.hasMachine(readinessMachineId(api.data, task))
+  return api.hasMachine(readinessMachineId(api.data, task)) && isInDeployment(api.data, parseTaskId(task)?.app ?? '')
 }
 
 /** Called for each instance that is being deployed: starts its readiness checks once it runs. */
