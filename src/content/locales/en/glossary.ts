@@ -30,7 +30,7 @@ export default {
   'term.container': 'container',
   'meaning.container': 'isolated environment of a task',
   'term.cpus': 'cpus',
-  'meaning.cpus': 'share of CPU time; by default no cap, so a task may use idle CPUs too',
+  'meaning.cpus': 'share of CPU time; on DC/OS also a hard cap, while plain Mesos lets a task use idle CPUs too',
   'term.daemon': 'daemon',
   'meaning.daemon': 'long-living helper process',
   'term.decline': 'decline',
@@ -101,7 +101,8 @@ export default {
   'term.scale': 'scale',
   'meaning.scale': 'change the number of instances',
   'term.scheduler': 'scheduler',
-  'meaning.scheduler': 'decides which offer runs which task; a program of its own, on any host that reaches the master',
+  'meaning.scheduler':
+    'decides which offer runs which task; a program of its own that connects to the master. With a driver, as in Marathon, the master must also connect back',
   'term.staticReservation': 'static reservation',
   'meaning.staticReservation': 'set in the agent’s flag --resources; only a restart of the agent changes it',
   'term.status': 'status update',

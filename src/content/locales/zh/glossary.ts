@@ -26,7 +26,7 @@ export default {
   'term.container': '容器',
   'meaning.container': '任务的隔离环境',
   'term.cpus': 'cpus',
-  'meaning.cpus': 'CPU 时间的份额；默认不是上限，任务也可以使用空闲的 CPU',
+  'meaning.cpus': 'CPU 时间的份额；在 DC/OS 上也是硬性上限，而原生 Mesos 允许任务使用空闲的 CPU',
   'term.daemon': '常驻进程',
   'meaning.daemon': '长期存在的辅助进程',
   'term.decline': '拒绝邀约',
@@ -96,7 +96,8 @@ export default {
   'term.scale': '扩缩',
   'meaning.scale': '改变实例数',
   'term.scheduler': '调度器',
-  'meaning.scheduler': '决定哪份邀约运行哪个任务；它是独立的程序，可运行在任何能连上管理节点的主机上',
+  'meaning.scheduler':
+    '决定哪份邀约运行哪个任务；它是独立的程序，需要连接管理节点。像 Marathon 这样使用驱动时，管理节点还必须能反向连接它',
   'term.staticReservation': '静态预留',
   'meaning.staticReservation': '在代理节点的 --resources 参数中设置；只有重启代理节点才能更改',
   'term.status': '状态更新',
