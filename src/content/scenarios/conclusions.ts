@@ -124,7 +124,7 @@ export const CONCLUSIONS: Readonly<Record<string, Conclusion>> = {
   'http-apis': {
     en: 'Each scheduler subscribed over HTTP, and then got its offers, status updates and heartbeats as events on that connection.',
     zh: '每个调度器都通过 HTTP 订阅，随后在这条连接上以事件的形式收到邀约、状态更新和心跳。',
-    row: sent('SUBSCRIBED'),
+    row: sent('OFFERS'),
   },
   'timers-run-out': {
     en: 'Timeouts ended the waits: a slow launch failed after 5 s, a task was killed at its limit of 15 s, and silent agents were marked unreachable.',

@@ -34,8 +34,7 @@ const SUBMIT_MS = 10_000
 const FAULT_MS = 20_000
 const REPAIR_MS = 80_000
 /** Teams register before their agent does, so that all of them compete for its first offer. */
-const AGENT_JOINS_MS = 3000
-const BEFORE_FIRST_OFFER_MS = 3921
+const BEFORE_FIRST_OFFER_MS = 921
 
 const justBefore = (ms: number): number => ms - 1000
 
@@ -129,15 +128,15 @@ export const EXAMPLES: readonly Example[] = [
     document: {
       version: 1,
       title: { en: 'Two teams, one cluster', zh: '两个团队，一个集群' },
-      agents: [{ id: 'agent-1', resources: 'cpus:9;mem:18432', startAtMs: AGENT_JOINS_MS }],
+      agents: [{ id: 'agent-1', resources: 'cpus:9;mem:18432' }],
       frameworks: [
         team('analytics', { count: 10, cpus: 1, mem: 4096 }),
         team('builds', { count: 10, cpus: 3, mem: 1024 }),
       ],
-      untilMs: 180_000,
+      untilMs: 25_000,
     },
     opensAtMs: BEFORE_FIRST_OFFER_MS,
-    pause: { worksAtMs: 4000 },
+    pause: { worksAtMs: 1000 },
     setting: 'cpus',
     subject: 'builds',
     lesson: 'who-is-next',
@@ -148,13 +147,13 @@ export const EXAMPLES: readonly Example[] = [
     document: {
       version: 1,
       title: { en: 'One team counts double', zh: '一个团队权重加倍' },
-      agents: [{ id: 'agent-1', resources: 'cpus:12;mem:12288', startAtMs: AGENT_JOINS_MS }],
+      agents: [{ id: 'agent-1', resources: 'cpus:12;mem:12288' }],
       frameworks: ['builds', 'reports'].map((id) => team(id, { count: 20, cpus: 1, mem: 512 })),
       roles: { builds: { weight: 2 } },
       untilMs: 30_000,
     },
     opensAtMs: BEFORE_FIRST_OFFER_MS,
-    pause: { worksAtMs: 4000 },
+    pause: { worksAtMs: 1000 },
     setting: 'weight',
     subject: 'builds',
     lesson: 'who-is-next',
@@ -166,7 +165,7 @@ export const EXAMPLES: readonly Example[] = [
       ...CLUSTER,
       title: { en: 'A scheduler says no', zh: '调度器拒绝邀约' },
       frameworks: [{ id: 'reports', kind: 'batch', refuseMs: 30_000, tasks: [{ id: 'report', atMs: 13_000 }] }],
-      untilMs: 150_000,
+      untilMs: 60_000,
     },
     opensAtMs: 22,
     pause: { worksAtMs: 31_000 },
@@ -195,7 +194,7 @@ export const EXAMPLES: readonly Example[] = [
       ...CLUSTER,
       title: { en: 'A host dies', zh: '一台主机宕机' },
       actions: [submitWeb({ instances: 3 }), { atMs: FAULT_MS, do: 'powerOff', agent: 'agent-1' }],
-      untilMs: 360_000,
+      untilMs: 180_000,
     },
     opensAtMs: justBefore(FAULT_MS),
     pause: { atMs: FAULT_MS },

@@ -1,7 +1,7 @@
 /** What the caption adds for an unchanged example: its question at the start, and its lesson after the answer. */
 import type { Example } from '#content/scenarios/examples.ts'
 import type { App } from '#store/app.ts'
-import { exampleOf } from '#store/links/builtIn.ts'
+import { exampleOf, titleOf } from '#store/links/builtIn.ts'
 import { hasReachedAnswer, play } from '#store/playback/example.ts'
 import { isAwaitingLink, type Session } from '#store/session/session.ts'
 import { type ReactNode, useRef } from 'react'
@@ -21,12 +21,13 @@ export function exampleAtStart(session: Session): Example | null {
 
 export function ExampleQuestion({ example }: { readonly example: Example }): ReactNode {
   const app = useApp()
-  const { t } = useWords('examples')
+  const { t, lang } = useWords('examples')
   const button = useRef<HTMLButtonElement>(null)
   useRefocusOnRemoval(button)
   return (
     <>
       <div className={styles.text}>
+        <div className={styles.place}>{titleOf(example.document, lang)}</div>
         <h2>{t(`question.${example.id}`)}</h2>
         <PremiseText />
       </div>

@@ -19,7 +19,7 @@ const SIGNS: Readonly<Record<ExampleId, string>> = {
   'crash-loop': 'M13 10a4 4 0 11-1-4M13 4v3h-3', // loop
   'rolling-upgrade': 'M9 14V4M5 8l4-4 4 4', // arrow up
   'fair-shares': 'M5 7h8M5 11h8', // equals
-  weights: 'M6 8h6l1 5H5zM9 8a2 2 0 11.1 0', // weight
+  weights: 'M3.5 8l3 3M6.5 8l-3 3M9.5 7a2 2 0 113.6 1.2L9.5 12.5H14', // ×2
   'declined-offers': 'M6 6l6 6M12 6l-6 6', // cross
   'held-offers': 'M5 8h8v5H5zM7 8V6a2 2 0 014 0v2', // lock
   'dead-host': POWER,

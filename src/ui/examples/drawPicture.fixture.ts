@@ -86,7 +86,7 @@ function drawTrack({ opensAtMs }: Example, answer: TraceMoment, workload: Worklo
   const causeMs = answer.scenario.actions.find(({ atMs }) => atMs > opensAtMs)?.atMs ?? opensAtMs
   const lengthMs = answer.at - causeMs
   const endMs = answer.at + lengthMs * (serviceAt(workload, answer.ordinal) > 0 ? 0.25 : 0.05)
-  const x = scaleLinear([causeMs - lengthMs * 0.1, endMs], [0, WIDTH]).clamp(true)
+  const x = scaleLinear([causeMs - lengthMs * 0.18, endMs], [0, WIDTH]).clamp(true)
   // An app that runs when the example opens fills the margin before it.
   const dueMs = workload.counts[0]?.atMs ?? 0
   const levels = serviceIn([workload], Math.max(dueMs, opensAtMs), endMs)

@@ -48,7 +48,7 @@ it('returns from each conclusion to the reviewed row', SLOW, async () => {
     expect(concludedScenarioOf(app.store.getState())).toBe(id)
     returnToRow(app, row)
     expect.soft(moment().isSelected, id).toBe(true)
-    entries.push(`# ${id} (${at() / 1000} s)\n${moment().caption?.headline}`)
+    entries.push(`# ${id} (${at() / 1000} s)\n${moment().row?.label}`)
     leave()
   }
   await expectGolden('conclusions', entries)

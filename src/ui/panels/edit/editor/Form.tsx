@@ -36,7 +36,7 @@ function AgentRow({ agent, index }: { readonly agent: AgentDocument; readonly in
     <li className={styles.divided} data-agent-row>
       <FieldRow>
         <TextAt path={[...path, 'id']} label={t('editor.id')} />
-        <NumberAt path={[...path, 'count']} label={t('editor.count')} />
+        <NumberAt path={[...path, 'count']} label={t('editor.count')} fallback={1} />
         {(['cpus', 'mem'] as const).map((key) => (
           <NumberField
             key={key}

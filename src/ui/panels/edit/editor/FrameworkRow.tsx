@@ -3,18 +3,25 @@ import type { FrameworkDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
 import { CheckField, FieldRow, SelectField } from '../../../widgets/Field.tsx'
 import styles from './editor.module.css'
-import { Field, NumberAt, RemoveAt, useForm } from './Field.tsx'
-import { type Path, withFrameworkId, withKind, withRoles } from './formEdits.ts'
+import { Field, NumberAt, NumberField, RemoveAt, useForm } from './Field.tsx'
+import { type Path, withFrameworkId, withKind, withRoles, withTimeForTeams, withValue } from './formEdits.ts'
 import { SettingField } from './SettingField.tsx'
 
 const FRAMEWORK_KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
 
-/** `name` tells a framework's kinds of tasks apart. */
-function TaskFields({ path, name }: { readonly path: Path; readonly name: string | null }): ReactNode {
-  const { t } = useForm()
+interface TaskFieldsProps {
+  readonly path: Path
+  readonly count: number
+  /** Tells a framework's kinds of tasks apart; null if it has only one. */
+  readonly name: string | null
+}
+
+function TaskFields({ path, count, name }: TaskFieldsProps): ReactNode {
+  const { t, document, change } = useForm()
+  const setCount = (next?: number) => change(withTimeForTeams(withValue(document, [...path, 'count'], next)))
   return (
     <FieldRow>
-      <NumberAt path={[...path, 'count']} label={name === null ? t('tasks') : t('tasksNamed', { name })} fallback={1} />
+      <NumberField label={name === null ? t('tasks') : t('tasksNamed', { name })} value={count} onChange={setCount} />
       <NumberAt path={[...path, 'cpus']} label={t('taskCpus')} fallback={1} />
       <NumberAt path={[...path, 'mem']} label={t('taskMem')} fallback={128} />
       <NumberAt path={[...path, 'perOffer']} label={t('perOffer')} />
@@ -41,7 +48,12 @@ export function FrameworkRow({
         <RemoveAt path={path} label={t('editor.remove', { name: id })} />
       </FieldRow>
       {tasks.map((task, n) => (
-        <TaskFields key={n} path={[...path, 'tasks', n]} name={tasks.length > 1 ? task.id : null} />
+        <TaskFields
+          key={n}
+          path={[...path, 'tasks', n]}
+          count={task.count ?? 1}
+          name={tasks.length > 1 ? task.id : null}
+        />
       ))}
       <FieldRow>
         <SettingField id="declineFor" framework={id} />

@@ -3,6 +3,7 @@ import { asList, asObject, memberAt } from '#base/json.ts'
 import { expandedIds } from '#model/scenario/agent.ts'
 import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { team } from '#model/scenario/team.ts'
+import { sum } from 'd3'
 
 /** Keys of objects and indexes of lists. */
 export type Path = readonly (string | number)[]
@@ -59,9 +60,21 @@ export function withNewFramework(document: ScenarioDocument): ScenarioDocument {
   return withEntry(document, ['frameworks'], { id, kind: 'batch' })
 }
 
+/** Rounds before the first offer, and after the last launch. */
+const SPARE_ROUNDS = 5
+
+/** Teams may need an allocation round for each task, so a run that would end before their split gets longer. */
+export function withTimeForTeams(document: ScenarioDocument): ScenarioDocument {
+  const { frameworks, master, untilMs } = document
+  const tasks = frameworks.flatMap((framework) => (framework.kind === 'batch' ? (framework.tasks ?? []) : []))
+  const rounds = sum(tasks, ({ count, perOffer }) => (perOffer ? Math.ceil((count ?? 1) / perOffer) : 0))
+  const neededMs = (rounds + SPARE_ROUNDS) * (master?.allocationIntervalMs ?? 1000)
+  return typeof untilMs === 'number' && untilMs < neededMs ? { ...document, untilMs: neededMs } : document
+}
+
 export function withNewTeam(document: ScenarioDocument): ScenarioDocument {
   const id = unusedId(document, 'team', document.frameworks.filter(({ kind }) => kind === 'batch').length + 1)
-  return withEntry(document, ['frameworks'], team(id, { count: 20, cpus: 1, mem: 128 }))
+  return withTimeForTeams(withEntry(document, ['frameworks'], team(id, { count: 20, cpus: 1, mem: 128 })))
 }
 
 /** Renames a framework. A role of the same name follows, unless something else in the document may refer to it. */
