@@ -16,7 +16,7 @@ export interface Example {
   readonly document: ScenarioDocument
   /** It opens paused at this time. */
   readonly opensAtMs: number
-  /** Playback pauses at the result of the action at `atMs`, or of the launches that begin at `worksAtMs`. */
+  /** Playback pauses at the result of the action or frameworks that begin at `atMs`, or of the launch at `worksAtMs`. */
   readonly pause: { readonly atMs: number } | { readonly worksAtMs: number }
   /** The setting of What if, and its app, framework or role if there are several. */
   readonly setting: SettingId
@@ -92,12 +92,12 @@ export const EXAMPLES: readonly Example[] = [
       actions: [
         { atMs: 0, do: 'failLaunches', step: 'start' },
         submitWeb({ instances: 1, backoffFactor: 1.15 }),
-        { atMs: 160_000, do: 'repairLaunches' },
+        { atMs: 150_000, do: 'repairLaunches' },
       ],
       untilMs: 360_000,
     },
     opensAtMs: justBefore(SUBMIT_MS),
-    pause: { atMs: 160_000 },
+    pause: { atMs: 150_000 },
     setting: 'backoffFactor',
     lesson: 'rolling-upgrades',
   },
@@ -136,7 +136,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 25_000,
     },
     opensAtMs: BEFORE_FIRST_OFFER_MS,
-    pause: { worksAtMs: 1000 },
+    pause: { atMs: 0 },
     setting: 'cpus',
     subject: 'builds',
     lesson: 'who-is-next',
@@ -153,7 +153,7 @@ export const EXAMPLES: readonly Example[] = [
       untilMs: 30_000,
     },
     opensAtMs: BEFORE_FIRST_OFFER_MS,
-    pause: { worksAtMs: 1000 },
+    pause: { atMs: 0 },
     setting: 'weight',
     subject: 'builds',
     lesson: 'who-is-next',
