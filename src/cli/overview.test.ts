@@ -69,7 +69,7 @@ describe('explain --format text', () => {
     expect(cause).toContain('3 CPUs')
     expect(next).toBe('If nobody acts, nothing changes within an hour that would end this wait.')
     expect(heading).toContain('tried on this run')
-    expect(fix).toMatch(/^- .*: if done .*, the first instance is up at [\d.]+ s$/)
+    expect(fix).toMatch(/^- .*: if done .*, \d+ of \d+ (?:is|are) running at [\d.]+ s$/)
   })
 
   it('says that an app runs, or how it has failed', async () => {

@@ -17,7 +17,7 @@ export const FIX_KINDS = [
   'dropConstraint',
   'correctConstraint',
   'anyRole', // Let the app accept resources of any role.
-  'takeRole', // Let the app accept resources of one role.
+  'takeRole', // Let the app accept resources of one more role.
   'joinRole', // Give the framework a role.
   'gpuAgentsForApp', // Let the app run on agents with GPUs.
   'gpuAgents', // The same for all apps.
@@ -45,6 +45,7 @@ export const FIX_KINDS = [
   'offerTimeout', // Make the master rescind unanswered offers.
   'longerOffers', // Raise that timeout.
   'longerDeclines', // Lengthen the decline filters of idle frameworks.
+  'suppressIdle', // Have idle frameworks suppress their offers.
   'fasterScheduler',
   'stopHolders', // Remove the frameworks that hold the resources.
   'stopAndAdd',
@@ -136,10 +137,21 @@ export interface Price {
   readonly missing: number
 }
 
+/** One point of a test run at which the count has just risen. `explain` gives the same counts there. */
+export interface Observation {
+  readonly atMs: number
+  readonly running: number
+  readonly wanted: number
+  /** Set if the question was about a framework, and the counts are those of this one of its apps. */
+  readonly app?: string
+}
+
 export interface Fix extends FixLabel {
   readonly change: readonly PatchOperation[]
   /** Virtual time at which additional instances start. */
   readonly launchesAtMs: number
+  /** When the most instances run that the fix brings. Absent if it ends the wait without more instances. */
+  readonly observed?: Observation
   /** Virtual time from which the change acts; 0 for a change of the cluster's definition. */
   readonly fromMs: number
   /** Ids of the apps that have fewer instances because of it. */
@@ -171,6 +183,8 @@ export interface Remedies {
   readonly fixes: readonly Fix[]
   /** Virtual time at which additional instances start without any change; null if none do in the simulated time. */
   readonly launchesAnywayAtMs: number | null
+  /** Like `Fix.observed`, for the instances that start within a second of that time. */
+  readonly observedAnyway?: Observation
   /** Set if the scenario has actions between the question and that time. */
   readonly followsActions?: true
   /** Set instead of `launchesAnywayAtMs` if the wait ends only because the scenario scales the app down. */

@@ -22,6 +22,7 @@ export type NextEvent =
   | 'failoverTimeout'
   | 'downloadEnds'
   | 'checkPasses'
+  | 'healthKill'
   | 'killGraceEnds'
   | 'taskEnds'
   | 'other'
@@ -50,7 +51,7 @@ export interface Next {
   readonly eventAtMs: number
   /**
    * `ends`: the wait is over. `more`: more instances run, but the wait goes on. `retries`: an app that keeps failing
-   * runs again. `cause`: only the cause of the wait changes.
+   * starts another instance, perhaps after it has lost one. `cause`: only the cause of the wait changes.
    */
   readonly outcome: 'ends' | 'more' | 'retries' | 'cause'
   /** With `more`: set if the remaining instances wait for an obstacle other than the present cause. */

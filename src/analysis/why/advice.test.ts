@@ -65,7 +65,10 @@ describe('a later action', () => {
 describe('an upgrade without room', () => {
   it('stops as few old instances as it must', () => {
     const { fixes } = answerAt(60, [web({ cpus: 4, instances: 3 }), update({ cmd: 'next' })])
-    expect(fixes[0]).toMatchObject({ change: [{ value: { minimumHealthCapacity: 0.66 } }], price: FREE })
+    expect(fixes[0]).toMatchObject({
+      change: [{ value: { app: { upgradeStrategy: { minimumHealthCapacity: 0.66 } } } }],
+      price: FREE,
+    })
     expect(fixes.filter(({ does }) => does === 'oldFirst')).toHaveLength(1)
   })
 
@@ -79,8 +82,8 @@ describe('an upgrade without room', () => {
 it('prices the outage that the run with the fix then has', () => {
   const actions = [web({ cpus: 4, ...checked('HTTP') }), update({ cmd: 'next' })]
   const document = cluster([agents(1)], actions)
-  const fix = explainAt(document, '/web', 60_000).fixes.find(({ does }) => does === 'oldFirst')
-  const fixed = momentOf(applyPatch(document, fix.change).value, 60_000)
+  const fix = explainAt(document, '/web', 60_000).fixes.find(({ does }) => does === 'killOld')
+  const fixed = momentOf({ ...applyPatch(document, fix.change).value, untilMs: 120_000 }, 120_000)
   const outages = serviceOutagesOf(historyOf(fixed).workload('/web'), fixed)
   expect(outages.map(({ fromMs, toMs }) => toMs - fromMs)).toEqual([fix.price.outageMs])
 })
@@ -187,7 +190,7 @@ describe('a deletion hangs', () => {
   it('while Marathon is down', () => {
     const { text } = answerAt(50, [stubborn, destroy, ask(44_000, 'crashScheduler', {})], { agents: [agents(1)] })
     expect(text).toContain('/web is still being deleted at 50 s')
-    expect(text).toContain('Restart Marathon: if done now, it has stopped by')
+    expect(text).toContain('Restart Marathon: if done now, the wait ends at')
   })
 
   it('without a break when Marathon restarts', () => {

@@ -2,11 +2,13 @@
  * A batch queue always has tasks that wait, so it is not judged like a waiting app. A queue moves if its tasks start as
  * others end. What a fix can improve is then the number of tasks that run at once.
  */
+import { historyOf } from '#derive/history/history.ts'
+import { serviceIn, summarize } from '#derive/history/service.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isWaiting } from '#derive/why/instances.ts'
 import type { Explanation } from '#model/explanation.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
-import { lastRecordMs, runningCountChanges } from './betterCounts.ts'
+import { lastRecordMs } from './betterCounts.ts'
 import type { Replay } from './replay.ts'
 import type { Trial, TrialGoal } from './trial.ts'
 
@@ -15,13 +17,8 @@ const REFILL_MS = 10_000
 
 /** The most tasks of a framework that run together at any time of a period. */
 function mostAtOnce(run: Replay, framework: string, fromMs: number, toMs: number): number {
-  let [running, most] = [0, 0]
-  for (const { atMs, delta } of runningCountChanges(run, framework)) {
-    if (atMs > toMs) break
-    if (atMs > fromMs) most = Math.max(most, running)
-    running += delta
-  }
-  return Math.max(most, running)
+  const jobs = historyOf(run).workloads.filter((workload) => workload.framework === framework)
+  return summarize(serviceIn(jobs, fromMs, toMs)).most
 }
 
 /** Null unless the subject is a queue that moves. `run` has gone on without actions until `next`, or as far as it could. */

@@ -58,7 +58,7 @@ export function* appPeriods(
 }
 
 /** Changes of the number of a framework's running tasks, as the master recorded them. */
-export function runningCountChanges({ trace }: Replay, framework: string) {
+function runningCountChanges({ trace }: Replay, framework: string) {
   const changes: { atMs: number; delta: number }[] = []
   // Each task has a time series, whose name begins with the key of its framework's registration. We take the latest.
   const frameworkKey = registrationAt(trace, 'framework', framework, trace.count - 1)?.key ?? framework

@@ -5,10 +5,13 @@
 import { lastAtMost } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
-import type { Explanation } from '#model/explanation.ts'
+import type { Subject } from '#model/explanation.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import type { Replay } from './replay.ts'
+
+/** A subject with its framework, and the count to beat. An `Explanation` is one. */
+export type Waiter = Subject & { readonly scheduler: string | null; readonly instances: { readonly running: number } }
 
 function sortedWithin(times: readonly number[], afterMs: number, untilMs: number): readonly number[] {
   return [...new Set(times)].filter((ms) => ms > afterMs && ms <= untilMs).sort((a, b) => a - b)
@@ -32,7 +35,7 @@ export function timesOfAnyChange(run: Replay, afterMs: number, untilMs: number):
 }
 
 /** When more instances served than in `wait`, or all wanted ones. For a framework: when any of its apps changed. */
-function timesOfHigherCounts({ trace }: Replay, wait: Explanation, afterMs: number): readonly number[] {
+function timesOfHigherCounts({ trace }: Replay, wait: Waiter, afterMs: number): readonly number[] {
   if (!('app' in wait)) {
     const prefix = appSeries(wait.scheduler ?? '', '')
     const apps = [...trace.series.values()].filter(({ name }) => name.startsWith(prefix))
@@ -48,7 +51,7 @@ function timesOfHigherCounts({ trace }: Replay, wait: Explanation, afterMs: numb
 }
 
 /** When more instances may have begun to serve: by the scheduler's counts, or because a task or a component changed. */
-export function timesOfPossibleProgress(run: Replay, wait: Explanation, afterMs: number, untilMs: number) {
+export function timesOfPossibleProgress(run: Replay, wait: Waiter, afterMs: number, untilMs: number) {
   const events = historyEventsAfter(run, afterMs).filter((event) =>
     event.kind === 'task' ? event.task.workload.framework === wait.scheduler : event.kind === 'component',
   )

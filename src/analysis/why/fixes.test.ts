@@ -64,6 +64,8 @@ function explainAt(document: ScenarioDocument, app: string, atMs: number): Retur
 const replace = (path: string, value: unknown) => [{ op: 'replace', path, value }]
 const add = (path: string, value: unknown) => [{ op: 'add', path, value }]
 const remove = (path: string) => [{ op: 'remove', path }]
+const updateAt = (atMs: number, app: object) =>
+  add('/actions/-', { atMs, do: 'updateApp', framework: 'marathon', app, force: true })
 
 const STORIES: readonly (readonly [string, ScenarioDocument, string, number, string, readonly unknown[]])[] = [
   ['somebody sits on its offers', HELD, '/web', 30_000, 'HeldByOthers', add('/master', { offerTimeoutMs: 10_000 })],
@@ -81,7 +83,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/spread',
     40_000,
     'UnfulfilledConstraint',
-    remove('/actions/0/app/constraints/0'),
+    updateAt(40_000, { id: '/spread', constraints: [] }),
   ],
   [
     'its service port is wanted on the agent',
@@ -105,7 +107,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/one',
     30_000,
     'InsufficientCpus',
-    add('/actions/0/app/upgradeStrategy', { minimumHealthCapacity: 0, maximumOverCapacity: 0 }),
+    updateAt(30_000, { id: '/one', upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 } }),
   ],
   ['it failed once and is held back', BACKOFF, '/b', 12_000, 'Backoff', replace('/actions/0/app/backoffSeconds', 0)],
   [
@@ -114,7 +116,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/b',
     20_000,
     'NoOffers',
-    add('/agents/-', { id: 'agent-2', resources: 'cpus:4;mem:4096' }),
+    add('/actions/-', { atMs: 20_000, do: 'addAgent', agent: { id: 'agent-2', resources: 'cpus:4;mem:4096' } }),
   ],
 ]
 
@@ -207,14 +209,14 @@ describe('additional evidence', () => {
 
   it('lists fewer operations first, then smaller changes, each once', () => {
     const { fixes } = explainAt(FULL, '/big', 40_000)
-    expect(fixes.map(({ change }) => change[0]?.path)).toEqual(['/actions/1/app/cpus', '/agents/-'])
+    expect(fixes.map(({ change }) => change[0]?.path)).toEqual(['/actions/1/app/cpus', '/actions/-'])
   })
 
   it('changes the value that the last update set', () => {
     const update = { atMs: 20_000, do: 'updateApp', framework: 'marathon', app: { id: '/web', cpus: 9 } }
     const document = cluster(
       [{ id: 'a', resources: 'cpus:4;mem:4096' }],
-      [submit(2000, { id: '/web', cpus: 1 }), update],
+      [submit(2000, { id: '/web', cpus: 5 }), { ...update, force: true }],
     )
     expect(explainAt(document, '/web', 40_000).fixes[0]?.change[0]?.path).toBe('/actions/1/app/cpus')
   })
@@ -232,8 +234,12 @@ describe('additional evidence', () => {
       { op: 'replace', path: '/actions/0/app/container/volumes/0/persistent/size', value: 280 },
       {
         op: 'add',
-        path: '/agents/-',
-        value: { id: 'agent-2', resources: 'cpus:4;mem:4096;disk:520;ports:[31000-32000]' },
+        path: '/actions/-',
+        value: {
+          atMs: 40_000,
+          do: 'addAgent',
+          agent: { id: 'agent-2', resources: 'cpus:4;mem:4096;disk:520;ports:[31000-32000]' },
+        },
       },
     ])
   })

@@ -19,12 +19,14 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Explanation, Why } from '#model/explanation.ts'
 import type { Remedies } from '#model/fixes.ts'
+import { SAME_EVENT_MS } from '#model/next.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Budget, budgetOf, MAX_EVENTS } from './budget.ts'
 import { forkedTestRuns, runTo } from './forks.ts'
 import { MAX_TEST_RUN_MS } from './trialDurations.ts'
 import { hasActionsAfter, withoutActionsAfter } from './laterActions.ts'
 import { searchNext } from './next.ts'
+import { firstGainMs, observeRise } from './observe.ts'
 import { type Plan, planSearch } from './plan.ts'
 import type { RunAtQuestion, Replay } from './replay.ts'
 import { Trial } from './trial.ts'
@@ -105,20 +107,29 @@ function* resultIfEndsSoon({ plan, unchanged, isBudgetSpent, baseResult }: Searc
   if (launchMs === null) return null
   if (!waiting) return baseResult // The app has only failed earlier, so there is no launch to announce.
   // The run advances in steps of seconds, so it may have found a launch beyond the limit.
-  return launchMs <= at + SOON_MS ? { ...baseResult, ...outlookWithoutFix(plan, unchanged) } : null
+  return launchMs <= at + SOON_MS ? { ...baseResult, ...(yield* outlookWithoutFix(plan, unchanged)) } : null
 }
 
 /** How the wait ends in the unchanged run. An app that is scaled down stops waiting without any more instances. */
-function outlookWithoutFix({ goal, problem }: Plan, { replay, launchesAtMs }: Trial): Partial<Remedies> {
+function* outlookWithoutFix(plan: Plan, unchanged: Trial): Generator<void, Partial<Remedies>> {
+  const { goal, problem, isMovingQueue, budget } = plan
+  const { replay, moment } = unchanged
+  // The trial of a moving queue looks for more than its usual number of tasks, but fewer may run at the question.
+  const launchesAtMs = isMovingQueue ? firstGainMs(plan, replay, goal.questionMs, moment.at) : unchanged.launchesAtMs
   if (launchesAtMs === null) return {}
   const then = 'app' in goal.subject ? pendingWorkloadOf(replay.momentAt(launchesAtMs), goal.subject) : null
   const isScaledDown = then && then.wanted < goal.workload.wanted && then.serving <= goal.workload.serving
   const followsActions = problem.moment.scenario.actions.some(
     ({ atMs }) => atMs > goal.questionMs && atMs <= launchesAtMs,
   )
-  return isScaledDown
-    ? { scaledDown: { wanted: then.wanted, waitEndsAtMs: launchesAtMs } }
-    : { launchesAnywayAtMs: launchesAtMs, ...(followsActions && { followsActions }) }
+  if (isScaledDown) return { scaledDown: { wanted: then.wanted, waitEndsAtMs: launchesAtMs } }
+  if (!budget.fromMoment) yield* unchanged.runUntil(launchesAtMs + SAME_EVENT_MS)
+  const observedAnyway = observeRise(plan, replay, launchesAtMs, launchesAtMs + SAME_EVENT_MS)
+  return {
+    launchesAnywayAtMs: launchesAtMs,
+    ...(observedAnyway && { observedAnyway }),
+    ...(followsActions && { followsActions }),
+  }
 }
 
 /** Tries the candidates, and then finds out when the wait would end without them. */
@@ -134,7 +145,7 @@ function* resultOfTrials(search: Search): Generator<Remedies | void, Remedies> {
   const neverLaunches = fixes.length === 0 && unchangedLaunchMs === null
   return {
     ...result,
-    ...(!isInThePast && outlookWithoutFix(search.plan, search.unchanged)),
+    ...(!isInThePast && (yield* outlookWithoutFix(search.plan, search.unchanged))),
     ...(changesSkipped > 0 && { changesSkipped }),
     ...(neverLaunches && lastFailure !== undefined && { failsAnyway: lastFailure }),
   }

@@ -20,20 +20,22 @@ describe('the forecast for an app', () => {
     const document = cluster([AGENT], [submit(3000, { id: '/web', instances: 3, ...more }), second, powerOff])
     const { next, en } = answerAt(document, 40, WEB)
     expect(next).toMatchObject({ event: 'markedUnreachable', outcome: 'more', running: 2, why: 'AgentsUnavailable' })
-    expect(en).toContain('2 of 3 are running. The rest then wait: An instance would fit on agent-1')
+    expect(en).toMatch(/2 of 3 are running at [\d.]+ s. From then on: An instance would fit on agent-1/)
   })
 
   it('names the timeout that ends a lost launch, and not the download of the next one', () => {
     const lose = act(2000, 'loseNext', { from: 'driver:marathon', to: 'master', name: 'ACCEPT' })
     const document = cluster([AGENT], [lose, submit(3000, { id: '/web', instances: 2, ...IMAGE })])
-    expect(answerAt(document, 40, WEB).en).toContain('If nobody acts, Marathon gives up the launch at 310 s.')
+    const { next, en } = answerAt(document, 40, WEB)
+    expect(next).toMatchObject({ event: 'launchTimeout', eventAtMs: 310_000 })
+    expect(en).toContain('If nobody acts, Marathon gives up the launch, and ')
   })
 
   it('says that a later time is due to later actions', () => {
     const actions = [submit(3000, { id: '/web' }), powerOff, act(60_000, 'restartAgent', { agent: 'agent-1' })]
     const document = cluster([AGENT], actions, { untilMs: 100_000 })
     expect(answerAt(document, 40, WEB, FULL_BUDGET).en).toContain(
-      'But the scenario has later actions. With them, the first instance is up',
+      'But the scenario has later actions. With them, 1 of 1 is running at',
     )
   })
 })
@@ -63,8 +65,8 @@ describe('a batch queue', () => {
 
   it.each([80, 24])('is helped by undoing a quota that came later: %i tasks', (count) => {
     const { fixes, en } = answerAt(queue(count, [limit(20_000)]), 48, BUILDS, FULL_BUDGET)
-    expect(fixes).toMatchObject([{ does: 'raiseLimit', launchesAtMs: 20_000, tasksAtOnce: 4 }])
-    expect(en).toContain('- Raise the limit of builds to 4 CPUs: if done at 20 s, 4 tasks run at once')
+    expect(fixes).toMatchObject([{ does: 'raiseLimit', fromMs: 48_000, tasksAtOnce: 4 }])
+    expect(en).toContain('- Raise the limit of builds to 4 CPUs: if done now, 4 of ')
   })
 
   it('gets one more agent in a full cluster, and not room for all its tasks', () => {

@@ -27,11 +27,11 @@ describe('several obstacles', () => {
     const { obstacles, fixes, text } = ask(cluster([AGENT], [DB, submit(20_000, PROXY)]), { app: '/proxy' })
     expect(obstacles).toEqual(['InsufficientCpus', 'InsufficientPorts'])
     expect(fixes).toMatchObject([
-      { does: 'addAgentWithPort', fromMs: 0, displaces: [] },
+      { does: 'addAgentWithPort', fromMs: 60_000, displaces: [] },
       { does: 'ask', also: [{ does: 'anyPort' }], fromMs: 20_000, displaces: [] },
     ])
     expect(text).toContain('2 CPUs needed, 1.5 free; port 80 is not available')
-    expect(text).toContain('- Add an agent with port 80, 2 CPUs, 4 GB: if done from the start')
+    expect(text).toContain('- Add an agent with port 80, 2 CPUs, 4 GB: if done now')
     expect(text).toContain('- Request 1.5 CPUs, and use any free host port: if done at 20 s')
   })
 
@@ -77,7 +77,7 @@ describe('a change that harms another app', () => {
       ['ask'],
       ['anyPort', '/db'],
     ])
-    expect(text).toContain('if done at 2 s, the first instance is up at 7.1 s; /db loses instances')
+    expect(text).toContain('if done at 2 s, 1 of 1 is running at 7.1 s; /db loses instances')
   })
 
   it('is not one that lets the upgrade of another app finish', () => {
@@ -104,7 +104,7 @@ describe('a change that harms a batch framework', () => {
       ['ask', [], []],
       ['anyPort', [], ['queue']],
     ])
-    expect(text).toContain('if done at 2 s, the first instance is up at 7.1 s; queue runs fewer tasks')
+    expect(text).toContain('if done at 2 s, 1 of 1 is running at 7.1 s; queue runs fewer tasks')
   })
 
   it('is not one after which its tasks have finished sooner', () => {
@@ -113,15 +113,15 @@ describe('a change that harms a batch framework', () => {
   })
 })
 
-it('a repair that acts now comes first, and a lost safeguard last', () => {
+it('a repair comes first, and a lost safeguard last', () => {
   const shop = submit(5000, { id: '/shop', instances: 3, constraints: [['hostname', 'UNIQUE']] })
   const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;ports:[31000-32000]' }]
   const document = cluster(agents, [shop, { atMs: 20_000, do: 'crashAgent', agent: 'agent-1' }])
   const { fixes, text } = ask(document, { app: '/shop' }, 200_000)
   expect(fixes).toMatchObject([
     { does: 'restartAgent', fromMs: 200_000 },
-    { does: 'addAgentLike', fromMs: 0 },
-    { does: 'dropConstraint', fromMs: 5000 },
+    { does: 'addAgentLike', fromMs: 200_000 },
+    { does: 'dropConstraint', fromMs: 200_000 },
   ])
   expect(text).toContain('- Restart agent-1: if done now')
 })

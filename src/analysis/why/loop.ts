@@ -1,10 +1,13 @@
 /** Recognises that an app goes round in a circle if nobody acts: launch, failure, launch. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
+import { diagnose, explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { failuresAt } from '#derive/why/failures.ts'
 import type { Explanation, Why } from '#model/explanation.ts'
-import type { Loop } from '#model/next.ts'
+import { isLaunchFailure } from '#model/failureKind.ts'
+import type { Loop, Next } from '#model/next.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
+import type { Budget } from './budget.ts'
+import type { Replay } from './replay.ts'
 
 /** The causes that an app passes through from one failure to the next. */
 const PHASES: ReadonlySet<Why | null> = new Set([
@@ -34,4 +37,30 @@ export function loopAt(moment: TraceMoment, original: Explanation): Loop | null 
   // A program that is not broken may stay up, once it runs.
   if (why === null && !failures.broken) return null
   return PHASES.has(why) && !STALLED.has(facts.how) ? { kind: failures.kind, failures: newFailures } : null
+}
+
+/** Time for the launch of another attempt, and for the report of its end. */
+const ATTEMPT_MARGIN_MS = 15_000
+
+/** Runs on after the next change. If a new attempt fails as the last one did, that change is only a phase of a loop. */
+export function* withLoop(
+  run: Replay,
+  original: Explanation,
+  next: Next,
+  { horizonMs }: Budget,
+): Generator<void, Next> {
+  const last = original.failures
+  // A failed launch may succeed on another agent, or once its image is there.
+  if (next.loop || !last || last.reported || last.kind === 'lost' || isLaunchFailure(last.kind)) return next
+  const { appState } = pendingWorkloadOf(run.momentAt(next.atMs), original) ?? {}
+  const isRelaunchedForever = appState && !appState.restartPolicy?.maxtimes
+  if (!isRelaunchedForever || !PHASES.has(next.why)) return next
+  const attemptMs = next.why === 'Backoff' && next.outcome === 'cause' ? (next.facts.untilMs ?? next.atMs) : next.atMs
+  const untilMs = Math.min(attemptMs + last.ranMs + ATTEMPT_MARGIN_MS, next.atMs + horizonMs)
+  yield* run.advance(untilMs)
+  const [then, later] = [next.atMs, untilMs].map((ms) => explain(run.momentAt(ms), original).failures)
+  const failsAgain = later?.kind === last.kind && later.atMs > next.atMs && later.atMs - later.ranMs > original.at
+  if (!then || !failsAgain) return next
+  const loop = { kind: then.kind, failures: Math.max(0, then.count - last.count) }
+  return { ...next, outcome: next.outcome === 'cause' ? 'cause' : 'retries', loop }
 }

@@ -46,7 +46,7 @@ describe('what happens next', () => {
     const { since, facts, next, text } = answerAt(cluster([agents(2)], [...cut, healed]), 400)
     expect([since, facts.how]).toEqual([20_000, 'overdue'])
     expect(next).toMatchObject({ why: null, event: 'reconciliation', eventAtMs: 615_000 })
-    expect(text).toContain('If nobody acts, Marathon reacts at its next reconciliation, at 615 s.')
+    expect(text).toContain('If nobody acts, Marathon reacts at its next reconciliation, and 2 of 2 are running at 616')
   })
 
   it('is absent if the budget ends first', () => {
@@ -152,7 +152,7 @@ describe('a fix', () => {
     const reserved = cluster([agents(1, 'cpus(data):4;mem(data):4096')], [web({ acceptedResourceRoles: ['*'] })], DATA)
     expect(answerAt(reserved, 20, '/web', quick)).toMatchObject({
       facts: { unaccepted: 'n' },
-      fixes: [{ does: 'anyRole' }, { change: [{ value: { id: 'agent-2' } }] }],
+      fixes: [{ does: 'anyRole' }, { change: [{ value: { agent: { id: 'agent-2' } } }] }],
     })
   })
 })

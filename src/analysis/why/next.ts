@@ -10,7 +10,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { tasksAtOnceInMovingQueue } from './batchQueue.ts'
 import type { Budget } from './budget.ts'
-import { loopAt } from './loop.ts'
+import { loopAt, withLoop } from './loop.ts'
 import { Replay } from './replay.ts'
 import { WaitObserver } from './waitObserver.ts'
 
@@ -56,7 +56,7 @@ function* watchWait(replay: Replay, original: Explanation, budget: Budget): Gene
     // A new cause counts only if it holds for `LASTING_MS`, so the run stays that far ahead of the observer.
     const canContinue = yield* replay.advance(untilMs + LASTING_MS)
     const next = observer.findChange(examinedMs, untilMs)
-    if (next && !observer.mayPrecedeProgress(next)) return { next }
+    if (next && !observer.mayPrecedeProgress(next)) return { next: yield* withLoop(replay, original, next, budget) }
     if (next) return { next: (yield* progressAfter(replay, observer, next, budget, isBudgetSpent)) ?? next }
     if (!canContinue) return {}
     examinedMs = untilMs

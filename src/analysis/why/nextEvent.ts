@@ -7,8 +7,8 @@
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { type Diagnosis, diagnose } from '#derive/why/explain.ts'
-import { canStillPassCheck } from '#derive/why/placedCauses.ts'
+import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
+import { isServing, taskHistoryStepAt } from '#derive/why/taskReality.ts'
 import type { Next, NextEvent } from '#model/next.ts'
 import type { Explanation } from '#model/explanation.ts'
 
@@ -42,22 +42,40 @@ const MAX_TIMER_EFFECT_MS = 3000
 
 /**
  * @param moment The first millisecond at which the diagnosis no longer holds (75 s in the example above).
+ * @param record The record at which it has ceased to hold. It lies outside that millisecond if time alone ended it.
  * @param original The answer that the user got (at 60 s).
  * @param lastDiagnosis The diagnosis 1 ms before `moment`. Its facts may be newer than the original ones.
- * @param hasProgress Whether more instances serve at `moment` than when the user asked.
  */
 export function eventThatEndedCause(
   moment: TraceMoment,
+  record: number,
   original: Explanation,
   lastDiagnosis: Diagnosis,
-  hasProgress: boolean,
 ): TimedEvent {
-  const event = expiredDeadline(moment.at, original, lastDiagnosis) ?? decisiveTimer(moment, original, lastDiagnosis)
-  if (event) return event
-  const { why, facts } = lastDiagnosis
-  // No deadline or timer explains the change. If the app waited for a check and more instances serve, that passed.
-  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && canStillPassCheck(facts)
-  return { event: awaitsCheck && hasProgress ? 'checkPasses' : 'other', eventAtMs: moment.at }
+  return (
+    expiredDeadline(moment.at, original, lastDiagnosis) ??
+    endOfCheck(moment, original) ??
+    decisiveTimer(moment, record, original, lastDiagnosis) ?? { event: 'other', eventAtMs: moment.at }
+  )
+}
+
+/** What has become of the very instances that were waiting for their check at the question. */
+function endOfCheck(moment: TraceMoment, original: Explanation): TimedEvent | null {
+  const {
+    why,
+    scheduler,
+    facts: { tasks = [] },
+  } = original
+  if (why !== 'Unhealthy' && why !== 'NotReady') return null
+  const placed = pendingWorkloadOf(moment, original)?.placed ?? []
+  if (placed.some((instance) => tasks.includes(instance.task) && isServing(instance)))
+    return { event: 'checkPasses', eventAtMs: moment.at }
+  const killTimes = tasks.flatMap((task) => {
+    const step = taskHistoryStepAt(moment, scheduler ?? '', task)
+    const cause = step?.state === 'ended' ? step.end.cause : step?.stopping
+    return step && cause === 'health' && step.atMs > original.at && step.discrepancy === null ? step.atMs : []
+  })
+  return killTimes.length > 0 ? { event: 'healthKill', eventAtMs: Math.min(...killTimes) } : null
 }
 
 /** A backoff, a decline filter and a maintenance window have a known end. Returns that end if it has been reached. */
@@ -73,12 +91,17 @@ function expiredDeadline(nowMs: number, original: Explanation, { why, facts }: D
 }
 
 /** The timer that has led to the change, unless naming it would mislead. `facts.how` is the variant of a diagnosis. */
-function decisiveTimer(moment: TraceMoment, original: Explanation, { why, facts }: Diagnosis): TimedEvent | null {
+function decisiveTimer(
+  moment: TraceMoment,
+  record: number,
+  original: Explanation,
+  { why, facts }: Diagnosis,
+): TimedEvent | null {
   // After a master failover, the allocator pauses. The pause can end at the same time as the master's timeout for
   // missing agents, but that timeout is not what ends it.
   const isAllocatorRecovering = facts.how === 'recovers'
   if (isAllocatorRecovering) return null
-  const timer = timerThatLedTo(moment, original.at)
+  const timer = timerThatLedTo(moment, record, original.at)
   // The timer of Marathon's rate limiter releases a suppression as well as a revive.
   if (timer?.event === 'revive' && diagnose(moment, original).why === 'OffersSuppressed') return null
   // Marathon's timer for overdue tasks also times out reservations, such as that for a persistent volume.
@@ -89,19 +112,16 @@ function decisiveTimer(moment: TraceMoment, original: Explanation, { why, facts 
   return timer
 }
 
-/**
- * Any trace record in the moment's millisecond may have changed the diagnosis, so we try each, the newest first, and
- * follow its chain of causes back to a timer. `trace.cause` maps a record's index (ordinal) to that of its trigger.
- */
-function timerThatLedTo(moment: TraceMoment, askedAtMs: number): TimedEvent | null {
-  const { trace, ordinal: lastOrdinal, at: nowMs } = moment
+/** Follows a record's chain of causes back to a timer. `trace.cause` maps a record's index to that of its trigger. */
+function timerThatLedTo(moment: TraceMoment, record: number, askedAtMs: number): TimedEvent | null {
+  const { trace, at: nowMs } = moment
+  if (trace.at[record] !== nowMs) return null
   const earliestMs = Math.max(askedAtMs, nowMs - MAX_TIMER_EFFECT_MS)
   const isRecent = (ordinal: number): boolean => ordinal >= 0 && (trace.at[ordinal] as number) > earliestMs
-  for (let effect = lastOrdinal; trace.at[effect] === nowMs; effect -= 1)
-    for (let ordinal = effect; isRecent(ordinal); ordinal = trace.cause[ordinal] as number) {
-      const event = timerEventAt(moment, ordinal)
-      if (event) return event
-    }
+  for (let ordinal = record; isRecent(ordinal); ordinal = trace.cause[ordinal] as number) {
+    const event = timerEventAt(moment, ordinal)
+    if (event) return event
+  }
   return null
 }
 

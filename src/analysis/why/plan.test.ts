@@ -21,7 +21,9 @@ it('forces only the change that Marathon refused, also if its id has no slash', 
   const withoutBodies = runToCompletion(runTo(moment.scenario, WEB, 9000)).momentAt(9000)
   expect([moment, withoutBodies].map((one) => actionsRefusedByLock(document, one))).toEqual([[1], [1]])
   const { candidates } = planSearch(document, moment, explain(moment, WEB), FULL_BUDGET)
-  expect(candidates[0].change.operations).toEqual([{ op: 'add', path: '/actions/1/force', value: true }])
+  expect(candidates[0].change.operations).toEqual([
+    { op: 'add', path: '/actions/-', value: { ...update('web'), atMs: 9000, force: true } },
+  ])
 })
 
 it.each([

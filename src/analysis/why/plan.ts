@@ -21,7 +21,7 @@ import { actionsRefusedByLock } from './changes/locked.ts'
 import { sortChanges } from './changes/order.ts'
 import { findPodSettings } from './changes/pod.ts'
 import { type AppSettings, findAppSettings, findTaskSettings } from './changes/settings.ts'
-import { asActions } from './changes/update.ts'
+import { asActions, asUserWouldApply } from './changes/update.ts'
 import { ownerKey } from './displaced.ts'
 import { requiredUptimeMs, slowLaunchExtraMs } from './trialDurations.ts'
 import type { TrialGoal } from './trial.ts'
@@ -29,6 +29,8 @@ import type { TrialGoal } from './trial.ts'
 /** A proposed change, and the scenario with that change applied. */
 export interface Candidate {
   readonly change: Change
+  /** The patch that is tried. It may have an update of the app in the place of the change's edits. */
+  readonly operations: Change['operations']
   readonly document: ScenarioDocument
   /** Virtual time from which its run differs from the original one. */
   readonly divergedAtMs: number
@@ -64,15 +66,17 @@ export function planSearch(
   const root = rootProblemOf(problem)
   const proposed = sortChanges(proposeChanges(root))
   // In a large cluster, test runs begin at the moment that the user asks about, so a change can only add actions.
+  // They come 1 ms later, because the simulation has already processed the millisecond of the question.
   const testable = budget.fromMoment
-    ? sortChanges(proposed.flatMap((change) => asActions(root, change) ?? []))
+    ? sortChanges(proposed.flatMap((change) => asActions(root, change, 1) ?? []))
     : proposed
   const chosen = testable.slice(0, budget.maxRuns)
   const candidates = chosen.flatMap((change) => {
-    const patched = applyPatch(document, change.operations)
+    const { operations } = asUserWouldApply(root, change)
+    const patched = applyPatch(document, operations)
     if (!patched.ok) return []
     const edited = patched.value as ScenarioDocument
-    return { change, document: edited, divergedAtMs: identicalUntilMs(document, edited) }
+    return { change, operations, document: edited, divergedAtMs: identicalUntilMs(document, edited) }
   })
   const helped = [problem, root].map((wait) =>
     ownerKey(wait.workload.framework, waitingAppId(wait.explanation, wait.workload)),

@@ -1,6 +1,6 @@
 /** What a fix costs the app that it helps: an outage, a safeguard, or instances that are still missing. */
 import { historyOf } from '#derive/history/history.ts'
-import { isPlannedOutage, serviceIn, serviceOutagesOf, summarize } from '#derive/history/service.ts'
+import { isPlannedOutage, periodsOf, serviceIn, summarize } from '#derive/history/service.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { Why } from '#model/explanation.ts'
@@ -62,7 +62,10 @@ function* instancesStillMissing({ goal }: Plan, changed: Trial): Generator<void,
 function addedOutageMs(changed: TraceMoment, unchanged: TraceMoment, framework: string, app: string): number {
   const workload = historyOf(changed).workload(app, framework)
   if (!workload) return 0
-  const outages = serviceOutagesOf(workload, changed).filter((one) => !one.open && isPlannedOutage(one))
+  // A workload that is deleted and submitted again is expected to be down, but that is the fix's price all the same.
+  const outages = periodsOf(workload, changed, ({ serving }) => serving === 0).filter(
+    (one) => !one.open && isPlannedOutage(one),
+  )
   const original = outages.length > 0 && historyOf(unchanged).workload(app, framework)
   if (!original) return 0
   const added = outages.filter(({ fromMs, toMs }) => summarize(serviceIn([original], fromMs, toMs)).fewest > 0)

@@ -26,7 +26,7 @@ export interface Search extends Controls {
  */
 export function* tryCandidates(search: Search) {
   const { plan, runs, unchanged, isBudgetSpent, baseResult } = search
-  const fixes: Fix[] = []
+  const fixes = new Map<Fix, Change>()
   let changesTried = 0
   let changesSkipped = plan.skipped
   let lastFailure: string | undefined // Why a task that a candidate had launched did not stay up.
@@ -45,32 +45,33 @@ export function* tryCandidates(search: Search) {
     const trial = new Trial(changedRun, plan.goal)
     yield* trial.findLaunch(() => changedRun.events > MAX_EVENTS_PER_RUN)
     changesTried += 1
-    lastFailure = trial.failureAfterLaunch?.message ?? lastFailure
+    lastFailure = trial.failureAfterLaunch?.message || lastFailure
     const fix = yield* fixOf(plan, candidate, trial, search)
-    if (fix && isWorthListing(fix, candidate.change, fixes)) fixes.push(fix)
+    if (fix && isWorthListing(fix, candidate.change, fixes)) fixes.set(fix, candidate.change)
   }
   return { fixes: leastHarmful(fixes), changesTried, changesSkipped, lastFailure }
 }
 
-const leastHarmful = (fixes: readonly Fix[]) => fixes.toSorted(compareHarm).slice(0, MAX_FIXES)
+/** Each fix with the change that was proposed for it. */
+type KnownFixes = ReadonlyMap<Fix, Change>
+
+const leastHarmful = (fixes: KnownFixes) => [...fixes.keys()].sort(compareHarm).slice(0, MAX_FIXES)
 
 /** The known fixes of which a change is a more drastic form: it names their kind, or has all their operations. */
-function milderFormsOf({ operations, supersededBy = [] }: Change, fixes: readonly Fix[]): readonly Fix[] {
+function milderFormsOf({ operations, supersededBy = [] }: Change, fixes: KnownFixes): readonly Fix[] {
   const patch = new Set(operations.map((operation) => JSON.stringify(operation)))
-  return fixes.filter(
-    ({ does, change }) =>
-      supersededBy.includes(does) || change.every((operation) => patch.has(JSON.stringify(operation))),
-  )
+  const isIncluded = (known: Change) => known.operations.every((operation) => patch.has(JSON.stringify(operation)))
+  return [...fixes].flatMap(([fix, known]) => (supersededBy.includes(fix.does) || isIncluded(known) ? fix : []))
 }
 
 /** Whether a change is not worth a test run, given the harmless fixes that are known already. */
-function isRedundant(change: Change, fixes: readonly Fix[]): boolean {
-  const harmless = fixes.filter(isHarmless)
-  return harmless.length === MAX_FIXES || milderFormsOf(change, harmless).length > 0
+function isRedundant(change: Change, fixes: KnownFixes): boolean {
+  const harmless = [...fixes.keys()].filter(isHarmless)
+  return harmless.length === MAX_FIXES || milderFormsOf(change, fixes).some(isHarmless)
 }
 
 /** A more drastic form of a known fix must do less harm, or bring more instances. */
-function isWorthListing(fix: Fix, change: Change, fixes: readonly Fix[]): boolean {
+function isWorthListing(fix: Fix, change: Change, fixes: KnownFixes): boolean {
   return milderFormsOf(change, fixes).every(
     (known) => compareHarm(fix, known) < 0 || fix.price.missing < known.price.missing,
   )

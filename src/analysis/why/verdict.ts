@@ -5,15 +5,22 @@
  * It must do so twice: in the scenario as it is, and without the scenario's actions after the question.
  * The `Plan` of the search for fixes holds the original run (`problem`), the wait (`goal`) and time limits (`budget`).
  */
+import { isObstacle } from '#derive/history/causeClasses.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
+import { SAME_EVENT_MS } from '#model/next.ts'
+import { applyPatch } from '#model/patch.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { runsMoreAtOnce, tasksAtOnceWith } from './batchQueue.ts'
 import { MAX_EVENTS, MAX_EVENTS_PER_RUN } from './budget.ts'
+import { rewritesPast } from './changes/order.ts'
 import { findSideEffects } from './displaced.ts'
 import type { Candidate, Plan } from './plan.ts'
 import { withoutActionsAfter } from './laterActions.ts'
+import { gainSinceMs, observeRise } from './observe.ts'
 import { priceOf } from './price.ts'
+import type { Replay } from './replay.ts'
 import type { TestRuns } from './testRuns.ts'
 import { Trial, type TrialGoal } from './trial.ts'
 import { recordsNamed } from '../recordsNamed.ts'
@@ -42,16 +49,18 @@ export function* fixOf(
 ): Generator<void, Fix | null> {
   const { problem, budget, helped } = plan
   const { unchanged, unattended } = controls
-  const { operations, label } = candidate.change
+  const {
+    operations,
+    change: { label },
+  } = candidate
   if (changed.launchesAtMs === null || isRejected(problem.moment, changed)) return null
   if (!(yield* helps(plan, candidate, changed, unchanged))) return null
   const alone = unattended ? yield* trialIfHelpsAlone(plan, candidate, controls.runs, unattended) : changed
-  if (!alone) return null
+  if (!alone || (yield* onlyRestarts(plan, candidate, controls))) return null
 
   // A side effect is a lost instance of an app other than those that the change is meant to help (`helped`).
   const { divergedAtMs } = candidate
-  // A change may keep up the pace that a queue had before it, as when it undoes a quota.
-  const launchesAtMs = Math.max(changed.launchesAtMs, divergedAtMs)
+  const launchesAtMs = launchTime(plan, changed.replay, changed.launchesAtMs, divergedAtMs)
   const compareAtMs = comparisonTime(plan, launchesAtMs)
   const confirmMs = budget.horizonMs // The runs may go on for this long, to confirm that a loss lasts.
   const comparison = { changed, unchanged, helped, divergedAtMs, atMs: compareAtMs, confirmMs }
@@ -60,20 +69,38 @@ export function* fixOf(
   const price = yield* priceOf(plan, label, alone, unattended ?? unchanged)
   const { framework, serving, wanted } = problem.workload
   const paceUntilMs = budget.fromMoment ? 0 : compareAtMs + budget.horizonMs
-  const tasksAtOnce = plan.isMovingQueue && (yield* tasksAtOnceWith(alone, framework, launchesAtMs, paceUntilMs))
+  const isBatch = problem.workload.kind === 'batch'
+  const tasksAtOnce = isBatch && (yield* tasksAtOnceWith(alone, framework, launchesAtMs, paceUntilMs))
   const { how, deleting } = problem.explanation.facts
   const endsStop = how === 'stuck' || deleting === true
+  // What follows a later action of the scenario is not the fix's doing.
+  const laterAction = problem.moment.scenario.actions.find(
+    ({ atMs }) => atMs > Math.max(launchesAtMs, problem.moment.at),
+  )
+  const observedUntilMs = Math.min(
+    Math.max(alone.moment.at, launchesAtMs + SAME_EVENT_MS),
+    (laterAction?.atMs ?? Infinity) - 1,
+  )
+  if (!budget.fromMoment) yield* changed.runUntil(observedUntilMs)
+  const observed = !endsStop && observeRise(plan, changed.replay, launchesAtMs, observedUntilMs)
   return {
     change: operations,
     launchesAtMs,
+    ...(observed && { observed }),
     fromMs: divergedAtMs,
     ...sideEffects,
     price,
     ...(endsStop && { endsStop }),
     ...(serving >= wanted ? { addsNoInstance: true } : serving === 0 && { addsFirstInstance: true }),
-    ...(tasksAtOnce && { tasksAtOnce }),
+    ...(plan.isMovingQueue && tasksAtOnce && { tasksAtOnce }),
     ...label,
   }
+}
+
+/** A trial looks back only to the start of the wait. If the change prevents the wait, the instances came up before. */
+function launchTime(plan: Plan, run: Replay, improvedMs: number, divergedAtMs: number): number {
+  const preventsWait = improvedMs === plan.goal.waitStartMs && !plan.problem.workload.isStuck
+  return Math.max(divergedAtMs, preventsWait ? gainSinceMs(plan, run, divergedAtMs, improvedMs) : improvedMs)
 }
 
 function helps(plan: Plan, candidate: Candidate, changed: Trial, unchanged: Trial): Generator<void, boolean> {
@@ -105,6 +132,22 @@ function* trialIfHelpsAlone(plan: Plan, candidate: Candidate, runs: TestRuns, un
   const trial = new Trial(run, plan.goal)
   yield* trial.findLaunch(() => run.events > MAX_EVENTS_PER_RUN)
   return (yield* helps(plan, candidate, trial, unattended)) ? trial : null
+}
+
+/** Any update restarts the app, which alone can end a failing check or a delay. So the setting must also help by itself. */
+function* onlyRestarts(plan: Plan, candidate: Candidate, { runs, unchanged }: Controls): Generator<void, boolean> {
+  const {
+    document,
+    explanation: { why },
+  } = plan.problem
+  const { change, operations } = candidate
+  if (!rewritesPast(change) || operations === change.operations || (why && isObstacle(why))) return false
+  const edited = applyPatch(document, change.operations)
+  const run = edited.ok && runs.changed(edited.value as ScenarioDocument)
+  if (!run) return false
+  const trial = new Trial(run, plan.goal)
+  yield* trial.findLaunch(() => run.events > MAX_EVENTS_PER_RUN)
+  return !(yield* launchesEarlier(plan, { ...candidate, divergedAtMs: 0 }, trial, unchanged))
 }
 
 /** A launch after 90 s of waiting, for example, gains enough only if the unchanged run waits for at least 100 s. */

@@ -20,9 +20,10 @@ import { unreachableSince } from '#derive/why/connections.ts'
 import { isWaiting, type PlacedInstance } from '#derive/why/instances.ts'
 import { type Next, SAME_EVENT_MS } from '#model/next.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
-import { timesOfAnyChange, timesOfPossibleProgress } from './changeTimes.ts'
+import { timesOfAnyChange, timesOfPossibleProgress, type Waiter } from './changeTimes.ts'
 import { loopAt } from './loop.ts'
 import { eventThatEndedCause } from './nextEvent.ts'
+import { countsAt, peakIn } from './observe.ts'
 import type { Replay } from './replay.ts'
 
 /** At this interval, no lasting cause can fall between two samples. */
@@ -44,6 +45,8 @@ export class WaitObserver {
   private readonly original: Explanation
   /** The waiting app or framework. */
   private readonly subject: Subject
+  /** A failing app may lose the instances that it has, so its next attempt counts however few run then. */
+  private readonly waiter: Waiter
   /** Time of the last sample that still had the original cause. The search for that cause's end begins there. */
   private originalCauseSeenMs: number
   /** Time of the run's last recorded activity up to the last sample. */
@@ -53,6 +56,7 @@ export class WaitObserver {
     this.replay = replay
     this.original = original
     this.subject = original // An explanation includes the fields that name its subject.
+    this.waiter = isFailing(original) ? { ...original, instances: { running: 0 } } : original
     this.originalCauseSeenMs = this.lastActivityMs = Math.floor(original.at)
   }
 
@@ -81,17 +85,17 @@ export class WaitObserver {
   }
 
   private findProgressMs(afterMs: number, untilMs: number): number | undefined {
-    return timesOfPossibleProgress(this.replay, this.original, afterMs, untilMs).find((ms) => this.hasProgressAt(ms))
+    const { replay, waiter } = this
+    const isAttempt = (ms: number): boolean =>
+      isFailing(this.original) && countsAt(replay, waiter, ms).running > countsAt(replay, waiter, ms - 1).running
+    return timesOfPossibleProgress(replay, waiter, afterMs, untilMs).find(
+      (ms) => this.hasProgressAt(ms) || isAttempt(ms),
+    )
   }
 
   /** When the last of the instances has come up that belong to the same event as the one at `firstMs`. */
   private endOfProgress(firstMs: number): number {
-    const { replay, subject } = this
-    const servingAt = (ms: number): number => pendingWorkloadOf(replay.momentAt(ms), subject)?.serving ?? 0
-    const lastMs = firstMs + SAME_EVENT_MS
-    const finalCount = servingAt(lastMs)
-    if (finalCount <= servingAt(firstMs)) return firstMs
-    return partitionPoint(firstMs, lastMs, (ms) => servingAt(ms) < finalCount)
+    return peakIn(this.replay, this.waiter, firstMs, firstMs + SAME_EVENT_MS).atMs
   }
 
   private diagnoseAt(atMs: number): CauseSample {
@@ -168,17 +172,27 @@ export class WaitObserver {
     const hasOriginalCause = (ms: number): boolean => this.isOriginalCause(this.diagnoseAt(ms))
     const earliestEndMs = Math.min(this.originalCauseSeenMs + 1, changeMs)
     const endMs = partitionPoint(earliestEndMs, changeMs, hasOriginalCause)
-    const lastDiagnosis = this.diagnoseAt(endMs - 1)
-    return eventThatEndedCause(replay.momentAt(endMs), original, lastDiagnosis, this.hasProgressAt(endMs))
+    const end = replay.momentAt(endMs)
+    const servingBefore = countsAt(replay, original, endMs - 1).running
+    const isUnchangedAt = (ordinal: number): boolean =>
+      this.isOriginalCause(diagnose({ ...end, ordinal }, original)) &&
+      (pendingWorkloadOf({ ...end, ordinal }, original)?.serving ?? 0) <= servingBefore
+    const record = partitionPoint(replay.trace.ordinalAt(endMs - 1), end.ordinal + 1, isUnchangedAt)
+    return eventThatEndedCause(end, record, original, this.diagnoseAt(endMs - 1))
   }
 
-  /** The change begins at `fromMs`, and is complete at `atMs`. */
-  private describeChange(fromMs: number, atMs = fromMs): Next {
+  /** The change begins at `fromMs`. If it is progress, it is complete at `progressMs`. */
+  private describeChange(fromMs: number, progressMs?: number): Next {
+    const atMs = progressMs ?? fromMs
     const { replay, original, subject } = this
     const event = this.findEndingEvent(fromMs)
     const { why, facts } = this.diagnoseAt(atMs)
     const { framework = null, serving = 0, wanted = 0 } = pendingWorkloadOf(replay.momentAt(atMs), subject) ?? {}
-    const outcome = outcomeOf(original, why === null || facts.how === 'deleted', serving)
+    const outcome = outcomeOf(
+      original,
+      why === null || facts.how === 'deleted',
+      progressMs !== undefined || serving > original.instances.running,
+    )
     const loop = outcome === 'cause' || outcome === 'retries' ? loopAt(replay.momentAt(atMs), original) : null
     const hasNewCause = outcome === 'more' && why !== null && why !== original.why && isObstacle(why)
     return {
@@ -196,10 +210,11 @@ export class WaitObserver {
   }
 }
 
-function outcomeOf(original: Explanation, isWaitOver: boolean, serving: number): Next['outcome'] {
-  const hasOnlyCauseChanged = !isWaitOver && serving <= original.instances.running
-  if (hasOnlyCauseChanged) return 'cause'
-  // For an app in a crash loop or with a broken program, a running instance is just one more attempt.
-  if (original.failures?.looping || original.failures?.broken) return 'retries'
+/** For an app in a crash loop or with a broken program, a running instance is just one more attempt. */
+const isFailing = ({ failures }: Explanation): boolean => failures !== null && (failures.looping || failures.broken)
+
+function outcomeOf(original: Explanation, isWaitOver: boolean, hasProgress: boolean): Next['outcome'] {
+  if (!isWaitOver && !hasProgress) return 'cause'
+  if (isFailing(original)) return 'retries'
   return isWaitOver ? 'ends' : 'more' // More instances serve, but not all.
 }

@@ -126,7 +126,7 @@ export function serviceSpansOf({ service }: Workload, cursor: Cursor): readonly 
 const levelOf = ({ step, fromMs, toMs }: ServiceSpan): Level => ({ fromMs, toMs, ...countsOf(step) })
 
 /** Joins the neighbouring spans whose levels meet a condition. */
-function periodsOf(workload: Workload, cursor: Cursor, holds: (level: Level) => boolean): readonly Shortfall[] {
+export function periodsOf(workload: Workload, cursor: Cursor, holds: (level: Level) => boolean): readonly Shortfall[] {
   const spans = serviceSpansOf(workload, cursor)
   const groups: ServiceSpan[][] = []
   for (const [index, span] of spans.entries()) {

@@ -4,7 +4,7 @@
  *     /web has been waiting since 2 s: 1 of 3 running at 60 s.
  *     (the cause, and what happens next)
  *     Any of these changes helps; each was tried on this run:
- *     - (a change to the scenario): if done now, more instances run at 62 s
+ *     - (a change to the scenario): if done now, 3 of 3 are running at 62 s
  *
  * `Findings` describe the wait at the time `at`: `since` is its start, `why` the code of its cause, and `facts` are the
  * details. `Remedies` are the results of simulating the future, with and without changes to the scenario.
@@ -39,8 +39,8 @@ export function explanationLines(
     findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
     obstaclesText(words, findings), // All unmet needs on the agent that comes closest.
     findings.failures && nonEmptyTexts(failureSentences(words, findings.failures, findings.facts)).join(words.gap),
-    hasWaitBegun && hasForecast(findings) && nextText(words, findings),
-    withoutFixText(words, findings, findings.instances),
+    hasWaitBegun && hasForecast(findings) && nextText(words, findings, findings.instances.running),
+    withoutFixText(words, findings),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
     // Warnings about the app's constraints.

@@ -6,7 +6,14 @@
  *     { does: 'raiseAndAdd', facts: { role: 'dev', … }, also: [{ does: 'addAgent', facts: { … } }] }
  */
 import type { Params, Sentence, TextsOf } from '#content/locales/words.ts'
-import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
+import {
+  FIX_KINDS,
+  type Fix,
+  type FixFacts,
+  type FixLabel,
+  FIX_WITH_ADDED_AGENT,
+  type Observation,
+} from '#model/fixes.ts'
 import type { NamingFormats } from './whyText.ts'
 import { factsToParams, capacityText, exactSizeText } from './factText.ts'
 
@@ -58,21 +65,20 @@ function partText(words: NamingFormats, { does, facts }: FixLabel): string {
   return words.say(template, factsToParams(words, facts))
 }
 
-/** "if done at 3 s, more instances run at 7.1 s". `atMs` is the time that the user asked about. */
+/** "if done at 3 s, 3 of 3 are running at 7.1 s". `atMs` is the time that the user asked about. */
 export function effectText(words: NamingFormats, fix: Fix, atMs: number): string {
   const { fromMs } = fix
-  const result = resultText(words, fix)
+  const result = resultText(words, fix.observed, fix.launchesAtMs)
   if (fromMs >= Math.floor(atMs)) return say(words, 'now', { result })
   return say(words, fromMs === 0 ? 'fromStart' : 'replays', { from: words.number(fromMs / 1000, 1), result })
 }
 
-function resultText(words: NamingFormats, fix: Fix): string {
-  const { launchesAtMs, endsStop, addsNoInstance, addsFirstInstance, tasksAtOnce } = fix
-  if (tasksAtOnce !== undefined) return say(words, 'atOnce', { count: tasksAtOnce })
-  const at = words.number(launchesAtMs / 1000, 1)
-  if (endsStop) return say(words, 'stoppedBy', { at })
-  if (addsNoInstance) return say(words, 'isUp', { at })
-  return say(words, addsFirstInstance ? 'first' : 'runs', { at })
+/** States an observation. Without one, the wait ends at `waitEndsAtMs` although no more instances run. */
+export function resultText(words: NamingFormats, observed: Observation | undefined, waitEndsAtMs: number): string {
+  const at = words.number((observed?.atMs ?? waitEndsAtMs) / 1000, 1)
+  if (!observed) return say(words, 'waitEnds', { at })
+  const { running: count, wanted, app = '' } = observed
+  return say(words, app ? 'runs.app' : 'runs', { at, count, wanted, app })
 }
 
 /** Names the fix's price, and the apps and batch frameworks that lose tasks to it. Null if it costs nothing. */

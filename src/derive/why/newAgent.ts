@@ -2,7 +2,7 @@
  * Designs the agents for the suggested fix "add an agent", so that all waiting instances have room. A `document` is a
  * scenario's JSON as the user writes it, and `scenario` its parsed form. A `demand` is resources and constraints.
  */
-import { type PreparedConstraint, fieldAttribute, type Site } from '#model/marathon/constraints.ts'
+import { type PreparedConstraint, fieldAttribute, meetsConstraint, type Site } from '#model/marathon/constraints.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { FixKind, FixFacts } from '#model/fixes.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
@@ -40,15 +40,14 @@ export interface Shortage {
 
 /** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
 export function designAgent(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
-  const valueCounts = newValueCounts(shortage)
-  const perAgent = Math.min(
-    instancesPerAgent(shortage),
-    Math.ceil(shortage.missing / Math.max(1, ...valueCounts.values())),
-  )
+  const valuesByField = differingValues(shortage)
+  const valueCounts = [...valuesByField.values()].map(({ length }) => length)
+  const shares = [...valuesByField].map(([field, values]) => largestShare(shortage, field, values))
+  const perAgent = Math.min(instancesPerAgent(shortage), ...shares)
   const demandPerAgent = demandOfMany(shortage.demand, perAgent)
-  const count = Math.max(Math.ceil(shortage.missing / perAgent), ...valueCounts.values())
-  if (valueCounts.size > 0)
-    return differingAgents({ ...shortage, demand: demandPerAgent }, valueCounts, count, scenario)
+  const count = Math.max(Math.ceil(shortage.missing / perAgent), ...valueCounts)
+  if (valuesByField.size > 0)
+    return differingAgents({ ...shortage, demand: demandPerAgent }, valuesByField, count, scenario)
   const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
   for (const entry of document.agents) {
     const [agentDocument = entry] = expandAgent(entry)
@@ -65,15 +64,40 @@ const isHostField = (field: string): boolean => field === 'hostname' || field ==
 const valuesOf = (field: string, sites: readonly Site[]) =>
   new Set(sites.flatMap((site) => fieldAttribute(field, site)?.value ?? []))
 
-/** For each field of which the waiting instances need several new values, such as racks: how many. */
-function newValueCounts({ demand, missing, placed }: Shortage): ReadonlyMap<string, number> {
-  const countFor = ({ field, operator, value }: PreparedConstraint): number => {
-    if (operator === 'UNIQUE') return missing
-    if (operator === 'MAX_PER') return Math.ceil(missing / Math.max(1, Number(value)))
-    return operator === 'GROUP_BY' ? Math.min(missing, Number(value) - valuesOf(field, placed).size) : 1
+const instancesWith = (field: string, value: string, placed: readonly Site[]): readonly Site[] =>
+  placed.filter((site) => fieldAttribute(field, site)?.value === value)
+
+/** The groups of a GROUP_BY that may take more instances: those that have less than their share, and new ones. */
+function openGroups(constraint: PreparedConstraint, { demand, placed }: Shortage): readonly string[] {
+  const { field, value } = constraint
+  const chosen = [...valuesOf(field, placed)]
+  const open = chosen.filter((group) => {
+    const [site] = instancesWith(field, group, placed)
+    return site && meetsConstraint(constraint, site, placed, demand.instances)
+  })
+  const unchosenCount = Math.min(demand.instances, Math.max(0, Number(value) - chosen.length))
+  return [...unusedValues(field, placed, unchosenCount), ...open]
+}
+
+/** For each field of which the waiting instances need several values, such as racks: those values. */
+function differingValues(shortage: Shortage): ReadonlyMap<string, readonly string[]> {
+  const { demand, missing, placed } = shortage
+  const valuesFor = (constraint: PreparedConstraint): readonly string[] => {
+    const { field, operator, value } = constraint
+    if (operator === 'UNIQUE') return unusedValues(field, placed, missing)
+    if (operator === 'MAX_PER') return unusedValues(field, placed, Math.ceil(missing / Math.max(1, Number(value))))
+    return operator === 'GROUP_BY' ? openGroups(constraint, shortage).slice(0, missing) : []
   }
-  const counts = demand.constraints.map((constraint) => [constraint.field, countFor(constraint)] as const)
-  return new Map(counts.filter(([field, count]) => count > 1 && !isHostField(field)))
+  const entries = demand.constraints
+    .filter(({ field }) => !isHostField(field))
+    .map((constraint) => [constraint.field, valuesFor(constraint)] as const)
+  return new Map(entries.filter(([, values]) => values.length > 1))
+}
+
+/** The most of the waiting instances that one of the values gets, if all values are to end up with equally many. */
+function largestShare({ missing, placed }: Shortage, field: string, values: readonly string[]): number {
+  const counts = values.map((value) => instancesWith(field, value, placed).length)
+  return Math.ceil(counts.reduce((sum, count) => sum + count, missing) / values.length) - Math.min(...counts)
 }
 
 /** The first values of `new`, `new-2`, `new-3`, … that the agent of no instance has. */
@@ -83,16 +107,16 @@ function unusedValues(field: string, placed: readonly Site[], count: number): re
   return values.filter((value) => !used.has(value)).slice(0, count)
 }
 
-/** Agents that take turns in the new values of some fields. The shortage's `demand` is that of one agent. */
+/** Agents that take turns in the values of some fields. The shortage's `demand` is that of one agent. */
 function differingAgents(
   shortage: Shortage,
-  valueCounts: ReadonlyMap<string, number>,
+  valuesByField: ReadonlyMap<string, readonly string[]>,
   count: number,
   scenario: Scenario,
 ): NewAgent {
   const { demand, placed } = shortage
-  const fields = [...valueCounts].map(([field, n]) => ({ field, values: unusedValues(field, placed, n) }))
-  const common = { ...demand, constraints: demand.constraints.filter(({ field }) => !valueCounts.has(field)) }
+  const fields = [...valuesByField].map(([field, values]) => ({ field, values }))
+  const common = { ...demand, constraints: demand.constraints.filter(({ field }) => !valuesByField.has(field)) }
   const alike = customAgent(common, traitsFor({ ...shortage, demand: common }, scenario), count, scenario)
   const agents = alike.agents.flatMap(({ count: _count, ...agent }) =>
     expandedIds(agent.id, count).map((id, k) => {
@@ -101,8 +125,16 @@ function differingAgents(
       return { ...agent, id, attributes, ...(domain && { domain }) }
     }),
   )
-  const field = [...valueCounts.keys()].map((name) => name.replace('@', '')).join(', ')
-  return { agents, does: 'addAgentWith', facts: { ...alike.facts, field, values: Math.max(...valueCounts.values()) } }
+  const field = [...valuesByField.keys()].map((name) => name.replace('@', '')).join(', ')
+  const areNew = fields.every((one) => one.values.every((value) => !valuesOf(one.field, placed).has(value)))
+  const facts = areNew
+    ? { field, values: Math.max(...fields.map(({ values }) => values.length)) }
+    : {
+        what: [alike.facts['what'] ?? [], `${field} ${fields.map(({ values }) => values.join('/')).join(', ')}`]
+          .flat()
+          .join(', '),
+      }
+  return { agents, does: 'addAgentWith', facts: { ...alike.facts, ...facts } }
 }
 
 function customAgent(demand: Demand, traits: Traits, count: number, scenario: Scenario): NewAgent {
@@ -132,7 +164,11 @@ export function instancesPerAgent({ demand, missing }: Pick<Shortage, 'demand' |
 }
 
 /** A value of a constraint's field that allows one more instance. */
-function valueFor({ field, operator, value }: PreparedConstraint, placed: readonly Site[]): string {
+function valueFor(constraint: PreparedConstraint, shortage: Shortage): string {
+  const { field, operator, value } = constraint
+  const { placed } = shortage
+  const [group] = operator === 'GROUP_BY' && !isHostField(field) ? openGroups(constraint, shortage) : []
+  if (group !== undefined) return group
   const requiresValue = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
   // Turns a pattern into a value that matches: its first alternative without regex syntax. "(a.*|b)" gives "a".
   if (requiresValue && value) return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
@@ -151,11 +187,12 @@ interface Traits {
   readonly domain: { readonly region: string; readonly zone: string } | null
 }
 
-function traitsFor({ demand, placed }: Shortage, { master }: Scenario, given?: ReadonlyMap<string, string>): Traits {
+function traitsFor(shortage: Shortage, { master }: Scenario, given?: ReadonlyMap<string, string>): Traits {
+  const { demand } = shortage
   const required = new Map<string, string>()
   for (const constraint of demand.constraints)
     if (constraint.operator !== 'UNLIKE')
-      required.set(constraint.field, given?.get(constraint.field) ?? valueFor(constraint, placed))
+      required.set(constraint.field, given?.get(constraint.field) ?? valueFor(constraint, shortage))
   const hostnames = [required.get('hostname'), required.get('@hostname')]
   const [region, zone] = [required.get('@region'), required.get('@zone')]
   const fallback = master.domain ?? { region: NEW_VALUE, zone: NEW_VALUE }

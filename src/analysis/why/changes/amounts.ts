@@ -5,14 +5,17 @@
  * `podPath` is set only for a pod. Amounts named `…Milli` are in thousandths of a CPU or of a MB.
  */
 import { sameJson } from '#base/json.ts'
+import { executorShare } from '#derive/why/processDemand.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
-import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
+import { formatMilli, quantities, resourcesOf, toMilli } from '#model/resources.ts'
 import { SCALARS, type ScalarName, insufficientResource } from '#model/shortages.ts'
-import { type WaitProblem, type Change, makeChange } from './change.ts'
+import { shrinkProcesses } from './bcs.ts'
+import { type WaitProblem, type Change, combineChanges, makeChange } from './change.ts'
 import type { AppSettings } from './settings.ts'
 import { largestRequestForAll } from './largestRequest.ts'
 import { shrinkContainers } from './pod.ts'
 import { setValueOp } from './patchOps.ts'
+import { stopFirst } from './upgrades.ts'
 
 /** No demand is lowered below this fraction. Few CPUs only slow a program down, but too little memory kills it. */
 const MIN_FRACTIONS: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
@@ -21,29 +24,31 @@ const MIN_FRACTIONS: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 
 const SHRINKS_RUNNING_COST = 1.5
 
 export function lowerDemands(problem: WaitProblem): readonly Change[] {
-  const { settings, explanation } = problem
-  if (!settings) return []
+  const { explanation, settings, workload } = problem
   const agentsShortOfScalars = explanation.agents.filter(
     ({ standing, misfits }) =>
       standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => insufficientResource(reason)),
   )
-  const forOneMore = agentsShortOfScalars.flatMap(({ free }) => lowerDemandToFit(problem, settings, free))
+  const forOneMore = agentsShortOfScalars.flatMap(({ free }) => lowerDemandToFit(problem, free))
   const largest = largestRequestForAll(problem, agentsShortOfScalars)
-  const [lowered] = largest === null ? [] : lowerDemandToFit(problem, settings, largest)
+  const [lowered] = largest === null ? [] : lowerDemandToFit(problem, largest)
   if (!lowered) return forOneMore
-  const forAll = { ...lowered, cost: lowered.cost + (problem.workload.serving > 0 ? SHRINKS_RUNNING_COST : 0) }
+  const forAll = { ...lowered, cost: lowered.cost + (workload.serving > 0 ? SHRINKS_RUNNING_COST : 0) }
   // The others are tried after the request with which all run, and only if that has a price.
   const isOther = ({ operations }: Change): boolean => !sameJson(operations, forAll.operations)
   const others = forOneMore.filter(isOther)
+  // In a full cluster, the smaller instances find room only once the running ones have stopped.
+  const makeRoom = settings && workload.running > 0 ? [stopFirst(problem, settings, workload.running)] : []
   return [
     forAll,
+    ...makeRoom.map((stop) => combineChanges([forAll, stop])),
     ...others.map((other): Change => ({ ...other, cost: forAll.cost + other.cost, supersededBy: ['ask'] })),
   ]
 }
 
 /** Lowers the demand of one instance to what an agent has free (`cpus:1;mem:512`), unless that is too little. */
-export function lowerDemandToFit(problem: WaitProblem, settings: AppSettings, freeText: string): readonly Change[] {
-  const { document, workload } = problem
+export function lowerDemandToFit(problem: WaitProblem, freeText: string): readonly Change[] {
+  const { settings, workload } = problem
   const { demand } = workload
   // Path and mount disks, which are the resources with a `source`, are not handled here.
   if (!demand || demand.disks.length > 0) return []
@@ -52,17 +57,26 @@ export function lowerDemandToFit(problem: WaitProblem, settings: AppSettings, fr
   const shortages = amounts.filter(({ neededMilli, freeMilli }) => neededMilli > freeMilli)
   const [firstShortage] = shortages
   if (!firstShortage) return []
-  if (shortages.length === 1 && firstShortage.name === 'disk' && volumesOf(settings).length > 0)
+  if (shortages.length === 1 && firstShortage.name === 'disk' && settings && volumesOf(settings).length > 0)
     return shrinkLargestVolume(problem, settings, (firstShortage.neededMilli - firstShortage.freeMilli) / 1000)
   if (shortages.some(({ name, neededMilli, freeMilli }) => freeMilli < neededMilli * MIN_FRACTIONS[name])) return []
-  const operations = shortages.flatMap(({ name, neededMilli, freeMilli }) =>
-    settings.podPath
-      ? shrinkContainers(document, settings, name, (neededMilli - freeMilli) / 1000)
-      : [setValueOp(document, settings.pathOf(name), freeMilli / 1000)],
+  const operations = shortages.map(({ name, neededMilli, freeMilli }) =>
+    lowerAmount(problem, name, neededMilli, freeMilli),
   )
+  if (operations.some(({ length }) => length === 0)) return []
   const cost = shortages.reduce((sum, { neededMilli, freeMilli }) => sum + 1 - freeMilli / neededMilli, 0)
-  const resources = shortages.map(({ name, freeMilli }) => `${name}:${formatMilli(freeMilli)}`).join(';')
-  return [makeChange(operations, 'ask', { resources }, { cost })]
+  // The label has what the user writes, which leaves out the executor's part.
+  const resources = shortages
+    .map(({ name, freeMilli }) => `${name}:${formatMilli(freeMilli - toMilli(executorShare(workload, name)))}`)
+    .join(';')
+  return [makeChange(operations.flat(), 'ask', { resources }, { cost })]
+}
+
+function lowerAmount(problem: WaitProblem, name: ScalarName, neededMilli: number, freeMilli: number) {
+  const { document, settings, workload } = problem
+  if (workload.kind === 'bcs') return shrinkProcesses(problem, name, freeMilli / 1000)
+  if (settings?.podPath) return shrinkContainers(document, settings, name, (neededMilli - freeMilli) / 1000)
+  return settings ? [setValueOp(document, settings.pathOf(name), freeMilli / 1000)] : []
 }
 
 /** Shrinks the largest volume until all fit, unless too little of it would be left. */

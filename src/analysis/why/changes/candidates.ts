@@ -3,6 +3,7 @@
  * (`explanation.why`, variant `facts.how`) come before those about capacity. `../fixes.ts` simulates them.
  * A proposer is a function that returns the changes of one kind, or none if they do not apply to the problem.
  */
+import { withResubmissions } from './bcs.ts'
 import type { WaitProblem, Change } from './change.ts'
 import { anotherAgent, CLUSTER_CHANGES, stopHolders, withAddedAgent } from './cluster.ts'
 import { longerTimeouts, repairLaunches } from './failures.ts'
@@ -72,5 +73,6 @@ export function proposeChanges(problem: WaitProblem): readonly Change[] {
   if (mayLackCapacity) proposers.push(...CAPACITY_PROPOSERS)
   // `stopHolders` tears down the frameworks that hold offers. For `HeldByOthers` it is among the `causeProposers`.
   if (mayLackCapacity && why !== 'HeldByOthers') proposers.push(stopHolders)
-  return proposers.flatMap((propose) => propose(problem))
+  const changes = proposers.flatMap((propose) => propose(problem))
+  return problem.workload.kind === 'bcs' && why !== 'Backoff' ? withResubmissions(problem, changes) : changes
 }

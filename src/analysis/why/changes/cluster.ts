@@ -6,6 +6,7 @@
  */
 import { designAgent } from '#derive/why/newAgent.ts'
 import { agentsStartedBy, sitesOfAgents } from '#derive/why/agentSnapshots.ts'
+import { batchPendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { Demand } from '#model/demand.ts'
 import { scalarMilli } from '#model/resources.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
@@ -23,15 +24,10 @@ import {
 } from './change.ts'
 import { setValueOp } from './patchOps.ts'
 
-/** Number of trace records from which on a run is too long to be repeated from its start. */
-const LONG_RUN_RECORDS = 150_000
 /** Costs of the changes that are more drastic than an ordinary one. */
-const COSTS = { fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
+const COSTS = { suppress: 1.1, fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
 
-/**
- * Adds agents with room for the waiting instances, normally from the start of the run. In two cases they join only now:
- * if batch tasks wait, because with earlier room those might be over by now, and if the run is too long to repeat.
- */
+/** Adds agents with room for the waiting instances. They join now. */
 export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const { document, moment, workload } = problem
   const { demand, awaitingOfferCount, kind, wanted, serving } = workload
@@ -48,11 +44,7 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
     moment.scenario,
     document,
   )
-  const operations = agents.map((agent) =>
-    kind === 'batch' || moment.trace.count > LONG_RUN_RECORDS
-      ? addActionOp(problem, { do: 'addAgent', agent })
-      : ({ op: 'add', path: '/agents/-', value: agent } as const),
-  )
+  const operations = agents.map((agent) => addActionOp(problem, { do: 'addAgent', agent }))
   return [makeChange(operations, does, facts, { cost: COSTS.anotherAgent })]
 }
 
@@ -97,6 +89,31 @@ function longerDeclines({ document, explanation }: WaitProblem): readonly Change
   return [makeChange(operations, 'longerDeclines', { framework: idle.join(', '), ms: LONG_DECLINE_MS })]
 }
 
+/**
+ * Has the idle frameworks that are served first suppress their offers. They can do so now, unless they get more tasks
+ * later: then they need the setting with which they also revive.
+ */
+function suppressIdleRivals(problem: WaitProblem): readonly Change[] {
+  const { document, moment, explanation } = problem
+  const rivals = namesIn(explanation.facts.framework)
+  const idle = moment.scenario.frameworks
+    .filter((spec) => spec.kind === 'batch')
+    .filter((spec) => rivals.includes(spec.id) && batchPendingWorkload(moment, spec).awaitingOfferCount === 0)
+  if (idle.length === 0) return []
+  const ids = idle.map(({ id }) => id)
+  const submissions = moment.scenario.actions.filter(
+    (action) => action.do === 'submitTasks' && ids.includes(action.framework),
+  )
+  const hasLaterTasks = [...submissions, ...idle.flatMap(({ tasks }) => tasks)].some(({ atMs }) => atMs > moment.at)
+  const indexOf = (framework: string): number => document.frameworks.findIndex(({ id }) => id === framework)
+  const operations = ids.map((framework) =>
+    hasLaterTasks
+      ? setValueOp(document, ['frameworks', indexOf(framework), 'suppressWhenIdle'], true)
+      : addActionOp(problem, { do: 'suppress', framework }),
+  )
+  return [makeChange(operations, 'suppressIdle', { framework: ids.join(', ') }, { cost: COSTS.suppress })]
+}
+
 const OFFER_TIMEOUT_MS = 10_000
 
 /** Tears down the frameworks that keep offers unanswered. If the wait has another cause, also adds an agent. */
@@ -120,7 +137,7 @@ function setOfferTimeout({ document }: WaitProblem): readonly Change[] {
 export const CLUSTER_CHANGES: ChangesByCause = {
   HeldByOthers: [setOfferTimeout, stopHolders],
   // Idle frameworks pass the offer around.
-  'HeldByOthers.passed': [setOfferTimeout, longerDeclines, stopHolders],
+  'HeldByOthers.passed': [setOfferTimeout, suppressIdleRivals, longerDeclines, stopHolders],
   // Offers time out before the scheduler answers.
   'NoOffers.expires': [extendOfferTimeout, fasterScheduler],
   'NoOffers.slow': [fasterScheduler],

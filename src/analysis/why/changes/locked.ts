@@ -7,9 +7,8 @@ import { podOfAction } from '#model/marathon/podDocument.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { appIdOf, type WaitProblem, type Change, makeChange } from './change.ts'
+import { addActionOp, appIdOf, type WaitProblem, type Change, makeChange } from './change.ts'
 import { recordsNamed } from '../../recordsNamed.ts'
-import { setValueOp } from './patchOps.ts'
 
 /** The id of the app or pod that an action is about, or null. An action has either the id or the whole document. */
 function targetIdOf(action: object): string | null {
@@ -39,16 +38,17 @@ export function actionsRefusedByLock({ actions = [] }: ScenarioDocument, moment:
   })
 }
 
-/** Patches the scenario so that the newest refused request for the waiting app is sent with `force`. */
-export function forceLockedRequest({ document, moment, workload }: WaitProblem): readonly Change[] {
+/** Sends the newest refused request for the waiting app again, with `force`. */
+export function forceLockedRequest(problem: WaitProblem): readonly Change[] {
+  const { document, moment, workload } = problem
   const isAboutApp = (index: number): boolean => targetIdOf(document.actions?.[index] ?? {}) === appIdOf(workload)
   const index = actionsRefusedByLock(document, moment).findLast(isAboutApp)
-  if (index === undefined) return []
+  const refused = document.actions?.[index ?? -1]
+  if (!refused) return []
+  const { atMs: _, ...request } = refused
   // A raw HTTP request, as for a pod, takes `?force=true`; the other actions have a key for it.
-  const operation =
-    document.actions?.[index]?.do === 'request'
-      ? setValueOp(document, ['actions', index, 'query', 'force'], 'true')
-      : setValueOp(document, ['actions', index, 'force'], true)
+  const force = refused.do === 'request' ? { query: { ...refused.query, force: 'true' } } : { force: true }
+  const operation = addActionOp(problem, { ...request, ...force })
   // The user wanted this request anyway, so a low cost sorts it before other fixes.
   return [makeChange([operation], 'force', /* facts */ {}, { cost: 0.1 })]
 }

@@ -6,8 +6,9 @@
 import { fieldOf } from '#base/json.ts'
 import type { FixKind } from '#model/fixes.ts'
 import type { Misfit } from '#model/explanation.ts'
+import { resourcesOf } from '#model/resources.ts'
 import { insufficientResource } from '#model/shortages.ts'
-import { type WaitProblem, type Change, appIdOf, makeChange, namesIn, combineChanges } from './change.ts'
+import { type WaitProblem, type Change, appIdOf, makeChange, combineChanges } from './change.ts'
 import { type Definition, definitionsAt } from '#model/scenario/definitions.ts'
 import type { AppSettings } from './settings.ts'
 import { containersOf } from './pod.ts'
@@ -48,7 +49,7 @@ export function removeAllObstacles(problem: WaitProblem): readonly Change[] {
   const regionFirst = nonScalar.toSorted((a, b) => Number(b.reason === 'Region') - Number(a.reason === 'Region'))
   // An empty list means that the app cannot avoid that obstacle.
   const changesByObstacle = [
-    ...(closest.misfits.some(isShortOfScalar) ? [lowerDemandToFit(problem, settings, closest.free)] : []),
+    ...(closest.misfits.some(isShortOfScalar) ? [lowerDemandToFit(problem, closest.free)] : []),
     ...regionFirst.map((misfit) => changesToRemove(problem, settings, misfit)),
   ]
   const parts = changesByObstacle.flat()
@@ -111,15 +112,19 @@ function relaxPorts(problem: WaitProblem, settings: AppSettings): readonly Chang
   ]
 }
 
-/** Accepts reservations that were offered but that the app does not accept. */
-function acceptOtherRoles(problem: WaitProblem, settings: AppSettings): readonly Change[] {
-  const offered = problem.explanation.agents
-    .flatMap(({ misfits }) => misfits.filter(({ reason }) => reason === 'UnfulfilledRole'))
-    .map((misfit) => misfit.offered ?? '')
-    .filter((roles) => roles !== '' && roles !== '*')
-  const acceptOffered = [...new Set(offered)].map((roles): Change => {
-    const operations = [setValueOp(problem.document, settings.pathOf('acceptedResourceRoles'), namesIn(roles))]
-    return makeChange(operations, 'takeRole', { role: roles })
+/** Accepts the roles of resources that were offered, beside those that the app accepts already. */
+function acceptOtherRoles({ document, explanation, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
+  const accepted = workload.demand?.acceptedRoles ?? []
+  const offered = explanation.agents
+    .filter(
+      ({ agent, misfits }) =>
+        agent === explanation.facts.unaccepted || misfits.some(({ reason }) => reason === 'UnfulfilledRole'),
+    )
+    .flatMap(({ free }) => resourcesOf(free).map(({ role }) => role))
+  const added = [...new Set(offered)].filter((role) => !accepted.includes(role))
+  const acceptOffered = added.map((role): Change => {
+    const operations = [setValueOp(document, settings.pathOf('acceptedResourceRoles'), [...accepted, role])]
+    return makeChange(operations, 'takeRole', { role }, { supersededBy: ['anyRole'] })
   })
   return [...dropKey(settings, 'acceptedResourceRoles', 'anyRole'), ...acceptOffered]
 }

@@ -24,7 +24,7 @@ const RANKS: Readonly<Partial<Record<FixKind, number>>> = {
 const rankOf = ({ label }: Change): number => RANKS[label.does] ?? 0
 
 /** Whether a change's JSON Patch does more than append actions, which begin at the time that the user asks about. */
-function rewritesPast({ operations }: Change): boolean {
+export function rewritesPast({ operations }: Change): boolean {
   return !operations.every(({ op, path }) => op === 'add' && /^\/actions(?:\/-)?$/.test(path))
 }
 

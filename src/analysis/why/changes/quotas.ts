@@ -7,8 +7,7 @@ import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { quotasAt } from '#derive/why/quota.ts'
 import type { Demand } from '#model/demand.ts'
 import { formatMilli, scalarMilli } from '#model/resources.ts'
-import { type WaitProblem, type Change, makeChange, namesIn, type ChangesByCause } from './change.ts'
-import { setValueOp } from './patchOps.ts'
+import { addActionOp, type WaitProblem, type Change, makeChange, namesIn, type ChangesByCause } from './change.ts'
 import { anotherAgent, withAddedAgent } from './cluster.ts'
 
 const MILLI_PER_UNIT = 1000
@@ -16,12 +15,10 @@ const MILLI_PER_UNIT = 1000
 /** Thousandths, by the name of the resource. */
 type Amounts = Record<string, number>
 
-/** Path of a role's quota: in the newest `setQuota`, or in the role itself. */
-function quotaPath({ document, moment }: WaitProblem, role: string): readonly (string | number)[] {
-  const actionIndex = (document.actions ?? []).findLastIndex(
-    (action) => action.do === 'setQuota' && action.role === role && action.atMs <= moment.at,
-  )
-  return actionIndex < 0 ? ['roles', role, 'quota'] : ['actions', actionIndex]
+/** Sets a role's quota now. Without force, Mesos refuses guarantees beyond the cluster's size, and limits below the use. */
+function setQuotaOp(problem: WaitProblem, role: string, guarantees: Amounts, limits: Amounts) {
+  const quota = { guarantees: formatAmounts(guarantees), limits: formatAmounts(limits) }
+  return addActionOp(problem, { do: 'setQuota', role, ...quota, force: true })
 }
 
 function formatAmounts(amounts: Amounts): string {
@@ -43,27 +40,38 @@ export function raiseLimit(problem: WaitProblem): readonly Change[] {
   // A batch queue need not run all at once, so a limit above the cluster's size would be of no use.
   const [capped] = isQueue ? raisedLimit(problem, inCluster) : []
   const [raise] = capped ? [capped] : raisedLimit(problem, () => Infinity)
-  return raise ? [raise, ...anotherAgent(problem).map((agent) => withAddedAgent(raise, agent))] : []
+  // BCS keeps its offers, and they count against the limit, so it may need one that covers the whole cluster.
+  const forOffers = raise && problem.workload.kind === 'bcs' ? raisedLimit(problem, () => Infinity, inCluster) : []
+  const fallbacks = forOffers.map((change): Change => ({ ...change, supersededBy: ['raiseLimit', 'raiseAndAdd'] }))
+  return [raise ?? [], fallbacks]
+    .flat()
+    .flatMap((change) => [change, ...anotherAgent(problem).map((agent) => withAddedAgent(change, agent))])
 }
 
-/** What the role uses plus what waits, up to `mostMilli`. If no limit was diagnosed, tries the first role. */
-function raisedLimit(problem: WaitProblem, mostMilli: (resource: string) => number): readonly Change[] {
-  const { moment, workload, document, explanation } = problem
+/** What the role holds plus what waits, up to `mostMilli`. If no limit was diagnosed, tries the first role. */
+function raisedLimit(
+  problem: WaitProblem,
+  mostMilli: (resource: string) => number,
+  heldMilli?: (resource: string) => number,
+): readonly Change[] {
+  const { moment, workload, explanation } = problem
   const role = (explanation.why === 'QuotaLimit' ? explanation.facts.role : workload.roles[0]) ?? ''
   const quota = quotasAt(moment).get(role)
   if (!quota) return []
   const raised: Amounts = {}
   let cost = 0
   for (const [name, limit] of Object.entries(quota.limits)) {
-    const needed = Math.min(mostMilli(name), (quota.allocated[name] ?? 0) + waitingDemandMilli(problem, name))
+    const needed = Math.min(
+      mostMilli(name),
+      (heldMilli?.(name) ?? quota.allocated[name] ?? 0) + waitingDemandMilli(problem, name),
+    )
     if (waitingDemandMilli(problem, name) === 0 || needed <= limit) continue
     raised[name] = needed
     // Doubling a limit costs 1. We divide by at least one unit, because a limit may be 0.
     cost += (needed - limit) / Math.max(limit, MILLI_PER_UNIT)
   }
   if (Object.keys(raised).length === 0) return []
-  const limits = formatAmounts({ ...quota.limits, ...raised })
-  const operations = [setValueOp(document, [...quotaPath(problem, role), 'limits'], limits)]
+  const operations = [setQuotaOp(problem, role, quota.guarantees, { ...quota.limits, ...raised })]
   return [makeChange(operations, 'raiseLimit', { role, resources: formatAmounts(raised) }, { cost })]
 }
 
@@ -80,8 +88,7 @@ function lowerGuarantee(problem: WaitProblem, role: string): readonly Change[] {
     cost += 1 - remaining / guaranteed // Giving up a whole guarantee costs 1.
   }
   if (Object.keys(lowered).length === 0) return []
-  const guarantees = formatAmounts({ ...quota.guarantees, ...lowered })
-  const operations = [setValueOp(problem.document, [...quotaPath(problem, role), 'guarantees'], guarantees)]
+  const operations = [setQuotaOp(problem, role, { ...quota.guarantees, ...lowered }, quota.limits)]
   return [makeChange(operations, 'lowerGuarantee', { role, resources: formatAmounts(lowered) }, { cost })]
 }
 

@@ -1,14 +1,16 @@
 /**
  * When the user asks why an app waits, we propose changes (JSON patches of the scenario) and test each by simulation.
- * A patch of the past needs a run from the start, which is slow in a large cluster. So this file turns it into actions
- * at the `moment` of the question: an edit of an app's `cpus`, for example, becomes a forced `updateApp`.
+ * This file turns a patch of the past into actions at the `moment` of the question, as a user would apply it: an edit
+ * of an app's `cpus`, for example, becomes a forced `updateApp`.
  * A `WaitProblem` has the waiting app (`workload`) and its `settings`: their `values`, and their paths in the scenario.
  */
 import { type Fields, sameJson } from '#base/json.ts'
+import type { FixKind } from '#model/fixes.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer, valueAt } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { volumesOf } from './amounts.ts'
 import { addActionOp, appIdOf, type WaitProblem, type Change } from './change.ts'
 import { findAppSettings } from './settings.ts'
 import { createActionListOnce, type Path } from './patchOps.ts'
@@ -16,8 +18,22 @@ import { createActionListOnce, type Path } from './patchOps.ts'
 /** An update cannot remove a key; it resets the key to one of these values. */
 const RESET_VALUES: Fields = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
 
+/** These settings act through instances that exist already, and an update does not reach those. */
+const NEEDED_BEFOREHAND: ReadonlySet<FixKind> = new Set(['shorterShutdown', 'replaceAtOnce', 'mesosChecks'])
+
+/**
+ * An update must get past the instances that an app has, so it may hang where a corrected submission would work. An
+ * app without instances keeps the edit of its submission, as does one with a volume, which Marathon does not resize.
+ */
+export function asUserWouldApply(problem: WaitProblem, change: Change): Change {
+  const { workload, settings } = problem
+  const actsNow = workload.placed.length > 0 || change.operations.some((operation) => actionAddedBy(operation))
+  const canUpdate = settings && volumesOf(settings).length === 0 && !NEEDED_BEFOREHAND.has(change.label.does)
+  return (actsNow && canUpdate && asActions(problem, change)) || change
+}
+
 /** The same change as a patch that only adds actions. Null if no action has its effect, as for a master's flag. */
-export function asActions(problem: WaitProblem, change: Change): Change | null {
+export function asActions(problem: WaitProblem, change: Change, delayMs = 0): Change | null {
   const actions = change.operations.map(actionAddedBy).filter((action) => action !== null)
   const edits = change.operations.filter((operation) => actionAddedBy(operation) === null)
   if (edits.length > 0) {
@@ -25,9 +41,8 @@ export function asActions(problem: WaitProblem, change: Change): Change | null {
     if (!update) return null
     actions.unshift(update)
   }
-  // Each action comes 1 ms later, because the simulation has already processed the millisecond of the question.
   const operations = actions.map((action) =>
-    addActionOp(problem, { ...action, atMs: Number(action['atMs'] ?? Math.ceil(problem.moment.at)) + 1 }),
+    addActionOp(problem, { ...action, atMs: Number(action['atMs'] ?? Math.ceil(problem.moment.at)) + delayMs }),
   )
   return { ...change, operations: createActionListOnce(operations) }
 }
@@ -35,7 +50,6 @@ export function asActions(problem: WaitProblem, change: Change): Change | null {
 /** The action that an operation adds, or null. */
 function actionAddedBy(operation: PatchOperation): Fields | null {
   if (operation.op !== 'add') return null
-  if (operation.path === '/agents/-') return { do: 'addAgent', agent: operation.value }
   // In a document without actions, `addActionOp` creates the list with its one action.
   if (operation.path === '/actions') return (operation.value as readonly Fields[])[0] ?? null
   return operation.path === '/actions/-' ? (operation.value as Fields) : null

@@ -78,19 +78,32 @@ function capacityKeeping(kept: number, wanted: number): number {
   return (Math.ceil(wanted * (steps / scale)) > kept ? steps - 1 : steps) / scale
 }
 
+/** Lets an upgrade stop `count` of the running instances before it starts new ones. */
+export function stopFirst({ document, workload }: WaitProblem, settings: AppSettings, count: number): Change {
+  const present = Math.min(workload.wanted, workload.running)
+  const capacity = capacityKeeping(Math.max(0, present - count), workload.wanted)
+  const strategy = { minimumHealthCapacity: capacity, maximumOverCapacity: 0 }
+  const operation = setValueOp(document, settings.pathOf('upgradeStrategy'), strategy)
+  const facts = capacity === 0 ? {} : { how: 'some', count, capacity: String(capacity) }
+  // The fallbacks are tried after an added agent.
+  const cost = (count === 1 ? 0 : 2) + count / present
+  return makeChange([operation], 'oldFirst', facts, { cost, supersededBy: ['oldFirst'] })
+}
+
 /** Makes room by stopping old instances before new ones start: one, or if that is not enough two, half, or all. */
-export function stopOldInstancesFirst({ document, workload }: WaitProblem, settings: AppSettings): readonly Change[] {
-  const { wanted, running, runningOld } = workload
+export function stopOldInstancesFirst(problem: WaitProblem, settings: AppSettings): readonly Change[] {
+  const { wanted, running, runningOld } = problem.workload
   if (runningOld === 0) return []
   const present = Math.min(wanted, running)
   const counts = [...new Set([1, 2, Math.ceil(present / 2), present])].filter((count) => count > 0 && count <= present)
-  return counts.map((count) => {
-    const capacity = capacityKeeping(present - count, wanted)
-    const strategy = { minimumHealthCapacity: capacity, maximumOverCapacity: 0 }
-    const operation = setValueOp(document, settings.pathOf('upgradeStrategy'), strategy)
-    const facts = capacity === 0 ? {} : { how: 'some', count, capacity: String(capacity) }
-    // The fallbacks are tried after an added agent.
-    const cost = (count === 1 ? 0 : 2) + count / present
-    return makeChange([operation], 'oldFirst', facts, { cost, supersededBy: ['oldFirst'] })
-  })
+  return [...counts.map((count) => stopFirst(problem, settings, count)), ...killOldOccupant(problem)]
+}
+
+/** Marathon stops unhealthy instances first, so a new strategy may only remove the queued ones, which frees nothing. */
+function killOldOccupant(problem: WaitProblem): readonly Change[] {
+  const { framework, placed } = problem.workload
+  const old = placed.find(({ isOutgoing, agent }) => isOutgoing && agent === problem.explanation.facts.oldOn)
+  if (!old) return []
+  const kill = addActionOp(problem, { do: 'killTask', framework, task: old.task })
+  return [makeChange([kill], 'killOld', { agent: old.agent }, { cost: 4, supersededBy: ['oldFirst'] })]
 }

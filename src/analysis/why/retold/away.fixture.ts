@@ -91,7 +91,7 @@ export const AWAY = [
     web,
     30,
     'InsufficientMemory',
-    { offered: '4096', does: 'stopAndAdd' },
+    { offered: '4096', does: 'addAgent' },
   ),
   row(
     'marathon#5435: the only agent with room is in maintenance',

@@ -26,7 +26,7 @@ export const ROOM = [
     web,
     40,
     'InsufficientCpus',
-    { offered: '0.05', does: 'ask' },
+    { offered: '0.05', does: 'addAgentLike' },
   ),
   row(
     'marathon#3791: a second instance of 1 cpu',

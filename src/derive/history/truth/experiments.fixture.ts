@@ -25,9 +25,9 @@ const BUDGET = { ...FULL_BUDGET, horizonMs: 30_000, nextEvents: 600 }
 const EFFECT_MS = 20_000
 const LASTING_MS = 4000
 
-type Answers = (atMs: number) => Explanation
+export type Answers = (atMs: number) => Explanation
 
-function answersOf(document: ScenarioDocument, subject: Subject, untilMs: number): Answers {
+export function answersOf(document: ScenarioDocument, subject: Subject, untilMs: number): Answers {
   const scenario = parseScenario({ ...document, untilMs: untilMs + 1 })
   if (!scenario.ok) throw new Error(JSON.stringify(scenario.error))
   const { trace } = simulate(scenario.value, { bodies: false })
@@ -54,7 +54,8 @@ function isTrueNext({ atMs, why, outcome }: Next, asked: Explanation, alone: Ans
   }
   return (
     alone(atMs).why === why &&
-    hasChanged(atMs) &&
+    (hasChanged(atMs) ||
+      (outcome === 'retries' && alone(atMs).instances.running > alone(atMs - 1).instances.running)) &&
     // An earlier cause has not lasted if a launch interrupted it, which only fine samples show.
     !times(asked.at, beginMs - 1, 8).some((ms) => ms > asked.at && hasChanged(ms, 100))
   )

@@ -61,7 +61,14 @@ const EVENTS: Readonly<Record<NextEvent, EventCheck>> = {
   registrationTimeout: fires('executorRegistrationTimeout'),
   failoverTimeout: fires('failoverTimeout'),
   downloadEnds: fires('imagePull', 'fetch'),
-  checkPasses: (atMs, { worldAt }) => servingRange(worldAt(atMs))[1] > servingRange(worldAt(atMs - 1))[0],
+  checkPasses: (atMs, { asked, worldAt }) =>
+    asked.facts.tasks?.some((task) => isAlive(worldAt(atMs).view, task)) === true &&
+    servingRange(worldAt(atMs))[1] > servingRange(worldAt(atMs - 1))[0],
+  healthKill: (atMs, { asked, worldAt }) => {
+    const { marathon, workload } = worldAt(atMs + IN_FLIGHT_MS)
+    const { kind, atMs: failedMs = 0 } = marathon?.store.failureCounts.get(workload.id)?.failures ?? {}
+    return asked.why === 'Unhealthy' && kind === 'health' && failedMs > asked.at
+  },
   killGraceEnds: fires('killGrace'),
   taskEnds: fires('run'),
   other: (atMs, { asked }) => atMs > asked.at,
@@ -129,15 +136,17 @@ export const FORECAST_FACTS: FieldChecks<Next, Future> = {
   },
   eventAtMs: {
     holds: ({ event, eventAtMs }, future) => EVENTS[event](eventAtMs, future),
-    corrupt: ({ event, eventAtMs }) => (event === 'other' || event === 'checkPasses' ? undefined : eventAtMs + 777),
+    corrupt: ({ event, eventAtMs }) =>
+      ['other', 'checkPasses', 'healthKill'].includes(event) ? undefined : eventAtMs + 777,
   },
   outcome: {
-    holds: ({ outcome, why, facts, running }, { asked }) => {
+    holds: ({ outcome, why, facts, running, atMs }, { asked, worldAt }) => {
       const isOver = why === null || facts.how === 'deleted'
       const hasMore = running > asked.instances.running
-      return { ends: isOver, more: !isOver && hasMore, cause: !isOver && !hasMore, retries: isOver || hasMore }[outcome]
+      if (outcome === 'retries') return isOver || running > servingRange(worldAt(atMs - 1))[0]
+      return { ends: isOver, more: !isOver && hasMore, cause: !isOver && !hasMore }[outcome]
     },
-    corrupt: ({ outcome }) => (outcome === 'cause' ? 'more' : 'cause'),
+    corrupt: ({ outcome }) => (outcome === 'retries' ? undefined : outcome === 'cause' ? 'more' : 'cause'),
   },
   hasNewCause: {
     holds: ({ hasNewCause, outcome, why }, { asked }) => !hasNewCause || (outcome === 'more' && why !== asked.why),

@@ -7,9 +7,9 @@
  */
 import type { Words } from '#content/locales/words.ts'
 import { effectText, priceText } from '#derive/text/fixText.ts'
-import { hasForecast, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
+import { hasForecast, loopOf, nextText, toldChange, withoutFixText } from '#derive/text/nextText.ts'
 import { diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
-import type { Findings } from '#model/explanation.ts'
+import { isCrashLooping } from '#derive/why/failures.ts'
 import type { Fix, Remedies } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -71,17 +71,21 @@ function FixSearch(props: FixesProps): ReactNode {
   if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
   const moment = { trace, scenario, ...cursor }
   const waitCause = diagnose(moment, subject).why
-  const { serving = 0, wanted = 0 } = pendingWorkloadOf(moment, subject) ?? {}
+  const { serving = 0, framework = '', appState } = pendingWorkloadOf(moment, subject) ?? {}
+  // Of an app in a crash loop, the caption says already that it keeps failing.
+  const isLoopToldAbove =
+    props.isShownElsewhere &&
+    remedies &&
+    loopOf(remedies) &&
+    appState &&
+    isCrashLooping(moment, { framework, point: appState })
   // The explanation of a launch backoff, above this list, already quotes the message with which the tasks fail.
   const isFailureQuotedAbove = waitCause === 'Backoff'
-  const note =
-    request.state === 'answered'
-      ? resultNote(words, request.answer, isFailureQuotedAbove, { running: serving, wanted })
-      : ''
+  const note = request.state === 'answered' ? resultNote(words, request.answer, isFailureQuotedAbove) : ''
   return (
     <>
-      {waitCause !== null && remedies && hasForecast(remedies) ? (
-        <NextEvent remedies={remedies} atMs={cursor.at} />
+      {waitCause !== null && remedies && hasForecast(remedies) && !isLoopToldAbove ? (
+        <NextEvent remedies={remedies} atMs={cursor.at} running={serving} />
       ) : null}
       <FixList {...props} found={fixes} />
       {request.state === 'asking' && !isStopped ? <Progress {...remedies} onStop={stop} /> : null}
@@ -105,11 +109,12 @@ function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }
     const patched = applyPatch(document, fix.change)
     if (!patched.ok) return
     closeDialog(app.panels)
-    const changed = extendPastLaunch(patched.value as ScenarioDocument, fix.launchesAtMs)
+    const atMs = fix.observed?.atMs ?? fix.launchesAtMs
+    const changed = extendPastLaunch(patched.value as ScenarioDocument, atMs)
     // The branch is named after the fix. We keep what `fixText` needs, to write the name again in another language.
     const textInputs = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
     const branchName = { text, lang: words.lang, from: textInputs }
-    openBranch(app, changed, branchName, { atMs: fix.launchesAtMs })
+    openBranch(app, changed, branchName, { atMs })
   }
   const descriptionId = useId()
   return (
@@ -148,8 +153,14 @@ function FixList({ found, ...props }: FixesProps & { readonly found: readonly Fi
   )
 }
 
+interface NextEventProps {
+  readonly remedies: Remedies
+  readonly atMs: number
+  readonly running: number
+}
+
 /** What happens next after `atMs` if nobody acts, with a button that jumps to its time. */
-function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly atMs: number }): ReactNode {
+function NextEvent({ remedies, atMs, running }: NextEventProps): ReactNode {
   const next = toldChange(remedies)
   const app = useApp()
   const words = useWords('fixes')
@@ -163,7 +174,7 @@ function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly a
   return (
     <div className="stack" data-next={remedies.next?.event ?? 'nothing'}>
       <p>
-        <Unbroken text={nextText(words, remedies)} />
+        <Unbroken text={nextText(words, remedies, running)} />
       </p>
       {next ? <Button onClick={() => goTo(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button> : null}
     </div>
@@ -171,15 +182,10 @@ function NextEvent({ remedies, atMs }: { readonly remedies: Remedies; readonly a
 }
 
 /** Says that the wait ends by itself, or that no change helped. */
-function resultNote(
-  words: Words,
-  remedies: Remedies,
-  isFailureQuotedAbove: boolean,
-  instances: Findings['instances'],
-): string {
+function resultNote(words: Words, remedies: Remedies, isFailureQuotedAbove: boolean): string {
   const { t, gap } = words.with('why')
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway: failureMessage } = remedies
-  const outlook = withoutFixText(words, remedies, instances)
+  const outlook = withoutFixText(words, remedies)
   if (launchesAnywayAtMs !== null) return outlook ?? ''
   const notes = outlook === null ? [] : [outlook]
   if (fixes.length === 0 && changesTried > 0) {

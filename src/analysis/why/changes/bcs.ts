@@ -1,0 +1,75 @@
+/** Proposes changes for a process of Tencent's BCS. It cannot be updated here, and gives up a launch that finds no room. */
+import { isPlainObject } from '#base/json.ts'
+import { executorShare } from '#derive/why/processDemand.ts'
+import { fieldInAnyCase, keyInAnyCase, processNameOf } from '#model/bcs/keyCase.ts'
+import { parseProcess } from '#model/bcs/process.ts'
+import type { PatchOperation } from '#model/patch.ts'
+import { valueAt } from '#model/pointer.ts'
+import type { ScalarName } from '#model/shortages.ts'
+import { addActionOp, appIdOf, type Change, combineChanges, makeChange, type WaitProblem } from './change.ts'
+import { rewritesPast } from './order.ts'
+import { type Path, setValueOp } from './patchOps.ts'
+
+/** Time that a deletion takes beyond the stop of the processes. */
+const DELETION_MS = 10_000
+
+function submissionOf({ document: { actions = [] }, moment, workload }: WaitProblem) {
+  const index = actions.findLastIndex(
+    (action) =>
+      action.do === 'submitProcess' && action.atMs <= moment.at && processNameOf(action.process) === appIdOf(workload),
+  )
+  const action = actions[index]
+  if (action?.do !== 'submitProcess') return null
+  const parsed = parseProcess(action.process)
+  return parsed.ok ? { index, process: action.process, spec: parsed.value } : null
+}
+
+/** Adds the changes that delete the process and submit it again, because new room is of no use to a launch that is given up. */
+export function withResubmissions(problem: WaitProblem, changes: readonly Change[]): readonly Change[] {
+  const { framework, awaitingOfferCount, appState } = problem.workload
+  const submission = awaitingOfferCount > 0 && submissionOf(problem)
+  if (!submission) return changes
+  const { process, spec } = submission
+  const stopMs = Math.max(
+    ...spec.processes.map(({ gracePeriod, behaviour }) => (gracePeriod ?? 0) * 1000 + behaviour.stopMs),
+  )
+  const stop = addActionOp(problem, { do: 'stopProcess', framework, process: spec.name })
+  const submit = addActionOp(problem, { do: 'submitProcess', framework, process }, stopMs + DELETION_MS)
+  const resubmit = makeChange([stop, submit], 'submitAgain', { how: 'delete' })
+  const combined = changes.filter((change) => !rewritesPast(change)).map((change) => combineChanges([change, resubmit]))
+  const hasGivenUp = appState?.gaveUp && appState.queued === 0
+  return hasGivenUp
+    ? [...changes, resubmit, ...combined]
+    : [...changes, ...combined.map((change): Change => ({ ...change, isLastResort: true }))]
+}
+
+/** The path with each key in the letter case that the document has. */
+function pathAsWritten(document: unknown, path: Path): Path {
+  const written: string[] = []
+  for (const key of path.map(String)) {
+    const parent = valueAt(document, written)
+    written.push((isPlainObject(parent) && keyInAnyCase(Object.keys(parent), key)) || key)
+  }
+  return written
+}
+
+/** Lowers the processes' limits in proportion, so that a taskgroup with its executor takes `amount`. */
+export function shrinkProcesses(problem: WaitProblem, name: ScalarName, amount: number): readonly PatchOperation[] {
+  const submission = submissionOf(problem)
+  const available = amount - executorShare(problem.workload, name)
+  if (!submission || available <= 0 || (name !== 'cpus' && name !== 'mem')) return []
+  const { index, process, spec } = submission
+  const total = spec.processes.reduce((sum, one) => sum + one[name], 0)
+  const hasTemplate = fieldInAnyCase(process, 'spec', 'template') !== undefined
+  const [key, scale] = name === 'cpus' ? ['cpu', 1000] : ['memory', 1]
+  return spec.processes.map((one, k) => {
+    const place = hasTemplate ? ['spec', 'template', 'spec', 'processes', k] : ['spec']
+    const path = ['actions', index, 'process', ...pathAsWritten(process, [...place, 'resources', 'limits', key])]
+    // 1e-6 absorbs floating-point error.
+    return setValueOp(
+      problem.document,
+      path,
+      String(Math.floor((one[name] * available * scale) / total + 1e-6) / scale),
+    )
+  })
+}

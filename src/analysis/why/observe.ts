@@ -1,0 +1,59 @@
+/** Reads what a forecast or a fix states from its test run: a time, and the count that holds from that very time. */
+import { partitionPoint } from '#base/search.ts'
+import { pendingWorkloadOf } from '#derive/why/explain.ts'
+import type { Subject } from '#model/explanation.ts'
+import type { Observation } from '#model/fixes.ts'
+import { timesOfPossibleProgress, type Waiter } from './changeTimes.ts'
+import type { Plan } from './plan.ts'
+import type { Replay } from './replay.ts'
+
+/** Counting is slow in a large app, so of the changes within this time only the last is looked at. */
+const SAMPLE_MS = 100
+
+export function countsAt(run: Replay, subject: Subject, atMs: number): Observation {
+  const { serving = 0, wanted = 0 } = pendingWorkloadOf(run.momentAt(atMs), subject) ?? {}
+  return { atMs, running: serving, wanted }
+}
+
+/** The point at which the count first reaches its highest value of a period. */
+export function peakIn(run: Replay, wait: Waiter, fromMs: number, untilMs: number): Observation {
+  const times = timesOfPossibleProgress(run, wait, fromMs, untilMs)
+  const samples = new Map(times.map((ms) => [Math.floor(ms / SAMPLE_MS), ms]))
+  let peak = countsAt(run, wait, fromMs)
+  for (const ms of samples.values()) {
+    if (peak.running >= peak.wanted) break
+    const sample = countsAt(run, wait, ms)
+    if (sample.running > peak.running) peak = sample
+  }
+  const { atMs, running } = peak
+  const isLower = (ms: number): boolean => countsAt(run, wait, ms).running < running
+  return countsAt(run, wait, partitionPoint(Math.max(fromMs, atMs - SAMPLE_MS), atMs, isLower))
+}
+
+/** An app that is up between two failures has all its instances, so there the count to beat is one less. */
+function waiterOf({ goal, problem: { workload } }: Plan): Waiter {
+  const running = Math.min(workload.serving, Math.max(0, workload.wanted - 1))
+  return { ...goal.subject, scheduler: workload.framework, instances: { running } }
+}
+
+/** The peak of a test run in a period. Null if the count has not risen to it, as when only a hanging stop has ended. */
+export function observeRise(plan: Plan, run: Replay, fromMs: number, untilMs: number): Observation | null {
+  const wait = waiterOf(plan)
+  const peak = peakIn(run, wait, fromMs, untilMs)
+  if (countsAt(run, wait, peak.atMs - 1).running >= peak.running) return null
+  return { ...peak, ...('app' in wait && !('app' in plan.problem.explanation) && { app: wait.app }) }
+}
+
+/** The first time in a period at which more run than at the question. */
+export function firstGainMs(plan: Plan, run: Replay, afterMs: number, untilMs: number): number | null {
+  const wait = waiterOf(plan)
+  const hasGained = (ms: number): boolean => countsAt(run, wait, ms).running > wait.instances.running
+  return timesOfPossibleProgress(run, wait, afterMs, untilMs).find(hasGained) ?? null
+}
+
+/** Since when more have run than at the question, looking back from `gainMs`. That is `gainMs` if not after `afterMs`. */
+export function gainSinceMs(plan: Plan, run: Replay, afterMs: number, gainMs: number): number {
+  const wait = waiterOf(plan)
+  const wasShortBefore = (ms: number): boolean => countsAt(run, wait, ms - 1).running <= wait.instances.running
+  return timesOfPossibleProgress(run, wait, afterMs, gainMs).findLast(wasShortBefore) ?? gainMs
+}

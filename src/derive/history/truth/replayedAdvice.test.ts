@@ -1,0 +1,26 @@
+// @module-tag long
+/** `SEEDS=300` runs more seeds, and `FIRST_SEED` others. */
+import { expect, it } from 'vitest'
+import { holdsInReplay, statementsOf } from './replayedAdvice.fixture.ts'
+
+const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
+const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 24) }, (_, k) => FIRST + k)
+
+it.each(SEEDS)('the forecast and the first fix hold in a replay: seed %i', (seed) => {
+  const wrong = statementsOf(seed).filter((statement) => !holdsInReplay(statement))
+  expect(wrong.map(({ text }) => text)).toEqual([])
+})
+
+it('the replay rejects a time that is late or early, and another count', () => {
+  const counted = [1, 2, 3, 4].flatMap(statementsOf).filter(({ text }) => text.includes('running at'))
+  expect(counted.length).toBeGreaterThan(2)
+  for (const statement of counted) {
+    const shifted = (pattern: RegExp, by: number) => statement.text.replace(pattern, (n) => String(Number(n) + by))
+    const texts = [
+      shifted(/(?<=running at )[\d.]+/, 2),
+      shifted(/(?<=running at )[\d.]+/, -2),
+      shifted(/\d+(?= of)/, 1),
+    ]
+    expect(texts.filter((text) => holdsInReplay({ ...statement, text }))).toEqual([])
+  }
+})
