@@ -1,6 +1,7 @@
 import { INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
 import { loadLessons } from '#content/lessons/index.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
+import { predictionsJudgedAt } from '#derive/lessons/questions.ts'
 import { type HasSubjects, subjectsOf } from '#model/lesson/document.ts'
 import type { Locator, Page } from '@playwright/test'
 import { LessonPage, withAnyValues } from './pages/lesson.ts'
@@ -29,14 +30,15 @@ const outsideDiagram = (pointing: HasSubjects): HasSubjects => ({
   subjects: subjectsOf(pointing).filter(({ kind }) => ['agent', 'task', 'share', 'app', 'track', 'bar'].includes(kind)),
 })
 
-/** The text, the task or the question with all its answers, and Next. */
+/** The verdict on an earlier guess, the text, the task or the question with all its answers, and Next. */
 function essentials({ region, lesson, mesoscope }: LessonPage, n: number): Locator[] {
   const { text, task, question } = lesson.parts[n]
   const { lang } = mesoscope
   return [
     region.getByText(withAnyValues(text[lang])),
     region.getByRole('button').last(),
-    ...(task ? [region.locator('[data-state]').filter({ hasText: mesoscope.word('lesson.goal') })] : []),
+    ...(predictionsJudgedAt(lesson, n).length > 0 ? [region.locator('[data-verdict=wrong]').first()] : []),
+    ...(task && !question ? [region.locator('[data-state]').filter({ hasText: mesoscope.word('lesson.goal') })] : []),
     ...(question ? [region.locator('legend, [data-question] button')] : []),
   ]
 }
@@ -70,7 +72,13 @@ for (const { lang, ...screen } of SCREENS) {
           await expectSubjects(page, isPhone && part.question ? outsideDiagram(part) : part, `part ${n + 1}`)
           await check.look(`part ${n + 1}`, essentials(shown, n))
           if (!isPhone) expect((await page.locator('main').boundingBox()).height).toBeGreaterThanOrEqual(390)
-          if (n < last) await page.keyboard.press('PageDown')
+          if (part.question?.predicts) {
+            await shown.answer(n, { isRight: false }).click()
+            await expect(shown.region.locator('[data-question] [data-verdict]')).toHaveCount(0)
+            if (part.task) await check.look(`part ${n + 1} after a guess`, [shown.region.locator('[data-state=open]')])
+          }
+          if (part.task) await shown.doByHand(n)
+          else if (n < last) await page.keyboard.press('PageDown')
         }
         const { answers, explanation } = lesson.parts[last].question
         const answer = answers.find(({ correct }) => !correct)
@@ -79,8 +87,11 @@ for (const { lang, ...screen } of SCREENS) {
         await expectSubjects(page, answer, 'the answer')
         const name =
           index === lessons.length - 1 ? written(lang, TEXTS[lang].lessons.real) : mesoscope.word('lesson.following')
-        const next = shown.region.getByRole('button', { name, exact: true })
-        await check.look('the answer', [shown.region.locator('[data-verdict=wrong]'), next])
+        const next = shown.region.getByRole('button', { name })
+        await check.look('the answer', [shown.region.locator('[data-verdict=wrong]'), shown.next])
+        await shown.next.click()
+        await expect(next).toBeVisible()
+        await check.look('the ending', [shown.ending, next])
         check.expectNothingBroken()
         if (isPhone) return
         // Backwards, since the run is already simulated.

@@ -1,6 +1,7 @@
 /** Page object of a lesson, in the list and in the narration panel. */
-import type { Locator } from '@playwright/test'
-import type { Lesson } from '#model/lesson/document.ts'
+import { expect, type Locator } from '@playwright/test'
+import { TEXTS } from '#content/locales/allLanguages.ts'
+import type { Lesson, LessonAction } from '#model/lesson/document.ts'
 import type { Mesoscope } from './mesoscope.ts'
 
 /** Matches a lesson's text with any values in its placeholders. */
@@ -40,6 +41,68 @@ export class LessonPage {
 
   get doIt(): Locator {
     return this.region.getByRole('button', { name: this.mesoscope.word('lesson.do'), exact: true })
+  }
+
+  get ending(): Locator {
+    return this.region.locator('[data-lesson-ending]')
+  }
+
+  /** The lab's control that the open task points at. */
+  get control(): Locator {
+    return this.mesoscope.page.locator('[data-task-control]')
+  }
+
+  answer(step: number, { isRight }: { readonly isRight: boolean }): Locator {
+    const { text } = this.lesson.parts[step].question.answers.find(({ correct = false }) => correct === isRight)
+    return this.region.getByRole('button', { name: text[this.mesoscope.lang], exact: true })
+  }
+
+  /** Does a part's task as a learner would: uses each control that is pointed at, and types what the task asks for. */
+  async doByHand(step: number): Promise<void> {
+    const { page, dialog } = this.mesoscope
+    const { solution } = this.lesson.parts[step].task
+    if (solution.do === 'loseNext') await page.locator('[data-row][data-subject]').first().click({ button: 'right' })
+    const actionCount = async () => (await this.mesoscope.state()).scenario.actions?.length ?? 0
+    const before = await actionCount()
+    const hasActed = async () => (await actionCount()) > before
+    while (!(await hasActed())) {
+      if (await dialog.isVisible()) return this.fillForm(solution)
+      const control = await this.control.elementHandle()
+      if (await control.evaluate((one) => one.matches('input'))) {
+        await control.fill(String(solution.weight ?? /\d+/.exec(solution.limits)))
+        return control.press('Enter')
+      }
+      const isLast = await control.evaluate((one) => one.matches('[role=menuitem]:not([aria-haspopup])'))
+      // The middle of an agent may be one of its tasks.
+      await control.click({ position: { x: 12, y: 8 } })
+      const hasMovedOn = async () =>
+        (await dialog.isVisible()) ||
+        (await hasActed()) ||
+        (!isLast && (await this.control.evaluateAll(([now], used) => now && now !== used, control)))
+      await expect.poll(hasMovedOn, { intervals: [50] }).toBe(true)
+    }
+  }
+
+  private async fillForm(solution: LessonAction): Promise<void> {
+    const { dialog, lang } = this.mesoscope
+    const { newApp, operate, work, submit } = TEXTS[lang]
+    if (solution.do === 'updateApp') {
+      const { env, cmd, cpus, acceptedResourceRoles } = solution.app
+      if (env) await dialog.locator('summary[data-task-control]').click()
+      const value = env ? Object.entries(env)[0].join('=') : String(cmd ?? cpus ?? acceptedResourceRoles)
+      await dialog.locator(':is(input, textarea)[data-task-control]').fill(value)
+      if (solution.force) await dialog.getByLabel(submit['submit.force']).check()
+    } else if (solution.do === 'submitApp') {
+      await dialog.getByRole('textbox', { name: newApp.mem }).fill(String(solution.app.mem))
+      await dialog.getByRole('textbox', { name: newApp.instances }).fill('1')
+    } else if (solution.do === 'setQuota') {
+      for (const key of ['role', 'guarantees', 'limits'])
+        await dialog.getByLabel(operate[`key.${key}`]).first().fill(solution[key])
+    } else if (solution.do === 'submitProcess') {
+      await dialog.getByLabel(work.name, { exact: true }).fill('game')
+      await dialog.getByLabel(work.ignoresStop).check()
+    } else if (solution.do === 'scaleApp') await dialog.locator('input').first().fill(String(solution.instances))
+    await dialog.locator('[data-variant=primary]').click()
   }
 
   headline(step: number): Locator {

@@ -64,6 +64,16 @@ export const BCS_PROCESS = lesson({
         'The executor starts nothing itself. With this call it describes the process to process-daemon, which will fetch the program and start it.',
         '执行器自己不启动任何进程。它通过这个调用向 process-daemon 描述进程，后者随后取得程序并启动它。',
       ),
+      question: prediction({
+        text: both('How will the executor learn that the process runs?', '执行器会怎样得知进程已在运行？'),
+        answers: [
+          both('The daemon calls it back', '常驻进程回调它'),
+          both('It watches the pid itself', '它自己监视进程号'),
+          both('It keeps asking the daemon', '它不断询问常驻进程'),
+        ],
+        correct: 2,
+        explanation: both('Every call goes from the executor to the daemon.', '所有调用都由执行器发往常驻进程。'),
+      }),
       notes: both(
         'Select the arrow to show the fields of ProcessInfo: the packages, the working directory, the pid file and the commands. Argv, the field for arguments, stays empty in BCS’ code.',
         '选中这条箭头，展示 ProcessInfo 的字段：软件包、工作目录、pid 文件和各条命令。用于参数的 Argv 字段在 BCS 的代码中始终为空。',
@@ -99,9 +109,22 @@ export const BCS_PROCESS = lesson({
       moment: arrived('POST /heartbeat'),
       title: both('HeartBeat', 'HeartBeat：心跳'),
       text: both(
-        "The process is running. With heartbeats the executor shows that it is alive, so that the daemon can stop processes whose executor is gone. This follows BCS' design; its code has the method, but never calls it.",
-        '进程已在运行。执行器用心跳表明自己还活着，这样 process-daemon 就能清理失去执行器的进程。这里遵循的是 BCS 的设计；它的代码中有这个方法，但从未调用。',
+        'With heartbeats the executor shows that it is alive, so that the daemon can stop orphaned processes. This follows BCS’ design; its code never calls the method.',
+        '执行器用心跳表明自己还活着，这样 process-daemon 就能清理孤儿进程。这里遵循的是 BCS 的设计；它的代码从未调用这个方法。',
       ),
+      question: prediction({
+        text: both(
+          'You reload the process. What will the scheduler send to Mesos?',
+          '你重新加载进程。调度器会向 Mesos 发送什么？',
+        ),
+        answers: [
+          both('An opaque message', '一条不透明的消息'),
+          both('A kill and a launch', '一次终止和一次启动'),
+          both('An update of the task', '更新后的任务定义'),
+        ],
+        correct: 0,
+        explanation: both('Mesos has no call for a reload.', 'Mesos 没有“重新加载”调用。'),
+      }),
       task: {
         text: both('Reload the process game.', '重新加载进程 game。'),
         event: userAction('reloadProcess'),
@@ -117,8 +140,8 @@ export const BCS_PROCESS = lesson({
       subjects: [lastRowOf(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
       title: both('ReloadTasks', 'ReloadTasks：重新加载'),
       text: both(
-        'Mesos has no call for a reload. The scheduler sends a MESSAGE, which master and agent pass on unread, and the executor turns it into ReloadTasks. This too follows the design: the code does not handle such messages.',
-        'Mesos 没有“重新加载”调用。调度器发送一条 MESSAGE，管理节点和代理节点原样转发，执行器把它转为 ReloadTasks。这同样来自设计：代码并不处理这类消息。',
+        'The scheduler sends a MESSAGE, which master and agent pass on unread, and the executor turns it into ReloadTasks. This too follows the design: the code does not handle such messages.',
+        '调度器发送一条 MESSAGE，管理节点和代理节点原样转发，执行器把它转为 ReloadTasks。这同样来自设计：代码并不处理这类消息。',
       ),
       notes: both(
         'Framework messages are not acknowledged: a lost reload is simply lost.',
@@ -161,9 +184,10 @@ export const BCS_PROCESS = lesson({
       subjects: [CURRENT_ROW, highlight('track', 'game')],
       title: both('Running again', '再次运行'),
       text: both(
-        'The executor has seen the new process. Its TASK_RUNNING reaches the scheduler. The gap in the timeline is how long the process was down. Mesos heard of it late, from checks and polls.',
-        '执行器已发现新进程。它的 TASK_RUNNING 到达调度器。时间线上的缺口是进程实际停止的时长。Mesos 通过检查和轮询才得知，因此有滞后。',
+        'The new process is reported as running. Mesos heard of the gap late, from checks and polls.',
+        '新进程已上报为运行中。Mesos 通过检查和轮询才得知这段中断，因此有滞后。',
       ),
+      showsResult: true,
       task: {
         text: both('Stop the process game.', '停止进程 game。'),
         event: userAction('stopProcess'),
@@ -210,13 +234,13 @@ export const BCS_PROCESS = lesson({
       ),
       question: prediction({
         text: both(
-          'You submit a second process, whose start command exits with code 1. How does process-executor find out?',
-          '你再提交一个进程，它的启动命令以退出码 1 结束。process-executor 如何得知？',
+          'You submit a second process, whose start command exits with code 1. What does Mesos hear?',
+          '你再提交一个进程，它的启动命令以退出码 1 结束。Mesos 会收到什么？',
         ),
         answers: [
-          both('process-daemon calls it back', 'process-daemon 回调它'),
-          both('By its next InspectProcessStatus', '通过下一次 InspectProcessStatus'),
-          both('The agent tells it', '代理节点通知它'),
+          both('That it ran, and then failed', '任务先运行，然后失败'),
+          both('That it failed, and never ran', '任务失败，从未运行'),
+          both('Nothing: the daemon retries', '没有消息，常驻进程会重试'),
         ],
         correct: 1,
         experiment: {
@@ -225,8 +249,8 @@ export const BCS_PROCESS = lesson({
           subjects: [lastRowOf(sent('GET /process/{id}/status')), CURRENT_ROW],
         },
         explanation: both(
-          'The daemon never calls back. The executor asks, finds that the process has stopped, and reports TASK_FAILED.',
-          'process-daemon 从不回调。执行器主动查询，发现进程已停止，于是上报 TASK_FAILED。',
+          'The executor’s next poll finds the process stopped, so the task fails without ever running. Trying again is up to the scheduler.',
+          '执行器下一次查询时发现进程已停止，所以任务还没运行就失败了。是否重试由调度器决定。',
         ),
       }),
       notes: both(
@@ -235,6 +259,18 @@ export const BCS_PROCESS = lesson({
       ),
     },
   ],
+  takeaways: [
+    both(
+      'process-executor talks to Mesos, and process-daemon owns the process.',
+      'process-executor 与 Mesos 通信，process-daemon 掌管进程。',
+    ),
+    both('The executor polls, so Mesos hears of each change late.', '执行器靠轮询，所以 Mesos 得知变化总有滞后。'),
+    both(
+      'A reload or restart keeps the task and its agent, and needs no offer.',
+      '重新加载和重启都保留任务及其代理节点，不需要邀约。',
+    ),
+  ],
+  next: { setting: 'gracePeriod', part: 6 },
   review: [
     {
       text: both('Which program runs StartCmd?', 'StartCmd 由哪个程序执行？'),

@@ -1,6 +1,6 @@
 import { submitApp } from '../appActions.ts'
 import { arrived, sent, userAction } from './events.ts'
-import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /**
  * Crashes of master and schedulers, and the components that survive them. Source: docs/reference/mesos.md#sequences,
@@ -48,9 +48,19 @@ export const CRASHES = lesson({
       subjects: [highlight('agent', 'agent-1')],
       title: both('Both are running', '两者都在运行'),
       text: both(
-        'All messages between schedulers and agents pass through the master. What happens to the app and the job if it crashes?',
-        '调度器与代理节点之间的所有消息都经过管理节点。如果它崩溃，应用和作业会怎样？',
+        'All messages between schedulers and agents pass through the master.',
+        '调度器与代理节点之间的所有消息都经过管理节点。',
       ),
+      question: prediction({
+        text: both('The master crashes. What else stops?', '管理节点崩溃，还有什么会停止？'),
+        answers: [
+          both('Only Marathon', '只有 Marathon'),
+          both('Only the tasks', '只有两个任务'),
+          both('Nothing at all', '什么都不会停止'),
+        ],
+        correct: 0,
+        explanation: both('Tasks need no master.', '任务不依赖管理节点。'),
+      }),
       task: {
         text: both('Crash the master.', '让管理节点崩溃。'),
         event: userAction('crashMaster'),
@@ -68,8 +78,8 @@ export const CRASHES = lesson({
       ],
       title: both('The tasks keep running', '任务继续运行'),
       text: both(
-        'After {elapsed}, the master’s ZooKeeper session expires. The agent now looks for a new master, and Marathon exits on purpose, as it does whenever the master changes. Both tasks keep running.',
-        '{elapsed}后，管理节点的 ZooKeeper 会话过期。代理节点开始寻找新的管理节点；Marathon 则主动退出，每次管理节点变更它都会这样做。两个任务仍在运行。',
+        'After {elapsed}, the master’s ZooKeeper session expires. The agent looks for a new master, and Marathon exits on purpose.',
+        '{elapsed}后，管理节点的 ZooKeeper 会话过期。代理节点开始寻找新的管理节点，Marathon 则主动退出。',
       ),
       task: {
         text: both('Start the master again.', '重新启动管理节点。'),
@@ -83,7 +93,7 @@ export const CRASHES = lesson({
     },
     {
       moment: arrived('SlaveReregisteredMessage'),
-      subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
+      subjects: [lastRowOf(arrived('ReregisterSlaveMessage')), highlight('agent', 'agent-1')],
       title: both('The agent reports its tasks', '代理节点上报任务'),
       text: both(
         'The new master has only stored a list of agents. It learns about tasks when each agent registers again and reports what it is running.',
@@ -135,12 +145,25 @@ export const CRASHES = lesson({
     },
     {
       moment: { afterMs: 3000 },
-      subjects: [lastRowOf(sent('SUBSCRIBE', { from: 'driver:marathon' })), highlight('app', '/web')],
+      subjects: [lastRowOf(sent('SUBSCRIBE', { from: 'driver:marathon' })), highlight('agent', 'agent-1')],
       title: both('Marathon is back in time', 'Marathon 及时恢复'),
       text: both(
-        'Marathon subscribed with its stored framework id, which cancels the timeout, and found {app} running. batch never set a failover timeout, and the default is 0 seconds.',
-        'Marathon 用保存的框架 ID 重新订阅，超时随之取消，{app} 仍在运行。batch 没有设置故障转移超时，而默认值是 0 秒。',
+        'Marathon subscribed with its stored framework id, which cancels the timeout, and found {app} running.',
+        'Marathon 用保存的框架 ID 重新订阅，超时随之取消，{app} 仍在运行。',
       ),
+      question: prediction({
+        text: both(
+          'batch never set a failover timeout. What happens to its job if it crashes?',
+          'batch 没有设置故障转移超时。它崩溃后，作业会怎样？',
+        ),
+        answers: [
+          both('It runs for a week', '还能再运行一周'),
+          both('It is killed at once', '立即被终止'),
+          both('It runs for good', '一直运行下去'),
+        ],
+        correct: 1,
+        explanation: both('The default is 0 seconds.', '默认值是 0 秒。'),
+      }),
       task: {
         text: both('Crash the scheduler of batch.', '让 batch 的调度器崩溃。'),
         event: userAction('crashScheduler', { framework: 'batch' }),
@@ -160,43 +183,47 @@ export const CRASHES = lesson({
       ],
       title: both('A zero timeout expires immediately', '零秒的超时立即到期'),
       text: both(
-        'The master removes batch and tells the agent to shut down its executors, which kills a perfectly healthy job. The default killed it, not the crash.',
-        '管理节点移除了 batch，并让代理节点关闭它的执行器，一个完全正常的作业就这样被终止了。终止它的是默认值，而不是崩溃。',
+        'The master removes batch and has the agent shut down its executors, which kills a healthy job.',
+        '管理节点移除了 batch，并让代理节点关闭它的执行器，一个正常的作业就这样被终止了。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'Mesos and Marathon need an upgrade while /web is serving. Which of these does /web survive?',
-          '/web 正在提供服务，而 Mesos 和 Marathon 需要升级。哪种做法不会中断 /web？',
+          'You tear Marathon down to reinstall it. What happens to /web?',
+          '你拆除 Marathon 框架，准备重装。/web 会怎样？',
         ),
         answers: [
-          {
-            text: both('Restart the master', '重启管理节点'),
-            correct: true,
-            explanation: both(
-              '/web keeps serving. Marathon exits and will be restarted, and the agent reports its tasks to the new master.',
-              '/web 继续服务。Marathon 主动退出，稍后被重启；代理节点把自己的任务告诉新的管理节点。',
-            ),
-            actions: [{ do: 'crashMaster' }, { do: 'restartMaster' }],
-            moment: { type: 'state', where: { of: 'agent-1', to: 'running' } },
-            subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
-          },
-          {
-            text: both('Tear Marathon down and reinstall it', '拆除 Marathon 框架，再重新安装'),
-            explanation: both(
-              '/web is killed. A crash leaves Marathon’s tasks running for a week; a teardown ends them immediately.',
-              '/web 被终止了。崩溃后 Marathon 的任务还能运行一周，而拆除框架会立即终止它们。',
-            ),
-            actions: [{ do: 'teardown', framework: 'marathon' }],
-            moment: { afterMs: 1000 },
-          },
+          both('It runs for another week', '它还能再运行一周'),
+          both('It runs on as an orphan', '它成为孤儿，继续运行'),
+          both('It is shut down right away', '它马上就被关闭'),
         ],
-      },
+        correct: 2,
+        experiment: {
+          actions: [{ do: 'teardown', framework: 'marathon' }],
+          moment: { afterMs: 1000 },
+          subjects: [lastRowOf(sent('ShutdownFrameworkMessage')), highlight('agent', 'agent-1')],
+        },
+        explanation: both(
+          'The failover timeout only covers a lost connection. A teardown removes the framework with all its tasks.',
+          '故障转移超时只针对连接中断。拆除会移除框架及其全部任务。',
+        ),
+      }),
       notes: both(
         'The default of 0 does the damage. Ask who has set it for their own framework.',
         '默认值 0 才是真正的凶手。提问：在座谁为自己的框架设置过它？',
       ),
     },
   ],
+  takeaways: [
+    both(
+      'Tasks survive a crash of the master. The new master learns of them from the agents.',
+      '管理节点崩溃不影响任务，新的管理节点从代理节点得知它们。',
+    ),
+    both(
+      'They survive their scheduler only for its failover timeout, and the default is 0 seconds.',
+      '调度器崩溃后，任务只能存活到故障转移超时为止，而默认值是 0 秒。',
+    ),
+  ],
+  next: { setting: 'failoverTimeout:batch', challenge: 'zero-seconds' },
   review: [
     {
       text: both(

@@ -1,6 +1,6 @@
 import { submitApp } from '../appActions.ts'
-import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
-import { both, CURRENT_ROW, highlight, lesson } from './parts.ts'
+import { nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lesson, prediction } from './parts.ts'
 
 /** A machine is drained for repair, and with it both copies of an app. Source: docs/reference/mesos.md#agent-states. */
 export const DRAINING = lesson({
@@ -39,6 +39,17 @@ export const DRAINING = lesson({
         '{app} is up. The first offer had room for both instances, so Marathon put both on node-1.',
         '{app} 已上线。第一份邀约放得下两个实例，所以 Marathon 把它们都放在了 node-1 上。',
       ),
+      question: prediction({
+        text: both('You are about to drain node-1. What will happen to /shop?', '你即将排空 node-1。/shop 会怎样？'),
+        answers: [
+          both('It moves first, and stays up', '先迁走，不中断'),
+          both('It goes down, then moves', '先中断，然后再迁走'),
+          both('It stays until you move it', '不动，等你迁移'),
+        ],
+        correct: 1,
+        judgedAt: 4,
+        explanation: both('A drain kills without asking Marathon.', '排空直接终止任务，不会询问 Marathon。'),
+      }),
       task: {
         text: both('Drain node-1.', '排空 node-1。'),
         event: userAction('drainAgent', { agent: 'node-1' }),
@@ -73,62 +84,48 @@ export const DRAINING = lesson({
     },
     {
       moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'client')),
-      subjects: [highlight('track', '/shop'), highlight('agent', 'node-1'), highlight('agent', 'node-2')],
-      title: both('It comes back on the other agent', '在另一个代理节点上恢复'),
-      text: both(
-        'The gap after the drain is the shop’s downtime. Both instances now run on {agent}; node-1 is empty and can be shut down.',
-        '排空之后轨道上的缺口就是服务中断的时间。两个实例现在都在 {agent} 上运行；node-1 已排空，可以关机了。',
-      ),
-      question: {
+      subjects: [highlight('agent', 'node-1'), highlight('agent', 'node-2')],
+      title: both('It is back on {agent}', '在 {agent} 上恢复'),
+      text: both('node-1 is empty and can be shut down.', 'node-1 已排空，可以关机了。'),
+      showsResult: true,
+      question: prediction({
         text: both(
-          'node-1 is repaired, and node-2 is next. Which way keeps the shop up?',
-          'node-1 修好了，接下来是 node-2。哪种做法不会让商店中断？',
+          'node-1 is repaired, and you reactivate it. Where does /shop run a minute later?',
+          'node-1 修好了，你重新启用它。一分钟后 /shop 在哪里运行？',
         ),
         answers: [
-          {
-            text: both('Drain node-2 right away', '直接排空 node-2'),
-            explanation: both(
-              'The shop goes down again, because both instances were on node-2.',
-              '商店再次中断，因为两个实例都在 node-2 上。',
-            ),
-            actions: [
-              { do: 'reactivateAgent', agent: 'node-1' },
-              { do: 'drainAgent', agent: 'node-2' },
-            ],
-            moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_KILLED', 'client')),
-            subjects: [highlight('track', '/shop')],
-          },
-          {
-            text: both('First put one instance on each machine', '先让每台机器各运行一个实例'),
-            correct: true,
-            explanation: both(
-              'The constraint hostname:UNIQUE means one instance per host. If you drain node-2 now, the other one keeps serving.',
-              'hostname:UNIQUE 约束表示每台主机一个实例。此时排空 node-2，另一个实例仍能提供服务。',
-            ),
-            actions: [
-              { do: 'reactivateAgent', agent: 'node-1' },
-              {
-                do: 'updateApp',
-                framework: 'marathon',
-                app: {
-                  id: '/shop',
-                  constraints: [['hostname', 'UNIQUE']],
-                  upgradeStrategy: { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 },
-                },
-                force: true,
-              },
-            ],
-            moment: arrived('deployment_success'),
-            subjects: [highlight('agent', 'node-1'), highlight('agent', 'node-2')],
-          },
+          both('Both instances on node-2', '两个实例都在 node-2'),
+          both('Both instances on node-1', '两个实例都在 node-1'),
+          both('One instance on each node', '每个节点各有一个实例'),
         ],
-      },
+        correct: 0,
+        experiment: {
+          actions: [{ do: 'reactivateAgent', agent: 'node-1' }],
+          moment: { afterMs: 60_000 },
+          subjects: [highlight('agent', 'node-1'), highlight('agent', 'node-2')],
+        },
+        explanation: both(
+          'Marathon does not rebalance, so draining node-2 would take /shop down again. The constraint hostname:UNIQUE would keep the instances apart.',
+          'Marathon 不会重新均衡，所以排空 node-2 会让 /shop 再次中断。hostname:UNIQUE 约束可以把实例分开。',
+        ),
+      }),
       notes: both(
         'A hostname:UNIQUE constraint would have kept one instance alive.',
         '如果有 hostname UNIQUE 约束，就会留下一个副本。',
       ),
     },
   ],
+  takeaways: [
+    both(
+      'A drain kills first. Nobody starts a replacement beforehand.',
+      '排空是先终止任务，没有人会事先启动替代实例。',
+    ),
+    both(
+      'Two instances protect you only on different machines, and that takes a constraint.',
+      '两个实例只有在不同机器上才有保护作用，而这需要约束。',
+    ),
+  ],
+  next: { setting: 'perHost', challenge: 'impossible-spread' },
   review: [
     {
       text: both(

@@ -52,6 +52,16 @@ export const DRIVER_PATH = lesson({
         'The allocator has chosen this framework: offerCallback. The master sends the offer to MesosSchedulerDriver. There the SchedulerProcess receives it, an actor that handles one message at a time. The circled numbers are the 12 steps of lesson 1.',
         '分配器通过 offerCallback 选中了这个框架。管理节点把邀约发给 MesosSchedulerDriver，由其中的 SchedulerProcess 接收：它是一个 actor，一次只处理一条消息。圆圈中的数字是第 1 课的十二个步骤。',
       ),
+      question: prediction({
+        text: both('How will the offer get to the scheduler’s own code?', '邀约会怎样到达调度器自己的代码？'),
+        answers: [
+          both('By an HTTP request', '通过 HTTP 请求'),
+          both('By a polled queue', '通过轮询队列'),
+          both('By a function call', '通过函数调用'),
+        ],
+        correct: 2,
+        explanation: both('The driver is a library.', '驱动是一个库。'),
+      }),
       notes: both(
         '“Process” means an actor of libprocess here, not an OS process.',
         '这里的 Process 指 libprocess 的 actor，而不是操作系统进程。',
@@ -97,9 +107,22 @@ export const DRIVER_PATH = lesson({
       moment: arrived('RunTaskMessage', { to: 'agent-1' }),
       title: both('6. The master sends RunTaskMessage', '6. 管理节点发送 RunTaskMessage'),
       text: both(
-        "One message for each task goes to the agent, which older texts call the slave. The message still has this name. The task's executor is not running yet, so the agent will queue the task, fetch the executor's files and start its container.",
-        '每个任务对应一条发给代理节点（旧称 slave）的消息，这个消息名沿用至今。任务的执行器还没有运行，所以代理节点先让任务排队，再下载执行器的文件并启动它的容器。',
+        'One message for each task goes to the agent, which older texts call the slave. The task’s executor is not running yet.',
+        '每个任务对应一条发给代理节点（旧称 slave）的消息。任务的执行器还没有运行。',
       ),
+      question: prediction({
+        text: both('How will the new executor get its task?', '新的执行器会怎样得到任务？'),
+        answers: [
+          both('From the agent, once it registers', '注册之后，由代理节点发来'),
+          both('From the master, once it asks', '询问之后，由管理节点发来'),
+          both('From its arguments, as it starts', '启动之时，从命令行参数读取'),
+        ],
+        correct: 0,
+        explanation: both(
+          'The agent queues the task while it fetches the executor and starts its container.',
+          '代理节点下载执行器、启动容器期间，任务在排队。',
+        ),
+      }),
       notes: both(
         'Some articles say that the ExecutorProcess fetches the files. It is the agent that does.',
         '有些文章说文件由 ExecutorProcess 下载，实际上是代理节点下载的。',
@@ -123,8 +146,8 @@ export const DRIVER_PATH = lesson({
       view: { follow: null },
       title: both('8. The driver calls launchTask()', '8. 驱动调用 launchTask()'),
       text: both(
-        'MesosExecutorDriver calls the executor that the framework’s author wrote, and the executor starts the task.',
-        'MesosExecutorDriver 调用框架作者编写的执行器，由执行器启动任务。',
+        'MesosExecutorDriver calls the executor that the framework’s author wrote. Starting the process is now up to that code.',
+        'MesosExecutorDriver 调用框架作者编写的执行器。接下来由这段代码启动进程。',
       ),
       question: prediction({
         text: both(
@@ -132,11 +155,11 @@ export const DRIVER_PATH = lesson({
           '框架又得到一个任务，使用同一个执行器。它的路径会省去哪一步？',
         ),
         answers: [
-          both('The offer: the scheduler already knows the agent', '邀约：调度器已经认识这个代理节点'),
-          both('The master: the scheduler calls its executor directly', '管理节点：调度器直接调用自己的执行器'),
-          both('The start of the executor', '执行器的启动'),
+          both('The wait for another offer', '等待资源邀约'),
+          both('The start of an executor', '启动执行器'),
+          both('The hop through the master', '经过管理节点'),
         ],
-        correct: 2,
+        correct: 1,
         experiment: {
           actions: [{ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'next', cpus: 1, mem: 128, runMs: null }] }],
           moment: arrived('launchTask'),
@@ -156,6 +179,17 @@ export const DRIVER_PATH = lesson({
         '数一数跨主机的消息：第 2、5、6 步。在设置中可以把标签切换为 HTTP API 的名称。',
       ),
     },
+  ],
+  takeaways: [
+    both(
+      'Scheduler and executor each link a driver, which turns messages into function calls.',
+      '调度器和执行器各自链接一个驱动，由它把消息变成函数调用。',
+    ),
+    both(
+      'Three messages cross the network: the offer, ACCEPT and RunTaskMessage.',
+      '跨网络的消息有三条：邀约、ACCEPT 和 RunTaskMessage。',
+    ),
+    both('The agent queues a task until its executor has registered.', '执行器注册之前，代理节点让任务排队。'),
   ],
   review: [
     {

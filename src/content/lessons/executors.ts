@@ -1,6 +1,6 @@
 import { gameProcess } from '../scenarios/bcs.ts'
 import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
-import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /** Command executor, custom executor, BCS process-executor with its daemon, and a stop with grace. Source: docs/reference/bcs.md#shutdown-grace, #timelines. */
 export const EXECUTORS = lesson({
@@ -78,6 +78,19 @@ export const EXECUTORS = lesson({
         '{task} is running. Its executor exits when the task ends, and the next command gets a new one.',
         '{task} 正在运行。任务结束时它的执行器随之退出，下一条命令会得到新的执行器。',
       ),
+      question: prediction({
+        text: both(
+          'The next framework brings its own executor, and names it in two tasks. What will the agent start?',
+          '下一个框架自带执行器，它的两个任务都指定了这个执行器。代理节点会启动什么？',
+        ),
+        answers: [
+          both('One executor for each task', '每个任务一个执行器'),
+          both('One executor for both tasks', '两个任务共用一个执行器'),
+          both('No executor, just the tasks', '不启动执行器，只有任务'),
+        ],
+        correct: 1,
+        explanation: both('Tasks with the same executor id share it.', '执行器 ID 相同的任务共用它。'),
+      }),
       notes: both('A hundred commands mean a hundred executors.', '一对一：一百条命令就有一百个执行器。'),
     },
     {
@@ -95,6 +108,11 @@ export const EXECUTORS = lesson({
     },
     {
       moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'custom' })),
+      subjects: [
+        lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:custom' })),
+        highlight('task', 'x-0'),
+        highlight('task', 'x-1'),
+      ],
       title: both('Two tasks in one executor', '一个执行器，两个任务'),
       text: both(
         'Both are running, and neither reported TASK_STARTING: the executor decides which states to report. Next comes BCS, Tencent’s BlueKing Container Service, which goes a step further.',
@@ -118,7 +136,6 @@ export const EXECUTORS = lesson({
           'Have BCS run a process called game that ignores its stop command.',
           '让 BCS 运行名为 game 的进程，它不理会停止命令。',
         ),
-        hint: both('The form is already filled in with its definition.', '表单中已填好它的定义。'),
         event: userAction('submitProcess', {
           'process.metadata.name': 'game',
           'process.killPolicy.gracePeriod': 10,
@@ -149,6 +166,17 @@ export const EXECUTORS = lesson({
         'Now the individual messages. BCS launches a task group: either all of its tasks start on this agent, or none does. Its executor is called process-executor.',
         '下面看具体的消息。BCS 启动的是任务组：其中的任务要么全部在这个代理节点上启动，要么都不启动。它的执行器叫 process-executor。',
       ),
+      question: prediction({
+        text: both('Which program will run the start command?', '启动命令会由哪个程序执行？'),
+        answers: [
+          both('The Mesos agent itself', 'Mesos 代理节点自己'),
+          both('The group’s executor', '这个任务组的执行器'),
+          both('A daemon on the host', '主机上的常驻进程'),
+        ],
+        correct: 2,
+        judgedAt: 9,
+        explanation: both('The executor only asks for it.', '执行器只是提出请求。'),
+      }),
       notes: both(
         'All or none: the group lands on one agent. Then the name of the executor: process-executor.',
         '全部启动或全不启动：整组在同一个代理节点。再看执行器的名字：process-executor。',
@@ -170,8 +198,8 @@ export const EXECUTORS = lesson({
       moment: arrived('StartCmd'),
       title: both('The daemon starts the process', '常驻进程启动进程'),
       text: both(
-        'The daemon has fetched the package and runs the start command. From now on the executor polls it for the status once a second.',
-        '常驻进程已获取程序包，现在执行启动命令。此后执行器每秒向它查询一次状态。',
+        'The daemon runs the start command. From now on the executor polls it for the status once a second.',
+        '常驻进程执行启动命令。此后执行器每秒向它查询一次状态。',
       ),
       notes: both('From here on the executor only polls, once a second.', '从这里起执行器只是查看：每秒询问一次。'),
     },
@@ -211,42 +239,51 @@ export const EXECUTORS = lesson({
       view: { figure: 'overview' },
       title: both('Then SIGKILL', '然后强制终止'),
       text: both(
-        'The grace period has expired, and the daemon kills the process. That works because this agent gives executors 60 seconds to shut down. With the default of 5, it would have destroyed the executor first, and the task would have failed.',
-        '宽限期已过，常驻进程强制终止了进程。之所以可行，是因为这个代理节点给执行器 60 秒来关闭。若用默认的 5 秒，执行器会先被销毁，任务将以失败告终。',
+        'The grace period has expired, and the daemon kills the process. This agent gives executors 60 seconds to shut down; with the default of 5, the task would have failed.',
+        '宽限期已过，常驻进程强制终止了进程。这个代理节点给执行器 60 秒来关闭；若用默认的 5 秒，任务会以失败告终。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'One executor crashes. Which crash ends fewer tasks?',
-          '有一个执行器要崩溃。哪个崩溃时结束的任务更少？',
+          'The custom executor crashes. What happens to its two tasks?',
+          '自定义执行器崩溃了。它的两个任务会怎样？',
         ),
         answers: [
-          {
-            text: both('The command executor', '命令执行器'),
-            correct: true,
-            explanation: both(
-              'One task fails: the one it was started for.',
-              '只有一个任务失败，即这个执行器负责的那个。',
-            ),
-            actions: [{ do: 'crashExecutor', executor: 'job@agent-1' }],
-            moment: taskStateSeenBy('TASK_FAILED', 'scheduler', { task: 'job' }),
-          },
-          {
-            text: both('The custom executor', '自定义执行器'),
-            explanation: both(
-              'Both of its tasks fail. Sharing an executor saves resources, but its tasks fail together.',
-              '它的两个任务都失败了。共用一个执行器节省资源，但也要一起承担后果。',
-            ),
-            actions: [{ do: 'crashExecutor', executor: 'custom@agent-1' }],
-            moment: taskStateSeenBy('TASK_FAILED', 'scheduler', { task: 'x-1' }),
-          },
+          both('Both fail along with it', '两个都随它一起失败'),
+          both('Both run on without it', '两个都继续运行'),
+          both('The agent restarts both', '代理节点重启这两个任务'),
         ],
-      },
+        correct: 0,
+        experiment: {
+          actions: [{ do: 'crashExecutor', executor: 'custom@agent-1' }],
+          moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_FAILED', 'scheduler')),
+          subjects: [lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:custom' })), highlight('agent', 'agent-1')],
+        },
+        explanation: both(
+          'The agent destroys the executor’s container. Sharing an executor saves resources, but its tasks fail together.',
+          '代理节点销毁了执行器的容器。共用执行器节省资源，但其中的任务会一起失败。',
+        ),
+      }),
       notes: both(
         'Afterwards, set the agent back to 5 seconds and stop the process again: it now counts as failed.',
         '自由操作时把代理节点改回 5 秒，再停止一次：同一个进程就会被当作失败。',
       ),
     },
   ],
+  takeaways: [
+    both(
+      'A plain command gets an executor of its own. Tasks that share a custom executor fail with it.',
+      '普通命令各有自己的执行器；共用自定义执行器的任务会随它一起失败。',
+    ),
+    both(
+      'BCS’ executor leaves the process to a daemon, and polls for its state.',
+      'BCS 的执行器把进程交给常驻进程，再轮询它的状态。',
+    ),
+    both(
+      'The agent must wait longer for an executor than its process takes to stop.',
+      '代理节点等待执行器的时间，必须长于进程停止所需的时间。',
+    ),
+  ],
+  next: { setting: 'gracePeriod:game', part: 10, challenge: 'one-minute-pull' },
   review: [
     {
       text: both(

@@ -27,6 +27,15 @@ export const LESSONS: readonly LessonEntry[] = [
   { id: 'state-machines', load: async () => (await import('./state-machines.ts')).STATE_MACHINES },
 ]
 
+/** The lessons for someone who has half an hour. */
+export const FIRST_COURSE: readonly string[] = [
+  'twelve-steps',
+  'who-is-next',
+  'lost-and-found',
+  'rolling-upgrades',
+  'why-waiting',
+]
+
 export function loadLessons(): Promise<readonly BuiltInLesson[]> {
   return Promise.all(LESSONS.map(({ load }) => load() as Promise<BuiltInLesson>))
 }

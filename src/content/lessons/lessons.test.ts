@@ -6,42 +6,23 @@ import { lessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { diagramSubjects, machineOfSubject, type DisplayedRun, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
-import { searchMoment } from '#derive/lessons/momentSearch.ts'
 import { partTextFormatter } from '#derive/lessons/placeholders.ts'
 import { laneFacts } from '#derive/panels/laneFacts.ts'
-import { tasksAt } from '#derive/trace/seriesIndex.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
-import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import type { Action } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
-import { parseScenario } from '#model/scenario/parse.ts'
-import type { TraceStore } from '#model/trace/store.ts'
-import { simulate } from '#sim/simulate.ts'
 import { simulateLesson, type LessonRun } from '#store/learning/lessonRun.ts'
+import { CHALLENGES } from '../gallery/lessons.ts'
 import { TERMS } from '../glossary/terms.ts'
 import { loadDictionary } from '../locales/index.ts'
 import { makeWords } from '../locales/words.ts'
 import { LESSONS, loadLessons } from './index.ts'
+import { outcomeOf, played, scenarioOf, traceOf } from './runs.fixture.ts'
+import { TOPICS } from './topics.ts'
 
 const lessons = await loadLessons()
-
-/** Virtual times in which an answer's outcome is searched, tried in order. */
-const PATIENCE_MS = [12_000, 200_000]
-
-function scenarioOf(document: ScenarioDocument) {
-  const parsed = parseScenario(document)
-  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
-  return parsed.value
-}
-
-const traceOf = (document: ScenarioDocument): TraceStore => simulate(scenarioOf(document), {}).trace
-
-async function played(lesson: Lesson): Promise<LessonRun> {
-  const run = await simulateLesson(lesson, (document) => Promise.resolve(traceOf(document)))
-  if (!run) throw new Error(`a part of ${lesson.id} is never reached`)
-  return run
-}
 
 const ENGLISH = makeWords('en', await loadDictionary('en'))
 
@@ -51,12 +32,13 @@ function shownAt(lesson: Lesson, { trace, partPositions: places, document }: Les
   return { trace, scenario, model, cursor: places[part].stop.ordinal, isOverview: view.figure === 'overview' }
 }
 
-function textsOf({ title, subtitle, summary, parts, review = [] }: Lesson) {
+function textsOf({ title, subtitle, summary, parts, takeaways, review = [] }: Lesson) {
   const questions = [...parts.flatMap(({ question }) => question ?? []), ...review]
   return [
     title,
     subtitle,
     summary,
+    ...takeaways,
     ...parts.flatMap((part) => [
       part.title,
       part.text,
@@ -137,16 +119,11 @@ describe.each(lessons)('lesson $id', (lesson) => {
 
   it('ends with a prediction that can be wrong, whose answers each have their outcome in the run', () => {
     const { task, question } = lesson.parts.at(-1)
-    const { stop } = run.partPositions.at(-1)
     expect(task).toBeUndefined()
     expect(new Set(question.answers.map(({ correct }) => correct === true))).toEqual(new Set([true, false]))
     // The answers of a prediction share one experiment.
-    for (const { text, actions = [], moment } of new Map(question.answers.map((one) => [one.moment, one])).values()) {
-      let { document } = run
-      for (const action of actions) document = withAction(document, { ...action, atMs: stop.at + 1 } as Action)
-      const occursIn = (ms: number) => searchMoment(traceOf({ ...document, untilMs: stop.at + ms }), moment, stop)()
-      expect(PATIENCE_MS.some(occursIn), text.en).toBe(true)
-    }
+    for (const answer of new Map(question.answers.map((one) => [one.moment, one])).values())
+      expect(outcomeOf(run, answer), answer.text.en).not.toBeNull()
   })
 })
 
@@ -154,6 +131,22 @@ describe('the lessons', () => {
   it('are listed under their own ids', () => {
     expect(LESSONS.map(({ id }) => id)).toEqual(lessons.map(({ id }) => id))
     expect(new Set(lessons.map(({ id }) => id)).size).toBe(LESSONS.length)
+  })
+
+  it('and the challenges each belong to one topic', () => {
+    expect(TOPICS.flatMap((topic) => topic.lessons)).toEqual(LESSONS.map(({ id }) => id))
+    expect(TOPICS.flatMap((topic) => topic.challenges).toSorted()).toEqual(CHALLENGES.map(({ id }) => id).toSorted())
+  })
+
+  it('keep the released numbers of their parts, which links and stored progress name', () => {
+    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe('14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10')
+  })
+
+  it('end with two or three takeaways, and lead only to challenges that exist', () => {
+    for (const { id, takeaways, next } of lessons) {
+      expect([2, 3], id).toContain(takeaways.length)
+      expect([undefined, ...CHALLENGES.map((one) => one.id)], id).toContain(next?.challenge)
+    }
   })
 
   it('have their number in the title of their scenario', () => {
@@ -202,25 +195,12 @@ describe('the lessons', () => {
 })
 
 it.each([
-  ['who-is-next', 'All nine', 'cpu-hungry', 2 + 9 / 3],
-  ['why-waiting', 'Four', 'marathon', 4],
-])('the number that lesson %s calls correct, %s, is what happens', async (id, wanted, framework, count) => {
-  const lesson = lessons.find((one) => one.id === id)
-  const { text, actions, moment } = lesson.parts.at(-1).question.answers.find(({ correct }) => correct)
-  const { document, partPositions: places } = await played(lesson)
-  const { at } = places.at(-1).stop
-  const acted = withAction(document, { ...actions[0], atMs: at + 1 } as Action)
-  const trace = traceOf({ ...acted, untilMs: at + moment.afterMs })
-  const tasks = tasksAt(trace, trace.count - 1).filter((task) => task.framework === framework)
-  expect([text.en, tasks.length]).toEqual([wanted, count])
-})
-
-it.each([
   ['rolling-upgrades', 4, { app: { id: '/web', instances: 3 } }],
   ['rolling-upgrades', 4, { app: { id: '/web', env: { RELEASE: '2' }, instances: 3 } }],
   ['tickets', 3, { app: { id: '/proxy', mem: 128 } }],
   ['twelve-steps', 4, { app: { id: '/short', cmd: 'exit 1' } }],
   ['twelve-steps', 4, { app: { id: '/short', cmd: 'serve', env: { MESOSCOPE_EXIT: '1' } } }],
+  ['twelve-steps', 4, { app: { id: '/large', cmd: 'serve', mem: 256 } }],
   ['quota', 3, { limits: 'cpus:40' }],
   ['two-acknowledgements', 7, { count: 2 }],
   ['crashes', 6, { forgets: true }],
@@ -262,12 +242,9 @@ it('lesson 8 does not mark Marathon as down above the row in which it steps down
 async function shownAtAnswer(id: string): Promise<DisplayedRun> {
   const lesson = lessons.find((one) => one.id === id)
   const run = await played(lesson)
-  const { stop } = run.partPositions.at(-1)
-  const { actions, moment } = lesson.parts.at(-1).question.answers.find(({ correct }) => correct)
-  const document = withAction(run.document, { ...actions[0], atMs: stop.at + 1 } as Action)
-  const trace = traceOf({ ...document, untilMs: stop.at + PATIENCE_MS[0] })
+  const { document, trace, stop } = outcomeOf(run, lesson.parts.at(-1).question.answers[0])
   const shown = shownAt(lesson, { ...run, document, trace }, lesson.parts.length - 1)
-  return { ...shown, cursor: searchMoment(trace, moment, stop)().ordinal }
+  return { ...shown, cursor: stop.ordinal }
 }
 
 it('the answer of lesson 16 counts no running task from the exit of its process on', async () => {

@@ -1,6 +1,6 @@
 import type { FrameworkDocument } from '#model/scenario/document.ts'
 import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
-import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /** The newest status update of each framework. */
 const BOTH_UPDATES = ['driver:aware', 'driver:unaware'].map((to) => lastRowOf(arrived('StatusUpdateMessage', { to })))
@@ -52,10 +52,21 @@ export const LOST_AND_FOUND = lesson({
     {
       subjects: [lastRowOf(sent('PingSlaveMessage')), highlight('agent', 'agent-1')],
       title: both('Everything is fine', '一切正常'),
-      text: both(
-        'The master pings the agent every 15 seconds. What happens to the two tasks if the network between them fails?',
-        '管理节点每 15 秒 ping 一次代理节点。如果两者之间的网络断了，这两个任务会怎样？',
-      ),
+      text: both('The master pings the agent every 15 seconds.', '管理节点每 15 秒 ping 一次代理节点。'),
+      question: prediction({
+        text: both(
+          'The network between them fails, until the master gives up. What happens to the two processes?',
+          '两者之间的网络中断，直到管理节点放弃。那两个进程会怎样？',
+        ),
+        answers: [
+          both('The agent kills both', '代理节点终止两者'),
+          both('Only “new” survives', '只有 new 存活'),
+          both('Both keep running', '两者都继续运行'),
+        ],
+        correct: 2,
+        judgedAt: 5,
+        explanation: both('An agent kills nothing when it loses its master.', '代理节点与管理节点失联时不会终止任务。'),
+      }),
       task: {
         text: both('Cut the link between master and agent.', '断开管理节点与代理节点之间的链路。'),
         event: userAction('cutLink', { 'between.*': 'agent-1' }),
@@ -84,8 +95,8 @@ export const LOST_AND_FOUND = lesson({
       subjects: [CURRENT_ROW, highlight('state', 'agent-1'), highlight('agent', 'agent-1')],
       title: both('The agent notices first', '代理节点先发现问题'),
       text: both(
-        'The agent has had no ping for 75 seconds. It assumes that the master is gone and tries to register again, but cannot get through. Its tasks keep running.',
-        '代理节点已有 75 秒没收到 ping。它认为管理节点已失联，于是尝试重新注册，但消息发不过去。它的任务照常运行。',
+        'The agent has had no ping for 75 seconds. It assumes that the master is gone and tries to register again, but cannot get through.',
+        '代理节点已有 75 秒没收到 ping。它认为管理节点已失联，于是尝试重新注册，但消息发不过去。',
       ),
       notes: both(
         'Each side has its own timer, started at a different moment. Here the agent’s expires first.',
@@ -131,39 +142,45 @@ export const LOST_AND_FOUND = lesson({
         'The agent’s next attempt to register gets through, and it reports both tasks as running. For unaware, TASK_RUNNING follows TASK_LOST.',
         '代理节点的下一次注册成功了，并报告两个任务都在运行。对 unaware 来说，TASK_LOST 之后又来了 TASK_RUNNING。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'The agent needs an hour of maintenance. Which way tells its frameworks at once that their tasks have ended?',
-          '代理节点需要维护一小时。哪种做法能让框架立即知道任务已经结束？',
+          'Now agent-1 really loses power. What will unaware be told?',
+          '现在 agent-1 真的断电了。unaware 会收到什么？',
         ),
         answers: [
-          {
-            text: both('Unplug it', '直接拔掉网线'),
-            explanation: both(
-              'Nobody notices for over a minute. Then the tasks are unreachable, and their frameworks can only guess.',
-              '一分多钟里没有人察觉。之后任务变为不可达，框架只能靠猜。',
-            ),
-            actions: [{ do: 'cutLink', between: ['master', 'agent-1'] }],
-            moment: taskStateSeenBy('TASK_LOST', 'scheduler'),
-          },
-          {
-            text: both('Drain it', '先排空它（drain）'),
-            correct: true,
-            explanation: both(
-              'The tasks are stopped gracefully. Their frameworks are told right away and can start them elsewhere.',
-              '任务有序结束，框架马上得知，可以在别处重新启动。',
-            ),
-            actions: [{ do: 'drainAgent', agent: 'agent-1' }],
-            moment: { afterMs: 1000 },
-          },
+          both('TASK_FAILED, within seconds', 'TASK_FAILED，几秒之内'),
+          both('TASK_LOST, over a minute later', 'TASK_LOST，一分多钟后'),
+          both('TASK_GONE, over a minute later', 'TASK_GONE，一分多钟后'),
         ],
-      },
+        correct: 1,
+        experiment: {
+          actions: [{ do: 'powerOff', agent: 'agent-1' }],
+          moment: nthSincePreviousPart(2, sent('slaveLost')),
+          subjects: [...BOTH_UPDATES, highlight('agent', 'agent-1')],
+        },
+        explanation: both(
+          'The same as before, but now the processes are dead. The master cannot tell a dead host from a cut link.',
+          '和刚才一样，但这次进程真的结束了。管理节点分不清主机宕机和网络中断。',
+        ),
+      }),
       notes: both(
         'Come back to the show of hands. Afterwards, mark the agent as gone: that is final, and its tasks are killed if it returns.',
         '回到举手结果。自由操作时把代理节点标记为永久离开：这个词才是最终的，它再回来时任务会被终止。',
       ),
     },
   ],
+  takeaways: [
+    both(
+      'Lost and unreachable only mean that the master cannot see a task. It may still run.',
+      '“丢失”和“不可达”只表示管理节点看不到任务，它可能还在运行。',
+    ),
+    both(
+      'The master gives up after five missed pings, 75 to 90 seconds after the fault.',
+      '连续五次 ping 无回应，即故障后 75 到 90 秒，管理节点才会放弃。',
+    ),
+    both('Whoever replaces a lost task may end up with two copies.', '替换丢失的任务，最后可能得到两份。'),
+  ],
+  next: { setting: 'missedPings', challenge: 'two-of-the-same' },
   review: [
     {
       text: both('True or false: TASK_LOST means that the process is dead.', '判断：TASK_LOST 表示进程已经死亡。'),

@@ -29,9 +29,19 @@ export const OUTSIDE_MARATHON = lesson({
       subjects: [lastRowOf(sent('ResourceOffersMessage')), highlight('agent', 'agent-1')],
       title: both('Eight CPUs are free, three are needed', '八个 CPU 空闲，需要三个'),
       text: both(
-        'Marathon runs in the role dev, and an operator has given that role a quota: compare the offer with the agent. An app with three instances of 1 CPU is coming. Will they all run?',
-        'Marathon 以角色 dev 运行，运维人员给这个角色设了配额：请比较邀约和代理节点的大小。一个应用即将提交，有三个实例，每个 1 个 CPU。它们都能运行吗？',
+        'Marathon runs in the role dev, which an operator has limited to 2 CPUs. An app with three instances of 1 CPU is coming.',
+        'Marathon 以角色 dev 运行，运维人员给这个角色设了 2 个 CPU 的上限。一个应用即将提交，有三个实例，每个 1 个 CPU。',
       ),
+      question: prediction({
+        text: both('Nobody else uses the cluster. How many will run?', '没有别人在用这个集群。会有几个实例运行？'),
+        answers: [
+          both('None: the app is rejected', '零个：应用被拒收'),
+          both('Two: the third one waits', '两个：第三个等待'),
+          both('Three: idle CPUs are lent', '三个：借用空闲资源'),
+        ],
+        correct: 1,
+        explanation: both('A limit holds even in an idle cluster.', '即使集群空闲，上限也照样生效。'),
+      }),
       notes: both(
         'Let the class vote before you go on: three, two or none?',
         '继续之前先让大家表决：三个、两个，还是零个？',
@@ -60,6 +70,7 @@ export const OUTSIDE_MARATHON = lesson({
       ),
       task: {
         text: both('Raise the limit of role dev to 4 CPUs.', '把角色 dev 的上限提高到 4 个 CPU。'),
+        hint: both('Type the number.', '请直接输入数字。'),
         event: userAction('setQuota', { role: 'dev' }),
         solution: { do: 'setQuota', role: 'dev', guarantees: '', limits: 'cpus:4;mem:4096' },
       },
@@ -70,12 +81,22 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: { afterMs: 9000 },
-      subjects: [highlight('app', '/web'), highlight('agent', 'agent-2')],
+      subjects: [highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
       title: both('Now {running:/web} of 3 are running', '现在 3 个实例中有 {running:/web} 个在运行'),
       text: both(
-        'The filter of that decline did not get in the way: it only hides offers no larger than the declined one. A second agent has joined, too. Now take agent-1 off the network and see who notices.',
-        '那次拒绝留下的过滤器没有造成妨碍：它只挡住不大于被拒邀约的那些邀约。第二个代理节点也已加入。现在断开 agent-1 的网络，看看谁会发现。',
+        'The last decline’s filter did not get in the way: it only hides offers that are no larger. A second agent has joined, too.',
+        '上次拒绝留下的过滤器没有造成妨碍：它只挡住不比原来更大的邀约。第二个代理节点也已加入。',
       ),
+      question: prediction({
+        text: both('agent-1 drops off the network. When will Marathon know?', 'agent-1 断网了。Marathon 何时会知道？'),
+        answers: [
+          both('Within a second or two', '一两秒之内'),
+          both('After about 15 seconds', '大约 15 秒之后'),
+          both('After over a minute', '一分多钟之后'),
+        ],
+        correct: 2,
+        explanation: both('The master waits for five pings.', '管理节点要等五次 ping。'),
+      }),
       task: {
         text: both('Cut the link between agent-1 and the master.', '切断 agent-1 与管理节点之间的连接。'),
         event: userAction('cutLink', { 'between.*': 'agent-1' }),
@@ -113,11 +134,11 @@ export const OUTSIDE_MARATHON = lesson({
           'agent-1 只是网线松了，你把它插好。它上面的三个旧实例会怎样？',
         ),
         answers: [
-          both('They ended during the outage', '它们在断网期间已经结束'),
-          both('They keep running beside the new ones', '它们和新实例一起继续运行'),
-          both('Marathon kills them', 'Marathon 终止它们'),
+          both('Marathon has them killed', 'Marathon 把它们终止'),
+          both('They stay as spare copies', '它们作为多余的副本留下'),
+          both('They have already died', '它们在断网时就已结束'),
         ],
-        correct: 2,
+        correct: 0,
         experiment: {
           actions: [{ do: 'healLink', between: ['agent-1', 'master'] }],
           moment: nthSincePreviousPart(3, taskStateSeenBy('TASK_KILLED', 'scheduler')),
@@ -134,6 +155,17 @@ export const OUTSIDE_MARATHON = lesson({
       ),
     },
   ],
+  takeaways: [
+    both(
+      'Marathon sees only its offers. “Insufficient CPUs” may really be its role’s limit.',
+      'Marathon 只看得到邀约。“CPU 不足”的真正原因可能是角色的上限。',
+    ),
+    both(
+      'Without health checks, it calls an instance running until the master says otherwise.',
+      '没有健康检查时，只要管理节点不通知，它就认为实例还在运行。',
+    ),
+  ],
+  next: { setting: 'missedPings', challenge: 'public-agents' },
   review: [
     {
       text: both(

@@ -31,11 +31,17 @@ interface Prediction {
   readonly answers: readonly Bilingual[]
   /** Index of the correct answer. */
   readonly correct: number
-  /** Runs after any answer, so that the learner sees what really happens. */
-  readonly experiment: Pick<Answer, 'actions' | 'moment' | 'subjects'>
+  /** Runs after any answer, and shows what really happens. Without it, the lesson's own run does so in a later part. */
+  readonly experiment?: Pick<Answer, 'actions' | 'moment' | 'subjects'>
+  /** The number of that part, if it is not the next one. */
+  readonly judgedAt?: number
   readonly explanation: Bilingual
 }
 
-export function prediction({ text, answers, correct, experiment, explanation }: Prediction): Question {
-  return { text, answers: answers.map((one, n) => ({ text: one, correct: n === correct, ...experiment })), explanation }
+export function prediction({ answers, correct, experiment, ...question }: Prediction): Question {
+  return {
+    ...question,
+    ...(!experiment && { predicts: true }),
+    answers: answers.map((text, n) => ({ text, correct: n === correct, ...experiment })),
+  }
 }

@@ -1,5 +1,5 @@
 import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
-import { both, CURRENT_ROW, highlight, lesson, prediction } from './parts.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /**
  * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
@@ -63,7 +63,7 @@ export const QUOTA = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'prod' }),
-      subjects: [CURRENT_ROW, highlight('share', 'prod'), highlight('share', 'dev')],
+      subjects: [CURRENT_ROW, highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('prod comes too late', 'prod 来晚了'),
       text: both(
         'prod has the lower share, but its offers contain no CPUs: dev is using all {cpus:dev}. An operator can set resources aside for prod with a quota.',
@@ -74,6 +74,7 @@ export const QUOTA = lesson({
           'Give role prod a guarantee and a limit of 4 CPUs and 2 GB.',
           '为角色 prod 保证 4 个 CPU 和 2 GB 内存，并以此为上限。',
         ),
+        hint: both('Mesos writes that amount as cpus:4;mem:2048.', '这个数量在 Mesos 中写作 cpus:4;mem:2048。'),
         event: userAction('setQuota', { role: 'prod' }),
         solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
       },
@@ -87,9 +88,22 @@ export const QUOTA = lesson({
       subjects: [CURRENT_ROW, highlight('share', 'prod')],
       title: both('Guarantees are served first', '先满足保证量'),
       text: both(
-        'dev’s tasks have ended. An allocation has two stages: first prod is offered the 4 CPUs that its guarantee lacks, and only then is the rest shared by DRF, which makes it dev’s turn.',
-        'dev 的任务结束了。每次分配有两个阶段：先把保证量所缺的 4 个 CPU 邀约给 prod，然后才按 DRF 分配其余资源，这时才轮到 dev。',
+        'dev’s tasks have ended. prod is first offered what its guarantee lacks. Only then is the rest shared by DRF.',
+        'dev 的任务结束了。prod 先得到保证量所缺部分的邀约，其余资源才按 DRF 分配。',
       ),
+      question: prediction({
+        text: both(
+          'prod has no tasks yet, and declines. What happens to its 4 CPUs?',
+          'prod 还没有任务，会拒绝邀约。它的 4 个 CPU 会怎样？',
+        ),
+        answers: [
+          both('They stay idle, while dev waits', '一直闲置，dev 继续排队'),
+          both('dev borrows them for now', '暂时借给 dev 使用'),
+          both('dev gets half, its fair share', 'dev 按份额得到一半'),
+        ],
+        correct: 0,
+        explanation: both('Mesos could not take them back.', '一旦借出，Mesos 就收不回来。'),
+      }),
       notes: both(
         'The DRF order names the stage: the first is for guarantees, the second for everyone.',
         'DRF 排序会注明阶段：第一阶段为保证量，第二阶段面向所有角色。',
@@ -100,8 +114,8 @@ export const QUOTA = lesson({
       subjects: [highlight('track', 'shares'), highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('Guaranteed resources are held back', '保证的资源会被留出来'),
       text: both(
-        'prod has no tasks yet and declines. Even so, dev only gets {cpus:dev} of the 8 CPUs: the allocator keeps enough free to meet the guarantee. This is called headroom, and it can look like waste.',
-        'prod 还没有任务，拒绝了邀约。即便如此，dev 也只能用 8 个 CPU 中的 {cpus:dev} 个：分配器会留出足够的空闲资源来满足保证量。这叫余量（headroom），看起来可能像浪费。',
+        'dev only gets {cpus:dev} of the 8 CPUs: the allocator keeps enough free to meet prod’s guarantee. This is called headroom, and it can look like waste.',
+        'dev 只能用 8 个 CPU 中的 {cpus:dev} 个：分配器会留出足够的空闲资源来满足 prod 的保证量。这叫余量（headroom），看起来可能像浪费。',
       ),
       notes: both(
         'Idle CPUs and a waiting role at the same time: this is when people open tickets. The reason is headroom.',
@@ -110,6 +124,11 @@ export const QUOTA = lesson({
     },
     {
       moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'prod' })),
+      subjects: [
+        lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:prod' })),
+        highlight('task', 'p-0'),
+        highlight('task', 'p-1'),
+      ],
       title: both('prod launches without waiting', 'prod 无需等待即可启动'),
       text: both(
         'prod’s tasks have arrived, and {tasks:prod} of them start right away. No task was killed for them: Mesos does not preempt for quota. It waits until resources are free, then holds them back.',
@@ -134,11 +153,11 @@ export const QUOTA = lesson({
           '你把 prod 的上限提高到 6 个 CPU，但保证量不变。第三个任务何时启动？',
         ),
         answers: [
-          both('When it is prod’s turn by DRF', '等 DRF 轮到 prod 时'),
-          both('At once: a task of dev is killed', '立即：dev 的一个任务被终止'),
-          both('Never: the guarantee is used up', '永远不会：保证量已经用完'),
+          both('At once, by evicting dev', '立即，顶替 dev'),
+          both('Later, when it is prod’s turn', '稍后，等轮到 prod 时'),
+          both('Never, without a guarantee', '永不，因为没有保证量'),
         ],
-        correct: 0,
+        correct: 1,
         experiment: {
           actions: [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:6;mem:4096' }],
           moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { task: 'p-2' }),
@@ -155,6 +174,15 @@ export const QUOTA = lesson({
       ),
     },
   ],
+  takeaways: [
+    both(
+      'A guarantee is served first, and is held back even while its role needs nothing.',
+      '保证量优先满足；即使角色暂时不用，也会为它留着。',
+    ),
+    both('A limit caps a role, however much is free.', '上限封住角色的用量，无论还有多少空闲资源。'),
+    both('Mesos kills no task for a quota.', 'Mesos 不会为配额终止任何任务。'),
+  ],
+  next: { challenge: 'quota-is-a-limit' },
   review: [
     {
       text: both(

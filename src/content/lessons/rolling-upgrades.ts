@@ -1,6 +1,6 @@
 import { submitApp } from '../appActions.ts'
 import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
-import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /** Health, a rolling upgrade, and backoff. Source: docs/reference/marathon.md#apps, #backoff. */
 export const ROLLING_UPGRADES = lesson({
@@ -83,9 +83,22 @@ export const ROLLING_UPGRADES = lesson({
       subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('Both are healthy', '两个实例都健康'),
       text: both(
-        'The pale bars were the wait for the health checks. Both have just passed, which completes the deployment. Now roll out a new release without downtime.',
-        '浅色的时间条是等待健康检查的阶段。两个实例刚刚都通过了检查，部署随之完成。现在发布新版本，并且不能中断服务。',
+        'Both have just passed their health checks, which completes the deployment.',
+        '两个实例刚刚都通过了健康检查，部署随之完成。',
       ),
+      question: prediction({
+        text: both(
+          'You roll out a new release. How many instances will run at most?',
+          '你发布新版本。最多会有几个实例同时运行？',
+        ),
+        answers: [
+          both('2: stop one, start one', '2 个：先停后启'),
+          both('3: one extra at a time', '3 个：每次多一个'),
+          both('4: all old and all new', '4 个：新旧全在'),
+        ],
+        correct: 2,
+        explanation: both('That is Marathon’s default.', '这是 Marathon 的默认行为。'),
+      }),
       task: {
         text: both('Update the app /web: set the variable RELEASE to 2.', '更新应用 /web：把变量 RELEASE 设为 2。'),
         hint: both('Under “Environment”, enter RELEASE=2.', '在“环境”中填入 RELEASE=2。'),
@@ -102,8 +115,8 @@ export const ROLLING_UPGRADES = lesson({
       subjects: [highlight('track', '/web')],
       title: both('Old and new side by side', '新旧版本并存'),
       text: both(
-        'Two bars of the new version have begun beside the two old ones. By default Marathon keeps all old instances until the new ones are healthy. That takes spare capacity: on a full cluster, the upgrade would wait forever.',
-        '两条旧时间条旁边，新版本的两条已经开始。默认情况下，新实例健康之前 Marathon 会保留全部旧实例。这需要空闲容量：集群满载时，升级会一直等下去。',
+        'Two new bars have begun beside the old ones. minimumHealthCapacity is 1, so all old instances stay until new ones are healthy. On a full cluster, this upgrade would wait forever.',
+        '旧时间条旁边出现了两条新的。minimumHealthCapacity 为 1，所以新实例健康之前，旧实例全部保留。集群满载时，这样的升级会一直等下去。',
       ),
       notes: both(
         'Four at most. On a full cluster, this is where an upgrade gets stuck: see minimumHealthCapacity.',
@@ -124,13 +137,22 @@ export const ROLLING_UPGRADES = lesson({
       moment: arrived('deployment_success'),
       subjects: [highlight('track', '/web')],
       title: both('Upgrade complete', '升级完成'),
-      text: both(
-        'The old bars end only after the new instances are healthy, so at least two served at every moment. What if the next release is broken?',
-        '新实例健康之后，旧的时间条才结束，所以任何时刻都至少有两个在提供服务。如果下一个版本有问题呢？',
-      ),
+      text: both('At least two instances served at every moment.', '任何时刻都至少有两个实例在提供服务。'),
+      question: prediction({
+        text: both(
+          'The next release exits as soon as it starts. What happens to /web?',
+          '下一个版本一启动就退出。/web 会怎样？',
+        ),
+        answers: [
+          both('Both instances serve on', '两个实例继续服务'),
+          both('One instance is lost', '损失一个实例'),
+          both('It goes down altogether', '整个应用中断服务'),
+        ],
+        correct: 0,
+        explanation: both('No new one becomes healthy.', '没有新实例变得健康。'),
+      }),
       task: {
         text: both('Change the command of /web to “exit 1”.', '把 /web 的命令改为“exit 1”。'),
-        hint: both('The command is a field of the same form.', '命令就在同一个表单里。'),
         event: userAction('updateApp', { 'app.cmd': 'exit 1' }),
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'exit 1' } },
       },
@@ -144,8 +166,8 @@ export const ROLLING_UPGRADES = lesson({
       subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('The new release fails', '新版本启动失败'),
       text: both(
-        'Both new processes started, and exited with code 1. The track of {app} stays solid: the old instances keep serving, because no new one has become healthy.',
-        '两个新进程都启动了，又都以退出码 1 结束。{app} 的轨道仍是实色：没有新实例变得健康，所以旧实例继续提供服务。',
+        'Both new processes exited with code 1. The track of {app} stays solid: Marathon kills no old instance.',
+        '两个新进程都以退出码 1 结束。{app} 的轨道仍是实色：Marathon 没有终止任何旧实例。',
       ),
       notes: both(
         'The safety net is the old release: it stays until a new instance is healthy.',
@@ -170,43 +192,44 @@ export const ROLLING_UPGRADES = lesson({
       subjects: [highlight('track', '/web')],
       title: both('It fails again', '再次失败'),
       text: both(
-        '{elapsed} later, the same release has failed again. That is longer than the backoff, because Marathon then needs a new offer, and asks for one at most every 5 seconds. This repeats until someone steps in.',
-        '{elapsed}后，同一个版本再次失败。这比退避时间长，因为之后 Marathon 还需要新的邀约，而它最多每 5 秒请求一次。没有人干预的话，这会一直重复。',
+        '{elapsed} later, the same release has failed again. That is longer than the backoff, because Marathon asks for a new offer at most every 5 seconds.',
+        '{elapsed}后，同一个版本再次失败。这比退避时间长，因为 Marathon 最多每 5 秒才请求一次新的邀约。',
       ),
-      question: {
-        text: both('Which of these ends the failures?', '哪种做法能让失败停止？'),
+      question: prediction({
+        text: both('Nobody steps in for two minutes. What does Marathon do?', '两分钟内无人干预。Marathon 会怎么做？'),
         answers: [
-          {
-            text: both('Reset the delay', '取消延迟'),
-            explanation: both(
-              'It fails again, only sooner. The delay was never the cause.',
-              '它又失败了，只是失败得更早。问题不在延迟。',
-            ),
-            actions: [{ do: 'resetDelay', framework: 'marathon', app: '/web' }],
-            moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_FAILED', 'client')),
-            subjects: [highlight('track', '/web')],
-          },
-          {
-            text: both('Force an update to the working command', '强制换回可用的命令'),
-            correct: true,
-            explanation: both(
-              'Two healthy instances take over. The old ones keep serving until then, so there is no downtime.',
-              '两个健康的实例接替上来。在此之前旧实例一直在提供服务，没有中断。',
-            ),
-            actions: [
-              { do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cmd: 'sleep infinity' } },
-            ],
-            moment: arrived('deployment_success'),
-            subjects: [highlight('track', '/web')],
-          },
+          both('It rolls the release back', '回滚到上一个版本'),
+          both('It keeps on launching it', '继续启动这个版本'),
+          both('It stops after three tries', '尝试三次之后放弃'),
         ],
-      },
+        correct: 1,
+        experiment: { moment: { afterMs: 120_000 }, subjects: [highlight('track', '/web')] },
+        explanation: both(
+          'A deployment has no deadline and no limit on failures. It lasts until you roll it back or force another update.',
+          '部署没有期限，也不限失败次数。它会一直持续，直到你回滚或强制再次更新。',
+        ),
+      }),
       notes: both(
-        'Force a working command, and watch the delay disappear and the deployment finish.',
-        '自由操作时强制更新为可用的命令：延迟消失，部署结束。',
+        'Afterwards, roll /web back from its menu, and watch the failures end.',
+        '之后从 /web 的菜单回滚，观察失败随之停止。',
       ),
     },
   ],
+  takeaways: [
+    both(
+      'A deployment waits for healthy instances, not just running ones.',
+      '部署等待的是健康的实例，而不只是运行中的实例。',
+    ),
+    both(
+      'minimumHealthCapacity trades spare room against service during an upgrade.',
+      'minimumHealthCapacity 在空闲容量和升级期间的服务能力之间取舍。',
+    ),
+    both(
+      'Marathon retries a broken release ever more slowly. Rolling back is up to you.',
+      'Marathon 会越来越慢地重试有问题的版本，回滚要靠你自己。',
+    ),
+  ],
+  next: { setting: 'minimumHealthCapacity', part: 7, challenge: 'second-seat' },
   review: [
     {
       text: both(

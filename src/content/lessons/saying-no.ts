@@ -1,5 +1,5 @@
 import { arrived, filterInstalled, periodicAllocation, sent } from './events.ts'
-import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /** Declines of 5 s and 120 s, revive and suppress. Source: docs/reference/mesos.md#filters, #misconceptions; docs/reference/marathon.md#rest-interface. */
 export const SAYING_NO = lesson({
@@ -40,6 +40,20 @@ export const SAYING_NO = lesson({
         'A new agent triggers an allocation right away, and all of it is offered to batch. While an offer is outstanding, no other framework can be offered these resources.',
         '新的代理节点会立即触发一次分配，它的全部资源都邀约给了 batch。邀约未答复期间，这些资源不会再给其他框架。',
       ),
+      question: prediction({
+        text: both(
+          'batch will decline, and nobody else wants the agent. When does batch get its next offer?',
+          'batch 会拒绝，也没有别人要这个代理节点。batch 何时收到下一份邀约？',
+        ),
+        answers: [
+          both('Within a second', '一秒之内'),
+          both('When it has a task', '等它有了任务'),
+          both('In 5 to 6 seconds', '5 到 6 秒之后'),
+        ],
+        correct: 2,
+        judgedAt: 5,
+        explanation: both('Its decline set a filter.', '它的拒绝设置了过滤器。'),
+      }),
       notes: both(
         'All four CPUs are in this one offer, although nobody knows whether they are needed. Point at the hatched bars of the agent.',
         '四个 CPU 全在这一份邀约里，尽管没人知道是否用得上。指出代理节点上带斜线的部分。',
@@ -107,7 +121,7 @@ export const SAYING_NO = lesson({
       subjects: [lastRowOf(sent('REVIVE')), lastRowOf(sent('ResourceOffersMessage')), lastRowOf(sent('DECLINE'))],
       title: both('Reviving works immediately', '重新接收邀约立即生效'),
       text: both(
-        'REVIVE triggers an allocation of its own: this offer came and was declined within {elapsed}. A framework with nothing to run should stop the offers altogether.',
+        'Asking for offers again (REVIVE) triggers an allocation of its own: this offer came and was declined within {elapsed}. A framework with nothing to run should stop the offers altogether.',
         'REVIVE 会单独触发一次分配：这份邀约从发出到被拒绝只用了 {elapsed}。没有任务的框架，最好干脆暂停接收邀约。',
       ),
       task: {
@@ -142,10 +156,7 @@ export const SAYING_NO = lesson({
       ),
       task: {
         text: both('Submit an app that keeps running.', '提交一个持续运行的应用。'),
-        hint: both(
-          'The agent has 4 CPUs and 4 GB. Use at most half, so that batch has room later.',
-          '代理节点有 4 个 CPU 和 4 GB 内存，最多用一半，给 batch 留出空间。',
-        ),
+        hint: both('Leave one of the agent’s 4 CPUs for batch.', '代理节点有 4 个 CPU，请给 batch 留一个。'),
         event: sent('201', { from: 'marathon' }),
         solution: {
           do: 'submitApp',
@@ -164,56 +175,47 @@ export const SAYING_NO = lesson({
       subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
       title: both('The filter is gone', '过滤器已被清除'),
       text: both(
-        'After {elapsed}, long before the two minutes are up, Marathon accepts an offer for {app}. It has revived its offers, which cleared the filter. The wait was its own: it revives at most every few seconds.',
-        '才过了 {elapsed}，远不到两分钟，Marathon 就为 {app} 接受了邀约。它请求了重新接收邀约，过滤器随之清除。等待来自它自身：它每隔几秒才请求一次。',
+        'After only {elapsed}, Marathon accepts an offer for {app}. Its own REVIVE cleared the filter; it sends one at most every few seconds.',
+        '才过了 {elapsed}，Marathon 就为 {app} 接受了邀约。它自己的 REVIVE 清除了过滤器；这个调用它每隔几秒才发一次。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'batch has suppressed its offers, and now it gets a task. Which of these gets the task running?',
-          'batch 暂停了接收邀约，这时来了一个任务。哪种做法能让任务运行起来？',
+          'Now batch gets a task. It does nothing but wait for offers. What becomes of the task?',
+          '现在 batch 有了一个任务。它只是等待邀约，别的什么都不做。这个任务会怎样？',
         ),
         answers: [
-          {
-            text: both('Wait for the next offer', '等待下一份邀约'),
-            explanation: both(
-              'No offer comes. The allocator skips a suppressed framework, and the master knows nothing about the task.',
-              '等不到邀约。暂停接收的角色不参加任何分配周期，而管理节点并不知道有这个任务。',
-            ),
-            actions: [{ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: null }] }],
-            moment: { afterMs: 10_000 },
-            subjects: [
-              lastRowOf(sent('SUPPRESS', { from: 'driver:batch' })),
-              CURRENT_ROW,
-              highlight('agent', 'agent-1'),
-            ],
-          },
-          {
-            text: both('Revive its offers', '重新接收邀约'),
-            correct: true,
-            explanation: both(
-              'An offer arrives within milliseconds, and the task runs, unless your app has filled the agent. A scheduler that suppresses must also revive.',
-              '只要你的应用没有占满代理节点，邀约几毫秒内就会到达，任务随即运行。暂停接收的框架，必须自己重新接收。',
-            ),
-            actions: [
-              { do: 'submitTasks', framework: 'batch', tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: null }] },
-              { do: 'revive', framework: 'batch' },
-            ],
-            moment: { afterMs: 500 },
-            subjects: [
-              lastRowOf(sent('REVIVE')),
-              lastRowOf({ ...sent('ResourceOffersMessage', { to: 'driver:batch' }), fromMs: 30_000 }),
-              lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:batch' })),
-              highlight('agent', 'agent-1'),
-            ],
-          },
+          both('It is never launched', '它一直不会启动'),
+          both('It starts in a second', '它在一秒之内启动'),
+          both('It starts in 5 seconds', '它在 5 秒之后启动'),
         ],
-      },
+        correct: 0,
+        experiment: {
+          actions: [{ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: null }] }],
+          moment: { afterMs: 10_000 },
+          subjects: [lastRowOf(sent('SUPPRESS', { from: 'driver:batch' })), CURRENT_ROW, highlight('agent', 'agent-1')],
+        },
+        explanation: both(
+          'batch is still suppressed, and the master knows nothing of its task. A scheduler that suppresses must also revive.',
+          'batch 仍暂停接收邀约，而管理节点不知道它有任务。暂停接收的调度器，必须自己重新接收。',
+        ),
+      }),
       notes: both(
         'Come back to the show of hands. Then ask why Marathon needs no such help: it suppresses and revives by itself.',
         '回到开头的表决。然后提问：Marathon 为什么不需要这样的操作？它会自己暂停和重新接收邀约。',
       ),
     },
   ],
+  takeaways: [
+    both(
+      'A decline hides those resources from the framework: for 5 seconds by default, for 2 minutes in Marathon.',
+      '拒绝之后，框架暂时得不到这些资源：默认 5 秒，Marathon 是 2 分钟。',
+    ),
+    both(
+      'SUPPRESS stops all offers. REVIVE brings them back and clears the filters.',
+      'SUPPRESS 停止所有邀约；REVIVE 恢复邀约并清除过滤器。',
+    ),
+  ],
+  next: { setting: 'declineFor:batch', part: 6, challenge: 'endless-no' },
   review: [
     {
       text: both(

@@ -62,6 +62,16 @@ export const STATE_MACHINES = lesson({
         'An offer matches, and the bold arrow shows that step. “Provisioned” only records Marathon’s decision to launch a task. The master has not heard of it yet, and no process exists.',
         '一份邀约匹配上了，粗箭头标出的就是这一步。“已指派”只记录了 Marathon 启动任务的决定。管理节点还不知情，进程也还不存在。',
       ),
+      question: prediction({
+        text: both('When will the master first call the task “staging”?', '管理节点何时开始把任务记为“待启动”？'),
+        answers: [
+          both('When it sends the launch', '它发出启动消息时'),
+          both('When the agent confirms', '代理节点确认时'),
+          both('When the executor reports', '执行器上报状态时'),
+        ],
+        correct: 0,
+        explanation: both('It waits for nobody.', '它不等任何人确认。'),
+      }),
       notes: both(
         'Marathon stores the state before it accepts, so that a new leader knows of the launch.',
         'Marathon 先保存状态再接受邀约，这样接任的 Marathon 也能知道这次启动。',
@@ -107,10 +117,20 @@ export const STATE_MACHINES = lesson({
       moment: { afterMs: 2000 },
       subjects: [highlight('track', '/web'), ...THREE_VIEWS],
       title: both('What if messages stop?', '如果消息中断呢？'),
-      text: both(
-        '{app} is running. No machine can look into another one: each changes only when a message arrives or a timer expires.',
-        '{app} 正在运行。任何状态机都看不到别的状态机：只有消息到达或定时器到期，它才会变化。',
-      ),
+      text: both('{app} is running, and all three say so.', '{app} 正在运行，三方看法一致。'),
+      question: prediction({
+        text: both(
+          'The agent is cut off for half a minute. Who still says “running”?',
+          '代理节点断网半分钟后，谁还显示“运行中”？',
+        ),
+        answers: [
+          both('Only the agent', '只有代理节点'),
+          both('All but the master', '除管理节点外的两方'),
+          both('All three of them', '三方全都如此'),
+        ],
+        correct: 2,
+        explanation: both('Only a message or a timer changes a state.', '只有消息或定时器才能改变状态。'),
+      }),
       task: {
         text: both('Cut the link between master and agent.', '断开管理节点与代理节点之间的链路。'),
         event: userAction('cutLink', { 'between.*': 'agent-1' }),
@@ -174,9 +194,9 @@ export const STATE_MACHINES = lesson({
           '你销毁这个应用。谁的状态机最先显示“已终止”？',
         ),
         answers: [
-          both('Marathon’s, because it asks for the kill', 'Marathon 的，因为终止是它请求的'),
-          both('The master’s', '管理节点的'),
-          both('Both change at the same moment', '两者同时变化'),
+          both('Marathon’s, then the master’s', '先 Marathon，后管理节点'),
+          both('The master’s, then Marathon’s', '先管理节点，后 Marathon'),
+          both('Both, at the very same moment', '两者在同一时刻变化'),
         ],
         correct: 1,
         experiment: {
@@ -195,6 +215,17 @@ export const STATE_MACHINES = lesson({
       ),
     },
   ],
+  takeaways: [
+    both(
+      'Marathon, master and agent each keep their own state of a task.',
+      'Marathon、管理节点和代理节点各自保存任务的状态。',
+    ),
+    both(
+      'A state is as old as the last message. Only the agent sees the process.',
+      '状态停留在最后一条消息上，只有代理节点看得到进程。',
+    ),
+  ],
+  next: { setting: 'missedPings', challenge: 'dead-node' },
   review: [
     {
       text: both(

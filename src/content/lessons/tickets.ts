@@ -61,8 +61,8 @@ export const TICKETS = lesson({
       subjects: [highlight('agent', 'private'), highlight('agent', 'public-1')],
       title: both('Three tickets in one morning', '一上午的三张工单'),
       text: both(
-        'This cluster has a private and a public agent. All resources of public agents are reserved for the role slave_public. The three tickets are real reports from Marathon users: try to find each cause before you read it.',
-        '这个集群有一个私有代理节点和一个公共代理节点。公共代理节点的资源全部预留给角色 slave_public。三张工单都是 Marathon 用户的真实报告，请先试着自己找出原因。',
+        'This cluster has a private and a public agent. All resources of public agents are reserved for the role slave_public. The three tickets are real reports from Marathon users: guess each cause, and the run will show it.',
+        '这个集群有一个私有代理节点和一个公共代理节点。公共代理节点的资源全部预留给角色 slave_public。三张工单都是 Marathon 用户的真实报告，请先猜原因，再看运行结果。',
       ),
       notes: both(
         'Read each ticket aloud, and let the class guess before you continue.',
@@ -72,11 +72,21 @@ export const TICKETS = lesson({
     {
       moment: { ...arrived('201'), fromMs: 3000 },
       subjects: [highlight('app', '/api'), highlight('app', '/proxy')],
-      title: both('Two apps are submitted', '提交两个应用'),
+      title: both('“/proxy is waiting, but 4 CPUs are free”', '“/proxy 在等待，可明明有 4 个 CPU 空闲”'),
       text: both(
-        '/api is small and internal. /proxy needs 2 CPUs and is meant to take public traffic.',
-        '/api 很小，只对内服务。/proxy 需要 2 个 CPU，用来接收公网流量。',
+        '/api is small and internal. /proxy needs 2 CPUs and is meant for public-1. Marathon has the role slave_public.',
+        '/api 很小，只对内服务。/proxy 需要 2 个 CPU，应当运行在 public-1 上。Marathon 的角色是 slave_public。',
       ),
+      question: prediction({
+        text: both('Why will /proxy not start on public-1?', '/proxy 为什么不会在 public-1 上启动？'),
+        answers: [
+          both('public-1 is never offered', 'public-1 从不被邀约'),
+          both('The master refuses the task', '管理节点拒绝这个任务'),
+          both('Marathon declines the offer', 'Marathon 拒绝邀约'),
+        ],
+        correct: 2,
+        explanation: both('The app must accept the role too.', '应用也必须接受这个角色。'),
+      }),
       notes: both(
         'In most clusters, someone else would have submitted both. Nobody needs to know their definitions yet.',
         '多数集群里，这两个应用都是别人提交的。在座的人不必看过它们的文档。',
@@ -85,10 +95,10 @@ export const TICKETS = lesson({
     {
       moment: filterInstalled('marathon', { role: 'slave_public', agent: 'public-1' }),
       subjects: [CURRENT_ROW, highlight('agent', 'public-1')],
-      title: both('“/proxy is waiting, but 4 CPUs are free”', '“/proxy 在等待，可明明有 4 个 CPU 空闲”'),
+      title: both('/proxy does not accept the role', '/proxy 不接受这个角色'),
       text: both(
-        'They were offered, and Marathon declined: the app only accepts unreserved resources, and these are reserved for slave_public. The private agent is too small.',
-        '这些 CPU 提供过，但被 Marathon 拒绝了：应用只接受未预留的资源，而它们预留给了 slave_public。私有代理节点又太小。',
+        'It only takes unreserved resources, and the private agent is too small.',
+        '它只接受未预留的资源，而私有代理节点又太小。',
       ),
       task: {
         text: both('Let /proxy accept the role slave_public.', '让 /proxy 接受角色 slave_public。'),
@@ -116,11 +126,21 @@ export const TICKETS = lesson({
     {
       moment: { afterMs: 12_000 },
       subjects: [highlight('agent', 'public-1')],
-      title: both('Resolved: /proxy now accepts the role', '已解决：/proxy 接受了这个角色'),
+      title: both('“The node is dead, but the app is not replaced”', '“节点宕机了，应用却没有被替换”'),
       text: both(
-        '/proxy is now running on public-1, and Marathon checks its health every 5 seconds. That node is about to drop off the network, which looks the same as if it had died.',
-        '/proxy 已在 public-1 上运行，Marathon 每 5 秒检查一次它的健康状况。这个节点即将从网络上消失，看起来与宕机无异。',
+        '/proxy is now running on public-1, with a health check every 5 seconds. That node is about to drop off the network.',
+        '/proxy 已在 public-1 上运行，每 5 秒接受一次健康检查。这个节点即将从网络上消失。',
       ),
+      question: prediction({
+        text: both('What will Marathon be stuck waiting for?', 'Marathon 会卡在等什么？'),
+        answers: [
+          both('A kill to be confirmed', '等终止得到确认'),
+          both('A health check to fail', '等健康检查失败'),
+          both('An agent with room', '等有空间的节点'),
+        ],
+        correct: 0,
+        explanation: both('Until then, the instance still counts.', '在此之前，这个实例仍然算数。'),
+      }),
       notes: both(
         'Public agents carry ports 80 and 443 in DC/OS. That is why apps must ask for them by role.',
         '在 DC/OS 中，公共代理节点提供 80 和 443 等端口，所以应用必须通过角色来申请。',
@@ -128,7 +148,7 @@ export const TICKETS = lesson({
     },
     {
       moment: { type: 'lost', where: { name: 'KillTaskMessage' } },
-      title: both('“The node is dead, but the app is not replaced”', '“节点宕机了，应用却没有被替换”'),
+      title: both('The kill never arrives', '终止指令无法送达'),
       text: both(
         'The health checks fail, so Marathon kills the task and waits for confirmation. That would have to come from the node, which never even gets the kill.',
         '健康检查失败，于是 Marathon 终止任务并等待确认。可确认只能由那个节点发出，而它连终止指令都收不到。',
@@ -143,8 +163,8 @@ export const TICKETS = lesson({
       subjects: [CURRENT_ROW, highlight('track', '/proxy')],
       title: both('The master gives up on the node', '管理节点放弃这个节点'),
       text: both(
-        'Five pings have timed out, and a sixth is lost. Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
-        '连续五次 ping 超时，第六次也已丢失。直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。健康检查能很快发现故障，却不能证明任务已经结束。',
+        'Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
+        '直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。健康检查能很快发现故障，却不能证明任务已经结束。',
       ),
       notes: both(
         'Compare the times: the check failed within seconds, but the master took more than a minute.',
@@ -154,11 +174,21 @@ export const TICKETS = lesson({
     {
       moment: { afterMs: 3000 },
       subjects: [highlight('agent', 'public-2')],
-      title: both('Resolved: replaced on public-2', '已解决：在 public-2 上替换'),
+      title: both('“The deployment never finishes”', '“部署一直完成不了”'),
       text: both(
-        'A shorter ping timeout would be faster, but would mistake brief network outages for dead nodes. Next, someone restarts /api.',
-        '缩短 ping 超时会更快，但也会把短暂的网络中断误判为宕机。接下来，有人重启了 /api。',
+        '/proxy is replaced on public-2. Next, a new firewall comes between Marathon and the private agent, and someone restarts /api.',
+        '/proxy 已在 public-2 上替换。接下来，Marathon 与私有代理节点之间多了一道防火墙，又有人重启了 /api。',
       ),
+      question: prediction({
+        text: both('What will the firewall block?', '防火墙会挡住什么？'),
+        answers: [
+          both('The new task’s launch', '新任务的启动请求消息'),
+          both('The readiness checks', '新任务的就绪检查'),
+          both('The status updates', '新任务的状态更新'),
+        ],
+        correct: 1,
+        explanation: both('The rest goes through the master.', '其余消息都经过管理节点。'),
+      }),
       notes: both(
         'There is no right number: ask what a false alarm would cost the class.',
         '没有标准答案：问问大家，误判一次的代价是什么。',
@@ -167,14 +197,13 @@ export const TICKETS = lesson({
     {
       moment: { atMs: 175_000 },
       subjects: [lastRowOf({ type: 'lost', where: { from: 'marathon' } }), highlight('app', '/api')],
-      title: both('“The deployment never finishes”', '“部署一直完成不了”'),
+      title: both('The new instance is never ready', '新实例始终不就绪'),
       text: both(
-        'The new instance of /api is running, but a firewall drops Marathon’s readiness checks. Until one succeeds, the old instance has to stay.',
-        '/api 的新实例已在运行，但防火墙丢弃了 Marathon 的就绪检查。检查成功之前，旧实例必须保留。',
+        'The new instance of /api is running, but Marathon’s checks are dropped. Until one succeeds, the old instance has to stay.',
+        '/api 的新实例已在运行，但 Marathon 的检查被丢弃了。检查成功之前，旧实例必须保留。',
       ),
       task: {
         text: both('Let Marathon reach the private agent.', '让 Marathon 能够访问私有代理节点。'),
-        hint: both('Repair the link between marathon and private.', '修复 marathon 与 private 之间的连接。'),
         event: userAction('healLink', { 'between.*': 'private' }),
         solution: { do: 'healLink', between: ['marathon', 'private'] },
       },
@@ -187,10 +216,7 @@ export const TICKETS = lesson({
       moment: arrived('deployment_success'),
       subjects: [lastRowOf(arrived('200', { from: 'task:api*' })), CURRENT_ROW, highlight('agent', 'public-1')],
       title: both('Resolved: the deployment has finished', '已解决：部署完成'),
-      text: both(
-        'The check passed, and the old instance was killed. Each time, something was waiting for an answer that could not come. So first ask who is waiting for whom.',
-        '检查通过，旧实例已被终止。三次故障都是在等一个不会到来的答复。所以先问：谁在等谁？',
-      ),
+      text: both('The check passed, and the old instance of /api was killed.', '检查通过，/api 的旧实例已被终止。'),
       question: prediction({
         text: both(
           'public-1 comes back, with the old instance of /proxy still running. What ends it?',
@@ -199,7 +225,7 @@ export const TICKETS = lesson({
         answers: [
           both('A new kill from Marathon', 'Marathon 新发的终止请求'),
           both('The first kill, delivered late', '迟到的第一次终止请求'),
-          both('The master rejects the agent', '管理节点拒绝这个节点'),
+          both('A shutdown of the agent', '管理节点发出的关机指令'),
         ],
         correct: 0,
         experiment: {
@@ -215,6 +241,15 @@ export const TICKETS = lesson({
       notes: both('Let the class say who was waiting for whom in each ticket.', '让大家说出每张工单里是谁在等谁。'),
     },
   ],
+  takeaways: [
+    both(
+      'Reserved resources need the role twice: in the framework, and in the app.',
+      '使用预留资源，框架和应用都必须有这个角色。',
+    ),
+    both('A failed health check does not prove that a task is dead.', '健康检查失败并不能证明任务已经结束。'),
+    both('When something is stuck, first ask who is waiting for whom.', '遇到卡住的情况，先问：谁在等谁？'),
+  ],
+  next: { setting: 'missedPings', part: 7, challenge: 'wrong-role' },
   review: [
     {
       text: both(

@@ -18,8 +18,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [highlight('lane', 'master')],
       title: both('Five columns, one launch', '五列，一次启动'),
       text: both(
-        'Time runs down the page. The columns are you (the client), the scheduler (Marathon), the master, the agents, and the executors that run your processes. Every launch goes through the master in the middle.',
-        '时间自上而下。各列依次是你（客户端）、调度器（Marathon）、管理节点、代理节点，以及运行进程的执行器。每次启动都要经过中间的管理节点。',
+        'Time runs down the page. The columns are you (the client), the scheduler (Marathon), the master, the agents, and the executors that run your processes.',
+        '时间自上而下。各列依次是你（客户端）、调度器（Marathon）、管理节点、代理节点，以及运行进程的执行器。',
       ),
       notes: both(
         'Point at the five columns from left to right. Ask which of them will talk to each other, and collect the guesses.',
@@ -32,6 +32,16 @@ export const TWELVE_STEPS = lesson({
         'Before anything can start, you need the scheduler’s address. You look it up, for example through Mesos-DNS.',
         '启动任何东西之前，你要先知道调度器的地址，例如通过 Mesos-DNS 查询。',
       ),
+      question: prediction({
+        text: both('How will Marathon get resources for its apps?', 'Marathon 会怎样为应用获得资源？'),
+        answers: [
+          both('It asks the master for them', '它向管理节点申请'),
+          both('It is offered them unasked', '不用申请就有邀约'),
+          both('It asks each of the agents in turn', '它逐个询问节点'),
+        ],
+        correct: 1,
+        explanation: both('The arrow starts at the master.', '箭头从管理节点出发。'),
+      }),
       notes: both(
         'Step 1 is not a Mesos message. Mesos knows nothing about the client.',
         '第 1 步不是 Mesos 消息，Mesos 对客户端一无所知。',
@@ -59,11 +69,8 @@ export const TWELVE_STEPS = lesson({
         '还没有人提交应用。拒绝会设置一个过滤器：120 秒内，这些资源不会再邀约给 Marathon，但其他框架仍可得到。',
       ),
       task: {
-        text: both('Submit an app that keeps running.', '提交一个持续运行的应用。'),
-        hint: both(
-          'The agent has 1 CPU, 128 MB and one port, so don’t ask for more.',
-          '代理节点只有 1 个 CPU、128 MB 内存和一个端口，不要超出。',
-        ),
+        text: both('Submit an app with one instance of 128 MB.', '提交一个应用：一个实例，128 MB 内存。'),
+        hint: both('The agent has only 1 CPU and 128 MB.', '代理节点只有 1 个 CPU 和 128 MB 内存。'),
         event: sent('201', { from: 'marathon' }),
         solution: {
           do: 'submitApp',
@@ -94,7 +101,7 @@ export const TWELVE_STEPS = lesson({
       subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
       title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
       text: both(
-        'Marathon has sent REVIVE, which clears the filter. It still cannot say what it needs. The offer comes only after {elapsed}, because Marathon throttles such calls.',
+        'Marathon has asked for offers again: its call REVIVE clears the filter. It still cannot say what it needs. The offer comes only after {elapsed}, because Marathon throttles such calls.',
         'Marathon 发出了 REVIVE（重新接收邀约），过滤器随之清除，但它仍然不能说出自己需要什么。邀约在 {elapsed}后才到，因为 Marathon 会限制这类调用的频率。',
       ),
       notes: both(
@@ -107,9 +114,19 @@ export const TWELVE_STEPS = lesson({
       moment: sent('resume'),
       title: both('6 · The offer fits, so the scheduler accepts', '6 · 邀约满足要求，调度器接受'),
       text: both(
-        'The scheduler compares the offer with the app’s requirements and placement constraints. An instance fits, so it accepts the offer and describes the task to launch, which the DC/OS documentation calls a launchTask request. Unused resources go back to the master.',
-        '调度器把邀约与应用的资源需求和放置约束相比较。放得下一个实例，于是接受邀约并给出要启动的任务，DC/OS 文档称之为 launchTask 请求。没用到的资源退回管理节点。',
+        'The offer meets the app’s requirements and placement constraints. So the scheduler accepts it and describes the task, which the DC/OS documentation calls a launchTask request.',
+        '邀约满足应用的资源需求和放置约束，于是调度器接受邀约并给出任务，DC/OS 文档称之为 launchTask 请求。',
       ),
+      question: prediction({
+        text: both('How will the task get to the agent?', '任务会怎样到达代理节点？'),
+        answers: [
+          both('Marathon sends it there', '由 Marathon 发过去'),
+          both('The agent polls a queue for it', '代理节点轮询队列'),
+          both('The master sends it there', '由管理节点发过去'),
+        ],
+        correct: 2,
+        explanation: both('Every launch goes through the master.', '每次启动都要经过管理节点。'),
+      }),
       notes: both(
         'One message accepts the offer and carries the task. It goes to the master and nowhere else.',
         '一条消息既接受邀约，又带上任务。它只发给管理节点。',
@@ -132,9 +149,19 @@ export const TWELVE_STEPS = lesson({
       subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('8 · The agent starts an executor', '8 · 代理节点启动执行器'),
       text: both(
-        'The task needs an executor, so the agent starts one in a container. Once the executor has registered, the agent passes it the task, and the executor starts the actual process.',
-        '任务需要执行器，于是代理节点在容器中启动一个。执行器注册后，代理节点把任务交给它，再由它启动真正的进程。',
+        'The task needs an executor, so the agent starts one in a container. The executor has registered and been given the task. Next it will start the actual process.',
+        '任务需要执行器，于是代理节点在容器中启动一个。执行器已经注册并拿到任务，接下来它会启动真正的进程。',
       ),
+      question: prediction({
+        text: both('Where will the executor send the task’s state?', '执行器会把任务状态发给谁？'),
+        answers: [
+          both('To the agent that started it', '启动它的代理节点'),
+          both('To the leading master', '当前的主管理节点'),
+          both('To the task’s scheduler', '任务所属的调度器'),
+        ],
+        correct: 0,
+        explanation: both('An executor talks only to its agent.', '执行器只与自己的代理节点通信。'),
+      }),
       notes: both(
         'Nobody asked for this executor; the agent started it for the command. Lesson 6 shows the other kinds.',
         '没有人请求过这个执行器，是代理节点为这条命令启动的。第 6 课展示其他种类。',
@@ -204,9 +231,9 @@ export const TWELVE_STEPS = lesson({
           '你再提交一个应用，它需要代理节点的整个 CPU。它会怎样？',
         ),
         answers: [
-          both('Marathon rejects it', 'Marathon 拒绝它'),
-          both('It waits', '它一直等待'),
-          both('It replaces the first app', '它取代第一个应用'),
+          both('Marathon answers with an error', 'Marathon 拒绝接收它'),
+          both('It waits for a free CPU', '它一直等待空闲的 CPU'),
+          both('It evicts the first app', '它取代第一个应用'),
         ],
         correct: 1,
         experiment: {
@@ -232,6 +259,18 @@ export const TWELVE_STEPS = lesson({
       ),
     },
   ],
+  takeaways: [
+    both(
+      'The master offers resources. A scheduler accepts or declines them.',
+      '管理节点发出资源邀约，调度器接受或拒绝。',
+    ),
+    both(
+      'A launch goes from the scheduler through master and agent to an executor. Its status takes the same way back.',
+      '启动请求从调度器经管理节点、代理节点到达执行器，状态沿原路返回。',
+    ),
+    both('A submitted app is only stored. It runs once an offer fits.', '提交只是保存了应用，有合适的邀约它才会运行。'),
+  ],
+  next: { setting: 'cpus', challenge: 'half-the-cluster-free' },
   review: [
     {
       text: both(

@@ -1,5 +1,5 @@
 import { arrived, sent, taskStateSeenBy, userAction } from './events.ts'
-import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 /** Two loops of acknowledgement, a lost status update and a lost launch. Source: docs/reference/mesos.md#launch, #status-update-streams. */
 export const TWO_ACKNOWLEDGEMENTS = lesson({
@@ -45,9 +45,19 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       moment: arrived('StatusUpdateMessage', { from: 'execdriver:first@agent-1' }),
       title: both('The executor reports', '执行器上报状态'),
       text: both(
-        'The executor’s driver sends TASK_STARTING to the agent. It keeps a copy of the update until the agent acknowledges it.',
-        '执行器的驱动把 TASK_STARTING 发给代理节点，并保留这条更新的副本，直到代理节点确认。',
+        'The executor’s driver sends TASK_STARTING. It keeps a copy of the update until it gets an acknowledgement.',
+        '执行器的驱动发出 TASK_STARTING，并保留这条更新的副本，直到收到确认。',
       ),
+      question: prediction({
+        text: both('Who will acknowledge it to the executor?', '谁会向执行器确认？'),
+        answers: [
+          both('The scheduler, having read it', '调度器，在读到之后'),
+          both('The master, having seen it', '管理节点，在收到之后'),
+          both('The agent, having stored it', '代理节点，在保存之后'),
+        ],
+        correct: 2,
+        explanation: both('It takes over the delivery.', '此后由它负责送达。'),
+      }),
       notes: both(
         'Once the agent has the update, it is safe even if the executor dies.',
         '执行器此时即使消失也没关系：代理节点收到的内容会保留。',
@@ -94,6 +104,19 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
         'TASK_RUNNING reached the agent earlier, and was queued. The agent sends a task’s next update only after the scheduler has acknowledged the previous one.',
         'TASK_RUNNING 早已到达代理节点，却一直在排队。只有调度器确认了上一条，代理节点才会发送同一任务的下一条更新。',
       ),
+      question: prediction({
+        text: both(
+          'This task is about to finish. When will the master free its CPU?',
+          '这个任务即将完成。管理节点何时释放它的 CPU？',
+        ),
+        answers: [
+          both('When the update reaches it', '更新到达管理节点时'),
+          both('When batch acknowledges', 'batch 作出确认时'),
+          both('When its executor exits', '执行器退出之后'),
+        ],
+        correct: 0,
+        explanation: both('A slow scheduler holds nothing up.', '调度器再慢也不会占住资源。'),
+      }),
       notes: both(
         'Waiting keeps the order: only one update per task is in flight at any time.',
         '顺序靠等待保证：每个任务同一时刻只有一条更新在途中。',
@@ -139,9 +162,19 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       moment: { type: 'lost', where: { name: 'StatusUpdateMessage', from: 'agent-1' } },
       title: both('Lost on the way', '消息中途丢失'),
       text: both(
-        'The second task has started, but only the agent knows. There is no error and no callback. The agent still has the update, though, and waits for its acknowledgement.',
-        '第二个任务已经启动，但只有代理节点知道。没有报错，也没有回调。不过代理节点还留着这条更新，在等它的确认。',
+        'The second task has started, but only the agent knows. There is no error and no callback.',
+        '第二个任务已经启动，但只有代理节点知道。没有报错，也没有回调。',
       ),
+      question: prediction({
+        text: both('How will the scheduler find out?', '调度器会怎样得知？'),
+        answers: [
+          both('The master asks again', '管理节点去询问'),
+          both('The agent resends', '代理节点重发'),
+          both('The executor resends', '执行器重发'),
+        ],
+        correct: 1,
+        explanation: both('It got no acknowledgement.', '它没有收到确认。'),
+      }),
       notes: both(
         'Pause for a moment. Ten seconds of virtual time pass before anything happens.',
         '让沉默停留片刻。虚拟时间过去十秒后才会有动静。',
@@ -156,8 +189,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ],
       title: both('Late, but not lost', '迟到，但没有丢'),
       text: both(
-        '{elapsed} later the agent has sent it again. It would keep retrying, at growing intervals of up to 10 minutes. Nobody retries a launch like that. Try it.',
-        '{elapsed}后，代理节点重发了这条更新。它会一直重试，间隔逐渐增大，最长 10 分钟。启动消息却没有人重试，试试看。',
+        '{elapsed} later the agent has sent it again. It would keep retrying, at growing intervals of up to 10 minutes.',
+        '{elapsed}后，代理节点重发了这条更新。它会一直重试，间隔逐渐增大，最长 10 分钟。',
       ),
       task: {
         text: both('Drop the master’s next launch.', '丢弃管理节点发给代理节点的下一条启动消息。'),
@@ -181,10 +214,10 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
         lastRowOf({ type: 'lost', where: { name: 'RunTaskMessage' } }),
         highlight('agent', 'agent-1'),
       ],
-      title: both('Nobody resends a launch', '启动消息不会重发'),
+      title: both('The launch is lost', '启动消息丢了'),
       text: both(
-        'After ACCEPT the master counts the third task as staging, but its RunTaskMessage is lost. The scheduler waits for an update that will never come. All it can do is ask.',
-        '收到 ACCEPT 后，管理节点把第三个任务记为待启动，但它的 RunTaskMessage 丢了。调度器在等一条永远不会来的更新，它唯一能做的就是主动询问。',
+        'The third task’s RunTaskMessage is lost, and nobody resends a launch. The scheduler waits for an update that will never come. All it can do is ask.',
+        '第三个任务的 RunTaskMessage 丢了，而启动消息不会重发。调度器在等一条永远不会来的更新，它唯一能做的就是主动询问。',
       ),
       task: {
         text: both('Make the scheduler reconcile its tasks.', '让调度器核对任务状态。'),
@@ -201,17 +234,17 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       subjects: [lastRowOf(sent('RECONCILE')), lastRowOf(sent('StatusUpdateMessage'))],
       title: both('The master only knows what it sent', '管理节点只知道自己发过什么'),
       text: both(
-        'The answer is TASK_STAGING: the master sent the launch and never learned that it was lost. A careful scheduler, such as Marathon, puts a timeout on every launch.',
-        '答复是 TASK_STAGING：管理节点发出了启动消息，却不知道它已丢失。谨慎的调度器（如 Marathon）会为每次启动设置超时。',
+        'The answer is TASK_STAGING: the master counts the task as starting, and never learned that its launch was lost.',
+        '答复是 TASK_STAGING：管理节点认为任务正在启动，却不知道启动消息已经丢失。',
       ),
       question: {
         text: both('Which of these gets the work done?', '哪种做法能让这项工作运行起来？'),
         answers: [
           {
-            text: both('Reconcile again', '再核对一次'),
+            text: both('Wait, and reconcile once more', '稍等片刻，再核对一次'),
             explanation: both(
-              'Still staging. The master repeats what it believes, and nobody has told it about the loss.',
-              '仍是待启动。管理节点只会重复它所知道的，而没有人告诉它消息丢了。',
+              'Still staging: the master repeats what it believes.',
+              '仍是待启动：管理节点只会重复它所知道的。',
             ),
             actions: [{ do: 'reconcile', framework: 'batch' }],
             moment: taskStateSeenBy('TASK_STAGING', 'scheduler'),
@@ -220,8 +253,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
             text: both('Kill it and launch another', '终止它，另启动一个'),
             correct: true,
             explanation: both(
-              'The new task runs. The old one never reports back, and its CPU stays booked, because the agent had no task to kill.',
-              '新任务已在运行。旧任务没有任何回音，它的 CPU 仍被占着：代理节点上从来没有可终止的任务。',
+              'Only a new launch reaches the agent. The old task’s CPU stays booked, since the agent has nothing to kill.',
+              '只有新的启动消息才能到达代理节点。旧任务的 CPU 仍被占着，因为代理节点上没有可终止的任务。',
             ),
             actions: [
               { do: 'killTask', framework: 'batch', task: 'third' },
@@ -237,6 +270,17 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
         '回答是诚实的，却没有用处。提问：调度器该怎么办？设时限，超时后终止并重试。',
       ),
     },
+  ],
+  takeaways: [
+    both(
+      'An update is acknowledged twice: by the agent to the executor, and by the scheduler to the agent.',
+      '一条更新有两次确认：代理节点向执行器确认，调度器向代理节点确认。',
+    ),
+    both('A lost update is only late, because the agent resends it.', '丢失的更新只是迟到，因为代理节点会重发。'),
+    both(
+      'Nobody resends a lost launch. A scheduler needs its own timeout.',
+      '丢失的启动消息没有人重发，调度器必须自己设置超时。',
+    ),
   ],
   review: [
     {

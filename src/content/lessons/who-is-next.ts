@@ -19,9 +19,20 @@ export const WHO_IS_NEXT = lesson({
       subjects: [highlight('agent', 'agent-1')],
       title: both('9 CPUs, 18 GB, two frameworks', '9 个 CPU、18 GB、两个框架'),
       text: both(
-        'The example from the paper that introduced Dominant Resource Fairness (DRF). memory-hungry (role A) runs tasks of 1 CPU and 4 GB, cpu-hungry (role B) tasks of 3 CPUs and 1 GB. Both have more tasks than fit. How would you split the agent?',
-        '这是提出主导资源公平（DRF）的论文中的例子。角色 A 的 memory-hungry 每个任务需要 1 个 CPU 和 4 GB 内存；角色 B 的 cpu-hungry 每个任务需要 3 个 CPU 和 1 GB。两者的任务都多得放不下。你会怎么分？',
+        'The example from the paper on Dominant Resource Fairness (DRF). memory-hungry (role A) runs tasks of 1 CPU and 4 GB, cpu-hungry (role B) of 3 CPUs and 1 GB. Both want more than fits.',
+        '这是主导资源公平（DRF）论文中的例子。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。两者的任务都多得放不下。',
       ),
+      question: prediction({
+        text: both('How many tasks will each get?', '它们各能运行几个任务？'),
+        answers: [
+          both('2 for A, 2 for B', 'A 两个，B 两个'),
+          both('3 for A, 2 for B', 'A 三个，B 两个'),
+          both('4 for A, 1 for B', 'A 四个，B 一个'),
+        ],
+        correct: 1,
+        judgedAt: 6,
+        explanation: both('DRF evens out shares, not tasks.', 'DRF 拉平的是份额，不是任务数。'),
+      }),
       notes: both(
         'This is the example of the DRF paper. Let everybody write down how many tasks each framework should get.',
         '这是 DRF 论文中的例子。请每个人写下两个框架各应得到多少任务。',
@@ -45,9 +56,22 @@ export const WHO_IS_NEXT = lesson({
       subjects: [CURRENT_ROW, ...BOTH_SHARES],
       title: both('The lower share goes next', '份额低的先得到邀约'),
       text: both(
-        'memory-hungry now uses {mem:memory-hungry} of 18 GB but only {cpus:memory-hungry} of 9 CPUs. Memory is its dominant resource, and its share is {share:memory-hungry}. cpu-hungry is at {share:cpu-hungry}, so it gets this offer.',
-        'memory-hungry 现在用了 18 GB 中的 {mem:memory-hungry} GB，而 9 个 CPU 只用了 {cpus:memory-hungry} 个。内存是它的主导资源，份额为 {share:memory-hungry}。cpu-hungry 是 {share:cpu-hungry}，所以这份邀约归它。',
+        'memory-hungry uses {mem:memory-hungry} of 18 GB and {cpus:memory-hungry} of 9 CPUs. The larger part, {share:memory-hungry}, is its dominant share. cpu-hungry is at {share:cpu-hungry}, so it gets this offer.',
+        'memory-hungry 用了 18 GB 中的 {mem:memory-hungry} GB、9 个 CPU 中的 {cpus:memory-hungry} 个。占比较大的 {share:memory-hungry} 就是它的主导份额。cpu-hungry 是 {share:cpu-hungry}，所以这份邀约归它。',
       ),
+      question: prediction({
+        text: both(
+          'cpu-hungry takes 3 CPUs and 1 GB. Who is next?',
+          'cpu-hungry 用掉 3 个 CPU 和 1 GB。下一个轮到谁？',
+        ),
+        answers: [
+          both('memory-hungry, for all the rest', 'memory-hungry，得到全部剩余'),
+          both('cpu-hungry, for all the rest', 'cpu-hungry，得到全部剩余'),
+          both('Both, each for half of the rest', '两个框架，各得到剩余的一半'),
+        ],
+        correct: 0,
+        explanation: both('Its dominant share is lower.', '它的主导份额更低。'),
+      }),
       notes: both(
         'Work it out on the board: 4/18 against 1/9. The larger one is the dominant share.',
         '在黑板上计算：4/18 与 1/9。较大的就是主导份额。',
@@ -83,11 +107,12 @@ export const WHO_IS_NEXT = lesson({
       // The first offer with no CPU left: its resources begin with the memory.
       moment: { type: 'allocation', where: { 'grants.0.framework': 'cpu-hungry', 'grants.0.resources': 'mem:4096*' } },
       subjects: [highlight('track', 'shares'), highlight('agent', 'agent-1')],
-      title: both('Three tasks and two', '三个任务对两个任务'),
+      title: both('The shares meet at two thirds', '份额在三分之二处相遇'),
       text: both(
-        'The two shares have climbed in turns and meet at two thirds, as in the paper: memory-hungry has {tasks:memory-hungry} tasks and {mem:memory-hungry} of 18 GB, cpu-hungry {tasks:cpu-hungry} tasks and {cpus:cpu-hungry} of 9 CPUs. No CPU is left, so offers of the remaining memory will be declined.',
-        '两条份额曲线交替上升，在三分之二处相遇，与论文一致：memory-hungry 有 {tasks:memory-hungry} 个任务，占 18 GB 中的 {mem:memory-hungry} GB；cpu-hungry 有 {tasks:cpu-hungry} 个任务，占 9 个 CPU 中的 {cpus:cpu-hungry} 个。CPU 已用完，剩余内存的邀约都会被拒绝。',
+        'memory-hungry has {mem:memory-hungry} of 18 GB, and cpu-hungry {cpus:cpu-hungry} of 9 CPUs, as in the paper. No CPU is left.',
+        'memory-hungry 占 18 GB 中的 {mem:memory-hungry} GB，cpu-hungry 占 9 个 CPU 中的 {cpus:cpu-hungry} 个，与论文一致。CPU 已用完。',
       ),
+      showsResult: true,
       notes: both(
         'Three and two: compare with what was written down. Nobody can get more without the other getting less.',
         '三个与两个：与写下的答案比较。谁要再多得，另一个就得减少。',
@@ -98,15 +123,21 @@ export const WHO_IS_NEXT = lesson({
       subjects: [highlight('share', 'cpu-hungry')],
       title: both('Roles can have weights', '角色可以有权重'),
       text: both(
-        "A role's share is divided by its weight before the shares are compared. With weight 2, a role can use twice as much as another before it loses its turn.",
-        '比较之前，角色的份额要先除以它的权重。权重为 2 的角色，可以用到别人两倍的资源才轮到别人。',
+        'A role’s share is divided by its weight before the shares are compared. The default weight is 1.',
+        '比较之前，角色的份额要先除以它的权重。默认权重是 1。',
       ),
+      question: prediction({
+        text: both('B gets the weight 2. What happens to A’s tasks?', 'B 的权重改为 2。A 的任务会怎样？'),
+        answers: [
+          both('One of them is killed', '其中一个被终止'),
+          both('They get less CPU', '分到的 CPU 变少'),
+          both('They all stay', '全都保持不变'),
+        ],
+        correct: 2,
+        explanation: both('Mesos does not preempt.', 'Mesos 不会抢占。'),
+      }),
       task: {
         text: both('Give B, the role of cpu-hungry, the weight 2.', '把 cpu-hungry 的角色 B 的权重设为 2。'),
-        hint: both(
-          'An operator sets weights at the master. Without one, every role has the weight 1.',
-          '权重由运维人员在管理节点上设置。未设置时，每个角色的权重都是 1。',
-        ),
         event: userAction('setWeight', { role: 'B', weight: 2 }),
         solution: { do: 'setWeight', role: 'B', weight: 2 },
       },
@@ -120,12 +151,11 @@ export const WHO_IS_NEXT = lesson({
       subjects: [lastRowOf(userAction('setWeight')), highlight('share', 'cpu-hungry'), highlight('agent', 'agent-1')],
       title: both('A weight takes nothing away', '权重不会收回资源'),
       text: both(
-        'cpu-hungry’s {share:cpu-hungry} now counts as {weighted:cpu-hungry}, but memory-hungry keeps its tasks: Mesos only shares out what is free. The weight matters once there is more room.',
-        'cpu-hungry 的 {share:cpu-hungry} 现在按 {weighted:cpu-hungry} 计算，但 memory-hungry 的任务照常运行：Mesos 只分配空闲资源。有了新的空间，权重才起作用。',
+        'cpu-hungry’s {share:cpu-hungry} now counts as {weighted:cpu-hungry}. That matters once there is free room.',
+        'cpu-hungry 的 {share:cpu-hungry} 现在按 {weighted:cpu-hungry} 计算。有了空闲资源，这才起作用。',
       ),
       task: {
         text: both('Add a second agent like the first.', '再增加一个同样的代理节点。'),
-        hint: both('The form is already filled in with 9 CPUs and 18 GB.', '表单中已填好 9 个 CPU 和 18 GB 内存。'),
         event: userAction('addAgent', { 'agent.resources': 'cpus:9;mem:18432*' }),
         solution: { do: 'addAgent', agent: { id: 'agent-2', resources: 'cpus:9;mem:18432' } },
       },
@@ -152,9 +182,9 @@ export const WHO_IS_NEXT = lesson({
           '你把 B 的权重提高到 4。新代理节点的 9 个 CPU 中，cpu-hungry 会得到几个？',
         ),
         answers: [
-          both('Three: the offers take turns', '3 个：邀约轮流发出'),
-          both('Six: one task is left for each role', '6 个：每个角色至少得到一个任务'),
-          both('All nine', '全部 9 个'),
+          both('3 of the 9 CPUs', '9 个中的 3 个'),
+          both('6 of the 9 CPUs', '9 个中的 6 个'),
+          both('9 of the 9 CPUs', '9 个中的 9 个'),
         ],
         correct: 2,
         experiment: {
@@ -173,6 +203,15 @@ export const WHO_IS_NEXT = lesson({
       ),
     },
   ],
+  takeaways: [
+    both('The framework with the lowest dominant share gets the next offer.', '主导份额最低的框架得到下一份邀约。'),
+    both(
+      'An offer has all that is free on an agent. Fairness emerges over many offers.',
+      '邀约包含代理节点上的全部空闲资源，公平是在多次邀约中形成的。',
+    ),
+    both('A weight changes who is next. It takes nothing away.', '权重改变的是先后次序，不会收回资源。'),
+  ],
+  next: { setting: 'weight:B', part: 6, challenge: 'many-idle-one-hungry' },
   review: [
     {
       text: both(

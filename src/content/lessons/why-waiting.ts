@@ -37,9 +37,20 @@ export const WHY_WAITING = lesson({
       subjects: [highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
       title: both('Eight CPUs are free', '八个 CPU 空闲'),
       text: both(
-        'There are two agents with 4 CPUs each, and an app is about to ask for 6. Will it run?',
-        '两个代理节点各有 4 个 CPU，一个应用即将申请 6 个。它能运行吗？',
+        'There are two agents with 4 CPUs each, and an app is about to ask for 6.',
+        '两个代理节点各有 4 个 CPU，一个应用即将申请 6 个。',
       ),
+      question: prediction({
+        text: both('What will happen to the app?', '这个应用会怎样？'),
+        answers: [
+          both('It runs on both agents', '跨两个节点运行'),
+          both('Marathon rejects it', '被 Marathon 拒收'),
+          both('It is left waiting', '一直处于等待状态'),
+        ],
+        correct: 2,
+        judgedAt: 3,
+        explanation: both('No single agent has 6 CPUs.', '没有哪个节点有 6 个 CPU。'),
+      }),
       notes: both(
         'Eight are free and six are needed. Take a vote: will it run?',
         '空闲八个，需要六个。表决：能运行吗？',
@@ -59,22 +70,15 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: filterInstalled('marathon', { role: '*', agent: 'agent-2' }),
-      subjects: [
-        lastRowOf(sent('ResourceOffersMessage')),
-        lastRowOf(sent('DECLINE')),
-        lastRowOf(filterInstalled('marathon')),
-      ],
+      subjects: [lastRowOf(sent('DECLINE')), highlight('app', '/web')],
       title: both('An offer covers one agent', '一份邀约只含一个代理节点'),
       text: both(
-        'Each offer has 4 CPUs, and a task cannot span two agents. Marathon declines both for 120 seconds, and the app keeps waiting.',
-        '每份邀约只有 4 个 CPU，而任务不能跨两个代理节点。Marathon 把两份都拒绝了 120 秒，应用继续等待。',
+        'A task cannot span two agents, so Marathon declines both offers for 120 seconds. Press “Why?” beside /web to see the check that failed.',
+        '任务不能跨两个代理节点，所以 Marathon 把两份邀约都拒绝了 120 秒。点击 /web 旁的“为什么？”，看看哪项检查没通过。',
       ),
       task: {
         text: both('Reduce the app to 2 CPUs.', '让应用只请求 2 个 CPU。'),
-        hint: both(
-          'Its first deployment is still in progress, so you have to force the change.',
-          '第一次部署还在进行，修改必须强制执行。',
-        ),
+        hint: both('The app is still deploying, so force the change.', '部署还在进行，修改必须强制执行。'),
         event: userAction('updateApp', { 'app.cpus': 2, force: true }),
         solution: { do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cpus: 2 } },
       },
@@ -105,9 +109,22 @@ export const WHY_WAITING = lesson({
       ],
       title: both('A framework sits on its offers', '有框架占着邀约不放'),
       text: both(
-        'hoarder was offered everything that is free, and neither accepts nor declines. While its offers (hatched) are outstanding, no other framework can get these resources.',
-        'hoarder 得到了全部空闲资源的邀约，却既不接受也不拒绝。只要这些邀约（斜线部分）没有答复，其他框架就得不到这些资源。',
+        'hoarder was offered everything that is free (hatched), and neither accepts nor declines. It runs no tasks.',
+        'hoarder 得到了全部空闲资源的邀约（斜线部分），却既不接受也不拒绝。它没有运行任何任务。',
       ),
+      question: prediction({
+        text: both(
+          'You scale /web to three instances. What is Marathon offered?',
+          '你把 /web 扩到三个实例。Marathon 会得到什么邀约？',
+        ),
+        answers: [
+          both('None of the idle CPUs', '得不到空闲的 CPU'),
+          both('Half of the idle CPUs', '一半空闲的 CPU'),
+          both('All of the idle CPUs', '全部空闲的 CPU'),
+        ],
+        correct: 0,
+        explanation: both('An offer locks its resources.', '邀约会锁住其中的资源。'),
+      }),
       task: {
         text: both('Scale /web to three instances.', '把 /web 扩到三个实例。'),
         event: userAction('scaleApp', { instances: 3 }),
@@ -120,11 +137,11 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: { afterMs: 6000 },
-      subjects: [highlight('app', '/web'), highlight('agent', 'agent-2'), highlight('track', 'shares')],
+      subjects: [highlight('app', '/web'), highlight('agent', 'agent-2')],
       title: both('Nothing left to offer', '没有资源可以邀约'),
       text: both(
-        '{elapsed} later, {running:/web} of 3 instances is running. CPUs are idle, but the allocator has nothing to hand out. The offers count toward hoarder’s share, now 100 % in the timeline, and by default they never expire.',
-        '{elapsed}过去了，3 个实例中只有 {running:/web} 个在运行。CPU 闲着，分配器却无资源可分。这些邀约计入 hoarder 的份额（时间线上已是 100%），而且默认永不过期。',
+        '{elapsed} later, {running:/web} of 3 instances is running. The offers count toward hoarder’s share, and by default they never expire.',
+        '{elapsed}过去了，3 个实例中只有 {running:/web} 个在运行。这些邀约计入 hoarder 的份额，而且默认永不过期。',
       ),
       task: {
         text: both('Tear down hoarder.', '拆除框架 hoarder。'),
@@ -150,8 +167,8 @@ export const WHY_WAITING = lesson({
           '三个实例在运行，每个 2 个 CPU。你把它扩到五个，最终会运行几个？',
         ),
         answers: [
-          both('Three: all five must fit, or none is added', '三个：五个都放得下才会扩容'),
-          both('Four', '四个'),
+          both('Three: it adds both or none', '三个：放不全就不扩容'),
+          both('Four: it adds one of the two', '四个：只增加其中一个'),
           both('Five: they share the CPUs', '五个：它们共用 CPU'),
         ],
         correct: 1,
@@ -171,6 +188,21 @@ export const WHY_WAITING = lesson({
       ),
     },
   ],
+  takeaways: [
+    both(
+      'An instance must fit on one agent. The cluster’s total does not count.',
+      '一个实例必须放得进一个代理节点，集群的总量不算数。',
+    ),
+    both(
+      'An unanswered offer locks its resources, unless the master has an offer timeout.',
+      '未答复的邀约会锁住资源，除非管理节点设置了邀约超时。',
+    ),
+    both(
+      'First ask: does the app get no offers, or decline them? “Why?” tells you.',
+      '先问：是收不到邀约，还是拒绝了邀约？“为什么？”会告诉你。',
+    ),
+  ],
+  next: { setting: 'offerTimeout', part: 6, challenge: 'hoarded-offers' },
   review: [
     {
       text: both(

@@ -7,6 +7,7 @@ import { documentText } from '#content/locales/documentText.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { LessonText } from '#model/lesson/text.ts'
+import { isTerminal } from '#model/taskState.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { parseAmounts, sumAmounts } from '../cluster/amounts.ts'
@@ -73,7 +74,11 @@ const PLACEHOLDERS = new Map<string, (context: Context, argument: string) => str
   ['agent', (context) => fieldOfStopRecord(context, 'agent')],
   ['task', (context) => fieldOfStopRecord(context, 'task')],
   ['running', ({ trace, stop }, id) => appsAt(trace, stop.ordinal).find(({ point }) => point.id === id)?.point.running],
-  ['tasks', ({ trace, stop }, id) => tasksAt(trace, stop.ordinal).filter(({ framework }) => framework === id).length],
+  [
+    'tasks',
+    ({ trace, stop }, id) =>
+      tasksAt(trace, stop.ordinal).filter(({ framework, state }) => framework === id && !isTerminal(state)).length,
+  ],
   ['cpus', (context, id) => usedResources(context, id).cpus],
   ['mem', (context, id) => Math.round(usedResources(context, id).mem / MB_PER_TENTH_GB) / 10],
   ['share', (context, id) => shareText(context, id)],

@@ -3,14 +3,15 @@
  * describe one particular run: "Marathon subscribed with its stored framework id" is false if the learner restarted
  * Marathon without its stored data. Such an action must not complete the exercise.
  */
-import { asObject, asText, sameJson } from '#base/json.ts'
+import { asObject, asText, type Fields, sameJson } from '#base/json.ts'
 import { FAILURE_VARIABLES } from '#model/launchFailures.ts'
 import type { LessonAction } from '#model/lesson/document.ts'
 import { BEHAVIOUR_VARIABLES, parseCommand } from '#model/process.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { ActionRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { appAt } from '../trace/seriesIndex.ts'
+import { parseAmounts } from '../cluster/amounts.ts'
+import { agentsAt, appAt } from '../trace/seriesIndex.ts'
 
 /** Options of actions (model/actions/actions.ts) that change the outcome. `impossible` marks a refused action. */
 const OPTIONS = ['forgets', 'takeover', 'markGone', 'count', 'impossible']
@@ -21,7 +22,14 @@ const MIN_RUN_MS = 20_000
 
 /** Compares texts such as `cpus:4;mem:2048`, in any order. */
 function isSameQuota(a: unknown, b: unknown): boolean {
-  return sameJson(String(a).split(';').sort(), String(b).split(';').sort())
+  const amounts = (quota: unknown) => String(quota).replace(/\s/g, '').split(';').filter(Boolean).sort()
+  return sameJson(amounts(a), amounts(b))
+}
+
+/** Whether an instance of the app is larger than every agent. */
+function isTooLarge(trace: TraceStore, ordinal: number, app: Fields): boolean {
+  const sizes = agentsAt(trace, ordinal).map(({ point }) => parseAmounts(point.total))
+  return sizes.every(({ cpus, mem }) => Number(app['cpus']) > cpus || Number(app['mem']) > mem)
 }
 
 /** `ordinal` is the index of the action's record. `solution` is the lesson's own action of the same kind. */
@@ -35,7 +43,7 @@ export function hasUnaskedChanges(trace: TraceStore, ordinal: number, solution: 
   if (SIMULATION_VARIABLES.some((name) => name in env)) return true
   if (solution.do === 'submitApp') {
     const { runMs } = parseCommand(asText(app['cmd']) ?? 'sleep infinity')
-    return app['instances'] === 0 || (runMs !== null && runMs < MIN_RUN_MS)
+    return app['instances'] === 0 || (runMs !== null && runMs < MIN_RUN_MS) || isTooLarge(trace, ordinal, app)
   }
   if (solution.do !== 'updateApp') return false
   // The form sends the app's whole definition, so we compare it with the stored one.

@@ -4,11 +4,28 @@ import type { ScenarioDocument } from '../scenario/document.ts'
 import type { ActionName } from './actions.ts'
 
 /** Minimal document from which the BCS scheduler starts a process. */
-export function sampleProcess(name: string, { cpus, mem, count } = { cpus: 0.1, mem: 64, count: 1 }): Fields {
+export function sampleProcess(
+  name: string,
+  { cpus, mem, count } = { cpus: 0.1, mem: 64, count: 1 },
+  ignoresStop = false,
+): Fields {
   const commands = { startCmd: './start.sh', stopCmd: './stop.sh', reloadCmd: './reload.sh', startGracePeriod: 1 }
-  const processes = [{ procName: name, ...commands, resources: { limits: { cpu: `${cpus}`, memory: `${mem}` } } }]
+  const processes = [
+    {
+      procName: name,
+      ...commands,
+      ...(ignoresStop && { simulate: { obeysStop: false } }),
+      resources: { limits: { cpu: `${cpus}`, memory: `${mem}` } },
+    },
+  ]
   const spec = { instance: count, template: { spec: { processes } } }
-  return { apiVersion: 'v4', kind: 'process', metadata: { name, namespace: 'play' }, spec }
+  return {
+    apiVersion: 'v4',
+    kind: 'process',
+    metadata: { name, namespace: 'play' },
+    ...(ignoresStop && { killPolicy: { gracePeriod: 10 } }),
+    spec,
+  }
 }
 
 /** `apps`: ids of the apps that the document submits. `n` makes new ids unique. */

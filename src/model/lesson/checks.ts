@@ -6,8 +6,11 @@ import { coded } from '../errors/coded.ts'
 import { ACTION } from '../scenario/action.ts'
 import { readScenario } from '../scenario/parse.ts'
 import { childPath, type Issues, issueAt, read } from '../scenario/read.ts'
+import { choice } from '../scenario/shape.ts'
+import { SETTING_IDS } from '../settings/ids.ts'
 import type { LessonAction, LessonDocument, Moment, Part, HasSubjects, Question } from './document.ts'
 import { LESSON_LIMITS } from './limits.ts'
+import { parseNextSetting } from './nextSetting.ts'
 
 /** The keys that a moment may combine. Its form is the first of these lists whose first key it has. */
 const MOMENT_FORMS = [['type', 'where', 'fromMs', 'nth'], ['ordinal', 'atMs', 'name'], ['atMs'], ['afterMs']] as const
@@ -76,7 +79,9 @@ function checkPartNumbers({ parts, next }: LessonDocument, issues: Issues): void
 }
 
 export function checkLesson(lesson: LessonDocument, issues: Issues): void {
-  const { scenario, parts, review = [] } = lesson
+  const { scenario, parts, review = [], next } = lesson
+  if (next?.setting !== undefined && !parseNextSetting(next.setting))
+    read(choice(...SETTING_IDS), next.setting, '/next/setting', issues)
   checkPartNumbers(lesson, issues)
   for (const [n, part] of parts.entries()) checkPart(part, `/parts/${n}`, issues)
   for (const [n, question] of review.entries()) checkQuestion(question, `/review/${n}`, issues)

@@ -98,6 +98,11 @@ describe('parseLesson', () => {
     expect(parseLesson(document)).toMatchObject({ ok: false, error: [{ path, cause: { code } }] })
   })
 
+  it('takes a setting with its subject, and refuses an unknown one', () => {
+    expect(parseLesson({ ...BASE, next: { setting: 'perHost:/shop' } }).ok).toBe(true)
+    expect(parseLesson({ ...BASE, next: { setting: 'pings' } })).toMatchObject({ error: [{ path: '/next/setting' }] })
+  })
+
   it('refuses an oversized text without reading it', () => {
     const error = [{ message: 'the text is longer than 16 MB' }]
     expect(parseLesson('['.repeat(2 ** 24 + 1))).toMatchObject({ error })

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { withProgress } from './learningMerge.ts'
 import { createLearningStore, NOTHING_LEARNT, parseLearning, printLearning } from './learning.ts'
-import { clearLearning, saveReachedPart } from './saveProgress.ts'
+import { clearLearning, saveProgress } from './saveProgress.ts'
+
+/** In a lesson without questions. */
+function saveReachedPart(store, id: string, part: number, length: number): void {
+  saveProgress(store, { id, parts: Array.from({ length }, () => ({})) }, part)
+}
 
 const PREDICTED = { predicted: { offered: { right: 1, wrong: 0 } } }
 

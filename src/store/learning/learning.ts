@@ -4,6 +4,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { asObject, asTexts, isPlainObject, parseOrUndefined } from '#base/json.ts'
+import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { App } from '../app.ts'
 import type { StorageFailure } from '../persistence/failure.ts'
@@ -18,7 +19,12 @@ const MAX_ID_LENGTH = 120
 export interface LessonRecord {
   /** Number of steps reached. */
   readonly reached: number
+  /** Whether the lesson is completed, or the challenge solved. */
   readonly done: boolean
+  /** Indexes of the parts whose question was answered, in any run. */
+  readonly answered?: readonly number[]
+  /** The answers in `run`. */
+  readonly answers?: GivenAnswers
   /** Storage id of the lesson's newest run; absent in records of older versions. */
   readonly run?: string
 }
@@ -68,14 +74,22 @@ function sanitizeMissed(value: unknown): Record<string, readonly string[]> {
   )
 }
 
+function sanitizeAnswers(value: unknown): GivenAnswers {
+  return sanitizeEntries(value, ({ index, isJudged }) =>
+    Number.isInteger(index) ? { index: toCount(index), isJudged: isJudged === true } : { index: null, isJudged: false },
+  )
+}
+
 function sanitizeLearning(value: Readonly<Record<string, unknown>>): Learning {
   const { current, lessons, predicted, missed, predicting, cleared } = value
   return {
     current: typeof current === 'string' && isValidId(current) ? current : null,
-    lessons: sanitizeEntries(lessons, ({ reached, done, run }) => ({
+    lessons: sanitizeEntries(lessons, ({ reached, done, run, answered, answers }) => ({
       reached: toCount(reached),
       done: done === true,
       ...(typeof run === 'string' && isValidId(run) ? { run } : {}),
+      ...(Array.isArray(answered) ? { answered: answered.slice(0, MAX_ENTRIES).filter(Number.isInteger) } : {}),
+      ...(isPlainObject(answers) ? { answers: sanitizeAnswers(answers) } : {}),
     })),
     predicted: sanitizeEntries(predicted, ({ right, wrong }) => ({ right: toCount(right), wrong: toCount(wrong) })),
     missed: sanitizeMissed(missed),

@@ -11,7 +11,14 @@ function mergeRecords<T>(a: Readonly<Record<string, T>>, b: typeof a, combine: (
 
 /** Other fields, such as the id of the lesson's stored run, come from `a` if it has them. */
 function further(a: LessonRecord, b: LessonRecord): LessonRecord {
-  return { ...b, ...a, reached: Math.max(a.reached, b.reached), done: a.done || b.done }
+  const answered = a.answered && b.answered && { answered: [...new Set([...a.answered, ...b.answered])] }
+  return { ...b, ...a, ...answered, reached: Math.max(a.reached, b.reached), done: a.done || b.done }
+}
+
+/** A lesson that this tab has not touched takes its run and its answers from the tab that has. */
+function withStoredRuns(base: Lessons, mine: Lessons, stored: Lessons): Lessons {
+  const untouched = Object.entries(stored).filter(([id]) => mine[id] === base[id])
+  return mergeRecords(Object.fromEntries(untouched), mine, further)
 }
 
 function grownSince(base: Lessons, mine: Lessons): Lessons {
@@ -35,7 +42,8 @@ export function withProgress(learning: Learning, more: Learning): Learning {
 export function mergedLearning(base: Learning, mine: Learning, stored: Learning): Learning {
   const [ownClearCount, storedClearCount] = [mine.cleared ?? 0, stored.cleared ?? 0]
   if (ownClearCount > storedClearCount) return mine
-  if (ownClearCount === storedClearCount) return withProgress(mine, stored)
+  if (ownClearCount === storedClearCount)
+    return withProgress({ ...mine, lessons: withStoredRuns(base.lessons, mine.lessons, stored.lessons) }, stored)
   // Another tab cleared the progress: only steps that this tab reached since then are added.
   const lessons = grownSince(base.lessons, mine.lessons)
   return withProgress({ ...mine, lessons, predicted: {}, missed: {}, cleared: storedClearCount }, stored)

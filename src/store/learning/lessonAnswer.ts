@@ -9,6 +9,8 @@
 import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { type MomentSearch, searchMoment } from '#derive/lessons/momentSearch.ts'
+import { judgingPart } from '#derive/lessons/questions.ts'
+import { giveAnswer } from './givenAnswers.ts'
 import { uncoverWhatIsPointedAt } from './uncover.ts'
 import type { Answer, LessonAction, Question } from '#model/lesson/document.ts'
 import { lessonText, type LessonText } from '#model/lesson/text.ts'
@@ -26,6 +28,9 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   const { lesson, part: partIndex } = panels.getState()
   const question = lesson?.parts[partIndex]?.question
   const answer = question?.answers?.[index]
+  const isGuess = lesson !== null && judgingPart(lesson, partIndex) !== null
+  giveAnswer(app, partIndex, { index, isJudged: !isGuess })
+  if (isGuess) return
   undoAnswer(app) // The learner may have tried another answer before.
   const isTextOnly = !answer?.actions && !answer?.moment
   if (!question || !answer || isTextOnly) return panels.setState({ answer: { index, from: null, stop: null } })
@@ -35,15 +40,16 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   const { current: branchId, cursor } = store.getState()
   const choice: ChosenAnswer = { index, from: { branch: branchId, cursor }, stop: null }
   panels.setState({ answer: choice })
-  if (!performAnswerActions(app, question, answer)) return
+  if (!performAnswerActions(app, question, answer)) return panels.setState({ answer: { ...choice, stop: cursor } })
   if (!answer.moment) return intents.setPlaying(true)
 
   const outcomeCursor = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
   const isFound = outcomeCursor !== 'cancelled' && outcomeCursor !== 'missing'
   const isStillChosen = panels.getState().answer === choice
-  if (!isFound || !isStillChosen) return
-  panels.setState({ answer: { ...choice, stop: outcomeCursor } })
-  playTo(app, outcomeCursor)
+  if (!isStillChosen) return
+  // The verdict waits for `stop`, so an outcome that never comes needs one too.
+  panels.setState({ answer: { ...choice, stop: isFound ? outcomeCursor : store.getState().cursor } })
+  if (isFound) playTo(app, outcomeCursor)
 }
 
 /** Returns to the branch and the position at which the question was asked. */

@@ -4,6 +4,7 @@
  * - normally, it plays the run to the next part's stop;
  * - while the run is playing there, it skips the rest of the way;
  * - at an unsolved (`open`) exercise, it performs the solution;
+ * - at the last part, it shows the closing page;
  * - during a jump to a part (`isSeekingPart`), it waits for the jump first.
  *
  * `app.panels` has the open lesson and part. `app.store` has the run (`currentBranch`) and the playback position
@@ -11,6 +12,7 @@
  * press Next again or go elsewhere during any `await` below.
  */
 import { lessonProgress, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
+import { hasEnding } from '#derive/lessons/questions.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch, type Cursor, cursorAtRecord } from '../session/session.ts'
@@ -25,13 +27,32 @@ import { uncoverWhatIsPointedAt } from './uncover.ts'
 export type NextResult = 'handled' | 'openExercise' | 'missing'
 
 export async function pressNext(app: App): Promise<NextResult> {
+  if (isBeforeEnding(app)) return showEnding(app)
   const result = await playToNextPart(app)
   const { lesson } = app.panels.getState()
   if (lesson && result === 'openExercise') await solveExercise(app, lesson)
   return result
 }
 
-/** Next, without solving an open exercise. */
+function isBeforeEnding(app: App): boolean {
+  const { lesson, part, isSeekingPart } = app.panels.getState()
+  if (!lesson || isSeekingPart || part < lesson.parts.length - 1 || isPlayingToStop(app)) return false
+  return hasEnding(lesson) && currentLessonProgress(app, lesson).task !== 'open'
+}
+
+function isPlayingToStop({ store }: App): boolean {
+  const { playing, playUntil } = store.getState()
+  return playing && playUntil !== null
+}
+
+function showEnding(app: App): NextResult {
+  app.intents.setPlaying(false)
+  undoAnswer(app)
+  app.panels.setState({ isAtEnding: true })
+  return 'handled'
+}
+
+/** Next, without solving an open exercise or leaving the last part. */
 export async function playToNextPart(app: App): Promise<NextResult> {
   const { lesson, isSeekingPart } = app.panels.getState()
   const { playing, playUntil } = app.store.getState()
@@ -40,8 +61,7 @@ export async function playToNextPart(app: App): Promise<NextResult> {
     const outcome = await waitForJump(app, lesson)
     return outcome === 'arrived' ? playToNextPart(app) : 'handled'
   }
-  const isPlayingToStop = playing && playUntil !== null
-  if (isPlayingToStop) {
+  if (playing && playUntil !== null) {
     app.playback.jumpToRecord(playUntil)
     return 'handled'
   }

@@ -8,6 +8,7 @@ import { LESSONS } from '#content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson, LessonDocument } from '#model/lesson/document.ts'
+import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
 import { builtIn as builtInScenario } from '../links/builtIn.ts'
@@ -51,10 +52,24 @@ function isLessonScenarioOpen(app: App, lesson: Lesson): boolean {
   return sameJson(currentBranch(app.store.getState()).document.title, lesson.scenario.title)
 }
 
+/** The answers that were given in the open workspace. */
+function earlierAnswers(app: App, lesson: Lesson): GivenAnswers {
+  const { lesson: open, givenAnswers } = app.panels.getState()
+  if (open === lesson) return givenAnswers
+  const saved = learnerProgressStore(app).getState().lessons[lesson.id ?? '']
+  return (saved?.run === app.store.getState().workspace && saved.answers) || {}
+}
+
 /** Shows a part, and remembers the lesson for a reload. `isSeekingPart`: playback is not yet at the part's moment. */
-function showLessonCard(app: App, lesson: Lesson, partIndex: number, { isSeekingPart = false } = {}): void {
+function showLessonCard(
+  app: App,
+  lesson: Lesson,
+  partIndex: number,
+  { isSeekingPart = false, isFresh = false } = {},
+): void {
   const { panels, store } = app
   const { workspace } = store.getState()
+  const givenAnswers = isFresh ? {} : earlierAnswers(app, lesson)
   learnerProgressStore(app).setState({ current: lesson.id ?? null })
   if (lesson.id !== undefined) saveLessonWorkspace(learnerProgressStore(app), lesson.id, workspace)
   // We close only the list of lessons (`learn`): the user may have opened another dialog while the lesson was loading.
@@ -63,16 +78,20 @@ function showLessonCard(app: App, lesson: Lesson, partIndex: number, { isSeeking
     part: partIndex,
     isSeekingPart,
     answer: null,
+    givenAnswers,
+    isAtEnding: false,
     sheet: { ...sheet, size: 'closed' }, // A phone's bottom sheet would cover the card.
     dialog: dialog?.name === 'learn' ? null : dialog,
   }))
   endLessonOnLeaving(app)
 }
 
+/** A lesson also ends if its run is changed from the closing page, so that the lab can show the change's result. */
 function endLessonOnLeaving(app: App): void {
   const { lifetime } = app.store.getState()
-  const unsubscribe = app.store.subscribe((session) => {
-    if (session.lifetime !== lifetime) endLesson(app)
+  const unsubscribe = app.store.subscribe((session, before) => {
+    const isChanged = (): boolean => currentBranch(session).document !== currentBranch(before).document
+    if (session.lifetime !== lifetime || (app.panels.getState().isAtEnding && isChanged())) endLesson(app)
   })
   UNSUBSCRIBE_BY_APP.get(app)?.()
   UNSUBSCRIBE_BY_APP.set(app, unsubscribe)
@@ -102,7 +121,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
   // The reset may have switched the kind of diagram (`figure`). We restore it, then apply the part's own settings.
   intents.setView({ figure: viewBefore.figure, followsOne: false, ...viewOfPart(lesson, partIndex) })
   intents.select(null)
-  showLessonCard(app, lesson, partIndex, { isSeekingPart: true })
+  showLessonCard(app, lesson, partIndex, { isSeekingPart: true, isFresh: !options.keepWorkspace })
   void goToPart(app, partIndex)
   return []
 }
@@ -129,6 +148,13 @@ export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
 
 export function endLesson(app: App): void {
   UNSUBSCRIBE_BY_APP.get(app)?.()
-  app.panels.setState({ lesson: null, part: 0, answer: null, isSeekingPart: false })
+  app.panels.setState({
+    lesson: null,
+    part: 0,
+    answer: null,
+    givenAnswers: {},
+    isAtEnding: false,
+    isSeekingPart: false,
+  })
   learnerProgressStore(app).setState({ current: null })
 }

@@ -47,10 +47,10 @@ export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: 
 }
 
 function isSyncSuspended({ panels }: App, lesson: Lesson): boolean {
-  const { lesson: currentLesson, answer: quizAnswer, isSeekingPart } = panels.getState()
+  const { lesson: currentLesson, answer: quizAnswer, isSeekingPart, isAtEnding } = panels.getState()
   // An answer may move the run on to show its outcome. `from` is then the position to return to.
   const isShowingQuizOutcome = Boolean(quizAnswer?.from)
-  return currentLesson !== lesson || isSeekingPart || isShowingQuizOutcome
+  return currentLesson !== lesson || isSeekingPart || isShowingQuizOutcome || isAtEnding
 }
 
 /** Playback has no limit in the last part, and in a part where the user experiments to reach an open-ended `goal`. */

@@ -8,27 +8,31 @@ import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
+import { judgeGuesses, skipQuestion } from './givenAnswers.ts'
 import { undoAnswer } from './lessonAnswer.ts'
 import { reachStopOfPart } from './reachPart.ts'
 import { uncoverWhatIsPointedAt } from './uncover.ts'
 
 /**
  * Works out which part should be on the screen; `panels.part` is the index of the one that is there now. Normally the
- * cursor decides. But during a jump, and while the run plays out a quiz answer, the shown part is pinned, and stays.
+ * cursor decides. But the shown part is pinned during a jump, while an answer plays, and on the closing page.
  */
 export function currentLessonProgress({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
-  const { part: shown, answer, isSeekingPart } = panels.getState()
+  const { part: shown, answer, isSeekingPart, isAtEnding } = panels.getState()
   const isPlayingAnswer = Boolean(answer?.from)
-  const isPinned = isSeekingPart || isPlayingAnswer
+  const isPinned = isSeekingPart || isPlayingAnswer || isAtEnding
   return lessonProgress(lesson, currentBranch(session).trace, { ordinal: session.cursor.ordinal, shown, isPinned })
 }
 
 /** Shows a part's text. Its diagram settings replace the user's only if they differ from the previous part's. */
-export function showPart({ panels, intents, store }: App, lesson: Lesson, partIndex: number): void {
+export function showPart(app: App, lesson: Lesson, partIndex: number): void {
+  const { panels, intents, store } = app
   const previousIndex = panels.getState().part
   if (previousIndex === partIndex) return
   panels.setState({ part: partIndex, answer: null })
+  if (partIndex === previousIndex + 1) skipQuestion(app, previousIndex)
+  judgeGuesses(app, lesson, partIndex)
   const view = viewOfPart(lesson, partIndex)
   // The kind of diagram (`figure`) stays unless the lesson names one.
   if (!sameJson(view, viewOfPart(lesson, previousIndex)))
@@ -42,7 +46,7 @@ export async function goToPart(app: App, partIndex: number): Promise<void> {
   if (!lesson?.parts[partIndex]) return
   intents.setPlaying(false)
   undoAnswer(app)
-  panels.setState({ isSeekingPart: true })
+  panels.setState({ isSeekingPart: true, isAtEnding: false })
   showPart(app, lesson, partIndex)
   // The stop may depend on earlier exercises, such as crashing an agent, so these are solved on the way.
   const stop = await reachStopOfPart(app, lesson, partIndex)
@@ -55,11 +59,11 @@ export async function goToPart(app: App, partIndex: number): Promise<void> {
 
 /** Returns to the stop of the current part, or goes to the previous part if the cursor is already there. */
 export function pressBack(app: App): void {
-  const { lesson } = app.panels.getState()
+  const { lesson, isAtEnding } = app.panels.getState()
   if (!lesson) return
   const { part: partIndex, partPositions } = currentLessonProgress(app, lesson)
   const isPastStop = app.store.getState().cursor.ordinal > (partPositions[partIndex]?.stop?.ordinal ?? Infinity)
-  const targetIndex = isPastStop ? partIndex : Math.max(0, partIndex - 1)
+  const targetIndex = isPastStop || isAtEnding ? partIndex : Math.max(0, partIndex - 1)
   uncoverWhatIsPointedAt(app, lesson.parts[targetIndex])
   void goToPart(app, targetIndex)
 }

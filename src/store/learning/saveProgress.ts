@@ -1,21 +1,47 @@
 /** Records a learner's progress through the parts of each lesson. Loaded on demand with the lessons. */
-import { type LearningStore, NOTHING_LEARNT } from './learning.ts'
+import { sameJson } from '#base/json.ts'
+import { scoredParts } from '#derive/lessons/questions.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+import { type LearningStore, type LessonRecord, NOTHING_LEARNT } from './learning.ts'
 
-/** Records the number of parts reached in a lesson, which is done once its last part is reached. */
-export function saveReachedPart(store: LearningStore, lesson: string, partIndex: number, partCount: number): void {
+export type ProgressState = 'new' | 'started' | 'seen' | 'completed'
+
+export function progressStateOf({ parts }: Lesson, record: LessonRecord | undefined): ProgressState {
+  if (!record) return 'new'
+  if (record.done) return 'completed'
+  return record.reached >= parts.length ? 'seen' : 'started'
+}
+
+function updateRecord(store: LearningStore, id: string, change: (before: LessonRecord) => Partial<LessonRecord>): void {
   const { lessons } = store.getState()
-  const before = lessons[lesson] ?? { reached: 0, done: false }
-  const reached = partIndex + 1
-  const after = { ...before, reached: Math.max(before.reached, reached), done: before.done || reached >= partCount }
-  if (after.reached === before.reached && after.done === before.done) return
-  store.setState({ lessons: { ...lessons, [lesson]: after } })
+  const before = lessons[id] ?? { reached: 0, done: false }
+  const after = { ...before, ...change(before) }
+  if (!sameJson(before, after)) store.setState({ lessons: { ...lessons, [id]: after } })
+}
+
+/** Records the part reached and the answers. A lesson is completed at its last part, once every question is answered. */
+export function saveProgress(
+  store: LearningStore,
+  lesson: Lesson,
+  partIndex: number,
+  answers: GivenAnswers = {},
+): void {
+  if (lesson.id === undefined) return
+  const questions = scoredParts(lesson)
+  updateRecord(store, lesson.id, (before) => {
+    const reached = Math.max(before.reached, partIndex + 1)
+    const answered = questions.filter(
+      (part) => before.answered?.includes(part) || Number.isInteger(answers[part]?.index),
+    )
+    const done = before.done || (reached >= lesson.parts.length && answered.length === questions.length)
+    return { reached, done, ...(questions.length > 0 && { answered, answers }) }
+  })
 }
 
 /** Records the workspace (the saved scenario with the user's edits) in which a lesson continues. Its key is `run`. */
 export function saveLessonWorkspace(store: LearningStore, lesson: string, workspaceId: string): void {
-  const { lessons } = store.getState()
-  const before = lessons[lesson] ?? { reached: 0, done: false }
-  if (before.run !== workspaceId) store.setState({ lessons: { ...lessons, [lesson]: { ...before, run: workspaceId } } })
+  updateRecord(store, lesson, () => ({ run: workspaceId }))
 }
 
 /** Erases the progress. Raising the counter `cleared` keeps other tabs from merging their old progress back in. */

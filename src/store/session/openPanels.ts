@@ -1,6 +1,7 @@
 /** State of the panels around the diagram: the open dialog, the side panels, the search, and a guided lesson. */
 import type { Cursor } from '#derive/view.ts'
 import type { Lesson } from '#model/lesson/document.ts'
+import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 /** Dialogs that commands, buttons and tests can open. */
@@ -59,6 +60,11 @@ export interface OpenPanels {
   /** Whether the simulation has yet to reach the moment that the current part is about. */
   readonly isSeekingPart: boolean
   readonly answer: ChosenAnswer | null
+  readonly givenAnswers: GivenAnswers
+  /** Whether the lesson's closing page is shown. `part` is then the last part. */
+  readonly isAtEnding: boolean
+  /** Whether the lesson waits for an action. An embedded page then has the controls that it otherwise leaves out. */
+  readonly isTaskOpen: boolean
   /** Presentation mode: only the diagram and its caption, in large type; each key press plays one step. */
   readonly presenting: boolean
   /** The mode of the lesson editor, or null while it is closed. A preview shows the player instead of the editor. */
@@ -107,6 +113,9 @@ export function makeOpenPanels(sheetSize: 'closed' | 'low'): OpenPanelsStore {
     lessonPanels: null,
     isSeekingPart: false,
     answer: null,
+    givenAnswers: {},
+    isAtEnding: false,
+    isTaskOpen: false,
     presenting: false,
     editor: null,
     isNewPartRequested: false,

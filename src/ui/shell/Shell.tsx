@@ -123,13 +123,14 @@ function usePresentationRegions(isDesktop: boolean): typeof NO_REGIONS {
 function useRegions(mode: { embed: boolean; presenting: boolean; isComparing: boolean }): typeof NO_REGIONS {
   const isDesktop = useScreenSize() === 'desktop'
   const presentationRegions = usePresentationRegions(isDesktop)
+  const isTaskOpen = useOpenPanels((panels) => panels.isTaskOpen)
   const lessonHidesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === false)
   const hasLossMap = useSession(({ selection }) => selection?.kind === 'losses')
   if (mode.isComparing || hasLossMap)
     return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
   if (mode.presenting) return presentationRegions
   if (isDesktop && !mode.embed) return { ...NO_REGIONS, hasLeftColumn: true, hasRightColumn: true }
-  return { ...NO_REGIONS, hasSheet: !mode.embed, hasClusterStrip: !lessonHidesCluster }
+  return { ...NO_REGIONS, hasSheet: !mode.embed || isTaskOpen, hasClusterStrip: !lessonHidesCluster }
 }
 
 export function Shell(): ReactNode {

@@ -231,7 +231,7 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
           {isWide ? <ExtendRunButton /> : null}
           {isWide && !embed ? <UndoAndRestart /> : null}
           {hasSheet ? <SheetButton size={screenSize === 'phone' ? 'high' : 'low'} /> : null}
-          {isWide || embed ? null : <SubmitWorkButton />}
+          {hasSheet ? <SubmitWorkButton /> : null}
         </div>
       </div>
       {card}

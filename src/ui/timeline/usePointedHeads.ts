@@ -11,8 +11,17 @@ import { useOpenPanels } from '../widgets/context.ts'
 export function usePointedHeads(): readonly string[] {
   const marked = useStore(timelineView, (view) => view.heads)
   const part = useOpenPanels((panels) => panels.lesson?.parts[panels.part])
+  // A task may need the menu of a framework that has no work, and so no track.
+  const ofTask = useOpenPanels(({ isTaskOpen, lessonPanels, sheet }) => {
+    const action = isTaskOpen && (lessonPanels?.timeline || sheet.size !== 'closed') && part?.task?.solution
+    return action && 'framework' in action ? action.framework : undefined
+  })
   return useMemo(
-    () => [...marked, ...subjectsOf(part).flatMap((subject) => (subject.kind === 'app' ? subject.id : []))],
-    [marked, part],
+    () => [
+      ...marked,
+      ...(ofTask ? [ofTask] : []),
+      ...subjectsOf(part).flatMap((subject) => (subject.kind === 'app' ? subject.id : [])),
+    ],
+    [marked, ofTask, part],
   )
 }

@@ -1,12 +1,17 @@
 /** Tells panels to hide why an app waits while a lesson is asking the learner exactly that. */
+import { hasSubjectKind } from '#model/lesson/document.ts'
 import { explainedGoal } from '#store/learning/lessonStores.ts'
 import { useStore } from 'zustand'
 import { useOpenPanels } from './context.ts'
 
-/** Whether a lesson's question with a correct answer is open. Predictions (answers with a `moment`) do not count. */
+/**
+ * Whether a lesson's question with a correct answer is open. One whose answers play their outcome (`moment`) does not
+ * count, and a prediction only if its part points at an app.
+ */
 export function useHasOpenQuestion(): boolean {
   return useOpenPanels(({ lesson, part, answer }) => {
-    const answers = lesson?.parts[part]?.question?.answers ?? []
+    const { answers = [], predicts } = lesson?.parts[part]?.question ?? {}
+    if (predicts && !hasSubjectKind(lesson?.parts[part], 'app')) return false
     return answer === null && answers.some(({ correct, moment }) => correct && !moment)
   })
 }

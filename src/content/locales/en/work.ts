@@ -12,6 +12,7 @@ export default {
   'count.job': 'Tasks',
   'count.process': 'Instances',
   seconds: 'Run time in seconds (empty: until it is killed)',
+  ignoresStop: 'Ignores its stop command, and is killed 10 s later',
   more: 'More…',
   'error.name': 'The name must begin with a letter and may contain only letters, digits and dashes.',
   'error.taken': 'This name is already in use. Choose another one.',

@@ -11,6 +11,7 @@ export default {
   'count.job': '任务数',
   'count.process': '实例数',
   seconds: '运行时长（秒，留空表示一直运行）',
+  ignoresStop: '不理会停止命令，10 秒后被强制终止',
   more: '更多…',
   'error.name': '名称须以字母开头，且只能包含字母、数字和连字符。',
   'error.taken': '该名称已被使用，请换一个。',

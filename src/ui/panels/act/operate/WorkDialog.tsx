@@ -13,7 +13,7 @@ import { showOutcome, performUserAction } from '../../../acting/perform.ts'
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
-import { SelectField, TextField } from '../../../widgets/Field.tsx'
+import { CheckField, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
 import {
@@ -68,6 +68,7 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
       : openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
   const actions = hasFramework && <Button onClick={openFullForm}>{t('more')}</Button>
   const field = fieldPropsFactory(fields, change)
+  const ignoresStop = { checked: fields.ignoresStop, onChange: (isOn: boolean) => change({ ignoresStop: isOn }) }
   const input = (key: Exclude<WorkError, 'taken'>, label: string): ReactNode => {
     const error = errors.find((found) => found === key || (key === 'name' && found === 'taken'))
     const inputMode = key === 'name' ? 'text' : 'decimal'
@@ -84,7 +85,7 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
       {input('cpus', t('cpus'))}
       {input('mem', t('mem'))}
       {input('count', t(`count.${kind}`))}
-      {kind === 'job' ? input('seconds', t('seconds')) : null}
+      {kind === 'job' ? input('seconds', t('seconds')) : <CheckField label={t('ignoresStop')} {...ignoresStop} />}
       {frameworks.length > 1 && !edited?.isOfFramework ? (
         <SelectField label={t('framework')} {...field('framework')} options={frameworks} />
       ) : null}

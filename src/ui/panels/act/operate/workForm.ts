@@ -10,7 +10,7 @@ import { unusedName } from '../submit/shortForm.ts'
 export type WorkKind = 'job' | 'process'
 
 type WorkFields = Readonly<ReturnType<typeof initialWorkFields>>
-export type WorkError = Exclude<keyof WorkFields, 'framework'> | 'taken'
+export type WorkError = Exclude<keyof WorkFields, 'framework' | 'ignoresStop'> | 'taken'
 
 const MAX_COUNT = 1000
 const MIN_CPUS = 0.01
@@ -40,6 +40,7 @@ export function initialWorkFields(scenario: Scenario, kind: WorkKind) {
     count: '1',
     /** Run time of a job's tasks; empty if they run until they are killed. */
     seconds: kind === 'job' ? '30' : '',
+    ignoresStop: false,
   }
 }
 
@@ -67,7 +68,15 @@ export function workFieldsOf(draft: ActionDraft): WorkFields | null {
     const seconds = typeof runMs === 'number' ? String(runMs / 1000) : ''
     return count > MAX_COUNT
       ? null
-      : { framework: draft.framework, name, cpus: String(cpus), mem: String(mem), count: String(count), seconds }
+      : {
+          framework: draft.framework,
+          name,
+          cpus: String(cpus),
+          mem: String(mem),
+          count: String(count),
+          seconds,
+          ignoresStop: false,
+        }
   }
   if (draft.do !== 'submitProcess') return null
   const textAt = (path: string): string => String(memberAt(draft.process, path.split('.')))
@@ -79,6 +88,7 @@ export function workFieldsOf(draft: ActionDraft): WorkFields | null {
     mem: limit('memory'),
     count: textAt('spec.instance'),
     seconds: '',
+    ignoresStop: textAt('spec.template.spec.processes.0.simulate.obeysStop') === 'false',
   }
   return sameJson(workAction('process', fields), draft) ? fields : null
 }
@@ -87,7 +97,8 @@ export function workFieldsOf(draft: ActionDraft): WorkFields | null {
 export function workAction(kind: WorkKind, fields: WorkFields, earlier?: ActionDraft): ActionDraft {
   const { framework, name, seconds } = fields
   const [cpus, mem, count] = [Number(fields.cpus), Number(fields.mem), Number(fields.count)]
-  if (kind === 'process') return { do: 'submitProcess', framework, process: sampleProcess(name, { cpus, mem, count }) }
+  if (kind === 'process')
+    return { do: 'submitProcess', framework, process: sampleProcess(name, { cpus, mem, count }, fields.ignoresStop) }
   const runMs = seconds.trim() === '' ? null : Math.ceil(Number(seconds) * 1000)
   const { count: _count, ...kept } = (earlier?.do === 'submitTasks' && earlier.tasks[0]) || {}
   return {

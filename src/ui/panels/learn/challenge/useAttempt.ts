@@ -2,7 +2,7 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
 import { isSampleSolution } from '#store/learning/challenge.ts'
-import { saveReachedPart } from '#store/learning/saveProgress.ts'
+import { saveProgress } from '#store/learning/saveProgress.ts'
 import { learnerProgressStore } from '#store/learning/learning.ts'
 import { useEffect, useState } from 'react'
 import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
@@ -43,8 +43,7 @@ export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
   const isSolvedByUser = attempt.outcome === 'solved' && document !== initialDocument
   useEffect(() => {
     // Only built-in challenges, with an id and a difficulty, are saved. Each has one part, so part 0 completes it.
-    if (isSolvedByUser && lesson.id !== undefined && lesson.difficulty)
-      saveReachedPart(learnerProgressStore(app), lesson.id, 0, lesson.parts.length)
+    if (isSolvedByUser && lesson.difficulty) saveProgress(learnerProgressStore(app), lesson, 0)
   }, [app, lesson, isSolvedByUser])
   return attempt
 }

@@ -1,19 +1,23 @@
-/** A lesson's Back and Next. At an exercise (`task`), Next solves it; at the end it opens the next built-in lesson. */
+/** A lesson's Back and Next. At a task, a link that solves it takes Next's place; at the end, the way out does. */
 import { LESSONS } from '#content/lessons/index.ts'
+import { documentText } from '#content/locales/documentText.ts'
+import { hasEnding } from '#derive/lessons/questions.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { beginLesson, endLesson, loadBuiltInLesson } from '#store/learning/lessonOpening.ts'
+import { skipQuestion } from '#store/learning/givenAnswers.ts'
+import { beginLesson, endLesson } from '#store/learning/lessonOpening.ts'
 import { pressNext, playToNextPart } from '#store/learning/lessonNext.ts'
 import { pressBack } from '#store/learning/lessonPlay.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react'
+import { type MouseEvent, type ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { useListener } from '../../../widgets/useListener.ts'
 import styles from './lesson.module.css'
+import { useBuiltInLesson } from './useBuiltInLesson.ts'
 
-/** Time after reaching the last part during which Next is ignored, so that the part is not skipped. */
-const LEAVE_GUARD_MS = 800
+/** The second click of a double click must not skip, solve or leave what the first has brought up. */
+const isRepeatedClick = (clickCount: number): boolean => clickCount > 1
 
 /** Page Down and Page Up step through the lesson regardless of the focus, unless a dialog is open. */
 function usePageKeys(): void {
@@ -30,54 +34,76 @@ function usePageKeys(): void {
   useListener(window, 'keydown', onKeyDown, { capture: true })
 }
 
-/** What Next does at the end: closes a user's lesson, or opens the next built-in one, or the gallery of incidents. */
-function useExit(lesson: Lesson): { label: string; run: () => void } {
+/** Closes a user's lesson, or opens the next built-in one, or after the last one the challenges. */
+function ExitButton({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
-  const { t } = useWords('lessons')
-  const builtInIndex = LESSONS.findIndex(({ id }) => id === lesson.id)
-  if (builtInIndex < 0) return { label: t('finish'), run: () => endLesson(app) }
-  const nextLesson = LESSONS[builtInIndex + 1]
-  if (!nextLesson) return { label: t('real'), run: () => openDialog(app.panels, 'learn', 'challenges') }
-  const run = (): void =>
-    void app.opener.writer.lifetimes.loadForOpening(loadBuiltInLesson(nextLesson.id)).then((loaded) => {
-      if (loaded && loaded !== 'superseded') beginLesson(app, loaded)
-    })
-  return { label: t('lesson.following'), run }
+  const { t, lang, colon } = useWords('lessons')
+  const index = LESSONS.findIndex(({ id }) => id === lesson.id)
+  const nextId = index < 0 ? undefined : LESSONS[index + 1]?.id
+  const next = useBuiltInLesson(nextId)
+  const leave = ({ detail }: MouseEvent): void => {
+    if (isRepeatedClick(detail)) return
+    if (next) beginLesson(app, next)
+    else if (index < 0) endLesson(app)
+    else openDialog(app.panels, 'learn', 'challenges')
+  }
+  if (nextId !== undefined && !next) return null
+  return (
+    <Button variant="primary" className={styles.exit} onClick={leave}>
+      {next ? `${t('lesson.following')}${colon}${documentText(next.title, lang)}` : t(index < 0 ? 'finish' : 'real')}
+    </Button>
+  )
 }
+
+/** What the lesson waits for. */
+export type AwaitedInput = 'answer' | 'task' | 'next'
 
 interface ButtonsProps {
   readonly lesson: Lesson
   readonly progress: LessonProgress
+  readonly awaited: AwaitedInput
 }
 
-export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps): ReactNode {
+function ForwardButton({ progress: { part, task }, awaited }: ButtonsProps): ReactNode {
+  const app = useApp()
+  const { t } = useWords('lessons')
+  const advance = ({ detail }: MouseEvent): void => {
+    if (isRepeatedClick(detail)) {
+      if (awaited === 'next') void playToNextPart(app)
+    } else if (awaited === 'answer' && task === 'open') skipQuestion(app, part)
+    else void pressNext(app)
+  }
+  // The keys keep React from turning the focused Next into the link.
+  return awaited === 'task' ? (
+    <Button key="solve" variant="link" className={styles.next} onClick={advance}>
+      {t('lesson.do')}
+    </Button>
+  ) : (
+    <Button
+      key="next"
+      variant={awaited === 'answer' ? 'outline' : 'primary'}
+      className={styles.next}
+      aria-description={awaited === 'answer' ? t('skips') : undefined}
+      data-lesson-next
+      onClick={advance}
+    >
+      {t('narration.next')}
+    </Button>
+  )
+}
+
+export function LessonButtons(props: ButtonsProps): ReactNode {
+  const { lesson, progress } = props
   const app = useApp()
   const { t } = useWords('lessons')
   usePageKeys()
-  const nextButton = useRef<HTMLButtonElement>(null)
-  useEffect(() => {
-    // An embedded lesson must not take the focus from its host page.
-    if (!app.store.getState().embed) nextButton.current?.focus({ preventScroll: true })
-  }, [app, lesson])
-  const isEnd = part === lesson.parts.length - 1 && task !== 'open'
-  const endReachedAt = useRef(0)
-  useEffect(() => {
-    endReachedAt.current = performance.now()
-  }, [isEnd])
-  const exit = useExit(lesson)
-  const leave = (): void => {
-    if (performance.now() - endReachedAt.current >= LEAVE_GUARD_MS) exit.run()
-  }
-  // `detail` counts clicks. The second click of a double click must not solve an exercise that has just appeared.
-  const advance = ({ detail }: MouseEvent) => (detail > 1 ? playToNextPart(app) : pressNext(app))
-  const nextLabel = task === 'open' ? t('lesson.do') : t('narration.next')
-  if (lesson.parts.length === 1 && isEnd) return null
+  const isAtEnding = useOpenPanels((panels) => panels.isAtEnding)
+  const endsHere = !hasEnding(lesson) && progress.part === lesson.parts.length - 1 && progress.task !== 'open'
+  if (lesson.parts.length === 1 && endsHere) return null
   return (
     <div className={styles.actions}>
       <Button onClick={() => pressBack(app)}>{t('narration.back')}</Button>
-      <Button variant={task === 'open' ? 'outline' : 'primary'} ref={nextButton} onClick={isEnd ? leave : advance}>
-        {isEnd ? exit.label : nextLabel}
-      </Button>
+      {isAtEnding || endsHere ? <ExitButton lesson={lesson} /> : <ForwardButton {...props} />}
     </div>
   )
 }

@@ -5,10 +5,11 @@
  */
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
+import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { learnerProgressStore } from '#store/learning/learning.ts'
-import { saveReachedPart } from '#store/learning/saveProgress.ts'
+import { saveProgress } from '#store/learning/saveProgress.ts'
 import { syncLessonWithPlayback } from '#store/learning/lessonPace.ts'
 import { failedNextCount } from '#store/learning/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -16,16 +17,17 @@ import { memo, type ReactNode, useCallback, useEffect, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { TermList } from '../../../widgets/TermList.tsx'
-import { LossMapOffer } from './LossMapOffer.tsx'
+import { Ending } from './Ending.tsx'
 import { OffScriptNotice } from './OffScriptNotice.tsx'
 import styles from './lesson.module.css'
-import { LessonButtons } from './LessonButtons.tsx'
+import { type AwaitedInput, LessonButtons } from './LessonButtons.tsx'
 import { LessonHead } from './LessonHead.tsx'
 import { useShowSubjectPanels, useSubjects } from './useSubjects.ts'
-import { QuestionBox } from './QuestionBox.tsx'
+import { PartContent } from './PartContent.tsx'
 import { SubjectPanels } from './SubjectPanel.tsx'
-import { TaskBox } from './TaskBox.tsx'
-import { usePartTexts, usePlayedAnswer, useProgress } from './useLesson.ts'
+import { useTaskRoute } from './TaskBox.tsx'
+import { useProgress } from './useLesson.ts'
+import { useLessonFocus } from './useLessonFocus.ts'
 
 const GoalPanel = lazily(async () => (await import('../challenge/GoalPanel.tsx')).GoalPanel)
 
@@ -69,40 +71,52 @@ function useLessonPlayback(lesson: Lesson) {
   return { isNextPartMissing, isPlayBlocked }
 }
 
-export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode {
+function useSavedProgress(lesson: Lesson, partIndex: number): void {
   const app = useApp()
+  const answers = useOpenPanels(({ givenAnswers }) => givenAnswers)
+  useEffect(() => {
+    if (LESSONS.some(({ id }) => id === lesson.id)) saveProgress(learnerProgressStore(app), lesson, partIndex, answers)
+  }, [app, lesson, partIndex, answers])
+}
+
+/** A prediction comes before its part's task, unless the learner insists on playing. */
+function useAwaited({ question }: Part, { part, task }: LessonProgress, isPlayBlocked: boolean): AwaitedInput {
+  const isUnanswered = useOpenPanels(({ givenAnswers }) => Boolean(question?.answers?.length) && !givenAnswers[part])
+  if (task === 'open') return isUnanswered && question?.predicts && !isPlayBlocked ? 'answer' : 'task'
+  return isUnanswered ? 'answer' : 'next'
+}
+
+export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t } = useWords('lessons')
   const progress = useProgress(lesson)
   const partIndex = progress.part
   const part = lesson.parts[partIndex] as Part
-  const { title, text, task, question, goal } = part
-  const partText = usePartTexts(lesson, partIndex)
-  const subjects = useSubjects(lesson, progress)
-  useShowSubjectPanels(part, subjects)
+  const isAtEnding = useOpenPanels((panels) => panels.isAtEnding)
+  const goal = isAtEnding ? undefined : part.goal
   const { isNextPartMissing, isPlayBlocked } = useLessonPlayback(lesson)
-  useEffect(() => {
-    const builtIn = LESSONS.find(({ id }) => id === lesson.id)
-    if (builtIn) saveReachedPart(learnerProgressStore(app), builtIn.id, partIndex, lesson.parts.length)
-  }, [app, lesson, partIndex])
-  // Once an answer has moved the run on, the part's text no longer describes the picture, and is hidden.
-  const isAnswered = usePlayedAnswer() !== null
-  const content = (
-    <>
-      {isAnswered || partText(title) === '' ? null : <h3 className={styles.headline}>{partText(title)}</h3>}
-      {isAnswered || partText(text) === '' ? null : <p className={styles.text}>{partText(text)}</p>}
-      {task ? <TaskBox task={task} state={progress.task} isPlayBlocked={isPlayBlocked} formatText={partText} /> : null}
-      {question ? <QuestionBox question={question} formatText={partText} /> : null}
-    </>
+  const awaited = useAwaited(part, progress, isPlayBlocked)
+  const route = useTaskRoute(awaited === 'task' ? part.task : undefined)
+  const subjects = useSubjects(lesson, progress)
+  useShowSubjectPanels(lesson, part, subjects, route?.panel ?? null)
+  useSavedProgress(lesson, partIndex)
+  const page = `${lesson.id} ${isAtEnding ? 'ending' : partIndex}`
+  const card = useLessonFocus(lesson, page, awaited)
+  const isTaskHidden = awaited === 'answer' && progress.task === 'open'
+  const content = isAtEnding ? (
+    <Ending lesson={lesson} progress={progress} />
+  ) : (
+    <PartContent {...{ lesson, progress, isTaskHidden, route, isPlayBlocked }} />
   )
   return (
     <section
+      ref={card}
       className={styles.lesson}
       aria-label={t('lesson.title')}
       data-steps={!goal && lesson.parts.length > 1 ? '' : undefined}
     >
       <LessonHead lesson={lesson} part={partIndex} />
       <div className={styles.body} aria-live="polite">
-        <div key={`${lesson.id} ${partIndex}`} className={styles.part} data-lesson-text>
+        <div key={page} className={styles.part} tabIndex={-1} data-lesson-text>
           {goal ? (
             <GoalPanel lesson={lesson} goal={goal}>
               {content}
@@ -118,10 +132,9 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
         </div>
       </div>
       <SubjectPanels subjects={subjects} />
-      <LossMapOffer lesson={lesson} part={partIndex} />
       <div className={styles.foot}>
-        {goal ? null : <Terms key={partIndex} lesson={lesson} part={partIndex} />}
-        <LessonButtons lesson={lesson} progress={progress} />
+        {goal || isAtEnding ? null : <Terms key={partIndex} lesson={lesson} part={partIndex} />}
+        <LessonButtons lesson={lesson} progress={progress} awaited={awaited} />
       </div>
     </section>
   )

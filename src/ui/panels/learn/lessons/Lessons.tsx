@@ -1,12 +1,16 @@
-/** Lists the built-in and the user's own lessons, with buttons to clear, export and import the learner's progress. */
-import { type BuiltInLesson, loadLessons } from '#content/lessons/index.ts'
+/** Lists lessons and challenges by topic, then the user's own, with buttons to clear, export and import progress. */
+import { CHALLENGES } from '#content/gallery/lessons.ts'
+import { type BuiltInLesson, FIRST_COURSE, loadLessons } from '#content/lessons/index.ts'
+import { TOPICS } from '#content/lessons/topics.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { lessonMinutes } from '#derive/lessons/lessonMinutes.ts'
+import { scoredParts } from '#derive/lessons/questions.ts'
 import { withProgress } from '#store/learning/learningMerge.ts'
 import { learnerProgressStore, type LessonRecord, parseLearning, printLearning } from '#store/learning/learning.ts'
-import { clearLearning } from '#store/learning/saveProgress.ts'
+import { clearLearning, type ProgressState, progressStateOf } from '#store/learning/saveProgress.ts'
 import { beginLesson, continueLesson } from '#store/learning/lessonOpening.ts'
 import { openDialog } from '#store/session/openPanels.ts'
+import { sum } from 'd3'
 import { type ReactNode, use, useState } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
@@ -59,6 +63,7 @@ function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode
   const app = useApp()
   const { t, lang, colon } = useWords('lessons')
   const title = t('lesson.name', { n, title: documentText(lesson.title, lang) })
+  const progressState = progressStateOf(lesson, progress)
   const isBegun = progress !== undefined && !progress.done
   const actions = [
     ...(isBegun ? [{ label: t('goOn'), run: () => void continueLesson(app, lesson) }] : []),
@@ -67,18 +72,23 @@ function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode
   ]
   const state = progress?.done ? 'done' : isNext ? 'next' : 'ahead'
   const notes = [t('minutes', { count: lessonMinutes(lesson) })]
-  if (isBegun) notes.push(t('lesson.reached', { n: progress.reached, of: lesson.parts.length }))
+  if (progressState === 'seen')
+    notes.push(t('lesson.seen', { n: progress?.answered?.length ?? 0, of: scoredParts(lesson).length }))
+  else if (isBegun) notes.push(t('lesson.reached', { n: progress.reached, of: lesson.parts.length }))
   if (progress?.done) notes.push(t('lesson.done'))
   return (
-    <li className={styles.stop} data-state={state}>
+    <li className={styles.stop} data-state={state} data-lesson={lesson.id} data-progress={progressState}>
       <span className={styles.place} aria-hidden="true">
         {progress?.done ? <Icon name="check" /> : n}
       </span>
       <LessonPicture id={lesson.id} />
       <div className={styles.about}>
-        <h3>{documentText(lesson.subtitle, lang)}</h3>
+        <h4>{documentText(lesson.subtitle, lang)}</h4>
         <p>{title}</p>
-        <p className={styles.note}>{notes.join(' · ')}</p>
+        <p className={styles.note}>
+          {FIRST_COURSE.includes(lesson.id) ? <b className={styles.course}>{t('learn.course')}</b> : null}{' '}
+          {notes.join(' · ')}
+        </p>
       </div>
       <div className={styles.lessonActions}>
         {actions.map(({ label, run }, i) => (
@@ -97,19 +107,61 @@ function LessonItem({ lesson, n, progress, isNext }: LessonItemProps): ReactNode
   )
 }
 
-export function Lessons(): ReactNode {
+function TopicChallenges({ ids }: { readonly ids: readonly string[] }): ReactNode {
   const app = useApp()
+  const { t, lang } = useWords('lessons')
+  const solved = useWords('gallery').t('gallery.solved')
   const saved = useStore(learnerProgressStore(app), (state) => state.lessons)
+  if (ids.length === 0) return null
+  return (
+    <div className={styles.challenges}>
+      <span>{t('learn.challenges')}</span>
+      {CHALLENGES.filter(({ id }) => ids.includes(id)).map((challenge) => (
+        <Button
+          key={challenge.id}
+          aria-description={saved[challenge.id]?.done ? solved : undefined}
+          onClick={() => beginLesson(app, challenge)}
+        >
+          {saved[challenge.id]?.done ? <Icon name="check" /> : null}
+          {documentText(challenge.title, lang)}
+        </Button>
+      ))}
+    </div>
+  )
+}
+
+export function Lessons(): ReactNode {
+  const { t, list } = useWords('lessons')
+  const saved = useStore(learnerProgressStore(useApp()), (state) => state.lessons)
   const lessons = use(loadAllOnce())
-  const isUnfinished = ({ id }: BuiltInLesson): boolean => saved[id]?.done !== true
-  const next = lessons.find((lesson) => isUnfinished(lesson) && saved[lesson.id]) ?? lessons.find(isUnfinished)
+  const withIds = (ids: readonly string[]) => lessons.filter(({ id }) => ids.includes(id))
+  const numberOf = (lesson: BuiltInLesson): number => lessons.indexOf(lesson) + 1
+  const course = withIds(FIRST_COURSE)
+  const firstIn = (state: ProgressState) =>
+    [...course, ...lessons].find((lesson) => progressStateOf(lesson, saved[lesson.id]) === state)
+  const next = firstIn('started') ?? firstIn('new') ?? firstIn('seen')
   return (
     <>
-      <ol>
-        {lessons.map((lesson, i) => (
-          <LessonItem key={lesson.id} lesson={lesson} n={i + 1} progress={saved[lesson.id]} isNext={lesson === next} />
-        ))}
-      </ol>
+      <p className={styles.note}>
+        {t('learn.course.text', { list: list(course.map(numberOf).map(String)), minutes: sum(course, lessonMinutes) })}
+      </p>
+      {TOPICS.map((topic) => (
+        <section key={topic.id} className={styles.topic} aria-label={t(`topic.${topic.id}`)}>
+          <h3>{t(`topic.${topic.id}`)}</h3>
+          <ol>
+            {withIds(topic.lessons).map((lesson) => (
+              <LessonItem
+                key={lesson.id}
+                lesson={lesson}
+                n={numberOf(lesson)}
+                progress={saved[lesson.id]}
+                isNext={lesson === next}
+              />
+            ))}
+          </ol>
+          <TopicChallenges ids={topic.challenges} />
+        </section>
+      ))}
       <OwnLessons />
       <ProgressButtons />
     </>

@@ -2,7 +2,7 @@
 import type { Subject } from '#model/lesson/document.ts'
 
 /** Selects by an attribute such as `data-agent`; a value that ends in `*` is a prefix. */
-function attributeSelector(kind: string, id: string): string {
+export function attributeSelector(kind: string, id: string): string {
   return `[data-${kind}${id.endsWith('*') ? '^' : ''}="${CSS.escape(id.replace(/\*$/, ''))}"]`
 }
 

@@ -4,24 +4,37 @@ import { type Lesson, type Part, hasSubjectKind, type Subject, subjectsOf } from
 import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { markSubjects } from './markSubject.ts'
+import type { TaskRoute } from './taskRoute.ts'
 import { usePlayedAnswer } from './useLesson.ts'
 
 /**
- * Opens the panels that the part points at, and folds the others. Outside a presentation, a part with a goal folds
- * nothing: the learner needs the whole page to investigate.
+ * Opens the panels that the part or its task points at, and folds the others. Outside a presentation, a part with a
+ * goal folds nothing: the learner needs the whole page to investigate.
  */
-export function useShowSubjectPanels({ goal }: Part, subjects: readonly Subject[]): void {
+export function useShowSubjectPanels(
+  lesson: Lesson,
+  { goal }: Part,
+  subjects: readonly Subject[],
+  taskPanel: TaskRoute['panel'],
+): void {
   const { panels } = useApp()
   const keepsWholePage = useOpenPanels(({ presenting }) => goal !== undefined && !presenting)
   useLayoutEffect(() => {
     const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
     // `order` is the panel with the DRF order, which shows the frameworks' shares.
-    const used = { order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar', 'app') }
+    const used = {
+      order: has('share'),
+      cluster: has('agent', 'task') || taskPanel === 'cluster',
+      timeline: has('track', 'bar', 'app') || taskPanel === 'timeline',
+    }
     panels.setState({ lessonPanels: keepsWholePage ? null : used })
+    // The lab opens on the shares wherever frameworks compete, which would distract from a lesson on something else.
+    const mayShowShares = keepsWholePage || lesson.parts.some((part) => hasSubjectKind(part, 'share'))
     const { columnTab } = panels.getState()
-    if (used.order) panels.setState({ columnTab: 'shares' })
-    return () => panels.setState({ lessonPanels: null, ...(used.order && { columnTab }) })
-  }, [panels, keepsWholePage, subjects])
+    const tab = used.order || taskPanel === 'shares' ? 'shares' : mayShowShares || columnTab ? null : 'machines'
+    if (tab) panels.setState({ columnTab: tab })
+    return () => panels.setState((now) => ({ lessonPanels: null, ...(now.columnTab === tab && { columnTab }) }))
+  }, [panels, lesson, keepsWholePage, subjects, taskPanel])
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
@@ -30,9 +43,10 @@ export function useSubjects(lesson: Lesson, { part: partIndex, partPositions }: 
   const words = useWords()
   const answer = usePlayedAnswer()
   const currentPart = lesson.parts[partIndex] as Part
-  const stop = answer ? answer.stop : partPositions[partIndex]?.stop
+  const isAtEnding = useOpenPanels((panels) => panels.isAtEnding)
+  const stop = isAtEnding ? null : answer ? answer.stop : partPositions[partIndex]?.stop
   const subjectSource = answer ? currentPart.question?.answers?.[answer.index] : currentPart
-  const subjects = useMemo(() => subjectsOf(subjectSource), [subjectSource])
+  const subjects = useMemo(() => (isAtEnding ? [] : subjectsOf(subjectSource)), [subjectSource, isAtEnding])
   // Another view draws new elements, which have to be marked again.
   const view = useSession((session) => session.view)
   const isPausedThere = useSession(({ cursor, playing }) => !playing && cursor.ordinal === stop?.ordinal)

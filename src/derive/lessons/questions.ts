@@ -1,0 +1,48 @@
+/** The questions of a lesson: where each is judged, and how the learner did. Parts are given by their index. */
+import type { Lesson, Question } from '#model/lesson/document.ts'
+import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+
+/**
+ * The later part that judges the prediction of `part`. Null if the question is judged in its own part: it is no
+ * prediction, no part follows, or its answers play their own outcome.
+ */
+export function judgingPart({ parts }: Lesson, part: number): number | null {
+  const question = parts[part]?.question
+  if (!question?.predicts || question.answers?.some(({ actions, moment }) => actions ?? moment)) return null
+  const later = question.judgedAt === undefined ? part + 1 : question.judgedAt - 1
+  return later < parts.length ? later : null
+}
+
+export function predictionsJudgedAt(lesson: Lesson, part: number): readonly number[] {
+  return [...lesson.parts.keys()].filter((asked) => judgingPart(lesson, asked) === part)
+}
+
+export function hasRightAnswer(question: Question | undefined): boolean {
+  return question?.answers?.some(({ correct }) => correct) ?? false
+}
+
+/** The parts whose question can be answered rightly or wrongly. */
+export function scoredParts({ parts }: Lesson): readonly number[] {
+  return parts.flatMap(({ question }, part) => (hasRightAnswer(question) ? part : []))
+}
+
+export interface Score {
+  readonly total: number
+  readonly right: number
+  readonly skippedParts: readonly number[]
+}
+
+export function scoreOf(lesson: Lesson, given: GivenAnswers): Score {
+  const parts = scoredParts(lesson)
+  const chosen = (part: number) => lesson.parts[part]?.question?.answers?.[given[part]?.index ?? -1]
+  return {
+    total: parts.length,
+    right: parts.filter((part) => chosen(part)?.correct).length,
+    skippedParts: parts.filter((part) => !chosen(part)),
+  }
+}
+
+/** Whether a closing page follows the last part. */
+export function hasEnding({ takeaways = [], next, parts }: Lesson): boolean {
+  return takeaways.length > 0 || next !== undefined || parts.some(({ question }) => question?.predicts)
+}

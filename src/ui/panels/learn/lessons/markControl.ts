@@ -1,0 +1,46 @@
+/** Points at the control that the learner needs next: the last one of a task's route that is on the screen. */
+import type { Control } from './taskRoute.ts'
+
+const ATTRIBUTE = 'data-task-control'
+
+function isVisible(element: Element): boolean {
+  const isFolded = element.closest('details:not([open]) > :not(summary)') !== null
+  return !isFolded && element.getClientRects().length > 0
+}
+
+function find({ selector, labels, legend }: Control): Element | undefined {
+  return [...document.querySelectorAll(selector)]
+    .filter((one) => !labels || labels.some((label) => one.textContent.trim() === label || one.ariaLabel === label))
+    .filter((one) => !legend || one.closest('fieldset')?.querySelector('legend')?.textContent === legend)
+    .map((one) => (one instanceof HTMLLabelElement && one.control) || one)
+    .find(isVisible)
+}
+
+/** Returns a function that removes the mark. */
+export function markNextControl(controls: readonly Control[]): () => void {
+  let marked: Element | undefined
+  const update = (): void => {
+    const next = controls.map(find).findLast(Boolean)
+    // Redrawing an SVG element removes the attribute, so it is set again.
+    next?.toggleAttribute(ATTRIBUTE, true)
+    if (next === marked) return
+    marked?.removeAttribute(ATTRIBUTE)
+    marked = next
+    // Its panel may still be growing.
+    requestAnimationFrame(() => next?.scrollIntoView({ block: 'nearest' }))
+  }
+  // A menu has `data-placed` once it is shown.
+  const observer = new MutationObserver(update)
+  observer.observe(document.body, {
+    childList: true,
+    subtree: true,
+    attributeFilter: [ATTRIBUTE, 'open', 'data-placed'],
+  })
+  update()
+  return () => {
+    observer.disconnect()
+    // A section that was unfolded for the task would push the next part's subjects out of view.
+    for (const control of controls) find(control)?.closest('aside details')?.removeAttribute('open')
+    marked?.removeAttribute(ATTRIBUTE)
+  }
+}
