@@ -178,3 +178,27 @@ test('without a network, the palette and the submit form open, and other parts e
     server.close()
   }
 })
+
+for (const file of ['host', 'questions'])
+  test(`if a question needs the worker’s file ${file}, and that is gone, the card offers a reload`, async ({
+    browser,
+  }) => {
+    const { server, url, without } = await serve()
+    const page = await browser.newPage({ locale: 'en-US', serviceWorkers: 'block', reducedMotion: 'reduce' })
+    const mesoscope = new Mesoscope(page)
+    try {
+      await page.route('**/*', (route) => route.continue()) // Turns the HTTP cache off.
+      await page.goto(`${url}#/s/playground?v=1`)
+      await mesoscope.ready()
+      without(new RegExp(`assets.${file}`))
+      await page.evaluate(() => window.mesoscope.load('first-app'))
+      const submit = await mesoscope.find({ type: 'action' })
+      const at = await mesoscope.find({ type: 'delivered', name: 'deployment_success' })
+      await page.goto(`${url}#/s/first-app?v=1&at=${at}&sel=lost:action-${submit}.0`)
+      await expect(page.getByRole('alert').filter({ hasText: 'A new version is available.' })).toBeVisible()
+    } finally {
+      await page.close()
+      server.closeAllConnections()
+      server.close()
+    }
+  })
