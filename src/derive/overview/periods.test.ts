@@ -29,7 +29,7 @@ it('dates an obstacle that came later than its line', () => {
   const tasks = [{ id: 't', count: 20, cpus: 2, mem: 64, perOffer: 1 }]
   const frameworks = ['red', 'blue'].map((id) => ({ id, kind: 'batch', tasks, refuseMs: 0 }))
   expect(summary([], 60_000, { agents: [{ id: 'node-3', resources: 'cpus:12;mem:8192' }], frameworks })).toContain(
-    'red is waiting: no agent has 2 CPUs free (from 5 s on, 3 of 20 running)',
+    'red is waiting: no agent has 2 CPUs free (from 5 s on; 3 of 20 running)',
   )
 })
 
@@ -60,8 +60,8 @@ describe('a cancelled deployment', () => {
   const cancel = act(100_000, 'cancelDeployment', { app: '/web', force: true })
 
   it('ends the wait for readiness', () => {
-    expect(summary([web({ ...READINESS, env }), cancel], 200_000)).toContain(
-      'Cancel the deployment of /web. It is running',
+    expect(summary([web({ ...READINESS, env }), cancel], 200_000)).toMatch(
+      /Cancel the deployment of \/web\. It is running.*\n +Marathon checks readiness only during/,
     )
   })
 

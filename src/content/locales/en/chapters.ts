@@ -231,6 +231,8 @@ export default {
     one: 'The upgrade strategy let Marathon kill {count} old instance before a new one was ready.',
     other: 'The upgrade strategy let Marathon kill {count} old instances before a new one was ready.',
   },
+  'tell.unchecked':
+    'Marathon checks readiness only during a deployment, so it counts an instance that is not ready as running.',
   'tell.wiped': 'A wipe gives up the reservation and the volume, so the new instance starts without the data.',
   'share.ofAgents': {
     one: '{share} of the one agent that had registered',

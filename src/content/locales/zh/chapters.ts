@@ -195,6 +195,7 @@ export default {
   'tell.oldGone.ready': '没有健康检查时，新实例一运行就算就绪，所以 Marathon 终止了 {count} 个旧实例。',
   'tell.oldGone.surplus': 'Marathon 开始或恢复部署时，发现实例多于所需，于是终止了 {count} 个旧实例。',
   'tell.oldGone.capacity': '升级策略允许 Marathon 在新实例就绪之前终止了 {count} 个旧实例。',
+  'tell.unchecked': 'Marathon 只在部署期间检查就绪状态，因此会把尚未就绪的实例算作运行中。',
   'tell.wiped': '清除（wipe）会放弃预留和卷，所以新实例没有原来的数据。',
   'share.ofAgents': '{share}（按当时已注册的 {count} 个代理节点计）',
   'share.ofAgents.brief': '{share}（{count} 个节点）',

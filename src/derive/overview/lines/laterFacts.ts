@@ -2,7 +2,7 @@
  * A line is printed with the time at which its chapter began, but describes a later moment. So it dates what became
  * true only in between:
  *
- *      0.0 s  red is waiting: no agent has 2 CPUs free (from 5 s on, 3 of 20 running)
+ *      0.0 s  red is waiting: no agent has 2 CPUs free (from 5 s on; 3 of 20 running)
  *     40.0 s  /api loses 1 instance on agent-2 … (2 of 3 running since 101.1 s)
  */
 import { isObstacle } from '../../history/causeClasses.ts'

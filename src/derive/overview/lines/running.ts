@@ -18,6 +18,7 @@ import { fieldOf, listOf } from '#base/json.ts'
 import { definitionOf } from '../rows/rules.ts'
 import { killOptionOf } from './actionText.ts'
 import { type Instances, instancesInMaster, instancesOnHosts } from '../../history/instances.ts'
+import { serviceAt } from '../../history/service.ts'
 import { schedulerDisconnectionCause } from '../../why/connections.ts'
 import { eventsUntil, tasksOf } from '../context.ts'
 import { endReasonText } from '../endWording.ts'
@@ -54,6 +55,7 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     sentences: () => [
       reloadText(context),
       wipeText(context),
+      uncheckedReadinessText(context, running),
       failed && phrases.t('tell.failedBefore', { cause: endReasonText(phrases, failed.why) }),
       ...processEventSentences(context),
 
@@ -117,6 +119,14 @@ function wipeText(context: WorkloadContext): string | false {
   if (killOptionOf(chapter.root) !== 'wipe' || newRunningTasks(context).length === 0) return false
   const volumes = listOf(fieldOf(definitionOf(context, workload, cursor), 'container'), 'volumes')
   return volumes.some((volume) => fieldOf(volume, 'persistent')) && phrases.t('tell.wiped')
+}
+
+/** Explains why Marathon counts more instances as running than serve. */
+function uncheckedReadinessText(context: WorkloadContext, { tasks }: Instances): string | false {
+  const { phrases, workload, cursor } = context
+  if (workload.kind !== 'app' || !workload.history) return false
+  if (serviceAt(workload.history, cursor) >= instanceCount(tasks)) return false
+  return listOf(definitionOf(context, workload, cursor), 'readinessChecks').length > 0 && phrases.t('tell.unchecked')
 }
 
 /** Whether the event that began a chapter names a task: true if the user kills one, false if the user scales an app. */

@@ -24,12 +24,13 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   const causeFromMs = phrases.words.hidesCauses ? null : laterCauseMs(context, diagnosis)
   const from = causeFromMs !== null && phrases.t('remark.from', { at: phrases.timestamp(causeFromMs) })
   const count = hasCount && datedCount(context, progressText(context, progress), causeFromMs ?? undefined)
+  const counts = phrases.words.series(nonEmptyTexts([count, endCountsText(phrases, ends)]))
   return {
     ...waitingWords(phrases, progress, diagnosis, isInLabel ? null : tense),
     outcome: 'waiting',
     why: () => why,
     isTrouble: true,
-    remark: phrases.words.series(nonEmptyTexts([from, count, endCountsText(phrases, ends)])),
+    remark: nonEmptyTexts([from, counts]).join(phrases.t('semicolon')),
     sentences: () => [
       why && whyText(phrases.words, why, facts, workload.framework),
       unhealthy.length > 0 && healthCheckRuleText(context, unhealthy, cursor),
