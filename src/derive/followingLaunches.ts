@@ -6,7 +6,6 @@
  *     40.1 s          41 s     41.1 s: the result           48.1 s
  */
 import { getOrAdd } from '#base/collections.ts'
-import { TRAITS } from '#model/actions/traits.ts'
 import { max } from 'd3'
 import { historyOf } from './history/history.ts'
 import { lacksInstances } from './history/service.ts'
@@ -82,7 +81,7 @@ export function endOfFollowingLaunches(settled: TraceMoment, atMs: number, known
   const { trace, scenario, ordinal } = settled
   const actions = scenario.actions.filter((action) => action.atMs === atMs)
   const limitMs = scenario.actions.find((action) => action.atMs > atMs)?.atMs ?? Infinity
-  if (limitMs <= settled.at || actions.every((action) => TRAITS[action.do].kind === 'launch')) return ordinal
+  if (limitMs <= settled.at) return ordinal
   const awaitsBackoff = actions.some((action) => action.do === 'repairLaunches')
   const search = { settled, actionOrdinal: trace.ordinalAt(atMs - 1), awaitsBackoff, limitMs, knownMs }
   // A queue of short tasks and a crash loop launch all the time, whatever was done.

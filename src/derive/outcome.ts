@@ -11,6 +11,7 @@
  * The simulation may still be under way, so each search returns null until enough of the run is known.
  */
 import { partitionPoint } from '#base/search.ts'
+import type { ActionName } from '#model/actions/actions.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { least, sort } from 'd3'
 import { contestOf } from './contest/contest.ts'
@@ -38,6 +39,14 @@ const LAUNCH_SLACK_MS = 5000
 /** Time in which a status update gets from the master to the client, the user of Marathon's API. */
 const REPORT_TO_CLIENT_MS = 50
 
+const MAKES_ROOM: ReadonlySet<ActionName> = new Set([
+  'addAgent',
+  'restartAgent',
+  'reactivateAgent',
+  'destroyApp',
+  'stopProcess',
+])
+
 const isSimulatedBeyond = (run: SimulatedSoFar, ms: number): boolean => run.at > ms
 
 export function findOutcomeRecord(overview: Overview, run: SimulatedSoFar, change: Change): number | null {
@@ -64,9 +73,10 @@ function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): n
   const settledOrdinal = overview.settledAt(chapter.id)
   if (settledOrdinal === null) return null
   const launchedOrdinal = afterFollowingLaunches(run, atMs, settledOrdinal)
-  const addsAgent = run.scenario.actions.some((action) => action.atMs === atMs && action.do === 'addAgent')
-  if (launchedOrdinal === null || (!addsAgent && !hasLaunchedJob(run, settledOrdinal, launchedOrdinal)))
+  const makesRoom = run.scenario.actions.some((action) => action.atMs === atMs && MAKES_ROOM.has(action.do))
+  if (launchedOrdinal === null || (!makesRoom && !hasLaunchedJob(run, settledOrdinal, launchedOrdinal)))
     return launchedOrdinal
+  if (!contestOf(scanOf(run.trace, run.scenario))) return launchedOrdinal
   // In a contest, the news is how the teams split the new room. That phase begins with the action, but appears later.
   const phaseKnownByMs = (run.trace.at[settledOrdinal] as number) + 7 * run.scenario.master.allocationIntervalMs
   if (!isSimulatedBeyond(run, phaseKnownByMs)) return null
@@ -116,7 +126,8 @@ function fixOutcome(overview: Overview, run: SimulatedSoFar, worksAtMs: number):
   if (!gain) return trace.ordinalAt(worksAtMs)
   // The gain has the master's time, but we pause only when the client knows too, which settles the workload's chapter.
   const { ordinal, atMs } = gain.step
-  const chapter = chapterOfWorkload(overview, gain.workload, ordinal)
+  const phase = contestOf(scanOf(trace, run.scenario))?.phases.findLast(({ firstOrdinal }) => firstOrdinal <= ordinal)
+  const chapter = (gain.workload.kind === 'job' && phase) || chapterOfWorkload(overview, gain.workload, ordinal)
   const settledOrdinal = chapter ? overview.settledAt(chapter.id) : null
   const deadlineOrdinal = trace.ordinalAt(atMs + WAIT_FOR_INSTANCES_MS)
   const settlesSoon = settledOrdinal !== null && settledOrdinal > ordinal && settledOrdinal <= deadlineOrdinal

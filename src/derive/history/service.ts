@@ -155,12 +155,6 @@ export function serviceSince(workload: Workload, fromMs: number, { at, ordinal }
   return summarize(serviceIn([workload], fromMs, at, ordinal))
 }
 
-/** The numbers of instances that served just before the record `from`, and after each change up to the record `to`. */
-export function serviceDuring({ service }: Workload, from: number, to: number): readonly number[] {
-  const steps = service.slice(Math.max(0, countStepsUntil(service, from - 1) - 1), countStepsUntil(service, to))
-  return steps.filter(({ atMs }, k) => k === 0 || steps[k + 1]?.atMs !== atMs).map(({ instances }) => instances)
-}
-
 /** Whether the last instance was stopped on purpose, as in an upgrade, and did not fail. */
 export function isPlannedOutage({ step: { task, ordinal } }: ServiceSpan): boolean {
   const taskStep = task && stepAt(task.steps, ordinal)

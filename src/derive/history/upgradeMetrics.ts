@@ -1,5 +1,5 @@
 /** Measures an app's upgrade from its `counts`: an entry per change, with its time and trace index (`ordinal`). */
-import { serviceDuring } from './service.ts'
+import { serviceIn, summarize } from './service.ts'
 import type { InstanceCounts, Workload } from './types.ts'
 
 export interface Upgrade {
@@ -23,10 +23,6 @@ export function measureUpgrade(workload: Workload, sinceMs: number): Upgrade | n
   const start = counts.find(startsDeployment)
   if (!start) return null
   const end = counts.find(({ ordinal, deploying }) => ordinal > start.ordinal && !deploying)
-  const served = serviceDuring(workload, start.ordinal, end?.ordinal ?? Infinity)
-  return {
-    tookMs: end ? end.atMs - sinceMs : null,
-    least: served.reduce((least, count) => Math.min(least, count)),
-    most: served.reduce((most, count) => Math.max(most, count)),
-  }
+  const { fewest, most } = summarize(serviceIn([workload], start.atMs, end?.atMs ?? Infinity, end?.ordinal))
+  return { tookMs: end ? end.atMs - sinceMs : null, least: fewest, most }
 }

@@ -2,6 +2,7 @@
 import { durationOf, serviceAt } from '../history/service.ts'
 import { stepAt, stepsUntil } from '../history/steps.ts'
 import { nonEmptyTexts, type OptionalTexts, type Phrases } from '../overview/phrases.ts'
+import { keepsFailing } from '../repairs.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Impact, outagesIn } from './impacts.ts'
 
@@ -18,7 +19,7 @@ export const joinSentences = ({ words }: Phrases, sentences: OptionalTexts): str
 
 function figuresOf(phrases: Phrases, impact: Impact, now: TraceMoment) {
   const { workload, fromMs, downMs, shortMs, fewest, fewestMs } = impact
-  const { instances = 0, expected = 0 } = stepAt(workload.service, now.ordinal) ?? {}
+  const { instances = 0, wanted = 0 } = stepAt(workload.service, now.ordinal) ?? {}
   const outages = outagesIn(impact, now)
   return {
     name: workload.id,
@@ -26,7 +27,7 @@ function figuresOf(phrases: Phrases, impact: Impact, now: TraceMoment) {
     /** An outage from before the period has no length in it that would mean anything. */
     isStillDown: outages.some(({ open, step }) => open && step.atMs < fromMs),
     down: { count: outages.length, time: roundedTime(phrases, downMs) },
-    current: { count: instances, expected },
+    current: { count: instances, expected: wanted },
     worst: {
       count: fewest,
       expected: impact.expected,
@@ -88,19 +89,21 @@ function outageText(phrases: Phrases, impact: Impact, now: TraceMoment): string 
 
 export function impactDetail(phrases: Phrases, impact: Impact, now: TraceMoment, isRepaired: boolean): string {
   const { workload, severity, isOpen, downMs } = impact
+  const { current } = figuresOf(phrases, impact, now)
   if (!isOpen) {
     const isInHeadline = severity === 'wasDown' && !isRepaired
     return joinSentences(phrases, [
       !isInHeadline && costText(phrases, impact, now),
-      recoveryText(phrases, impact, now, isRepaired),
+      current.count < current.expected
+        ? phrases.t('impact.stillWaits', current)
+        : recoveryText(phrases, impact, now, isRepaired),
     ])
   }
-  const { current } = figuresOf(phrases, impact, now)
   const believed = stepAt(workload.counts, now.ordinal)?.serving ?? 0
   return joinSentences(phrases, [
     severity === 'isDown'
       ? outageText(phrases, impact, now)
-      : phrases.t(downMs > 0 ? 'impact.backInPart' : 'impact.onlyServe', current),
+      : phrases.t(downMs > 0 && !keepsFailing(now, workload) ? 'impact.backInPart' : 'impact.onlyServe', current),
     severity === 'isShort' && downMs > 0 && costText(phrases, impact, now),
     believed > current.count && phrases.t('impact.believed', { count: believed }),
   ])

@@ -114,7 +114,7 @@ function chapterLead(context: Context, chapter: Chapter): Lead {
   const failures = chapter.outcome === 'failing' && sentences.length === 0 && phrases.sentence(chapter.result)
   const [first = '', ...others] = nonEmptyTexts([failures, ...sentences, rule])
   const givenUp = givenUpTexts(context, chapter)
-  const subject = workloadOfChapter(scan, chapter)
+  const subject = chapter.outcome === 'refused' ? null : workloadOfChapter(scan, chapter)
   const phases = once(() => (subject ? launchPhases(context, chapter, subject) : []))
   const waits = subject !== null && chapter.outcome === 'waiting'
   return {

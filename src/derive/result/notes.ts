@@ -53,8 +53,8 @@ function lossStory({ now, scan, overview }: Context, app: Workload): readonly st
   return launch ? overview.captionAt(launch.id, now.ordinal).sentences.slice(0, 1) : []
 }
 
-export function faultRule({ now, scan, phrases, period }: Context): readonly string[] {
-  const chapter = period.opening.actions.find(isFault)
+export function faultRule({ now, scan, phrases, change }: Context, { actions } = change): readonly string[] {
+  const chapter = actions.find(isFault)
   if (!chapter?.action || phrases.words.hidesCauses) return []
   const params = actionTextParams({ scan, phrases, chapter, cursor: now.ordinal }, chapter.action)
   return nonEmptyTexts([phrases.tOrEmpty(`about.${chapter.action.do}`, params)])

@@ -38,13 +38,17 @@ function isBlocked(now: TraceMoment, workload: Workload): boolean {
 
 /** For an app without a shortfall that has waited long for more instances, or has more than it should. */
 function troubleLine(phrases: Phrases, now: TraceMoment, workload: Workload): ResultLine | null {
-  const { wanted = 0, deploying = false } = stepAt(workload.counts, now.ordinal) ?? {}
+  const { wanted = 0, running = 0, old = 0, deploying = false } = stepAt(workload.counts, now.ordinal) ?? {}
   const params = { count: serviceAt(workload, now.ordinal), wanted }
   if (wanted > 0 && params.count > wanted && !deploying)
     return lineOf(workload, phrases.t('other.surplus', params), true)
-  const wait = params.count < wanted ? waitPeriodsUntil(now, workload).at(-1) : undefined
+  const isUpgrading = old > 0 && running < wanted && params.count >= wanted
+  const text = isUpgrading
+    ? phrases.t('other.upgradeWaits', { count: running, wanted })
+    : phrases.t('other.waits', params)
+  const wait = params.count < wanted || isUpgrading ? waitPeriodsUntil(now, workload).at(-1) : undefined
   return wait?.open && (wait.toMs - wait.fromMs > NORMAL_WAIT_MS || isBlocked(now, workload))
-    ? lineOf(workload, phrases.t('other.waits', params), true)
+    ? lineOf(workload, text, true)
     : null
 }
 

@@ -120,17 +120,23 @@ function kindOfWait({ step: { why, facts }, fromMs, toMs }: Span<Wait>, { kind }
   return KIND_BY_CAUSE[why] ?? (isObstacle(why) ? 'blocked' : 'offer')
 }
 
-function kindOfLaunchPhase({ kind, fromMs, toMs }: LaunchPhase): PhaseKind | null {
-  if (kind === 'offer') return null // The causes of waiting say more.
+function kindOfLaunchPhase({ kind, fromMs, toMs }: LaunchPhase): PhaseKind {
   return kind === 'sending' || (kind === 'reporting' && toMs - fromMs < IN_FLIGHT_MS) ? 'starting' : kind
 }
 
 function launchParts(now: TraceMoment, task: Task | null | undefined): readonly Part[] {
   const phases = (task && launchOfTask(now, task.workload.framework, task.id)?.phases) ?? []
-  return phases.flatMap((phase) => {
-    const kind = kindOfLaunchPhase(phase)
-    return kind ? [{ ...phase, kind }] : []
-  })
+  return phases.map((phase) => ({ ...phase, kind: kindOfLaunchPhase(phase) }))
+}
+
+/** While a task waits for its offer, the causes of waiting say more, unless they tell of other tasks that start. */
+function withWaits(launch: readonly Part[], waits: readonly Part[]): readonly Part[] {
+  return [
+    ...launch.filter(({ kind }) => kind !== 'offer'),
+    ...waits.filter(({ kind }) => !isStarting(kind)),
+    ...launch,
+    ...waits,
+  ]
 }
 
 function removedParts(now: TraceMoment, { framework }: Workload): readonly Part[] {
@@ -266,8 +272,7 @@ export function phasesOfGaps(
     return piecesOf(gap, [
       ...launch.filter(({ kind }) => isStarting(kind)),
       ...lossesIn(now, workload, gap).flatMap((step) => lossPart(now, step)),
-      ...launch,
-      ...waits,
+      ...withWaits(launch, waits),
       ...warmUpPart(now, replacement),
     ])
   }
@@ -281,6 +286,6 @@ export function phasesOfLaunch(now: TraceMoment, tasks: readonly Task[], period:
   if (!launch || !tasks[0]) return []
   const toMs = launch.at(-1)?.toMs ?? period.toMs
   return joined(
-    piecesOf({ fromMs: period.fromMs, toMs }, [...launch, ...waitParts(now, tasks[0].workload, period.fromMs)]),
+    piecesOf({ fromMs: period.fromMs, toMs }, withWaits(launch, waitParts(now, tasks[0].workload, period.fromMs))),
   )
 }

@@ -71,7 +71,10 @@ export function stayedUpLead(context: Context): Lead | null {
     notes: () => {
       if (duplicates.length > 0) return [phrases.t('cause.duplicates')]
       if (fault.action.do === 'crashScheduler') return [phrases.t('cause.failoverTimeout')]
-      return [phrases.sentence(overview.captionAt(repair.id, now.ordinal).headline), ...faultRule(context)]
+      return [
+        phrases.sentence(overview.captionAt(repair.id, now.ordinal).headline),
+        ...faultRule(context, period.opening),
+      ]
     },
   }
 }

@@ -68,8 +68,8 @@ const CLAIMS = [
   'down {outages} times, for {downMs} in all',
   'short (?:of instances )?for {shortMs}',
   '{fewest} of {ofFewest} (?:instances )?(?:served )?for {fewestMs}',
-  '(?:[Oo]nly|now) {serving} of {expected}',
-  'waiting, with {serving} of {wanted}',
+  '(?:[Oo]nly|now) {serving} of {wanted}',
+  '(?:waiting|still waits), with {serving} of {wanted}',
   '{serving} serve, {wanted} wanted',
   'has {serving} instances instead of {wanted}',
   'For {mostMs}, \\S+ had duplicates: {most} instances',
@@ -81,10 +81,9 @@ const CLAIMS = [
 )
 
 function falseClaims(text: string, affected, figures): readonly string[] {
-  const { serving, expected, wanted, downMs, shortMs } = figures
-  const truth = { ...figures, expected: affected ? expected : wanted }
+  const { serving, expected, downMs, shortMs } = figures
   const told = CLAIMS.flatMap((claim) => Object.entries(claim.exec(text)?.groups ?? {}))
-  const textOf = (name: string) => (name.endsWith('Ms') ? roundedTime(PHRASES, truth[name]) : String(truth[name]))
+  const textOf = (name: string) => (name.endsWith('Ms') ? roundedTime(PHRASES, figures[name]) : String(figures[name]))
   return [
     ...told.map(([name, value]) => value !== textOf(name) && `${name} is ${textOf(name)}`),
     affected && affected.downMs !== downMs && `it was down for ${downMs} ms, not ${affected.downMs}`,

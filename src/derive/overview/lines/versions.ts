@@ -15,7 +15,7 @@
 
 import { changedFields } from '../../history/changes.ts'
 import { type Instances, instancesOnHosts, type Progress } from '../../history/instances.ts'
-import { serviceDuring } from '../../history/service.ts'
+import { serviceAt, serviceSince } from '../../history/service.ts'
 import type { Task, Version } from '../../history/types.ts'
 
 import type { OverviewContext } from '../context.ts'
@@ -101,9 +101,10 @@ export function upgradeSentences(context: WorkloadContext): OptionalTexts {
 }
 
 /** @internal Exported for tests. The fewest instances that served in a chapter's upgrade; null if none did before it. */
-export function minServingCount({ workload, chapter, cursor }: WorkloadContext): number | null {
+export function minServingCount({ scan, workload, chapter, cursor }: WorkloadContext): number | null {
   const { history } = workload // Null until its scheduler has stored the app.
   if (!history || !versionCreatedBy(chapter, cursor)) return null
-  const served = serviceDuring(history, chapter.root.firstOrdinal, cursor)
-  return served[0] ? served.reduce((least, count) => Math.min(least, count)) : null
+  const { firstOrdinal } = chapter.root
+  if (serviceAt(history, firstOrdinal - 1) === 0) return null
+  return serviceSince(history, scan.timeOf(firstOrdinal), scan.traceMomentAt(cursor)).fewest
 }
