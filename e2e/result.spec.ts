@@ -47,3 +47,45 @@ test('the reason for a step appears only at rest', async ({ mesoscope }) => {
   await mesoscope.page.evaluate(() => window.mesoscope.pause())
   await expect(overview.caption.locator('p').first()).toBeVisible()
 })
+
+test.describe('in a low window', () => {
+  test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMotion: 'reduce' } })
+
+  test('a crash loop is rolled back, and a full cluster is freed', async ({ mesoscope, page }) => {
+    test.setTimeout(180_000)
+    const overview = new Overview(mesoscope)
+    const { caption } = overview
+    const headline = caption.locator('[data-result] h2')
+    const choose = async (app: string, entry: string): Promise<void> => {
+      await page.locator(`[data-app="${app}"] [aria-haspopup]`).click()
+      await mesoscope.menuItem(entry).click()
+    }
+    const expectResult = async (after: string, text: string, isTrouble: boolean): Promise<void> => {
+      await expect(caption).toContainText(after, { timeout: 50_000 })
+      await expect(headline).toHaveText(text, { timeout: 50_000 })
+      await overview.paused()
+      await expect(caption.locator('h2[data-trouble]')).toHaveCount(Number(isTrouble))
+    }
+    await overview.open()
+    await mesoscope.setSpeed('16×')
+    await overview.openForm()
+    await overview.formButton('submit').click()
+    await overview.paused()
+
+    await choose('/web', 'Edit…')
+    await mesoscope.dialog.getByLabel('Command', { exact: true }).fill('sleep 2; exit 1')
+    await mesoscope.dialog.getByRole('button', { name: 'Update app' }).click()
+    await expectResult('was updated', '/web is down', true)
+    await choose('/web', 'Roll back /web')
+    await expectResult('was rolled back', '/web runs again', false)
+    await choose('/web', 'Upgrade to version 4')
+    await expectResult('was updated', 'Version 4 of /web is running', false)
+
+    await overview.openForm()
+    await page.getByLabel('Instances', { exact: true }).fill('11')
+    await overview.formButton('submit').click()
+    await expectResult('was submitted', '/api is waiting', true)
+    await choose('/web', 'Destroy /web')
+    await expectResult('was destroyed', '/api is running', false)
+  })
+})

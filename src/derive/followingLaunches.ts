@@ -9,7 +9,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { max } from 'd3'
 import { historyOf } from './history/history.ts'
 import { lacksInstances } from './history/service.ts'
-import { stepAt, workloadsUntil } from './history/steps.ts'
+import { IN_FLIGHT_MS, stepAt, workloadsUntil } from './history/steps.ts'
 import { NORMAL_WAIT_MS } from './history/thresholds.ts'
 import type { RecordStamp, Task, Workload } from './history/types.ts'
 import { keepsFailing } from './repairs.ts'
@@ -76,6 +76,22 @@ function lastLaunchEnd(
   return knownMs > nextByMs() || !lacksInstances(workload, last) ? last : null
 }
 
+/** An app that has failed again and again counts as running only when it has stayed up for a while. */
+function recoveryAfter({ settled, limitMs, knownMs }: Search, workload: Workload, launched: number): number | null {
+  const { trace } = settled
+  const deadlineMs = Math.min(limitMs, (trace.at[launched] as number) + MAX_START_MS)
+  for (
+    let ordinal = launched;
+    ordinal < trace.count;
+    ordinal = trace.ordinalAt((trace.at[ordinal] as number) + IN_FLIGHT_MS) + 1
+  ) {
+    const at = trace.at[ordinal] as number
+    if (at >= deadlineMs || lacksInstances(workload, ordinal)) return launched
+    if (!keepsFailing({ ...settled, ordinal, at }, workload)) return ordinal
+  }
+  return knownMs === Infinity ? trace.count - 1 : null
+}
+
 /** The record at which the launches that follow the action at `atMs` are over; null if that is not known yet. */
 export function endOfFollowingLaunches(settled: TraceMoment, atMs: number, knownMs: number): number | null {
   const { trace, scenario, ordinal } = settled
@@ -88,6 +104,9 @@ export function endOfFollowingLaunches(settled: TraceMoment, atMs: number, known
   const ends = workloadsUntil(historyOf(settled), ordinal)
     .filter((workload) => lacksInstances(workload, ordinal) && !isQueue(settled, workload))
     .filter((workload) => awaitsBackoff || !keepsFailing(settled, workload))
-    .map((workload) => lastLaunchEnd(search, workload))
+    .map((workload) => {
+      const launched = lastLaunchEnd(search, workload)
+      return launched !== null && awaitsBackoff ? recoveryAfter(search, workload, launched) : launched
+    })
   return ends.includes(null) ? null : (max(ends, (end) => end) ?? ordinal)
 }

@@ -3,13 +3,14 @@ import { asObject, asObjects } from '#base/json.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { behaviourInEnvironment } from '#model/process.ts'
 import { greatest } from 'd3'
-import { stepAt, tasksUntil } from '../history/steps.ts'
+import { stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
 import { waitCauseAt } from '../history/waits.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { actionTextParams } from '../overview/lines/actionParams.ts'
 import { nonEmptyTexts } from '../overview/phrases.ts'
 import { isFault } from '../overview/scan/actions.ts'
+import { keepsFailing } from '../repairs.ts'
 import { whyText } from '../text/whyText.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import type { Context } from './context.ts'
@@ -21,7 +22,7 @@ import type { Phase } from './phases.ts'
 export function impactNotes(context: Context, { workload, isOpen }: Impact): readonly string[] {
   const { now, overview, phrases, change } = context
   if (phrases.words.hidesCauses) return []
-  if (isOpen) {
+  if (isOpen || (keepsFailing(now, workload) && !context.period.helped.includes(workload))) {
     const chapter = overview.chaptersAt(now.ordinal).findLast(({ owner }) => owner?.app === workload.id)
     const caption = chapter && overview.captionAt(chapter.id, now.ordinal)
     if (caption && chapter.outcome === 'failing')
@@ -37,7 +38,16 @@ export function impactNotes(context: Context, { workload, isOpen }: Impact): rea
     if (why) return nonEmptyTexts([whyText(phrases.words, why, facts, workload.framework), caption?.rule])
   }
   if (context.period.helped.includes(workload)) return nonEmptyTexts([!isOpen && backoffText(context, workload)])
+  if (!isOpen && hasFinished(context, workload))
+    return [phrases.t('cause.finished', { scheduler: phrases.framework(workload.framework) })]
   return hasLostMessage(context) ? lossStory(context, workload) : faultRule(context)
+}
+
+/** Whether the last instance that an app has lost exited without an error. */
+function hasFinished({ now }: Context, { service }: Workload): boolean {
+  const loss = stepsUntil(service, now.ordinal).findLast(({ task, isTaskUp }) => task && !isTaskUp)
+  const step = stepAt(loss?.task?.steps ?? [], now.ordinal)
+  return step?.state === 'ended' && step.end.cause === 'finished'
 }
 
 function hasLostMessage({ change }: Context): boolean {

@@ -9,6 +9,7 @@ import { waitPeriodsUntil } from '../history/waitPeriods.ts'
 import { waitCauseAt } from '../history/waits.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import { isFault } from '../overview/scan/actions.ts'
+import { keepsFailing } from '../repairs.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Change } from './change.ts'
 import { type Impact, isApp } from './impacts.ts'
@@ -42,6 +43,8 @@ function troubleLine(phrases: Phrases, now: TraceMoment, workload: Workload): Re
   const params = { count: serviceAt(workload, now.ordinal), wanted }
   if (wanted > 0 && params.count > wanted && !deploying)
     return lineOf(workload, phrases.t('other.surplus', params), true)
+  if (workload.tasks.length > wanted && keepsFailing(now, workload))
+    return lineOf(workload, phrases.t('other.failing'), true)
   const isUpgrading = old > 0 && running < wanted && params.count >= wanted
   const text = isUpgrading
     ? phrases.t('other.upgradeWaits', { count: running, wanted })

@@ -75,7 +75,7 @@ interface Part extends Period {
 const MIN_SHARE = 0.03
 /** A longer phase always keeps its own name. */
 const MAX_SMALL_MS = 2000
-/** So many lost instances of one shortfall are followed. */
+/** So many of an app's lost instances are followed. */
 const MAX_LOSSES = 100
 /** If all that follows the notice of a loss has a smaller part, it is one phase. */
 const MIN_RELAUNCH_SHARE = 0.1
@@ -183,12 +183,12 @@ function lossPart(now: TraceMoment, { task, ordinal, atMs, isTaskUp }: ServiceSt
   return [{ kind, fromMs: atMs, toMs: Math.min(known?.atMs ?? Infinity, recovery?.atMs ?? Infinity) }]
 }
 
-/** The steps at which a gap began or grew. */
-function lossesIn(now: TraceMoment, { service }: Workload, { step, toMs }: Span<ServiceStep>): readonly ServiceStep[] {
-  const later = stepsUntil(service, now.ordinal).filter(
-    ({ atMs, instances }, k) => atMs > step.atMs && atMs < toMs && instances < (service[k - 1]?.instances ?? 0),
+/** A gap may also grow, or last, because of another loss than the one that began it. */
+function recentLossParts(now: TraceMoment, { service }: Workload): readonly Part[] {
+  const losses = stepsUntil(service, now.ordinal).filter(
+    ({ instances }, k) => instances < (service[k - 1]?.instances ?? 0),
   )
-  return [step, ...later.slice(-MAX_LOSSES)]
+  return losses.slice(-MAX_LOSSES).flatMap((step) => lossPart(now, step))
 }
 
 /** A task that counts as running may not serve yet: outside a deployment, Marathon does not check its readiness. */
@@ -262,6 +262,7 @@ export function phasesOfGaps(
   gaps: readonly Span<ServiceStep>[],
 ): readonly Phase[] {
   const waits = [...removedParts(now, workload), ...waitParts(now, workload, gaps[0]?.fromMs ?? 0)]
+  const losses = recentLossParts(now, workload)
   const piecesOfGap = (gap: Span<ServiceStep>): readonly Phase[] => {
     const replacement = replacementIn(now, workload, gap)
     // BCS can restart the process of a task, and an agent can report a task late. No launch is needed then.
@@ -271,7 +272,8 @@ export function phasesOfGaps(
     // A replacement that is under way before the master has noticed decides how long the gap lasts.
     return piecesOf(gap, [
       ...launch.filter(({ kind }) => isStarting(kind)),
-      ...lossesIn(now, workload, gap).flatMap((step) => lossPart(now, step)),
+      ...lossPart(now, gap.step),
+      ...losses,
       ...withWaits(launch, waits),
       ...warmUpPart(now, replacement),
     ])

@@ -131,6 +131,7 @@ export default {
   'other.served': '{count} of {expected} served for {time}',
   'other.waits': 'waiting, with {count} of {wanted}',
   'other.upgradeWaits': 'its upgrade waits at {count} of {wanted}',
+  'other.failing': 'keeps failing',
   'other.surplus': '{count} serve, {wanted} wanted',
   'other.well': 'not affected',
   'other.moreAffected': { one: '{count} more app was affected.', other: '{count} more apps were affected.' },
@@ -147,6 +148,7 @@ export default {
     other: '{count} launches had failed, and the backoff ran for another {time} after the repair.',
   },
   'cause.noOfferTimeout': 'The master has no offer timeout, so it does not take the offer back.',
+  'cause.finished': 'Its process finished without an error, and {scheduler} launched it again.',
   'cause.filter':
     '{scheduler} had declined this room earlier, and the master does not offer it again while that filter lasts.',
   'cause.duplicates':
