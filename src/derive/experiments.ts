@@ -13,7 +13,6 @@
 import { asList, asObject } from '#base/json.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Subject } from '#model/explanation.ts'
-import type { HostOutage, SpreadTrial } from '#model/spread.ts'
 import { nextAgent } from './cluster/additions.ts'
 import { contestOf, queuedAt, type Team } from './contest/contest.ts'
 import { teamSizes } from './contest/teams.ts'
@@ -40,7 +39,7 @@ export type Experiment = Readonly<
   | { kind: 'crash' | 'addAgent'; action: UntimedAction }
   | { kind: 'brokenVersion' | 'cutLink'; action: UntimedAction; name: string }
   | { kind: 'weight' | 'limit'; action: UntimedAction; name: string; amount: number }
-  | { kind: 'spread'; outage: HostOutage; trial: SpreadTrial }
+  | { kind: 'spread'; app: string; replay: () => void }
   | { kind: 'compete' }
 >
 

@@ -1,7 +1,6 @@
 /** Finds the app that the last fault took down because all its instances were on one host. */
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import { isLargeCluster } from '#model/scenario/size.ts'
-import type { HostOutage } from '#model/spread.ts'
 import { historyOf } from './history/history.ts'
 import { serviceAt } from './history/service.ts'
 import { stepAt, tasksUntil } from './history/steps.ts'
@@ -10,7 +9,7 @@ import { impactsSince } from './result/impacts.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
 /** Null in a large cluster, in which the trial would take too long. */
-export function hostOutageAt(moment: TraceMoment): HostOutage | null {
+export function appDownWithItsHost(moment: TraceMoment): string | null {
   const fault = stepAt(historyOf(moment).actions, moment.ordinal)
   if (!fault || isLargeCluster(moment.scenario)) return null
   const { action, ordinal, atMs } = fault
@@ -23,5 +22,5 @@ export function hostOutageAt(moment: TraceMoment): HostOutage | null {
   const workload = impactsSince(moment, atMs).find(
     (impact) => impact.downMs > 0 && ['app', 'pod'].includes(impact.workload.kind) && wasOnThatHost(impact.workload),
   )?.workload
-  return workload ? { framework: workload.framework, app: workload.id, faultMs: atMs } : null
+  return workload?.id ?? null
 }

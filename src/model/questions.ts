@@ -8,7 +8,7 @@ import type { Goal, Verdict } from './lesson/goal.ts'
 import type { ShrinkAnswer, TrialsAnswer } from './sweep/answers.ts'
 import type { Launch, Loss, LossAnswers } from './loss.ts'
 import type { Remedies } from './fixes.ts'
-import type { HostOutage, SpreadTrial } from './spread.ts'
+import type { Trial, TrialAnswer } from './whatIf/trial.ts'
 import type { Subject } from './explanation.ts'
 import type { WhyFramework, WhyAgent, Decision } from './offerExplanations.ts'
 
@@ -34,8 +34,8 @@ export interface QuestionMap {
     readonly question: { readonly text: string; readonly launch: Launch | null; readonly losses: readonly Loss[] }
     readonly answer: LossAnswers
   }
-  /** Null if spreading the app out would not help. */
-  spread: { readonly question: HostOutage & { readonly text: string }; readonly answer: SpreadTrial | null }
+  /** The run with another value of one setting. */
+  whatIf: { readonly question: Trial & { readonly text: string }; readonly answer: TrialAnswer }
   /** Why the offer went to this framework, and why it is of this agent. */
   offer: {
     readonly question: { readonly text: string; readonly offer: string; readonly at: number }

@@ -22,7 +22,7 @@ import { chartOf } from '#sim/components/chartOf.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import { judge } from '#analysis/goal/judge.ts'
 import { whatIfLost } from '#analysis/loss/whatIfLost.ts'
-import { trySpread } from '#analysis/spread/trySpread.ts'
+import { runWhatIf } from '#analysis/whatIf/runTrial.ts'
 import { decisions } from '#derive/decide/decisions.ts'
 import { makePredicate, type Predicate } from '#analysis/sweep/predicate.ts'
 import { positionOfHit, shrinkHit, runTrial, type Hit } from '#analysis/sweep/sweep.ts'
@@ -89,7 +89,7 @@ export class Questions {
 const ANSWERERS: { readonly [Kind in QuestionKind]: (question: Question<Kind>) => Steps<AnswerTo<Kind>> } = {
   fixes: answerFixes,
   losses: ({ text, launch, losses }) => whatIfLost(parseOrThrow(text).scenario, launch, losses),
-  spread: (question) => trySpread(parseOrThrow(question.text).document, question),
+  whatIf: (question) => runWhatIf(parseOrThrow(question.text).document, question),
   offer: answerOffer,
   trials: answerTrials,
   shrink: answerShrink,

@@ -54,7 +54,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     suggestedAfter: ['silentHost'],
     picture: 'track',
     marks: 'missedPing',
-    figures: ['down', 'duplicates'],
+    figures: ['down', 'short', 'duplicates'],
   },
   perHost: {
     place: workloadField(PER_HOST),

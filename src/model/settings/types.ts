@@ -52,6 +52,7 @@ export type Situation =
 
 export type FigureId =
   | 'down'
+  | 'short'
   | 'duplicates'
   | 'worst'
   | 'most'

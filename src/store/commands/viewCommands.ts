@@ -16,6 +16,7 @@ import { isRedacted, linkOf } from '../links/writeLink.ts'
 import { copyPendingText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog, openDialog } from '../session/openPanels.ts'
+import { openWhatIf } from '../session/openWhatIf.ts'
 import { openDockTab } from '../session/dock.ts'
 import { showColumnTab, togglePanel } from '../session/sidePanels.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
@@ -55,6 +56,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
     inspector: { keys: ['i'], run: (app) => togglePanel(app, 'inspector') },
     capacity: { when: isSingleRun, run: (app) => togglePanel(app, 'capacity') },
     shares: { when: isSingleRun, run: (app) => showColumnTab(app, 'shares', 'high') },
+    whatIf: { when: isSingleRun, run: (app) => openWhatIf(app) },
     search: { keys: ['/'], run: openMessageSearch },
   }),
   ...defineCommands('page', {

@@ -36,9 +36,10 @@ export interface WorkspaceQuery {
 export function workspaceAddressOf(session: Session): string {
   const { document } = currentBranch(session)
   const position = cursorPosition(session)
-  // Hidden lanes, markers and a selected component can name hosts and apps. A selected record (`ev:37`) cannot.
+  // Hidden lanes, markers, a selected component and the subject of What if can name hosts and apps.
   const { hidden: _hidden, markers: _markers, selection, ...publicOptions } = linkViewOf(session)
-  const publicSelection = selection && !selection.startsWith('of:') ? { selection } : {}
+  const publicSelection =
+    selection && !selection.startsWith('of:') ? { selection: selection.replace(/^(what-if:\w*):.*/, '$1') } : {}
   const compared = branchInComparison(session)
   const query = new URLSearchParams({
     b: session.current,

@@ -17,8 +17,8 @@ export type BranchPosition =
   | { readonly position: LinkPosition }
   /** The branch plays up to this virtual time, such as the time at which a fix lets a task launch. */
   | { readonly atMs: number }
-  /** The branch plays from just before the action at this time to its outcome. */
-  | { readonly actionAtMs: number }
+  /** The branch opens paused at this virtual time. */
+  | { readonly pausedAtMs: number }
 
 /** A cursor with only a time. Its record (`ordinal`) is filled in once the worker has simulated that far. */
 const cursorAtTime = (at: number): Cursor => ({ ordinal: -1, at })
@@ -42,7 +42,7 @@ function playbackStart(parent: Branch, cursor: Cursor, divergesAtMs: number, tar
 
 function openingCursor(parent: Branch, cursor: Cursor, divergesAtMs: number, target: BranchPosition): Cursor {
   if ('position' in target) return { ordinal: target.position.ordinal, at: target.position.at }
-  if ('actionAtMs' in target) return cursorAtTime(target.actionAtMs - 1)
+  if ('pausedAtMs' in target) return cursorAtTime(target.pausedAtMs)
   return playbackStart(parent, cursor, divergesAtMs, target.atMs)
 }
 
@@ -64,7 +64,6 @@ export function openBranch(app: App, document: ScenarioDocument, name: BranchNam
     }
     switchToNewChild(writer, branch, PAUSED_AND_DESELECTED)
     if ('position' in target) void seekToLinkPosition(app.opener, target.position)
-    else if ('actionAtMs' in target) playToOutcome(app, { atMs: target.actionAtMs })
-    else if (target.atMs >= divergesAtMs) playToOutcome(app, { worksAtMs: target.atMs })
+    else if ('atMs' in target && target.atMs >= divergesAtMs) playToOutcome(app, { worksAtMs: target.atMs })
   })
 }

@@ -22,7 +22,7 @@ export function branchNameFromFeatureText<F extends Feature>(
   key: keyof TextsOf<F> & string,
   parts: BranchNameParts = {},
 ): BranchName {
-  const text = formatBranchTemplate(words, featureSentence(words, feature, key), parts)
+  const text = formatBranchTemplate(words.with(feature), featureSentence(words, feature, key), parts)
   return { text, lang: words.lang, from: { is: 'text', feature, key, parts } }
 }
 

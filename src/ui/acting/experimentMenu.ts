@@ -11,12 +11,12 @@ import { compareWithout } from '#store/compare/without.ts'
 import { isLive } from '#store/live/live.ts'
 import { lossBranchOf } from '#store/loss/lossBranch.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { watchedRowOf } from '#store/session/watchedRow.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { frameworkName } from '../widgets/names.ts'
 import { addTeams } from './additionMenu.ts'
 import { actionMenuEntry } from './perform.ts'
 import { repairEntry } from './repairMenu.ts'
-import { replayedOutageOf, replaySpreadOut } from './spreadReplay.ts'
 
 function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experiment): MenuAction {
   const { t } = words.with('caption')
@@ -27,10 +27,8 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
       return actionMenuEntry(app, words, experiment.action)
     case 'addAgent':
       return actionMenuEntry(app, words, experiment.action, t('addAgent'))
-    case 'spread': {
-      const { outage, trial } = experiment
-      return { label: t('spread', { app: outage.app }), run: () => replaySpreadOut(app, words, outage, trial) }
-    }
+    case 'spread':
+      return { label: t('spread', { app: experiment.app }), run: experiment.replay }
     case 'compete':
       return { label: t('compete'), run: () => addTeams(app, words) }
     case 'brokenVersion': {
@@ -83,7 +81,7 @@ export function experimentEntries(
   const entriesOf = (list: readonly Experiment[]) => list.map((experiment) => entryOf(app, words, moment, experiment))
   const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
   const branch = currentBranch(app.store.getState())
-  const isFreshReplay = replayedOutageOf(branch) !== null && branch.undo.length === 0
+  const isFreshReplay = watchedRowOf(branch) !== null && branch.undo.length === 0
   if (isFreshReplay) return [...comparison, ...entriesOf(experiments)].slice(0, MAX_EXPERIMENTS)
   if (experiments.length + comparison.length <= MAX_EXPERIMENTS) return [...entriesOf(experiments), ...comparison]
   const replaceable = experiments.findLast(({ kind }) => kind !== 'compete' && kind !== 'repair' && kind !== 'spread')

@@ -2,7 +2,7 @@
 import { forBothSides } from '#derive/compare/chapters.ts'
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { suggestionsAt } from '#derive/experiments.ts'
-import { hostOutageAt } from '#derive/hostOutage.ts'
+import { appDownWithItsHost } from '#derive/hostOutage.ts'
 import { resultLines } from '#derive/result/resultText.fixture.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { simulateComparedBranch } from '#store/compare/comparedRun.ts'
@@ -14,7 +14,7 @@ import { figureRows } from '../panels/explain/compare/figureRows.ts'
 import { summaryOf, workloadName } from '../panels/explain/compare/sentences.ts'
 import { experimentEntries } from './experimentMenu.ts'
 import { performUserAction } from './perform.ts'
-import { spreadQuestion } from './spreadReplay.ts'
+import { spreadExperiments } from '../panels/whatIf/spreadOut.ts'
 
 /** What the playground's form submits if it is left as it is. */
 export const WEB = { do: 'submitApp', framework: 'marathon', app: appFromShortForm(DEFAULT_SHORT_FIELDS, '/web') }
@@ -57,9 +57,8 @@ export async function userOf(scenarioId = 'playground') {
     async suggestions() {
       const { now, chapter, result, isSummary } = moment()
       if (isComparing() || !chapter || chapter.kind === 'start') return []
-      const outage = isSummary ? hostOutageAt(now) : null
-      const trial = outage && (await app.workers.ask(spreadQuestion(branch(), outage))).answer
-      const tested = trial ? [{ kind: 'spread', outage, trial }] : []
+      const down = isSummary ? appDownWithItsHost(now) : null
+      const tested = down ? await spreadExperiments(app, down, new AbortController().signal) : []
       const { experiments, mayCompare = false } = suggestionsAt(now, { chapter, result }, !isSummary, tested)
       return experimentEntries(app, WORDS, now, experiments, { mayCompare })
     },

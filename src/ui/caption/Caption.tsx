@@ -12,6 +12,7 @@ import { lazily } from '../widgets/lazily.tsx'
 import { useMoment } from '../widgets/useMoment.ts'
 import styles from './caption.module.css'
 import { MomentText } from './MomentText.tsx'
+import { WhatIfLink } from './ResultWhatIf.tsx'
 import { StepFields } from './Step.tsx'
 import { PremiseText, Premise } from './Premise.tsx'
 import { exampleAtStart, ExampleLesson, ExampleQuestion } from './Example.tsx'
@@ -55,6 +56,7 @@ function Text(): ReactNode {
       </div>
       {isAtRest && !isSummary ? <StepFields moment={moment} /> : null}
       {isAtRest ? <IfLost moment={moment} /> : null}
+      <WhatIfLink moment={moment} />
       {isAtRest && isSummary ? <ExampleLesson /> : null}
       {hasExperiments ? <Experiments chapter={chapter} result={moment.result} isAtRow={!isSummary} /> : null}
     </>

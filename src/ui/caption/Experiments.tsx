@@ -6,27 +6,22 @@
  */
 import { asObject, sameJson } from '#base/json.ts'
 import { type Experiment, suggestionsAt } from '#derive/experiments.ts'
-import { hostOutageAt } from '#derive/hostOutage.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { UntimedAction } from '#derive/repairs.ts'
 import type { Result } from '#derive/result/types.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
-import { isLive } from '#store/live/live.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useRef } from 'react'
 import { experimentEntries } from '../acting/experimentMenu.ts'
-import { spreadQuestion } from '../acting/spreadReplay.ts'
 import { useAnnounceCaptionSubject } from '../panels/explain/why/captionSubject.ts'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { useRefocusOnRemoval } from '../widgets/focus.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import { useCursorMoment } from '../widgets/moment.ts'
-import { useWorkerAnswer } from '../widgets/useWorkerAnswer.ts'
 import styles from './caption.module.css'
+import { useTestedExperiments } from './ResultWhatIf.tsx'
 
 const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx')).Fixes)
 
@@ -60,16 +55,6 @@ function TestedFixes({ subject, shown }: { readonly subject: Subject; readonly s
       </Button>
     </div>
   )
-}
-
-/** The replay with an app spread out, if its trial shows that it helps. Null while the trial runs. */
-function useTestedExperiments(moment: TraceMoment, isAtRow: boolean): readonly Experiment[] | null {
-  const session = useApp().store.getState()
-  const outage = isAtRow || isLive(session) ? null : hostOutageAt(moment)
-  const asked = useWorkerAnswer(outage && spreadQuestion(currentBranch(session), outage))
-  if (!outage || asked.state === 'failed') return []
-  if (asked.state === 'asking') return null
-  return asked.answer ? [{ kind: 'spread', outage, trial: asked.answer }] : []
 }
 
 interface ExperimentsProps {

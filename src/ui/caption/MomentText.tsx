@@ -8,7 +8,7 @@ import { useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import { CaptionText } from './CaptionText.tsx'
 import { ResultView } from './ResultView.tsx'
-import { SpreadResult } from './SpreadResult.tsx'
+import { EarlierFigures } from './ResultWhatIf.tsx'
 import { StepText } from './Step.tsx'
 
 const Conclusion = lazily(async () => (await import('./Conclusion.tsx')).Conclusion)
@@ -29,7 +29,7 @@ function OverviewText({ moment }: { readonly moment: Moment }): ReactNode {
   const { t, gap } = useWords('overview')
   const isPlaying = useSession(({ playing }) => playing)
   if (moment.result)
-    return <ResultView result={moment.result} isBrief={isPlaying} earlier={<SpreadResult now={moment.now} />} />
+    return <ResultView result={moment.result} isBrief={isPlaying} earlier={<EarlierFigures moment={moment} />} />
   const { headline, sentences, rule } = moment.caption ?? { headline: t('before'), sentences: [t('before.how')] }
   return <CaptionText headline={headline} text={(rule ? [...sentences, rule] : sentences).join(gap)} />
 }

@@ -6,6 +6,7 @@ import styles from './caption.module.css'
 import { exampleAtStart, ExampleQuestion } from './Example.tsx'
 import { Experiments } from './Experiments.tsx'
 import { MomentText } from './MomentText.tsx'
+import { WhatIfLink } from './ResultWhatIf.tsx'
 
 export function PresentedCaption(): ReactNode {
   const { t } = useWords('overview')
@@ -16,6 +17,7 @@ export function PresentedCaption(): ReactNode {
   return (
     <section className={styles.presented} aria-label={t('caption')}>
       <div aria-live="polite">{example ? <ExampleQuestion example={example} /> : <MomentText moment={moment} />}</div>
+      {example ? null : <WhatIfLink moment={moment} />}
       {!example && isSummary && !isPlaying && chapter && chapter.kind !== 'start' ? (
         <Experiments chapter={chapter} result={moment.result} isAtRow={false} />
       ) : null}

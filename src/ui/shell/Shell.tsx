@@ -4,6 +4,7 @@
  * Three modes show less: `embed` (inside another site), `presenting` (a lesson as slides), and comparing two runs.
  */
 import { dockStore } from '#store/session/dock.ts'
+import type { WhatIfSelection } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
@@ -102,6 +103,22 @@ function Centre({ comparedId, hasRightColumn }: CentreProps): ReactNode {
   )
 }
 
+/** What if has its own column, and no use for the play bar. */
+function WhatIfPage({ selection }: { readonly selection: WhatIfSelection }): ReactNode {
+  const { t } = useWords()
+  return (
+    <main className={styles.main} aria-label={t('command.whatIf')}>
+      <div className={stageStyles.view}>
+        <ErrorBoundary>
+          <Lazy.WhatIf selection={selection} />
+        </ErrorBoundary>
+        <Progress />
+        <Notices />
+      </div>
+    </main>
+  )
+}
+
 /** The regions around the diagram. The strip is a compact picture of the cluster. */
 const NO_REGIONS = { hasLeftColumn: false, hasRightColumn: false, hasSheet: false, hasClusterStrip: false }
 
@@ -120,12 +137,13 @@ function usePresentationRegions(isDesktop: boolean): typeof NO_REGIONS {
   return { ...NO_REGIONS, hasClusterStrip: needsCluster || isOwnRun }
 }
 
-function useRegions(mode: { embed: boolean; presenting: boolean; isComparing: boolean }): typeof NO_REGIONS {
+function useRegions(mode: Record<'embed' | 'presenting' | 'isComparing' | 'isWhatIf', boolean>): typeof NO_REGIONS {
   const isDesktop = useScreenSize() === 'desktop'
   const presentationRegions = usePresentationRegions(isDesktop)
   const isTaskOpen = useOpenPanels((panels) => panels.isTaskOpen)
   const lessonHidesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster === false)
   const hasLossMap = useSession(({ selection }) => selection?.kind === 'losses')
+  if (mode.isWhatIf) return NO_REGIONS
   if (mode.isComparing || hasLossMap)
     return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
   if (mode.presenting) return presentationRegions
@@ -140,9 +158,11 @@ export function Shell(): ReactNode {
   const hasNoRun = useSession((session) => session.branchIds.length === 0)
   const comparedId = useSession((session) => session.comparedWith)
   const isComparing = comparedId !== null
+  const whatIf = useSession(({ selection }) => (selection?.kind === 'whatIf' && !isComparing ? selection : null))
+  const mode = { embed, presenting, isComparing, isWhatIf: whatIf !== null }
   // A comparison has its own caption.
-  const hasCaptionOrLesson = useOpenPanels(({ lesson }) => lesson !== null || !isComparing) && !presenting
-  const { hasLeftColumn, hasRightColumn, hasSheet, hasClusterStrip } = useRegions({ embed, presenting, isComparing })
+  const hasCaptionOrLesson = useOpenPanels(({ lesson }) => lesson !== null || !isComparing) && !presenting && !whatIf
+  const { hasLeftColumn, hasRightColumn, hasSheet, hasClusterStrip } = useRegions(mode)
   if (hasNoRun) return <LoadingScreen />
   return (
     <>
@@ -153,17 +173,21 @@ export function Shell(): ReactNode {
         data-presenting={presenting || undefined}
         data-compare={isComparing || undefined}
       >
-        {embed || presenting ? null : <SkipLinks />}
+        {embed || presenting || whatIf ? null : <SkipLinks />}
         {embed || presenting ? null : <TopBar screenSize={screenSize} />}
         {/* The play bar stands at the bottom, but early in the tab order: Next is the control that is used most. */}
-        {presenting ? null : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
+        {presenting || whatIf ? null : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
         {hasLeftColumn && hasCaptionOrLesson ? (
           <LessonEditorOr>
             <LeftColumn />
           </LessonEditorOr>
         ) : null}
         {hasCaptionOrLesson && !hasLeftColumn ? <CaptionOrLesson /> : null}
-        <Centre comparedId={comparedId} hasRightColumn={hasRightColumn} />
+        {whatIf ? (
+          <WhatIfPage selection={whatIf} />
+        ) : (
+          <Centre comparedId={comparedId} hasRightColumn={hasRightColumn} />
+        )}
         <DeferUntilDiagramDrawn>
           {hasClusterStrip ? <Strip /> : null}
           {hasRightColumn ? <RightColumn /> : null}

@@ -31,6 +31,7 @@ function viewMenuGroups(app: App, words: Words): readonly MenuGroup[] {
       items: [
         ...entry('nextView', session.view.figure === 'concept'), // Checked while the architecture figure is shown.
         ...DOCK_TABS.flatMap((name) => entry(name, tab === name)),
+        ...entry('whatIf'),
       ],
     },
     { items: ['branch', 'palette', 'settings'].flatMap((id) => entry(id)) },

@@ -24,7 +24,7 @@ function nameOf(words: Words, from: BranchNameOrigin): string {
     case 'key':
       return words.maybe(from.key, from.params, '')
     case 'text':
-      return formatBranchTemplate(words, featureSentence(words, from.feature, from.key), from.parts)
+      return formatBranchTemplate(words.with(from.feature), featureSentence(words, from.feature, from.key), from.parts)
     case 'sentence':
       return formatBranchTemplate(words, from[words.documentLang], from.parts)
   }

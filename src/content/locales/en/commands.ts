@@ -24,6 +24,7 @@ export default {
   'command.showLanes': 'Show all lanes',
   'command.inspector': 'Selection details',
   'command.capacity': 'Cluster',
+  'command.whatIf': 'What if…',
   'command.shares': 'Fair shares',
   'command.search': 'Search messages',
   'command.theme': 'Theme: system, light, dark',

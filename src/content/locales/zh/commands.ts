@@ -23,6 +23,7 @@ export default {
   'command.showLanes': '显示全部泳道',
   'command.inspector': '所选内容的详情',
   'command.capacity': '集群',
+  'command.whatIf': '如果……',
   'command.shares': '公平份额',
   'command.search': '搜索消息',
   'command.theme': '主题：系统、浅色、深色',

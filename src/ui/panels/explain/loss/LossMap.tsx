@@ -20,6 +20,7 @@ import { Sequence } from '../../../diagram/Sequence.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
+import { isLoading, useCloseOnLeaving } from '../../../widgets/useCloseOnLeaving.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import { loseMessage } from './loseMessage.ts'
 import styles from './loss.module.css'
@@ -42,8 +43,6 @@ const PLAIN = {
 }
 const TOP = { key: 'top', from: 0, to: 0, align: 'nearest' } as const
 
-const isLoading = (session: Session): boolean => session.opening || isAwaitingLink(session)
-
 export function LossMap({ selection }: { readonly selection: LossesSelection }): ReactNode {
   const { t } = useWords('loss')
   const element = useRef<HTMLDivElement>(null)
@@ -57,19 +56,6 @@ export function LossMap({ selection }: { readonly selection: LossesSelection }):
       {isBusy ? null : map ? <Drawing map={map} chapterId={selection.chapter} width={width} /> : <p>{t('map.none')}</p>}
     </div>
   )
-}
-
-/** Playing, stepping and choosing a depth all ask for the diagram that the map covers. */
-function useCloseOnLeaving(isBusy: boolean): void {
-  const { store, intents } = useApp()
-  useEffect(() => {
-    if (isBusy) return undefined // A link moves the cursor once more when its record has arrived.
-    return store.subscribe((now, before) => {
-      if (now.selection?.kind !== 'losses' || now.selection !== before.selection || isLoading(now)) return
-      const hasOtherView = now.view.figure !== before.view.figure || now.view.depth !== before.view.depth
-      if (hasOtherView || hasMovedOn(now, before)) intents.select(null)
-    })
-  }, [store, intents, isBusy])
 }
 
 function rowsOf({ trace, scenario }: TraceMoment, words: Words, messages: readonly number[]): readonly DiagramRow[] {

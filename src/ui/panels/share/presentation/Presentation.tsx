@@ -66,6 +66,7 @@ export function Presentation(): ReactNode {
   const { t } = useWords('presentation')
   const lesson = useOpenPanels((panels) => panels.lesson)
   const hasTimeline = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === true) || !lesson
+  const isWhatIf = useSession(({ selection }) => selection?.kind === 'whatIf')
   const screenSize = useScreenSize()
   const [isBlank, setBlank] = useState(false)
   const [showsNotesOverlay, setShowsNotesOverlay] = useState(false)
@@ -89,7 +90,8 @@ export function Presentation(): ReactNode {
   })
   const onPress = (command: PresenterCommand): void => {
     // On a blank screen, every command except `end` only brings the picture back.
-    if (command === 'end') end()
+    if (command === 'end' && isWhatIf) app.intents.select(null)
+    else if (command === 'end') end()
     else if (command === 'blank' || isBlank) setBlank(!isBlank)
     else if (command === 'notes') setShowsNotesOverlay(!showsNotesOverlay)
     else if (lesson) void (command === 'forward' ? pressNext(app) : pressBack(app))
@@ -105,14 +107,16 @@ export function Presentation(): ReactNode {
   const notesContent = <Notes lesson={lesson} startedAtMs={startedAtMs} />
   return (
     <>
-      <aside ref={ref} tabIndex={-1} className={styles.explanation} aria-label={t('name')}>
-        <h1 className="unseen">Mesoscope</h1>
-        <div className={`${styles.scroll} scroll-shadows`}>
-          {lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}
-        </div>
-        <Toolbar {...{ notesWindow, showsNotesOverlay, onPress, openNotesWindow }} />
-      </aside>
-      {hasTimeline ? (
+      {isWhatIf ? null : (
+        <aside ref={ref} tabIndex={-1} className={styles.explanation} aria-label={t('name')}>
+          <h1 className="unseen">Mesoscope</h1>
+          <div className={`${styles.scroll} scroll-shadows`}>
+            {lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}
+          </div>
+          <Toolbar {...{ notesWindow, showsNotesOverlay, onPress, openNotesWindow }} />
+        </aside>
+      )}
+      {hasTimeline && !isWhatIf ? (
         <div className={styles.timeline}>
           <Timeline screenSize={screenSize} />
         </div>

@@ -1,6 +1,6 @@
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { describe, expect, it } from 'vitest'
-import { userOf, WEB } from './user.fixture.ts'
+import { userOf, WEB } from '../../acting/user.fixture.ts'
 
 const REPLAY = 'Replay with /web spread out'
 const container = { name: 'web', exec: { command: { shell: 'sleep infinity' } }, resources: { cpus: 0.5, mem: 64 } }

@@ -1,0 +1,53 @@
+/** What a result shows of What if. Each part loads when it is first needed. */
+import type { Experiment } from '#derive/experiments.ts'
+import { appDownWithItsHost } from '#derive/hostOutage.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { isLive } from '#store/live/live.ts'
+import { watchedRowAt } from '#store/session/watchedRow.ts'
+import { type ReactNode, useEffect } from 'react'
+import { useApp, useBranch, useOpenPanels, useSession } from '../widgets/context.ts'
+import { lazily } from '../widgets/lazily.tsx'
+import { useHidesCauses } from '../widgets/useHidesCauses.ts'
+import { useKeyedState } from '../widgets/useKeyedState.ts'
+import styles from './caption.module.css'
+
+const SuggestedSetting = lazily(async () => (await import('../panels/whatIf/SuggestedSetting.tsx')).SuggestedSetting)
+const BeforeAndNow = lazily(async () => (await import('../panels/whatIf/BeforeAndNow.tsx')).BeforeAndNow)
+
+/** The link to the setting that the result depends on most. While it loads, its line is kept free. */
+export function WhatIfLink({ moment }: { readonly moment: Moment }): ReactNode {
+  const isPlaying = useSession(({ playing }) => playing)
+  const isScrubbing = useOpenPanels(({ scrubbing }) => scrubbing)
+  const isHidden = useHidesCauses() || isPlaying || isScrubbing || moment.isArriving || moment.chapter?.kind === 'start'
+  if (isHidden || !moment.result) return null
+  return (
+    <div className={styles.whatIf} data-not-exported>
+      <SuggestedSetting now={moment.now} result={moment.result} fallback={<span />} />
+    </div>
+  )
+}
+
+export function EarlierFigures({ moment: { now } }: { readonly moment: Moment }): ReactNode {
+  return useBranch((branch) => watchedRowAt(branch, now.at) !== null) ? <BeforeAndNow now={now} /> : null
+}
+
+/** The replay with an app spread out, if its trial shows that it helps. Null while the trial runs. */
+export function useTestedExperiments(now: TraceMoment, isAtRow: boolean): readonly Experiment[] | null {
+  const app = useApp()
+  const subject = isAtRow || isLive(app.store.getState()) ? null : appDownWithItsHost(now)
+  const run = useBranch(({ id, epoch }) => `${id} ${epoch}`)
+  const [tested = null, setTested] = useKeyedState<readonly Experiment[]>(`${run} ${now.ordinal}`)
+  useEffect(() => {
+    if (subject === null) return undefined
+    const controller = new AbortController()
+    void import('../panels/whatIf/spreadOut.ts')
+      .then(
+        ({ spreadExperiments }) => spreadExperiments(app, subject, controller.signal),
+        () => [],
+      )
+      .then((experiments) => controller.signal.aborted || setTested(experiments))
+    return () => controller.abort()
+  }, [app, subject, setTested])
+  return subject === null ? [] : tested
+}

@@ -1,0 +1,83 @@
+/** In the branch of a watched row: the figures of the earlier value, beside those of this one. */
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { planAt, questionOf } from '#derive/whatIf/plan.ts'
+import { SETTINGS } from '#model/settings/settings.ts'
+import type { Outcome } from '#model/whatIf/trial.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { watchedRowOf } from '#store/session/watchedRow.ts'
+import { type ReactNode, useMemo } from 'react'
+import { useApp, useWords } from '../../widgets/context.ts'
+import { useWorkerAnswer } from '../../widgets/useWorkerAnswer.ts'
+import styles from './beforeAndNow.module.css'
+import { type Column, columnOf, columnsOf, differsIn } from './figures.ts'
+import { outcomeOf } from './useTrials.ts'
+import { valueText } from './wording.ts'
+
+const MAX_FIGURES = 2
+
+/** Both figures come from this branch's document, so they still compare after an edit. */
+function comparisonAt(session: Session, now: TraceMoment) {
+  const branch = currentBranch(session)
+  const [row, parent] = [watchedRowOf(branch), session.branches[branch.parent ?? '']]
+  const planned = row && planAt(now, branch.document, null, row)
+  if (!row || !parent || !planned?.ok) return null
+  const { setting, target, place, toMs, lastChangeMs } = planned.value
+  const plan = { ...planned.value, fromMs: row.fromMs, toMs: row.toMs ?? toMs }
+  const actions = parent.document.actions?.filter(({ atMs = 0 }) => atMs <= lastChangeMs) ?? []
+  const earlier = SETTINGS[setting].place({ ...parent.document, actions }, target)?.value
+  return earlier === undefined || earlier === place.value ? null : { plan, earlier }
+}
+
+function Side({
+  label,
+  columns,
+  outcome,
+}: Readonly<{ label: string; columns: readonly Column[]; outcome: Outcome }>): ReactNode {
+  return (
+    <div>
+      <dt>{label}</dt>
+      {columns.map(({ id, head, owner, cellOf }) => {
+        const { text, tone, isWords } = cellOf(outcome)
+        return (
+          <dd key={id} data-tone={tone}>
+            {isWords ? text : `${owner ? head : head.toLowerCase()} ${text}`}
+          </dd>
+        )
+      })}
+    </div>
+  )
+}
+
+export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode {
+  const { store } = useApp()
+  const words = useWords('whatIf')
+  const compared = useMemo(() => comparisonAt(store.getState(), now), [store, now])
+  const first = useWorkerAnswer(compared && questionOf(compared.plan, compared.earlier))
+  const before = first.state === 'answered' && outcomeOf(first.answer)
+  const second = useWorkerAnswer(compared && before ? questionOf(compared.plan, compared.plan.place.value) : null)
+  const after = second.state === 'answered' && outcomeOf(second.answer)
+  if (!compared || !before || !after) return null
+  const { plan, earlier } = compared
+  const { setting, place } = plan
+  const all = columnsOf(words, plan, [before, after])
+  const differing = all.filter((column) => differsIn(column, [before, after]))
+  // An outage that only one of them has says more than any other figure.
+  const isOneDown = before.service.downMs > 0 !== after.service.downMs > 0
+  const columns = isOneDown
+    ? [columnOf(words, plan, 'down')]
+    : (differing.length > 0 ? differing : all).slice(0, MAX_FIGURES)
+  return (
+    <dl className={styles.sides} data-watched={setting} data-spread={setting === 'perHost' || undefined}>
+      <Side
+        label={words.t('before', { value: valueText(words, setting, earlier) })}
+        columns={columns}
+        outcome={before}
+      />
+      <Side
+        label={words.t('now', { value: valueText(words, setting, place.value) })}
+        columns={columns}
+        outcome={after}
+      />
+    </dl>
+  )
+}
