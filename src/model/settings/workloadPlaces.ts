@@ -6,7 +6,7 @@
  *                               ^ changed                            ^ changed
  */
 import { type Fields, sameJson, withMemberAt } from '#base/json.ts'
-import { processNameOf } from '../bcs/keyCase.ts'
+import { processIdOf } from '../bcs/processIds.ts'
 import { withProcessKeys } from '../bcs/process.ts'
 import { appDefinitions, type Definition, jobDefinitions, podDefinitions } from '../scenario/definitions.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
@@ -34,7 +34,9 @@ function definitionsOf(
   const ignored = [...refused, ...actions.flatMap((action, index) => (action['framework'] === framework ? [] : index))]
   if (kind === 'process')
     return actions.flatMap((action, index) =>
-      action.do === 'submitProcess' && processNameOf(action.process) === id && !ignored.includes(index)
+      action.do === 'submitProcess' &&
+      processIdOf(document, framework, action.process) === id &&
+      !ignored.includes(index)
         ? { path: ['actions', index, 'process'], values: withProcessKeys(action.process) }
         : [],
     )

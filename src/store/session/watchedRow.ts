@@ -17,7 +17,13 @@ export function watchedRowOf({ made }: Branch): WatchedRow | null {
   const { key, parts } = made.from
   const { setting = key === 'spread.branch' ? 'perHost' : null, app: subject, faultMs, fromMs = faultMs, toMs } = parts
   if (typeof setting !== 'string' || typeof subject !== 'string' || typeof fromMs !== 'number') return null
-  return { setting, subject, fromMs, lastChangeMs: Number(parts['lastChangeMs'] ?? fromMs), ...(typeof toMs === 'number' && { toMs }) }
+  return {
+    setting,
+    subject,
+    fromMs,
+    lastChangeMs: Number(parts['lastChangeMs'] ?? fromMs),
+    ...(typeof toMs === 'number' && { toMs }),
+  }
 }
 
 /** The row, from its last action until the next one that the user has added. */

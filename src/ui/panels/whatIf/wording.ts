@@ -74,7 +74,8 @@ export function noteText(words: WhatIfWords, { document }: Plan, note: Note): st
 }
 
 /** What `watchedRowOf` reads from the name of a branch. */
-export const rowParts = ({ setting, target, fromMs, lastChangeMs, toMs }: Plan) => ({ lastChangeMs,
+export const rowParts = ({ setting, target, fromMs, lastChangeMs, toMs }: Plan) => ({
+  lastChangeMs,
   setting,
   app: target.workload.id,
   fromMs,

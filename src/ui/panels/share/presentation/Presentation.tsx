@@ -61,6 +61,15 @@ function Toolbar({ notesWindow, showsNotesOverlay, onPress, openNotesWindow }: T
   )
 }
 
+function useProjectorSize(): void {
+  const lesson = useOpenPanels((panels) => panels.lesson)
+  const screenSize = useScreenSize()
+  const leavesRoomForChart = lesson?.parts.some((part) => hasSubjectKind(part, 'chart')) ?? false
+  // Beside a chart the diagram has too little width for larger rows.
+  const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
+  useEnlarged({ leavesRoomForChart, hasLargeRows: !hasChart && screenSize !== 'phone' })
+}
+
 export function Presentation(): ReactNode {
   const app = useApp()
   const { t } = useWords('presentation')
@@ -77,10 +86,7 @@ export function Presentation(): ReactNode {
     app.panels.setState({ presenting: false })
     if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
   }
-  const leavesRoomForChart = lesson?.parts.some((part) => hasSubjectKind(part, 'chart')) ?? false
-  // Beside a chart the diagram has too little width for larger rows.
-  const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
-  useEnlarged({ leavesRoomForChart, hasLargeRows: !hasChart && screenSize !== 'phone' })
+  useProjectorSize()
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
