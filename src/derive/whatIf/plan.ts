@@ -22,7 +22,7 @@ import type { Result } from '../result/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { isTeam, subjectsAt, workloadsOf } from './subjects.ts'
-import { longestWait, mainSubject, situationsAt, suggestedSetting } from './suggestion.ts'
+import { awaitedLaunch, mainSubject, situationsAt, suggestedSetting } from './suggestion.ts'
 
 /** No trial waits for a longer timer. */
 export const MAX_WAIT_MS = 3_600_000
@@ -80,14 +80,6 @@ function documentUntil(now: TraceMoment, document: ScenarioDocument): ScenarioDo
   const frameworks = document.frameworks.filter((one) => !startsLate(one) || (one.startAtMs ?? 0) <= now.at)
   const past = { ...document, frameworks, ...(actions && { actions: sort(actions, ({ atMs = 0 }) => atMs) }) }
   return frameworks.length < document.frameworks.length ? withoutOrphans(past).document : past
-}
-
-/** Whether Marathon had heard of the launch for which it has waited longest. */
-function isStaging(now: TraceMoment, subject: Subject, fromMs: number): boolean {
-  const wait = longestWait(now, subject, fromMs)
-  const ordinal = wait ? now.trace.ordinalAt((wait.fromMs + wait.toMs) / 2) : now.ordinal
-  const { tasks = [] } = appAt(now.trace, subject.framework, subject.workload.id, ordinal)?.point ?? {}
-  return tasks.some(({ condition }) => condition === 'Staging' || condition === 'Starting')
 }
 
 function factsAt(now: TraceMoment, subject: Subject, own: SettingValue, actions: readonly Action[]): RunFacts {
@@ -185,7 +177,7 @@ export function planAt(
   const candidates = choice.subject === undefined ? preferred : subjectsNamed(now, preferred, choice.subject)
   if (candidates.length === 0) return err('unknownSubject')
   const subject = candidates.find(has(setting))
-  const target = subject && { ...subject, refused, isStaging: isStaging(now, subject, periodAt(now).fromMs) }
+  const target = subject && { ...subject, refused, isStaging: awaitedLaunch(now, subject) === 'staging' }
   const place = target && SETTINGS[setting].place(document, target)
   if (!target || !place) return err('noSubject')
   // Searching the document once for each of thousands of imported apps would take seconds.

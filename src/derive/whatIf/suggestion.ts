@@ -1,5 +1,5 @@
 /** Chooses the setting that a result depends on most. */
-import { actsOn, TRAITS } from '#model/actions/traits.ts'
+import { actsOn, isNetworkFault, TRAITS } from '#model/actions/traits.ts'
 import type { Why } from '#model/explanation.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { SETTING_IDS, type SettingId } from '#model/settings/ids.ts'
@@ -7,20 +7,21 @@ import { SETTINGS } from '#model/settings/settings.ts'
 import type { Situation } from '#model/settings/types.ts'
 import type { Subject } from '#model/whatIf/trial.ts'
 import { greatest } from 'd3'
+import { agentViews, reachableAgents, sumUsage } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
 import { isProcessRunning, stepAt, workloadsUntil } from '../history/steps.ts'
 import type { Span, Wait } from '../history/types.ts'
-import { waitsOf } from '../history/waits.ts'
+import { waitCauseAt, waitsOf } from '../history/waits.ts'
 import { periodAt } from '../result/period.ts'
 import type { Result } from '../result/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { appAt } from '../trace/seriesIndex.ts'
 import { endTimes, FAILURES, isTeam, subjectOf, workloadsOf } from './subjects.ts'
 
 const SITUATION_OF_WAIT: Partial<Record<Why, Situation>> = {
   HeldByOthers: 'heldOffer',
   Filtered: 'filter',
   InsufficientCpus: 'lacksCpus',
-  ClusterFull: 'lacksCpus',
   InsufficientMemory: 'lacksMemory',
 }
 
@@ -55,12 +56,29 @@ export function mainSubject(now: TraceMoment, result: Result | null): Subject | 
   return workload ? subjectOf(now, workload) : null
 }
 
-export function longestWait(now: TraceMoment, subject: Subject, fromMs: number): Span<Wait> | undefined {
+function longestWait(now: TraceMoment, subject: Subject, fromMs: number): Span<Wait> | undefined {
   const waits = workloadsOf(now, subject).flatMap((workload) => waitsOf(now, workload))
   return greatest(
     waits.filter(({ toMs, step }) => toMs > fromMs && step.why !== null),
     (wait) => wait.toMs - wait.fromMs,
   )
+}
+
+/** The launch during the subject's longest wait: `unconfirmed` if Marathon has had no status of it. */
+export function awaitedLaunch(now: TraceMoment, subject: Subject): 'unconfirmed' | 'staging' | null {
+  const wait = longestWait(now, subject, periodAt(now).fromMs)
+  const ordinal = wait ? now.trace.ordinalAt((wait.fromMs + wait.toMs) / 2) : now.ordinal
+  const { tasks = [] } = appAt(now.trace, subject.framework, subject.workload.id, ordinal)?.point ?? {}
+  if (tasks.some(({ condition }) => condition === 'Provisioned')) return 'unconfirmed'
+  return tasks.some(({ condition }) => condition === 'Staging' || condition === 'Starting') ? 'staging' : null
+}
+
+function situationOfWait(now: TraceMoment, subject: Subject, fromMs: number): Situation | undefined {
+  const newest = workloadsOf(now, subject).at(-1)
+  const why = longestWait(now, subject, fromMs)?.step.why ?? (newest && waitCauseAt(now, newest)?.why)
+  if (why === 'ClusterFull')
+    return sumUsage(reachableAgents(agentViews(now))).unused.cpus > 0 ? 'lacksMemory' : 'lacksCpus'
+  return why ? SITUATION_OF_WAIT[why] : undefined
 }
 
 function situationOfFault(now: TraceMoment, action: Action): Situation | false {
@@ -73,18 +91,17 @@ function situationOfFault(now: TraceMoment, action: Action): Situation | false {
 export function situationsAt(now: TraceMoment, subject: Subject, result: Result | null): readonly Situation[] {
   const { fromMs, actions } = periodAt(now)
   const kinds = actions.map(({ action }) => TRAITS[action.do].kind)
-  const why = longestWait(now, subject, fromMs)?.step.why
   const version = stepAt(workloadsOf(now, subject)[0]?.versions ?? [], now.ordinal)
   const isLaunch = kinds.length === 0 || kinds.includes('launch') || kinds.includes('change')
   const situations: readonly (Situation | false | null | undefined)[] = [
     ...actions.map(({ action }) => action.impossible === undefined && situationOfFault(now, action)),
     result !== null && result.splits.length > 0 && 'contest',
     endTimes(now, subject, fromMs, ['health']).length > 0 && 'checkKills',
-    result?.phases.some(({ kind }) => kind === 'lostLaunch') && 'lostLaunch',
+    actions.some(({ action }) => isNetworkFault(action)) && awaitedLaunch(now, subject) && 'lostLaunch',
     endTimes(now, subject, fromMs, ['overdue']).length > 0 && 'lostLaunch',
     !isTeam(subject.workload) && endTimes(now, subject, fromMs, FAILURES).length > 1 && 'crashLoop',
     version && version.cause !== 'created' && version.atMs >= fromMs && 'upgrade',
-    why && SITUATION_OF_WAIT[why],
+    situationOfWait(now, subject, fromMs),
     isLaunch && subject.workload.kind === 'process' && 'processLaunch',
     isLaunch && 'launch',
   ]

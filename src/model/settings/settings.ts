@@ -91,6 +91,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     needsMs: theTimer,
     suggestedAfter: ['lostLaunch'],
     picture: 'track',
+    marks: 'failure',
     figures: ['runsAt'],
   },
   offerTimeout: {
@@ -163,7 +164,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     needsMs: () => 0,
     suggestedAfter: ['launch', 'lacksCpus'],
     picture: 'agents',
-    figures: ['running', 'free'],
+    figures: ['running', 'freeCpus'],
   },
   mem: {
     place: workloadField(MEMORY),
@@ -173,7 +174,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     needsMs: () => 0,
     suggestedAfter: ['lacksMemory'],
     picture: 'agents',
-    figures: ['running', 'free'],
+    figures: ['running', 'freeMemory'],
   },
   weight: {
     place: roleWeight,

@@ -64,7 +64,8 @@ export type FigureId =
   | 'failures'
   | 'declines'
   | 'running'
-  | 'free'
+  | 'freeCpus'
+  | 'freeMemory'
   | 'teams'
 
 /** Events that are drawn on a track. */

@@ -44,7 +44,7 @@ function resultOrdinal({ store }: App, { trace, scenario }: Branch, plan: Plan):
 }
 
 export async function watchRow(app: App, plan: Plan, value: SettingValue, name: BranchName): Promise<void> {
-  const { store, intents, playback, opener } = app
+  const { store, intents, playback } = app
   const document = documentOfRow(plan, value)
   const startMs = Math.max(0, plan.fromMs - 1)
   const existing = isLive(store.getState()) ? null : findBranchByDocument(store.getState(), document)
@@ -56,10 +56,20 @@ export async function watchRow(app: App, plan: Plan, value: SettingValue, name: 
     intents.switchBranch(existing)
     playback.seekTime(startMs)
   }
-  const branch = await waitForRecords(
-    opener.writer,
-    { atMs: plan.toMs + LOOK_AHEAD_MS },
-    { endsOnEdit: true, endsOnSeek: true },
-  )
-  if (branch) intents.playUntil(resultOrdinal(app, branch, plan))
+  await playToResult(app, plan)
+}
+
+/** Playback starts at once, and learns where to pause when the period is simulated. */
+async function playToResult(app: App, plan: Plan): Promise<void> {
+  const { store, intents, playback, opener } = app
+  const change = { atMs: plan.lastChangeMs }
+  playback.outcomeSearches.add(change)
+  intents.setPlaying(true)
+  const branch = await waitForRecords(opener.writer, { atMs: plan.toMs + LOOK_AHEAD_MS }, { endsOnEdit: true })
+  playback.outcomeSearches.delete(change)
+  if (!branch || !store.getState().playing) return
+  const ordinal = resultOrdinal(app, branch, plan)
+  const shownOrdinal = playback.status.getState().flight?.stop.ordinal ?? store.getState().cursor.ordinal
+  if (shownOrdinal > ordinal) playback.jumpToRecord(ordinal)
+  else intents.playUntil(ordinal)
 }

@@ -46,7 +46,7 @@ function comparisonLines({ app, work }): readonly string[] {
 
 export async function userOf(scenarioId = 'playground') {
   const user = await watching(scenarioId)
-  const { app, watch, branch } = user
+  const { app, watch } = user
   const moment = () => momentOf(app.store.getState(), WORDS)
   const isComparing = (): boolean => app.store.getState().comparedWith !== null
   return {

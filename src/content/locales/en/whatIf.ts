@@ -3,13 +3,13 @@ export default {
   question: 'What if {ask}',
   'ask.missedPings': 'the master waited less, or more?',
   'ask.perHost': 'a host held fewer instances?',
-  'ask.failoverTimeout': 'the scheduler had less time, or more?',
+  'ask.failoverTimeout': 'it had less time to return, or more?',
   'ask.launchTimeout': 'Marathon gave up sooner, or later?',
   'ask.offerTimeout': 'offers expired sooner, or later?',
   'ask.declineFor': 'a decline lasted less, or more?',
   'ask.minimumHealthCapacity': 'less had to stay up, or more?',
   'ask.gracePeriod': 'it had less time to start, or more?',
-  'ask.backoffFactor': 'the backoff grew faster, or slower?',
+  'ask.backoffFactor': 'the delay grew faster, or slower?',
   'ask.cpus': 'it asked for fewer CPUs, or more?',
   'ask.mem': 'it asked for less memory, or more?',
   'ask.weight': 'a team had another weight?',
@@ -42,7 +42,7 @@ export default {
   'about.perHost':
     'With a limit, a lost host takes only a part of {name} with it. If the limit is too low, no host is left for the replacements.',
   'about.failoverTimeout':
-    'The master keeps the tasks of {framework} for this long while its scheduler is away, and then kills them. With a long timeout, a framework that never returns keeps its resources.',
+    'The master keeps the tasks of {framework} for this long while its scheduler is away, and then kills them and removes the framework for good. With a long timeout, a framework that never returns keeps its resources.',
   'about.launchTimeout':
     'Marathon waits this long for the first status of a task, and then launches another. A short timeout repairs a lost launch sooner, but also kills launches that are only slow.',
   'about.launchTimeout.staging':
@@ -50,7 +50,7 @@ export default {
   'about.offerTimeout':
     'The master takes back an offer that has had no answer for this long. A short timeout frees held resources sooner, but a slow scheduler loses its offers before it can use them.',
   'about.declineFor':
-    'What {framework} declines is not offered to it again for this long, unless it revives offers. A short filter starts new work sooner, but costs many more offers and declines.',
+    'After a decline, the same resources are not offered to {framework} for this long, unless it revives offers. A short filter starts new work sooner, but costs many more offers and declines.',
   'about.minimumHealthCapacity':
     'An upgrade stops old instances of {name} only while this share stays healthy. A higher share keeps more of them serving, but needs more rounds or spare room.',
   'about.gracePeriod':
@@ -119,7 +119,8 @@ export default {
   'figure.failures': 'Failures',
   'figure.declines': 'Declines',
   'figure.running': 'Running',
-  'figure.free': 'Free',
+  'figure.freeCpus': 'Free CPUs',
+  'figure.freeMemory': 'Free memory',
   stillDown: 'still down',
   neverDown: 'never down',
   stillShort: 'still short',

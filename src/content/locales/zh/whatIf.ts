@@ -40,7 +40,7 @@ export default {
     '管理节点每 {interval} 向各代理节点发一次 ping。次数越少，死掉的任务越早被替换，但短暂的网络故障也会被误判为主机宕机。',
   'about.perHost': '有了上限，一台主机失联只会带走 {name} 的一部分。上限太低，替补实例就没有主机可放。',
   'about.failoverTimeout':
-    '调度器离开后，管理节点把 {framework} 的任务保留这么久，然后全部终止。超时越长，不再回来的框架占用资源也越久。',
+    '调度器离开后，管理节点把 {framework} 的任务保留这么久，然后全部终止，并永久移除该框架。超时越长，不再回来的框架占用资源也越久。',
   'about.launchTimeout':
     'Marathon 等待任务的第一个状态这么久，然后另启一个。超时越短，丢失的启动越早得到补救，但只是较慢的启动也会被终止。',
   'about.launchTimeout.staging':
@@ -116,7 +116,8 @@ export default {
   'figure.failures': '失败次数',
   'figure.declines': '拒绝次数',
   'figure.running': '运行中',
-  'figure.free': '空闲',
+  'figure.freeCpus': '空闲 CPU',
+  'figure.freeMemory': '空闲内存',
   stillDown: '仍然中断',
   neverDown: '从未中断',
   stillShort: '仍然不足',

@@ -15,7 +15,7 @@ const TICK_PX = 64
 const MAX_ACTIONS = 12
 /** Parts of the axis before the period, and after the last event. */
 const [LEAD_IN, LEAD_OUT] = [0.03, 0.15]
-const MIN_SHOWN_MS = 20_000
+const MIN_SHOWN_MS = 5000
 
 export interface TimeRange {
   readonly startMs: number
@@ -82,7 +82,7 @@ export function Axis({ plan, shown }: AxisProps): ReactNode {
           style={placedAt(shown, action.atMs)}
         >
           {index === 0 || index === actions.length - 1
-            ? words.series([actionLabel(words, action), timeText(words, action.atMs)])
+            ? timeText(words, action.atMs) + words.colon + actionLabel(words, action)
             : null}
         </p>
       ))}

@@ -40,7 +40,7 @@ function Side({
         const { text, tone, isWords } = cellOf(outcome)
         return (
           <dd key={id} data-tone={tone}>
-            {isWords ? text : `${owner ? head : head.toLowerCase()} ${text}`}
+            {isWords ? text : `${owner ? head : head.replace(/^./, (letter) => letter.toLowerCase())} ${text}`}
           </dd>
         )
       })}

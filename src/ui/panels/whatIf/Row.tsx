@@ -48,7 +48,6 @@ function FigureCell({
   const { text, detail, tone, isWords } = (outcome && column.cellOf(outcome)) ?? {}
   return (
     <td className={styles.figure} data-tone={tone} data-in-words={isWords}>
-      {outcome && !isWords ? <i data-head={column.head} aria-hidden /> : null}
       <b>{text}</b> {detail ? <small>{detail}</small> : null}
     </td>
   )

@@ -71,7 +71,7 @@ function Head({
         <th scope="col">{t(`column.${plan.setting}`)}</th>
         <th scope="col">{legend}</th>
         {columns.map(({ id, head, owner }) => (
-          <th key={id} scope="col" data-team={owner && ''}>
+          <th key={id} scope="col">
             {owner ? <i style={{ background: color(owner) }} /> : null}
             {head}
           </th>
@@ -98,7 +98,10 @@ export function Rows({ trials, chosen, onWatch }: RowsProps): ReactNode {
   const [columns, shown, top] = [columnsOf(words, plan, outcomes), rangeOf(plan, endMs), topOf(plan, outcomes)]
   const draw = (outcome: Outcome | undefined): ReactNode => (
     <>
-      <div className={pictureStyles.frame}>
+      <div
+        className={pictureStyles.frame}
+        style={{ '--wanted': Math.min(1, (outcome?.wanted ?? 0) / top) } as CSSProperties}
+      >
         {outcome?.placement ? (
           <Agents placement={outcome.placement} resource={showsTeams(plan, outcome) ? 'both' : resourceOf(plan)} />
         ) : outcome ? (

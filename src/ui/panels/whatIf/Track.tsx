@@ -50,7 +50,8 @@ export const Track = memo(function Track({ outcome, startMs, endMs, top, markKin
       </svg>
       {(hasCrosses ? marks : []).map((ms) => (
         <svg key={ms} x={`${100 * partAt(ms)}%`} y={crossY} className={styles.cross}>
-          <path data-mark={markKind} d="M2 -4l8 8m0 -8l-8 8" />
+          <circle cx={8} r={7.5} />
+          <path data-mark={markKind} d="M4 -4l8 8m0 -8l-8 8" />
         </svg>
       ))}
     </svg>

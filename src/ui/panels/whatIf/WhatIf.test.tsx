@@ -1,3 +1,4 @@
+// @vitest-environment happy-dom
 import { runWhatIf } from '#analysis/whatIf/runTrial.ts'
 import { submitApp } from '#content/appActions.ts'
 import { PLAYGROUND } from '#content/scenarios/playground.ts'

@@ -14,6 +14,7 @@ import { Button } from '../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../widgets/context.ts'
 import { useRefocusOnRemoval } from '../../widgets/focus.ts'
 import { useScreenSize } from '../../widgets/media.ts'
+import { Unbroken } from '../../widgets/Unbroken.tsx'
 import { isLoading, useCloseOnLeaving } from '../../widgets/useCloseOnLeaving.ts'
 import { useHidesCauses } from '../../widgets/useHidesCauses.ts'
 import { useKeyedState } from '../../widgets/useKeyedState.ts'
@@ -23,7 +24,7 @@ import { Rows } from './Rows.tsx'
 import { useTrials } from './useTrials.ts'
 import { ValueInput } from './ValueInput.tsx'
 import styles from './whatIf.module.css'
-import { aboutText, branchNameOf, valueText } from './wording.ts'
+import { aboutText, branchNameOf, openingText, valueText } from './wording.ts'
 
 const MAX_QUOTED_LENGTH = 60
 
@@ -36,7 +37,9 @@ function About({ plan }: { readonly plan: Plan }): ReactNode {
   const example = EXAMPLES.findLast(({ id, setting }) => setting === plan.setting && id !== base)
   return (
     <div className={styles.about}>
-      <p>{aboutText(words, plan)}</p>
+      <p>
+        <Unbroken text={aboutText(words, plan)} />
+      </p>
       {example && !isEmbedded && !isInLesson ? (
         <a href={`#/s/${example.id}?v=1`}>
           {words.t('example', { title: documentText(example.document.title, words.lang) })}
@@ -121,7 +124,7 @@ export function WhatIf({ selection }: { readonly selection: WhatIfSelection }): 
     return planAt(now, edited ?? currentBranch(session).document, resultAt(now, session.words), selection)
   }, [store, cursor, edited, selection])
   const after = useMemo(
-    () => cursor && resultAt(shownMoment(store.getState(), cursor), words)?.after,
+    () => cursor && openingText(words, shownMoment(store.getState(), cursor)),
     [store, cursor, words],
   )
   const problem = isHidden ? 'hidden' : planned?.ok === false && planned.error

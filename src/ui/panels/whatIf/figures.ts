@@ -1,5 +1,5 @@
 /** The columns of figures beside the pictures. */
-import { amountText } from '#derive/text/amounts.ts'
+import { MB_PER_GB } from '#derive/text/amounts.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Plan } from '#derive/whatIf/plan.ts'
 import { isTeam } from '#derive/whatIf/subjects.ts'
@@ -96,9 +96,10 @@ const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
   failures: { cell: markCount },
   declines: { cell: markCount },
   running: { cell: ({ service, wanted }, words) => partOf(service.serving, wanted, words) },
-  free: {
-    cell: ({ placement }, words, plan) => ({
-      text: amountText(words, resourceOf(plan), placement?.free[resourceOf(plan)] ?? 0),
+  freeCpus: { cell: ({ placement }, { number }) => ({ text: number(placement?.free.cpus ?? 0, 2) }) },
+  freeMemory: {
+    cell: ({ placement }, { t, number }) => ({
+      text: t('unit.gb', { n: number((placement?.free.mem ?? 0) / MB_PER_GB, 1) }),
     }),
   },
 }

@@ -17,11 +17,8 @@ const SEEDS = Array.from(
   (_, n) => n + Number(process.env['FIRST_SEED'] ?? 1),
 )
 
-async function watchValue({ app, plan, work, watch }, value) {
-  const opened = watchRow(app, plan, value, branchNameOf(words, plan, value))
-  // The simulator reaches the cursor, then its usual lead, and then the end of the period.
-  for (let goal = 0; goal < 3; goal += 1) work()
-  await opened
+function watchValue({ app, plan, watch }, value) {
+  void watchRow(app, plan, value, branchNameOf(words, plan, value))
   return watch()
 }
 
@@ -50,7 +47,6 @@ it('has the stored rows for every setting, and plays one of them to a result', {
     expect.soft(watchedMs, one.id).toBeLessThanOrEqual(20_000)
     expect.soft(user.moment().result, one.id).not.toBeNull()
     lines.push(`Watch "${user.branch().name}" pauses at ${Math.round(user.at() / 1000)} s`, '')
-    if (process.env.SHOW) lines.push(user.read().join(' / '), '')
     settings.add(setting)
     user.leave()
   }

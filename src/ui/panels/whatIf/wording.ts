@@ -1,6 +1,11 @@
 /** Values, times and notes as the view writes them. */
-import type { FeatureWords } from '#content/locales/words.ts'
+import type { FeatureWords, Words } from '#content/locales/words.ts'
+import { scanOf } from '#derive/overview/overview.ts'
+import { Phrases } from '#derive/overview/phrases.ts'
+import { afterText } from '#derive/result/change.ts'
+import { periodAt } from '#derive/result/period.ts'
 import { sizeText } from '#derive/text/amounts.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Note } from '#derive/whatIf/circumstances.ts'
 import type { Plan } from '#derive/whatIf/plan.ts'
 import type { SettingId } from '#model/settings/ids.ts'
@@ -46,6 +51,11 @@ export function valueText(words: WhatIfWords, setting: SettingId, value: Setting
     case 'cpus':
       return words.number(value)
   }
+}
+
+/** "After agent-1 lost power": what the period begins with. Empty for the start of the run. */
+export function openingText(words: Words, now: TraceMoment): string {
+  return afterText(scanOf(now.trace, now.scenario), new Phrases(words), periodAt(now).opening, now.ordinal, '')
 }
 
 /** What the setting does, and what it costs. */

@@ -96,9 +96,8 @@ export function Presentation(): ReactNode {
   })
   const onPress = (command: PresenterCommand): void => {
     // On a blank screen, every command except `end` only brings the picture back.
-    if (command === 'end' && isWhatIf) app.intents.select(null)
-    else if (command === 'end') end()
-    else if (command === 'blank' || isBlank) setBlank(!isBlank)
+    if (command === 'end') return isWhatIf ? app.intents.select(null) : end()
+    if (command === 'blank' || isBlank) setBlank(!isBlank)
     else if (command === 'notes') setShowsNotesOverlay(!showsNotesOverlay)
     else if (lesson) void (command === 'forward' ? pressNext(app) : pressBack(app))
     else if (command === 'forward') app.playback.playLaunchStep(app.reducedMotion())
