@@ -39,9 +39,13 @@ export function nextAgentId(scenario: Scenario, count = 1, wanted?: string): str
 export function nextAgent(scenario: Scenario): AgentDocument {
   const [first] = scenario.agents
   const id = nextAgentId(scenario)
-  if (!first) return { id }
-  const flags = canonical(AGENT_FLAGS, first.flags) as NonNullable<AgentDocument['flags']>
-  return { id, resources: formatResources(first.resources), ...(Object.keys(flags).length > 0 && { flags }) }
+  return first ? { id, resources: formatResources(first.resources), ...flagsOfFirstAgent(scenario) } : { id }
+}
+
+/** Empty if they are the defaults. */
+export function flagsOfFirstAgent({ agents: [first] }: Scenario): Pick<AgentDocument, 'flags'> {
+  const flags = canonical(AGENT_FLAGS, first?.flags ?? {}) as NonNullable<AgentDocument['flags']>
+  return Object.keys(flags).length > 0 ? { flags } : {}
 }
 
 /** A name for a new framework and its role: `wanted`, or else `wanted-2`. */

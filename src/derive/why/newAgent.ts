@@ -10,7 +10,7 @@ import { expandAgent, expandedIds } from '#model/scenario/agent.ts'
 import type { AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { AgentSpec, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { nextAgentId } from '../cluster/additions.ts'
+import { flagsOfFirstAgent, nextAgentId } from '../cluster/additions.ts'
 import { type Demand, misfitsOf } from '#model/demand.ts'
 import { siteOf } from './agentSnapshots.ts'
 import { demandOfMany } from './packing.ts'
@@ -150,6 +150,7 @@ function customAgent(demand: Demand, traits: Traits, count: number, scenario: Sc
     resources: resources.join(';'),
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
+    ...flagsOfFirstAgent(scenario),
   }
   return { agents: [agent], ...describeAgent(demand, traits, { resources: scalars.join(';'), count }) }
 }
@@ -234,8 +235,8 @@ function copyFits({ placed, roles }: Shortage, demand: Demand, agent: AgentSpec,
 
 /** Keys of an agent's document that a copy of it has too. */
 function copyableFields(agent: AgentDocument): Partial<AgentDocument> {
-  const { resources, attributes, domain, containerLaunchMs, imagePullMs, fetchMs } = agent
-  const copy = { resources, attributes, domain, containerLaunchMs, imagePullMs, fetchMs }
+  const { resources, attributes, domain, containerLaunchMs, imagePullMs, fetchMs, flags } = agent
+  const copy = { resources, attributes, domain, containerLaunchMs, imagePullMs, fetchMs, flags }
   return Object.fromEntries(Object.entries(copy).filter(([, value]) => value !== undefined))
 }
 

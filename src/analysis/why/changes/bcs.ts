@@ -1,8 +1,9 @@
 /** Proposes changes for a process of Tencent's BCS. It cannot be updated here, and gives up a launch that finds no room. */
 import { isPlainObject } from '#base/json.ts'
 import { executorShare } from '#derive/why/processDemand.ts'
-import { fieldInAnyCase, keyInAnyCase, processNameOf } from '#model/bcs/keyCase.ts'
+import { fieldInAnyCase, keyInAnyCase } from '#model/bcs/keyCase.ts'
 import { parseProcess } from '#model/bcs/process.ts'
+import { processIdOf } from '#model/bcs/processIds.ts'
 import type { PatchOperation } from '#model/patch.ts'
 import { valueAt } from '#model/pointer.ts'
 import type { ScalarName } from '#model/shortages.ts'
@@ -16,12 +17,14 @@ const DELETION_MS = 10_000
 function submissionOf({ document: { actions = [] }, moment, workload }: WaitProblem) {
   const index = actions.findLastIndex(
     (action) =>
-      action.do === 'submitProcess' && action.atMs <= moment.at && processNameOf(action.process) === appIdOf(workload),
+      action.do === 'submitProcess' &&
+      action.atMs <= moment.at &&
+      processIdOf({ actions }, action.framework, action.process) === appIdOf(workload),
   )
   const action = actions[index]
   if (action?.do !== 'submitProcess') return null
   const parsed = parseProcess(action.process)
-  return parsed.ok ? { index, process: action.process, spec: parsed.value } : null
+  return parsed.ok ? { index, process: action.process, spec: { ...parsed.value, id: appIdOf(workload) ?? '' } } : null
 }
 
 /** Adds the changes that delete the process and submit it again, because new room is of no use to a launch that is given up. */
@@ -33,7 +36,7 @@ export function withResubmissions(problem: WaitProblem, changes: readonly Change
   const stopMs = Math.max(
     ...spec.processes.map(({ gracePeriod, behaviour }) => (gracePeriod ?? 0) * 1000 + behaviour.stopMs),
   )
-  const stop = addActionOp(problem, { do: 'stopProcess', framework, process: spec.name })
+  const stop = addActionOp(problem, { do: 'stopProcess', framework, process: spec.id })
   const submit = addActionOp(problem, { do: 'submitProcess', framework, process }, stopMs + DELETION_MS)
   const resubmit = makeChange([stop, submit], 'submitAgain', { how: 'delete' })
   const combined = changes.filter((change) => !rewritesPast(change)).map((change) => combineChanges([change, resubmit]))

@@ -5,7 +5,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { withSubmits } from '#model/import/submits.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
-import { processNameOf } from '#model/bcs/keyCase.ts'
+import { processIdOf } from '#model/bcs/processIds.ts'
 import { BCS_CLUSTER, processesIn, withProcesses } from '#model/import/processes.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import type { Notes } from '#model/import/note.ts'
@@ -89,11 +89,16 @@ function openInDcos(page: App, words: Words, files: readonly ReadFile[]): void {
 
 /** `openInNewCluster` is offered to the user as a button. It is null if the apps are in a new cluster already. */
 function showImportResult(
-  { intents, panels }: App,
+  { intents, panels, store }: App,
   { accepted, refused, processes, unknownFiles }: ValidatedImport,
   { openInNewCluster, changedAtMs }: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs'>,
 ): void {
-  const apps = [...accepted.flatMap(({ ids }) => ids), ...processes.flatMap((one) => processNameOf(one) ?? [])]
+  const { scenario } = currentBranch(store.getState())
+  const bcs = scenario.frameworks.find(({ kind }) => kind === 'bcs')?.id ?? ''
+  const apps = [
+    ...accepted.flatMap(({ ids }) => ids),
+    ...processes.flatMap((one) => processIdOf(scenario, bcs, one) ?? []),
+  ]
   const updatedApps = new Set(accepted.flatMap(({ ids, isUpdate }) => (isUpdate ? ids : [])))
   // The dialog `plan` reads this store, and lists what became of each app and file.
   importPlanStore.setState({ openInNewCluster, changedAtMs, apps, refused, unknownFiles, changed: updatedApps })
