@@ -8,7 +8,7 @@ export const DCOS_ROLE = 'slave_public'
 
 export const DCOS_FEATURES = ['vips', 'task_killing', 'external_volumes', 'gpu_resources', 'secrets'] as const
 
-/** Marathon's flags in all versions of DC/OS. A dump gets only these, because it does not tell the version. */
+/** The flags that a dump's Marathon gets. State files store imported dumps, so this list must not change. */
 export const DCOS_COMMON_MARATHON_FLAGS = {
   declineOfferDurationMs: 300_000,
   maxInstancesPerOffer: 100,
