@@ -1,47 +1,39 @@
 /** Measures how the teams split the cluster in a phase, and puts that into words. */
-import { cumsum, sum } from 'd3'
-import { agentViews, reachableAgents, sumUsage } from '../cluster/agents.ts'
-import { quotaAt } from '../drf/quota.ts'
+import { cumsum, sort } from 'd3'
+import { durationOf, type Level, serviceIn } from '../history/service.ts'
 import { stepAt } from '../history/steps.ts'
-import type { InstanceCounts, Task } from '../history/types.ts'
+import type { Task } from '../history/types.ts'
 import type { Caption } from '../overview/chapter.ts'
 import { ownerOfWorkload } from '../overview/context.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { SplitBar } from '../result/types.ts'
 import { type Phase, queuedAt, type Team } from './contest.ts'
+import { sharesText, type Split, standingsOf } from './standings.ts'
+import { limitText, unevenSplit } from './unevenSplit.ts'
 
-interface Split {
-  /** Running tasks, by team: their usual number, which is the median over time. */
-  readonly tasks: readonly number[]
-  /** Null if the numbers are those of one moment. */
-  readonly period: readonly [fromMs: number, toMs: number] | null
+/** The median over time. */
+export function usualCount(levels: readonly Level[]): number {
+  const ascending = sort(levels, ({ serving }) => serving)
+  const halfMs = durationOf(levels) / 2
+  return ascending[cumsum(ascending, ({ fromMs, toMs }) => toMs - fromMs).findIndex((ms) => ms >= halfMs)]?.serving ?? 0
 }
 
-const countsOf = ({ workload }: Team) => workload.jobParts.map(({ received }) => received?.history.counts ?? [])
-
-function usualCount(counts: readonly InstanceCounts[], fromMs: number, toMs: number): number {
-  const spans = counts
-    .map(({ running, atMs }, n) => ({
-      running,
-      ms: Math.min(toMs, counts[n + 1]?.atMs ?? toMs) - Math.max(fromMs, atMs),
-    }))
-    .filter(({ ms }) => ms > 0)
-    .sort((a, b) => a.running - b.running)
-  const middle = cumsum(spans, ({ ms }) => ms).findIndex((ms) => ms >= (toMs - fromMs) / 2)
-  return spans[middle]?.running ?? 0
-}
-
-/** Short tasks make the split wobble, so it is averaged once the phase has its result, for as long as all teams wait. */
-function splitAt(scan: Scan, { teams, plan }: Phase, ordinal: number): Split {
-  const { steadyFromMs: fromMs, resultOrdinal } = plan()
+/**
+ * Short tasks make the split wobble, and any one moment may fall into a gap between two of them. So a phase that has its
+ * result, or is over, states its usual split, for as long as all teams wait.
+ */
+function splitAt(scan: Scan, { teams, plan, end }: Phase, ordinal: number): Split {
+  const { steadyFromMs, resultOrdinal } = plan()
   const toMs = scan.timeOf(ordinal)
-  const isSteady = ordinal >= (resultOrdinal ?? Infinity) && teams.every((team) => queuedAt(team, ordinal) > 0)
-  const period = isSteady && fromMs !== null && fromMs < toMs ? ([fromMs, toMs] as const) : null
-  const tasks = teams.map((team) =>
-    sum(countsOf(team), (counts) => (period ? usualCount(counts, ...period) : stepAt(counts, ordinal)?.running)),
-  )
-  return { tasks, period }
+  const isFinal = ordinal >= Math.min(resultOrdinal ?? Infinity, end - 1)
+  const isSteady = isFinal && teams.every((team) => queuedAt(team, ordinal) > 0)
+  const fromMs = isSteady ? Math.min(steadyFromMs ?? toMs, toMs) : toMs
+  const tasks = teams.map(({ workload }) => {
+    const jobs = workload.jobParts.flatMap(({ received }) => received?.history ?? [])
+    return usualCount(serviceIn(jobs, fromMs, toMs, ordinal))
+  })
+  return { tasks, isUsual: fromMs < toMs }
 }
 
 function ratioText(phrases: Phrases, { tasks }: Split): string {
@@ -63,26 +55,8 @@ function isInChangedRole(scan: Scan, phase: Phase, { workload }: Team): boolean 
   )
 }
 
-/** Says so if the quota limit of the changed role leaves no room for one more task of its team. */
-function limitText(scan: Scan, phrases: Phrases, phase: Phase, { tasks }: Split, ordinal: number): string | null {
-  const limits = quotaAt(scan.trace, ordinal, roleOf(phase))?.limits ?? {}
-  for (const [k, team] of phase.teams.entries()) {
-    const spec = team.workload.jobParts[0]?.spec
-    if (!spec || !isInChangedRole(scan, phase, team)) continue
-    const limitOf = (name: string): number => (limits[name] ?? Infinity) / 1000
-    const isReached = (name: 'cpus' | 'mem'): boolean => ((tasks[k] ?? 0) + 1) * (spec[name] ?? 0) > limitOf(name)
-    const resource = (['cpus', 'mem'] as const).find(isReached)
-    if (resource)
-      return phrases.t('split.limit', {
-        name: phrases.nameOf(team.workload),
-        limit: phrases.amount(resource, limitOf(resource)),
-      })
-  }
-  return null
-}
-
-/** Why a new weight or quota has left the split as it was. */
-function unmovedReason(scan: Scan, phrases: Phrases, phase: Phase, ordinal: number): string {
+/** Why a new weight or quota has left the split as it was; null if it could have moved it. */
+function unmovedReason(scan: Scan, phrases: Phrases, phase: Phase, ordinal: number): string | null {
   const { teams, roleChange, firstOrdinal } = phase
   const role = roleOf(phase)
   const members = teams.filter((team) => isInChangedRole(scan, phase, team))
@@ -94,7 +68,7 @@ function unmovedReason(scan: Scan, phrases: Phrases, phase: Phase, ordinal: numb
   if (teams.filter((team) => queuedAt(team, ordinal) > 0).length < 2) return phrases.t('unmoved.noRival')
   if (!teams.some(({ workload }) => workload.tasks.some(hasEnded))) return phrases.t('unmoved.noEnd')
   if (roleChange?.action?.do !== 'setWeight') return phrases.t('unmoved.quota', { role })
-  return members.length === teams.length ? phrases.t('unmoved.sameRole', { role }) : phrases.t('unmoved.small')
+  return members.length === teams.length ? phrases.t('unmoved.sameRole', { role }) : null
 }
 
 /** The bars of a result: the split, and above it the one before a new weight or quota. */
@@ -127,42 +101,35 @@ export function describeSplit(
   if (split.tasks.every((n) => n === 0) && phase.teams.every((team) => queuedAt(team, ordinal) === 0))
     return { result: t('split.over'), caption: phrases.caption(t('split.over')) }
   const names = words.list(phase.teams.map(({ workload }) => phrases.nameOf(workload)))
-  const headline = t(split.period ? 'split.headline.usual' : 'split.headline', { names, split: now })
+  const headline = t(split.isUsual ? 'split.headline.usual' : 'split.headline', { names, split: now })
   if (ordinal < (phase.plan().resultOrdinal ?? Infinity)) {
     const caption = { ...phrases.caption(headline), rule: t(phase.roleChange ? 'split.noKill' : 'tell.drf') }
     return { result: cursor < phase.end ? t('split.soFar', { split: now }) : now, caption }
   }
   const earlier = splitBefore(scan, phase)
+  const context = { scan, phrases, phase, ordinal }
+  const standings = standingsOf(scan, phase.teams, split, ordinal)
+  const uneven = unevenSplit(context, standings)
   if (!earlier) {
-    const shares = split.period ? t('split.wobbles') : sharesText(scan, phrases, phase, ordinal)
-    return { result: now, caption: { ...phrases.caption(headline, shares), rule: t('split.fair') } }
+    const caption = phrases.caption(headline, sharesText(phrases, standings), uneven?.reason)
+    return { result: now, caption: uneven ? caption : { ...caption, rule: t('split.fair') } }
   }
   const before = ratioText(phrases, earlier)
-  const limit = limitText(scan, phrases, phase, split, ordinal)
+  const changed = standings.filter(({ team }) => isInChangedRole(scan, phase, team))
+  const [limit] = changed.flatMap((standing) => limitText(context, standing) ?? [])
   // The other teams' numbers wobble by a task anyway, so only the role that was changed shows an effect.
   const members = phase.teams.map((team) => isInChangedRole(scan, phase, team))
   const hasMoved = members.some((isMember, k) => isMember && split.tasks[k] !== earlier.tasks[k])
   if (hasMoved)
     return {
       result: t('split.moved', { before, split: now }),
-      caption: { ...phrases.caption(headline, limit), rule: t('split.noKill') },
+      caption: { ...phrases.caption(headline, limit ?? uneven?.reason), rule: t('split.noKill') },
     }
   const isWeight = phase.roleChange?.action?.do === 'setWeight'
   const caption = limit
     ? { ...phrases.caption(headline, limit), ...(isWeight && { rule: t('unmoved.limit') }) }
-    : phrases.caption(headline, unmovedReason(scan, phrases, phase, ordinal))
+    : phrases.caption(headline, unmovedReason(scan, phrases, phase, ordinal) ?? uneven?.reason ?? t('unmoved.small'))
   return { result: before === now ? t('split.same', { split: now }) : t('split.noEffect', { split: now }), caption }
-}
-
-/** The dominant shares of what the teams' tasks use, without open offers. */
-function sharesText(scan: Scan, phrases: Phrases, { teams }: Phase, ordinal: number): string {
-  const { usedBy, total } = sumUsage(reachableAgents(agentViews(scan.traceMomentAt(ordinal))))
-  const parts = teams.map(({ workload }) => {
-    const used = new Map(usedBy).get(workload.framework)
-    const shares = (['cpus', 'mem', 'disk', 'gpus'] as const).map((name) => (used?.[name] ?? 0) / (total[name] || 1))
-    return phrases.t('split.part', { name: phrases.nameOf(workload), n: phrases.percent(Math.max(...shares)) })
-  })
-  return phrases.t('split.shares', { parts: phrases.words.list(parts) })
 }
 
 /** Outside a contest, says why a new weight moves no task; null if two frameworks do wait. */

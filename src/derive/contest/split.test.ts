@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest'
+import { runOf, WORDS } from '../diagram/diagram.fixture.ts'
+import { act, compete } from './contest.fixture.ts'
+import { pageOverviewOf } from './pageOverview.ts'
+
+const team = (id: string, task: object, more: object = {}) => ({
+  id,
+  kind: 'batch',
+  role: id,
+  tasks: [{ id: `${id}-t`, count: 200, cpus: 1, mem: 64, perOffer: 1, ...task }],
+  ...more,
+})
+
+/** What each phase of the contest says at the end of the run. */
+function told(frameworks: object[], more: object = {}): string[] {
+  const agents = [{ id: 'agent', resources: 'cpus:12;mem:24576' }]
+  const { trace, scenario, end } = runOf({ version: 1, agents, frameworks, untilMs: 60_000, ...more })
+  const overview = pageOverviewOf(trace, scenario, WORDS)
+  const phases = overview.chaptersAt(end).filter(({ id }) => id.startsWith('teams'))
+  return phases.map(({ id }) => {
+    const { headline, sentences } = overview.captionAt(id, end)
+    return [headline, ...sentences].join(' ').replaceAll('\u00a0', ' ')
+  })
+}
+
+const WEIGHTED = { roles: { red: { weight: 3 } } }
+
+it('blames the one offer from which a team took the whole agent', () => {
+  const [text] = told([team('blue', { mem: 4096, perOffer: null }), team('red', { cpus: 2, perOffer: null })])
+  expect(text).toMatch(/6 tasks to 0 .* 100 % of the memory for blue .* blue was offered an agent’s whole free room/)
+})
+
+it('blames the filter that defeats a weight', () => {
+  const [text] = told([team('red', {}), team('blue', {})], WEIGHTED)
+  expect(text).toMatch(
+    /6 tasks to 6 .* weights 3 and 1, they are 17 % and 50 %.* red filters the rest of the offer for 5 s/,
+  )
+})
+
+it('blames nothing if the weighted shares are equal', () => {
+  const [text] = told([team('red', {}, { refuseMs: 0 }), team('blue', {}, { refuseMs: 0 })], WEIGHTED)
+  expect(text).toMatch(/9 tasks to 3 .* they are 25 % and 25 %\.$/)
+})
+
+it.each([
+  [{ startAtMs: 20_000 }, {}, 'red launched its tasks earlier'],
+  [{}, { red: { quota: { guarantees: 'cpus:10;mem:1024' } } }, 'red has a quota guarantee'],
+  [{}, { blue: { quota: { limits: 'cpus:2' } } }, 'The limit of 2 CPUs holds blue'],
+])('with %j and %j says that %s', (blue, roles, reason) => {
+  expect(told([team('red', {}, { refuseMs: 0 }), team('blue', {}, blue)], { roles }).at(-1)).toContain(reason)
+})
+
+it('says that no more tasks fit where a weight gains little', () => {
+  const even = compete([4, 4, 4].map((cpus) => [cpus, 4096]))
+  expect(act(even, { do: 'setWeight', role: 'reports', weight: 3 }).text).toContain(
+    'No more tasks of reports would fit',
+  )
+})
+
+const SHORT_TASKS = [
+  team('builds', { mem: 256, runMs: 10_700 }, { startAtMs: 5001, refuseMs: 1000 }),
+  team('reports', { mem: 1536, runMs: 12_700 }, { startAtMs: 5001, refuseMs: 1000 }),
+]
+const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096' }]
+
+it('does not count the tasks that have ended behind a cut link', () => {
+  const actions = [{ atMs: 20_000, do: 'cutLink', between: ['master', 'agent-3'] }]
+  expect(told(SHORT_TASKS, { agents, actions, untilMs: 85_000 }).at(-1)).toContain('usually 4 tasks to 4')
+})
+
+it('states the usual split of a phase that an action ends between two tasks', () => {
+  const actions = [{ atMs: 40_000, do: 'drainAgent', agent: 'agent-2' }]
+  const [, builds, reports] = /usually (\d+) tasks to (\d+)/.exec(told(SHORT_TASKS, { agents, actions })[0])
+  expect(Number(builds) + Number(reports)).toBe(12)
+})

@@ -1,0 +1,101 @@
+/**
+ * Says why a split is not the one that DRF gives on paper, where each task goes to the lowest weighted share. A split is
+ * uneven if the leading team would still be ahead of a waiting one without its last task. With 12 CPUs and 1 for a task:
+ *
+ *     weights 1 and 1, 6 tasks to 5     5/12 is not above 5/12         even
+ *     weights 3 and 1, 6 tasks to 6     5/12 is above 6/12 ÷ 3         uneven
+ *
+ * Unless something caps the waiting team, the reason is read from the offers that launched the leader's newest tasks.
+ */
+import { SCALARS } from '#model/shortages.ts'
+import { greatest, least, min, sum } from 'd3'
+import { agentViews, reachableAgents } from '../cluster/agents.ts'
+import { sumAmounts } from '../cluster/amounts.ts'
+import { drfOrderForGrant } from '../drf/order.ts'
+import { quotaAt } from '../drf/quota.ts'
+import { skipReasonOf } from '../drf/skips.ts'
+import type { Task } from '../history/types.ts'
+import type { Phrases } from '../overview/phrases.ts'
+import { decisionOfRound, QUOTA_STAGE } from '../overview/rows/shares.ts'
+import type { Scan } from '../overview/scan/scan.ts'
+import { type Phase, queuedAt } from './contest.ts'
+import { type Standing, weightedShare } from './standings.ts'
+
+const ROUNDING_ERROR = 1e-9
+const MAX_EXAMINED_TASKS = 8
+
+export interface SplitContext {
+  readonly scan: Scan
+  readonly phrases: Phrases
+  readonly phase: Phase
+  readonly ordinal: number
+}
+
+/** Says so if the quota limit of its role leaves no room for one more task of a team. */
+export function limitText(
+  { scan, phrases, ordinal }: SplitContext,
+  { team, role, tasks, size }: Standing,
+): string | null {
+  const limits = quotaAt(scan.trace, ordinal, role.split('/')[0] ?? role)?.limits ?? {}
+  const limitOf = (name: string): number => (limits[name] ?? Infinity) / 1000
+  const resource = SCALARS.find((name) => size[name] > 0 && (tasks + 1) * size[name] > limitOf(name) + ROUNDING_ERROR)
+  if (!resource) return null
+  return phrases.t('split.limit', {
+    name: phrases.nameOf(team.workload),
+    limit: phrases.amount(resource, limitOf(resource)),
+  })
+}
+
+/** Says so if the agents would hold no more tasks of a team even without the other teams. */
+function capacityText({ scan, phrases, phase, ordinal }: SplitContext, { team, tasks, size }: Standing): string | null {
+  const isTeam = (framework: string): boolean => phase.teams.some(({ workload }) => workload.framework === framework)
+  const needed = SCALARS.filter((name) => size[name] > 0)
+  const count = sum(reachableAgents(agentViews(scan.traceMomentAt(ordinal))), ({ total, usedBy }) => {
+    const others = sumAmounts(usedBy.flatMap(([framework, amounts]) => (isTeam(framework) ? [] : amounts)))
+    return min(needed, (name) => Math.floor((total[name] - others[name]) / size[name] + ROUNDING_ERROR))
+  })
+  if (count !== tasks) return null
+  const each = phrases.words.list(needed.map((name) => phrases.amount(name, size[name])))
+  return phrases.t(count === 0 ? 'uneven.noRoom' : 'uneven.capacity', { name: phrases.nameOf(team.workload), each })
+}
+
+/** How the leader came by a task although another team waited; null if the trace shows nothing unusual. */
+function advantageOf({ scan, phase }: SplitContext, task: Task, { team }: Standing) {
+  const { acceptOrdinal, agent } = task
+  if (acceptOrdinal < Math.max(team.firstOrdinal, phase.roleChange?.firstOrdinal ?? 0)) return 'earlier'
+  const round = scan.roundsByFramework.get(task.framework)?.findLast(({ accepts }) => accepts.includes(acceptOrdinal))
+  const decision = round && decisionOfRound({ scan }, round, [agent])
+  const order = decision && drfOrderForGrant(scan.trace, decision.allocation, decision.grant)
+  if (order?.grant.stage === QUOTA_STAGE) return 'guarantee'
+  const rival = order?.entries.find(({ framework }) => framework === team.workload.framework)
+  const skipReason = decision && rival && skipReasonOf(scan.trace, decision.allocation, agent, rival)
+  if (skipReason === 'UnusedRest') return 'filter'
+  if (skipReason === 'Filtered') return 'declined'
+  return scan.history.launchedBy(acceptOrdinal).length > 1 ? 'wholeOffer' : null
+}
+
+/** Null if the split is even. `reason` is null if the trace does not show one. */
+export function unevenSplit(
+  context: SplitContext,
+  standings: readonly Standing[],
+): { readonly reason: string | null } | null {
+  const { scan, phrases, ordinal } = context
+  const withoutLastTask = (one: Standing): number => weightedShare(one) * (1 - 1 / Math.max(1, one.tasks))
+  const leader = greatest(standings, withoutLastTask)
+  const behind = least(
+    standings.filter(({ team }) => queuedAt(team, ordinal) > 0),
+    weightedShare,
+  )
+  if (!leader || !behind || withoutLastTask(leader) <= weightedShare(behind) + ROUNDING_ERROR) return null
+  const cap = limitText(context, behind) ?? capacityText(context, behind)
+  if (cap) return { reason: cap }
+
+  const launched = leader.team.workload.tasks.filter(({ acceptOrdinal }) => acceptOrdinal <= ordinal)
+  const newest = launched.slice(-Math.min(leader.tasks, MAX_EXAMINED_TASKS))
+  const advantages = newest.flatMap((task) => advantageOf(context, task, behind) ?? [])
+  const advantage = greatest(advantages, (one) => advantages.filter((other) => other === one).length)
+  const spec = scan.frameworks.get(behind.team.workload.framework)
+  if (!advantage || spec?.kind !== 'batch') return { reason: null }
+  const names = { leader: phrases.nameOf(leader.team.workload), name: phrases.nameOf(behind.team.workload) }
+  return { reason: phrases.t(`uneven.${advantage}`, { ...names, time: phrases.duration(spec.refuseMs) }) }
+}
