@@ -44,9 +44,9 @@ test.describe('comparing two branches', () => {
     page,
   }) => {
     const compare = await openComparison(mesoscope)
-    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in B')
-    await expect(compare.outcomes).toContainText('agent-1 is down only in A')
-    await expect(compare.outcomes).toContainText('A has one more action: Crash agent-1’s process')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “main”')
+    await expect(compare.outcomes).toContainText('agent-1 is down only in “Crash agent-1’s process”')
+    await expect(compare.outcomes).toContainText('process” has one more action: Crash agent-1’s process')
     for (const side of [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')]) {
       await expect(side.locator('[data-chapter] > [aria-expanded=true]')).toContainText('/my-app')
       await expect(side.locator('[data-marked]')).toBeInViewport()
@@ -59,7 +59,7 @@ test.describe('comparing two branches', () => {
     await expect(compare.difference).toContainText('Difference 2 of')
     await page.keyboard.press('K')
     await expect(compare.difference).toContainText('Difference 1 of')
-    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in B')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText('/my-app is running only in “main”')
     await page.keyboard.press('Escape')
     await expect(compare.region).toBeHidden()
     await expect(page.locator('[data-diagram]')).toBeVisible()
@@ -103,16 +103,16 @@ test.describe('comparing two branches', () => {
     const compare = await openComparison(mesoscope)
     const [left, right] = [compare.side('left', 'Crash agent-1’s process'), compare.side('right', 'main')]
     await left.locator('[data-marked]').press('Enter')
-    await expect(compare.details('left')).toContainText('RunTaskMessage never reaches agent-1')
+    await expect(compare.details('Crash agent-1’s process')).toContainText('RunTaskMessage never reaches agent-1')
     await right.locator('[data-marked]').press('Enter')
-    await expect(compare.details('right')).toContainText('The master runs nothing itself')
-    await expect(compare.details('right')).toContainText('master.cpp')
+    await expect(compare.details('main')).toContainText('The master runs nothing itself')
+    await expect(compare.details('main')).toContainText('master.cpp')
     // The keys for the selection act on the side that has it.
     await mesoscope.page.keyboard.press('h')
-    await expect(compare.details('right').getByRole('heading').first()).toContainText('accept')
+    await expect(compare.details('main').getByRole('heading').first()).toContainText('accept')
     await compare.region.getByRole('button', { name: compare.word('back') }).click()
-    await compare.button('cluster', { side: 'B' }).click()
-    await expect(compare.details('right').getByRole('button', { name: /my-app.*running/ })).toHaveCount(1)
+    await compare.button('cluster', { side: '“main”' }).click()
+    await expect(compare.details('main').getByRole('button', { name: /my-app.*running/ })).toHaveCount(1)
     await right.locator('[data-transition]').last().click()
     await expect(compare.region.locator('[data-chart] [aria-current]')).toHaveAttribute('data-chart-state', /running/i)
     await compare.button('closeChart').click()
@@ -127,7 +127,7 @@ test.describe('comparing two branches', () => {
     await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
     await compare.button('swap').click()
     await expect(compare.side('left', 'main')).toBeVisible()
-    await expect(compare.region).toContainText('B has one more action: Crash agent-1’s process')
+    await expect(compare.region).toContainText('process” has one more action: Crash agent-1’s process')
     expect((await mesoscope.state()).scenario).toBe('first-app')
   })
 
@@ -150,7 +150,7 @@ test.describe('comparing two branches', () => {
     const again = new ComparePage(elsewhere)
     await expect(again.side('left', 'Crash agent-1’s process')).toBeVisible()
     await expect(again.side('right', 'main')).toBeVisible()
-    await expect(again.region).toContainText('A has one more action: Crash agent-1’s process')
+    await expect(again.region).toContainText('process” has one more action: Crash agent-1’s process')
     await elsewhere.page.context().close()
 
     // Back closes the comparison, and Forward opens it again.
@@ -182,7 +182,7 @@ test.describe('comparing two branches', () => {
     await lose('/web is waiting')
     await page.keyboard.press('c')
     await compare.region.getByRole('combobox').selectOption('b1')
-    await expect(compare.outcomes.getByRole('heading')).toHaveText('/web is running only in B')
+    await expect(compare.outcomes.getByRole('heading')).toHaveText(/^\/web is running only in “.+”$/)
     await expect(compare.outcomes.getByRole('row', { name: compare.word('figure.since') })).toContainText(/not yet31\d/)
     await expect.poll(async () => (await mesoscope.state()).at).toBeGreaterThan(315_000)
   })
@@ -200,7 +200,7 @@ test.describe('comparing two branches', () => {
 
       test('has no axe violations', async ({ page }) => {
         const compare = await openComparison(new Mesoscope(page, lang))
-        if (lang === 'zh') await expect(compare.region).toContainText('只在 B 中运行')
+        if (lang === 'zh') await expect(compare.region).toContainText(/只在“.+”中运行/)
         expect(await violations(page)).toEqual([])
         // The colours do not depend on the language.
         if (lang === 'zh') return
@@ -222,7 +222,7 @@ test.describe('comparing on a phone', () => {
     await page.keyboard.press('c')
     await expect(compare.side('left', 'Crash agent-1’s process')).toBeVisible()
     const { at } = await mesoscope.state()
-    await page.getByRole('radio', { name: compare.word('right'), exact: true }).check()
+    await page.getByRole('radio', { name: 'main', exact: true }).check()
     await expect(compare.side('right', 'main')).toBeVisible()
     await expect(compare.side('left', 'Crash agent-1’s process')).toBeHidden()
     expect((await mesoscope.state()).at).toBe(at)

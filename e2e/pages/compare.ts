@@ -24,7 +24,8 @@ export class ComparePage {
 
   /** One of the two runs, by the name of its branch. */
   side(side: 'left' | 'right', name: string): Locator {
-    return this.region.getByRole('region', { name: this.word('name', { side: this.word(side), name }), exact: true })
+    const runs = this.region.locator('[data-run]')
+    return (side === 'left' ? runs.first() : runs.last()).getByRole('region', { name, exact: true })
   }
 
   get outcomes(): Locator {
@@ -37,8 +38,10 @@ export class ComparePage {
   }
 
   /** The cluster or the selection of one side. */
-  details(side: 'left' | 'right'): Locator {
-    return this.region.getByRole('complementary', { name: this.word('details', { side: this.word(side) }) })
+  details(name: string): Locator {
+    return this.region.getByRole('complementary', {
+      name: this.word('details', { side: this.word('quoted', { name }) }),
+    })
   }
 
   button(key: Key, params = {}): Locator {

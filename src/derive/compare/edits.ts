@@ -1,5 +1,5 @@
 /** Finds how the scenario documents of two compared runs differ: in their timed actions, and in other keys. */
-import { sameJson } from '#base/json.ts'
+import { asObject, sameJson } from '#base/json.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 
 export interface Edits {
@@ -30,4 +30,36 @@ export function editsBetween(left: ScenarioDocument, right: ScenarioDocument): E
     right: without(theirs, ours),
     keys: keys.filter((key) => !SKIPPED_KEYS.has(key) && !sameJson(left[key], right[key])),
   }
+}
+
+export interface ChangedValue {
+  readonly path: readonly (string | number)[]
+  /** The path, with an entry's id in place of its index: `frameworks.marathon.role`. */
+  readonly name: string
+  readonly left: unknown
+  readonly right: unknown
+}
+
+/** The innermost values in which two parts of documents differ. Lists of different lengths differ as a whole. */
+export function changedValues(
+  left: unknown,
+  right: unknown,
+  path: ChangedValue['path'] = [],
+  name = '',
+): ChangedValue[] {
+  if (sameJson(left, right)) return []
+  const inner = (key: string | number, label: unknown, a: unknown, b: unknown): ChangedValue[] =>
+    changedValues(a, b, [...path, key], name === '' ? String(label) : `${name}.${String(label)}`)
+  if (Array.isArray(left) && Array.isArray(right) && left.length === right.length)
+    return left.flatMap((entry, k) => inner(k, asObject(entry)?.['id'] ?? k, entry, right[k]))
+  const [ours, theirs] = [asObject(left ?? {}), asObject(right ?? {})]
+  const keys = ours && theirs ? Object.keys({ ...ours, ...theirs }) : []
+  return keys.length > 0
+    ? keys.flatMap((key) => inner(key, key, ours?.[key], theirs?.[key]))
+    : [{ path, name, left, right }]
+}
+
+/** Whether a branch differs from its parent by one change only: of its setup, or of the actions at one time. */
+export function isOneChange({ left, keys }: Edits): boolean {
+  return new Set(left.map(({ atMs }) => atMs)).size + Math.min(1, keys.length) <= 1
 }

@@ -4,10 +4,16 @@
  * `stepAt` returns the step in force at an ordinal, which is the index of a trace record.
  */
 import { sameJson } from '#base/json.ts'
-import { sum } from 'd3'
 import { historyOf } from '../history/history.ts'
-import { serviceAt, serviceSince, type ServiceSummary } from '../history/service.ts'
-import { troubledComponentsUntil, stepAt, stepsUntil, tasksUntil, workloadsUntil } from '../history/steps.ts'
+import { durationOf, type Level, serviceIn, serviceSince, type ServiceSummary } from '../history/service.ts'
+import {
+  troubledComponentsUntil,
+  stepAt,
+  stepsToSpans,
+  stepsUntil,
+  tasksUntil,
+  workloadsUntil,
+} from '../history/steps.ts'
 import type { ComponentState, InstanceCounts, Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Both, forBothSides, SIDES } from './chapters.ts'
@@ -16,8 +22,6 @@ export interface WorkloadOutcome {
   readonly workload: Workload
   /** What the master believes. */
   readonly counts: InstanceCounts
-  /** The instances, or a job's tasks, that really serve at the end. */
-  readonly serving: number
   /** Start and end of the last period in which the master counted too few instances; the end is null if it lasts. */
   readonly shortfallFromMs: number
   readonly shortfallUntilMs: number | null
@@ -50,8 +54,8 @@ const KINDS = [
   'version',
   'missing',
   'contact',
-  'failures',
   'time',
+  'failures',
   'report',
   'agents',
 ] as const
@@ -123,44 +127,45 @@ function outcomeOf(
   const lastShortfallIndex = steps.findLastIndex(hasShortfall)
   const shortfallStartIndex = steps.findLastIndex((step, i) => i < lastShortfallIndex && !hasShortfall(step)) + 1
   const tasks = tasksUntil(workload, ordinal).map((task) => ({ agent: task.agent, step: stepAt(task.steps, ordinal) }))
-  const totalMs = (holds: (step: InstanceCounts) => boolean): number =>
-    sum(steps, (step, i) => {
-      const lengthMs = Math.min(steps[i + 1]?.atMs ?? untilMs, untilMs) - Math.max(step.atMs, fromMs)
-      return holds(step) ? Math.max(0, lengthMs) : 0
-    })
+  const outOfContact = stepsToSpans(steps, { ordinal, at })
+    .filter((span) => span.step.unconfirmed > 0)
+    .map((span) => ({ fromMs: Math.max(fromMs, span.fromMs), toMs: Math.min(untilMs, span.toMs) }))
+    .filter((period) => period.fromMs < period.toMs)
   const known = steps[lastShortfallIndex + 1]
   const [shortfallFromMs, shortfallUntilMs] = [(steps[shortfallStartIndex] as InstanceCounts).atMs, known?.atMs ?? null]
   const live = tasks.filter(({ step }) => step?.state !== 'ended' && step?.state !== 'unreachable')
   return {
     workload,
     counts,
-    serving: serviceAt(workload, ordinal),
     shortfallFromMs,
     shortfallUntilMs,
-    completeSinceMs: known ? (lastGainMs(workload, shortfallFromMs, known.ordinal) ?? known.atMs) : null,
+    completeSinceMs: known
+      ? (lastGainMs(serviceIn([workload], shortfallFromMs, known.atMs, known.ordinal)) ?? known.atMs)
+      : null,
     isFirstShortfall: shortfallStartIndex === steps.findIndex(hasShortfall),
     service: serviceSince(workload, fromMs, { ordinal, at }),
-    outOfContactMs: totalMs(({ unconfirmed }) => unconfirmed > 0),
+    outOfContactMs: durationOf(outOfContact),
     failures: tasks.filter(({ step }) => step?.state === 'ended' && !step.end.planned && step.atMs >= fromMs).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
     agents: [...new Set(live.map(({ agent }) => agent))].sort(),
   }
 }
 
-/** When the last instance began to serve, between a time and a record. */
-function lastGainMs({ service }: Workload, fromMs: number, ordinal: number): number | undefined {
-  const steps = stepsUntil(service, ordinal)
-  return steps.findLast(({ atMs, instances }, k) => atMs >= fromMs && instances > (steps[k - 1]?.instances ?? 0))?.atMs
+/** When the last instance began to serve. */
+function lastGainMs(levels: readonly Level[]): number | undefined {
+  return levels.findLast(({ serving }, k) => serving > (levels[k - 1]?.serving ?? Infinity))?.fromMs
 }
 
 function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): DifferenceKind | null {
   if (!left || !right) return 'presence'
-  const areApart = (a: number, b: number): boolean => Math.abs(a - b) >= SAME_TIME_MS
+  const areApart = (a: number | null, b: number | null): boolean =>
+    a !== null && b !== null && Math.abs(a - b) >= SAME_TIME_MS
   const isSameWait =
     (left.isFirstShortfall && right.isFirstShortfall) || !areApart(left.shortfallFromMs, right.shortfallFromMs)
   const differs: Partial<Record<DifferenceKind, boolean>> = {
     // During an upgrade, more instances may serve than are wanted.
-    running: Math.min(left.serving, left.counts.wanted) !== Math.min(right.serving, right.counts.wanted),
+    running:
+      Math.min(left.service.serving, left.counts.wanted) !== Math.min(right.service.serving, right.counts.wanted),
     // One run may end earlier, which says nothing about a trouble that lasts in both.
     down: !(left.service.isDown && right.service.isDown) && areApart(left.service.downMs, right.service.downMs),
     wanted: left.counts.wanted !== right.counts.wanted,
@@ -168,7 +173,7 @@ function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Diff
     version: left.version !== right.version,
     failures: left.failures !== right.failures,
     contact: areApart(left.outOfContactMs, right.outOfContactMs),
-    time: isSameWait && areApart(left.completeSinceMs ?? 0, right.completeSinceMs ?? 0),
+    time: isSameWait && areApart(left.completeSinceMs, right.completeSinceMs),
     report: isSameWait && areApart(left.shortfallUntilMs ?? 0, right.shortfallUntilMs ?? 0),
     missing: !(left.service.isShort && right.service.isShort) && areApart(left.service.shortMs, right.service.shortMs),
     agents: !sameJson(left.agents, right.agents),

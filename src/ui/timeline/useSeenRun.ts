@@ -42,9 +42,7 @@ export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBran
   const run = useSeenRun(id, furthest)
   const comparedRun = useSeenRun(comparedId ?? id, furthest) // May be unused, but a hook cannot be skipped.
   const nameOf = useBranchName()
-  const { colon } = useWords()
-  // A comparison calls its sides A and B. The colon depends on the language.
-  const [name, comparedName] = [`A${colon}${nameOf(id)}`, `B${colon}${nameOf(comparedId ?? id)}`]
+  const [name, comparedName] = [nameOf(id), nameOf(comparedId ?? id)]
   return useMemo(
     () => [
       { id, name, run },

@@ -12,20 +12,26 @@ import { closeComparison, comparisonStore } from '#store/compare/comparing.ts'
 import { dockStore, openDockTab } from '#store/session/dock.ts'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
+import { useBranchName } from '../../../shell/BranchMenu.tsx'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
-import { AppContext, useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { AppContext, useApp, useSession, useSessionShallow } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
+import { truncate } from '../../../widgets/textWidth.ts'
 import { Cluster } from '../../inspect/cluster/Cluster.tsx'
 import { Inspector } from '../../inspect/inspector/Inspector.tsx'
 import { alignDiagrams } from './alignDiagrams.ts'
 import styles from './compare.module.css'
+import { BranchNames, useCompareWords } from './compareWords.ts'
 import { Side } from './Side.tsx'
 import { appForComparedBranch, swapComparedBranches } from './sides.ts'
 import { DifferenceSteps, Outcomes, Totals } from './Summary.tsx'
 import { type Comparison, useComparison } from './useComparison.ts'
 import { type Navigation, useNavigation } from './useNavigation.ts'
+
+/** The room for a branch's name in a phone's switch between the sides. */
+const SWITCH_NAME_PX = 88
 
 const StateChart = lazily(async () => (await import('../../inspect/machine/Machine.tsx')).Machine)
 
@@ -33,12 +39,18 @@ const StateChart = lazily(async () => (await import('../../inspect/machine/Machi
 export function Compare({ other }: { readonly other: string }): ReactNode {
   const current = useSession((session) => session.current)
   const workspace = useSession((session) => session.workspace)
-  return <ComparisonLoader key={`${workspace} ${current} ${other}`} left={current} right={other} />
+  const nameOf = useBranchName()
+  const names = useSessionShallow(() => ({ left: nameOf(current), right: nameOf(other) }))
+  return (
+    <BranchNames value={names}>
+      <ComparisonLoader key={`${workspace} ${current} ${other}`} left={current} right={other} />
+    </BranchNames>
+  )
 }
 
 /** Shows a placeholder until both branches are simulated. */
 function ComparisonLoader({ left, right }: Both<string>): ReactNode {
-  const { t } = useWords('compare')
+  const { t } = useCompareWords()
   const ids = useMemo(() => ({ left, right }), [left, right])
   const contexts = useContextOfEachSide(right)
   const comparison = useComparison(ids)
@@ -100,14 +112,20 @@ function Columns({ contexts, comparison }: Readonly<{ contexts: Both<App>; compa
 }
 
 function SideButtons({ side, isPhone, onSwap }: { side: SideName; isPhone: boolean; onSwap: () => void }): ReactNode {
-  const { t } = useWords('compare')
+  const { t, names, quoted } = useCompareWords()
   const app = useApp()
   const closeShortcut = useShortcut('compare')
   const activate = (chosen: SideName): void => comparisonStore.setState({ side: chosen })
   return (
     <>
       {isPhone ? (
-        <Segmented label={t('side')} value={side} options={SIDES} nameOf={(name) => t(name)} onChange={activate} />
+        <Segmented
+          label={t('side')}
+          value={side}
+          options={SIDES}
+          nameOf={(one) => truncate(names[one], SWITCH_NAME_PX)}
+          onChange={activate}
+        />
       ) : null}
       {side === 'right' ? (
         <Button variant="bare" aria-label={t('swap')} data-tip={t('swap')} onClick={onSwap}>
@@ -115,15 +133,20 @@ function SideButtons({ side, isPhone, onSwap }: { side: SideName; isPhone: boole
         </Button>
       ) : null}
       {side === 'right' || isPhone ? (
-        <IconButton icon="cross" label={t('stop')} chord={closeShortcut} onClick={() => closeComparison(app)} />
+        <IconButton
+          icon="cross"
+          label={t('stop', { side: quoted.left })}
+          chord={closeShortcut}
+          onClick={() => closeComparison(app)}
+        />
       ) : null}
     </>
   )
 }
 
 function ChartColumn({ side }: { readonly side: SideName }): ReactNode {
-  const { t } = useWords('compare')
-  const title = t('chart', { side: t(side) })
+  const { t, quoted } = useCompareWords()
+  const title = t('chart', { side: quoted[side] })
   return (
     <section className={styles.side} aria-label={title}>
       <header>
@@ -139,7 +162,7 @@ function ChartColumn({ side }: { readonly side: SideName }): ReactNode {
 
 /** Shows the summary, unless the user has selected a record or asked for the cluster of one run. */
 function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>; navigation: Navigation }>): ReactNode {
-  const { t } = useWords('compare')
+  const { t, quoted } = useCompareWords()
   const [clusterSide, setClusterSide] = useState<SideName | null>(null)
   const hasLeftSelection = useSession(({ selection }) => selection !== null)
   const hasRightSelection = useStore(comparisonStore, ({ selection }) => selection !== null)
@@ -151,12 +174,12 @@ function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>;
   }
   if (detailSide !== null)
     return (
-      <aside className={styles.details} aria-label={t('details', { side: t(detailSide) })}>
+      <aside className={styles.details} aria-label={t('details', { side: quoted[detailSide] })}>
         <header>
           <Button variant="bare" onClick={backToSummary}>
             ‹ {t('back')}
           </Button>
-          <b>{t('details', { side: t(detailSide) })}</b>
+          <b>{t('details', { side: quoted[detailSide] })}</b>
         </header>
         <AppContext key={detailSide} value={contexts[detailSide]}>
           {selectionSide ? <Inspector /> : <Cluster />}
@@ -172,7 +195,7 @@ function SummaryColumn({ contexts, navigation }: Readonly<{ contexts: Both<App>;
           <div>
             {SIDES.map((side) => (
               <Button key={side} variant="bare" onClick={() => setClusterSide(side)}>
-                {t('cluster', { side: t(side) })}
+                {t('cluster', { side: quoted[side] })}
               </Button>
             ))}
           </div>

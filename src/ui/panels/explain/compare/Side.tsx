@@ -11,12 +11,13 @@ import { type ReactNode, useMemo } from 'react'
 import { useStore } from 'zustand'
 import { Diagram } from '../../../diagram/Diagram.tsx'
 import { useBranchName } from '../../../shell/BranchMenu.tsx'
-import { useApp, useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
+import { useApp, useSession, useSessionShallow } from '../../../widgets/context.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
 import { useRerenderOnRecordsUpTo } from '../../../widgets/moment.ts'
 import { stackRowsBeside } from './alignRows.ts'
 import styles from './compare.module.css'
+import { useCompareWords } from './compareWords.ts'
 import { equivalentCursor } from './sides.ts'
 import type { Navigation } from './useNavigation.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
@@ -29,7 +30,7 @@ interface SideProps {
 }
 
 function BranchPicker({ ids }: { readonly ids: Both<string> }): ReactNode {
-  const { t } = useWords('compare')
+  const { t } = useCompareWords()
   const { intents } = useApp()
   const compareWith = (id: string): void => {
     intents.compareWith(id)
@@ -57,7 +58,7 @@ function differenceProps(difference: Navigation['marked'], side: SideName) {
 
 /** The diagram's props for its chapters. Opening a chapter also opens its counterpart in the other run. */
 function useChapterProps(side: SideName, { comparison: { pairs }, openChapterIds, openChapter }: Navigation) {
-  const { t } = useWords('compare')
+  const { t } = useCompareWords()
   // Like a real chapter, a placeholder appears only once the playback cursor has reached its start.
   const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => eitherChapter(pair).fromMs <= cursor.at))
   const onlyInOtherRun = pairs.slice(0, lastBegun + 1).filter((pair) => pair[side] === null)
@@ -69,7 +70,7 @@ function useChapterProps(side: SideName, { comparison: { pairs }, openChapterIds
   /** Remarks that this run lacks a chapter, or that a collapsed chapter ends the same way in both runs. */
   const remarkOf = ({ id }: Chapter): string | undefined => {
     const pair = pairById.get(id)
-    if (pair?.[side] === null) return t('absent', { side: t(side) })
+    if (pair?.[side] === null) return t('absent')
     return pair && id !== openChapterIds[side] && isSameOutcome(pair) ? t('sameInBoth') : undefined
   }
   const onOpenChapter = ({ id }: Pick<Chapter, 'id'>): void => {
@@ -81,7 +82,7 @@ function useChapterProps(side: SideName, { comparison: { pairs }, openChapterIds
 
 export function Side({ side, navigation, children }: SideProps): ReactNode {
   const { intents, panels } = useApp()
-  const { t } = useWords('compare')
+  const { names } = useCompareWords()
   const { ids, runs, view } = navigation.comparison
   const name = useBranchName()(ids[side])
   const { trace, scenario } = runs[side]
@@ -101,12 +102,14 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
     session.branches[ids[otherSide]] ? equivalentCursor(session, ids[otherSide]).ordinal : -1,
   )
   const isAlone = useScreenSize() === 'phone'
+  // On a phone, the switch between the sides has their names.
+  const hasChoice = useSession(({ branchIds }) => branchIds.length > 2)
   const activate = (): void => comparisonStore.setState({ side })
   return (
     <div className={styles.side} data-run onPointerDownCapture={activate} onFocusCapture={activate}>
       <header>
-        <b>{t(side)}</b>
-        {side === 'left' ? <span>{name}</span> : <BranchPicker ids={ids} />}
+        {side === 'left' && !isAlone ? <span>{name}</span> : null}
+        {side === 'right' && (!isAlone || hasChoice) ? <BranchPicker ids={ids} /> : null}
         {children}
       </header>
       <div>
@@ -114,7 +117,7 @@ export function Side({ side, navigation, children }: SideProps): ReactNode {
           {...{ trace, scenario, view, selection, colorOf }}
           {...differenceProps(navigation.marked, side)}
           transition={chartTransition}
-          name={t('name', { side: t(side), name })}
+          name={names[side]}
           ordinal={Math.min(ordinal, trace.count - 1)}
           alongside={otherRun}
           stackRows={isAlone ? undefined : stackRowsBeside({ ...otherRun, ordinal: otherOrdinal }, side)}

@@ -3,10 +3,11 @@ import { forBothSides } from '#derive/compare/chapters.ts'
 import type { Outcomes as ComparedOutcomes, WorkloadComparison } from '#derive/compare/outcomes.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
-import { useWords } from '../../../widgets/context.ts'
 import styles from './compare.module.css'
+import { useCompareWords } from './compareWords.ts'
+import { editText } from './editText.ts'
 import { Figures } from './Figures.tsx'
-import { differenceText, editText, MAX_LISTED, summaryOf } from './sentences.ts'
+import { differenceText, MAX_LISTED, summaryOf } from './sentences.ts'
 import type { Comparison } from './useComparison.ts'
 import type { Navigation } from './useNavigation.ts'
 
@@ -20,8 +21,8 @@ function leadingCount({ workloads }: ComparedOutcomes): number {
   return Math.min(Math.max(1, differing.length), MAX_LISTED)
 }
 
-export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly comparison: Comparison }): ReactNode {
-  const words = useWords('compare')
+export function Outcomes({ comparison: { runs, outcomes } }: { readonly comparison: Comparison }): ReactNode {
+  const words = useCompareWords()
   const { headline, paragraphs } = useMemo(() => summaryOf(words, runs, outcomes), [words, runs, outcomes])
   return (
     <div data-caption>
@@ -33,7 +34,7 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
         {paragraphs.map((text) => (
           <p key={text}>{text}</p>
         ))}
-        <p className="secondary">{editText(words, edits)}</p>
+        <p className="secondary">{editText(words, runs)}</p>
       </div>
     </div>
   )
@@ -41,7 +42,7 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
 
 /** Steps through differences. `marked` is the one that the user went to (`isChosen`), or else the chapter's first. */
 export function DifferenceSteps({ comparison, marked, isChosen, step, goTo }: Navigation): ReactNode {
-  const words = useWords('compare')
+  const words = useCompareWords()
   const { t } = words
   const { list, isComplete } = comparison.differences
   const [next, previous] = [useShortcut('nextDifference'), useShortcut('previousDifference')]
@@ -62,14 +63,14 @@ export function DifferenceSteps({ comparison, marked, isChosen, step, goTo }: Na
 }
 
 export function Totals({ comparison: { outcomes, runs, untilMs } }: { readonly comparison: Comparison }): ReactNode {
-  const { t, seconds, number } = useWords('compare')
+  const { t, seconds, number, quoted } = useCompareWords()
   const recordCounts = forBothSides((side) => number(runs[side].ordinal + 1))
   return (
     <>
       {outcomes.workloads.slice(leadingCount(outcomes), MAX_APPS).map((app) => (
         <Figures key={keyOf(app)} app={app} runs={runs} />
       ))}
-      <small>{t('until', { s: seconds(untilMs), ...recordCounts })}</small>
+      <small>{t('until', { s: seconds(untilMs), ...quoted, a: recordCounts.left, b: recordCounts.right })}</small>
     </>
   )
 }

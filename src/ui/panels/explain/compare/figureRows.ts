@@ -1,7 +1,7 @@
 /** The rows of the table in which a workload's figures of both runs stand side by side. */
 import { type Both, forBothSides, SIDES } from '#derive/compare/chapters.ts'
 import type { WorkloadComparison, WorkloadOutcome } from '#derive/compare/outcomes.ts'
-import type { CompareWords } from './sentences.ts'
+import type { CompareWords } from './compareWords.ts'
 
 interface Cell {
   readonly text: string
@@ -23,7 +23,7 @@ export function figureRows({ t, duration, number }: CompareWords, app: WorkloadC
   const isJob = app.workload.kind === 'job'
   const serving = row(
     t(isJob ? 'figure.running' : 'figure.serving'),
-    ({ serving: count, counts: { wanted } }) => ({
+    ({ service: { serving: count }, counts: { wanted } }) => ({
       text: wanted === 0 ? number(count) : t('figure.ofWanted', { count, wanted }),
       isTrouble: !isJob && count < wanted,
     }),
@@ -36,6 +36,7 @@ export function figureRows({ t, duration, number }: CompareWords, app: WorkloadC
     isTrouble: ms === null,
   }))
   const failed = row(t('figure.failed'), ({ failures }) => ({ text: number(failures), isTrouble: failures > 0 }))
+  const most = row(t('figure.most'), ({ service }) => ({ text: number(service.most), isTrouble: false }))
   if (isJob) return outcomes.some(({ counts }) => counts.wanted > 0) ? [serving, failed] : [failed]
   // An app that has not served yet is waiting, not down.
   const hasServed = outcomes.every(({ service }) => service.most > 0)
@@ -43,6 +44,7 @@ export function figureRows({ t, duration, number }: CompareWords, app: WorkloadC
     serving,
     ...(hasServed || outcomes.some(({ service }) => service.downMs > 0) ? [down] : []),
     ...(outcomes.some(({ service }) => service.shortMs > service.downMs) ? [short] : []),
+    ...(outcomes.some(({ service, counts }) => service.most > counts.wanted) ? [most] : []),
     ...(outcomes.length === 2 && since.left.text !== since.right.text ? [since] : []),
   ]
 }

@@ -2,27 +2,31 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { agents, LOSE_UPDATE, marathonRun, submit } from '#derive/compare/compare.fixture.ts'
-import { editsBetween } from '#derive/compare/edits.ts'
 import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { expect, it } from 'vitest'
+import { compareWords } from './compareWords.ts'
+import { editText } from './editText.ts'
 import { figureRows } from './figureRows.ts'
-import { editText, summaryOf } from './sentences.ts'
+import { summaryOf } from './sentences.ts'
+
+const NAMES = { left: 'mine', right: 'main' }
+const ENGLISH = compareWords(makeWords('en', en).with('compare'), NAMES)
 
 type Run = ReturnType<typeof marathonRun>
 
-function told(left: Run, right: Run, words = makeWords('en', en).with('compare')): readonly string[] {
+function told(left: Run, right: Run, words = ENGLISH): readonly string[] {
   const { headline, paragraphs } = summaryOf(
     words,
     { left, right },
     compareOutcomes({ left, right }, identicalUntilMs(left.document, right.document)),
   )
-  return [headline, ...paragraphs, editText(words, editsBetween(left.document, right.document))]
+  return [headline, ...paragraphs, editText(words, { left, right })]
 }
 
 function figures(left: Run, right: Run) {
   const [first] = compareOutcomes({ left, right }, identicalUntilMs(left.document, right.document)).workloads
-  return figureRows(makeWords('en', en).with('compare'), first).map((row) => [row.label, row.left.text, row.right.text])
+  return figureRows(ENGLISH, first).map((row) => [row.label, row.left.text, row.right.text])
 }
 
 const plain = marathonRun()
@@ -31,24 +35,25 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
   const big = [submit(12_000, { id: '/big', cpus: 6, instances: 2 })]
   const runs = [marathonRun(big, { agents: agents(13) }), marathonRun(big)] as const
   expect(told(...runs)).toEqual([
-    '/big is running only in A',
-    expect.stringMatching(/^\/big in B: By 40 s it has waited 28 s: .*6 CPUs/),
+    '/big is running only in “mine”',
+    expect.stringMatching(/^\/big in “main”: By 40 s it has waited 28 s: .*6 CPUs/),
     '/web is the same in both.',
-    'The scenarios differ from the start: agents.',
+    'The branches differ in agents.agent-1.resources.',
   ])
-  expect(told(...runs, makeWords('zh', zh).with('compare'))[0]).toBe('/big 只在 A 中运行')
+  expect(told(...runs, compareWords(makeWords('zh', zh).with('compare'), NAMES))[0]).toBe('/big 只在“mine”中运行')
 })
 
 it('says that a lost update delays the news of an app, not the app', () => {
   const sentences = told(plain, marathonRun([LOSE_UPDATE]))
-  expect(sentences[0]).toBe('The master learns 10 s later in B that /web runs')
-  expect(sentences.at(-1)).toMatch(/^B has one more action: .*, at 2(\.000)? s\.$/)
+  expect(sentences[0]).toBe('The master learns 10 s later in “main” that /web runs')
+  expect(sentences.at(-1)).toMatch(/^“main” has one more action: .*, at 2(\.000)? s\.$/)
 })
 
 it('says by how much a lost launch delays an app', () => {
   const lose = { atMs: 0, do: 'loseNext', from: 'marathon', to: 'master', name: 'ACCEPT' }
   const run = (...more: object[]) => ({ ...marathonRun(more, { agents: agents(4, 4), untilMs: 500_000 }), at: 500_000 })
   const runs = [run(), run(lose)] as const
+  expect(told(...runs)[0]).toMatch(/^\/web is running [\d.]+ (s|min) later in “main”$/)
   expect(figures(...runs).at(-1)).toEqual([
     'All running since',
     expect.stringMatching(/^\d(\.\d)? s$/),
@@ -58,22 +63,22 @@ it('says by how much a lost launch delays an app', () => {
 
 it('says that the master still counts the task of a crashed agent', () => {
   const sentences = told(marathonRun([{ atMs: 20_000, do: 'crashAgent', agent: 'agent-1' }]), plain)
-  expect(sentences[0]).toBe('/web has instances in doubt in A')
-  expect(sentences).toContain('agent-1 is down only in A.')
+  expect(sentences[0]).toBe('/web has instances in doubt in “mine”')
+  expect(sentences).toContain('agent-1 is down only in “mine”.')
 })
 
 it('tells only what differs after the branch: a time out of contact, and the move', () => {
   const start = [LOSE_UPDATE, { atMs: 20_000, do: 'addAgent', agent: agents(4, 4)[1] }]
   const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
   const [headline, inA, inB] = told(run({ atMs: 31_000, do: 'crashAgent', agent: 'agent-1' }), run())
-  expect(headline).toMatch(/^\/web was out of contact for [78]\d(\.\d)? s in A$/)
+  expect(headline).toMatch(/^\/web was out of contact for [78]\d(\.\d)? s in “mine”$/)
   expect(inA).toMatch(/It runs on agent-2\.$/)
-  expect(inB).toBe('/web in B: It runs on agent-1.')
+  expect(inB).toBe('/web in “main”: It runs on agent-1.')
 })
 
 it('says that an app exists in one branch only', () => {
   const runs = [plain, marathonRun([submit(9000, { id: '/db' })])] as const
-  expect(told(...runs)[0]).toBe('/db exists only in B')
+  expect(told(...runs)[0]).toBe('/db exists only in “main”')
   expect(figures(...runs)[0]).toEqual(['Serving', 'does not exist', '1 of 1'])
 })
 
@@ -81,7 +86,7 @@ it('begins with how long an app was down, not with what the master believed', ()
   const start = [{ atMs: 10_000, do: 'addAgent', agent: agents(4, 4)[1] }]
   const run = (...more: object[]) => ({ ...marathonRun([...start, ...more], { untilMs: 150_000 }), at: 150_000 })
   const runs = [run({ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }), run()] as const
-  const [, span] = /^\/web was down only in A, for ([78]\d(?:\.\d)? s)$/.exec(told(...runs)[0])
+  const [, span] = /^\/web was down only in “mine”, for ([78]\d(?:\.\d)? s)$/.exec(told(...runs)[0])
   expect(figures(...runs).slice(0, 2)).toEqual([
     ['Serving', '1 of 1', '1 of 1'],
     ['Down', span, 'never'],
@@ -90,7 +95,7 @@ it('begins with how long an app was down, not with what the master believed', ()
 
 it('says that an app does not serve on a dead host, although the master still counts it', () => {
   const runs = [marathonRun([{ atMs: 20_000, do: 'powerOff', agent: 'agent-1' }]), plain] as const
-  expect(told(...runs)[0]).toBe('/web is running only in B')
+  expect(told(...runs)[0]).toBe('/web is running only in “main”')
   expect(figures(...runs)).toEqual([
     ['Serving', '0 of 1', '1 of 1'],
     ['Down', '20 s so far', 'never'],
@@ -103,4 +108,25 @@ it('says that equal runs end the same way', () => {
     '/web is the same in both.',
     'Both branches have the same scenario.',
   ])
+})
+
+it('names a changed flag with both values, and counts the duplicates that it causes', () => {
+  const cut = [
+    { atMs: 10_000, do: 'addAgent', agent: agents(4, 4)[1] },
+    { atMs: 12_000, do: 'cutLink', between: ['master', 'agent-1'] },
+  ]
+  const runs = [marathonRun(cut, { master: { maxAgentPingTimeouts: 1 } }), marathonRun(cut)] as const
+  expect(told(...runs).at(-1)).toBe('master.maxAgentPingTimeouts is 1 in “mine” and 5 in “main”.')
+  expect(figures(...runs)).toContainEqual(['Most at once', '2', '1'])
+})
+
+it('names what was edited in an action, without quoting its texts', () => {
+  const run = (cpus: number, KEY: string) => marathonRun([submit(9000, { id: '/db', cpus, env: { KEY } })])
+  expect(told(run(2, 'secret'), run(1, 'other')).at(-1)).toMatch(
+    /was changed\. app.cpus is 2 in “mine” and 1 in “main”\. The branches differ in app.env.KEY\.$/,
+  )
+})
+
+it('tells two branches of one name apart', () => {
+  expect(compareWords(ENGLISH, { left: 'x', right: 'x' }).quoted).toEqual({ left: '“(1) x”', right: '“(2) x”' })
 })

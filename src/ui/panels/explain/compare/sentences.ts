@@ -1,23 +1,18 @@
 /**
- * Describes a comparison of two runs in words: their outcomes, the edit between them, and one differing row. A workload
+ * Describes a comparison of two runs in words: their outcomes, and one differing row. A workload
  * is an app or a job. Its shortfall, or wait, is the last period in which it had too few instances. An instance is
- * `unconfirmed` if the master counts it as running although it is dead or cut off. In texts, left is A, right is B.
+ * `unconfirmed` if the master counts it as running although it is dead or cut off.
  */
 import { sameJson } from '#base/json.ts'
-import type { FeatureWords } from '#content/locales/words.ts'
 import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
 import type { Difference } from '#derive/compare/differences.ts'
-import type { Edits } from '#derive/compare/edits.ts'
 import type { ComponentComparison, Outcomes, WorkloadComparison } from '#derive/compare/outcomes.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Action } from '#model/scenario/document.ts'
-import type { ActionDraft } from '#store/session/possible.ts'
-import { actionLabel } from '../../../acting/actionLabel.ts'
 import { componentName, frameworkName } from '../../../widgets/names.ts'
 import { causeText } from '../../inspect/apps/causeText.ts'
+import type { CompareWords } from './compareWords.ts'
 
-export type CompareWords = FeatureWords<'compare'>
 type Outcome = NonNullable<WorkloadComparison[SideName]>
 
 /** Number of differing workloads that the summary begins with, and of names in a list. */
@@ -32,15 +27,18 @@ function troubleMsOf({ service, outOfContactMs }: Outcome) {
 }
 
 /** Names a workload's main difference, and the run that has more of it: more instances, more failures, a longer wait. */
-function headlineOf({ t, duration }: CompareWords, comparison: WorkloadComparison): string {
+function headlineOf({ t, duration, quoted }: CompareWords, comparison: WorkloadComparison): string {
   const { workload, mainDifference, left, right } = comparison
   const name = workloadName(workload)
-  if (!left || !right) return t('headline.presence', { name, side: t(left ? 'left' : 'right') })
-  const sideWithMore = (inLeft: number, inRight: number) => ({ name, side: t(inLeft > inRight ? 'left' : 'right') })
+  if (!left || !right) return t('headline.presence', { name, side: quoted[left ? 'left' : 'right'] })
+  const sideWithMore = (inLeft: number, inRight: number) => ({
+    name,
+    side: quoted[inLeft > inRight ? 'left' : 'right'],
+  })
   switch (mainDifference) {
     case 'running': {
-      const key = left.serving === 0 || right.serving === 0 ? 'headline.only' : 'headline.running'
-      return t(key, sideWithMore(left.serving, right.serving))
+      const [inLeft, inRight] = [left.service.serving, right.service.serving]
+      return t(inLeft === 0 || inRight === 0 ? 'headline.only' : 'headline.running', sideWithMore(inLeft, inRight))
     }
     case 'wanted':
     case 'unconfirmed':
@@ -94,11 +92,11 @@ function sideParagraph(words: CompareWords, moment: TraceMoment, comparison: Wor
       agents.length > 0 &&
       t('outcome.agents', { agents: shortList(words, agents) }),
   ].filter((sentence) => sentence !== false)
-  const subject = { name: workloadName(comparison.workload), side: t(sideName) }
+  const subject = { name: workloadName(comparison.workload), side: words.quoted[sideName] }
   return sentences.length === 0 ? '' : t('outcome.in', { ...subject, text: sentences.join(words.gap) })
 }
 
-function shortList({ t, list }: CompareWords, names: readonly string[]): string {
+export function shortList({ t, list }: CompareWords, names: readonly string[]): string {
   if (names.length <= MAX_LISTED + 1) return list(names) // A name is better than "1 other".
   return list([...names.slice(0, MAX_LISTED), t('others', { count: names.length - MAX_LISTED })])
 }
@@ -108,8 +106,8 @@ function componentSentence(words: CompareWords, { id, left, right }: ComponentCo
   const [a, b] = [left[0], right[0]]
   const { t } = words
   const name = componentName(words, id)
-  if (a && b) return t('component.both', { name, a: t(`trouble.${a}`), b: t(`trouble.${b}`) })
-  return t('component.one', { name, state: t(`trouble.${a ?? b ?? 'down'}`), side: t(a ? 'left' : 'right') })
+  if (a && b) return t('component.both', { name, ...words.quoted, a: t(`trouble.${a}`), b: t(`trouble.${b}`) })
+  return t('component.one', { name, state: t(`trouble.${a ?? b ?? 'down'}`), side: words.quoted[a ? 'left' : 'right'] })
 }
 
 export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outcomes: Outcomes) {
@@ -135,37 +133,15 @@ export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outco
   return { headline, paragraphs: paragraphs.filter((text) => text !== '') }
 }
 
-/** Whether each run has one action of its own, and the two differ only in their parameters. */
-function isOneActionEdited({ left, right }: Edits): boolean {
-  return left.length === 1 && right.length === 1 && left[0]?.do === right[0]?.do && left[0]?.atMs === right[0]?.atMs
-}
-
-/** Describes how the scenarios differ: in top-level `keys` such as `seed`, and in actions that only one side has. */
-export function editText(words: CompareWords, edits: Edits): string {
-  const { t } = words
-  const firstActionParams = ([action]: readonly Action[]) => ({
-    what: actionLabel(words, action as ActionDraft),
-    s: words.seconds(action?.atMs ?? 0),
-  })
-  const ownActionSentences = SIDES.filter((side) => edits[side].length > 0).map((side) =>
-    t('edit.actions', { branch: t(side), count: edits[side].length, ...firstActionParams(edits[side]) }),
-  )
-  const sentences = [
-    ...(edits.keys.length > 0 ? [t('edit.keys', { keys: words.list(edits.keys) })] : []),
-    ...(isOneActionEdited(edits) ? [t('edit.other', firstActionParams(edits.left))] : ownActionSentences),
-  ]
-  return sentences.length === 0 ? t('edit.none') : sentences.join(words.gap)
-}
-
-export function differenceText({ t, seconds, gap }: CompareWords, difference: Difference): string {
+export function differenceText({ t, seconds, gap, quoted }: CompareWords, difference: Difference): string {
   const { left, right, isMoved } = difference
   if (left && right && isMoved)
-    return t('row.moved', { what: left.label, a: seconds(left.atMs), b: seconds(right.atMs) })
+    return t('row.moved', { ...quoted, what: left.label, a: seconds(left.atMs), b: seconds(right.atMs) })
   return SIDES.flatMap((side) => {
     const row = difference[side]
     if (!row) return []
     const remark = row.remark ?? (row.isLost ? t('row.lost') : null)
     const what = remark === null ? row.label : t('row.remark', { label: row.label, remark })
-    return t(left && right ? 'row.changed' : 'row.only', { side: t(side), what, s: seconds(row.atMs) })
+    return t(left && right ? 'row.changed' : 'row.only', { side: quoted[side], what, s: seconds(row.atMs) })
   }).join(gap)
 }

@@ -11,7 +11,6 @@ import {
   pairChapters,
 } from '#derive/compare/chapters.ts'
 import { findRowDifferences } from '#derive/compare/differences.ts'
-import { editsBetween } from '#derive/compare/edits.ts'
 import { type Outcomes, compareOutcomes } from '#derive/compare/outcomes.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
@@ -49,13 +48,12 @@ export function useComparison(ids: Both<string>) {
     const sameUntilMs = identicalUntilMs(left.document, right.document)
     const outcomes = compareOutcomes(runs, sameUntilMs)
     const pairs = pairChapters(forBothSides((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
-    const edits = editsBetween(left.document, right.document)
     const differences = findRowDifferences(runs, pairs, {
       isOverview: view.figure === 'overview',
       sameUntilMs,
     })
     const mostDifferentPair = findMostDifferentPair(pairs, outcomes)
-    return { ids, runs, untilMs, view, edits, outcomes, pairs, mostDifferentPair, differences }
+    return { ids, runs, untilMs, view, outcomes, pairs, mostDifferentPair, differences }
   }, [ids, left, right, untilMs, chosenView, words])
 }
 

@@ -1,0 +1,65 @@
+/** Describes how the scenarios of two compared runs differ: in their settings, and in their actions. */
+import { fieldOf, memberAt } from '#base/json.ts'
+import { type Both, forBothSides, type SideName, SIDES } from '#derive/compare/chapters.ts'
+import { type ChangedValue, changedValues, type Edits, editsBetween } from '#derive/compare/edits.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
+import { actionLabel } from '../../../acting/actionLabel.ts'
+import type { CompareWords } from './compareWords.ts'
+import { MAX_LISTED, shortList } from './sentences.ts'
+
+type Runs = Both<{ readonly document: ScenarioDocument; readonly scenario: Scenario }>
+
+/** Null for a text or a list, which may be long or hold a secret. */
+function valueText({ t, number }: CompareWords, value: unknown): string | null {
+  if (value === undefined || value === null) return t('edit.unset')
+  if (typeof value === 'boolean') return String(value)
+  return typeof value === 'number' ? number(value) : null
+}
+
+function valueSentences(words: CompareWords, changes: readonly ChangedValue[]): readonly string[] {
+  const sentences: string[] = []
+  const others: string[] = []
+  for (const { name, left, right } of changes) {
+    const [a, b] = [valueText(words, left), valueText(words, right)]
+    if (a === null || b === null || sentences.length === MAX_LISTED) others.push(name)
+    else sentences.push(words.t('edit.value', { name, a, b, ...words.quoted }))
+  }
+  return others.length > 0 ? [...sentences, words.t('edit.keys', { keys: shortList(words, others) })] : sentences
+}
+
+/** A setting that a document leaves out has its default. An entry of `agents` may stand for many, so it has none. */
+function changedSettings(runs: Runs, { keys }: Edits): readonly ChangedValue[] {
+  const valueIn = (side: SideName, change: ChangedValue): unknown =>
+    change[side] ?? (change.path[0] === 'agents' ? undefined : memberAt(runs[side].scenario, change.path))
+  return keys
+    .flatMap((key) => changedValues(fieldOf(runs.left.document, key), fieldOf(runs.right.document, key), [key], key))
+    .map((change) => ({ ...change, ...forBothSides((side) => valueIn(side, change)) }))
+}
+
+/** Whether each run has one action of its own, and the two differ only in their parameters. */
+function isOneActionEdited({ left, right }: Edits): boolean {
+  return left.length === 1 && right.length === 1 && left[0]?.do === right[0]?.do && left[0]?.atMs === right[0]?.atMs
+}
+
+function actionSentences(words: CompareWords, edits: Edits): readonly string[] {
+  const firstOf = ([action]: readonly Action[]) => ({
+    what: actionLabel(words, action as ActionDraft),
+    s: words.seconds(action?.atMs ?? 0),
+  })
+  if (isOneActionEdited(edits))
+    return [
+      words.t('edit.other', firstOf(edits.left)),
+      ...valueSentences(words, changedValues(edits.left[0], edits.right[0])),
+    ]
+  return SIDES.filter((side) => edits[side].length > 0).map((side) =>
+    words.t('edit.actions', { branch: words.quoted[side], count: edits[side].length, ...firstOf(edits[side]) }),
+  )
+}
+
+export function editText(words: CompareWords, runs: Runs): string {
+  const edits = editsBetween(runs.left.document, runs.right.document)
+  const sentences = [...valueSentences(words, changedSettings(runs, edits)), ...actionSentences(words, edits)]
+  return sentences.length === 0 ? words.t('edit.none') : sentences.join(words.gap)
+}
