@@ -50,18 +50,23 @@ it.each([
   expect(told([team('red', {}, { refuseMs: 0 }), team('blue', {}, blue)], { roles }).at(-1)).toContain(reason)
 })
 
-it('says that no more tasks fit where a weight gains little', () => {
+it('names the resource for whose lack a weight gains little', () => {
   const even = compete([4, 4, 4].map((cpus) => [cpus, 4096]))
-  expect(act(even, { do: 'setWeight', role: 'reports', weight: 3 }).text).toContain(
-    'No more tasks of reports would fit',
+  expect(act(even, { do: 'setWeight', role: 'reports', weight: 3 }).text).toMatch(
+    /A task of reports needs 1.5.GB on one agent/,
   )
+})
+
+it('says so if no more tasks of a team would fit anyway', () => {
+  const [text] = told([team('red', { mem: 13_000 }), team('blue', {})], WEIGHTED)
+  expect(text).toContain('No more tasks of red would fit even without a rival')
 })
 
 const SHORT_TASKS = [
   team('builds', { mem: 256, runMs: 10_700 }, { startAtMs: 5001, refuseMs: 1000 }),
   team('reports', { mem: 1536, runMs: 12_700 }, { startAtMs: 5001, refuseMs: 1000 }),
 ]
-const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096' }]
+const agents = [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }]
 
 it('does not count the tasks that have ended behind a cut link', () => {
   const actions = [{ atMs: 20_000, do: 'cutLink', between: ['master', 'agent-3'] }]

@@ -12,6 +12,9 @@ import { type Phase, queuedAt, type Team } from './contest.ts'
 import { sharesText, type Split, standingsOf } from './standings.ts'
 import { limitText, unevenSplit } from './unevenSplit.ts'
 
+/** The median of a shorter period still bridges a gap, but does not show what is usual. */
+const MIN_USUAL_MS = 5000
+
 /** The median over time. */
 export function usualCount(levels: readonly Level[]): number {
   const ascending = sort(levels, ({ serving }) => serving)
@@ -33,7 +36,7 @@ function splitAt(scan: Scan, { teams, plan, end }: Phase, ordinal: number): Spli
     const jobs = workload.jobParts.flatMap(({ received }) => received?.history ?? [])
     return usualCount(serviceIn(jobs, fromMs, toMs, ordinal))
   })
-  return { tasks, isUsual: fromMs < toMs }
+  return { tasks, isUsual: toMs - fromMs >= MIN_USUAL_MS }
 }
 
 function ratioText(phrases: Phrases, { tasks }: Split): string {

@@ -10,7 +10,7 @@
 import { SCALARS } from '#model/shortages.ts'
 import { greatest, least, min, sum } from 'd3'
 import { agentViews, reachableAgents } from '../cluster/agents.ts'
-import { sumAmounts } from '../cluster/amounts.ts'
+import { parseAmounts, sumAmounts } from '../cluster/amounts.ts'
 import { drfOrderForGrant } from '../drf/order.ts'
 import { quotaAt } from '../drf/quota.ts'
 import { skipReasonOf } from '../drf/skips.ts'
@@ -60,18 +60,31 @@ function capacityText({ scan, phrases, phase, ordinal }: SplitContext, { team, t
 }
 
 /** How the leader came by a task although another team waited; null if the trace shows nothing unusual. */
-function advantageOf({ scan, phase }: SplitContext, task: Task, { team }: Standing) {
+function advantageText(
+  { scan, phrases, phase }: SplitContext,
+  task: Task,
+  leader: Standing,
+  { team, size }: Standing,
+): string | null {
+  const { t } = phrases
+  const names = { leader: phrases.nameOf(leader.team.workload), name: phrases.nameOf(team.workload) }
   const { acceptOrdinal, agent } = task
-  if (acceptOrdinal < Math.max(team.firstOrdinal, phase.roleChange?.firstOrdinal ?? 0)) return 'earlier'
+  if (acceptOrdinal < Math.max(team.firstOrdinal, phase.roleChange?.firstOrdinal ?? 0))
+    return t('uneven.earlier', names)
   const round = scan.roundsByFramework.get(task.framework)?.findLast(({ accepts }) => accepts.includes(acceptOrdinal))
   const decision = round && decisionOfRound({ scan }, round, [agent])
   const order = decision && drfOrderForGrant(scan.trace, decision.allocation, decision.grant)
-  if (order?.grant.stage === QUOTA_STAGE) return 'guarantee'
-  const rival = order?.entries.find(({ framework }) => framework === team.workload.framework)
-  const skipReason = decision && rival && skipReasonOf(scan.trace, decision.allocation, agent, rival)
-  if (skipReason === 'UnusedRest') return 'filter'
-  if (skipReason === 'Filtered') return 'declined'
-  return scan.history.launchedBy(acceptOrdinal).length > 1 ? 'wholeOffer' : null
+  if (!order) return null
+  if (order.grant.stage === QUOTA_STAGE) return t('uneven.guarantee', names)
+  const offered = parseAmounts(order.grant.resources)
+  const lacking = SCALARS.find((name) => offered[name] < size[name])
+  if (lacking) return t('uneven.tooSmall', { ...names, needed: phrases.amount(lacking, size[lacking]) })
+  const spec = scan.frameworks.get(team.workload.framework)
+  const rival = order.entries.find(({ framework }) => framework === spec?.id)
+  const skipReason = rival && skipReasonOf(scan.trace, decision.allocation, agent, rival)
+  if (skipReason === 'UnusedRest' && spec?.kind === 'batch')
+    return t('uneven.filter', { ...names, time: phrases.duration(spec.refuseMs) })
+  return scan.history.launchedBy(acceptOrdinal).length > 1 ? t('uneven.wholeOffer', names) : null
 }
 
 /** Null if the split is even. `reason` is null if the trace does not show one. */
@@ -79,7 +92,7 @@ export function unevenSplit(
   context: SplitContext,
   standings: readonly Standing[],
 ): { readonly reason: string | null } | null {
-  const { scan, phrases, ordinal } = context
+  const { ordinal } = context
   const withoutLastTask = (one: Standing): number => weightedShare(one) * (1 - 1 / Math.max(1, one.tasks))
   const leader = greatest(standings, withoutLastTask)
   const behind = least(
@@ -92,10 +105,6 @@ export function unevenSplit(
 
   const launched = leader.team.workload.tasks.filter(({ acceptOrdinal }) => acceptOrdinal <= ordinal)
   const newest = launched.slice(-Math.min(leader.tasks, MAX_EXAMINED_TASKS))
-  const advantages = newest.flatMap((task) => advantageOf(context, task, behind) ?? [])
-  const advantage = greatest(advantages, (one) => advantages.filter((other) => other === one).length)
-  const spec = scan.frameworks.get(behind.team.workload.framework)
-  if (!advantage || spec?.kind !== 'batch') return { reason: null }
-  const names = { leader: phrases.nameOf(leader.team.workload), name: phrases.nameOf(behind.team.workload) }
-  return { reason: phrases.t(`uneven.${advantage}`, { ...names, time: phrases.duration(spec.refuseMs) }) }
+  const reasons = newest.flatMap((task) => advantageText(context, task, leader, behind) ?? [])
+  return { reason: greatest(reasons, (one) => reasons.filter((other) => other === one).length) ?? null }
 }

@@ -38,7 +38,7 @@ export default {
   'uneven.earlier': '{leader} launched its tasks earlier, and Mesos takes nothing back for {name}.',
   'uneven.guarantee': '{leader} has a quota guarantee, which comes before the share of {name}.',
   'uneven.filter': 'After a launch, {name} filters the rest of the offer for {time}, so {leader} gets it out of turn.',
-  'uneven.declined': '{name} declined room that it could not use, and {leader} took it.',
+  'uneven.tooSmall': 'A task of {name} needs {needed} on one agent. Where less was free, {leader} took the room.',
   'uneven.wholeOffer':
     '{leader} was offered an agent’s whole free room, and launched several tasks from that one offer before {name} had its turn.',
   'unmoved.otherRole': 'None of them is in role {role}.',

@@ -31,7 +31,7 @@ export default {
   'uneven.earlier': '{leader} 的任务启动得更早，而 Mesos 不会为 {name} 收回资源。',
   'uneven.guarantee': '{leader} 有配额保证量，它优先于 {name} 的份额。',
   'uneven.filter': '{name} 启动任务后，会把邀约的剩余部分过滤 {time}，于是 {leader} 提前得到了它。',
-  'uneven.declined': '{name} 拒绝了自己用不上的资源，{leader} 得到了它们。',
+  'uneven.tooSmall': '{name} 的一个任务需要同一代理节点上的 {needed}。空闲资源不足这个量时，就被 {leader} 用掉了。',
   'uneven.wholeOffer': '{leader} 得到了一个代理节点的全部空闲资源，在轮到 {name} 之前就用这一份邀约启动了多个任务。',
   'unmoved.otherRole': '它们都不属于角色 {role}。',
   'unmoved.sameRole': '它们都属于角色 {role}，而权重只在角色之间起作用。',
