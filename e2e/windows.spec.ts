@@ -275,6 +275,18 @@ test('on a phone a message can be lost at once, More opens the rest, and playing
   await expect.poll(() => diagramHeight(page)).toBe(before)
 })
 
+test('on a phone the whole result of a fault stands above Try next', async ({ mesoscope, page }) => {
+  await page.setViewportSize(PHONE)
+  await new Cluster(mesoscope).open({ ...POWER_OFF, actions: [...ONE_APP.actions, POWER_OFF.actions.at(-1)] })
+  await mesoscope.scrubber.press('End')
+  await expect(mesoscope.caption.getByRole('heading').first()).toContainText('was down')
+  await expect(async () => {
+    const result = await page.locator('[data-result]').boundingBox()
+    const tryNext = await mesoscope.caption.getByRole('group').boundingBox()
+    expect(result.y + result.height).toBeLessThanOrEqual(tryNext.y)
+  }).toPass()
+})
+
 test('the first Tab offers a skip to Next, which also comes right after the top bar', async ({ mesoscope, page }) => {
   const keyboard = new Keyboard(page)
   const next = mesoscope.button('narration.next')

@@ -280,15 +280,16 @@ export const PLANS: Readonly<Record<string, Plan>> = {
   // Tencent's framework BCS: its scheduler, its executor, and the daemon that runs its processes.
   bcs: PLAIN_SCHEDULER,
   'bcs/taskgroup': {
-    grid: ['staging starting running finish', '. restarting killing killed', '. lost fail error'],
+    grid: ['error restarting finish .', 'starting running running killing', 'staging lost fail killed'],
     frames: { reported: 'staging starting running finish restarting killing killed lost fail error' },
-    usual: 'staging starting running killing killed | running finish | running restarting',
+    usual:
+      'staging starting running killing killed | running finish | running restarting | running lost | running fail | starting error',
     anyOrder: 'reported',
   },
   'bcs/app': {
     grid: ['staging deploying running operating', '. error abnormal finish'],
     frames: { reported: 'staging deploying running operating error abnormal finish' },
-    usual: 'staging deploying running operating',
+    usual: 'staging deploying running operating | deploying error | running abnormal | running finish',
     anyOrder: 'reported',
   },
   'bcs/transaction': { grid: ['finish finish', 'init operating', 'timeout timeout'] },

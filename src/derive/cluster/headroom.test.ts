@@ -10,6 +10,7 @@ function cpusWith(prodTasks: number) {
     kind: 'batch',
     role: id,
     startAtMs: 2000,
+    refuseMs: id === 'prod' ? 0 : 5000,
     tasks: count > 0 ? [{ id, count, cpus: 1, mem: 64 }] : [],
   })
   const { trace, scenario, end } = runOf({

@@ -3,6 +3,7 @@
  * The allocator keeps only a total for the cluster. To draw it, we place it on the agents with the most room.
  */
 import { sort } from 'd3'
+import { allocatorRecordAt } from '../trace/allocatorRecord.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { quotasAt } from '../why/quota.ts'
 import type { AgentView } from './agents.ts'
@@ -30,9 +31,20 @@ function holdBack(agents: readonly AgentView[], role: string, unmet: Amounts): r
   return agents.map((agent) => changed.get(agent) ?? agent)
 }
 
+/** An open offer counts towards the guarantee of its framework's role. */
+function offeredToRole({ scenario }: TraceMoment, agents: readonly AgentView[], role: string): Amounts {
+  const members = scenario.frameworks.filter(({ roles }) => roles.some((path) => path.split('/')[0] === role))
+  const offers = agents.flatMap(({ offeredTo }) => offeredTo)
+  return sumAmounts(
+    offers.flatMap(([framework, amounts]) => (members.some(({ id }) => id === framework) ? amounts : [])),
+  )
+}
+
 export function withHeadroom(moment: TraceMoment, agents: readonly AgentView[]): readonly AgentView[] {
-  return [...quotasAt(moment)].reduce((views, [role, { guarantees, consumed }]) => {
-    const unmet = mapAmounts((measure) => Math.max(0, (guarantees[measure] ?? 0) - (consumed[measure] ?? 0)) / 1000)
-    return hasAny(unmet) ? holdBack(views, role, unmet) : views
+  if (quotasAt(moment).size === 0) return agents
+  const quotas = quotasAt({ ...moment, ordinal: allocatorRecordAt(moment.trace, moment.ordinal) })
+  return [...quotas].reduce((views, [role, { guarantees, allocated }]) => {
+    const unused = mapAmounts((measure) => ((guarantees[measure] ?? 0) - (allocated[measure] ?? 0)) / 1000)
+    return hasAny(unused) ? holdBack(views, role, subtractAmounts(unused, offeredToRole(moment, agents, role))) : views
   }, agents)
 }

@@ -58,17 +58,3 @@ export function isSuppressedInAnyRole(trace: TraceStore, ordinal: number, framew
     .withTopic('suppressed')
     .some(({ name }) => name.startsWith(prefix) && lastPoint(trace, name, ordinal)?.value === 1)
 }
-
-/**
- * The record by which the allocator knows what the master knows at `ordinal`. The master tells it of a new agent, or of
- * the rest of an offer, with calls that take a few records but no time.
- */
-export function allocatorCaughtUp(trace: TraceStore, ordinal: number): number {
-  const isNews = (i: number): boolean =>
-    trace.at[i] !== trace.at[ordinal] ||
-    trace.typeOf(i) === 'allocation' ||
-    (trace.typeOf(i) === 'delivered' && trace.toAt(i) === 'master' && trace.fromAt(i) !== 'master')
-  let last = ordinal
-  while (last + 1 < trace.count && !isNews(last + 1)) last += 1
-  return last
-}

@@ -11,9 +11,9 @@ import { isTerminal } from '#model/taskState.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { parseAmounts, sumAmounts } from '../cluster/amounts.ts'
-import { allocatorCaughtUp } from '../drf/current.ts'
 import { latestDecision } from '../drf/latest.ts'
 import { drfOrderAfter, drfOrderForGrant } from '../drf/order.ts'
+import { allocatorRecordAt } from '../trace/allocatorRecord.ts'
 import { agentsAt, appsAt, tasksAt } from '../trace/seriesIndex.ts'
 import type { Cursor } from '../view.ts'
 import { findPartPositions, type PartPosition } from './lessonProgress.ts'
@@ -53,7 +53,7 @@ function shareText(
   const latest = latestDecision(trace, stop.ordinal)
   const order =
     (latest && drfOrderForGrant(trace, latest.allocation, latest.grant)) ??
-    drfOrderAfter(trace, allocatorCaughtUp(trace, stop.ordinal))
+    drfOrderAfter(trace, allocatorRecordAt(trace, stop.ordinal))
   const entry = order?.entries.find((ranked) => ranked.framework === framework)
   if (!entry) return undefined
   const percent = words.number((entry.share * 100) / (isWeighted ? entry.weight : 1), 0)

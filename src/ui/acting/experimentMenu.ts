@@ -1,5 +1,6 @@
 /** Buttons for experiments: suggested next actions, such as crashing an agent. A branch is a fork of the run. */
 import type { Words } from '#content/locales/words.ts'
+import { editsBetween, isOneChange } from '#derive/compare/edits.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { type Experiment, MAX_EXPERIMENTS } from '#derive/experiments.ts'
 import { amountText } from '#derive/text/amounts.ts'
@@ -47,14 +48,25 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
   }
 }
 
-/** Compares with the branch that this one came from, or else with the run without the faults and their repairs. */
+/**
+ * Compares a branch with the run before its last change, which is its parent only until the next action. The first
+ * branch is compared with the run without the faults and their repairs.
+ */
 function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonly MenuAction[] {
   const { t } = words.with('caption')
   const session = app.store.getState()
   if (lossBranchOf(session)) return [] // The caption offers the comparison beside the way back.
   const { parent, document } = currentBranch(session)
-  const existingParent = comparedBranch(session, parent)
-  if (existingParent !== null) return [{ label: t('compare'), run: () => startComparison(app, existingParent) }]
+  const before = session.branches[comparedBranch(session, parent) ?? '']
+  if (before) {
+    const edits = editsBetween(document, before.document)
+    const own = edits.left.filter(({ atMs = 0 }) => atMs <= moment.at)
+    const last = own.filter(({ atMs }) => atMs === own.at(-1)?.atMs)
+    const run = isOneChange({ ...edits, left: own })
+      ? () => startComparison(app, before.id)
+      : () => compareWithout(app, last, t('withoutLast'))
+    return [{ label: t('compare'), run }]
+  }
   const faults = (document.actions ?? []).filter((action) => ['fault', 'recovery'].includes(TRAITS[action.do].kind))
   if (!faults.some(({ atMs = 0 }) => atMs <= moment.at) || isLive(session)) return []
   return [{ label: t('compareWithout'), run: () => compareWithout(app, faults, t('withoutFaults')) }]

@@ -10,6 +10,7 @@ import { simulatedEndMs, watchComparisonEnd } from '#store/compare/comparisonEnd
 import { momentOf } from '#store/playback/moment.ts'
 import { WORDS, watching } from '#store/playback/watching.fixture.ts'
 import { appFromShortForm, DEFAULT_SHORT_FIELDS } from '../panels/act/submit/shortForm.ts'
+import { compareWords } from '../panels/explain/compare/compareWords.ts'
 import { figureRows } from '../panels/explain/compare/figureRows.ts'
 import { summaryOf, workloadName } from '../panels/explain/compare/sentences.ts'
 import { experimentEntries } from './experimentMenu.ts'
@@ -34,7 +35,8 @@ function comparisonLines({ app, work }): readonly string[] {
     const at = Math.min(endMs, simulatedEndMs(branch))
     return { ...branch, at, ordinal: branch.trace.ordinalAt(at) }
   })
-  const words = WORDS.with('compare')
+  const { branches } = app.store.getState()
+  const words = compareWords(WORDS.with('compare'), { left: branches[left].name, right: branches[right].name })
   const outcomes = compareOutcomes(runs, identicalUntilMs(runs.left.document, runs.right.document))
   const { headline, paragraphs } = summaryOf(words, runs, outcomes)
   const tables = outcomes.workloads.map((one) => {

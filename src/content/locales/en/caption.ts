@@ -12,5 +12,6 @@ export default {
   compare: 'Compare with before',
   compareWithout: 'Compare with a run without faults',
   withoutFaults: 'Without faults',
+  withoutLast: 'Without the last action',
   compete: 'Let two teams compete',
 } as const

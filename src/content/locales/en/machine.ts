@@ -41,6 +41,7 @@ export default {
   'machine.copyTip': 'JSON for createMachine(). Guards and actions are included by name.',
   'machine.count': '{count} states',
   'strip.executor': 'Its executor',
+  'strip.idleExecutor': 'executor only',
   'whose.cluster': 'The cluster',
   'whose.components': 'its components themselves',
   'whose.instance': 'an instance of {name}',

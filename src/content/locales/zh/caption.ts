@@ -11,5 +11,6 @@ export default {
   compare: '与之前对比',
   compareWithout: '与没有故障的运行对比',
   withoutFaults: '没有故障',
+  withoutLast: '没有最后一个操作',
   compete: '让两个团队竞争',
 } as const

@@ -40,6 +40,7 @@ export default {
   'machine.copyTip': '可传给 createMachine() 的 JSON。守卫和动作只含名称。',
   'machine.count': '{count} 个状态',
   'strip.executor': '它的执行器',
+  'strip.idleExecutor': '只剩执行器',
   'whose.cluster': '集群',
   'whose.components': '各组件自身的状态',
   'whose.instance': '{name} 的一个实例',

@@ -1,11 +1,11 @@
 /** The tab "Fair shares": the allocator's decision behind the marked offer, or else what each framework holds. */
 import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
-import { allocatorCaughtUp } from '#derive/drf/current.ts'
 import type { Decision } from '#derive/drf/decision.ts'
 import { latestDecision } from '#derive/drf/latest.ts'
 import { quotaAt } from '#derive/drf/quota.ts'
 import { type DrfOrder, drfOrderAfter, drfOrderForGrant, type RankedFramework } from '#derive/drf/order.ts'
 import { frameworkSettingsAt } from '#derive/drf/settings.ts'
+import { allocatorRecordAt } from '#derive/trace/allocatorRecord.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { recordedStateAt } from '#derive/why/connections.ts'
 import type { ReactNode } from 'react'
@@ -53,10 +53,11 @@ function Shares({ now, decision, hasControls, isBrief = false }: SharesProps): R
   const { t } = words
   const { trace } = now
   const decided = decision && drfOrderForGrant(trace, decision.allocation, decision.grant)
-  const then = decided
-    ? { ...now, ordinal: decision.allocation, at: trace.at[decision.allocation] as number }
-    : { ...now, ordinal: allocatorCaughtUp(trace, now.ordinal) }
-  const order = decided ?? { entries: drfOrderAfter(trace, then.ordinal)?.entries ?? [], winner: -1 }
+  const then = decided ? { ...now, ordinal: decision.allocation, at: trace.at[decision.allocation] as number } : now
+  const order = decided ?? {
+    entries: drfOrderAfter(trace, allocatorRecordAt(trace, now.ordinal))?.entries ?? [],
+    winner: -1,
+  }
   if (order.entries.length === 0) return <p>{t('next.noFramework')}</p>
   if (recordedStateAt(then, 'master').state === '') return <p data-lead>{t('next.noMaster')}</p>
 

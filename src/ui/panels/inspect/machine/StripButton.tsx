@@ -73,12 +73,14 @@ interface StripProps {
   readonly strip: Strip
   /** Whether the machine is about an instance, and not about a component itself. */
   readonly isOfInstance: boolean
+  /** An executor outlives its process, and a bare "running" would then read as the instance's state. */
+  readonly isIdleExecutor: boolean
   readonly isChanged: boolean
   /** An open line also says what its state means. */
   readonly isOpen: boolean
 }
 
-function UnmemoizedStrip({ strip, isOfInstance, isChanged, isOpen }: StripProps): ReactNode {
+function UnmemoizedStrip({ strip, isOfInstance, isIdleExecutor, isChanged, isOpen }: StripProps): ReactNode {
   const words = useWords('machine')
   const { t } = words
   const { id, keeper, subject } = strip
@@ -104,7 +106,7 @@ function UnmemoizedStrip({ strip, isOfInstance, isChanged, isOpen }: StripProps)
         data-begun={current.state !== NOT_BEGUN}
         data-failure={current.isTrouble || undefined}
       >
-        {current.name}
+        {isIdleExecutor ? t('strip.idleExecutor') : current.name}
       </span>{' '}
       <span className={styles.meaning}>
         {subject === 'executor' ? <i>{t('strip.executor') + words.colon}</i> : null}

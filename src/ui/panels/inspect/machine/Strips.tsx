@@ -34,13 +34,18 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   )
   // One line is always open, so that the list keeps its height: the last that changed, else the scheduler's.
   const open = Math.max(0, changed.lastIndexOf(true))
+  const strips = chain.machines.map((machine) => stripAt(now, machine))
+  const hasProcessEnded = strips.some(
+    ({ kind, stops }) => kind === 'task' && stops.some(({ state }) => state === 'ended'),
+  )
   return (
     <div className={styles.strips} style={{ '--color': color } as CSSProperties}>
       <ChainHeading chain={chain} ordinal={moment.now.ordinal} />
-      {chain.machines.map((machine, n) => (
+      {strips.map((strip, n) => (
         <StripButton
-          key={machine.kind}
-          strip={stripAt(now, machine)}
+          key={strip.kind}
+          strip={strip}
+          isIdleExecutor={hasProcessEnded && strip.subject === 'executor' && strip.state === 'running'}
           isOfInstance={chain.instance !== null}
           isChanged={changed[n] === true}
           isOpen={n === open}

@@ -70,6 +70,15 @@ describe.each(CHARTS)('the chart of $kind', (chart) => {
     }
   })
 
+  it('has an arrow or a note at every box', () => {
+    const ends = new Set(whole.arrows.flatMap(({ from, to }) => [from, to]))
+    const framed = whole.frames
+      .filter(({ id, isAnyOrder }) => ends.has(id) && !isAnyOrder)
+      .flatMap(({ boxes }) => boxes)
+    const alone = whole.boxes.filter((box) => !ends.has(box.id) && box.note === null && !framed.includes(box))
+    expect(whole.boxes.length > 1 ? alone.map(({ id }) => id) : []).toEqual([])
+  })
+
   it('fits a laptop with all labels, and a phone; nothing is covered', () => {
     const flaws = LANGUAGES.flatMap((words) =>
       views.flatMap(({ fold, drawing }) => {

@@ -1,0 +1,24 @@
+import { editsBetween } from '#derive/compare/edits.ts'
+import { branchInComparison, closeComparison } from '#store/compare/comparing.ts'
+import { WORDS } from '#store/playback/watching.fixture.ts'
+import { expect, it } from 'vitest'
+import { experimentEntries } from './experimentMenu.ts'
+import { userOf } from './user.fixture.ts'
+
+it('compares with the run before the last action, which is the parent only at first', async () => {
+  const { app, act, moment, branch } = await userOf('playground')
+  const compareWithBefore = () => {
+    experimentEntries(app, WORDS, moment().now, [], { mayCompare: true })[0].run()
+    const { id, document } = branchInComparison(app.store.getState())
+    closeComparison(app)
+    return [id === branch().parent, ...editsBetween(branch().document, document).left.map((action) => action.do)]
+  }
+  await act({ do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'serve' } })
+  const launched = app.store.getState().cursor
+  await act({ do: 'drainAgent', agent: 'agent-1' })
+  app.intents.seek(launched)
+  await act({ do: 'scaleApp', framework: 'marathon', app: '/web', instances: 2 })
+  expect(compareWithBefore()).toEqual([true, 'scaleApp'])
+  await act({ do: 'addAgent', agent: { id: 'agent-4', resources: 'cpus:4;mem:4096' } })
+  expect(compareWithBefore()).toEqual([false, 'addAgent'])
+})
