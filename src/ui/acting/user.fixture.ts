@@ -36,7 +36,8 @@ function comparisonLines({ app, work }): readonly string[] {
     return { ...branch, at, ordinal: branch.trace.ordinalAt(at) }
   })
   const { branches } = app.store.getState()
-  const words = compareWords(WORDS.with('compare'), { left: branches[left].name, right: branches[right].name })
+  const nameOf = (id: string): string => (branches[id].parent ? branches[id].name : WORDS.t('branch.main'))
+  const words = compareWords(WORDS.with('compare'), { left: nameOf(left), right: nameOf(right) })
   const outcomes = compareOutcomes(runs, identicalUntilMs(runs.left.document, runs.right.document))
   const { headline, paragraphs } = summaryOf(words, runs, outcomes)
   const tables = outcomes.workloads.map((one) => {
