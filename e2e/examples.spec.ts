@@ -19,7 +19,7 @@ test('a card opens its question, and Watch leads to the answer and the lesson', 
   await expect(caption).toContainText('/web was down for 86 s')
   await expect(caption).toBeFocused()
   await lesson.click()
-  await expect(page).toHaveURL(/lost-and-found/)
+  await expect(page.getByRole('banner')).toContainText('Lesson 7: lost and found')
 })
 
 test('an example with stored work opens at its question again', async ({ mesoscope, page }) => {

@@ -64,7 +64,7 @@ export default {
   'premise.no-room': 'Three agents have 4 CPUs each, 12 in all. /web asks for 10 of them: four instances of 2.5 CPUs.',
   'premise.slow-start': '/web needs about a minute to start. Its health check has a grace period of 10 s.',
   'premise.crash-loop':
-    'No agent can start the container of /web. At 150 s the fault is repaired, but nobody tells Marathon.',
+    'No agent can start the container of /web. At 155 s the fault is repaired, but nobody tells Marathon.',
   'premise.rolling-upgrade':
     '/web gets a new version, which needs 18 s to become healthy. Three of its four instances must stay healthy, and no extra one may run.',
   'premise.fair-shares':

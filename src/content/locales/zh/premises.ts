@@ -62,7 +62,7 @@ export default {
     '五十个框架共享 10,000 个代理节点，整个运行约有一百万个事件。请留意一轮分配就分出数千个代理节点，每个都给份额最低的框架。',
   'premise.no-room': '三个代理节点各有 4 个 CPU，共 12 个。/web 要其中的 10 个：四个实例，每个 2.5 个 CPU。',
   'premise.slow-start': '/web 启动需要大约一分钟。它的健康检查宽限期是 10 秒。',
-  'premise.crash-loop': '所有代理节点都无法启动 /web 的容器。故障在第 150 秒修复，但没有人通知 Marathon。',
+  'premise.crash-loop': '所有代理节点都无法启动 /web 的容器。故障在第 155 秒修复，但没有人通知 Marathon。',
   'premise.rolling-upgrade':
     '/web 要升级到新版本，新实例需要 18 秒才能就绪。四个实例中必须有三个保持健康，且不能多运行实例。',
   'premise.fair-shares':
