@@ -7,6 +7,7 @@ import { toInstanceId } from '../diagram/participants.ts'
 import { runIndex } from '../diagram/runIndex.ts'
 import { Sections } from '../diagram/sections.ts'
 import { historyOf } from '../history/history.ts'
+import { workloadOwner } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { Moment } from '../moment/moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -42,7 +43,9 @@ const MAX_SEARCHED = 48
 export function chainAt(moment: Pick<Moment, 'now' | 'row' | 'chapter'>, view: ViewOptions): Chain {
   const { now } = moment
   const instance = instanceAt(moment, view)
-  return instance ? instanceChain(now, instance, currentTask(now, instance)) : componentChain(moment)
+  if (!instance) return componentChain(moment)
+  const { framework } = moment.row?.owner ?? moment.chapter?.owner ?? {}
+  return instanceChain(now, instance, currentTask(now, instance, framework))
 }
 
 /** The followed instance, else one that the row is about, else the chapter's that changed last. */
@@ -100,10 +103,16 @@ function ownerOfInstance({ trace }: TraceMoment, { id, inScheduler }: InstanceMa
   return known ?? { framework: baseComponentOf(ownerOf(inScheduler ?? '') ?? ''), app: appOfId(id) }
 }
 
-/** The task of the latest launch, or of the first to come. Of a pod's containers, the first that ended, if any did. */
-function currentTask(now: TraceMoment, instance: InstanceMachines): Task | undefined {
+/**
+ * The task of the latest launch, or of the first to come. Of a pod's containers, the first that ended, if any did. Of
+ * several frameworks' tasks with one id, that of `framework`.
+ */
+function currentTask(now: TraceMoment, instance: InstanceMachines, framework?: string): Task | undefined {
   const history = historyOf(now)
-  const tasks = instance.tasks.flatMap((id) => history.tasksWithId(id, now.ordinal).at(-1) ?? history.task(id) ?? [])
+  const tasks = instance.tasks.flatMap((id) => {
+    const launched = history.tasksWithId(id, now.ordinal)
+    return launched.findLast((task) => task.framework === framework) ?? launched.at(-1) ?? history.task(id) ?? []
+  })
   const latest = tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= now.ordinal)
   if (!latest) return tasks[0]
   // Marathon provisions an instance again before it sends the ACCEPT, which may also get lost.
@@ -125,11 +134,17 @@ export function chainOfTask(now: TraceMoment, task: Task): Chain | null {
   return instance ? instanceChain(now, instance, task) : null
 }
 
+/** The id that a task's machine has in the trace: the plain one, unless another framework's task had taken it. */
+function ownMachineId(now: TraceMoment, { framework }: Task, plainId: string): string {
+  const qualified = [framework, historyOf(now).frameworkName(framework)].map((name) => `${plainId}~${name}`)
+  return qualified.find((id) => stateIndex(now.trace).at(id, now.trace.count - 1)) ?? plainId
+}
+
 function instanceChain(now: TraceMoment, instance: InstanceMachines, task: Task | undefined): Chain {
-  const owner = ownerOfInstance(now, instance)
+  const owner = task ? workloadOwner(task.workload) : ownerOfInstance(now, instance)
   const { inScheduler } = instance
   const { id, agent, executor } = task ?? {}
-  const ifLaunched = (machine: string): string | null => (task ? machine : null)
+  const ifLaunched = (machine: string): string | null => (task ? ownMachineId(now, task, machine) : null)
   const scheduler = { role: 'scheduler', component: owner.framework } as const
   const inMaster: ChainMachine = {
     id: ifLaunched(`master/task:${id}`),

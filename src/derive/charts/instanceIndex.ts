@@ -16,7 +16,8 @@ export interface InstanceMachines {
   readonly tasks: string[]
 }
 
-const INSTANCE_OR_TASK = /^(?:[^/]+\/(?:instance|taskgroup):(?<instance>.+)|master\/task:(?<task>.+))$/
+/** A task's machine ends in `~FRAMEWORK` if another framework has a task with the same id. */
+const INSTANCE_OR_TASK = /^(?:[^/]+\/(?:instance|taskgroup):(?<instance>.+)|master\/task:(?<task>.+?)(?:~.+)?)$/
 
 class InstanceIndex {
   readonly byId = new Map<string, InstanceMachines>()
@@ -48,7 +49,7 @@ class InstanceIndex {
     if (id === undefined) return null
     const found = getOrAdd(this.byId, id, () => ({ id, firstOrdinal, inScheduler: null, tasks: [] }))
     if (task === undefined) found.inScheduler = machine
-    else found.tasks.push(task)
+    else if (!found.tasks.includes(task)) found.tasks.push(task)
     return found
   }
 

@@ -27,13 +27,14 @@ function stepThrough(document: unknown, options: Partial<ViewOptions>) {
   for (let stop = nextStop(-1); stop; stop = nextStop(stop.ordinal)) {
     const now = { trace, scenario, ordinal: stop.ordinal, at: trace.at[stop.ordinal] }
     const moment = momentAt(now, view, WORDS)
-    const { instance, machines } = chainAt(moment, view)
+    const { instance, owner, machines } = chainAt(moment, view)
     const strips = machines.map((machine) => stripAt(now, machine))
     const changed = machines.filter((machine) => moment.row && isChangedBy(now, machine, moment.row, view))
     steps.push({
       ordinal: stop.ordinal,
       label: moment.row?.label,
       instance,
+      owner,
       strips,
       changed: changed.map(({ kind }) => kind),
     })
@@ -149,6 +150,14 @@ describe('the strips', () => {
     const join = { atMs: 60_000, do: 'addAgent', agent: { id: 'late', resources: 'cpus:1;mem:512' } }
     const { steps } = stepThrough(launch({ cpus: 9 }, update, join), { figure: 'overview' })
     expect(steps.at(-1).strips[0].state).toBe('Running')
+  })
+
+  it('tell the tasks of two frameworks apart if they have one id', () => {
+    const tasks = [{ id: 't', cpus: 1, mem: 64 }]
+    const frameworks = ['early', 'late'].map((id, n) => ({ id, kind: 'batch', startAtMs: 3000 * n, tasks }))
+    const { steps } = stepThrough({ ...launch({}), frameworks, actions: [] }, { figure: 'overview' })
+    const { owner, strips } = steps.findLast(({ label }) => label?.startsWith('accepts'))
+    expect([owner.framework, ...strips.map(({ state }) => state)]).toEqual(['late', 'live.staging', '', ''])
   })
 
   it('disagree behind a cut link', () => {

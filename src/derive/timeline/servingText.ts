@@ -34,8 +34,9 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
 /** “down; the master still counts 3” */
 function withBelief(run: SeenRun, { serving, believed, toMs }: Segment, fact: string): string {
   const params = { fact, believed, who: whoCountsAsRunning(run, toMs) }
-  const tense = toMs < Infinity ? 'believed' : 'believes'
-  return run.words.t(`count.${tense}${believed > serving ? 'More' : 'Fewer'}`, params)
+  // A lower count may be the master's, which has given a task up, or the scheduler's, whose check has not passed.
+  if (believed < serving) return run.words.t('count.fewer', params)
+  return run.words.t(toMs < Infinity ? 'count.believedMore' : 'count.believesMore', params)
 }
 
 /** The alternative labels of a job's bar, longest first. */

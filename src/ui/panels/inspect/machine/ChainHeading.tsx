@@ -20,7 +20,7 @@ export function ChainHeading({ chain, ordinal }: { readonly chain: Chain; readon
       </h3>
     )
   const id = task?.id ?? instance
-  const name = task?.app || ownerName(owner)
+  const name = ownerName(owner)
   const hasVersions =
     task !== undefined && countStepsUntil(task.workload.versions, ordinal) >= Math.max(2, task.version)
   const description = hasVersions
