@@ -15,17 +15,10 @@ import type { RecordStamp, Task, Workload } from './history/types.ts'
 import { keepsFailing } from './repairs.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { appAt } from './trace/seriesIndex.ts'
-import { frameworksWithTurnover } from './why/leftovers.ts'
+import { isQueue } from './why/queues.ts'
 
 /** A task that takes longer from its launch until it serves is not awaited. */
 const MAX_START_MS = 70_000
-/** A job of more short tasks than this is a queue. */
-const MAX_AWAITED_TASKS = 3
-
-export function isQueue({ scenario, ordinal }: TraceMoment, { kind, framework, counts }: Workload): boolean {
-  const wanted = stepAt(counts, ordinal)?.wanted ?? 0
-  return kind === 'job' && wanted > MAX_AWAITED_TASKS && frameworksWithTurnover(scenario).includes(framework)
-}
 
 interface Search {
   /** Where the action's own chapter is settled. */

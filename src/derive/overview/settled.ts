@@ -12,6 +12,7 @@
  */
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
+import { isQueue } from '../why/queues.ts'
 import { eventsUntil } from './context.ts'
 import { isComplete } from './rows/completion.ts'
 import type { Scan } from './scan/scan.ts'
@@ -58,7 +59,11 @@ function findClusterSettledOrdinal(scan: Scan, chapter: ChapterLog): number | nu
   const lastOrdinal = findLastRowOrdinal(scan, chapter)
   if (lastOrdinal === null) return null
   const affected = [...chapter.affectedChapters, ...chaptersUnblockedBy(scan, chapter, lastOrdinal)]
-  const reactionEnds = affected.map((workloadChapter) =>
+  const start = scan.traceMomentAt(chapter.firstOrdinal)
+  const isOfQueue = ({ workload }: ChapterLog): boolean =>
+    workload?.jobParts.some(({ received }) => received && isQueue(start, received.history)) ?? false
+  const awaited = affected.filter((one) => !isOfQueue(one))
+  const reactionEnds = awaited.map((workloadChapter) =>
     findReactionEndOrdinal(scan, workloadChapter, chapter.firstOrdinal),
   )
   return reactionEnds.every((ordinal) => ordinal !== null) ? Math.max(lastOrdinal, ...reactionEnds) : null

@@ -1,7 +1,6 @@
 /** The period that a result covers. It begins with the last change, or for a repair with the trouble that it ends. */
 import { TRAITS } from '#model/actions/traits.ts'
 import { min } from 'd3'
-import { isQueue } from '../followingLaunches.ts'
 import { isRollback } from '../history/changes.ts'
 import { lacksInstances, serviceAt, serviceSince, shortfallsOf } from '../history/service.ts'
 import { stepAt, stepsUntil, tasksUntil, workloadsUntil } from '../history/steps.ts'
@@ -12,6 +11,7 @@ import type { ChapterLog } from '../overview/scan/types.ts'
 import { faultRepairedBy, keepsFailing } from '../repairs.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
+import { isQueue } from '../why/queues.ts'
 import { type Change, lastChangeAt, momentBefore } from './change.ts'
 
 export interface Period {

@@ -10,9 +10,13 @@
 import { combineCallbacks } from '#base/collections.ts'
 import { pageOverviewOf } from '#derive/contest/pageOverview.ts'
 import { type Change, findOutcomeRecord } from '#derive/outcome.ts'
+import { isLargeCluster } from '#model/scenario/size.ts'
 import type { App } from '../app.ts'
 import { isLive, liveStore } from '../live/live.ts'
 import { type Branch, currentBranch } from '../session/session.ts'
+
+/** An app that runs may crash soon after, which puts off its outcome. So the search goes on this far beyond one. */
+const MAY_CHANGE_MS = 30_000
 
 /** `change` has the time of the user's change. By default that is 1 ms after the cursor, where new actions go. */
 export function playToOutcome(
@@ -32,6 +36,7 @@ export function playToOutcome(
 /** Watches the store until playback pauses or the user edits the scenario again. */
 function pauseAtOutcome(app: App, change: Change, editedBranch: Branch): void {
   let outcomeOrdinal: number | null = null
+  let isFinal = false
   const startOrdinal = app.store.getState().cursor.ordinal
   let searchedRevision: number | null = null
   const { outcomeSearches } = app.playback
@@ -46,7 +51,7 @@ function pauseAtOutcome(app: App, change: Change, editedBranch: Branch): void {
     const hasNewRecords = branch.revision !== searchedRevision
     if (isEditedAgain) unsubscribe()
     else if (!session.playing) onPause()
-    else if (outcomeOrdinal === null && hasNewRecords) search(branch, session.cursor.ordinal)
+    else if (!isFinal && hasNewRecords) search(branch, session.cursor.ordinal)
   }
 
   function search({ trace, scenario, revision, halted, simulatedUntilMs }: Branch, cursorOrdinal: number): void {
@@ -55,7 +60,13 @@ function pauseAtOutcome(app: App, change: Change, editedBranch: Branch): void {
     const knownUntilMs = hasEnded ? Infinity : simulatedUntilMs
     const overview = pageOverviewOf(trace, scenario, app.store.getState().words)
     const found = findOutcomeRecord(overview, { trace, scenario, at: knownUntilMs }, change)
-    if (found === null) return
+    if (found === null) {
+      if (outcomeOrdinal === null) return
+      outcomeOrdinal = null
+      return app.intents.setPlaying(true)
+    }
+    isFinal = isLargeCluster(scenario) || knownUntilMs > (trace.at[found] as number) + MAY_CHANGE_MS
+    if (Math.max(found, startOrdinal) === outcomeOrdinal) return
     outcomeOrdinal = Math.max(found, startOrdinal)
     // With a slow worker, playback may have passed the outcome already.
     const shownOrdinal = app.playback.status.getState().flight?.stop.ordinal ?? cursorOrdinal

@@ -43,7 +43,9 @@ function menusAt({ app, moment }, rng) {
   const [crashes, repairs] = [itemsOf(crashMenu), itemsOf(repairsMenu)]
   const ofApps = apps.flatMap((one) => appMenuEntries(app, WORDS, one)).filter(({ label }) => !label.endsWith('…'))
   const rollbacks = ofApps.filter(({ label }) => label.startsWith('Roll back'))
-  const hasRoomForTeams = now.scenario.frameworks.length === 1 && teamSizes(now) && chance(rng, 30)
+  // Teams make a run ten times as costly, so they join late.
+  const { frameworks, actions } = now.scenario
+  const hasRoomForTeams = frameworks.length === 1 && actions.length >= 4 && teamSizes(now) && chance(rng, 30)
   return [
     ...[submit, repairs, repairs, rollbacks].flatMap((menu) => [menu, menu]),
     ofApps,
