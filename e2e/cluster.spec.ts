@@ -106,6 +106,22 @@ test('many agents are groups that open into tiles', async ({ mesoscope }) => {
   await expect(cluster.picture).toContainText('199 agents, empty')
 })
 
+test('hundreds of agents are a field of dots, which name and select their agents', async ({ mesoscope, page }) => {
+  const cluster = new Cluster(mesoscope)
+  await cluster.open({ ...THREE_APPS, agents: agents(300), actions: [submit(3000, web)], untilMs: 9000 })
+  await cluster.seek(9000, 100_000)
+  const field = page.locator('[data-column] canvas')
+  await expect(page.getByText('in use; bluer if fuller')).toBeVisible()
+  const pixels = () => field.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL())
+  const light = await pixels()
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await expect.poll(pixels).not.toBe(light)
+  await field.hover({ position: { x: 3, y: 3 } })
+  await expect(page.getByText(/^agent-1: /)).toBeVisible()
+  await field.click({ position: { x: 3, y: 3 } })
+  await expect(page.locator('[data-agent-editor]')).toBeVisible()
+})
+
 test('the DRF picture explains the offer at the cursor, ends as the paper does, and follows a change', async ({
   mesoscope,
   page,

@@ -113,6 +113,8 @@ function waitOfRow(context: ContentsContext, row: DiagramRow): Contents | null {
 export function contentsOf(request: ContentsRequest, row: DiagramRow): Contents | null {
   const isSummedUp = row.shape === 'note' && row.tasks !== undefined && !row.events
   if (row.records.length === 0 || row.shape === 'pause' || row.shape === 'fold' || isSummedUp) return null
+  // A message's card shows the offers or tasks of one framework.
+  if (row.events?.isLargeRound && row.hops.length > 0) return null
   const context = contextOf(request)
   const wait = context.hidesCauses ? null : waitOfRow(context, row)
   if (wait) return wait

@@ -32,3 +32,6 @@ export function affordableDiagnoses({ agents }: Scenario, when: keyof typeof MAX
 
 /** A job with so many times more tasks than run together is a queue, in which waiting is normal. */
 export const QUEUE_FACTOR = 50
+
+/** From this number on, agents are drawn as a field of dots, and a round among many frameworks is told as a whole. */
+export const MIN_AGENTS_OF_DATA_CENTRE = 300

@@ -17,7 +17,7 @@ export type Outcome = 'running' | 'waiting' | 'failing' | 'finished' | 'stopped'
 export type ChapterKind = 'start' | 'import' | 'launch' | 'change' | 'kill' | 'fault' | 'recovery' | 'offer' | 'other'
 
 /** A lifeline of the diagram. `framework:ID` is the scheduler of a framework, and `daemons` are BCS' process daemons. */
-export type LaneId = 'client' | 'master' | 'agents' | 'executors' | 'daemons' | `framework:${string}`
+export type LaneId = 'client' | 'master' | 'agents' | 'executors' | 'daemons' | 'schedulers' | `framework:${string}`
 
 /** A headline, and at most three sentences that explain it. */
 export interface Caption {
@@ -69,7 +69,7 @@ export interface OverviewRow {
   /** The ordinals of the row's messages or events, in ascending order. */
   readonly records: readonly number[]
   /** The kind of the row's events, and their records without those of repetitions. Absent for a note that sums up. */
-  readonly events?: { readonly kind: EventKind; readonly records: readonly number[] }
+  readonly events?: { readonly kind: EventKind; readonly records: readonly number[]; readonly isLargeRound?: true }
   /** The record at which the row is complete, where playback stops; Infinity while a message is under way. */
   readonly completeOrdinal: number
   readonly caption: Caption
@@ -134,6 +134,8 @@ export interface ChapterStart extends Pick<Chapter, 'id' | 'firstOrdinal' | 'own
 
 /** A place where playback and its buttons Back and Next stop. */
 export interface PlaybackStop {
+  /** The row may gain messages, and the stop move, until the run is simulated past this time. */
+  readonly growsUntilMs?: number
   readonly ordinal: number
   readonly chapterId: string
   readonly rowId: string

@@ -33,7 +33,7 @@ export function overviewDiagram(format: ExportFormat, overview: Overview, cursor
 
 function lanesOf(rows: readonly OverviewRow[]): readonly LaneId[] {
   const used = new Set(rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to]))))
-  const schedulers = [...used].filter(isScheduler)
+  const schedulers = [...used].filter((lane) => lane === 'schedulers' || isScheduler(lane))
   return [
     ...(used.has('client') ? (['client'] as const) : []),
     ...schedulers,

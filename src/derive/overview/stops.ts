@@ -14,6 +14,8 @@ import type { ChapterLog } from './scan/types.ts'
 
 /** A chapter is dormant if it has not changed for this long, which is far longer than any message takes. */
 const DORMANT_AFTER_MS = 70_000
+/** Time for a large round's offers, answers and launches. They make more records than the worker usually is ahead. */
+const LARGE_ROUND_MS = 200
 
 type Row = RowCompletion & Pick<PlaybackStop, 'topic'>
 
@@ -120,6 +122,7 @@ function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly Row[]): rea
       chapterId: chapter.id,
       rowId: `${chapter.id}/${id}`,
       topic,
+      ...(chapter.isLargeRound && { growsUntilMs: scan.timeOf(chapter.firstOrdinal) + LARGE_ROUND_MS }),
     }))
     .sort((a, b) => a.ordinal - b.ordinal)
 }

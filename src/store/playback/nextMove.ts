@@ -12,7 +12,7 @@ import type { DiagramStops } from '#derive/diagram/types.ts'
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import { isLive, liveStore } from '../live/live.ts'
 import { type Branch, currentBranch, type Cursor, cursorAtRecord, type Session } from '../session/session.ts'
-import { isCatchingUpTo, isRecordSimulated, isSimulatedPast } from '../session/simulated.ts'
+import { isCatchingUpTo, isRecordSimulated, isSimulatedPast, type Need } from '../session/simulated.ts'
 
 /** How many records the worker simulates ahead of the cursor in search of the next row. */
 const SEARCH_RECORDS = 20_000
@@ -25,7 +25,7 @@ const MAX_BACKLOG = 60
 export type Move =
   /** Nothing can be done until the worker sends more records. */
   | { readonly kind: 'wait' }
-  | { readonly kind: 'simulateUpTo'; readonly ordinal: number }
+  | { readonly kind: 'simulateUpTo'; readonly need: Need }
   | { readonly kind: 'animateRow'; readonly stop: PlaybackStop; readonly speedUp: number }
   /** Plays the next row, at the pace that `pace.ts` gives it. */
   | { readonly kind: 'paceRow'; readonly stop: PlaybackStop }
@@ -45,6 +45,8 @@ export function nextMove(session: Session, stopsIn: (session: Session) => Diagra
   const stops = stopsIn(session)
   const candidate = stops.nextStop(cursor.ordinal)
   const stop = candidate && isRecordSimulated(branch, candidate.ordinal) ? candidate : null
+  if (stop?.growsUntilMs && !isSimulatedPast(branch, stop.growsUntilMs))
+    return { kind: 'simulateUpTo', need: { atMs: stop.growsUntilMs } }
 
   const target = playing ? playUntil : null // If not `playing`, the user has asked for a single step.
   const finalMove = target === null ? null : moveOntoTarget(session, stop, target)
@@ -119,7 +121,7 @@ function moveInLiveRun({ trace, halted }: Branch, cursor: Cursor, backlog: reado
 function moveWithoutRow({ trace, halted, scenario }: Branch, cursor: Cursor): Move {
   if (halted !== null) return { kind: 'pauseAtEnd' }
   const searchEnd = cursor.ordinal + SEARCH_RECORDS
-  if (trace.count < searchEnd) return { kind: 'simulateUpTo', ordinal: searchEnd }
+  if (trace.count < searchEnd) return { kind: 'simulateUpTo', need: { ordinal: searchEnd } }
   const lastSimulatedMs = trace.at[trace.count - 1] ?? 0
   const isQuiet =
     lastSimulatedMs - cursor.at >= QUIET_MS && scenario.actions.every(({ atMs }) => atMs <= lastSimulatedMs)

@@ -16,7 +16,7 @@ import { followInstanceAtCursor, stopsIn } from '../session/shownDiagram.ts'
 import { currentBranch, type Cursor, type Session, shownMoment } from '../session/session.ts'
 import { type Move, nextMove } from './nextMove.ts'
 import { type Beat, EVEN, Pace } from './pace.ts'
-import { isRecordSimulated } from '../session/simulated.ts'
+import { isRecordSimulated, type Need } from '../session/simulated.ts'
 import { waitForRecords } from '../session/waitForRecords.ts'
 
 /** Speed factor by level of detail (`depth`), relative to the Overview: a detailed row has less to read. */
@@ -65,7 +65,7 @@ export class RowPlayer {
   private phase: Phase = { name: 'idle' }
   /** Set while the player itself moves the cursor, which is no interruption. */
   private isOwnSeek = false
-  private lastRequestCursor: Cursor | null = null
+  private lastRequest: (Need & { readonly cursor: Cursor }) | null = null
   /** Null until Play begins, and again after any pause or interruption. */
   private pace: Pace | null = null
   private readonly app: Host
@@ -226,7 +226,7 @@ export class RowPlayer {
       case 'wait':
         return
       case 'simulateUpTo':
-        return this.requestRecords(move.ordinal, cursor)
+        return this.requestRecords(move.need, cursor)
       case 'animateRow':
         return this.animateRow({ stop: move.stop, ...EVEN }, speedFactor(session) * move.speedUp)
       case 'paceRow':
@@ -259,12 +259,12 @@ export class RowPlayer {
     this.rest(next.restMs / session.speed)
   }
 
-  /** Asks the worker to simulate up to a record, but only once for each position of the cursor. */
-  private requestRecords(ordinal: number, cursor: Cursor): void {
+  /** Asks the worker to simulate up to a record or a time, but only once for each position of the cursor. */
+  private requestRecords(need: Need, cursor: Cursor): void {
     // The arrival of the records changes the session, which makes the next move.
-    if (this.lastRequestCursor !== cursor)
-      void waitForRecords(this.app.opener.writer, { ordinal }, { endsOnSeek: true })
-    this.lastRequestCursor = cursor
+    if (this.lastRequest?.cursor !== cursor || this.lastRequest.atMs !== need.atMs)
+      void waitForRecords(this.app.opener.writer, need, { endsOnSeek: true })
+    this.lastRequest = { ...need, cursor }
   }
 
   /** Pauses, and has the diagram say that nothing happens any more. */

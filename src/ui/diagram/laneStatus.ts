@@ -58,7 +58,7 @@ export function laneStatuses(
     if (lane.id === 'daemons') return { text: t('lane.daemons.detail') }
     if (lane.role === 'executor') return { text: BCS_SERVICES.includes(lane.id) ? lane.name : executorsText }
     if (lane.id === 'agents') return agentsStatus
-    if (isShared) return { text: '' }
+    if (isShared || lane.id === 'schedulers') return { text: '' }
     const isOverviewScheduler = lane.id.startsWith('framework:')
     return isOverviewScheduler ? { text: t('lane.scheduler') } : stateMachineStatus(lane)
   }

@@ -31,9 +31,14 @@ export function overviewLanes(
     touchedLanes.includes('client') || frameworks.some(({ kind }) => kind === 'marathon' || kind === 'bcs')
   // In an imported log, the framework has the placeholder id `scheduler`.
   const nameOf = (id: string): string => (id === 'scheduler' ? t('lane.anyScheduler') : frameworkName(id))
+  const isLargeRound = touchedLanes.includes('schedulers')
+  const withOwnLane = frameworks.filter(({ id }) => !isLargeRound || touchedLanes.includes(`framework:${id}`))
   return [
     ...(hasClient ? [laneOf('client', 'client', t('lane.client'))] : []),
-    ...frameworks.map(({ id }) => laneOf(`framework:${id}`, 'scheduler', nameOf(id), id)),
+    ...(isLargeRound
+      ? [laneOf('schedulers', 'scheduler', t('lane.shared.scheduler', { count: frameworks.length }))]
+      : []),
+    ...withOwnLane.map(({ id }) => laneOf(`framework:${id}`, 'scheduler', nameOf(id), id)),
     laneOf('master', 'master', t('lane.master')),
     laneOf('agents', 'agent', t('lane.agents')),
     laneOf('executors', 'executor', t('lane.executors')),

@@ -43,6 +43,8 @@ export function paintInto(element: Element, origin: Origin, target: SVGElement):
   if (element.matches('i[data-shape]'))
     target.append(createSvgElement('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(css) }))
   if (element instanceof HTMLInputElement && element.type === 'text') addValue(element, css, box, target)
+  if (element instanceof HTMLCanvasElement)
+    target.append(createSvgElement('image', { ...box, href: element.toDataURL() }))
   const content = css.overflowY === 'visible' ? target : addViewport(box, target)
   for (const child of [...element.childNodes].sort((a, b) => zIndexOf(a) - zIndexOf(b))) {
     if (child instanceof Text) addText(child, css, origin, content)

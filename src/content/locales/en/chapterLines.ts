@@ -18,6 +18,9 @@ export default {
   'label.newTasks': { one: '{name} starts another task', other: '{name} starts {count} more tasks' },
   'label.offer': 'It is {who}’s turn',
   'label.offers': '{who} get offers',
+  'label.round': 'A round of offers',
+  'line.round.offered': { one: '{who} gets {offers}', other: '{who} get {offers}' },
+  'line.round.launched': { one: '{who} launches {tasks}', other: '{who} launch {tasks}' },
   'label.idle': 'Unused offers',
   // Results for a workload
   'brief.launching': 'launching',

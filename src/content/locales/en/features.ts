@@ -24,6 +24,7 @@ import editing from './editing.ts'
 import editor from './editor.ts'
 import examples from './examples.ts'
 import explain from './explain.ts'
+import field from './field.ts'
 import fixes from './fixes.ts'
 import gallery from './gallery.ts'
 import glossary from './glossary.ts'
@@ -97,6 +98,7 @@ export default {
   editor,
   examples,
   explain,
+  field,
   fixes,
   gallery,
   glossary,

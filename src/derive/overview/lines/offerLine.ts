@@ -21,6 +21,7 @@ import { acceptedTasks, type LineContext, type OverviewContext } from '../contex
 import { activeOrderEntries, explainOrder, firstOrderOf, orderForRound, QUOTA_STAGE } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import { frameworkParams, idleLine, latestUntil, mayHoldOffers } from './idleLine.ts'
+import { largeRoundLine } from './largeRoundLine.ts'
 import type { ChapterLine } from './line.ts'
 
 export function offerLine(context: LineContext): ChapterLine {
@@ -42,6 +43,7 @@ function contestLine(
   initialOrder: GrantOrder | null,
 ): ChapterLine {
   const { phrases, cursor, chapter } = context
+  if (chapter.isLargeRound) return largeRoundLine(context, rounds)
   const winner = chapter.subject
   const round = rounds.find(({ framework }) => framework === winner) as OfferRound
   const order = orderForRound(context, round)

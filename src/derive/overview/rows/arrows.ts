@@ -40,10 +40,10 @@ export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
   return [...arrows.values()]
 }
 
-/** Each framework has its own lane, while all agents share one lane, and so do all executors. */
-export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
+/** Each framework has its own lane, except in a large round. All agents share one lane, and so do all executors. */
+export function overviewLaneOf({ scan, chapter }: OverviewContext, component: string): LaneId {
   const host = hostOfComponent(scan, component)
-  if (host.kind === 'framework') return `framework:${host.id}`
+  if (host.kind === 'framework') return chapter.isLargeRound ? 'schedulers' : `framework:${host.id}`
   if (host.kind === 'master' || host.kind === 'client') return host.kind
   // The component runs on an agent's machine. `updates` is the agent's status update manager.
   const role = scan.role(component)

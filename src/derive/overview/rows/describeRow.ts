@@ -8,6 +8,7 @@ import { lastAtMost } from '#base/search.ts'
 import type { Phrases } from '../phrases.ts'
 import { type EventKind, isClusterKind, isKind } from '../scan/eventKinds.ts'
 import { clusterRow } from './clusterRows.ts'
+import { largeRoundRow } from './largeRound.ts'
 import { OFFER_ROW_DESCRIBERS, offerRows } from './offerRows.ts'
 import { OPENING_ROWS } from './openingRows.ts'
 import { pullRow } from './pullRows.ts'
@@ -68,6 +69,8 @@ function cacheStampOf({ plan: { kind, events }, cursor }: RowContext): string {
 
 function describeUncached(context: RowContext): readonly RowTexts[] {
   const { kind } = context
+  if (context.chapter.isLargeRound && (kind === 'offer' || kind === 'accept' || kind === 'decline'))
+    return [largeRoundRow({ ...context, kind })]
   if (kind === 'offer') return offerRows(context)
   if (isClusterKind(kind)) return [clusterRow({ ...context, kind })]
   if (!hasDescriber(kind)) return [plainTaskRow({ ...context, kind })]

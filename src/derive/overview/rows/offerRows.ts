@@ -150,7 +150,8 @@ function heldOfferRow({ phrases, firstEvent, scan }: RowContext): RowTexts {
 }
 
 /** The master rescinds offers that a scheduler has not answered in time, with one message for each. */
-function offerTimeoutRow({ phrases, firstEvent, plan }: RowContext): RowTexts {
+function offerTimeoutRow({ phrases, plan }: RowContext): RowTexts {
   const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
-  return rowTexts(phrases, 'rescind', { who: phrases.framework((firstEvent.round as OfferRound).framework), count })
+  const frameworks = plan.events.map(({ round }) => (round as OfferRound).framework)
+  return rowTexts(phrases, 'rescind', { who: phrases.namesOrCount(frameworks, 'frameworks'), count })
 }

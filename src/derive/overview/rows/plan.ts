@@ -128,7 +128,8 @@ class Planner {
   private merge(row: RowPlan, event: ChapterEvent): RowPlan {
     row.events.push(event)
     // `canMerge` needs to know which agents' offers the row sums up.
-    if (event.kind === 'offer' && event.round) this.roundRows.addMergedOffers(event.round, row)
+    if (event.kind === 'offer' && event.round && !this.chapter.isLargeRound)
+      this.roundRows.addMergedOffers(event.round, row)
     return row
   }
 

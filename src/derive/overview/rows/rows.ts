@@ -64,7 +64,11 @@ export function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], co
     owner: ownerOfRow(context),
     tasks: tasks.map(({ id }) => id),
     records: unique(records).sort((a, b) => a - b),
-    events: { kind: plan.kind, records: ownRecords },
+    events: {
+      kind: plan.kind,
+      records: ownRecords,
+      ...(chapter.isLargeRound && { isLargeRound: chapter.isLargeRound }),
+    },
     repeat: loopFrameOf(context, allPlans), // A frame around the row that counts the folded events: "3 more".
   }
   const id = `${chapter.id}/${plan.id}`
@@ -99,8 +103,14 @@ function shapeOf({ kind, firstEvent }: RowContext, arrows: readonly OverviewArro
 }
 
 /** The framework and app in whose colour a row is drawn; null for a neutral row. */
-function ownerOfRow({ chapter: { workload }, tasks, firstEvent: { round }, kind }: RowContext): Owner | null {
+function ownerOfRow({
+  chapter: { workload, isLargeRound },
+  tasks,
+  firstEvent: { round },
+  kind,
+}: RowContext): Owner | null {
   const [task] = tasks
+  if (isLargeRound && unique(tasks.map(({ framework }) => framework)).length !== 1) return null
   if (task) {
     const isOneApp = task.app !== '' && tasks.every(({ app }) => app === task.app)
     return { framework: task.framework, app: isOneApp ? task.app : null }

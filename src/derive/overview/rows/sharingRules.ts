@@ -66,6 +66,7 @@ export function canMerge(pair: EventAndRow, roundRows: RoundRows): boolean {
   const hasRepetitions = row.folded.length > 0
   const isParallel = !hasRepetitions && msSinceRow <= parallelMs
   if (!isParallel) return false
+  if (chapter.isLargeRound && kind === 'offer') return true
   // Merged offers are shown as a sum, so no agent may occur twice. An offer for which frameworks competed stays
   // apart, because its row explains who won.
   if (kind === 'offer' && round) return !round.allocation.isContested && roundRows.hasOnlyNewAgents(row, round)

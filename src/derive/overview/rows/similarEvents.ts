@@ -12,7 +12,7 @@ import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 export function similarityKey(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
   const { kind, update, round, task } = event
   // Each framework gets its own rows. But a workload has only one, and a comparison of DRF shares is about them all.
-  const isSplitByFramework = !chapter.workload && kind !== 'shareComparison'
+  const isSplitByFramework = !chapter.workload && !chapter.isLargeRound && kind !== 'shareComparison'
   const framework = isSplitByFramework ? (task?.framework ?? round?.framework ?? '') : ''
   return `${kind} ${update?.state ?? ''} ${framework} ${distinguishingDetail(scan, chapter, event, cursor)}`
 }

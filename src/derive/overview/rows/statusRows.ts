@@ -37,10 +37,16 @@ function activeStatusRow(context: RowContext, { state, messages, firstHop }: Tra
   const explanation = phrases.tOrEmpty(isFromMaster ? 'tell.back' : `tell.${state}`, params)
   // The caption may add that another task still pulls its image. That changes later, so the text must not be cached.
   const mayMentionImagePulls = state === 'TASK_RUNNING'
+  // Names the agents. It also heads the updates of a large round, which go to many schedulers.
+  const label = phrases.t('row.statusOn', params)
   return {
-    label: phrases.t('row.statusOn', params), // Also names the agents.
+    label,
     drawnLabel: phrases.t('row.status', params),
-    caption: phrases.caption(headline, mayMentionImagePulls && stillPullingText(context), explanation),
+    caption: phrases.caption(
+      context.chapter.isLargeRound ? label : headline,
+      mayMentionImagePulls && stillPullingText(context),
+      explanation,
+    ),
     dependsOnLaterEvents: mayMentionImagePulls,
   }
 }

@@ -40,10 +40,12 @@ export function taskTextParams(context: RowContext) {
   // The app's name alone would suggest all of its instances, so a single one is called "an instance of /web".
   const isOneOfMany = task?.app && instanceCount(tasks) === 1 && (counts?.wanted ?? 0) > 1
   return {
-    what: phrases.tasks(tasks, (one) => oldOrNew(context, one)),
+    what: context.chapter.isLargeRound
+      ? phrases.t('tasks', { count: tasks.length })
+      : phrases.tasks(tasks, (one) => oldOrNew(context, one)),
     who: isOneOfMany ? phrases.t('instancesOf', { count: 1, name: task.app }) : phrases.tasksAsSubject(tasks),
     agents: phrases.agentsOf(tasks),
-    scheduler: phrases.framework(task?.framework ?? ''),
+    scheduler: context.chapter.isLargeRound ? phrases.t('round.scheduler') : phrases.framework(task?.framework ?? ''),
     count: instanceCount(tasks),
     state: firstEvent.update ? mesosStateText(context.phrases, firstEvent.update.state) : '',
   }

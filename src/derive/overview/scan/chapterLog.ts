@@ -68,6 +68,8 @@ export class ChapterLog {
   recordedWait: RecordedWait | null = null
   /** Whether the instances came up only to fail again. If they stay up later, that recovery gets a sequel. */
   hadCrashLoop = false
+  /** A contest of many frameworks for hundreds of agents. The frameworks then share one lane, and all rows. */
+  isLargeRound = false
   /**
    * How long the workload must wait before we look for the reason. That search is costly, so progress.ts chooses a
    * longer time in a large, busy cluster. While this is null, the default time applies.

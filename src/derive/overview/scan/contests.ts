@@ -11,6 +11,7 @@
  * Next button stops at each event of a chapter, unless the event `isSkippedByNext`.
  */
 import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
+import { MIN_AGENTS_OF_DATA_CENTRE } from '../../history/thresholds.ts'
 import { createChapter } from './chapters.ts'
 import { demandAt, isLargeEnough, type OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
@@ -18,6 +19,7 @@ import type { ChapterLog, WorkloadLog } from './types.ts'
 
 /** We assume that the user watches the effects of an action for this long, so Next skips unrelated offers. */
 export const USER_ATTENTION_MS = 15_000
+const MAX_FRAMEWORKS_WITH_OWN_ROWS = 8
 
 export class Contests {
   private readonly scan: Scan
@@ -57,6 +59,9 @@ export class Contests {
 
   private openContest(usableRound: OfferRound, ordinal: number): void {
     const chapter = this.openOfferChapter('contest', usableRound, ordinal)
+    chapter.isLargeRound =
+      this.scan.scenario.agents.length >= MIN_AGENTS_OF_DATA_CENTRE &&
+      contenderCount(this.scan, usableRound.allocation.ordinal) > MAX_FRAMEWORKS_WITH_OWN_ROWS
     usableRound.allocation.contestChapter = chapter
     this.lastContestChapter = chapter
     // The allocation's rounds so far went to the idle chapter. The contest repeats them, without a second stop.
@@ -123,15 +128,15 @@ export function addRoundToChapter(chapter: ChapterLog, round: OfferRound, { isSk
   chapter.addEvent({ ...round.toEvent(), isSkippedByNext })
 }
 
-/** Whether an allocation is contested, by the snapshot (point) of the DRF sorters that the trace has for it. */
-export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdinal: number): boolean {
+/** How many frameworks compete in an allocation, by the snapshot (point) of the DRF sorters that the trace has for it. */
+export function contenderCount({ trace, frameworks }: Scan, allocationOrdinal: number): number {
   const snapshots = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
-  if (!snapshots) return false
+  if (!snapshots) return 0
   const index = trace.pointIndexAt(snapshots, allocationOrdinal)
   const hasOwnSnapshot = snapshots.ordinals[index] === allocationOrdinal
-  if (!hasOwnSnapshot) return false
+  if (!hasOwnSnapshot) return 0
   const { roles } = trace.pointBody(snapshots, index) as SortersPoint
-  return new Set(roles.flatMap(contendersIn)).size > 1
+  return new Set(roles.flatMap(contendersIn)).size
 }
 
 /** The frameworks that want offers, below an entry of the allocator's tree of roles. */

@@ -18,7 +18,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import { unplacedCountAt } from '../facts.ts'
 import { resolveCurrentChapter, msSinceLastEvent } from './chapters.ts'
 import { chapterOfSameInstant, isClusterStarting, roleChangeChapterBehind } from './cluster.ts'
-import { Contests, hasSeveralContenders, addRoundToChapter, USER_ATTENTION_MS } from './contests.ts'
+import { Contests, contenderCount, addRoundToChapter, USER_ATTENTION_MS } from './contests.ts'
 import { scanLaunches, scanReservation } from './launches.ts'
 import { type Allocation, type AnswerKind, OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
@@ -38,7 +38,7 @@ export class OfferScan {
   }
 
   onAllocation(ordinal: number): void {
-    const isContested = hasSeveralContenders(this.scan, ordinal)
+    const isContested = contenderCount(this.scan, ordinal) > 1
     this.latestAllocation = { ordinal, isContested, rounds: [], contestChapter: null }
   }
 

@@ -4,6 +4,7 @@
  * then as small tiles, then in groups. A scene is such a drawing as a list of boxes and labels.
  */
 import { reachableAgents } from '#derive/cluster/agents.ts'
+import { MIN_AGENTS_OF_DATA_CENTRE } from '#derive/history/thresholds.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { recordedStateAt } from '#derive/why/connections.ts'
 import { amountText } from '#derive/text/amounts.ts'
@@ -11,6 +12,7 @@ import { isHighlighted } from '#store/session/highlight.ts'
 import { groups, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useApp, useOpenPanels } from '../../../widgets/context.ts'
+import { lazily } from '../../../widgets/lazily.tsx'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useChapterOwner, useShownMoment } from '../../../widgets/moment.ts'
 import { cardsScene } from './cards.ts'
@@ -22,6 +24,8 @@ import type { Target } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
 import { tilesScene } from './tiles.ts'
 import { selectTarget, useSceneContext } from './useCluster.ts'
+
+const AgentField = lazily(async () => (await import('./AgentField.tsx')).AgentField)
 
 const MAX_IN_LEGEND = 12
 /** Up to this many agents keep their cards, even if these have to scroll. */
@@ -107,6 +111,7 @@ export function Cluster({ agentEditor, room = Infinity }: ClusterProps): ReactNo
       </header>
       {isMasterDown ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
+      {agents.length >= MIN_AGENTS_OF_DATA_CENTRE ? <AgentField model={model} room={room} /> : null}
       {isTiled ? <p>{t('tiles.key')}</p> : null}
       <SceneView
         label={t('agents', { count: agents.length })}

@@ -41,6 +41,8 @@ function AddButtons(): ReactNode {
 const AROUND_CARDS = 60
 const TABS_HEIGHT = 240
 const SHARES_HEIGHT = 284
+/** The field of more agents needs some of the tabs' room, or its dots would blur. */
+const MAX_AGENTS_IN_LOW_FIELD = 5000
 
 export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
   const column = useRef<HTMLDivElement>(null)
@@ -51,6 +53,7 @@ export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): React
   const hasSelection = task !== null || agent !== null
   const tabsHeight = useOpenPanels(({ lessonPanels }) => {
     if (lessonPanels?.cluster && !lessonPanels.order && agentCount > 2) return TABS_HEIGHT / 2
+    if (agentCount > MAX_AGENTS_IN_LOW_FIELD && !isContest) return TABS_HEIGHT / 2
     return isContest || lessonPanels?.order ? SHARES_HEIGHT : TABS_HEIGHT
   })
   const room = Math.max(2 * cardPitch(LOWEST_CARD), height - AROUND_CARDS - (hasTabs ? tabsHeight : 0))
