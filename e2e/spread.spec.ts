@@ -33,7 +33,7 @@ for (const [name, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
       await screen.look('the outage', [impact, replay])
 
       await choose('Replay with /web spread out')
-      await expect(impact).toHaveText(/^\/web was short of instances for \d+ s$/, { timeout: 50_000 })
+      await expect(impact).toHaveText('/web stayed up', { timeout: 50_000 })
       await overview.paused()
       await expect(impact).toHaveAttribute('data-down-ms', '0')
       const costs = overview.caption.locator('[data-spread]')

@@ -68,6 +68,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
     ),
   },
   overview: { run: (context) => benchPage(context, 'overview'), headlines: matching(/^ratio/) },
+  whatIf: { run: (context) => benchPage(context, 'whatIf'), headlines: matching(/^ratio/) },
   load: {
     run: (context) => benchPage(context, 'load'),
     runInTurn: (context, baseline) => {

@@ -14,10 +14,11 @@ const { benchLoad } = await import('./load.mjs')
 const { benchDrawing } = await import('./drawing.mjs')
 const { benchMachines } = await import('./machines.mjs')
 const { benchOverview } = await import('./overview.mjs')
+const { benchWhatIf } = await import('./whatIf.mjs')
 const { serve } = await import('./serve.mjs')
 
 const names = process.argv.slice(2)
-const ofPage = ['size', 'load', 'drawing', 'overview'].some((name) => names.includes(name))
+const ofPage = ['size', 'load', 'drawing', 'overview', 'whatIf'].some((name) => names.includes(name))
 // A separate folder, so that another build does not replace the files during a measurement of several minutes.
 const dist = mkdtempSync(path.join(tmpdir(), 'mesoscope-page-'))
 process.on('exit', () => rmSync(dist, { recursive: true, force: true }))
@@ -52,6 +53,7 @@ if (names.some((name) => name !== 'size')) {
     if (names.includes('load')) print(await benchLoadBeside(browser, readFileSync(0, 'utf8')))
     if (names.includes('drawing')) print(await benchDrawing(browser, server.url))
     if (names.includes('overview')) print(await benchOverview(browser, server.url))
+    if (names.includes('whatIf')) print(await benchWhatIf(browser, server.url))
   } finally {
     await browser.close()
     server.close()

@@ -7,7 +7,6 @@ import { SETTINGS } from '#model/settings/settings.ts'
 import type { Situation } from '#model/settings/types.ts'
 import type { Subject } from '#model/whatIf/trial.ts'
 import { greatest } from 'd3'
-import { agentViews, reachableAgents, sumUsage } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
 import { isProcessRunning, stepAt, workloadsUntil } from '../history/steps.ts'
 import type { Span, Wait } from '../history/types.ts'
@@ -75,9 +74,8 @@ export function awaitedLaunch(now: TraceMoment, subject: Subject): 'unconfirmed'
 
 function situationOfWait(now: TraceMoment, subject: Subject, fromMs: number): Situation | undefined {
   const newest = workloadsOf(now, subject).at(-1)
-  const why = longestWait(now, subject, fromMs)?.step.why ?? (newest && waitCauseAt(now, newest)?.why)
-  if (why === 'ClusterFull')
-    return sumUsage(reachableAgents(agentViews(now))).unused.cpus > 0 ? 'lacksMemory' : 'lacksCpus'
+  const { why, facts } = longestWait(now, subject, fromMs)?.step ?? (newest && waitCauseAt(now, newest)) ?? {}
+  if (why === 'ClusterFull') return facts?.resource === 'mem' ? 'lacksMemory' : 'lacksCpus'
   return why ? SITUATION_OF_WAIT[why] : undefined
 }
 

@@ -58,12 +58,12 @@ export function useFocusAfterDialog(): () => HTMLElement | true {
 
 /**
  * For components that may be removed while they contain the focus. The focus then moves to the caption if the component
- * was in the caption or in the form below it, and otherwise to the diagram.
+ * was in the caption, in the form below it or in What if, and otherwise to the diagram.
  */
 export function useRefocusOnRemoval(component: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const element = component.current
-    const focus = element?.closest('[data-caption], [data-form]') ? focusCaption : focusDiagram
+    const focus = element?.closest('[data-caption], [data-form], [data-what-if]') ? focusCaption : focusDiagram
     return () => {
       // Deferred, because the target may be hidden behind the component until this render is complete.
       if (element?.contains(document.activeElement)) queueMicrotask(focus)
