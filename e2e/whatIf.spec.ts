@@ -28,7 +28,8 @@ for (const [name, viewport] of Object.entries({ 'laptop @smoke': LAPTOP, phone: 
       test.setTimeout(150_000)
       const [overview, screen] = [new Overview(mesoscope), new ScreenCheck(page)]
       await watchDeadHost(overview)
-      await screen.look('the result', [wayIn(page)])
+      await expect(wayIn(page)).toBeInViewport({ ratio: 1 })
+      await screen.look('the result', [overview.caption.getByRole('heading')])
       await wayIn(page).click()
       await complete(page)
       await expect(rowsOf(page)).toContainText(['86 s', '26 s', '41 s', '86 s', '161 s', '311 s'])

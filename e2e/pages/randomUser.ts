@@ -107,12 +107,14 @@ export class RandomUser {
   }
 
   private async closeOverlays(): Promise<void> {
+    // What if hides the play bar.
+    const open = this.overlay.or(this.mesoscope.page.getByRole('main', { name: 'What if' }))
     for (let presses = 0; presses < 2 * MAX_CLICKS; presses += 1) {
       await settled(this.mesoscope.page)
-      if ((await this.overlay.count()) === 0) return
+      if ((await open.count()) === 0) return
       await this.mesoscope.page.keyboard.press('Escape')
     }
-    await expect(this.overlay, this.steps.join('\n')).toHaveCount(0)
+    await expect(open, this.steps.join('\n')).toHaveCount(0)
   }
 
   private transport(name: 'Back' | 'Next'): Locator {

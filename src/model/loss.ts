@@ -1,4 +1,4 @@
-/** The question "what if this message were lost?" and its answer (docs/lost-messages.md). Times are virtual ms. */
+/** The question "what if this message were lost?" and its answer (docs/what-if.md). Times are virtual ms. */
 import type { Findings } from './explanation.ts'
 import type { Action, ActionOf } from './scenario/types.ts'
 

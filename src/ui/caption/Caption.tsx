@@ -3,8 +3,10 @@
  * (an episode of the run). While playback rests, it suggests experiments, such as "crash an agent".
  */
 import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground.ts'
-import { initialCursorOf, PLAYGROUND } from '#store/links/builtIn.ts'
+import { exampleOf, initialCursorOf, PLAYGROUND } from '#store/links/builtIn.ts'
 import { sameDocument } from '#store/links/opening.ts'
+import { lossBranchOf } from '#store/loss/lossBranch.ts'
+import { watchedRowOf } from '#store/session/watchedRow.ts'
 import { currentBranch, isAwaitingLink, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
@@ -44,6 +46,12 @@ function Text(): ReactNode {
   const endsWithPremise = useSession(isAtPlaygroundStart) && isSummary
   const isPlaying = useSession(({ playing }) => playing)
   const isAtRest = useIsAtRest() && !isArriving
+  // A phone's folded caption has room for only the first link.
+  const isLossFirst = useSession(
+    (session) =>
+      lossBranchOf(session) !== null ||
+      (chapter?.kind === 'launch' && !exampleOf(session) && !watchedRowOf(currentBranch(session))),
+  )
   const hasExperiments = isAtRest && chapter && chapter.kind !== 'start'
   return (
     <>
@@ -55,8 +63,9 @@ function Text(): ReactNode {
         ) : null}
       </div>
       {isAtRest && !isSummary ? <StepFields moment={moment} /> : null}
+      {isLossFirst ? null : <WhatIfLink moment={moment} />}
       {isAtRest ? <IfLost moment={moment} /> : null}
-      <WhatIfLink moment={moment} />
+      {isLossFirst ? <WhatIfLink moment={moment} /> : null}
       {isAtRest && isSummary ? <ExampleLesson /> : null}
       {hasExperiments ? <Experiments chapter={chapter} result={moment.result} isAtRow={!isSummary} /> : null}
     </>

@@ -11,7 +11,7 @@ import { useWorkerAnswer } from '../../widgets/useWorkerAnswer.ts'
 import styles from './beforeAndNow.module.css'
 import { type Column, columnOf, columnsOf, differsIn } from './figures.ts'
 import { outcomeOf } from './useTrials.ts'
-import { valueText } from './wording.ts'
+import { namedValueText } from './wording.ts'
 
 const MAX_FIGURES = 2
 
@@ -69,12 +69,12 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
   return (
     <dl className={styles.sides} data-watched={setting} data-spread={setting === 'perHost' || undefined}>
       <Side
-        label={words.t('before', { value: valueText(words, setting, earlier) })}
+        label={words.t('before', { value: namedValueText(words, setting, earlier) })}
         columns={columns}
         outcome={before}
       />
       <Side
-        label={words.t('now', { value: valueText(words, setting, place.value) })}
+        label={words.t('now', { value: namedValueText(words, setting, place.value) })}
         columns={columns}
         outcome={after}
       />

@@ -98,7 +98,7 @@ export function Row({
       </th>
       <td className={styles.picture}>
         {problem === null ? draw(outcome) : <p role={isChosen && 'alert'}>{problem}</p>}
-        {row.state === 'running' && request ? (
+        {row.state === 'running' && (request || row.progress > 0) ? (
           <progress value={row.progress || undefined} aria-label={t('row.running')} />
         ) : null}
         {note ? <small title={note}>{note}</small> : null}
@@ -106,7 +106,7 @@ export function Row({
       {columns.map((column) => (
         <FigureCell key={column.id} column={column} outcome={outcome} />
       ))}
-      <td className={styles.watch}>
+      <td className={styles.watch} data-not-exported>
         <Button
           variant="link"
           aria-label={t('watch.row', { value: shownValue })}

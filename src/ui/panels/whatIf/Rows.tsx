@@ -52,10 +52,12 @@ function topOf({ target }: Plan, outcomes: readonly Outcome[]): number {
 /** The outcomes that decide the columns and the scales. While a row is computed again, the earlier ones do. */
 function useShownOutcomes({ plan, stateOf, isBusy }: Trials, chosen: SettingValue) {
   const known = [...plan.values, chosen].flatMap((value) => outcomeOf(stateOf(value)) ?? [])
-  const [complete, setComplete] = useState<readonly Outcome[]>()
-  const isSame = complete?.length === known.length && known.every((outcome, index) => outcome === complete[index])
-  if (!isBusy && !isSame) setComplete(known)
-  return { outcomes: complete ?? known, endMs: complete ? shownEndMs(plan, complete) : plan.toMs }
+  const [shown, setShown] = useState<Readonly<{ outcomes: readonly Outcome[]; endMs: number }>>()
+  const isSame = shown?.outcomes.length === known.length && known.every((one, index) => one === shown.outcomes[index])
+  // The axis does not shrink again during a drag.
+  const endMs = Math.min(plan.toMs, Math.max(shown?.endMs ?? 0, shownEndMs(plan, known)))
+  if (!isBusy && !isSame) setShown({ outcomes: known, endMs })
+  return shown ?? { outcomes: known, endMs: plan.toMs }
 }
 
 function Head({

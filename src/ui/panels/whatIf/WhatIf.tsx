@@ -1,4 +1,5 @@
 /** What if: one setting, several values, and a real run for each. It changes nothing until a row is watched. */
+import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { EXAMPLES } from '#content/scenarios/examples.ts'
 import { resultAt } from '#derive/result/result.ts'
@@ -6,7 +7,7 @@ import { type Plan, planAt } from '#derive/whatIf/plan.ts'
 import { SETTING_IDS } from '#model/settings/ids.ts'
 import type { SettingValue } from '#model/settings/types.ts'
 import { isLive } from '#store/live/live.ts'
-import { currentBranch, type Session, shownMoment, type WhatIfSelection } from '#store/session/session.ts'
+import { currentBranch, type Cursor, type Session, shownMoment, type WhatIfSelection } from '#store/session/session.ts'
 import { isCatchingUpTo, meetsNeed } from '#store/session/simulated.ts'
 import { watchRow } from '#store/whatIf/watch.ts'
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
@@ -88,7 +89,7 @@ function View({ planned, after }: { readonly planned: Plan; readonly after: stri
         </Button>
         <Button onClick={close}>{t('done')}</Button>
       </div>
-      <div className={styles.results}>
+      <div className={styles.results} data-drawing>
         <header>
           <h2>{after ? (isPhone ? after : t('title.after', { after })) : t('title')}</h2>
           {request ? (
@@ -109,11 +110,19 @@ function hasReachedCursor(session: Session): boolean {
   return !isLoading(session) && meetsNeed(branch, { ordinal }) && !isCatchingUpTo(branch, Math.floor(at))
 }
 
+/** Null until the run has reached it. It then stays, although a live cluster replays its last moments as it grows. */
+function useSimulatedCursor(selection: WhatIfSelection): Cursor | null {
+  const reached = useSession((session) => (hasReachedCursor(session) ? session.cursor : null))
+  const [kept = null, keep] = useKeyedState<Cursor>(selection)
+  if (reached && !sameJson(reached, kept)) keep(reached)
+  return useSession(isLoading) ? null : kept
+}
+
 export function WhatIf({ selection }: { readonly selection: WhatIfSelection }): ReactNode {
   const { store, intents } = useApp()
   const words = useWords()
   const isHidden = useHidesCauses()
-  const cursor = useSession((session) => (hasReachedCursor(session) ? session.cursor : null))
+  const cursor = useSimulatedCursor(selection)
   // A live cluster's document keeps growing, so the view works on the one that it has opened with.
   const edited = useSession((session) => (isLive(session) ? null : currentBranch(session).document))
   useCloseOnLeaving(cursor === null)

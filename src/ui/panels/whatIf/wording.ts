@@ -53,6 +53,12 @@ export function valueText(words: WhatIfWords, setting: SettingId, value: Setting
   }
 }
 
+/** Outside the table, a bare number needs its noun: "5 pings". */
+export function namedValueText(words: WhatIfWords, setting: SettingId, value: SettingValue): string {
+  const plain = valueText(words, setting, value)
+  return value === null ? plain : words.maybe(`named.${setting}`, { count: value }, plain)
+}
+
 /** "After agent-1 lost power": what the period begins with. Empty for the start of the run. */
 export function openingText(words: Words, now: TraceMoment): string {
   return afterText(scanOf(now.trace, now.scenario), new Phrases(words), periodAt(now).opening, now.ordinal, '')
