@@ -1,11 +1,12 @@
 /** The agents with their tasks at the end of a trial, and how the teams have split them. */
 import { taskSeries } from '#model/trace/series.ts'
 import type { Blocks, Placement, Size, Trial } from '#model/whatIf/trial.ts'
-import { cumsum, group, least, range, rollup, sort, sum } from 'd3'
+import { group, least, range, rollup, sort, sum } from 'd3'
 import { agentViews, reachableAgents, sumUsage } from '../cluster/agents.ts'
 import { type Amounts, parseAmounts, sumAmounts } from '../cluster/amounts.ts'
+import { usualCount } from '../contest/split.ts'
 import { historyOf } from '../history/history.ts'
-import { durationOf, type Level, serviceAt, serviceIn } from '../history/service.ts'
+import { serviceAt, serviceIn } from '../history/service.ts'
 import { stepAt, tasksUntil, workloadOwner, workloadsUntil } from '../history/steps.ts'
 import type { Task, Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -52,12 +53,6 @@ function blocksOf(instances: readonly Instance[], colored: readonly Workload[]):
   })
   const others = instances.filter(({ workload }) => !colored.includes(workload)).map(({ size }) => size)
   return others.length === 0 ? blocks : [...blocks, { ...cpusAndMem(sumAmounts(others)), owner: null, count: 1 }]
-}
-
-function usualCount(levels: readonly Level[]): number {
-  const ascending = sort(levels, ({ serving }) => serving)
-  const halfMs = durationOf(levels) / 2
-  return ascending[cumsum(ascending, ({ fromMs, toMs }) => toMs - fromMs).findIndex((ms) => ms >= halfMs)]?.serving ?? 0
 }
 
 function teamsOf(end: TraceMoment, { target, steadyFromMs }: Trial) {

@@ -39,17 +39,26 @@ export const Track = memo(function Track({ outcome, startMs, endMs, top, markKin
   const hasCrosses = markKind === 'missedPing' && partAt(second) - partAt(first) >= MIN_CROSS_GAP
   const crossY = `${100 - (50 * Math.min(top, outcome.wanted || top)) / top}%`
   return (
-    <svg className={styles.track} data-versions={track.some(({ old }) => old > 0) || undefined} aria-hidden>
+    <svg
+      className={styles.track}
+      data-versions={track.some(({ old }) => old > 0) || undefined}
+      data-picture
+      aria-hidden
+    >
       <svg viewBox={`0 0 ${WIDTH} ${top}`} preserveAspectRatio="none">
         {Object.entries(LAYERS).map(([layer, count]) => (
           <path key={layer} data-layer={layer} d={areaOf(count)} />
         ))}
         {hasCrosses ? null : (
-          <path data-mark={markKind} d={[...new Set(marks.map((ms) => `M${x(ms)} 0V${top}`))].join('')} />
+          <path
+            data-mark={markKind}
+            vectorEffect="non-scaling-stroke"
+            d={[...new Set(marks.map((ms) => `M${x(ms)} 0V${top}`))].join('')}
+          />
         )}
       </svg>
       {(hasCrosses ? marks : []).map((ms) => (
-        <svg key={ms} x={`${100 * partAt(ms)}%`} y={crossY} className={styles.cross}>
+        <svg key={ms} x={`${100 * partAt(ms)}%`} y={crossY} overflow="visible" className={styles.cross}>
           <circle cx={8} r={7.5} />
           <path data-mark={markKind} d="M4 -4l8 8m0 -8l-8 8" />
         </svg>
