@@ -98,6 +98,7 @@ export default {
   'row.failed': 'The simulation failed: {reason}',
   'row.refused': 'This value is refused: {reason}',
   noDifference: 'This setting makes no difference in this run.',
+  'noDifference.subject': 'This setting makes no difference to {name}, but it does to another app.',
   'legend.instances': 'Instances of {name} that serve',
   'legend.tasks': 'Tasks of {name} that run',
   'legend.agents': { one: '{name} on an agent with {total}', other: '{name} on {count} agents with {total} in all' },

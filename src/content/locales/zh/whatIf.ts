@@ -95,6 +95,7 @@ export default {
   'row.failed': '模拟失败：{reason}',
   'row.refused': '这个取值被拒绝：{reason}',
   noDifference: '这项设置对本次运行没有影响。',
+  'noDifference.subject': '这项设置对 {name} 没有影响，但会影响其他应用。',
   'legend.instances': '{name} 正在服务的实例',
   'legend.tasks': '{name} 正在运行的任务',
   'legend.agents': '{name} 在 {count} 个代理节点上，共 {total}',

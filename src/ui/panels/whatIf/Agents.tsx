@@ -1,17 +1,23 @@
 /** The picture of a size or a weight: the agents with their tasks, and what still waits. */
+import { sameJson } from '#base/json.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import type { Placement, Size } from '#model/whatIf/trial.ts'
+import { ownerOf } from '#derive/whatIf/subjects.ts'
+import type { Placement, Size, Subject } from '#model/whatIf/trial.ts'
 import { range, sum } from 'd3'
 import { memo, type ReactNode } from 'react'
 import { useWords } from '../../widgets/context.ts'
-import { useOwnerColor } from '../../widgets/useOwnerColor.ts'
+import { type OwnerColor, useOwnerColor } from '../../widgets/useOwnerColor.ts'
 import styles from './pictures.module.css'
 
 /** Tasks that are a smaller part of the cluster are drawn as one block. */
 const MIN_BLOCK_SHARE = 1 / 100
 
-function Bar({ agents, resource }: Pick<Placement, 'agents'> & { readonly resource: keyof Size }): ReactNode {
-  const color = useOwnerColor()
+interface BarProps extends Pick<Placement, 'agents'> {
+  readonly resource: keyof Size
+  readonly color: OwnerColor
+}
+
+function Bar({ agents, resource, color }: BarProps): ReactNode {
   const total = sum(agents, (agent) => agent[resource])
   return (
     <div className={styles.bar}>
@@ -30,12 +36,25 @@ function Bar({ agents, resource }: Pick<Placement, 'agents'> & { readonly resour
 
 interface AgentsProps {
   readonly placement: Placement
+  readonly subject: Subject
   /** Teams are drawn with both, because either may be their dominant resource. */
   readonly resource: keyof Size | 'both'
 }
 
-export const Agents = memo(function Agents({ placement: { agents, waiting }, resource }: AgentsProps): ReactNode {
+export const Agents = memo(function Agents({
+  placement: { agents, waiting },
+  subject,
+  resource,
+}: AgentsProps): ReactNode {
   const words = useWords('whatIf')
+  const ownerColor = useOwnerColor()
+  // Teams have the colours of their columns. Otherwise the subject stands out from its faint neighbours.
+  const color: OwnerColor = (owner) => {
+    if (resource === 'both') return ownerColor(owner && { ...owner, app: null })
+    return sameJson(owner, ownerOf(subject))
+      ? ownerColor(owner)
+      : `color-mix(in srgb, ${ownerColor(owner)} 30%, var(--canvas))`
+  }
   return (
     <div className={styles.agents} data-resource={resource}>
       <div aria-hidden>
@@ -48,10 +67,10 @@ export const Agents = memo(function Agents({ placement: { agents, waiting }, res
                 sum(agents, (agent) => agent[name]),
               )}
             </small>,
-            <Bar key={name} agents={agents} resource={name} />,
+            <Bar key={name} agents={agents} resource={name} color={color} />,
           ])
         ) : (
-          <Bar agents={agents} resource={resource} />
+          <Bar agents={agents} resource={resource} color={color} />
         )}
       </div>
       {waiting > 0 ? <span className={styles.waiting}>{words.t('waiting', { count: waiting })}</span> : null}

@@ -26,7 +26,7 @@ export interface TimeRange {
 export function shownEndMs({ fromMs, toMs, lastChangeMs }: Plan, outcomes: readonly Outcome[]): number {
   const lastMs = max(outcomes, ({ track, marks }) => Math.max(track.at(-1)?.atMs ?? 0, marks.at(-1) ?? 0)) ?? toMs
   const lengthMs = Math.max(MIN_SHOWN_MS, (Math.max(lastMs, lastChangeMs) - fromMs) * (1 + LEAD_OUT))
-  return lengthMs < 0.8 * (toMs - fromMs) ? fromMs + lengthMs : toMs
+  return lastMs > fromMs && lengthMs < 0.8 * (toMs - fromMs) ? fromMs + lengthMs : toMs
 }
 
 export const rangeOf = ({ fromMs }: Plan, endMs: number): TimeRange => ({

@@ -4,20 +4,21 @@ import { isSettingId } from '#model/settings/ids.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import { openWhatIf } from '#store/session/openWhatIf.ts'
 import { type ReactNode, useId, useMemo } from 'react'
-import { useApp, useWords } from '../../widgets/context.ts'
+import { useApp, useSession, useWords } from '../../widgets/context.ts'
 import styles from './whatIf.module.css'
 
 export function Chooser({ plan }: { readonly plan: Plan }): ReactNode {
   const app = useApp()
   const { t } = useWords('whatIf')
   const id = useId()
+  const isSubjectChosen = useSession(({ selection }) => selection?.kind === 'whatIf' && selection.subject !== undefined)
   const { setting, document, target } = plan
   const [settings, names] = useMemo(
     () => [plan.settings(), [...new Set(plan.subjects().map(({ workload }) => workload.id))]] as const,
     [plan],
   )
   const choose = (other: string): void => {
-    const keepsSubject = isSettingId(other) && SETTINGS[other].place(document, target) !== null
+    const keepsSubject = isSubjectChosen && isSettingId(other) && SETTINGS[other].place(document, target) !== null
     openWhatIf(app, other, keepsSubject ? target.workload.id : undefined)
   }
   return (

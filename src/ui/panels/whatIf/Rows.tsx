@@ -1,5 +1,6 @@
 /** The table: the chosen value, and below it the usual ones. */
 import { amountText } from '#derive/text/amounts.ts'
+import { notesOf } from '#derive/whatIf/circumstances.ts'
 import type { Plan } from '#derive/whatIf/plan.ts'
 import { isTeam, ownerOf } from '#derive/whatIf/subjects.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
@@ -41,6 +42,13 @@ function legendText(words: WhatIfWords, plan: Plan, outcomes: readonly Outcome[]
   const signs = marks && outcomes.some(({ markCount }) => markCount > 0) ? [marks, ...shades] : shades
   const subject = t(isTeam(workload) ? 'legend.tasks' : 'legend.instances', { name: workload.id })
   return [subject, ...signs.map((sign) => t(`legend.${sign}`))].join(' · ')
+}
+
+/** The figures are those of the subject alone. */
+function noDifferenceText({ t }: WhatIfWords, { target }: Plan, outcomes: readonly Outcome[]): string {
+  const all = outcomes.map(({ circumstances }) => circumstances)
+  const affectsOthers = all.some((a) => all.some((b) => notesOf(a, b).some(({ kind }) => kind === 'worse')))
+  return affectsOthers ? t('noDifference.subject', { name: target.workload.id }) : t('noDifference')
 }
 
 /** A team's queue may be far longer than what can run, so it does not count. */
@@ -105,7 +113,11 @@ export function Rows({ trials, chosen, onWatch }: RowsProps): ReactNode {
         style={{ '--wanted': Math.min(1, (outcome?.wanted ?? 0) / top) } as CSSProperties}
       >
         {outcome?.placement ? (
-          <Agents placement={outcome.placement} resource={showsTeams(plan, outcome) ? 'both' : resourceOf(plan)} />
+          <Agents
+            subject={plan.target}
+            placement={outcome.placement}
+            resource={showsTeams(plan, outcome) ? 'both' : resourceOf(plan)}
+          />
         ) : outcome ? (
           <>
             <Track outcome={outcome} {...shown} top={top} markKind={marks} />
@@ -141,7 +153,7 @@ export function Rows({ trials, chosen, onWatch }: RowsProps): ReactNode {
       </table>
       <div className={styles.foot} style={style as CSSProperties}>
         {picture === 'track' ? <Axis plan={plan} shown={shown} /> : null}
-        <output>{isAllEqual ? words.t('noDifference') : null}</output>
+        <output>{isAllEqual ? noDifferenceText(words, plan, outcomes) : null}</output>
       </div>
     </>
   )

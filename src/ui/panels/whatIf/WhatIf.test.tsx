@@ -126,6 +126,16 @@ it('leaves out the actions after the cursor, and says if the setting makes no di
   expect(screen.getByRole('status').textContent).toBe('This setting makes no difference in this run.')
 })
 
+it('does not say that of a setting that matters to another app', async () => {
+  const api = web({ id: '/api', instances: 1, constraints: [['hostname', 'IS', 'agent-3']] })
+  const { answerAll } = await open('what-if:missedPings:/api', {
+    actions: [...DEAD_HOST.actions, { ...api, atMs: 12_000 }],
+  })
+  await answerAll()
+  expect(screen.getByRole('status').textContent).toContain('no difference to /api, but')
+  expect(screen.getAllByText('/web is worse off')).toHaveLength(2)
+})
+
 it('waits for an upgrade that is slow but not stuck', async () => {
   const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 0, intervalSeconds: 30 }]
   const app = { id: '/web', env: { MESOSCOPE_HEALTHY_AFTER: '110' }, healthChecks }
