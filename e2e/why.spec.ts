@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import type { TextsOf } from '#content/locales/words.ts'
 import { GALLERY_LINKS } from '#content/gallery/links.fixture.ts'
@@ -97,3 +98,32 @@ for (const lang of ['en', 'zh'] as const) {
     expect(await faults(mesoscope)).toEqual([])
   })
 }
+
+async function openAtEnd(mesoscope: Mesoscope, name: string): Promise<void> {
+  const scenario = JSON.parse(readFileSync(`src/analysis/why/statements/${name}.json`, 'utf8'))
+  await mesoscope.open('#/s/playground?v=1')
+  await mesoscope.page.evaluate((document) => window.mesoscope.load(document), { untilMs: 60_000, ...scenario })
+  await mesoscope.page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
+  await mesoscope.goto((await mesoscope.state()).records - 1)
+}
+
+for (const [name, fix, count] of [
+  ['spread', /^Add an agent with zone east/, '8 of 8'],
+  ['bothroles', /^Also accept resources of role edge/, '6 of 6'],
+] as const)
+  test(`a fix acts now, and its branch reaches the stated count: ${name}`, async ({ page }) => {
+    const mesoscope = new Mesoscope(page, 'en')
+    await openAtEnd(mesoscope, name)
+    await mesoscope.setSpeed('16×')
+    const button = mesoscope.caption.getByRole('button', { name: fix })
+    await expect(button).toContainText(`if done now, ${count} are running at`, { timeout: 30_000 })
+    await button.click()
+    await expect(mesoscope.apps).toContainText(`${count} running`, { timeout: 30_000 })
+  })
+
+test('the caption of a crash loop has its fix, and no forecast that it fails again', async ({ page }) => {
+  const mesoscope = new Mesoscope(page, 'en')
+  await openAtEnd(mesoscope, 'next-attempt')
+  await expect(mesoscope.caption).toContainText('Give it 768 MB of memory', { timeout: 30_000 })
+  await expect(mesoscope.caption.locator('[data-next]')).toHaveCount(0)
+})

@@ -54,7 +54,7 @@ export function* withLoop(
   if (next.loop || !last || last.reported || last.kind === 'lost' || isLaunchFailure(last.kind)) return next
   const { appState } = pendingWorkloadOf(run.momentAt(next.atMs), original) ?? {}
   const isRelaunchedForever = appState && !appState.restartPolicy?.maxtimes
-  if (!isRelaunchedForever || !PHASES.has(next.why)) return next
+  if (!isRelaunchedForever || (next.outcome !== 'retries' && !PHASES.has(next.why))) return next
   const attemptMs = next.why === 'Backoff' && next.outcome === 'cause' ? (next.facts.untilMs ?? next.atMs) : next.atMs
   const untilMs = Math.min(attemptMs + last.ranMs + ATTEMPT_MARGIN_MS, next.atMs + horizonMs)
   yield* run.advance(untilMs)

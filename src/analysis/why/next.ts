@@ -56,8 +56,11 @@ function* watchWait(replay: Replay, original: Explanation, budget: Budget): Gene
     // A new cause counts only if it holds for `LASTING_MS`, so the run stays that far ahead of the observer.
     const canContinue = yield* replay.advance(untilMs + LASTING_MS)
     const next = observer.findChange(examinedMs, untilMs)
-    if (next && !observer.mayPrecedeProgress(next)) return { next: yield* withLoop(replay, original, next, budget) }
-    if (next) return { next: (yield* progressAfter(replay, observer, next, budget, isBudgetSpent)) ?? next }
+    if (next) {
+      const progress =
+        observer.mayPrecedeProgress(next) && (yield* progressAfter(replay, observer, next, budget, isBudgetSpent))
+      return { next: yield* withLoop(replay, original, progress || next, budget) }
+    }
     if (!canContinue) return {}
     examinedMs = untilMs
   }

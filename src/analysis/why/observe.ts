@@ -9,6 +9,8 @@ import type { Replay } from './replay.ts'
 
 /** Counting is slow in a large app, so of the changes within this time only the last is looked at. */
 const SAMPLE_MS = 100
+/** The default duration of a decline filter, for which the room of an ended task may stay unused. */
+const MAX_GAP_MS = 5000
 
 export function countsAt(run: Replay, subject: Subject, atMs: number): Observation {
   const { serving = 0, wanted = 0 } = pendingWorkloadOf(run.momentAt(atMs), subject) ?? {}
@@ -21,7 +23,7 @@ export function peakIn(run: Replay, wait: Waiter, fromMs: number, untilMs: numbe
   const samples = new Map(times.map((ms) => [Math.floor(ms / SAMPLE_MS), ms]))
   let peak = countsAt(run, wait, fromMs)
   for (const ms of samples.values()) {
-    if (peak.running >= peak.wanted) break
+    if (peak.running > 0 && peak.running >= peak.wanted) break
     const sample = countsAt(run, wait, ms)
     if (sample.running > peak.running) peak = sample
   }
@@ -42,6 +44,17 @@ export function observeRise(plan: Plan, run: Replay, fromMs: number, untilMs: nu
   const peak = peakIn(run, wait, fromMs, untilMs)
   if (countsAt(run, wait, peak.atMs - 1).running >= peak.running) return null
   return { ...peak, ...('app' in wait && !('app' in plan.problem.explanation) && { app: wait.app }) }
+}
+
+/** A queue's count dips whenever a task ends. Goes back over such gaps to when it first rose this high after `sinceMs`. */
+export function beforeRefills(plan: Plan, run: Replay, observed: Observation, sinceMs: number): Observation {
+  const wait = waiterOf(plan)
+  for (let first = observed; first.atMs > sinceMs;) {
+    const earlier = peakIn(run, wait, Math.max(sinceMs, first.atMs - MAX_GAP_MS), first.atMs - 1)
+    if (earlier.running < first.running) return first
+    first = earlier
+  }
+  return observed
 }
 
 /** The first time in a period at which more run than at the question. */

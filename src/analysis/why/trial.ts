@@ -104,9 +104,10 @@ export class Trial {
     const failure = this.lastFailureBetween(app, launchMs, untilMs)
     if (failure) return this.restartSearchAfter(failure)
     // No failure was reported, but an agent that is cut off reports none. So if the app has failed before, we also
-    // check that it still beats the baseline at the end of the period.
+    // check that it still beats the baseline at the end of the period, and that the period was not cut short.
     const hasFailedBefore = this.failureAfterLaunch !== null
-    if (!hasFailedBefore || isFixedAt(replay, goal, untilMs)) this.launchesAtMs = launchMs
+    if (!hasFailedBefore || (untilMs === fromMs + minUptimeMs && isFixedAt(replay, goal, untilMs)))
+      this.launchesAtMs = launchMs
   }
 
   private lastFailureBetween(app: string, afterMs: number, untilMs: number): AppFailures | null {

@@ -18,7 +18,7 @@ import { rewritesPast } from './changes/order.ts'
 import { findSideEffects } from './displaced.ts'
 import type { Candidate, Plan } from './plan.ts'
 import { withoutActionsAfter } from './laterActions.ts'
-import { gainSinceMs, observeRise } from './observe.ts'
+import { beforeRefills, gainSinceMs, observeRise } from './observe.ts'
 import { priceOf } from './price.ts'
 import type { Replay } from './replay.ts'
 import type { TestRuns } from './testRuns.ts'
@@ -73,16 +73,8 @@ export function* fixOf(
   const tasksAtOnce = isBatch && (yield* tasksAtOnceWith(alone, framework, launchesAtMs, paceUntilMs))
   const { how, deleting } = problem.explanation.facts
   const endsStop = how === 'stuck' || deleting === true
-  // What follows a later action of the scenario is not the fix's doing.
-  const laterAction = problem.moment.scenario.actions.find(
-    ({ atMs }) => atMs > Math.max(launchesAtMs, problem.moment.at),
-  )
-  const observedUntilMs = Math.min(
-    Math.max(alone.moment.at, launchesAtMs + SAME_EVENT_MS),
-    (laterAction?.atMs ?? Infinity) - 1,
-  )
-  if (!budget.fromMoment) yield* changed.runUntil(observedUntilMs)
-  const observed = !endsStop && observeRise(plan, changed.replay, launchesAtMs, observedUntilMs)
+  const observed =
+    !endsStop && (yield* observeFix(plan, changed, { divergedAtMs, launchesAtMs, settledAtMs: alone.moment.at }))
   return {
     change: operations,
     launchesAtMs,
@@ -95,6 +87,18 @@ export function* fixOf(
     ...(plan.isMovingQueue && tasksAtOnce && { tasksAtOnce }),
     ...label,
   }
+}
+
+type FixTimes = Readonly<Record<'divergedAtMs' | 'launchesAtMs' | 'settledAtMs', number>>
+
+/** When the most instances run with a fix. What follows a later action of the scenario is not the fix's doing. */
+function* observeFix(plan: Plan, changed: Trial, { divergedAtMs, launchesAtMs, settledAtMs }: FixTimes) {
+  const { moment, workload } = plan.problem
+  const laterAction = moment.scenario.actions.find(({ atMs }) => atMs > Math.max(launchesAtMs, moment.at))
+  const untilMs = Math.min(Math.max(settledAtMs, launchesAtMs + SAME_EVENT_MS), (laterAction?.atMs ?? Infinity) - 1)
+  if (!plan.budget.fromMoment) yield* changed.runUntil(untilMs)
+  const peak = observeRise(plan, changed.replay, launchesAtMs, untilMs)
+  return peak && workload.kind === 'batch' ? beforeRefills(plan, changed.replay, peak, divergedAtMs) : peak
 }
 
 /** A trial looks back only to the start of the wait. If the change prevents the wait, the instances came up before. */

@@ -5,6 +5,8 @@
  * A `WaitProblem` has the waiting app (`workload`) and its `settings`: their `values`, and their paths in the scenario.
  */
 import { type Fields, sameJson } from '#base/json.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { tasksUntil } from '#derive/history/steps.ts'
 import type { FixKind } from '#model/fixes.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
@@ -22,12 +24,15 @@ const RESET_VALUES: Fields = { constraints: [], healthChecks: [], readinessCheck
 const NEEDED_BEFOREHAND: ReadonlySet<FixKind> = new Set(['shorterShutdown', 'replaceAtOnce', 'mesosChecks'])
 
 /**
- * An update must get past the instances that an app has, so it may hang where a corrected submission would work. An
- * app without instances keeps the edit of its submission, as does one with a volume, which Marathon does not resize.
+ * An update must get past the instances that an app has, so it may hang where a corrected submission would work. A
+ * new app without instances keeps the edit of its submission, as does one with a volume, which Marathon does not resize.
  */
 export function asUserWouldApply(problem: WaitProblem, change: Change): Change {
-  const { workload, settings } = problem
-  const actsNow = workload.placed.length > 0 || change.operations.some((operation) => actionAddedBy(operation))
+  const { workload, settings, moment } = problem
+  const app = historyOf(moment).workload(appIdOf(workload), workload.framework)
+  const hasRunUpdate = app && tasksUntil(app, moment.ordinal).some(({ version }) => version > 1)
+  const actsNow =
+    workload.placed.length > 0 || hasRunUpdate || change.operations.some((operation) => actionAddedBy(operation))
   const canUpdate = settings && volumesOf(settings).length === 0 && !NEEDED_BEFOREHAND.has(change.label.does)
   return (actsNow && canUpdate && asActions(problem, change)) || change
 }

@@ -5,8 +5,10 @@ import { holdsInReplay, statementsOf } from './replayedAdvice.fixture.ts'
 
 const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 24) }, (_, k) => FIRST + k)
+/** 62: a queue refills a gap. 88: a later kill cuts a failing attempt short. 90: an update brings the failure. */
+const RARE_SEEDS = [62, 88, 90]
 
-it.each(SEEDS)('the forecast and the first fix hold in a replay: seed %i', (seed) => {
+it.each([...SEEDS, ...RARE_SEEDS])('the forecast and the first fix hold in a replay: seed %i', (seed) => {
   const wrong = statementsOf(seed).filter((statement) => !holdsInReplay(statement))
   expect(wrong.map(({ text }) => text)).toEqual([])
 })
