@@ -12,6 +12,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
+import { failuresAt } from '#derive/why/failures.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
@@ -104,10 +105,17 @@ export class Trial {
     const failure = this.lastFailureBetween(app, launchMs, untilMs)
     if (failure) return this.restartSearchAfter(failure)
     // No failure was reported, but an agent that is cut off reports none. So if the app has failed before, we also
-    // check that it still beats the baseline at the end of the period, and that the period was not cut short.
+    // check that it still beats the baseline at the end of the period.
     const hasFailedBefore = this.failureAfterLaunch !== null
-    if (!hasFailedBefore || (untilMs === fromMs + minUptimeMs && isFixedAt(replay, goal, untilMs)))
+    if (!hasFailedBefore || (isFixedAt(replay, goal, untilMs) && !this.isBrokenAt(untilMs)))
       this.launchesAtMs = launchMs
+  }
+
+  /** A broken program can seem to last if an action kills each attempt before it fails. */
+  private isBrokenAt(atMs: number): boolean {
+    const moment = this.replay.momentAt(atMs)
+    const { framework = '', appState } = pendingWorkloadOf(moment, this.goal.subject) ?? {}
+    return Boolean(appState && failuresAt(moment, framework, appState)?.broken)
   }
 
   private lastFailureBetween(app: string, afterMs: number, untilMs: number): AppFailures | null {
