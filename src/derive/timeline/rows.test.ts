@@ -79,12 +79,12 @@ describe('the rows of the timeline', () => {
     expect(read(cutOff)).toMatchInlineSnapshot(`
       "Your actions: submitApp | cutLink | healLink
       agent-1: cut off; the master has not noticed · 76 s | cut off, marked unreachable · 64 s
-      /shop: 3 of 3 serving; 1 out of contact | 3 processes alive; 2 counted as serving
+      /shop: 3 of 3 serving; 1 out of contact | 3 instances alive; 2 counted as serving
         agent-1: was out of contact; the master still counted it | was marked unreachable, but kept running | killed on its return: already written off
         agent-2: serving
         agent-3: serving
         agent-1: serving
-      /cache: 2 of 2 serving; 2 out of contact | 4 processes alive; 2 counted as serving
+      /cache: 2 of 2 serving; 2 out of contact | 4 instances alive; 2 counted as serving
         agent-1: was out of contact; the master still counted it | was marked unreachable, but kept running | killed on its return: already written off
         agent-1: was out of contact; the master still counted it | was marked unreachable, but kept running | killed on its return: already written off
         agent-2: serving

@@ -49,7 +49,7 @@ export default {
     other: '{count} status updates are not acknowledged yet',
   },
   'note.reserved': 'Dotted: reserved for role {role}',
-  'note.headroom': 'Headroom for the quota of {role}',
+  'note.headroom': 'Quota headroom: {amount}',
   'brief.headroom': 'headroom',
   'note.pulling': 'Pulling {image}: {time} so far',
   'note.imageOf': 'the image of {name}',

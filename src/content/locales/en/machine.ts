@@ -43,7 +43,7 @@ export default {
   'strip.executor': 'Its executor',
   'strip.idleExecutor': 'executor only',
   'whose.cluster': 'The cluster',
-  'whose.components': 'its components themselves',
+  'whose.components': 'and its components',
   'whose.instance': 'an instance of {name}',
   'whose.version': 'an instance of {name}, version {version}',
   'whose.task': 'a task of {name}',

@@ -35,7 +35,7 @@ export default {
   'count.believesMore': '{fact}; {who} still counts {believed}',
   'count.believedMore': '{fact}; {who} still counted {believed}',
   'count.fewer': '{fact}; {believed} counted as serving',
-  'count.alive': { one: '{count} process alive', other: '{count} processes alive' },
+  'count.alive': { one: '{count} instance alive', other: '{count} instances alive' },
   'count.doubted': '{counts} serving; {count} out of contact',
   'count.unique': 'one per host (hostname:UNIQUE)',
   'counter.master': 'the master',

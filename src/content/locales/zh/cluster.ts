@@ -44,7 +44,7 @@ export default {
   'note.offered': '正向 {framework} 邀约：{amount}',
   'note.updates': '{count} 条状态更新尚未确认',
   'note.reserved': '虚线框：为角色 {role} 预留',
-  'note.headroom': '为 {role} 的配额留出的余量',
+  'note.headroom': '配额余量：{amount}',
   'brief.headroom': '余量',
   'note.pulling': '正在拉取 {image}：已用 {time}',
   'note.imageOf': '{name} 的镜像',

@@ -42,7 +42,7 @@ export default {
   'strip.executor': '它的执行器',
   'strip.idleExecutor': '只剩执行器',
   'whose.cluster': '集群',
-  'whose.components': '各组件自身的状态',
+  'whose.components': '及其各个组件',
   'whose.instance': '{name} 的一个实例',
   'whose.version': '{name} 的一个实例，版本 {version}',
   'whose.task': '{name} 的一个任务',

@@ -32,7 +32,7 @@ export default {
   'count.believesMore': '{fact}；{who}仍认为有 {believed} 个',
   'count.believedMore': '{fact}；{who}当时仍认为有 {believed} 个',
   'count.fewer': '{fact}；{believed} 个被算作在服务',
-  'count.alive': { other: '{count} 个进程存活' },
+  'count.alive': { other: '{count} 个实例存活' },
   'count.doubted': '{counts} 在服务；{count} 个失联',
   'count.unique': '每台主机一个（hostname:UNIQUE）',
   'counter.master': '管理节点',

@@ -2,6 +2,7 @@
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import type { AgentStatus, AgentView } from '#derive/cluster/agents.ts'
+import { sumAmounts } from '#derive/cluster/amounts.ts'
 import { imageOf } from '#derive/cluster/apps.ts'
 import { declinedBy } from '#derive/cluster/declines.ts'
 import { downloadOn, taskMarksAt } from '#derive/cluster/tasks.ts'
@@ -37,10 +38,10 @@ function activeAgentNotes(words: ClusterWords, model: ClusterModel, agent: Agent
 }
 
 /** Headroom comes and goes with each offer to its role, so the note is a minor one. */
-function headroomNote({ t, list }: ClusterWords, { heldBackFor = [] }: AgentView): Note | null {
+function headroomNote(words: ClusterWords, { heldBackFor = [] }: AgentView): Note | null {
   if (heldBackFor.length === 0) return null
-  const role = list(heldBackFor.map(([name]) => name))
-  return { text: t('note.headroom', { role }), isMinor: true, short: [t('brief.headroom')] }
+  const amount = offerText(words, sumAmounts(heldBackFor.map(([, amounts]) => amounts)))
+  return { text: words.t('note.headroom', { amount }), isMinor: true, short: [words.t('brief.headroom')] }
 }
 
 function downloadNote(words: ClusterWords, model: ClusterModel, agent: AgentView): Note | null {
