@@ -33,6 +33,7 @@ export default {
   addTeam: 'Add a team',
   teamNote: 'A team is a batch framework that launches one task per offer, as in a textbook’s DRF exercise.',
   endsAt: 'Ends at, s (empty: never)',
+  showMore: 'Show more ({count} hidden)',
   isApps: 'This is a Marathon app definition, not a scenario.',
   isCluster: 'This is a response from a master or from Marathon, not a scenario.',
   makeScenario: 'Convert it to a scenario',

@@ -32,6 +32,7 @@ export default {
   addTeam: '添加团队',
   teamNote: '团队是每份邀约只启动一个任务的批处理框架，与教科书里的 DRF 习题一致。',
   endsAt: '结束于（秒，空为不结束）',
+  showMore: '显示更多（还有 {count} 项）',
   isApps: '这是 Marathon 的应用定义，不是场景。',
   isCluster: '这是管理节点或 Marathon 的响应，不是场景。',
   makeScenario: '转换为场景',

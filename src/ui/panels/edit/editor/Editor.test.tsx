@@ -137,3 +137,11 @@ it.each([
     expect(launches.slice(0, 5).join('')).toBe(order)
   },
 )
+
+it('shows a long list of agents in parts', { timeout: 60_000 }, async () => {
+  const { app } = await renderInApp(<Editor />)
+  const agents = Array.from({ length: 30 }, (_, n) => ({ id: `host${n}` }))
+  act(() => void openScenarioInput(app.opener, { version: 1, agents, frameworks: [{ id: 'm', kind: 'marathon' }] }))
+  fireEvent.click(screen.getByText('Show more (9 hidden)'))
+  expect(document.querySelectorAll('[data-agent-row]')).toHaveLength(30)
+})

@@ -18,6 +18,7 @@ import {
   withValuePruningParent,
 } from './formEdits.ts'
 import { FrameworkRow } from './FrameworkRow.tsx'
+import { PagedList } from './PagedList.tsx'
 import { SettingField } from './SettingField.tsx'
 
 const DEFAULT_LATENCY_MS = [1, 5] as const
@@ -134,18 +135,18 @@ export function Form(): ReactNode {
         <SettingField id="offerTimeout" />
       </FieldRow>
       <h3>{t('editor.agents')}</h3>
-      <ul>
+      <PagedList>
         {agents.map((agent, index) => (
           <AgentRow key={index} agent={agent} index={index} />
         ))}
-      </ul>
+      </PagedList>
       <Button onClick={() => void change(withNewAgent(document))}>{t('editor.addAgent')}</Button>
       <h3>{t('editor.frameworks')}</h3>
-      <ul>
+      <PagedList>
         {frameworks.map((framework, index) => (
           <FrameworkRow key={index} framework={framework} index={index} />
         ))}
-      </ul>
+      </PagedList>
       <FieldRow>
         <Button onClick={() => void change(withNewTeam(document))}>{t('addTeam')}</Button>
         <Button onClick={() => void change(withNewFramework(document))}>{t('editor.addFramework')}</Button>

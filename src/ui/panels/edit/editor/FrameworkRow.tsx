@@ -5,6 +5,7 @@ import { CheckField, FieldRow, SelectField } from '../../../widgets/Field.tsx'
 import styles from './editor.module.css'
 import { Field, NumberAt, NumberField, RemoveAt, useForm } from './Field.tsx'
 import { type Path, withFrameworkId, withKind, withRoles, withTimeForTeams, withValue } from './formEdits.ts'
+import { PagedList } from './PagedList.tsx'
 import { SettingField } from './SettingField.tsx'
 
 const FRAMEWORK_KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
@@ -20,12 +21,14 @@ function TaskFields({ path, count, name }: TaskFieldsProps): ReactNode {
   const { t, document, change } = useForm()
   const setCount = (next?: number) => change(withTimeForTeams(withValue(document, [...path, 'count'], next)))
   return (
-    <FieldRow>
-      <NumberField label={name === null ? t('tasks') : t('tasksNamed', { name })} value={count} onChange={setCount} />
-      <NumberAt path={[...path, 'cpus']} label={t('taskCpus')} fallback={1} />
-      <NumberAt path={[...path, 'mem']} label={t('taskMem')} fallback={128} />
-      <NumberAt path={[...path, 'perOffer']} label={t('perOffer')} />
-    </FieldRow>
+    <li>
+      <FieldRow>
+        <NumberField label={name === null ? t('tasks') : t('tasksNamed', { name })} value={count} onChange={setCount} />
+        <NumberAt path={[...path, 'cpus']} label={t('taskCpus')} fallback={1} />
+        <NumberAt path={[...path, 'mem']} label={t('taskMem')} fallback={128} />
+        <NumberAt path={[...path, 'perOffer']} label={t('perOffer')} />
+      </FieldRow>
+    </li>
   )
 }
 
@@ -47,14 +50,16 @@ export function FrameworkRow({
         <Field label={t('editor.role')} value={role ?? roles?.join(', ') ?? '*'} onChange={setRole} />
         <RemoveAt path={path} label={t('editor.remove', { name: id })} />
       </FieldRow>
-      {tasks.map((task, n) => (
-        <TaskFields
-          key={n}
-          path={[...path, 'tasks', n]}
-          count={task.count ?? 1}
-          name={tasks.length > 1 ? task.id : null}
-        />
-      ))}
+      <PagedList>
+        {tasks.map((task, n) => (
+          <TaskFields
+            key={n}
+            path={[...path, 'tasks', n]}
+            count={task.count ?? 1}
+            name={tasks.length > 1 ? task.id : null}
+          />
+        ))}
+      </PagedList>
       <FieldRow>
         <SettingField id="declineFor" framework={id} />
         <SettingField id="failoverTimeout" framework={id} />
