@@ -117,7 +117,13 @@ async function memory(browser) {
     const { sessionId } = await session.send('Target.attachToTarget', { targetId })
     const call = (method) =>
       new Promise((resolve) => {
-        session.once('Target.receivedMessageFromTarget', ({ message }) => resolve(JSON.parse(message).result))
+        const onMessage = ({ message }) => {
+          const { id, result } = JSON.parse(message)
+          if (id === undefined) return // An event, not the reply.
+          session.off('Target.receivedMessageFromTarget', onMessage)
+          resolve(result)
+        }
+        session.on('Target.receivedMessageFromTarget', onMessage)
         void session.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) })
       })
     await call('HeapProfiler.collectGarbage')

@@ -53,6 +53,20 @@ describe('a setting of an app', () => {
     expect(SETTINGS.mem.place(stored, WEB).withValue(32).frameworks[0].apps).toEqual([{ id: '/web', mem: 32 }])
   })
 
+  it('has an imported app launched anew only if it decides where its tasks fit', () => {
+    const tasks = ['web', 'api'].map((app) => ({
+      id: `${app}.instance-3f0c7a52-91de-11e9-8f1a-02420a000001._app.1`,
+      framework,
+    }))
+    const imported = {
+      version: 1,
+      agents: [{ id: 'a', tasks }],
+      frameworks: [{ ...FRAMEWORKS[0], apps: [{ id: '/web' }] }],
+    }
+    expect(SETTINGS.cpus.place(imported, WEB).withValue(2).agents[0].tasks).toEqual([tasks[1]])
+    expect(SETTINGS.backoffFactor.place(imported, WEB).withValue(2).agents[0].tasks).toEqual(tasks)
+  })
+
   it('reads UNIQUE as one per host, and keeps other constraints', () => {
     const rack = ['rack', 'MAX_PER', '3']
     const submission = submit({ constraints: [['hostname', 'UNIQUE'], rack] })

@@ -57,7 +57,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     figures: ['down', 'short', 'duplicates'],
   },
   perHost: {
-    place: workloadField(PER_HOST),
+    place: workloadField(PER_HOST, { decidesPlacement: true }),
     unit: 'count',
     range: { min: 1, max: MAX_NUMBER, isWhole: true, allowsNone: true },
     usual: ({ instances }) => [1, Math.ceil(instances / 2), null],
@@ -157,7 +157,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     figures: ['failures', 'runsAt'],
   },
   cpus: {
-    place: workloadField(CPUS),
+    place: workloadField(CPUS, { decidesPlacement: true }),
     unit: 'cpus',
     range: { min: 0.001, max: MAX_NUMBER },
     ...sizes('cpus'),
@@ -167,7 +167,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     figures: ['running', 'freeCpus'],
   },
   mem: {
-    place: workloadField(MEMORY),
+    place: workloadField(MEMORY, { decidesPlacement: true }),
     unit: 'mem',
     range: { min: 1, max: 1000 * MAX_NUMBER },
     ...sizes('mem'),

@@ -10,6 +10,7 @@ import { processIdOf } from '../bcs/processIds.ts'
 import { withProcessKeys } from '../bcs/process.ts'
 import { appDefinitions, type Definition, jobDefinitions, podDefinitions } from '../scenario/definitions.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
+import { appOfId } from '../taskOwner.ts'
 import type { PlaceFinder, SettingDefault, SettingTarget, SettingValue } from './types.ts'
 
 /** A setting in the definition of one kind of workload. */
@@ -54,7 +55,20 @@ function versionsOf(definitions: readonly Definition[], { kind }: Workload) {
   })
 }
 
-export function workloadField(fields: FieldsByKind): PlaceFinder {
+/** Without the tasks that an app has when the scenario begins, so that Marathon launches them anew. */
+function withoutRunningTasks(document: ScenarioDocument, { framework, workload }: SettingTarget): ScenarioDocument {
+  const isOther = (one: { readonly id: string; readonly framework: string }): boolean =>
+    one.framework !== framework || appOfId(one.id) !== workload?.id
+  const agents = document.agents.map((agent) => ({
+    ...agent,
+    ...(agent.tasks && { tasks: agent.tasks.filter(isOther) }),
+    ...(agent.executors && { executors: agent.executors.filter(isOther) }),
+  }))
+  return { ...document, agents }
+}
+
+/** `decidesPlacement`: the running tasks of an imported app cannot stay as they are with another value. */
+export function workloadField(fields: FieldsByKind, { decidesPlacement = false } = {}): PlaceFinder {
   return (document, target = {}) => {
     const { workload } = target
     const field = workload && fields[workload.kind]
@@ -64,14 +78,18 @@ export function workloadField(fields: FieldsByKind): PlaceFinder {
     const value = newest && field.read(newest)
     if (!newest || value === undefined) return null
     const sinceLastChange = versions.slice(versions.findLastIndex(({ whole }) => field.read(whole) !== value) + 1)
+    const launchesAnew = decidesPlacement && sinceLastChange[0]?.path[0] === 'frameworks'
     const withValue = (other: SettingValue): ScenarioDocument =>
-      sinceLastChange.reduce((changed, { path, values, whole }, index) => {
-        const isInherited = (key: string): boolean => workload.kind === 'app' && index > 0 && !(key in values)
-        const written = Object.entries(field.write(whole, other)).filter(
-          ([key, member]) => !sameJson(member, whole[key]) && !isInherited(key),
-        )
-        return withMemberAt(changed, path, { ...values, ...Object.fromEntries(written) })
-      }, document)
+      sinceLastChange.reduce(
+        (changed, { path, values, whole }, index) => {
+          const isInherited = (key: string): boolean => workload.kind === 'app' && index > 0 && !(key in values)
+          const written = Object.entries(field.write(whole, other)).filter(
+            ([key, member]) => !sameJson(member, whole[key]) && !isInherited(key),
+          )
+          return withMemberAt(changed, path, { ...values, ...Object.fromEntries(written) })
+        },
+        launchesAnew ? withoutRunningTasks(document, target) : document,
+      )
     return { key: field.key, value, defaults: field.default ? [field.default(newest)] : [], withValue }
   }
 }

@@ -1,10 +1,13 @@
 /** In the branch of a watched row: the figures of the earlier value, beside those of this one. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { planAt, questionOf } from '#derive/whatIf/plan.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 import type { Outcome } from '#model/whatIf/trial.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { watchedRowOf } from '#store/session/watchedRow.ts'
+import { sort } from 'd3'
 import { type ReactNode, useMemo } from 'react'
 import { useApp, useWords } from '../../widgets/context.ts'
 import { useWorkerAnswer } from '../../widgets/useWorkerAnswer.ts'
@@ -15,17 +18,27 @@ import { namedValueText } from './wording.ts'
 
 const MAX_FIGURES = 2
 
-/** Both figures come from this branch's document, so they still compare after an edit. */
+/** Without the later actions and frameworks that the watched row has left out. */
+function cutLike(parent: ScenarioDocument, watched: ScenarioDocument): ScenarioDocument {
+  const frameworks = parent.frameworks.filter(({ id }) => watched.frameworks.some((one) => one.id === id))
+  const actions = parent.actions && sort(parent.actions, ({ atMs = 0 }) => atMs).slice(0, watched.actions?.length)
+  return { ...parent, frameworks, ...(actions && { actions }) }
+}
+
+/** Null once an edit has made the two branches differ in more than the value. */
 function comparisonAt(session: Session, now: TraceMoment) {
   const branch = currentBranch(session)
   const [row, parent] = [watchedRowOf(branch), session.branches[branch.parent ?? '']]
   const planned = row && planAt(now, branch.document, null, row)
   if (!row || !parent || !planned?.ok) return null
-  const { setting, target, place, toMs, lastChangeMs } = planned.value
+  const { setting, target, place, toMs, document } = planned.value
   const plan = { ...planned.value, fromMs: row.fromMs, toMs: row.toMs ?? toMs }
-  const actions = parent.document.actions?.filter(({ atMs = 0 }) => atMs <= lastChangeMs) ?? []
-  const earlier = SETTINGS[setting].place({ ...parent.document, actions }, target)?.value
-  return earlier === undefined || earlier === place.value ? null : { plan, earlier }
+  const original = cutLike(parent.document, document)
+  const earlier = SETTINGS[setting].place(original, target)
+  if (!earlier || earlier.value === place.value) return null
+  const isOnlyChange =
+    identicalUntilMs({ ...earlier.withValue(place.value), untilMs: null }, { ...document, untilMs: null }) === Infinity
+  return isOnlyChange ? { plan, earlier: questionOf({ ...plan, text: JSON.stringify(original) }, earlier.value) } : null
 }
 
 function Side({
@@ -52,7 +65,7 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
   const { store } = useApp()
   const words = useWords('whatIf')
   const compared = useMemo(() => comparisonAt(store.getState(), now), [store, now])
-  const first = useWorkerAnswer(compared && questionOf(compared.plan, compared.earlier))
+  const first = useWorkerAnswer(compared && compared.earlier)
   const before = first.state === 'answered' && outcomeOf(first.answer)
   const second = useWorkerAnswer(compared && before ? questionOf(compared.plan, compared.plan.place.value) : null)
   const after = second.state === 'answered' && outcomeOf(second.answer)
@@ -69,7 +82,7 @@ export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode 
   return (
     <dl className={styles.sides} data-watched={setting} data-spread={setting === 'perHost' || undefined}>
       <Side
-        label={words.t('before', { value: namedValueText(words, setting, earlier) })}
+        label={words.t('before', { value: namedValueText(words, setting, earlier.value) })}
         columns={columns}
         outcome={before}
       />
