@@ -41,6 +41,11 @@ for (const lang of ['en', 'zh'] as const) {
       const drawn = [...SAYING_NO.parts.keys()].filter((n) => n > 0 || SAYING_NO.parts[0].moment)
       const sources = await handout.getByRole('img').evaluateAll((all) => all.map((one) => one.getAttribute('src')))
       expect(sources.map((source) => source?.includes('data-row'))).toEqual(drawn.map(() => true))
+      const predictions = SAYING_NO.parts.filter(({ question }) => question?.predicts)
+      await expect(handout.getByText(TEXTS[lang].handout.predict)).toHaveCount(predictions.length)
+      await expect(handout.getByText(withValues(TEXTS[lang].handout.checkPrediction))).toHaveCount(predictions.length)
+      for (const takeaway of SAYING_NO.takeaways)
+        await expect(handout.getByText(withValues(takeaway[lang]))).toBeVisible()
       const questions = SAYING_NO.review
       for (const { text: ask } of questions) await expect(handout.getByText(ask[lang])).toBeVisible()
       await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toHaveCount(0)

@@ -2,6 +2,7 @@
 import { TERMS } from '#content/glossary/terms.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { partTextFormatter, type LessonTextFormatter } from '#derive/lessons/placeholders.ts'
+import { predictionsJudgedAt } from '#derive/lessons/questions.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { goalItems } from '#model/lesson/goal.ts'
 import { stopOfPart } from '#store/authoring/editorRun.ts'
@@ -23,6 +24,7 @@ function Exercise({ part: { task, goal, question }, format }: Pick<PartProps, 'p
   if (!task && !goal && !question) return null
   return (
     <div className={styles.turn}>
+      {question?.predicts ? <strong>{t('predict')}</strong> : null}
       {question ? <PrintedQuestion question={question} format={format} /> : null}
       {task ? (
         <p>
@@ -47,13 +49,15 @@ function Exercise({ part: { task, goal, question }, format }: Pick<PartProps, 'p
 interface PartProps {
   readonly part: Part
   readonly index: number
+  /** The indexes of the parts whose predictions this part answers. */
+  readonly answered: readonly number[]
   readonly picture: Picture | null
   readonly stop: Cursor | null
   readonly format: LessonTextFormatter
   readonly hasWritingLines: boolean
 }
 
-function PartSheet({ part, index, picture, stop, format, hasWritingLines }: PartProps): ReactNode {
+function PartSheet({ part, index, answered, picture, stop, format, hasWritingLines }: PartProps): ReactNode {
   const { t, seconds } = useWords('handout')
   const title = format(part.title)
   const name = t('part', { n: index + 1 })
@@ -69,6 +73,11 @@ function PartSheet({ part, index, picture, stop, format, hasWritingLines }: Part
         </figure>
       ) : null}
       <p className={styles.written}>{format(part.text)}</p>
+      {answered.map((asked) => (
+        <p key={asked}>
+          <strong>{t('checkPrediction', { n: asked + 1 })}</strong>
+        </p>
+      ))}
       <Exercise part={part} format={format} />
       {hasWritingLines ? <Lines count={2} /> : null}
     </section>
@@ -103,11 +112,22 @@ export function Sheets({ trace, pictures, printsAnswers, hasWritingLines, ...hea
         <PartSheet
           key={index}
           {...{ part, index, hasWritingLines }}
+          answered={predictionsJudgedAt(lesson, index)}
           picture={pictures[index] ?? null}
           stop={stopOfPart(lesson, trace, index)}
           format={formatOf(index)}
         />
       ))}
+      {lesson.takeaways?.length ? (
+        <section className={styles.step}>
+          <h2>{words.t('takeaways')}</h2>
+          <ul className="bullets">
+            {lesson.takeaways.map((text, index) => (
+              <li key={index}>{formatOf(lesson.parts.length - 1)(text)}</li>
+            ))}
+          </ul>
+        </section>
+      ) : null}
       {lesson.review?.length ? (
         <section>
           <h2>{words.t('questions')}</h2>
