@@ -10,7 +10,8 @@ import type { PlacedRow, SceneContext } from '#derive/timeline/scene.ts'
 import type { TimelineTarget } from '#derive/timeline/types.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { timelineView } from '#store/session/timelineView.ts'
-import { type PointerEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import { memo, useDeferredValue, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
+import type { ComponentProps, PointerEvent, ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
 import { useThrottledCursor } from '../widgets/moment.ts'
@@ -27,6 +28,12 @@ import { isOnHead, useDragZoom } from './useZoom.ts'
 /** Rows this far outside the view still have their head, so that Tab goes on to them. */
 const OVERSCAN_PX = 60
 const CARD_GAP_PX = 4
+
+/** Keeps its last drawing while `isHeld`. */
+const HeldPicture = memo<ComponentProps<typeof Picture> & { readonly isHeld: boolean }>(
+  Picture,
+  (_, next) => next.isHeld,
+)
 
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
@@ -49,10 +56,10 @@ export function Tracks(props: TracksProps): ReactNode {
   const { highlight: selectionCommands } = useApp()
   const selection = useHighlight()
   const selectedTask = selection.task
-  const lessonTargets = useStore(timelineView, (view) => view.targets)
+  const targets = useStore(timelineView, (view) => view.targets)
   const overlay = useScrollToTargets(rows, selection)
 
-  const { scenes, scrollTop, bottom, setLastScrollTop } = useVisibleScenes(props)
+  const { scenes, isHeld, scrollTop, bottom, setLastScrollTop } = useVisibleScenes(props)
   const rowsWithHead = rowsBetween(rows, scrollTop - OVERSCAN_PX, bottom + OVERSCAN_PX)
 
   const [hovered, setHovered] = useState<PointedItem | null>(null)
@@ -79,7 +86,7 @@ export function Tracks(props: TracksProps): ReactNode {
 
   return (
     <div className={styles.tracks} style={{ height }}>
-      <Picture {...{ scenes, context, namesWidth, width, height, scrollTop, selectedTask }} targets={lessonTargets} />
+      <HeldPicture {...{ scenes, isHeld, context, namesWidth, width, height, scrollTop, selectedTask, targets }} />
       <div
         ref={overlay}
         className={styles.overlay}
@@ -107,7 +114,10 @@ export function Tracks(props: TracksProps): ReactNode {
   )
 }
 
-function useVisibleScenes({ rows, height, context }: TracksProps) {
+function useVisibleScenes({ rows, height, context, branches }: TracksProps) {
+  // After an edit the bars need a new diagnosis of every wait. The cluster and the diagram do not wait for that.
+  const editCount = branches[0]?.run.trace.truncationCount
+  const isHeld = useDeferredValue(editCount) !== editCount
   const [lastScrollTop, setLastScrollTop] = useState(0)
   // Rows may have been folded or removed since the last scroll event.
   const scrollTop = Math.max(0, Math.min(lastScrollTop, bottomOfRows(rows) - height))
@@ -116,10 +126,10 @@ function useVisibleScenes({ rows, height, context }: TracksProps) {
   const { at } = useThrottledCursor()
   const cursorMs = rows.some(({ row }) => row.kind === 'shares') ? Math.min(at, context.seenMs) : context.seenMs
   const scenes = useMemo(
-    () => rowsBetween(rows, scrollTop, bottom).map((row) => rowScene(row, { ...context, cursorMs })),
-    [rows, scrollTop, bottom, context, cursorMs],
+    () => (isHeld ? [] : rowsBetween(rows, scrollTop, bottom).map((row) => rowScene(row, { ...context, cursorMs }))),
+    [isHeld, rows, scrollTop, bottom, context, cursorMs],
   )
-  return { scenes, scrollTop, bottom, setLastScrollTop }
+  return { scenes, isHeld, scrollTop, bottom, setLastScrollTop }
 }
 
 /**
