@@ -27,7 +27,7 @@ const WORLD = [
 ]
 
 /** File, its text, and whether lint must refuse it; one planted violation each. */
-const PLANTED: readonly (readonly [file: string, text: string, refused: boolean])[] = [
+const IN_CORE: readonly (readonly [file: string, text: string, refused: boolean])[] = [
   ['base/upward.ts', "import { x } from '#model/x.ts'\nexport const y = x\n", true],
   ['base/package.ts', "import { x } from 'xstate'\nexport const y = x\n", true],
   ['model/upward.ts', "import { x } from '#sim/x.ts'\nexport const y = x\n", true],
@@ -73,6 +73,21 @@ const PLANTED: readonly (readonly [file: string, text: string, refused: boolean]
       [`${layer}/stranger.test.ts`, "import { x } from 'left-pad'\nexport const y = x\n", false] as const,
     ],
   ),
+]
+
+const importOf = (name: string) => `import { x } from '${name}'\nexport const y = x\n`
+
+/** A feature's layers have the rules of the core's. */
+const PLANTED: typeof IN_CORE = [
+  ...IN_CORE,
+  ...IN_CORE.filter(([file]) => !/world[1-9]/.test(file)).map(
+    ([file, text, refused]) => [`features/one/${file}`, text, refused] as const,
+  ),
+  ['features/one/ui/core.ts', importOf('#ui/x.ts'), false],
+  ['features/one/ui/down.ts', importOf('#features/one/store/x.ts'), false],
+  ['features/one/store/up.ts', importOf('#features/one/ui/x.ts'), true],
+  ['features/one/ui/analysis.ts', importOf('#features/one/analysis/x.ts'), true],
+  ['store/feature.ts', importOf('../features/one/store/x.ts'), true],
 ]
 
 describe('the import rules between the layers', () => {
