@@ -3,9 +3,9 @@
  * question, `text` is the scenario as JSON and `at` a time in virtual ms. To add a question, add an entry to
  * `QuestionMap` and a function to `worker/questions.ts`.
  */
+import type { ShrinkAnswer, TrialsAnswer } from '#features/sweep/model/answers.ts'
 import type { Chart, ChartQuestion } from './chart.ts'
 import type { Goal, Verdict } from './lesson/goal.ts'
-import type { ShrinkAnswer, TrialsAnswer } from './sweep/answers.ts'
 import type { Launch, Loss, LossAnswers } from './loss.ts'
 import type { Remedies } from './fixes.ts'
 import type { Trial, TrialAnswer } from './whatIf/trial.ts'

@@ -1,5 +1,5 @@
+import type { ShrinkAnswer, TrialsAnswer } from '#features/sweep/model/answers.ts'
 import type { Question, Reply } from '#model/questions.ts'
-import type { ShrinkAnswer, TrialsAnswer } from '#model/sweep/answers.ts'
 import { describe, expect, it } from 'vitest'
 import { Questions } from './questions.ts'
 

@@ -1,4 +1,5 @@
 /** The table of commands, in the order of help and docs/cli.md. A new command needs a file and a line here. */
+import { SWEEP } from '#features/sweep/cli/sweep.ts'
 import type { Command } from '../command.ts'
 import { APP } from './app.ts'
 import { BENCH } from './bench.ts'
@@ -13,7 +14,6 @@ import { RECEIPTS } from './receipts.ts'
 import { RUN } from './run.ts'
 import { SERVE } from './serve.ts'
 import { STATE } from './state.ts'
-import { SWEEP } from './sweep.ts'
 
 export const COMMANDS: ReadonlyMap<string, Command> = new Map([
   ['run', RUN],

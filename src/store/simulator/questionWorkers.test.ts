@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { workerCountFor } from '#features/sweep/store/sweeping.ts'
 import type { ToWorker } from '#model/protocol.ts'
 import type { Question } from '#model/questions.ts'
 import { asWorker, FakeWorker, type Behaviour } from './sweeping.fixture.ts'
 import { QuestionWorkers } from './questionWorkers.ts'
-import { workerCountFor } from './sweeping.ts'
 
 const CHART: Question<'chart'> = {
   kind: 'chart',

@@ -1,6 +1,6 @@
 /**
  * A sweep runs a scenario with many seeds to find a run that meets a predicate, such as `count(DECLINE) > 10`. This
- * file lists the functions (measures) of predicates and checks their arguments; `analysis/sweep` computes them.
+ * file lists the functions (measures) of predicates and checks their arguments; `features/sweep/analysis` computes them.
  */
 import { err, type Result } from '#base/result.ts'
 import { type Call, callsIn, type Expression, parsePredicate, type SyntaxIssue } from './grammar.ts'

@@ -1,10 +1,10 @@
 /** Form values of a sweep (a search over many seeds): the condition to find, the seeds, and the parameters to vary. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
+import { parameterNames } from '#features/sweep/model/parameters.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { parameterNames } from '#model/sweep/parameters.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
-import { parseStoredFields } from '../../../widgets/useDraft.ts'
-import { shellWord } from '../../share/dialog/curl.ts'
+import { shellWord } from '#ui/panels/share/dialog/curl.ts'
+import { parseStoredFields } from '#ui/widgets/useDraft.ts'
 
 /** Kinds of conditions; `conditionExpression` shows what each means. With `own`, the user types an expression. */
 export const KINDS = ['waits', 'lostStatus', 'rescinded', 'share', 'task', 'own'] as const

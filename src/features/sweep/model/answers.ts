@@ -1,7 +1,7 @@
 /** The worker's answers in a sweep, which runs a scenario with many seeds to find runs that match a predicate. */
-import type { LinkPosition } from '../link/types.ts'
-import type { ScenarioDocument } from '../scenario/document.ts'
-import type { TraceRecord } from '../trace/records.ts'
+import type { LinkPosition } from '#model/link/types.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { TraceRecord } from '#model/trace/records.ts'
 
 /** Maximum number of seeds in one question to a worker. */
 export const MAX_SEEDS_ASKED = 64

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { ScenarioDocument } from '../scenario/document.ts'
-import { readScenario } from '../scenario/parse.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { readScenario } from '#model/scenario/parse.ts'
 import { type Parameter, parameterNames, readParameters, variantOf } from './parameters.ts'
 
 const DOCUMENT: ScenarioDocument = {

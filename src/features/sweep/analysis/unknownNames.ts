@@ -2,10 +2,10 @@
  * Finds likely typos in the condition (predicate) that a sweep looks for in many runs. In `waits(/wbe) > 5s`, the
  * measure `waits` has an argument that occurs in none of the runs. Known messages and task states are never reported.
  */
+import { type Call, callsIn } from '#features/sweep/model/grammar.ts'
+import { readPredicate } from '#features/sweep/model/measures.ts'
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import { closestName } from '#model/scenario/closest.ts'
-import { type Call, callsIn } from '#model/sweep/grammar.ts'
-import { readPredicate } from '#model/sweep/measures.ts'
 import { TASK_STATES } from '#model/taskState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { seriesOfApp } from './waits.ts'

@@ -10,10 +10,10 @@
  */
 import { err, ok, type Result } from '#base/result.ts'
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
-import { applyPatch } from '../patch.ts'
-import { agentIdsOf } from '../scenario/agent.ts'
-import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument } from '../scenario/document.ts'
-import { DEFAULT_END_MS } from '../scenario/edit.ts'
+import { applyPatch } from '#model/patch.ts'
+import { agentIdsOf } from '#model/scenario/agent.ts'
+import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import type { SyntaxCode, SyntaxIssue } from './grammar.ts'
 
 export interface Parameter {

@@ -1,13 +1,13 @@
 /** Thumbnails of the runs that a search over seeds has found (hits): the last diagram rows before the match. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '#derive/view.ts'
+import type { HitFound } from '#features/sweep/model/answers.ts'
 import { readScenario } from '#model/scenario/parse.ts'
-import type { HitFound } from '#model/sweep/answers.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import { Diagram } from '../../../diagram/Diagram.tsx'
-import { useApp } from '../../../widgets/context.ts'
+import { Diagram } from '#ui/diagram/Diagram.tsx'
+import { useApp } from '#ui/widgets/context.ts'
 import styles from './sweep.module.css'
 import { searchStore, type ShownRun } from './sweepSearch.ts'
 

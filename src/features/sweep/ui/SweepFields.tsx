@@ -1,14 +1,14 @@
 /** The form of a search over many seeds: the condition to find, the seeds, and the scenario parameters to vary. */
 import type { Say, TextsOf } from '#content/locales/words.ts'
-import { MEASURE_SHAPES } from '#model/sweep/measures.ts'
-import type { SyntaxIssue } from '#model/sweep/grammar.ts'
-import { MAX_PARAMETERS } from '#model/sweep/parameters.ts'
+import type { SyntaxIssue } from '#features/sweep/model/grammar.ts'
+import { MEASURE_SHAPES } from '#features/sweep/model/measures.ts'
+import { MAX_PARAMETERS } from '#features/sweep/model/parameters.ts'
 import { TASK_STATES } from '#model/taskState.ts'
 import type { ReactNode } from 'react'
-import { useWords } from '../../../widgets/context.ts'
-import { FieldRow, SelectField, TextField } from '../../../widgets/Field.tsx'
-import { fieldPropsFactory } from '../../../widgets/useDraft.ts'
-import { Button, IconButton } from '../../../widgets/Button.tsx'
+import { Button, IconButton } from '#ui/widgets/Button.tsx'
+import { FieldRow, SelectField, TextField } from '#ui/widgets/Field.tsx'
+import { useWords } from '#ui/widgets/context.ts'
+import { fieldPropsFactory } from '#ui/widgets/useDraft.ts'
 import {
   chosenState,
   type DraftForm,

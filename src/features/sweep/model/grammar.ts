@@ -1,6 +1,6 @@
 /**
  * Parses the predicate by which a search over seeds selects simulated runs. It compares measures: numbers that are
- * computed from a run. `measures.ts` lists the measures; `analysis/sweep` computes them.
+ * computed from a run. `measures.ts` lists the measures; `features/sweep/analysis` computes them.
  *
  * ```
  * expression = term { "or" term }          term = factor { "and" factor }

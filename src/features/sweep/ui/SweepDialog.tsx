@@ -1,13 +1,13 @@
 /** “Find me a run where…”: a sweep searches many seeds in workers and lists matching runs to open, shrink or share. */
+import { workerCountFor } from '#features/sweep/store/sweeping.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { workerCountFor } from '#store/simulator/sweeping.ts'
 import { type FormEvent, type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
-import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
-import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
-import { CopyButton } from '../../../widgets/CopyButton.tsx'
-import { useScrollIntoView } from '../../../widgets/useScrollIntoView.ts'
+import { Button } from '#ui/widgets/Button.tsx'
+import { CopyButton } from '#ui/widgets/CopyButton.tsx'
+import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
+import { useApp, useWords } from '#ui/widgets/context.ts'
+import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
 import {
   adaptToScenario,
   sweepFormChoices,

@@ -1,7 +1,7 @@
 /** Evaluates a search predicate such as `waits(/web) > 5s and lost(ACCEPT)` on the trace of a finished run. */
 import { ok, type Result } from '#base/result.ts'
-import type { Expression, Operator, SyntaxIssue, Value } from '#model/sweep/grammar.ts'
-import { readPredicate, type MeasureName } from '#model/sweep/measures.ts'
+import type { Expression, Operator, SyntaxIssue, Value } from '#features/sweep/model/grammar.ts'
+import { readPredicate, type MeasureName } from '#features/sweep/model/measures.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { MEASURES, type Measurement } from './measures.ts'
 

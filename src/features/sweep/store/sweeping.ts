@@ -2,11 +2,11 @@
  * The page's counterpart of `mesoscope sweep`: runs a scenario with each seed in `from`..`to` on several workers.
  * A hit is a run that satisfies the predicate; hits with the same sequence of events share a key, `likeness`.
  */
+import { MAX_SEEDS_ASKED, type HitFound, type TrialsAnswer } from '#features/sweep/model/answers.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { printScenario } from '#model/scenario/print.ts'
-import { MAX_SEEDS_ASKED, type HitFound, type TrialsAnswer } from '#model/sweep/answers.ts'
-import type { QuestionWorkers } from './questionWorkers.ts'
+import type { QuestionWorkers } from '#store/simulator/questionWorkers.ts'
 
 export interface Sweep {
   readonly document: ScenarioDocument

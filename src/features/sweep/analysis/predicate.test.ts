@@ -1,3 +1,4 @@
+import { parsePredicate } from '#features/sweep/model/grammar.ts'
 import { Run } from '#sim/kernel/run.ts'
 import { TOY, aToyScenario } from '#sim/kernel/toy.fixture.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -6,7 +7,6 @@ import { TraceStore } from '#model/trace/store.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { parsePredicate } from '#model/sweep/grammar.ts'
 import { makePredicate } from './predicate.ts'
 
 function aTrace(): TraceStore {

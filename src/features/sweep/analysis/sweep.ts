@@ -2,14 +2,14 @@
  * A sweep runs one scenario (`document`) with many seeds, and may vary its parameters. Each run is a trial, and a
  * trial whose trace matches the search predicate is a hit. The seeds can be split into shards for different machines.
  */
+import { shrinkInSteps } from '#analysis/shrink/shrink.ts'
+import { Replay } from '#analysis/why/replay.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkPosition } from '#model/link/types.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { shrinkInSteps } from '../shrink/shrink.ts'
-import { Replay } from '../why/replay.ts'
 import type { Predicate } from './predicate.ts'
 
 export interface Hit {

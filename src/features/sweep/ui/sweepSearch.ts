@@ -1,10 +1,7 @@
 /** State of a sweep: a search over many seeds for runs that meet a condition (hits). Outlives the dialog. */
-import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { withDefaultEnd } from '#model/scenario/edit.ts'
-import type { HitFound } from '#model/sweep/answers.ts'
-import { readParameters, variantOf } from '#model/sweep/parameters.ts'
-import { readPredicate } from '#model/sweep/measures.ts'
-import type { App } from '#store/app.ts'
+import type { HitFound } from '#features/sweep/model/answers.ts'
+import { readPredicate } from '#features/sweep/model/measures.ts'
+import { readParameters, variantOf } from '#features/sweep/model/parameters.ts'
 import {
   shrink,
   sweep,
@@ -12,7 +9,10 @@ import {
   type HitGroup,
   type Sweep,
   workerCountFor,
-} from '#store/simulator/sweeping.ts'
+} from '#features/sweep/store/sweeping.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { withDefaultEnd } from '#model/scenario/edit.ts'
+import type { App } from '#store/app.ts'
 import { createStore } from 'zustand/vanilla'
 import { conditionExpression, parametersExpression, type SweepDraft } from './draft.ts'
 

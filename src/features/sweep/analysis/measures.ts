@@ -4,9 +4,9 @@
  * a trace record to show to the user.
  */
 import { memberAt } from '#base/json.ts'
-import type { MeasureName } from '#model/sweep/measures.ts'
 import { lastAtMost } from '#base/search.ts'
 import { type Matcher, recordTypeMatcher } from '#derive/search/matchers.ts'
+import type { MeasureName } from '#features/sweep/model/measures.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { periodsBelowWanted, seriesOfApp } from './waits.ts'
 

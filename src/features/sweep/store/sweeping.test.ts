@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { main } from '#cli/main.ts'
+import { readParameters, variantOf } from '#features/sweep/model/parameters.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { deflate } from '#model/link/platform.fixture.ts'
 import type { ToWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withDefaultEnd } from '#model/scenario/edit.ts'
-import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { shrink, sweep, type SweepFindings, type Sweep } from './sweeping.ts'
-import { asWorker, FakeWorker } from './sweeping.fixture.ts'
-import { QuestionWorkers } from './questionWorkers.ts'
+import { QuestionWorkers } from '#store/simulator/questionWorkers.ts'
+import { asWorker, FakeWorker } from '#store/simulator/sweeping.fixture.ts'
 
 const DOCUMENT = {
   version: 1,
