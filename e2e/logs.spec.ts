@@ -1,5 +1,5 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
-import { AGENT_LOG, marathon, MASTER_LOG, T } from '#model/logs/logs.fixture.ts'
+import { AGENT_LOG, marathon, MASTER_LOG, T } from '#features/logs/model/logs.fixture.ts'
 import type { Page } from '@playwright/test'
 import { gzipSync } from 'node:zlib'
 import { axeOn, violationsOf } from './pages/axe.ts'

@@ -1,11 +1,11 @@
 /** The parts of `bench`. A new benchmark is one entry of `BENCH_PARTS`. */
+import { benchLogs } from '#features/logs/cli/benchLogs.ts'
 import { benchAllocator } from '#sim/allocator/bench.ts'
 import { type BenchRow, nowMs, withBaseline } from './bench.ts'
 import { benchExplain } from './benchExplain.ts'
 import { benchChapters } from './benchChapters.ts'
 import { benchKernel } from './benchKernel.ts'
 import { benchLive } from './benchLive.ts'
-import { benchLogs } from './benchLogs.ts'
 import { benchMachines, benchPage } from './benchPage.ts'
 import { benchSummary } from './benchSummary.ts'
 import type { CliContext } from './io.ts'

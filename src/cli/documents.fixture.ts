@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { AGENT_LOG, MASTER_LOG } from '#model/logs/logs.fixture.ts'
+import { AGENT_LOG, MASTER_LOG } from '#features/logs/model/logs.fixture.ts'
 import { archive } from '#model/import/zip.fixture.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')

@@ -1,4 +1,5 @@
 /** The table of commands, in the order of help and docs/cli.md. A new command needs a file and a line here. */
+import { LOGS } from '#features/logs/cli/logs.ts'
 import { SWEEP } from '#features/sweep/cli/sweep.ts'
 import type { Command } from '../command.ts'
 import { APP } from './app.ts'
@@ -9,7 +10,6 @@ import { EXPLAIN } from './explain.ts'
 import { FUZZ } from './fuzz.ts'
 import { IMPORT } from './import.ts'
 import { LINK } from './link.ts'
-import { LOGS } from './logs.ts'
 import { RECEIPTS } from './receipts.ts'
 import { RUN } from './run.ts'
 import { SERVE } from './serve.ts'

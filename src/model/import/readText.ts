@@ -1,5 +1,5 @@
 /** Finds the documents in an imported text, which may be JSON, YAML, a log, or a mail or issue (a "post"). */
-import { looksLikeLog } from '../logs/looksLikeLog.ts'
+import { looksLikeLog } from '#features/logs/model/looksLikeLog.ts'
 import { UnreadableFileError } from './input.ts'
 import { lineNumberAt } from './places.ts'
 import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument } from './post.ts'

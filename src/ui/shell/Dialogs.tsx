@@ -20,7 +20,7 @@ const PRELOAD_DELAY_MS = 1000
 const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   submit: lazily(loadSubmit),
   newApp: lazily(loadNewApp),
-  logs: lazily(async () => (await import('../panels/explain/logs/Logs.tsx')).Logs),
+  logs: lazily(async () => (await import('#features/logs/ui/Logs.tsx')).Logs),
   palette: lazily(loadPalette),
   help: lazily(async () => (await import('../panels/configure/help/Help.tsx')).Help),
   share: lazily(async () => (await import('../panels/share/dialog/Share.tsx')).Share),

@@ -12,11 +12,11 @@
  */
 import { pushTo } from '#base/collections.ts'
 import type { Say, TextsOf } from '#content/locales/words.ts'
-import { adviceFor, nextLogFor } from '#model/logs/patterns/advice.ts'
-import { findOfferShortage } from '#model/logs/quotedOffer.ts'
-import { CAUSES, STEP, type Step, byPriority } from '#model/logs/causes.ts'
-import type { Finding, LoggedTask, LogLine, LogReport, StepLines } from '#model/logs/report.ts'
-import type { Caption, Chapter } from '../overview/chapter.ts'
+import type { Caption, Chapter } from '#derive/overview/chapter.ts'
+import { CAUSES, STEP, type Step, byPriority } from '#features/logs/model/causes.ts'
+import { adviceFor, nextLogFor } from '#features/logs/model/patterns/advice.ts'
+import { findOfferShortage } from '#features/logs/model/quotedOffer.ts'
+import type { Finding, LoggedTask, LogLine, LogReport, StepLines } from '#features/logs/model/report.ts'
 import { quoteLogLine } from './quotes.ts'
 
 export type SayLogs = Say<TextsOf<'logs'>>

@@ -1,5 +1,5 @@
 /** Draws real logs as a sequence diagram. A case is one launch found in them; a chapter groups similar cases. */
-import { simulatedFailure } from '#content/scenarios/simulatedFailures.ts'
+import { simulatedFailure } from '#features/logs/content/simulatedFailures.ts'
 import {
   buildLogCaption,
   type LogCase,
@@ -8,19 +8,19 @@ import {
   mainChapter,
   printedTime,
   formatLogLocation,
-} from '#derive/logs/cases.ts'
-import { logRows, type LogRow } from '#derive/logs/rows.ts'
-import { unexplainedSummary, type UnexplainedSummary } from '#derive/logs/summary.ts'
-import { maskLogSecrets } from '#derive/logs/quotes.ts'
-import type { LogReport, Program } from '#model/logs/report.ts'
+} from '#features/logs/derive/cases.ts'
+import { maskLogSecrets } from '#features/logs/derive/quotes.ts'
+import { logRows, type LogRow } from '#features/logs/derive/rows.ts'
+import { unexplainedSummary, type UnexplainedSummary } from '#features/logs/derive/summary.ts'
+import type { LogReport, Program } from '#features/logs/model/report.ts'
 import { applyHandover } from '#store/session/handover.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState, useEffect, useRef } from 'react'
-import { overviewLanes } from '../../../diagram/lanes.ts'
-import { Sequence } from '../../../diagram/Sequence.tsx'
-import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
-import { SelectField } from '../../../widgets/Field.tsx'
+import { Sequence } from '#ui/diagram/Sequence.tsx'
+import { overviewLanes } from '#ui/diagram/lanes.ts'
+import { Button } from '#ui/widgets/Button.tsx'
+import { SelectField } from '#ui/widgets/Field.tsx'
+import { useApp, useWords } from '#ui/widgets/context.ts'
 import styles from './logs.module.css'
 
 /** All apps of a log get the same colour of the palette. */

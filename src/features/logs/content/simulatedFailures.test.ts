@@ -1,10 +1,10 @@
+import { en } from '#content/locales/en/index.ts'
+import { makeWords } from '#content/locales/words.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
-import { LOG_CAUSES } from '#model/logs/causes.ts'
+import { LOG_CAUSES } from '#features/logs/model/causes.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
-import { en } from '../locales/en/index.ts'
-import { makeWords } from '../locales/words.ts'
 import { simulatedFailure } from './simulatedFailures.ts'
 
 const SHOWN = {

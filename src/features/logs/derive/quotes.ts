@@ -1,7 +1,7 @@
 /**
  * Quotes lines of a real cluster's log for display: masks credentials, and shortens a line without losing the error.
  */
-import type { LogLine } from '#model/logs/report.ts'
+import type { LogLine } from '#features/logs/model/report.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 
 const MAX_QUOTE = 320

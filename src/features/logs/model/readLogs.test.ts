@@ -1,6 +1,6 @@
 import { wordsFor } from '#content/locales/allLanguages.ts'
-import { buildLogCaption, logChapters } from '#derive/logs/cases.ts'
-import { logRows } from '#derive/logs/rows.ts'
+import { buildLogCaption, logChapters } from '#features/logs/derive/cases.ts'
+import { logRows } from '#features/logs/derive/rows.ts'
 import fc from 'fast-check'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'

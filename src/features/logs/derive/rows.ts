@@ -6,9 +6,9 @@
  * line that shows each step, if there is one. Steps 1 to 8 lead up to the task's start and get one row each. Steps 9
  * to 12 are the path of a status update, and share one row for each update.
  */
-import { CAUSES, STEP, type Step } from '#model/logs/causes.ts'
-import { FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, type Finding } from '#model/logs/report.ts'
-import type { OverviewArrow, LaneId, OverviewRow } from '../overview/chapter.ts'
+import type { OverviewArrow, LaneId, OverviewRow } from '#derive/overview/chapter.ts'
+import { CAUSES, STEP, type Step } from '#features/logs/model/causes.ts'
+import { FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, type Finding } from '#features/logs/model/report.ts'
 import { failedLaunchStep, type LogCase, printedTime, type SayLogs, describeLogFinding } from './cases.ts'
 
 export interface LogRow extends OverviewRow {

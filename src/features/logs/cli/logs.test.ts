@@ -1,9 +1,9 @@
+import { shellForEach } from '#cli/shell.fixture.ts'
+import { AGENT_LOG, glog, MASTER_LOG, T } from '#features/logs/model/logs.fixture.ts'
 import { archive } from '#model/import/zip.fixture.ts'
-import { AGENT_LOG, glog, MASTER_LOG, T } from '#model/logs/logs.fixture.ts'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { shellForEach } from '../shell.fixture.ts'
 
 const shell = shellForEach()
 const agentLog = () => shell.file('agent.log', AGENT_LOG.join('\n'))

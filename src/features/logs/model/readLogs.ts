@@ -3,11 +3,11 @@
  * post: a mail or an issue that mixes prose and log lines with documents, such as app definitions.
  */
 import { type Decoder, decoderOf } from '#base/platform.ts'
-import { textOfBytes, detectUtf16 } from '../import/bytes.ts'
-import type { FileFailure } from '../import/files.ts'
-import { gunzipStream } from '../import/gzip.ts'
-import { type Input, isGzip, isZip, UnreadableFileError } from '../import/input.ts'
-import { documentsInPost, MAX_POST_LENGTH } from '../import/post.ts'
+import { textOfBytes, detectUtf16 } from '#model/import/bytes.ts'
+import type { FileFailure } from '#model/import/files.ts'
+import { gunzipStream } from '#model/import/gzip.ts'
+import { type Input, isGzip, isZip, UnreadableFileError } from '#model/import/input.ts'
+import { documentsInPost, MAX_POST_LENGTH } from '#model/import/post.ts'
 import { LogCollector } from './collector.ts'
 import { looksLikeLog } from './looksLikeLog.ts'
 import type { LogReport } from './report.ts'
@@ -155,6 +155,6 @@ function withCachedBytes(file: Input): Input {
 /** The files in a zip archive, or else the input itself. */
 async function filesOf(input: Input): Promise<readonly Input[]> {
   if (!(await isZip(input))) return [input]
-  const { filesInZip } = await import('../import/archives.ts')
+  const { filesInZip } = await import('#model/import/archives.ts')
   return (await filesInZip(input)).map(withCachedBytes)
 }

@@ -1,6 +1,6 @@
 /** Speed of reading logs, against splitting the same text into lines and matching one pattern. */
-import { readLogs } from '#model/logs/readLogs.ts'
-import { type BenchRow, nowMs, rowMaker } from './bench.ts'
+import { type BenchRow, nowMs, rowMaker } from '#cli/bench.ts'
+import { readLogs } from '#features/logs/model/readLogs.ts'
 
 const MB = 1024 * 1024
 const APPROXIMATE_PREFIX_BYTES = 50

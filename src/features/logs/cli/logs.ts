@@ -1,17 +1,28 @@
 /** `logs`: tells how far each launch in real logs got, and why it stopped. */
 import { escapeControls } from '#base/controls.ts'
+import { type Args, choiceOption } from '#cli/args.ts'
+import { printNote, CliError } from '#cli/cliError.ts'
+import type { Command } from '#cli/command.ts'
+import { type CliContext, print } from '#cli/io.ts'
+import { openInputFiles, unreadFileError } from '#cli/namedFiles.ts'
+import { Progress } from '#cli/progress.ts'
 import { wordsFor } from '#content/locales/allLanguages.ts'
 import { LANGS } from '#content/locales/words.ts'
-import { buildLogCaption, type LogChapter, logChapters, mainChapter, type SayLogs } from '#derive/logs/cases.ts'
-import { describePostedDocuments, readingSummary, logSideNotes, unexplainedSummary } from '#derive/logs/summary.ts'
-import { type ReadLogsResult, readLogs } from '#model/logs/readLogs.ts'
-import type { LogLine, LogReport } from '#model/logs/report.ts'
-import { type Args, choiceOption } from '../args.ts'
-import { openInputFiles, unreadFileError } from '../namedFiles.ts'
-import type { Command } from '../command.ts'
-import { printNote, CliError } from '../cliError.ts'
-import { Progress } from '../progress.ts'
-import { type CliContext, print } from '../io.ts'
+import {
+  buildLogCaption,
+  type LogChapter,
+  logChapters,
+  mainChapter,
+  type SayLogs,
+} from '#features/logs/derive/cases.ts'
+import {
+  describePostedDocuments,
+  readingSummary,
+  logSideNotes,
+  unexplainedSummary,
+} from '#features/logs/derive/summary.ts'
+import { type ReadLogsResult, readLogs } from '#features/logs/model/readLogs.ts'
+import type { LogLine, LogReport } from '#features/logs/model/report.ts'
 
 function reportJson({ files, tasks, cause, evidence, unexplained }: LogReport): unknown {
   const position = ({ line }: { readonly line: LogLine }) => ({ file: files[line.file]?.name, line: line.line })

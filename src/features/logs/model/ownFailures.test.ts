@@ -1,8 +1,8 @@
 /** The simulator's status messages, written as Marathon logs them, have the cause that `explain` names. */
 import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { explain } from '#derive/why/explain.ts'
+import { LAUNCH_STEPS } from '#model/launchFailures.ts'
 import { expect, it } from 'vitest'
-import { LAUNCH_STEPS } from '../launchFailures.ts'
 import { marathon, report, status, T } from './logs.fixture.ts'
 
 /** The cause in a log for each kind of failure. A command that exits with 0 is no trouble in a log. */

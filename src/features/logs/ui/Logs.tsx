@@ -1,18 +1,18 @@
 /** Dialog that parses the user's real Mesos and Marathon logs in a worker, and draws the task launches found there. */
-import { SAMPLE_LOGS } from '#content/sampleLogs.ts'
-import { logChapters } from '#derive/logs/cases.ts'
-import { readingSummary, logSideNotes } from '#derive/logs/summary.ts'
+import { SAMPLE_LOGS } from '#features/logs/content/sampleLogs.ts'
+import { logChapters } from '#features/logs/derive/cases.ts'
+import { readingSummary, logSideNotes } from '#features/logs/derive/summary.ts'
+import type { LogAnswer, LogFileRef } from '#features/logs/model/request.ts'
 import { documentsInPost } from '#model/import/post.ts'
-import type { LogAnswer, LogFileRef } from '#model/logs/request.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
-import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
-import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
-import { TextField } from '../../../widgets/Field.tsx'
-import { useKeyedState } from '../../../widgets/useKeyedState.ts'
-import { askForFiles } from '../../../widgets/askForFiles.ts'
+import { Button } from '#ui/widgets/Button.tsx'
+import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
+import { TextField } from '#ui/widgets/Field.tsx'
+import { askForFiles } from '#ui/widgets/askForFiles.ts'
+import { useApp, useWords } from '#ui/widgets/context.ts'
+import { useKeyedState } from '#ui/widgets/useKeyedState.ts'
 import { Launches } from './Launches.tsx'
 import styles from './logs.module.css'
 import { openedLogs, openLogs } from './openLogs.ts'
@@ -21,7 +21,7 @@ import { openedLogs, openLogs } from './openLogs.ts'
 function useParsedLogs(files: readonly LogFileRef[]): LogAnswer {
   const [answer, setAnswer] = useKeyedState<LogAnswer>(files) // Undefined again when the files change.
   useEffect(() => {
-    const worker = new Worker(new URL('../../../../worker/logs.ts', import.meta.url), { type: 'module', name: 'logs' })
+    const worker = new Worker(new URL('../worker/logs.ts', import.meta.url), { type: 'module', name: 'logs' })
     worker.onmessage = ({ data }: MessageEvent<LogAnswer>) => setAnswer(data)
     worker.onerror = ({ message = '' }) => {
       if (!message) dispatchEvent(new Event('vite:preloadError')) // Its script is missing: `gone.js` offers a reload.
@@ -63,7 +63,7 @@ function PasteLog(): ReactNode {
     if (documentsInPost(text).length === 0)
       return openLogs(app, [chosenFile(words.t('import.pasted'), new Blob([text]))])
     closeDialog(app.panels)
-    void import('../../edit/import/openFiles.ts').then(({ openText }) => openText(app, words, text))
+    void import('#ui/panels/edit/import/openFiles.ts').then(({ openText }) => openText(app, words, text))
   }
   return (
     <div className="stack">

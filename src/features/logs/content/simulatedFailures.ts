@@ -1,8 +1,8 @@
 /** For each trouble in a log that can be simulated, a playground in which an app has the same one. */
-import type { LogCause } from '#model/logs/causes.ts'
+import { submitApp } from '#content/appActions.ts'
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import type { LogCause } from '#features/logs/model/causes.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
-import { submitApp } from '../appActions.ts'
-import { PLAYGROUND } from './playground.ts'
 
 const SUBMIT_MS = 10_001
 const FAULT_MS = 20_000

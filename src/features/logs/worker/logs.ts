@@ -1,6 +1,6 @@
 /** The worker that reads logs, so that a large file does not block the page. It answers one request. */
-import type { LogAnswer, LogFileRef } from '#model/logs/request.ts'
-import { readLogs } from '#model/logs/readLogs.ts'
+import { readLogs } from '#features/logs/model/readLogs.ts'
+import type { LogAnswer, LogFileRef } from '#features/logs/model/request.ts'
 
 const answer = (message: LogAnswer): void => postMessage(message)
 

@@ -2,8 +2,8 @@
  * Summarizes the analysis of a real cluster's logs: how much was read, and which errors no known pattern explains.
  * `say` returns the translated text for a key. A cause is proven if a line of the report's `evidence` states it.
  */
-import type { ReadLogsResult } from '#model/logs/readLogs.ts'
-import { isProven, type LogReport, MAX_TASKS, type UnexplainedError } from '#model/logs/report.ts'
+import type { ReadLogsResult } from '#features/logs/model/readLogs.ts'
+import { isProven, type LogReport, MAX_TASKS, type UnexplainedError } from '#features/logs/model/report.ts'
 import { formatLogLocation, type SayLogs } from './cases.ts'
 import { quoteLogLine } from './quotes.ts'
 

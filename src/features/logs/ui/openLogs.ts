@@ -1,5 +1,5 @@
 /** The logs that the user has opened. They live in memory only: no address, link or stored work contains them. */
-import type { LogFileRef } from '#model/logs/request.ts'
+import type { LogFileRef } from '#features/logs/model/request.ts'
 import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { createStore } from 'zustand'
