@@ -3,13 +3,18 @@ import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { troubledComponentsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import { lessonProgress } from '#derive/lessons/lessonProgress.ts'
-import { diagramSubjects, machineOfSubject, type DisplayedRun, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
-import { viewOfPart } from '#derive/lessons/lessonView.ts'
+import {
+  diagramSubjects,
+  machineOfSubject,
+  type DisplayedRun,
+  timelineTargets,
+} from '#derive/subjects/lessonSubject.ts'
 import { partTextFormatter } from '#derive/lessons/placeholders.ts'
 import { laneFacts } from '#derive/panels/laneFacts.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import type { Action } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'

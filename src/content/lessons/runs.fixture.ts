@@ -1,5 +1,5 @@
 /** Simulates the built-in lessons for their tests. */
-import { searchMoment } from '#derive/lessons/momentSearch.ts'
+import { searchMoment } from '#derive/subjects/momentSearch.ts'
 import type { Answer, Lesson } from '#model/lesson/document.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'

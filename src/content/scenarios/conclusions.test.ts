@@ -1,6 +1,6 @@
 import { historyOf } from '#derive/history/history.ts'
-import { matchesRecord } from '#derive/lessons/recordPattern.ts'
 import { overviewOfRun } from '#derive/overview/overview.fixture.ts'
+import { matchesRecord } from '#derive/subjects/recordPattern.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { expect, it } from 'vitest'
 import { CONCLUSIONS } from './conclusions.ts'

@@ -12,7 +12,7 @@
 import type { Lesson, Task } from '#model/lesson/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Cursor } from '../view.ts'
-import { type MomentSearch, searchMoment, searchPattern, RUN_START } from './momentSearch.ts'
+import { type MomentSearch, searchMoment, searchPattern, RUN_START } from '../subjects/momentSearch.ts'
 import { hasUnaskedChanges } from './unaskedChanges.ts'
 
 export interface PartPosition {

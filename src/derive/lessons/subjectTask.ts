@@ -2,8 +2,8 @@ import type { Subject } from '#model/lesson/document.ts'
 import { historyOf } from '../history/history.ts'
 import { isProcessRunning, tasksUntil } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
-import type { DisplayedRun } from './lessonSubject.ts'
-import { matchesValue } from './recordPattern.ts'
+import type { DisplayedRun } from '../subjects/lessonSubject.ts'
+import { matchesValue } from '../subjects/recordPattern.ts'
 
 /**
  * The task whose state machines go with a part: one that it points at, or else the newest of its app or on its agent.

@@ -1,6 +1,6 @@
 import { loadLessons } from '#content/lessons/index.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import { viewOfPart } from '#derive/lessons/lessonView.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { endLesson } from '../learning/lessonOpening.ts'

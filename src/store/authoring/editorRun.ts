@@ -8,9 +8,9 @@
  */
 import { documentText } from '#content/locales/documentText.ts'
 import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
-import { viewOfPart } from '#derive/lessons/lessonView.ts'
-import { searchMoment, RUN_START } from '#derive/lessons/momentSearch.ts'
+import { searchMoment, RUN_START } from '#derive/subjects/momentSearch.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { momentOfPosition } from '#model/link/briefingLesson.ts'
 import { recordName } from '#model/link/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'

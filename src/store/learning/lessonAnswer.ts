@@ -8,10 +8,10 @@
  */
 import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
-import { type MomentSearch, searchMoment } from '#derive/lessons/momentSearch.ts'
 import { judgingPart } from '#derive/lessons/questions.ts'
 import { giveAnswer } from './givenAnswers.ts'
 import { uncoverWhatIsPointedAt } from './uncover.ts'
+import { type MomentSearch, searchMoment } from '#derive/subjects/momentSearch.ts'
 import type { Answer, LessonAction, Question } from '#model/lesson/document.ts'
 import { lessonText, type LessonText } from '#model/lesson/text.ts'
 import type { Action } from '#model/scenario/document.ts'

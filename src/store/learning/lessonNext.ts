@@ -19,7 +19,7 @@ import { currentBranch, type Cursor, cursorAtRecord } from '../session/session.t
 import { undoAnswer } from './lessonAnswer.ts'
 import { currentLessonProgress, goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
-import { failedNextCount } from './lessonStores.ts'
+import { failedNextCount } from '../session/lessonStores.ts'
 import { performSolution, simulateToPart } from './reachPart.ts'
 import { uncoverWhatIsPointedAt } from './uncover.ts'
 

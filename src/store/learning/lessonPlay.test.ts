@@ -10,7 +10,7 @@ import { learnerProgressStore } from './learning.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
 import { beginLesson, withScenarioLoaded } from './lessonOpening.ts'
 import { pressBack, goToPart } from './lessonPlay.ts'
-import { failedNextCount } from './lessonStores.ts'
+import { failedNextCount } from '../session/lessonStores.ts'
 
 const lessonOf = (...parts: Part[]): Lesson => ({ version: 1, kind: 'lesson', title: 'T', scenario: FIRST_APP, parts })
 const OFFER = { type: 'delivered', where: { name: 'ResourceOffersMessage' } } as const

@@ -4,8 +4,8 @@
  */
 import { sameJson } from '#base/json.ts'
 import { lessonProgress, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
-import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 import { judgeGuesses, skipQuestion } from './givenAnswers.ts'

@@ -7,7 +7,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { isScripted } from '#derive/lessons/lessonProgress.ts'
-import { RUN_START } from '#derive/lessons/momentSearch.ts'
+import { RUN_START } from '#derive/subjects/momentSearch.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'

@@ -11,8 +11,8 @@
  */
 import { must } from '#base/assert.ts'
 import { likelySecretsIn, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
-import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { memoizePerTrace } from '#derive/trace/perTrace.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { TraceChecksums } from '#model/link/checksum.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'

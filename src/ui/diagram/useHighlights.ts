@@ -1,8 +1,8 @@
 /** Collects from the page's stores what the sequence diagram highlights. Records are given by their trace index. */
 import { allEffectsOf, causeChainOf } from '#derive/search/causality.ts'
-import { diagramSubjectsStore } from '#store/learning/lessonStores.ts'
 import { searchResultsStore } from '#store/search/searchResults.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
+import { diagramSubjectsStore } from '#store/session/lessonStores.ts'
 import { machineChoice } from '#store/session/machineChoice.ts'
 import { useStore } from 'zustand'
 import { useBranch, useSession, useWords } from '../widgets/context.ts'

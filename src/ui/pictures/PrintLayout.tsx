@@ -3,7 +3,7 @@
  * panel beside them, and the timeline or a state chart under them. `subjects` are what a lesson points at.
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
-import { diagramSubjects } from '#derive/lessons/lessonSubject.ts'
+import { diagramSubjects } from '#derive/subjects/lessonSubject.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { buildDrawing } from '#derive/charts/drawing.ts'
 import { machineSteps } from '#derive/charts/transitions.ts'

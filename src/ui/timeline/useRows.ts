@@ -3,7 +3,7 @@
  * instances: by a click (`chosen`), when it is selected, or when a lesson points at it (`targets`).
  */
 import { workloadOwner } from '#derive/history/steps.ts'
-import { matchesValue } from '#derive/lessons/recordPattern.ts'
+import { matchesValue } from '#derive/subjects/recordPattern.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { matchesTargets, buildTimelineRows, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
 import { type PlacedRow, placeRows } from '#derive/timeline/scene.ts'

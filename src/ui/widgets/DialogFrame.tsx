@@ -1,5 +1,5 @@
 /** The frame of all dialogs: title, close button, scrolling body, buttons at the bottom. */
-import { taskReminderStore } from '#store/learning/lessonStores.ts'
+import { taskReminderStore } from '#store/session/lessonStores.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type FormEvent, type ReactNode, useId, useRef } from 'react'

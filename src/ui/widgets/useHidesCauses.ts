@@ -1,6 +1,6 @@
 /** Tells panels to hide why an app waits while a lesson is asking the learner exactly that. */
 import { hasSubjectKind } from '#model/lesson/document.ts'
-import { explainedGoal } from '#store/learning/lessonStores.ts'
+import { explainedGoal } from '#store/session/lessonStores.ts'
 import { useStore } from 'zustand'
 import { useOpenPanels } from './context.ts'
 

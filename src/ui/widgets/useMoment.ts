@@ -1,8 +1,8 @@
 /** Gives components the moment (`derive/moment`): the open chapter, the marked row and its decision. */
 import type { Moment } from '#derive/moment/moment.ts'
-import { diagramSubjectsStore } from '#store/learning/lessonStores.ts'
 import { momentOf } from '#store/playback/moment.ts'
 import type { Flight } from '#store/playback/status.ts'
+import { diagramSubjectsStore } from '#store/session/lessonStores.ts'
 import { LOOK_AHEAD_MS } from '#store/session/lookAhead.ts'
 import { currentBranch, type Cursor, cursorAtRecord, isAwaitingLink } from '#store/session/session.ts'
 import { useStore } from 'zustand'

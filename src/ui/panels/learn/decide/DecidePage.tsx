@@ -12,10 +12,10 @@ import {
   leftoverResources,
 } from '#derive/decide/offerChoice.ts'
 import type { Decision } from '#model/offerExplanations.ts'
-import { branchWithDecision } from '#store/learning/userDecision.ts'
 import { switchToDocument } from '#store/links/opening.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { branchWithDecision } from '#store/session/userDecision.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type ReactNode, useState } from 'react'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'

@@ -1,6 +1,6 @@
 /** Form for one part of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
-import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { openPart, currentMomentAndView } from '#store/authoring/editorRun.ts'
 import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts'
 import { withMomentAndView } from '#store/authoring/lessonEdits.ts'

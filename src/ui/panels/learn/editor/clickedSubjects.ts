@@ -1,5 +1,5 @@
 /** Translates what a lesson's author has clicked or selected into a subject: the thing that the lesson highlights. */
-import { type DisplayedRun, rowAt } from '#derive/lessons/lessonSubject.ts'
+import { type DisplayedRun, rowAt } from '#derive/subjects/lessonSubject.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import type { Selection } from '#store/session/session.ts'

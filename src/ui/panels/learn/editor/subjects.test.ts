@@ -1,7 +1,7 @@
 import { STATE_MACHINES } from '#content/lessons/state-machines.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { machineOfSubject, timelineTargets } from '#derive/lessons/lessonSubject.ts'
+import { machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'

@@ -2,7 +2,7 @@
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { Task } from '#model/lesson/document.ts'
 import type { LessonTextFormatter } from '#derive/lessons/placeholders.ts'
-import { taskReminderStore } from '#store/learning/lessonStores.ts'
+import { taskReminderStore } from '#store/session/lessonStores.ts'
 import { type ReactNode, useEffect, useMemo } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'

@@ -1,12 +1,17 @@
 /** Reveals and highlights what a lesson points at (its subjects) in the diagram, timeline, state chart and panels. */
 import type { Words } from '#content/locales/words.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
-import { diagramSubjects, machineOfSubject, type DisplayedRun, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { taskOfSubjects } from '#derive/lessons/subjectTask.ts'
+import {
+  diagramSubjects,
+  machineOfSubject,
+  type DisplayedRun,
+  timelineTargets,
+} from '#derive/subjects/lessonSubject.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
-import { NO_SUBJECTS, diagramSubjectsStore, subjectTaskStore } from '#store/learning/lessonStores.ts'
 import { dockStore } from '#store/session/dock.ts'
+import { NO_SUBJECTS, diagramSubjectsStore, subjectTaskStore } from '#store/session/lessonStores.ts'
 import { machineChoice, openStateChart } from '#store/session/machineChoice.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { pointAtTimeline } from '#store/session/timelineView.ts'

@@ -5,10 +5,10 @@
  * `subjects`. The picture shows the sequence diagram up to that event, and the views in which the subjects appear.
  */
 import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
-import { machineOfSubject, timelineTargets } from '#derive/lessons/lessonSubject.ts'
-import { viewOfPart } from '#derive/lessons/lessonView.ts'
+import { machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
 import type { Figure } from '#derive/view.ts'
 import { type Lesson, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { stopOfPart } from '#store/authoring/editorRun.ts'
 import { simulateLesson, type RunScenario } from '#store/learning/lessonRun.ts'

@@ -1,4 +1,4 @@
-import type { LessonDocument, LessonView } from '#model/lesson/document.ts'
+import type { LessonDocument, LessonView } from './document.ts'
 
 /** View settings for one part (page) of a lesson: the lesson's own, overridden by each part up to this one. */
 export function viewOfPart({ view, parts }: Pick<LessonDocument, 'view' | 'parts'>, part: number): LessonView {

@@ -1,9 +1,9 @@
 /** Applies a decision from the exercise "Now you decide" on a new branch (a copy of the run). */
 import type { Action } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
-import type { BranchName } from '../session/branchName.ts'
-import { currentBranch } from '../session/session.ts'
-import { withActionAndAftermath } from '../session/userEdits.ts'
+import type { BranchName } from './branchName.ts'
+import { currentBranch } from './session.ts'
+import { withActionAndAftermath } from './userEdits.ts'
 
 /** Minimum length of the run after the decision, ms. */
 const AFTER_MS = 60_000

@@ -1,6 +1,6 @@
 /** Small global stores through which the open lesson informs the diagram, the forms and its own card. */
 import type { Task } from '#derive/history/types.ts'
-import type { DiagramSubjects } from '#derive/lessons/lessonSubject.ts'
+import type { DiagramSubjects } from '#derive/subjects/lessonSubject.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { createStore } from 'zustand/vanilla'
 
