@@ -1,5 +1,5 @@
-import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
+import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'

@@ -1,4 +1,4 @@
-import { SAYING_NO } from '#content/lessons/saying-no.ts'
+import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { violationsOf, axeOn } from './pages/axe.ts'

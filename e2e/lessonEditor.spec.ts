@@ -1,5 +1,5 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
-import { SAYING_NO } from '#content/lessons/saying-no.ts'
+import { SAYING_NO } from '#features/lessons/content/lessons/saying-no.ts'
 import { axeOn, violationsOf } from './pages/axe.ts'
 import { LessonEditor } from './pages/lessonEditor.ts'
 import { Mesoscope } from './pages/mesoscope.ts'

@@ -1,6 +1,6 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import type { TextsOf } from '#content/locales/words.ts'
-import { WHO_IS_NEXT } from '#content/lessons/who-is-next.ts'
+import { WHO_IS_NEXT } from '#features/lessons/content/lessons/who-is-next.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import type { TextsOf } from '#content/locales/words.ts'
-import { GALLERY_LINKS } from '#content/gallery/links.fixture.ts'
+import { GALLERY_LINKS } from '#features/lessons/content/gallery/links.fixture.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
 import { written } from './pages/words.ts'

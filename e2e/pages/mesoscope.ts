@@ -2,10 +2,10 @@
  * Page object of the lab. Elements are found by role and name, with the page's own texts, so that the same object works
  * in both languages.
  */
-import { LESSONS } from '#content/lessons/index.ts'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import type { TextsOf } from '#content/locales/words.ts'
+import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { PageState } from '#store/api/pageApi.ts'
 import type { SidePanel } from '#store/session/sidePanels.ts'

@@ -1,10 +1,10 @@
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { loadLessons } from '#content/lessons/index.ts'
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { type Key, sentenceOf } from '../pages/dictionary.ts'
 import { serveFiles } from '#cli/serve/files.ts'
 import { listen, type Listening } from '#cli/serve/listen.ts'
+import { loadLessons } from '#features/lessons/content/lessons/index.ts'
 import { written } from '../pages/words.ts'
 import { isInstalled, WebKit } from './browser.ts'
 

@@ -1,8 +1,8 @@
 /** The English texts of all built-in documents. `npm run texts` lists them for translators. */
-import { INCIDENTS } from './gallery/index.ts'
-import { INCIDENT_LESSONS } from './gallery/lessons.ts'
-import { loadLessons } from './lessons/index.ts'
-import { LOST_REPORT } from './lessons/lost-report.ts'
+import { INCIDENTS } from '#features/lessons/content/gallery/index.ts'
+import { INCIDENT_LESSONS } from '#features/lessons/content/gallery/lessons.ts'
+import { loadLessons } from '#features/lessons/content/lessons/index.ts'
+import { LOST_REPORT } from '#features/lessons/content/lessons/lost-report.ts'
 import { CONCLUSIONS } from './scenarios/conclusions.ts'
 import { BUILT_IN } from './scenarios/index.ts'
 

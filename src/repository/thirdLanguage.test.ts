@@ -9,13 +9,13 @@ const repository = path.resolve(import.meta.dirname, '../..')
 
 const PAGE = `
 import { BUILT_IN_TEXTS } from '#content/builtInTexts.ts'
-import { CHALLENGES } from '#content/gallery/lessons.ts'
-import { QUOTA } from '#content/lessons/quota.ts'
+import { CHALLENGES } from '#features/lessons/content/gallery/lessons.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import { partTextFormatter } from '#derive/lessons/placeholders.ts'
+import { QUOTA } from '#features/lessons/content/lessons/quota.ts'
+import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 

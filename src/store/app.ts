@@ -92,7 +92,7 @@ export function makeApp(browser: BrowserEnvironment): App {
     const startsOrEndsLesson = Boolean(link.lesson ?? link.briefing ?? panels.getState().lesson)
     if (!startsOrEndsLesson) return
     const { lifetime } = store.getState()
-    void import('./links/lessonLink.ts').then(({ playLinkedLesson }) => {
+    void import('#features/lessons/store/lessonLink.ts').then(({ playLinkedLesson }) => {
       if (!lifetime.aborted) void playLinkedLesson(app, link, positionReached)
     })
   }

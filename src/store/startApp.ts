@@ -4,9 +4,9 @@
  * The user may come from the "story", the introductory page. The session is the page's state. A workspace is a scenario
  * with the user's changes. It is stored locally, and each browser history entry holds a workspace's id.
  */
+import { keepLessonThroughReload } from '#features/lessons/store/authoring/leaving.ts'
 import { type App, type BrowserEnvironment, mayAutoplay } from './app.ts'
 import { saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
-import { keepLessonThroughReload } from './authoring/leaving.ts'
 import { startAutosave } from './persistence/autosave.ts'
 import { writeSettings } from './persistence/settings.ts'
 import type { SessionStore } from './session/session.ts'

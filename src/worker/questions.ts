@@ -5,6 +5,7 @@
  * In a question (`#model/questions.ts`), `text` is the scenario's JSON, and `at` a virtual time in ms. A trace is the
  * list of records that a run produces, and an ordinal is an index in that list.
  */
+import { judge } from '#features/lessons/analysis/judge.ts'
 import { makePredicate, type Predicate } from '#features/sweep/analysis/predicate.ts'
 import { positionOfHit, shrinkHit, runTrial, type Hit } from '#features/sweep/analysis/sweep.ts'
 import { MAX_SEEDS_ASKED, type HitFound } from '#features/sweep/model/answers.ts'
@@ -22,7 +23,6 @@ import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { chartOf } from '#sim/components/chartOf.ts'
 import { CLUSTER } from '#sim/components/index.ts'
-import { judge } from '#analysis/goal/judge.ts'
 import { whatIfLost } from '#analysis/loss/whatIfLost.ts'
 import { runWhatIf } from '#analysis/whatIf/runTrial.ts'
 import { decisions } from '#derive/decide/decisions.ts'

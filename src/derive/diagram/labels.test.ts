@@ -1,6 +1,6 @@
 // @module-tag long
-import { INCIDENTS } from '#content/gallery/index.ts'
 import { BUILT_IN } from '#content/scenarios/index.ts'
+import { INCIDENTS } from '#features/lessons/content/gallery/index.ts'
 import { describe, expect, it } from 'vitest'
 import { act, cluster, submit } from '../overview/chapters.fixture.ts'
 import { overviewOf } from '../overview/overview.ts'

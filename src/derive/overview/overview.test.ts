@@ -1,6 +1,6 @@
 import { TEXTS } from '#content/locales/allLanguages.ts'
 import { describe, expect, it } from 'vitest'
-import { INCIDENTS } from '#content/gallery/index.ts'
+import { INCIDENTS } from '#features/lessons/content/gallery/index.ts'
 import { ACTION_NAMES } from '#model/actions/actions.ts'
 import en from '#content/locales/en/chapters.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'

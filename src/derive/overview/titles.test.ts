@@ -1,5 +1,5 @@
-import { INCIDENTS } from '#content/gallery/index.ts'
 import { describe, expect, it } from 'vitest'
+import { INCIDENTS } from '#features/lessons/content/gallery/index.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 
 describe('the lines and rows of chapters', () => {

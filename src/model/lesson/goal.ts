@@ -1,6 +1,6 @@
 /**
  * The goal of a lesson's part as plain JSON: conditions on the simulated result, and rules for what the learner may
- * change. Times are virtual milliseconds since the start of the run. `analysis/goal` judges a run against it.
+ * change. Times are virtual milliseconds since the start of the run. `features/lessons/analysis` judges a run against it.
  */
 import type { WrittenKeys } from '../scenario/shape.ts'
 import type { GOAL_KEYS } from './goalShape.ts'

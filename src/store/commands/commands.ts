@@ -1,11 +1,11 @@
 /** The list of all commands, from which keys, palette, help, tooltips and tests are derived. */
 import { must } from '#base/assert.ts'
+import { LEARN_COMMANDS } from '#features/lessons/store/learnCommands.ts'
 import type { App } from '../app.ts'
 import type { Settings } from '../persistence/settings.ts'
 import type { Command } from './command.ts'
 import { ACT_COMMANDS } from './actCommands.ts'
 import { COMPARE_COMMANDS } from './compareCommands.ts'
-import { LEARN_COMMANDS } from './learnCommands.ts'
 import { PLAY_COMMANDS } from './playCommands.ts'
 import { INSPECT_COMMANDS } from './inspectCommands.ts'
 import { VIEW_COMMANDS } from './viewCommands.ts'

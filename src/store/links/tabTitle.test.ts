@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { LOST_REPORT } from '#content/lessons/lost-report.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import { LOST_REPORT } from '#features/lessons/content/lessons/lost-report.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { tabTitle } from './tabTitle.ts'
 

@@ -3,9 +3,9 @@
  * `released-0.5.fixture.json` has a workspace and a link that version 0.5.0 wrote, and the records that it lost in them.
  */
 import { expect, it, vi } from 'vitest'
+import { createLearningStore } from '#features/lessons/store/learning/learning.ts'
 import { openLink } from '../links/openLink.ts'
 import { nearApp } from '../nearApp.fixture.ts'
-import { createLearningStore } from '../learning/learning.ts'
 import { currentBranch } from '../session/session.ts'
 import { startAgain } from '../session/startAgain.ts'
 import V05 from './released-0.5.fixture.json' with { type: 'json' }

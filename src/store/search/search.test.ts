@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { DRIVER_PATH } from '#content/lessons/driver-path.ts'
 import type { MessageType } from '#derive/diagram/runIndex.ts'
+import { DRIVER_PATH } from '#features/lessons/content/lessons/driver-path.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { Search } from './search.ts'
 import { currentBranch, type Session } from '../session/session.ts'

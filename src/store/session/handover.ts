@@ -40,7 +40,10 @@ export async function applyHandover(app: App, handover: LabHandover): Promise<vo
     playToOutcome(app, { atMs: actionAtMs })
   }
   if (handover.lesson) {
-    const [lesson, { beginLesson }] = await Promise.all([handover.lesson(), import('../learning/lessonOpening.ts')])
+    const [lesson, { beginLesson }] = await Promise.all([
+      handover.lesson(),
+      import('#features/lessons/store/learning/lessonOpening.ts'),
+    ])
     if (lifetime.aborted) return
     beginLesson(app, lesson)
   }

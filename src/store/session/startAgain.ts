@@ -69,7 +69,9 @@ export function startAgain(app: App): void {
   const { lesson, part } = panels.getState()
   // In a lesson's goal, restart at the symptom that the learner has to fix.
   if (lesson?.parts[part]?.goal)
-    return void import('../learning/challenge.ts').then(({ retryChallenge }) => retryChallenge(app, lesson))
+    return void import('#features/lessons/store/learning/challenge.ts').then(({ retryChallenge }) =>
+      retryChallenge(app, lesson),
+    )
   const session = store.getState()
   const { id, name, made, parent, document, undo, trace } = currentBranch(session)
   const opened = session.opened ?? document

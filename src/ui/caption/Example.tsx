@@ -45,7 +45,7 @@ function lessonAfterAnswer(session: Session): string | null {
 }
 
 async function openLesson(app: App, id: string): Promise<void> {
-  const { beginLesson, loadBuiltInLesson } = await import('#store/learning/lessonOpening.ts')
+  const { beginLesson, loadBuiltInLesson } = await import('#features/lessons/store/learning/lessonOpening.ts')
   const lesson = await app.opener.writer.lifetimes.loadForOpening(loadBuiltInLesson(id))
   if (lesson && lesson !== 'superseded') beginLesson(app, lesson)
 }

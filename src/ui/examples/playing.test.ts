@@ -1,7 +1,7 @@
 // @module-tag long
-import { LESSONS } from '#content/lessons/index.ts'
 import { CONCLUSIONS } from '#content/scenarios/conclusions.ts'
 import { EXAMPLES } from '#content/scenarios/examples.ts'
+import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { concludedScenarioOf } from '#store/links/builtIn.ts'
 import { returnToRow } from '#store/playback/conclusion.ts'
 import { hasReachedAnswer, play } from '#store/playback/example.ts'

@@ -1,8 +1,8 @@
 /** The box with the caption or the lesson. On a phone it is low, and More opens the rest of a caption that it cuts. */
 import { type ReactNode, useRef, useState } from 'react'
+import { LessonSlot } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { Caption } from '../caption/Caption.tsx'
 import { EditRemarkSlot } from '../editing/EditRemarkSlot.tsx'
-import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
 import { Button } from '../widgets/Button.tsx'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'

@@ -8,8 +8,10 @@ export const DockedPanel = lazily(async () => (await import('../panels/inspect/d
 export const PresentedCaption = lazily(async () => (await import('../caption/PresentedCaption.tsx')).PresentedCaption)
 export const Concept = lazily(async () => (await import('../panels/inspect/concept/Concept.tsx')).Concept)
 export const Compare = lazily(async () => (await import('../panels/explain/compare/Compare.tsx')).Compare)
-export const LessonEditor = lazily(async () => (await import('../panels/learn/editor/LessonEditor.tsx')).LessonEditor)
-export const PreviewBar = lazily(async () => (await import('../panels/learn/editor/PreviewBar.tsx')).PreviewBar)
+export const LessonEditor = lazily(
+  async () => (await import('#features/lessons/ui/editor/LessonEditor.tsx')).LessonEditor,
+)
+export const PreviewBar = lazily(async () => (await import('#features/lessons/ui/editor/PreviewBar.tsx')).PreviewBar)
 export const Presentation = lazily(
   async () => (await import('../panels/share/presentation/Presentation.tsx')).Presentation,
 )

@@ -44,7 +44,9 @@ export const LAB_LINKS: readonly LabLink[] = [
     id: 'crash',
     picture:
       '<rect class="crashed" x="2" y="8" width="68" height="32" rx="5"/><circle class="dot master" cx="20" cy="24" r="4.5"/><path class="cross" d="M34 17l14 14M48 17L34 31"/>',
-    leadsTo: () => ({ lesson: async () => (await import('#content/lessons/lost-report.ts')).LOST_REPORT }),
+    leadsTo: () => ({
+      lesson: async () => (await import('#features/lessons/content/lessons/lost-report.ts')).LOST_REPORT,
+    }),
   },
   {
     id: 'decide',

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, screen } from '@testing-library/react'
 import { describe, expect, it } from 'vitest'
-import { GALLERY_LINKS } from '#content/gallery/links.fixture.ts'
+import { GALLERY_LINKS } from '#features/lessons/content/gallery/links.fixture.ts'
 import { descriptionOf, fill, renderInApp } from '../../../render.fixture.tsx'
 import { ScaleDialog } from '../scale/ScaleDialog.tsx'
 import { SubmitDialog } from './SubmitDialog.tsx'

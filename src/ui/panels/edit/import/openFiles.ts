@@ -5,6 +5,7 @@
  * 3. `openFiles` opens the rest as a link, lesson, scenario, cluster dump or apps, and reports what it skipped.
  */
 import type { Words } from '#content/locales/words.ts'
+import { isLessonText, playLessonFile } from '#features/lessons/store/lessonLink.ts'
 import { isLogFile, isLogName } from '#features/logs/model/readLogs.ts'
 import type { LogFileRef } from '#features/logs/model/request.ts'
 import { openLogs } from '#features/logs/ui/openLogs.ts'
@@ -12,7 +13,6 @@ import { type ReadFile, type ReadFilesResult, readFiles, readPasted } from '#mod
 import { abbreviateNames, Notes, notePosts } from '#model/import/note.ts'
 import type { Source } from '#store/links/sources.ts'
 import type { App } from '#store/app.ts'
-import { isLessonText, playLessonFile } from '#store/links/lessonLink.ts'
 import { fragmentOfBareLink } from '#model/link/linkText.ts'
 import { openLink } from '#store/links/openLink.ts'
 import { openDialog } from '#store/session/openPanels.ts'

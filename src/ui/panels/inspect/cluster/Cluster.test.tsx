@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { STATE_MACHINES } from '#content/lessons/state-machines.ts'
+import { STATE_MACHINES } from '#features/lessons/content/lessons/state-machines.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { act, screen } from '@testing-library/react'
 import { expect, it } from 'vitest'

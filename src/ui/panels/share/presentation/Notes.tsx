@@ -1,11 +1,11 @@
 /** The presenter's notes: text for the current step, the next headline, a clock. */
+import { usePartTexts, useProgress } from '#features/lessons/ui/lessons/useLesson.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { launchStepsIn, type LaunchStepNumber } from '#store/playback/launchSteps.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
-import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
 import styles from './presentation.module.css'
 
 const twoDigits = (n: number): string => String(n).padStart(2, '0')

@@ -2,9 +2,10 @@
  * Presentation mode: the diagram and its explanation in large type; each key press plays one step. Notes are shown on
  * the page or in a separate window; B blanks the screen; Esc ends the presentation and restores the page.
  */
+import { pressNext } from '#features/lessons/store/learning/lessonNext.ts'
+import { pressBack } from '#features/lessons/store/learning/lessonPlay.ts'
+import { LessonRunner } from '#features/lessons/ui/lessons/LessonSlot.tsx'
 import { hasSubjectKind } from '#model/lesson/document.ts'
-import { pressNext } from '#store/learning/lessonNext.ts'
-import { pressBack } from '#store/learning/lessonPlay.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { dockStore } from '#store/session/dock.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
@@ -15,7 +16,6 @@ import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/co
 import { PresentedCaption } from '../../../shell/lazyComponents.tsx'
 import { Timeline } from '../../../timeline/Timeline.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
-import { LessonRunner } from '../../learn/lessons/LessonSlot.tsx'
 import { useListener } from '../../../widgets/useListener.ts'
 import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'

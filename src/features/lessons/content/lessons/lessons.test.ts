@@ -1,0 +1,309 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { TERMS } from '#content/glossary/terms.ts'
+import { loadDictionary } from '#content/locales/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { troubledComponentsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import { lessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import {
+  diagramSubjects,
+  machineOfSubject,
+  type DisplayedRun,
+  timelineTargets,
+} from '#derive/subjects/lessonSubject.ts'
+import { termsOfParts } from '#features/lessons/derive/lessonTerms.ts'
+import { laneFacts } from '#derive/panels/laneFacts.ts'
+import { DEFAULT_VIEW } from '#derive/view.ts'
+import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { simulateLesson, type LessonRun } from '#features/lessons/store/learning/lessonRun.ts'
+import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
+import { parseLesson } from '#model/lesson/parse.ts'
+import type { Action } from '#model/scenario/document.ts'
+import { withAction } from '#model/scenario/edit.ts'
+import { CHALLENGES } from '../gallery/lessons.ts'
+import { LESSONS, loadLessons } from './index.ts'
+import { outcomeOf, played, scenarioOf, traceOf } from './runs.fixture.ts'
+import { TOPICS } from './topics.ts'
+
+const lessons = await loadLessons()
+
+const ENGLISH = makeWords('en', await loadDictionary('en'))
+
+function shownAt(lesson: Lesson, { trace, partPositions: places, document }: LessonRun, part: number): DisplayedRun {
+  const [scenario, view] = [scenarioOf(document), { ...DEFAULT_VIEW, ...viewOfPart(lesson, part) }]
+  const model = diagramModelOf(trace, scenario, view, ENGLISH)
+  return { trace, scenario, model, cursor: places[part].stop.ordinal, isOverview: view.figure === 'overview' }
+}
+
+function textsOf({ title, subtitle, summary, parts, takeaways, review = [] }: Lesson) {
+  const questions = [...parts.flatMap(({ question }) => question ?? []), ...review]
+  return [
+    title,
+    subtitle,
+    summary,
+    ...takeaways,
+    ...parts.flatMap((part) => [
+      part.title,
+      part.text,
+      part.notes,
+      ...[part.task?.text, part.task?.hint].filter(Boolean),
+    ]),
+    ...questions.flatMap(({ text, answers, explanation }) =>
+      answers
+        ? [text, ...answers.flatMap((answer) => [answer.text, answer.explanation ?? explanation])]
+        : [text, explanation],
+    ),
+  ]
+}
+
+describe.each(lessons)('lesson $id', (lesson) => {
+  let run: LessonRun
+  beforeAll(async () => {
+    run = await played(lesson)
+  })
+
+  it('is a valid lesson document in plain JSON', () => {
+    expect(parseLesson(JSON.stringify(lesson))).toEqual({ ok: true, value: lesson })
+  })
+
+  it('plays to its end: the parts stop in order, and each solution completes its task', () => {
+    const order = run.partPositions.flatMap(({ stop, done }, n) => [
+      stop?.ordinal,
+      ...(lesson.parts[n].task ? [done] : []),
+    ])
+    expect(order.every((ordinal) => typeof ordinal === 'number')).toBe(true)
+    expect(order).toEqual(order.toSorted((a, b) => a - b))
+  })
+
+  it("has all texts in both languages, a presenter's note for every part, and three questions to review", () => {
+    expect(lesson.review.length).toBeGreaterThanOrEqual(3)
+    for (const { en, zh } of textsOf(lesson)) {
+      expect(en).toMatch(/[A-Za-z]{2}/)
+      expect(en).not.toMatch(/\p{Script=Han}/u)
+      expect(zh).toMatch(/\p{Script=Han}/u)
+    }
+  })
+
+  it('opens on a picture, and has a value for each placeholder', async () => {
+    expect(run.partPositions[0].stop.ordinal).toBeGreaterThanOrEqual(0)
+    for (const lang of ['en', 'zh'] as const) {
+      const words = makeWords(lang, await loadDictionary(lang))
+      for (const [n, { title, text }] of lesson.parts.entries()) {
+        const say = partTextFormatter(words, lesson, run.trace, n)
+        expect(`${say(title)} ${say(text)}`).not.toMatch(/…|\{\w/)
+      }
+    }
+  })
+
+  it('finds each row, lane, state, track and chart that it points at', () => {
+    for (const [n, part] of lesson.parts.entries()) {
+      const shown = shownAt(lesson, run, n)
+      const subjects = subjectsOf(part)
+      const ofKind = (...kinds: string[]) => subjects.filter(({ kind }) => kinds.includes(kind))
+      const { records, lanes, states } = diagramSubjects(shown, subjects)
+      expect([new Set(records).size, lanes.length, states.length], part.title.en).toEqual(
+        ['row', 'lane', 'state'].map((kind) => ofKind(kind).length),
+      )
+      const history = historyOf(shown)
+      const tracks = [
+        ...workloadsUntil(history, shown.cursor),
+        ...troubledComponentsUntil(history, shown.cursor),
+        { id: 'shares' },
+      ]
+      for (const { id } of ofKind('track'))
+        expect(
+          tracks.map((track) => track.id),
+          part.title.en,
+        ).toContain(id)
+      expect(timelineTargets(shown, shown.cursor, subjects), part.title.en).toHaveLength(ofKind('track', 'bar').length)
+      for (const { id } of ofKind('chart')) expect(machineOfSubject(run.trace, shown.cursor, id)).not.toBeNull()
+    }
+  })
+
+  it('ends with a prediction that can be wrong, whose answers each have their outcome in the run', () => {
+    const { task, question } = lesson.parts.at(-1)
+    expect(task).toBeUndefined()
+    expect(new Set(question.answers.map(({ correct }) => correct === true))).toEqual(new Set([true, false]))
+    // The answers of a prediction share one experiment.
+    for (const answer of new Map(question.answers.map((one) => [one.moment, one])).values())
+      expect(outcomeOf(run, answer), answer.text.en).not.toBeNull()
+  })
+})
+
+describe('the lessons', () => {
+  it('are listed under their own ids', () => {
+    expect(LESSONS.map(({ id }) => id)).toEqual(lessons.map(({ id }) => id))
+    expect(new Set(lessons.map(({ id }) => id)).size).toBe(LESSONS.length)
+  })
+
+  it('and the challenges each belong to one topic', () => {
+    expect(TOPICS.flatMap((topic) => topic.lessons)).toEqual(LESSONS.map(({ id }) => id))
+    expect(TOPICS.flatMap((topic) => topic.challenges).toSorted()).toEqual(CHALLENGES.map(({ id }) => id).toSorted())
+  })
+
+  it('keep the released numbers of their parts, which links and stored progress name', () => {
+    expect(lessons.map(({ parts }) => parts.length).join(' ')).toBe('14 10 9 7 11 12 7 8 10 7 6 5 9 8 13 10')
+  })
+
+  it('end with two or three takeaways, and lead only to challenges that exist', () => {
+    for (const { id, takeaways, next } of lessons) {
+      expect([2, 3], id).toContain(takeaways.length)
+      expect([undefined, ...CHALLENGES.map((one) => one.id)], id).toContain(next?.challenge)
+    }
+  })
+
+  it('have their number in the title of their scenario', () => {
+    for (const [n, { id, scenario }] of lessons.entries()) {
+      const { en, zh } = scenario.title as { readonly en: string; readonly zh: string }
+      expect([en, zh], id).toEqual([
+        expect.stringMatching(`^Lesson ${n + 1}: `),
+        expect.stringMatching(`^第 ${n + 1} 课：`),
+      ])
+    }
+  })
+
+  // Source: docs/reference/mesos.md#misconceptions.
+  it.each([
+    [1, 'the scheduler asks for resources', 'twelve-steps'],
+    [2, 'the scheduler tells the agent to run the task', 'twelve-steps'],
+    [3, 'an offer is free until it is accepted', 'why-waiting'],
+    [4, 'declining is free and immediate', 'saying-no'],
+    [5, 'DRF hands out task-sized slices', 'who-is-next'],
+    [6, 'the scheduler acknowledges to the executor', 'two-acknowledgements'],
+    [7, 'resources are freed when the scheduler acknowledges', 'two-acknowledgements'],
+    [8, 'messages are reliable', 'two-acknowledgements'],
+    [9, 'lost means dead', 'lost-and-found'],
+    [10, 'a crash of the master or of the scheduler kills the apps', 'crashes'],
+  ])('correct misconception %i, that %s, in %s, and its notes name the step', (n, _, id) => {
+    const notes = lessons.find((lesson) => lesson.id === id).parts.map((part) => part.notes)
+    expect(notes.filter(({ en }) => en.startsWith(`Misconception ${n}:`))).toHaveLength(1)
+    expect(notes.filter(({ zh }) => zh.startsWith(`常见误解 ${n}：`))).toHaveLength(1)
+  })
+
+  it('explain terms at their first use', () => {
+    const [first, no, drf, quota, acks, executors] = lessons.map((lesson) => termsOfParts(lesson, TERMS, 'en'))
+    const ids = (steps: typeof first): readonly string[] => (steps ?? []).flat().map(({ id }) => id)
+    expect(ids(first).slice(0, 8)).toEqual(
+      expect.arrayContaining(['agent', 'client', 'executor', 'master', 'scheduler']),
+    )
+    expect(first?.[2]?.map(({ id }) => id)).toEqual(['allocator', 'framework', 'offer'])
+    expect(ids(first)).toEqual(expect.arrayContaining(['accept', 'decline', 'filter', 'framework', 'status', 'task']))
+    expect(ids(no)).toEqual(expect.arrayContaining(['filter', 'revive', 'suppress']))
+    expect(ids(drf)).toEqual(expect.arrayContaining(['share', 'role']))
+    expect(ids(quota)).toEqual(expect.arrayContaining(['drf', 'quota', 'role']))
+    expect(ids(acks)).toEqual(expect.arrayContaining(['acknowledgement']))
+    expect(ids(executors)).toEqual(expect.arrayContaining(['group', 'grace']))
+    for (const lesson of lessons) expect(ids(termsOfParts(lesson, TERMS, 'zh')).length).toBeGreaterThan(4)
+  })
+})
+
+it.each([
+  ['rolling-upgrades', 4, { app: { id: '/web', instances: 3 } }],
+  ['rolling-upgrades', 4, { app: { id: '/web', env: { RELEASE: '2' }, instances: 3 } }],
+  ['tickets', 3, { app: { id: '/proxy', mem: 128 } }],
+  ['twelve-steps', 4, { app: { id: '/short', cmd: 'exit 1' } }],
+  ['twelve-steps', 4, { app: { id: '/short', cmd: 'serve', env: { MESOSCOPE_EXIT: '1' } } }],
+  ['twelve-steps', 4, { app: { id: '/large', cmd: 'serve', mem: 256 } }],
+  ['quota', 3, { limits: 'cpus:40' }],
+  ['two-acknowledgements', 7, { count: 2 }],
+  ['crashes', 6, { forgets: true }],
+  ['draining', 2, { markGone: true }],
+])('the task of %s, part %i, stays open after %j, which would make later texts false', async (id, n, change) => {
+  const lesson = lessons.find((one) => one.id === id)
+  const part = n - 1
+  const { document, partPositions: places } = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), part)
+  const atMs = places[part].stop.at + 1
+  const acted = withAction(document, { ...lesson.parts[part].task.solution, ...change, atMs } as Action)
+  const position = { ordinal: places[part].stop.ordinal, shown: part }
+  const { task, strayActions } = lessonProgress(lesson, traceOf({ ...acted, untilMs: atMs + 3000 }), position)
+  expect([task, strayActions.length]).toEqual(['open', 1])
+})
+
+it.each([
+  ['who-is-next', 9],
+  ['quota', 4],
+  ['state-machines', 10],
+])('no chapter of %s names a cause of waiting that has just ended at part %i', async (id, n) => {
+  const lesson = lessons.find((one) => one.id === id)
+  const run = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), n - 1)
+  const { model, cursor } = shownAt(lesson, run, n - 1)
+  const results = model.chaptersAt(cursor).map(({ result }) => result)
+  expect(results.filter((result) => /^waiting: (no agent|Marathon has not)/.test(result))).toEqual([])
+})
+
+it('lesson 8 does not mark Marathon as down above the row in which it steps down', async () => {
+  const lesson = lessons.find(({ id }) => id === 'crashes')
+  const shown = shownAt(lesson, await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), 2), 2)
+  const revealed = diagramSubjects(shown, subjectsOf(lesson.parts[2])).records
+  const model = diagramModelOf(shown.trace, shown.scenario, { ...DEFAULT_VIEW, figure: 'overview', revealed }, ENGLISH)
+  const rows = model.bodyAt(model.chapterOf(revealed[1], shown.cursor), shown.cursor).slice(0, Infinity)
+  const marks = rows.flatMap((row) => row.marks ?? []).filter(({ machine }) => machine === 'marathon')
+  expect(marks.map(({ state }) => state)).toEqual(['stepping down'])
+})
+
+/** The screen at the end of the experiment that answers a lesson's last question. */
+async function shownAtAnswer(id: string): Promise<DisplayedRun> {
+  const lesson = lessons.find((one) => one.id === id)
+  const run = await played(lesson)
+  const { document, trace, stop } = outcomeOf(run, lesson.parts.at(-1).question.answers[0])
+  const shown = shownAt(lesson, { ...run, document, trace }, lesson.parts.length - 1)
+  return { ...shown, cursor: stop.ordinal }
+}
+
+it('the answer of lesson 16 counts no running task from the exit of its process on', async () => {
+  const shown = await shownAtAnswer('state-machines')
+  const { trace, cursor } = shown
+  const records = [...Array(cursor + 1).keys()]
+  const exit = records.findLast((i) => trace.typeOf(i) === 'delivered' && trace.nameAt(i) === 'exit')
+  const signal = records.findLast((i) => trace.typeOf(i) === 'sent' && trace.nameAt(i) === 'SIGTERM')
+  expect([signal, exit, cursor].map((i) => laneFacts(shown, i).runningTasks)).toEqual([1, 0, 0])
+})
+
+describe('lesson bcs-process', () => {
+  it('names the relaunches of its failing process, instead of counting them as instances', async () => {
+    const { trace, scenario, cursor } = await shownAtAnswer('bcs-process')
+    const model = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, depth: 2 }, ENGLISH)
+    const { follow } = model.bodyAt(model.defaultChapterAt(cursor), cursor)
+    const instances = follow.choices().filter(({ value }) => value.kind === 'instance')
+    expect(follow.current.label).toBe('lobby.0')
+    expect(instances.slice(0, 2).map(({ label }) => label)).toEqual(['lobby.0', 'lobby.0 #2'])
+  })
+
+  it('stops at every method of the interfaces Executor and Manager, and the arrow has its name', async () => {
+    const lesson = lessons.find(({ id }) => id === 'bcs-process') as Lesson
+    const run = await played(lesson)
+    const calls = lesson.parts.flatMap((part, n) => {
+      const shown = shownAt(lesson, run, n)
+      const labels = diagramSubjects(shown, subjectsOf(part)).records.map((record) => {
+        const view = { ...DEFAULT_VIEW, ...viewOfPart(lesson, n), revealed: [record] }
+        const model = diagramModelOf(run.trace, shown.scenario, view, ENGLISH)
+        const body = model.bodyAt(model.chapterOf(record, shown.cursor), shown.cursor)
+        return body.slice(body.indexOf(record), body.indexOf(record) + 1)[0].label
+      })
+      return labels.some((label) => label.startsWith(`${part.title.en}()`)) ? [part.title.en] : []
+    })
+    expect(calls.join(' ')).toBe(
+      'LaunchTaskgroup CreateProcess InspectProcessStatus AckTaskStatusMessage HeartBeat ReloadTasks RestartTasks Shutdown StopProcess DeleteProcess',
+    )
+  })
+})
+
+describe('lesson 1', () => {
+  const said = (lang: 'en' | 'zh') =>
+    (lessons[0] as Lesson).parts
+      .flatMap(({ title, text, task }) => [title, text, ...(task ? [task.text, task.hint] : [])])
+      .map((words) => words[lang])
+      .join(' ')
+
+  it('uses at most 1,200 words in each language', () => {
+    const count = (lang: 'en' | 'zh') =>
+      [...new Intl.Segmenter(lang, { granularity: 'word' }).segment(said(lang))].filter(({ isWordLike }) => isWordLike)
+        .length
+    expect(count('en')).toBeGreaterThan(500)
+    expect(count('en')).toBeLessThanOrEqual(1200)
+    expect(count('zh')).toBeGreaterThan(400)
+    expect(count('zh')).toBeLessThanOrEqual(1200)
+  })
+})

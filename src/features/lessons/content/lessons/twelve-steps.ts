@@ -1,0 +1,306 @@
+import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import { arrived, filterInstalled, sent, taskStateSeenBy } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
+
+const { actions: _, untilMs: __, ...cluster } = FIRST_APP
+
+/** The figure of the DC/OS documentation, in which the learner submits the app. Source: docs/reference/launch-steps.md#steps. */
+export const TWELVE_STEPS = lesson({
+  id: 'twelve-steps',
+  title: both('The 12 steps', '十二个步骤'),
+  subtitle: both('How does a process get started?', '一个进程是怎样启动的？'),
+  summary: both('The launch of a process, message by message.', '一个进程如何一步步启动：逐条消息地看。'),
+  scenario: { ...cluster, title: both('Lesson 1: the 12 steps', '第 1 课：十二个步骤') },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
+  parts: [
+    {
+      moment: sent('200'),
+      subjects: [highlight('lane', 'master')],
+      title: both('Five columns, one launch', '五列，一次启动'),
+      text: both(
+        'Time runs down the page. The columns are you (the client), the scheduler (Marathon), the master, the agents, and the executors that run your processes.',
+        '时间自上而下。各列依次是你（客户端）、调度器（Marathon）、管理节点、代理节点，以及运行进程的执行器。',
+      ),
+      notes: both(
+        'Point at the five columns from left to right. Ask which of them will talk to each other, and collect the guesses.',
+        '从左到右指出五列。提问：谁会和谁对话？先收集猜测，不作评判。',
+      ),
+    },
+    {
+      title: both('1 · You find the scheduler', '1 · 你找到调度器'),
+      text: both(
+        'Before anything can start, you need the scheduler’s address. You look it up, for example through Mesos-DNS.',
+        '启动任何东西之前，你要先知道调度器的地址，例如通过 Mesos-DNS 查询。',
+      ),
+      question: prediction({
+        text: both('How will Marathon get resources for its apps?', 'Marathon 会怎样为应用获得资源？'),
+        answers: [
+          both('It asks the master for them', '它向管理节点申请'),
+          both('It is offered them unasked', '不用申请就有邀约'),
+          both('It asks each of the agents in turn', '它逐个询问节点'),
+        ],
+        correct: 1,
+        explanation: both('The arrow starts at the master.', '箭头从管理节点出发。'),
+      }),
+      notes: both(
+        'Step 1 is not a Mesos message. Mesos knows nothing about the client.',
+        '第 1 步不是 Mesos 消息，Mesos 对客户端一无所知。',
+      ),
+    },
+    {
+      moment: sent('resourceOffers'),
+      subjects: [lastRowOf(sent('SUBSCRIBE')), CURRENT_ROW],
+      title: both('2 · The master offers resources', '2 · 管理节点发出资源邀约'),
+      text: both(
+        'Marathon has subscribed as a framework, without saying what it needs. The master’s allocator decides which framework is next, and sends it an agent’s free resources as an offer.',
+        'Marathon 已经以框架的身份订阅，但没有说自己需要什么。管理节点的分配器决定轮到哪个框架，再把一个代理节点的空闲资源作为资源邀约发给它。',
+      ),
+      notes: both(
+        'Misconception 1: “the scheduler asks for resources”. Let the class find where the arrow starts.',
+        '常见误解 1：“调度器申请资源”。让学员找出箭头的起点。',
+      ),
+    },
+    {
+      moment: filterInstalled('marathon'),
+      subjects: [lastRowOf(sent('DECLINE')), lastRowOf(filterInstalled('marathon'))],
+      title: both('3 · With nothing to run, the scheduler declines', '3 · 没有要运行的任务，调度器拒绝邀约'),
+      text: both(
+        'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them.',
+        '还没有人提交应用。拒绝会设置一个过滤器：120 秒内，这些资源不会再邀约给 Marathon，但其他框架仍可得到。',
+      ),
+      task: {
+        text: both('Submit an app with one instance of 128 MB.', '提交一个应用：一个实例，128 MB 内存。'),
+        hint: both('The agent has only 1 CPU and 128 MB.', '代理节点只有 1 个 CPU 和 128 MB 内存。'),
+        event: sent('201', { from: 'marathon' }),
+        solution: {
+          do: 'submitApp',
+          framework: 'marathon',
+          app: { id: '/my-app', cmd: 'sleep infinity', cpus: 1, mem: 128 },
+        },
+      },
+      notes: both(
+        'Let someone submit the app: 1 CPU and 128 MB, or less.',
+        '请一位学员提交应用：最多 1 个 CPU 和 128 MB。',
+      ),
+    },
+    {
+      moment: arrived('201'),
+      subjects: [lastRowOf(filterInstalled('marathon')), CURRENT_ROW],
+      title: both('4 · You submit an app', '4 · 你提交应用'),
+      text: both(
+        'Marathon stores {app} and answers right away, but nothing is running yet: “scheduled” means waiting, not placed. It needs an offer that fits, and its own filter is in the way.',
+        'Marathon 保存 {app} 并立即应答，但此时还没有任何东西在运行：“已计划”表示在等待，而不是已放置。它需要一份合适的邀约，而它自己的过滤器挡住了邀约。',
+      ),
+      notes: both(
+        '201 means stored, not running. Ask: what has to happen before anything can run?',
+        '201 表示已保存，而不是在运行。提问：还需要发生什么，才能有东西运行？',
+      ),
+    },
+    {
+      moment: sent('resourceOffers'),
+      subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
+      title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
+      text: both(
+        'Marathon has asked for offers again: its call REVIVE clears the filter. It still cannot say what it needs. The offer comes only after {elapsed}, because Marathon throttles such calls.',
+        'Marathon 发出了 REVIVE（重新接收邀约），过滤器随之清除，但它仍然不能说出自己需要什么。邀约在 {elapsed}后才到，因为 Marathon 会限制这类调用的频率。',
+      ),
+      notes: both(
+        'The filter ended early, because Marathon revived its offers. Lesson 2 is about that.',
+        '过滤器提前结束，因为 Marathon 恢复了邀约。第 2 课专门讲这个。',
+      ),
+    },
+    {
+      // The master sends itself `resume` to continue with Marathon's ACCEPT (master.cpp: _accept).
+      moment: sent('resume'),
+      title: both('6 · The offer fits, so the scheduler accepts', '6 · 邀约满足要求，调度器接受'),
+      text: both(
+        'The offer meets the app’s requirements and placement constraints. So the scheduler accepts it and describes the task, which the DC/OS documentation calls a launchTask request.',
+        '邀约满足应用的资源需求和放置约束，于是调度器接受邀约并给出任务，DC/OS 文档称之为 launchTask 请求。',
+      ),
+      question: prediction({
+        text: both('How will the task get to the agent?', '任务会怎样到达代理节点？'),
+        answers: [
+          both('Marathon sends it there', '由 Marathon 发过去'),
+          both('The agent polls a queue for it', '代理节点轮询队列'),
+          both('The master sends it there', '由管理节点发过去'),
+        ],
+        correct: 2,
+        explanation: both('Every launch goes through the master.', '每次启动都要经过管理节点。'),
+      }),
+      notes: both(
+        'One message accepts the offer and carries the task. It goes to the master and nowhere else.',
+        '一条消息既接受邀约，又带上任务。它只发给管理节点。',
+      ),
+    },
+    {
+      moment: arrived('RunTaskMessage', { to: 'agent-1' }),
+      title: both('7 · The master tells the agent to launch', '7 · 管理节点通知代理节点启动任务'),
+      text: both(
+        'Look where the arrow starts. The scheduler never talks to the agent about a launch; only the master does. It checks that the offer is still valid and covers the task, then hands the task to the agent.',
+        '注意箭头的起点。调度器从不直接让代理节点启动任务，只有管理节点会这样做。它确认邀约仍然有效且资源足够，然后把任务交给代理节点。',
+      ),
+      notes: both(
+        'Misconception 2: “the scheduler tells the agent”. Follow the arrow back: it begins at the master.',
+        '常见误解 2：“调度器通知代理节点”。顺着箭头往回看：它从管理节点出发。',
+      ),
+    },
+    {
+      moment: sent('launchTask'),
+      subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW],
+      title: both('8 · The agent starts an executor', '8 · 代理节点启动执行器'),
+      text: both(
+        'The task needs an executor, so the agent starts one in a container. The executor has registered and been given the task. Next it will start the actual process.',
+        '任务需要执行器，于是代理节点在容器中启动一个。执行器已经注册并拿到任务，接下来它会启动真正的进程。',
+      ),
+      question: prediction({
+        text: both('Where will the executor send the task’s state?', '执行器会把任务状态发给谁？'),
+        answers: [
+          both('To the agent that started it', '启动它的代理节点'),
+          both('To the leading master', '当前的主管理节点'),
+          both('To the task’s scheduler', '任务所属的调度器'),
+        ],
+        correct: 0,
+        explanation: both('An executor talks only to its agent.', '执行器只与自己的代理节点通信。'),
+      }),
+      notes: both(
+        'Nobody asked for this executor; the agent started it for the command. Lesson 6 shows the other kinds.',
+        '没有人请求过这个执行器，是代理节点为这条命令启动的。第 6 课展示其他种类。',
+      ),
+    },
+    {
+      moment: sent('StatusUpdateAcknowledgementMessage', { to: 'execdriver:*' }),
+      subjects: [
+        lastRowOf(sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' })),
+        lastRowOf(sent('StatusUpdateAcknowledgementMessage')),
+      ],
+      title: both('9 · The executor reports the task’s state', '9 · 执行器上报任务状态'),
+      text: both(
+        'Whenever the task starts, runs or ends, the executor sends a status update to its agent. The agent stores the update so that it survives a restart, and acknowledges it.',
+        '每当任务开始启动、进入运行或结束，执行器都向代理节点发送状态更新。代理节点把它保存下来，重启也不会丢失，然后予以确认。',
+      ),
+      notes: both(
+        'From here on, messages travel from right to left. Ask who has to be told, and in which order.',
+        '从这里起，故事从右向左返回。提问：谁需要知道这个消息？按什么顺序？',
+      ),
+    },
+    {
+      moment: arrived('StatusUpdateMessage', { to: 'master' }),
+      title: both('10 · The agent forwards it to the master', '10 · 代理节点转发给管理节点'),
+      text: both(
+        'The agent forwards the update and keeps resending it until the scheduler acknowledges it. A lost message can delay an update, but cannot lose it.',
+        '代理节点转发这条更新，并不断重发，直到调度器确认为止。消息丢失只会让更新迟到，不会让它丢失。',
+      ),
+      notes: both('Lesson 5 drops one of these messages on purpose.', '第 5 课会故意丢弃其中一条消息。'),
+    },
+    {
+      moment: sent('ACKNOWLEDGE'),
+      subjects: [lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:marathon' })), lastRowOf(sent('ACKNOWLEDGE'))],
+      title: both('11 · The master forwards it to the scheduler', '11 · 管理节点转发给调度器'),
+      text: both(
+        'The master updates its own view and passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it; the master will pass that on to the agent.',
+        '管理节点更新自己的记录，再把更新转发给任务所属的框架。调度器保存新状态，并作出确认，管理节点再把确认转给代理节点。',
+      ),
+      notes: both(
+        'The master only forwards; it decides nothing here. The acknowledgement takes the same path back.',
+        '管理节点只转发，不作决定。确认沿原路返回。',
+      ),
+    },
+    {
+      moment: taskStateSeenBy('TASK_STARTING', 'client'),
+      title: both('12 · The scheduler tells you', '12 · 调度器通知你'),
+      text: both(
+        'You see the state through the scheduler: in its UI, by polling, or as an event. This first update tells you that {app} is starting. If the agent already knows more, it attaches that as “latest state”, but only for the master. Steps 9 to 12 repeat for every later state.',
+        '你通过调度器得知状态：看界面、轮询或订阅事件。这第一条更新告诉你 {app} 正在启动。如果代理节点已知道更新的状态，会作为“最新状态”附带发出，但只供管理节点使用。之后每个状态都会重复第 9 到 12 步。',
+      ),
+      notes: both(
+        'The client is last to know. Compare the time with that of step 9.',
+        '客户端最后才知道。可与第 9 步的时间比较。',
+      ),
+    },
+    {
+      moment: taskStateSeenBy('TASK_RUNNING', 'client'),
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
+      title: both('Your app is running', '你的应用已在运行'),
+      text: both(
+        '{app} is running on {agent}, and you hear of it last.',
+        '{app} 已在 {agent} 上运行，你是最后一个知道的。',
+      ),
+      question: prediction({
+        text: both(
+          'You submit a second app that needs the agent’s whole CPU. What happens to it?',
+          '你再提交一个应用，它需要代理节点的整个 CPU。它会怎样？',
+        ),
+        answers: [
+          both('Marathon answers with an error', 'Marathon 拒绝接收它'),
+          both('It waits for a free CPU', '它一直等待空闲的 CPU'),
+          both('It evicts the first app', '它取代第一个应用'),
+        ],
+        correct: 1,
+        experiment: {
+          actions: [
+            {
+              do: 'submitApp',
+              framework: 'marathon',
+              app: { id: '/another', cmd: 'sleep infinity', cpus: 1, mem: 64 },
+            },
+          ],
+          // Early, because the learner's own app may exit and free the CPU.
+          moment: { afterMs: 1500 },
+          subjects: [CURRENT_ROW, highlight('app', '/another'), highlight('agent', 'agent-1')],
+        },
+        explanation: both(
+          'Marathon stores it, but no offer has a whole CPU. Mesos never stops a running task to make room.',
+          'Marathon 保存了它，但没有哪份邀约含有一整个 CPU。Mesos 不会为了腾地方而终止运行中的任务。',
+        ),
+      }),
+      notes: both(
+        'Go back to the guesses from the start. Then let the class vote on the question.',
+        '回到开头的猜测，然后让大家对这个问题投票。',
+      ),
+    },
+  ],
+  takeaways: [
+    both(
+      'The master offers resources. A scheduler accepts or declines them.',
+      '管理节点发出资源邀约，调度器接受或拒绝。',
+    ),
+    both(
+      'A launch goes from the scheduler through master and agent to an executor. Its status takes the same way back.',
+      '启动请求从调度器经管理节点、代理节点到达执行器，状态沿原路返回。',
+    ),
+    both('A submitted app is only stored. It runs once an offer fits.', '提交只是保存了应用，有合适的邀约它才会运行。'),
+  ],
+  next: { setting: 'cpus', challenge: 'half-the-cluster-free' },
+  review: [
+    {
+      text: both(
+        'Where does the arrow of step 2 start, and who asked for it?',
+        '第 2 步的箭头从哪里出发？是谁请求的？',
+      ),
+      explanation: both(
+        'At the master, and nobody asked: offers are pushed. A scheduler can only accept, decline, suppress and revive.',
+        '从管理节点出发，没有人请求：邀约是主动推送的。调度器只能接受、拒绝、暂停和重新接收邀约。',
+      ),
+    },
+    {
+      text: both(
+        'True or false: the scheduler tells the agent to run the task. Name the two messages that prove it.',
+        '判断：调度器通知代理节点运行任务。请写出能证明的两条消息。',
+      ),
+      explanation: both(
+        'False. ACCEPT goes from the scheduler to the master; only the master sends the launch (RunTaskMessage) to the agent.',
+        '错。ACCEPT 由调度器发给管理节点；只有管理节点才把启动消息（RunTaskMessage）发给代理节点。',
+      ),
+    },
+    {
+      text: both(
+        'Marathon answers the client with 201. What is running at that moment?',
+        'Marathon 用 201 应答客户端。此刻有什么在运行？',
+      ),
+      explanation: both(
+        'Nothing. The app is stored, and its launch waits for an offer that fits.',
+        '什么都没有。请求已保存，启动还要等待合适的邀约。',
+      ),
+    },
+  ],
+})

@@ -1,0 +1,247 @@
+import { TWO_FRAMEWORKS } from '#content/scenarios/two-frameworks.ts'
+import { arrived, periodicAllocation, sent, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
+
+const { untilMs: _, ...scenarioOfDrfPaper } = TWO_FRAMEWORKS
+const BOTH_SHARES = [highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')]
+
+/** The example of the paper on dominant resource fairness, then weights. Source: docs/reference/mesos.md#fair-shares, #allocator-examples. */
+export const WHO_IS_NEXT = lesson({
+  id: 'who-is-next',
+  title: both('Who is next', '轮到谁'),
+  subtitle: both('Who gets offered the free resources?', '空闲资源先向谁发出邀约？'),
+  summary: both("DRF with the paper's example, ties and weights.", 'DRF：论文中的例子、平局与权重。'),
+  scenario: { ...scenarioOfDrfPaper, title: both('Lesson 3: who is next', '第 3 课：轮到谁') },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
+  parts: [
+    {
+      moment: arrived('addSlave'),
+      subjects: [highlight('agent', 'agent-1')],
+      title: both('9 CPUs, 18 GB, two frameworks', '9 个 CPU、18 GB、两个框架'),
+      text: both(
+        'The example from the paper on Dominant Resource Fairness (DRF). memory-hungry (role A) runs tasks of 1 CPU and 4 GB, cpu-hungry (role B) of 3 CPUs and 1 GB. Both want more than fits.',
+        '这是主导资源公平（DRF）论文中的例子。memory-hungry（角色 A）每个任务要 1 个 CPU 和 4 GB；cpu-hungry（角色 B）要 3 个 CPU 和 1 GB。两者的任务都多得放不下。',
+      ),
+      question: prediction({
+        text: both('How many tasks will each get?', '它们各能运行几个任务？'),
+        answers: [
+          both('2 for A, 2 for B', 'A 两个，B 两个'),
+          both('3 for A, 2 for B', 'A 三个，B 两个'),
+          both('4 for A, 1 for B', 'A 四个，B 一个'),
+        ],
+        correct: 1,
+        judgedAt: 6,
+        explanation: both('DRF evens out shares, not tasks.', 'DRF 拉平的是份额，不是任务数。'),
+      }),
+      notes: both(
+        'This is the example of the DRF paper. Let everybody write down how many tasks each framework should get.',
+        '这是 DRF 论文中的例子。请每个人写下两个框架各应得到多少任务。',
+      ),
+    },
+    {
+      moment: sent('resourceOffers', { to: 'memory-hungry' }),
+      subjects: [CURRENT_ROW, ...BOTH_SHARES],
+      title: both('The name breaks the tie', '平局由名字决定'),
+      text: both(
+        'Both have a dominant share of {share:memory-hungry}, and neither has had an offer yet, so the role’s name decides: A before B. The offer is the whole agent, not one task’s worth. Fairness emerges over many offers.',
+        '双方的主导份额都是 {share:memory-hungry}，也都没收到过邀约，于是由角色名决定：A 在 B 之前。邀约包含整个代理节点，而不是一个任务的量；公平是在多次邀约中形成的。',
+      ),
+      notes: both(
+        'Misconception 5: “DRF hands out task-sized slices”. The whole agent is offered, and the framework uses it for one task.',
+        '常见误解 5：“DRF 按任务切分”。邀约的是整个代理节点，框架只取其中一个任务的量。',
+      ),
+    },
+    {
+      moment: sent('resourceOffers', { to: 'cpu-hungry' }),
+      subjects: [CURRENT_ROW, ...BOTH_SHARES],
+      title: both('The lower share goes next', '份额低的先得到邀约'),
+      text: both(
+        'memory-hungry uses {mem:memory-hungry} of 18 GB and {cpus:memory-hungry} of 9 CPUs. The larger part, {share:memory-hungry}, is its dominant share. cpu-hungry is at {share:cpu-hungry}, so it gets this offer.',
+        'memory-hungry 用了 18 GB 中的 {mem:memory-hungry} GB、9 个 CPU 中的 {cpus:memory-hungry} 个。占比较大的 {share:memory-hungry} 就是它的主导份额。cpu-hungry 是 {share:cpu-hungry}，所以这份邀约归它。',
+      ),
+      question: prediction({
+        text: both(
+          'cpu-hungry takes 3 CPUs and 1 GB. Who is next?',
+          'cpu-hungry 用掉 3 个 CPU 和 1 GB。下一个轮到谁？',
+        ),
+        answers: [
+          both('memory-hungry, for all the rest', 'memory-hungry，得到全部剩余'),
+          both('cpu-hungry, for all the rest', 'cpu-hungry，得到全部剩余'),
+          both('Both, each for half of the rest', '两个框架，各得到剩余的一半'),
+        ],
+        correct: 0,
+        explanation: both('Its dominant share is lower.', '它的主导份额更低。'),
+      }),
+      notes: both(
+        'Work it out on the board: 4/18 against 1/9. The larger one is the dominant share.',
+        '在黑板上计算：4/18 与 1/9。较大的就是主导份额。',
+      ),
+    },
+    {
+      moment: sent('resourceOffers', { to: 'memory-hungry' }),
+      subjects: [CURRENT_ROW, ...BOTH_SHARES],
+      title: both('3 CPUs outweigh 4 GB', '3 个 CPU 比 4 GB 占比更大'),
+      text: both(
+        'cpu-hungry uses {cpus:cpu-hungry} of 9 CPUs, which is {share:cpu-hungry}. That is more than memory-hungry’s {share:memory-hungry}, so memory-hungry gets this offer.',
+        'cpu-hungry 用了 9 个 CPU 中的 {cpus:cpu-hungry} 个，即 {share:cpu-hungry}，高于 memory-hungry 的 {share:memory-hungry}，所以这份邀约归 memory-hungry。',
+      ),
+      notes: both(
+        'Ask who is next before you press Next. Then compare with the shares beside the diagram.',
+        '按键之前先问：下一个是谁？然后对照旁边的公平份额图。',
+      ),
+    },
+    {
+      moment: sent('resourceOffers', { to: 'cpu-hungry' }),
+      subjects: [CURRENT_ROW, ...BOTH_SHARES],
+      title: both('They take turns', '双方轮流'),
+      text: both(
+        'With {mem:memory-hungry} GB, memory-hungry is at {share:memory-hungry}, so cpu-hungry is lower again at {share:cpu-hungry}. Only the shares at the moment of the allocation count.',
+        'memory-hungry 用了 {mem:memory-hungry} GB，份额达到 {share:memory-hungry}，于是 {share:cpu-hungry} 的 cpu-hungry 又成了较低的一方。起决定作用的只是分配那一刻的份额。',
+      ),
+      notes: both(
+        'Again ask first: 8/18 against 3/9. Most get it right from here on.',
+        '同样先提问：8/18 与 3/9。从这里开始多数人都能答对。',
+      ),
+    },
+    {
+      // The first offer with no CPU left: its resources begin with the memory.
+      moment: { type: 'allocation', where: { 'grants.0.framework': 'cpu-hungry', 'grants.0.resources': 'mem:4096*' } },
+      subjects: [highlight('track', 'shares'), highlight('agent', 'agent-1')],
+      title: both('The shares meet at two thirds', '份额在三分之二处相遇'),
+      text: both(
+        'memory-hungry has {mem:memory-hungry} of 18 GB, and cpu-hungry {cpus:cpu-hungry} of 9 CPUs, as in the paper. No CPU is left.',
+        'memory-hungry 占 18 GB 中的 {mem:memory-hungry} GB，cpu-hungry 占 9 个 CPU 中的 {cpus:cpu-hungry} 个，与论文一致。CPU 已用完。',
+      ),
+      showsResult: true,
+      notes: both(
+        'Three and two: compare with what was written down. Nobody can get more without the other getting less.',
+        '三个与两个：与写下的答案比较。谁要再多得，另一个就得减少。',
+      ),
+    },
+    {
+      moment: periodicAllocation({ 'grants.0.framework': 'memory-hungry' }),
+      subjects: [highlight('share', 'cpu-hungry')],
+      title: both('Roles can have weights', '角色可以有权重'),
+      text: both(
+        'A role’s share is divided by its weight before the shares are compared. The default weight is 1.',
+        '比较之前，角色的份额要先除以它的权重。默认权重是 1。',
+      ),
+      question: prediction({
+        text: both('B gets the weight 2. What happens to A’s tasks?', 'B 的权重改为 2。A 的任务会怎样？'),
+        answers: [
+          both('One of them is killed', '其中一个被终止'),
+          both('They get less CPU', '分到的 CPU 变少'),
+          both('They all stay', '全都保持不变'),
+        ],
+        correct: 2,
+        explanation: both('Mesos does not preempt.', 'Mesos 不会抢占。'),
+      }),
+      task: {
+        text: both('Give B, the role of cpu-hungry, the weight 2.', '把 cpu-hungry 的角色 B 的权重设为 2。'),
+        event: userAction('setWeight', { role: 'B', weight: 2 }),
+        solution: { do: 'setWeight', role: 'B', weight: 2 },
+      },
+      notes: both(
+        'A weight is set per role, not per framework. Ask for a prediction before it is set.',
+        '权重按角色设置，而不是按框架。设置之前先请大家预测。',
+      ),
+    },
+    {
+      moment: periodicAllocation(),
+      subjects: [lastRowOf(userAction('setWeight')), highlight('share', 'cpu-hungry'), highlight('agent', 'agent-1')],
+      title: both('A weight takes nothing away', '权重不会收回资源'),
+      text: both(
+        'cpu-hungry’s {share:cpu-hungry} now counts as {weighted:cpu-hungry}. That matters once there is free room.',
+        'cpu-hungry 的 {share:cpu-hungry} 现在按 {weighted:cpu-hungry} 计算。有了空闲资源，这才起作用。',
+      ),
+      task: {
+        text: both('Add a second agent like the first.', '再增加一个同样的代理节点。'),
+        event: userAction('addAgent', { 'agent.resources': 'cpus:9;mem:18432*' }),
+        solution: { do: 'addAgent', agent: { id: 'agent-2', resources: 'cpus:9;mem:18432' } },
+      },
+      notes: both(
+        'Pause here: nothing happens, and that is the point. Mesos does not preempt.',
+        '这里值得停顿：什么都没有发生，这正是要点。Mesos 不会收回资源。',
+      ),
+    },
+    {
+      moment: sent('ResourceOffersMessage', { to: 'driver:cpu-hungry', 'body.offers.*.resources': 'cpus:9*' }),
+      subjects: [
+        lastRowOf(sent('ResourceOffersMessage')),
+        highlight('share', 'cpu-hungry'),
+        highlight('share', 'memory-hungry'),
+      ],
+      title: both('Role B goes first', '角色 B 排在前面'),
+      text: both(
+        'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and is offered the whole new agent.',
+        '集群扩大了一倍，双方的份额都降到 {share:cpu-hungry}。除以权重后，cpu-hungry 只有 {weighted:cpu-hungry}，于是整个新代理节点都邀约给了它。',
+      ),
+      question: prediction({
+        text: both(
+          'You raise B’s weight to 4. How many of the new agent’s 9 CPUs will cpu-hungry get?',
+          '你把 B 的权重提高到 4。新代理节点的 9 个 CPU 中，cpu-hungry 会得到几个？',
+        ),
+        answers: [
+          both('3 of the 9 CPUs', '9 个中的 3 个'),
+          both('6 of the 9 CPUs', '9 个中的 6 个'),
+          both('9 of the 9 CPUs', '9 个中的 9 个'),
+        ],
+        correct: 2,
+        experiment: {
+          actions: [{ do: 'setWeight', role: 'B', weight: 4 }],
+          moment: { afterMs: 8000 },
+          subjects: [highlight('agent', 'agent-2'), ...BOTH_SHARES],
+        },
+        explanation: both(
+          'Divided by 4, its share stays below memory-hungry’s after each task. So it gets every offer until the CPUs are gone. One launch fails, because a new weight rescinds open offers.',
+          '除以 4 之后，它每启动一个任务，份额仍然低于 memory-hungry，所以在 CPU 用完之前，邀约都先归它。有一次启动失败，因为修改权重会收回未答复的邀约。',
+        ),
+      }),
+      notes: both(
+        'One sixth against one third. Afterwards, give A the weight 4 and ask again.',
+        '六分之一对三分之一。自由操作时把 A 的权重改为 4，再问一次。',
+      ),
+    },
+  ],
+  takeaways: [
+    both('The framework with the lowest dominant share gets the next offer.', '主导份额最低的框架得到下一份邀约。'),
+    both(
+      'An offer has all that is free on an agent. Fairness emerges over many offers.',
+      '邀约包含代理节点上的全部空闲资源，公平是在多次邀约中形成的。',
+    ),
+    both('A weight changes who is next. It takes nothing away.', '权重改变的是先后次序，不会收回资源。'),
+  ],
+  next: { setting: 'weight:B', part: 6, challenge: 'many-idle-one-hungry' },
+  review: [
+    {
+      text: both(
+        'A framework uses 2 of 9 CPUs and 6 of 18 GB. What are its dominant resource and its dominant share?',
+        '总量为 9 个 CPU 和 18 GB，一个框架持有 2 个 CPU 和 6 GB。它的主导资源是什么？主导份额是多少？',
+      ),
+      explanation: both(
+        'Memory: 6/18 is one third, more than 2/9 of the CPUs.',
+        '内存：6/18 即三分之一，大于 CPU 的 2/9。',
+      ),
+    },
+    {
+      text: both(
+        'How much is offered to the framework that is next: just what one task needs?',
+        '轮到的框架会得到多少邀约：一个任务所需的量，还是别的？',
+      ),
+      explanation: both(
+        'No, everything that is free on the agent. Fairness emerges over many offers.',
+        '代理节点上全部空闲资源。公平是在许多邀约中逐步形成的，不是按任务切分。',
+      ),
+    },
+    {
+      text: both(
+        'Role B gets the weight 2 while the cluster is full. What changes right away, and what later?',
+        '资源全部占用时，角色 B 的权重改为 2。什么立即改变？什么以后才改变？',
+      ),
+      explanation: both(
+        'Right away, only the comparison: its share counts half. Nothing is taken from A, but B goes first when resources become free.',
+        '立即改变的只有比较方式：它的份额按一半计算。A 不会失去任何东西；等有资源空闲时，B 优先。',
+      ),
+    },
+  ],
+})

@@ -1,0 +1,24 @@
+import { historyOf } from '#derive/history/history.ts'
+import { isProcessRunning, tasksUntil } from '#derive/history/steps.ts'
+import type { Task } from '#derive/history/types.ts'
+import type { DisplayedRun } from '#derive/subjects/lessonSubject.ts'
+import { matchesValue } from '#derive/subjects/recordPattern.ts'
+import type { Subject } from '#model/lesson/document.ts'
+
+/**
+ * The task whose state machines go with a part: one that it points at, or else the newest of its app or on its agent.
+ * Null if the machines follow the marked row, as they do outside a lesson.
+ */
+export function taskOfSubjects(run: DisplayedRun, subjects: readonly Subject[]): Task | null {
+  const tasks = tasksUntil(historyOf(run), run.cursor)
+  const newest = (kinds: readonly Subject['kind'][], idOf: (task: Task) => string | null): Task | undefined => {
+    const patterns = subjects.flatMap((subject) => (kinds.includes(subject.kind) && 'id' in subject ? subject.id : []))
+    return tasks.findLast((task) =>
+      patterns.some((pattern) => idOf(task) !== null && matchesValue(pattern, idOf(task))),
+    )
+  }
+  const named = newest(['task', 'bar'], ({ id }) => id)
+  if (named || subjects.some(({ kind }) => kind === 'row')) return named ?? null
+  const ofApp = newest(['app', 'track'], ({ workload }) => workload.id)
+  return ofApp ?? newest(['agent'], (task) => (isProcessRunning(task, run.cursor) ? task.agent : null)) ?? null
+}

@@ -1,0 +1,122 @@
+/**
+ * Shows one part (page) of the lesson being edited: opens its run, applies its view and pauses where the part does.
+ *
+ * - A part's `moment` describes where to pause. It is absolute ("at 5 s", "at record 37") or relative to the previous
+ *   part ("2 s later"). Its stop is the cursor position that this gives in the trace, the run's list of records.
+ * - A part's `task` is an exercise for the learner, not a Mesos task. Later parts show the run with it solved.
+ * - A branch is one of the open variants of the scenario, each with its own document and run.
+ */
+import { documentText } from '#content/locales/documentText.ts'
+import { searchMoment, RUN_START } from '#derive/subjects/momentSearch.ts'
+import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
+import { momentOfPosition } from '#model/link/briefingLesson.ts'
+import { recordName } from '#model/link/moment.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { simulateLesson } from '../learning/lessonRun.ts'
+import { simulateUntil } from '../learning/lessonSearch.ts'
+import type { App } from '#store/app.ts'
+import { findBuiltInOrigin, titleOf } from '#store/links/builtIn.ts'
+import { type OpeningResult, switchToDocument } from '#store/links/opening.ts'
+import { addBranch, switchBranch } from '#store/session/branches.ts'
+import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
+import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
+import { lessonEditorStore, type EditorState } from './editorState.ts'
+
+/** Opens a lesson's scenario, unless a branch has it already. */
+export async function openScenario(app: App, document: ScenarioDocument): Promise<OpeningResult> {
+  const { writer } = app.opener
+  const isOpen = switchToDocument(app.opener, document)
+  // Ends an opening that is under way, such as that of a link, and gives way to one that begins meanwhile.
+  if ((await writer.lifetimes.loadForOpening(Promise.resolve())) === 'superseded') return 'superseded'
+  const name = titleOf(document, writer.session.lang)
+  if (!isOpen) app.intents.openDocument(document, { name, base: findBuiltInOrigin(document)?.id ?? null })
+  return 'opened'
+}
+
+/**
+ * Switches to the branch with `document`, adding one if needed. `runMode` says what that run is: the lesson's own
+ * (`scenario`), in which the author's changes are saved to the lesson, or for example one with solved exercises
+ * (`afterTask`).
+ */
+export function showRunInEditor(app: App, document: ScenarioDocument, runMode: EditorState['run']): void {
+  const editor = lessonEditorStore(app)
+  const { writer } = app.opener
+  // While the mode is 'detached', the editor does not mistake the switch for an edit of the lesson's scenario.
+  editor.setState({ run: 'detached' })
+  const hasSwitched = switchToDocument(app.opener, document)
+  if (!hasSwitched) {
+    const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
+    const addedId = addBranch(writer, document, name || null) // Returns null if the document is invalid.
+    switchBranch(writer, addedId ?? writer.session.current)
+  }
+  editor.setState({ run: runMode })
+}
+
+/** Null if the trace does not have the moment yet. A relative moment needs the stops of all earlier parts. */
+export function stopOfPart(lesson: Lesson, trace: TraceStore, partIndex: number): Cursor | null {
+  const moment = lesson.parts[partIndex]?.moment
+  const isAbsolute = moment && ('ordinal' in moment || 'atMs' in moment)
+  if (!isAbsolute) return findPartPositions(lesson, trace)[partIndex]?.stop ?? null
+  const findStop = searchMoment(trace, moment, RUN_START)
+  return findStop()
+}
+
+/** Returns the lesson's scenario plus the actions that solve the exercises before part `partIndex`. */
+async function solveExercisesBefore({ makeWorker }: App, lesson: Lesson, partIndex: number) {
+  const runs = new OffscreenRuns(makeWorker)
+  const solved = await simulateLesson(lesson, (document) => runs.run(document), partIndex).finally(() => runs.stop())
+  return solved?.document ?? null
+}
+
+async function showPart(app: App, lesson: Lesson, partIndex: number): Promise<void> {
+  const { store, intents } = app
+  const editor = lessonEditorStore(app)
+  // While we wait for the simulation, the author may open another part or stop writing.
+  const hasAuthorLeft = (): boolean =>
+    editor.getState().part !== partIndex || app.panels.getState().editor !== 'writing'
+  const followsExercise = lesson.parts.slice(0, partIndex).some(({ task }) => task)
+  const solvedScenario = followsExercise ? await solveExercisesBefore(app, lesson, partIndex) : null
+  if (hasAuthorLeft()) return
+  showRunInEditor(app, solvedScenario ?? lesson.scenario, solvedScenario ? 'afterTask' : 'scenario')
+  intents.setPlaying(false)
+  // The kind of diagram (`figure`) stays unless the lesson names one.
+  intents.setView({ figure: store.getState().view.figure, followsOne: false, ...viewOfPart(lesson, partIndex) })
+  const findStop = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, partIndex)
+  const stop = await simulateUntil(app, findStop, lesson.parts[partIndex]?.moment)
+  if (hasAuthorLeft()) return
+  if (stop === 'missing') editor.setState({ isMomentMissing: true })
+  else if (stop !== 'cancelled') app.playback.pauseAt(stop)
+}
+
+/** Opens a part's form and goes to its moment; null closes the form and shows the lesson's own run. */
+export function openPart(app: App, partIndex: number | null): void {
+  const editor = lessonEditorStore(app)
+  const lesson = editor.getState().draft?.lesson
+  if (!lesson) return
+  const validIndex = partIndex !== null && lesson.parts[partIndex] ? partIndex : null
+  editor.setState({ part: validIndex, pickedSubject: null, isMomentMissing: false })
+  if (validIndex === null) showRunInEditor(app, lesson.scenario, 'scenario')
+  else void showPart(app, lesson, validIndex)
+}
+
+/** Describes a record by index (`ordinal`), time and name, so that it can be found even in a changed run. */
+export function momentOfRecord(trace: TraceStore, ordinal: number): NonNullable<Part['moment']> {
+  return momentOfPosition({ ordinal, at: trace.at[ordinal] as number, name: recordName(trace, ordinal) })
+}
+
+/** Returns the cursor and the diagram settings in the form in which a part stores them. */
+export function currentMomentAndView(session: Session): Required<Pick<Part, 'moment' | 'view'>> {
+  const { trace } = currentBranch(session)
+  const { figure, depth, dialect, follow = null, hidden, folded } = session.view
+  const ordinal = Math.min(session.cursor.ordinal, trace.count - 1)
+  // Only the detailed sequence diagram has further settings: its zoom level, naming and filters.
+  const view = figure === 'sequence' ? { figure, depth, dialect, follow, hidden, folded } : { figure }
+  if (ordinal < 0) return { moment: { ordinal: -1 }, view } // The start of the run.
+  // The cursor may rest in the gap after its record, say at 7 s between records at 5 s and 9 s. Then keep its own time.
+  const atMs = Math.floor(session.cursor.at)
+  const isBetweenRecords = atMs > (trace.at[ordinal] ?? 0) && trace.ordinalAt(atMs) === ordinal
+  return { moment: isBetweenRecords ? { ordinal, atMs } : momentOfRecord(trace, ordinal), view }
+}

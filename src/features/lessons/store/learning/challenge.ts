@@ -1,0 +1,111 @@
+/**
+ * A challenge is a lesson in which the learner must reach a goal by changing the scenario. These are its commands: show
+ * the sample solution, play to a time, retry, and open the next challenge.
+ *
+ * A branch is a variant of the scenario with its own simulated run. The first (root) branch starts with the lesson's
+ * scenario. The cursor is the playback position: the index of a trace record (`ordinal`) and a time in ms (`at`).
+ */
+import { sameJson } from '#base/json.ts'
+import { documentLang } from '#content/locales/languages.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import type { GoalSolution } from '#model/lesson/goal.ts'
+import { applyPatch } from '#model/patch.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import type { App } from '#store/app.ts'
+import { openBranch } from '#store/session/openBranch.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
+import { learnerProgressStore } from './learning.ts'
+import { beginLesson } from './lessonOpening.ts'
+import { goToPart } from './lessonPlay.ts'
+import { playTo, simulateUntil } from './lessonSearch.ts'
+
+/**
+ * A branch with a generated name stores the template of that name in `made.from`. This template identifies the branch
+ * of the sample solution. Do not reword it, because branches that are saved in browsers contain it.
+ */
+const SAMPLE_NAME_TEMPLATE = { is: 'sentence', en: 'Sample solution', zh: '参考解法' } as const
+
+/** Whether the current branch is the sample solution, or was made from it. */
+export function isSampleSolution({ branches, current, branchIds }: Session): boolean {
+  let branch: Branch | undefined = branches[current]
+  // Ids of closed branches are reused, so the chain of parents can be a cycle. Hence the limit on its depth.
+  for (let depth = 0; branch && depth < branchIds.length; depth += 1) {
+    if (sameJson(branch.made?.from, SAMPLE_NAME_TEMPLATE)) return true
+    branch = branch.parent === null ? undefined : branches[branch.parent]
+  }
+  return false
+}
+
+/** The scenario with a solution's change; null if the change does not apply or makes the scenario invalid. */
+export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolution): ScenarioDocument | null {
+  const patched = applyPatch(scenario, change)
+  return patched.ok && parseScenario(patched.value).ok ? (patched.value as ScenarioDocument) : null
+}
+
+/** Opens the sample solution as a new branch. Returns false if the solution does not apply to the scenario. */
+export function openSampleSolution(app: App, { scenario }: Lesson, solution: GoalSolution): boolean {
+  const solved = solvedScenario(scenario, solution)
+  if (!solved) return false
+  const { lang, cursor } = app.store.getState()
+  const changeAtMs = identicalUntilMs(scenario, solved)
+  // If the cursor is past the solution's first change, it goes back to 1 ms before, so that the learner sees it.
+  const atMs = Math.max(0, Math.min(changeAtMs, cursor.at) - 1)
+  const name = { text: SAMPLE_NAME_TEMPLATE[documentLang(lang)], lang, from: SAMPLE_NAME_TEMPLATE }
+  openBranch(app, solved, name, { atMs })
+  return true
+}
+
+/** Replaces the scenario of the current branch, without making a new branch. */
+function editInPlace({ store, intents }: App, scenario: ScenarioDocument): void {
+  const { id, name } = currentBranch(store.getState())
+  intents.edit(scenario, name, /* branch to overwrite */ id)
+}
+
+/** Plays the current run up to a virtual time, beyond the end of its scenario if necessary. */
+export async function playToTime(app: App, atMs: number): Promise<void> {
+  const { store, intents } = app
+  const { document: scenario } = currentBranch(store.getState())
+  intents.setPlaying(false)
+  if ((scenario.untilMs ?? Infinity) <= atMs) editInPlace(app, { ...scenario, untilMs: null })
+  // The worker simulates on until this callback returns a position.
+  const position = await simulateUntil(app, () => {
+    const { trace, simulatedUntilMs } = currentBranch(store.getState())
+    return simulatedUntilMs > atMs ? { ordinal: trace.ordinalAt(atMs), at: atMs } : null
+  })
+  const isReached = position !== 'cancelled' && position !== 'missing'
+  if (isReached) playTo(app, position)
+}
+
+/**
+ * Resets the root branch to the lesson's scenario, and returns to the moment of the lesson's current part (page). No
+ * attempt is lost: the reset can be undone, and other branches stay open.
+ */
+export async function retryChallenge(app: App, { scenario }: Lesson): Promise<void> {
+  const { store, intents, panels, opener } = app
+  const [rootId = ''] = store.getState().branchIds
+  intents.switchBranch(rootId)
+  intents.select(null)
+  if (!sameJson(currentBranch(store.getState()).document, scenario)) editInPlace(app, scenario)
+  await goToPart(app, panels.getState().part)
+  // `seen` is the furthest record of the run that the learner has watched, and acting before it forks a new branch.
+  // It is moved back to the cursor, so that the next attempt stays on the root branch.
+  if (store.getState().current === rootId) opener.writer.setBranch(rootId, { seen: store.getState().cursor.ordinal })
+}
+
+/** Opens the next unsolved challenge after `id`, or the list if all are solved. */
+export async function openNextChallenge(app: App, id: string): Promise<void> {
+  const gallery = await app.opener.writer.lifetimes.loadForOpening(
+    import('#features/lessons/content/gallery/lessons.ts'),
+  )
+  if (gallery === 'superseded') return
+  const { CHALLENGES } = gallery
+  const { lessons } = learnerProgressStore(app).getState()
+  const start = CHALLENGES.findIndex((other) => other.id === id) + 1
+  const wrappedAround = [...CHALLENGES.slice(start), ...CHALLENGES]
+  const next = wrappedAround.find((other) => other.id !== id && !lessons[other.id]?.done)
+  if (next) beginLesson(app, next)
+  else openDialog(app.panels, 'learn', 'challenges')
+}

@@ -1,0 +1,79 @@
+import { DRAINING } from '#features/lessons/content/lessons/draining.ts'
+import { scoreOf } from '#features/lessons/derive/questions.ts'
+import { expect, it } from 'vitest'
+import { ImpatientUser } from './impatience.fixture.ts'
+import { learnerProgressStore, NOTHING_LEARNT, parseLearning, printLearning } from './learning.ts'
+import { mergedLearning } from './learningMerge.ts'
+import { chooseAnswer } from './lessonAnswer.ts'
+import { beginLesson } from './lessonOpening.ts'
+import { goToPart, pressBack } from './lessonPlay.ts'
+import { progressStateOf, saveProgress } from './saveProgress.ts'
+
+async function learner() {
+  const user = new ImpatientUser(DRAINING, true)
+  await user.watch()
+  const { app } = user
+  const next = async (times: number) => {
+    for (let n = 0; n < times; n += 1) await Promise.all([user.press(), user.watch()])
+  }
+  return { user, app, next, given: () => app.panels.getState().givenAnswers }
+}
+
+it('lets a guess change until the part that judges it, and counts only the first try', async () => {
+  const { user, app, next, given } = await learner()
+  await next(1)
+  await chooseAnswer(app, 2)
+  await chooseAnswer(app, 1)
+  await next(1)
+  expect(given()[1]).toEqual({ index: 1, isJudged: false })
+  await next(2)
+  for (const index of [2, 0]) await Promise.all([chooseAnswer(app, index), user.watch()])
+  await Promise.all([goToPart(app, 1), user.watch()])
+  await chooseAnswer(app, 0)
+  expect(scoreOf(DRAINING, given())).toEqual({ total: 2, right: 1, skippedParts: [] })
+  beginLesson(app, DRAINING)
+  expect(given()).toEqual({})
+})
+
+it('reaches the ending by one key, goes back from it, and gives way to the lab when the run is changed there', async () => {
+  const { user, app, next, given } = await learner()
+  await next(5)
+  expect(app.panels.getState()).toMatchObject({ part: 4, isAtEnding: true })
+  expect(scoreOf(DRAINING, given()).skippedParts).toEqual([1, 4])
+  pressBack(app)
+  await user.watch()
+  expect(app.panels.getState()).toMatchObject({ part: 4, isAtEnding: false })
+  await next(1)
+  user.act({ do: 'crashMaster' }, false)
+  expect(app.panels.getState().lesson).toBeNull()
+})
+
+const ANSWER = { index: 0, isJudged: true }
+
+it('calls a lesson seen at its end, and completed once each question was answered in some pass', async () => {
+  const store = learnerProgressStore((await learner()).app)
+  const stateAfter = (part: number, answers) => {
+    saveProgress(store, DRAINING, part, answers)
+    expect(parseLearning(printLearning(store.getState()))).toEqual(store.getState())
+    return progressStateOf(DRAINING, store.getState().lessons['draining'])
+  }
+  expect(stateAfter(1, {})).toBe('started')
+  expect(stateAfter(4, { 1: { index: null, isJudged: false }, 4: ANSWER })).toBe('seen')
+  expect(stateAfter(1, { 1: ANSWER })).toBe('completed')
+})
+
+it('keeps a lesson completed that an earlier release has ticked', async () => {
+  const store = learnerProgressStore((await learner()).app)
+  store.setState({ lessons: { draining: { reached: 5, done: true } } })
+  saveProgress(store, DRAINING, 0)
+  expect(progressStateOf(DRAINING, store.getState().lessons['draining'])).toBe('completed')
+})
+
+it('does not let an idle tab undo the answers of another', () => {
+  const learning = (answered, answers) => ({
+    ...NOTHING_LEARNT,
+    lessons: { a: { reached: 2, done: false, answered, answers } },
+  })
+  const [idle, stored] = [learning([], {}), learning([1], { 1: ANSWER })]
+  expect(mergedLearning(idle, idle, stored)).toEqual(stored)
+})

@@ -1,0 +1,117 @@
+/**
+ * Handles the answer to a multiple-choice question in a lesson. An answer may have actions, such as "crash the master".
+ * They run on a new branch (a copy of the run). The answer's `moment` describes the event that shows their outcome. We
+ * search the branch for that event, and play up to it. A `Cursor` is such a position in a run; its `at` is the time.
+ *
+ * An `Answer` is an option in the lesson's document. The learner's choice is a `ChosenAnswer`, which also remembers
+ * where in the run it was made (`from`), and where playback stops to show the outcome (`stop`).
+ */
+import { sameJson } from '#base/json.ts'
+import { documentText } from '#content/locales/documentText.ts'
+import { giveAnswer } from './givenAnswers.ts'
+import { uncoverWhatIsPointedAt } from './uncover.ts'
+import { type MomentSearch, searchMoment } from '#derive/subjects/momentSearch.ts'
+import { judgingPart } from '#features/lessons/derive/questions.ts'
+import type { Answer, LessonAction, Question } from '#model/lesson/document.ts'
+import { lessonText, type LessonText } from '#model/lesson/text.ts'
+import type { Action } from '#model/scenario/document.ts'
+import type { App } from '#store/app.ts'
+import type { BranchName } from '#store/session/branchName.ts'
+import type { ChosenAnswer } from '#store/session/openPanels.ts'
+import { currentBranch, type Cursor } from '#store/session/session.ts'
+import { playTo, simulateUntil } from './lessonSearch.ts'
+
+const AFTER_FIRST_SENTENCE = /(\.\s|。).*/s
+
+export async function chooseAnswer(app: App, index: number): Promise<void> {
+  const { panels, store, intents } = app
+  const { lesson, part: partIndex } = panels.getState()
+  const question = lesson?.parts[partIndex]?.question
+  const answer = question?.answers?.[index]
+  const isGuess = lesson !== null && judgingPart(lesson, partIndex) !== null
+  giveAnswer(app, partIndex, { index, isJudged: !isGuess })
+  if (isGuess) return
+  undoAnswer(app) // The learner may have tried another answer before.
+  const isTextOnly = !answer?.actions && !answer?.moment
+  if (!question || !answer || isTextOnly) return panels.setState({ answer: { index, from: null, stop: null } })
+
+  intents.setPlaying(false)
+  uncoverWhatIsPointedAt(app, answer) // No panel may hide the agents or tasks that the answer points at.
+  const { current: branchId, cursor } = store.getState()
+  const choice: ChosenAnswer = { index, from: { branch: branchId, cursor }, stop: null }
+  panels.setState({ answer: choice })
+  if (!performAnswerActions(app, question, answer)) return panels.setState({ answer: { ...choice, stop: cursor } })
+  if (!answer.moment) return intents.setPlaying(true)
+
+  const outcomeCursor = await simulateUntil(app, outcomeSearch(app, answer, cursor), answer.moment)
+  const isFound = outcomeCursor !== 'cancelled' && outcomeCursor !== 'missing'
+  const isStillChosen = panels.getState().answer === choice
+  if (!isStillChosen) return
+  // The verdict waits for `stop`, so an outcome that never comes needs one too.
+  panels.setState({ answer: { ...choice, stop: isFound ? outcomeCursor : store.getState().cursor } })
+  if (isFound) playTo(app, outcomeCursor)
+}
+
+/** Returns to the branch and the position at which the question was asked. */
+export function undoAnswer(app: App): void {
+  const asked = app.panels.getState().answer?.from
+  if (asked && asked.branch in app.store.getState().branches) {
+    app.intents.switchBranch(asked.branch)
+    app.playback.pauseAt(asked.cursor)
+  }
+  app.panels.setState({ answer: null })
+}
+
+/**
+ * Makes a branch name from a text of the lesson, without the part that matches `omit`. Besides the name in the page's
+ * language, it keeps the lesson's English and Chinese originals, so that it can follow a change of language.
+ */
+export function branchNameFromText({ store }: App, text: LessonText, omit?: RegExp): BranchName {
+  const { lang } = store.getState()
+  const shorten = (name: string): string => (omit ? name.replace(omit, '') : name)
+  const inPageLanguage = shorten(documentText(text, lang))
+  const originals = {
+    is: 'sentence',
+    en: shorten(lessonText(text, 'en')),
+    zh: shorten(lessonText(text, 'zh')),
+  } as const
+  return { text: inPageLanguage, lang, from: originals }
+}
+
+/**
+ * Performs an action at the cursor. If that would overwrite what the user has watched, it goes into a new branch called
+ * `name`. Returns false if the action was refused; a notice then shows the reason.
+ */
+export function performAction({ intents }: App, action: LessonAction, name: BranchName): boolean {
+  const errors = intents.act(action as Omit<Action, 'atMs'>, name)
+  if (errors.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: errors })
+  return errors.length === 0
+}
+
+/** Makes a new branch and performs the answer's actions on it. Returns false if one was refused. */
+function performAnswerActions(app: App, question: Question, { text, actions = [] }: Answer): boolean {
+  const { text: prompt, answers = [] } = question
+  if (actions.length === 0) return true
+  const { intents, store } = app
+  // If all answers run the same actions, the learner only predicts the result. Name the branch after the question's
+  // first sentence then, because the chosen answer may be wrong.
+  const isPrediction = answers.length > 1 && answers.every((other) => sameJson(other.actions, actions))
+  const name = isPrediction ? branchNameFromText(app, prompt, AFTER_FIRST_SENTENCE) : branchNameFromText(app, text)
+  intents.branchHere(name)
+  // A new branch comes with a notice that offers to go back. It is needless here, because `undoAnswer` goes back.
+  for (const { n: id, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(id)
+  // `every` stops at the first action that is refused.
+  return actions.every((action) => performAction(app, action, name))
+}
+
+/** Returns a function that looks for the answer's moment in the records simulated so far. */
+function outcomeSearch({ store }: App, { moment }: Answer, askedAt: Cursor): () => Cursor | null {
+  let search: MomentSearch | undefined
+  return () => {
+    const { trace, simulatedUntilMs } = currentBranch(store.getState())
+    // Until the simulation has passed the question, the later records still show the run without the answer's actions.
+    if (simulatedUntilMs <= askedAt.at) return null
+    search ??= searchMoment(trace, moment, askedAt)
+    return search()
+  }
+}

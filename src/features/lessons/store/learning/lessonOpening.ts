@@ -1,0 +1,160 @@
+/**
+ * Opens and ends lessons. A lesson is a scenario with a list of parts: pages of text, shown on a card, that each pause
+ * the scenario's run at some moment. A workspace is the user's stored copy of a scenario, with their edits. A lesson
+ * belongs to the workspace in which it began, and ends when another one is opened.
+ */
+import { sameJson } from '#base/json.ts'
+import { documentText } from '#content/locales/documentText.ts'
+import { LESSONS } from '#features/lessons/content/lessons/index.ts'
+import type { Lesson, LessonDocument } from '#model/lesson/document.ts'
+import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
+import type { App } from '#store/app.ts'
+import { builtIn as builtInScenario } from '#store/links/builtIn.ts'
+import { openStoredWorkspace } from '#store/links/opening.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { learnerProgressStore } from './learning.ts'
+import { saveLessonWorkspace } from './saveProgress.ts'
+import { goToPart } from './lessonPlay.ts'
+
+/** Stops the subscription that ends the open lesson when another workspace is opened. */
+const UNSUBSCRIBE_BY_APP = new WeakMap<App, () => void>()
+
+/** A built-in lesson, from the main list or the gallery of incidents; null if none has the id. */
+export async function loadBuiltInLesson(id: string): Promise<Lesson | null> {
+  const entry = LESSONS.find((lesson) => lesson.id === id)
+  if (entry) return entry.load()
+  const { INCIDENT_LESSONS } = await import('#features/lessons/content/gallery/lessons.ts')
+  return INCIDENT_LESSONS.find((lesson) => lesson.id === id) ?? null
+}
+
+/**
+ * Makes a lesson document playable. It either contains its scenario or names a built-in one; the result is null if
+ * that name is unknown.
+ *
+ * Progress is stored by lesson id, and playing an edited copy of a built-in lesson must not count for the original.
+ * Therefore only an exact copy keeps its id. A document that only names its scenario always loses its id, because
+ * every built-in lesson contains its scenario.
+ */
+export async function withScenarioLoaded(document: LessonDocument): Promise<Lesson | null> {
+  const { id, scenario: scenarioOrId, ...withoutId } = document
+  if (typeof scenarioOrId !== 'string') {
+    const isEditedCopy = id !== undefined && !sameJson(await loadBuiltInLesson(id), document)
+    return isEditedCopy ? { ...withoutId, scenario: scenarioOrId } : (document as Lesson)
+  }
+  const scenario = builtInScenario(scenarioOrId)
+  return scenario ? { ...withoutId, scenario } : null
+}
+
+/** Whether the lesson's scenario is open. Only titles are compared, because the user may have edited it. */
+function isLessonScenarioOpen(app: App, lesson: Lesson): boolean {
+  return sameJson(currentBranch(app.store.getState()).document.title, lesson.scenario.title)
+}
+
+/** The answers that were given in the open workspace. */
+function earlierAnswers(app: App, lesson: Lesson): GivenAnswers {
+  const { lesson: open, givenAnswers } = app.panels.getState()
+  if (open === lesson) return givenAnswers
+  const saved = learnerProgressStore(app).getState().lessons[lesson.id ?? '']
+  return (saved?.run === app.store.getState().workspace && saved.answers) || {}
+}
+
+/** Shows a part, and remembers the lesson for a reload. `isSeekingPart`: playback is not yet at the part's moment. */
+function showLessonCard(
+  app: App,
+  lesson: Lesson,
+  partIndex: number,
+  { isSeekingPart = false, isFresh = false } = {},
+): void {
+  const { panels, store } = app
+  const { workspace } = store.getState()
+  const givenAnswers = isFresh ? {} : earlierAnswers(app, lesson)
+  learnerProgressStore(app).setState({ current: lesson.id ?? null })
+  if (lesson.id !== undefined) saveLessonWorkspace(learnerProgressStore(app), lesson.id, workspace)
+  // We close only the list of lessons (`learn`): the user may have opened another dialog while the lesson was loading.
+  panels.setState(({ dialog, sheet }) => ({
+    lesson,
+    part: partIndex,
+    isSeekingPart,
+    answer: null,
+    givenAnswers,
+    isAtEnding: false,
+    sheet: { ...sheet, size: 'closed' }, // A phone's bottom sheet would cover the card.
+    dialog: dialog?.name === 'learn' ? null : dialog,
+  }))
+  endLessonOnLeaving(app)
+}
+
+/** A lesson also ends if its run is changed from the closing page, so that the lab can show the change's result. */
+function endLessonOnLeaving(app: App): void {
+  const { lifetime } = app.store.getState()
+  const unsubscribe = app.store.subscribe((session, before) => {
+    const isChanged = (): boolean => currentBranch(session).document !== currentBranch(before).document
+    if (session.lifetime !== lifetime || (app.panels.getState().isAtEnding && isChanged())) endLesson(app)
+  })
+  UNSUBSCRIBE_BY_APP.get(app)?.()
+  UNSUBSCRIBE_BY_APP.set(app, unsubscribe)
+}
+
+export interface PlayOptions {
+  /** Index of the part (page) to open; the exercises before it are solved automatically. */
+  readonly part?: number
+  /** Stays in the open workspace, instead of opening the lesson's scenario in a new one. */
+  readonly keepWorkspace?: boolean
+}
+
+/** Opens a lesson's scenario and goes to a part. If the scenario is invalid, returns its errors instead. */
+export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {}): readonly ParseIssue[] {
+  const { intents, store } = app
+  const partIndex = Math.max(0, Math.min(options.part ?? 0, lesson.parts.length - 1))
+  const { lang, view: viewBefore, settings } = store.getState()
+  intents.setPlaying(false)
+  if (!options.keepWorkspace) {
+    const name = documentText(lesson.title, lang)
+    const issues = intents.openDocument(lesson.scenario, { name, base: null }) // Based on no built-in scenario.
+    if (issues.length > 0) return issues
+    // Resets the diagram: the lowest level of detail (`depth`), and nothing folded, hidden, expanded or filtered.
+    // `dialect`, the way in which messages are named, returns to the user's setting.
+    intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [], follow: null })
+  }
+  // The reset may have switched the kind of diagram (`figure`). We restore it, then apply the part's own settings.
+  intents.setView({ figure: viewBefore.figure, followsOne: false, ...viewOfPart(lesson, partIndex) })
+  intents.select(null)
+  showLessonCard(app, lesson, partIndex, { isSeekingPart: true, isFresh: !options.keepWorkspace })
+  void goToPart(app, partIndex)
+  return []
+}
+
+/** Shows the lesson from before a reload. The card opens at part 0, and then follows the playback position. */
+export async function restoreLessonAfterReload(app: App): Promise<void> {
+  const { current: lessonId } = learnerProgressStore(app).getState()
+  if (lessonId === null) return
+  const lesson = await loadBuiltInLesson(lessonId)
+  if (app.panels.getState().lesson) return // A lesson has been opened meanwhile.
+  if (lesson && isLessonScenarioOpen(app, lesson)) showLessonCard(app, lesson, 0)
+  else endLesson(app)
+}
+
+/** Continues at the last part reached: in the user's stored workspace, or in a new one if the browser has lost it. */
+export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
+  const { lessons: progressByLessonId } = learnerProgressStore(app).getState()
+  const { run: workspace, reached: partsReached = 1 } = progressByLessonId[lesson.id ?? ''] ?? {}
+  const result = workspace === undefined ? 'missing' : await openStoredWorkspace(app.opener, workspace)
+  if (result === 'superseded') return
+  const wasReopened = result === 'opened'
+  beginLesson(app, lesson, { part: partsReached - 1, keepWorkspace: wasReopened && isLessonScenarioOpen(app, lesson) })
+}
+
+export function endLesson(app: App): void {
+  UNSUBSCRIBE_BY_APP.get(app)?.()
+  app.panels.setState({
+    lesson: null,
+    part: 0,
+    answer: null,
+    givenAnswers: {},
+    isAtEnding: false,
+    isSeekingPart: false,
+  })
+  learnerProgressStore(app).setState({ current: null })
+}

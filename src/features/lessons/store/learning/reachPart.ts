@@ -1,0 +1,98 @@
+/**
+ * Prepares the simulated run for a jump to any part (page) of a lesson. Each part pauses the run at one position, its
+ * "stop", and may set an exercise, which lessons call `task`. A stop can depend on earlier exercises: if part 2 asks
+ * the user to crash an agent and part 3 stops at TASK_LOST, then a jump to part 3 must first crash that agent. For that
+ * we perform the exercise's `solution`, a scenario action. Actions go to a branch, a named variant of the run.
+ */
+import { findPartPositions, isScripted, TASK_EFFECT_MS } from '#features/lessons/derive/lessonProgress.ts'
+import type { Lesson, Task } from '#model/lesson/document.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { App } from '#store/app.ts'
+import { currentBranch, type Cursor } from '#store/session/session.ts'
+import { branchNameFromText, performAction } from './lessonAnswer.ts'
+import { type SearchResult, simulateUntil } from './lessonSearch.ts'
+
+/**
+ * Solves the open exercises before a part, and returns the part's stop. Returns `cancelled` if the user does something
+ * else meanwhile, and `missing` if the run never reaches a stop.
+ */
+export async function reachStopOfPart(app: App, lesson: Lesson, targetPart: number): Promise<SearchResult> {
+  for (const [part, { task: exercise }] of lesson.parts.slice(0, targetPart).entries()) {
+    if (!exercise) continue
+    const stop = await simulateToPart(app, lesson, part)
+    if (stop === 'cancelled' || stop === 'missing') return stop
+    if (isSolved(app, lesson, part)) continue
+
+    const { document } = branchOf(app)
+    const attempt = findAttempt(document, exercise, stop)
+    if (!attempt) {
+      app.playback.pauseAt(stop)
+      performSolution(app, lesson, part)
+    } else if (mustVerifyAttempts(lesson)) {
+      if ((await simulateAttempt(app, lesson, part, attempt)) === 'cancelled') return 'cancelled'
+      const wasEditedMeanwhile = branchOf(app).document !== document // A second jump may have added the solution.
+      if (!isSolved(app, lesson, part) && !wasEditedMeanwhile) solveOnNewBranch(app, lesson, part, attempt)
+    }
+  }
+  return simulateToPart(app, lesson, targetPart)
+}
+
+const branchOf = (app: App) => currentBranch(app.store.getState())
+
+/** Whether the run, as far as it is simulated, has the record (`done`) that completes the part's exercise. */
+function isSolved(app: App, lesson: Lesson, part: number): boolean {
+  return findPartPositions(lesson, branchOf(app).trace)[part]?.done !== null
+}
+
+/** Simulates until the run contains the part's stop, without solving any exercise. */
+export function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
+  const findStop = () => findPartPositions(lesson, branchOf(app).trace)[part]?.stop ?? null
+  return simulateUntil(app, findStop, /* limits the search */ lesson.parts[part]?.moment)
+}
+
+/** Performs the solution of a part's exercise at the playback position. */
+export function performSolution(app: App, lesson: Lesson, part: number): void {
+  const exercise = lesson.parts[part]?.task
+  if (!exercise) return
+  app.intents.setPlaying(false)
+  performAction(app, exercise.solution, branchNameFor(app, exercise))
+}
+
+/** A branch is named by the exercise's instruction, without its final period. */
+const branchNameFor = (app: App, exercise: Task) => branchNameFromText(app, exercise.text, /* omit */ /[.。]$/)
+
+/** An action at `atMs` with which the user has tried to solve the exercise that was set at `stop`. */
+interface Attempt {
+  readonly exercise: Task
+  readonly stop: Cursor
+  readonly atMs: number
+}
+
+/** The first action after the stop counts as an attempt if it is of the same kind as the solution. */
+function findAttempt({ actions }: ScenarioDocument, exercise: Task, stop: Cursor): Attempt | null {
+  const nextAction = actions?.find(({ atMs }) => atMs > stop.at)
+  return nextAction?.do === exercise.solution.do ? { exercise, stop, atMs: nextAction.atMs } : null
+}
+
+/**
+ * We normally assume that an attempt will work once it is simulated. But a built-in lesson, which is one with an id,
+ * can have changed since an earlier release stored the attempt.
+ */
+const mustVerifyAttempts = (lesson: Lesson): boolean => lesson.id !== undefined
+
+/** Simulates until the attempt has solved the exercise, or has had enough time to. Then returns the exercise's stop. */
+function simulateAttempt(app: App, lesson: Lesson, part: number, { atMs, stop }: Attempt): Promise<SearchResult> {
+  const isOutcomeKnown = () => isSolved(app, lesson, part) || branchOf(app).simulatedUntilMs > atMs + TASK_EFFECT_MS
+  return simulateUntil(app, () => (isOutcomeKnown() ? stop : null))
+}
+
+/** Keeps the user's failed attempt, and solves the exercise on a copy without the user's actions after `stop`. */
+function solveOnNewBranch(app: App, lesson: Lesson, part: number, { exercise, stop }: Attempt): void {
+  app.playback.pauseAt(stop)
+  const { document } = branchOf(app)
+  const actions = (document.actions ?? []).filter((action) => action.atMs <= stop.at || isScripted(lesson, action))
+  const name = branchNameFor(app, exercise)
+  app.intents.branchHere(name)
+  app.intents.edit({ ...document, actions }, name)
+  performSolution(app, lesson, part)
+}

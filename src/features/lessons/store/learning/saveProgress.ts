@@ -1,0 +1,51 @@
+/** Records a learner's progress through the parts of each lesson. Loaded on demand with the lessons. */
+import { sameJson } from '#base/json.ts'
+import { scoredParts } from '#features/lessons/derive/questions.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import type { GivenAnswers } from '#model/lesson/givenAnswers.ts'
+import { type LearningStore, type LessonRecord, NOTHING_LEARNT } from './learning.ts'
+
+export type ProgressState = 'new' | 'started' | 'seen' | 'completed'
+
+export function progressStateOf({ parts }: Lesson, record: LessonRecord | undefined): ProgressState {
+  if (!record) return 'new'
+  if (record.done) return 'completed'
+  return record.reached >= parts.length ? 'seen' : 'started'
+}
+
+function updateRecord(store: LearningStore, id: string, change: (before: LessonRecord) => Partial<LessonRecord>): void {
+  const { lessons } = store.getState()
+  const before = lessons[id] ?? { reached: 0, done: false }
+  const after = { ...before, ...change(before) }
+  if (!sameJson(before, after)) store.setState({ lessons: { ...lessons, [id]: after } })
+}
+
+/** Records the part reached and the answers. A lesson is completed at its last part, once every question is answered. */
+export function saveProgress(
+  store: LearningStore,
+  lesson: Lesson,
+  partIndex: number,
+  answers: GivenAnswers = {},
+): void {
+  if (lesson.id === undefined) return
+  const questions = scoredParts(lesson)
+  updateRecord(store, lesson.id, (before) => {
+    const reached = Math.max(before.reached, partIndex + 1)
+    const answered = questions.filter(
+      (part) => before.answered?.includes(part) || Number.isInteger(answers[part]?.index),
+    )
+    const done = before.done || (reached >= lesson.parts.length && answered.length === questions.length)
+    return { reached, done, ...(questions.length > 0 && { answered, answers }) }
+  })
+}
+
+/** Records the workspace (the saved scenario with the user's edits) in which a lesson continues. Its key is `run`. */
+export function saveLessonWorkspace(store: LearningStore, lesson: string, workspaceId: string): void {
+  updateRecord(store, lesson, () => ({ run: workspaceId }))
+}
+
+/** Erases the progress. Raising the counter `cleared` keeps other tabs from merging their old progress back in. */
+export function clearLearning(store: LearningStore): void {
+  const { current, predicting, cleared = 0 } = store.getState() // The last opened lesson and a quiz setting stay.
+  store.setState({ ...NOTHING_LEARNT, current, predicting, cleared: cleared + 1 })
+}

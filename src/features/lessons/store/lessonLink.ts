@@ -1,0 +1,132 @@
+/**
+ * Plays the lesson of a link or a file, or reports why it cannot. A lesson is a guided run of a scenario. It is divided
+ * into parts: pages of text that each pause the run at some moment. `app.panels` holds the open lesson and part, and
+ * `app.store` holds the run and the cursor (the playback position). A workspace is the user's copy of a scenario. A
+ * lesson normally opens its scenario in a new one, but a link has done that already, hence `keepWorkspace`.
+ */
+import { sameJson } from '#base/json.ts'
+import type { Result } from '#base/result.ts'
+import { lessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { coded } from '#model/errors/coded.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { parseLesson } from '#model/lesson/parse.ts'
+import { briefingLesson } from '#model/link/briefingLesson.ts'
+import type { DecodedLink } from '#model/link/types.ts'
+import { issueAt } from '#model/scenario/read.ts'
+import type { ParseIssue } from '#model/scenario/types.ts'
+import { goToPart } from './learning/lessonPlay.ts'
+import { beginLesson, endLesson, loadBuiltInLesson, withScenarioLoaded } from './learning/lessonOpening.ts'
+import type { App } from '#store/app.ts'
+import { lessonForAddressBar } from '#store/links/playingLesson.ts'
+import { markImported } from '#store/session/branches.ts'
+import { currentBranch, type Cursor } from '#store/session/session.ts'
+
+/**
+ * Called for every link once its scenario is open. If the link has a playback position, `positionReached` resolves
+ * when the cursor is there, and the lesson starts from there. Otherwise the lesson moves the cursor to its part.
+ */
+export async function playLinkedLesson(
+  app: App,
+  link: DecodedLink,
+  positionReached: Promise<void> | null,
+): Promise<void> {
+  if (!link.lesson && !link.briefing) return endLessonOfPreviousUrl(app)
+  const { lifetime } = app.store.getState()
+  const [lesson] = await Promise.all([lessonFromLink(app, link), positionReached])
+  if (!lesson || lifetime.aborted) return
+  // Reuse an equal open lesson, so that the browser's Back and Forward keep the answers that the learner revealed.
+  const openLesson = app.panels.getState().lesson
+  const lessonToPlay = openLesson && sameJson(openLesson, lesson) ? openLesson : lesson
+  const partIndex = link.lesson?.part ?? 0
+  if (positionReached) await playLessonOnOpenRun(app, lessonToPlay, partIndex)
+  else beginLesson(app, lessonToPlay, { part: partIndex, keepWorkspace: true })
+}
+
+/**
+ * The page keeps a custom lesson in the address bar while it plays, so going to a URL without it ends the lesson. The
+ * page does not write a built-in lesson there (only shared links name one), so its absence means nothing.
+ */
+function endLessonOfPreviousUrl(app: App): void {
+  if (lessonForAddressBar(app.panels.getState()) !== null) endLesson(app)
+}
+
+/** A link holds a whole lesson, the id of a built-in one, or a briefing (the sender's note), made into a lesson. */
+async function lessonFromLink(app: App, { lesson, briefing, position, scenario }: DecodedLink): Promise<Lesson | null> {
+  if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
+  const { source } = lesson
+  if (typeof source !== 'string') return readLessonOrReport(app, source, null)
+  const builtIn = await loadBuiltInLesson(source)
+  if (!builtIn) app.intents.notify({ key: 'notice.link.unknownLesson', params: { about: source }, tone: 'error' })
+  return builtIn
+}
+
+/**
+ * Starts a lesson without disturbing what is on the screen, such as the position to which a link has led. Going to a
+ * part changes the view, the cursor and the selection, so they are saved first and restored afterwards.
+ */
+export async function playLessonOnOpenRun(app: App, lesson: Lesson, partIndex: number): Promise<void> {
+  const { store, panels, intents } = app
+  const { cursor, selection, view } = store.getState()
+  beginLesson(app, lesson, { part: partIndex, keepWorkspace: true })
+  // `beginLesson` starts moving to the part, but returns no promise. We repeat the move so that we can await its end.
+  const clampedPartIndex = panels.getState().part
+  await goToPart(app, clampedPartIndex)
+  if (panels.getState().lesson !== lesson) return // The user has left the lesson meanwhile.
+  intents.setView(view)
+  // A link of an older release may name part 3, but a position that now lies in part 2. Seeking there would show
+  // part 2, so the position is then ignored.
+  if (!belongsToEarlierPart(app, lesson, cursor)) intents.seek(cursor)
+  intents.select(selection)
+}
+
+function belongsToEarlierPart({ store, panels }: App, lesson: Lesson, { ordinal }: Cursor): boolean {
+  const shownPart = panels.getState().part
+  const { trace } = currentBranch(store.getState())
+  const partAtCursor = lessonProgress(lesson, trace, { ordinal, shown: shownPart }).part
+  return partAtCursor < shownPart
+}
+
+/** Whether an imported file is meant to be a lesson, even if its JSON is broken. */
+export function isLessonText(text: string): boolean {
+  if (!/"kind"\s*:\s*"lesson"/.test(text)) return false
+  try {
+    return (JSON.parse(text) as { readonly kind?: unknown }).kind === 'lesson'
+  } catch {
+    // We cannot tell whether `kind` is at the top level. It could also be a label or a variable of a Marathon app.
+    const textBeforeMatch = text.slice(0, text.indexOf('"lesson"'))
+    const mayBeInsideApp = /"labels"|"env"/.test(textBeforeMatch)
+    return !mayBeInsideApp
+  }
+}
+
+export async function playLessonFile(app: App, text: string, fileName: string): Promise<void> {
+  const lesson = await readLessonOrReport(app, text, fileName)
+  if (!lesson) return
+  const scenarioErrors = beginLesson(app, lesson)
+  const { writer: sessionWriter } = app.opener
+  // A file may be private, and a scenario that is marked as imported is never written to the URL.
+  if (scenarioErrors.length === 0) markImported(sessionWriter)
+}
+
+/** Validates JSON text or a JSON value, and loads the built-in scenario that it may name. */
+export async function readLessonInput(input: unknown): Promise<Result<Lesson, readonly ParseIssue[]>> {
+  const parsed = parseLesson(input)
+  if (!parsed.ok) return parsed
+  const lesson = await withScenarioLoaded(parsed.value)
+  if (lesson) return { ok: true, value: lesson }
+  const id = parsed.value.scenario as string // Loading fails only if the scenario is given by an unknown id.
+  return { ok: false, error: [issueAt('/scenario', coded('unknownBuiltIn', { id }))] }
+}
+
+/** Like `readLessonInput`, but shows any errors in a notice and returns null. `fileName` is null for a link. */
+export async function readLessonOrReport(
+  { intents }: App,
+  input: unknown,
+  fileName: string | null,
+): Promise<Lesson | null> {
+  const read = await readLessonInput(input)
+  if (read.ok) return read.value
+  const key = fileName === null ? 'notice.link.lesson' : 'notice.import.lesson'
+  intents.notify({ key, params: { name: fileName ?? '' }, tone: 'error', details: read.error })
+  return null
+}

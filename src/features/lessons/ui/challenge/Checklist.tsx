@@ -1,0 +1,57 @@
+/** A challenge's checklist: the conditions to reach and the rules to keep, each marked as met or not. */
+import { type Goal, type GoalItem, goalItems, type ItemVerdict, type Verdict } from '#model/lesson/goal.ts'
+import { type ReactNode, useState } from 'react'
+import { Icon } from '#ui/widgets/Icon.tsx'
+import { useWords } from '#ui/widgets/context.ts'
+import styles from './challenge.module.css'
+import { findingText, itemText } from './goalText.ts'
+
+interface LineProps {
+  readonly item: GoalItem
+  readonly isRule: boolean
+  readonly verdict: ItemVerdict | undefined
+}
+
+function Line({ item, isRule, verdict }: LineProps): ReactNode {
+  const words = useWords('challenge')
+  const [yes, no] = isRule ? (['goal.kept', 'goal.broken'] as const) : (['goal.met', 'goal.unmet'] as const)
+  const state = verdict ? words.t(verdict.met ? yes : no) : words.t('goal.checking')
+  return (
+    <li data-met={verdict?.met} data-rule={isRule || undefined}>
+      <Icon name={verdict ? (verdict.met ? 'check' : 'cross') : 'more'} />
+      <span>
+        <span className="unseen">{`${state}${words.colon}`}</span>
+        {itemText(item, words)}
+        {verdict?.finding ? <small> · {findingText(item, verdict.finding, words)}</small> : null}
+      </span>
+    </li>
+  )
+}
+
+interface ChecklistProps {
+  readonly goal: Goal
+  /** Null while it is not known. */
+  readonly verdict: Verdict | null
+}
+
+/** Renders every item. On a phone, the style sheet hides the unbroken rules until the button is `aria-expanded`. */
+export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
+  const { t } = useWords('challenge')
+  const [isOpen, setOpen] = useState(false)
+  const ruleCount = goalItems(goal).length - goal.conditions.length
+  return (
+    <>
+      {ruleCount > 0 ? (
+        <button type="button" className={styles.rules} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {t('goal.rules', { count: ruleCount })}
+          <Icon name={isOpen ? 'up' : 'down'} />
+        </button>
+      ) : null}
+      <ul className={styles.checklist} aria-label={t('goal.title')} aria-busy={verdict === null}>
+        {goalItems(goal).map((item, i) => (
+          <Line key={i} item={item} isRule={i >= goal.conditions.length} verdict={verdict?.items[i]} />
+        ))}
+      </ul>
+    </>
+  )
+}

@@ -1,0 +1,30 @@
+/** Hooks that have a worker simulate a scenario and judge whether it meets a challenge's goal. */
+import type { Goal, Verdict } from '#model/lesson/goal.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { printScenario } from '#model/scenario/print.ts'
+import { useMemo } from 'react'
+import { useBranch } from '#ui/widgets/context.ts'
+import { type WorkerAnswer, useWorkerAnswer } from '#ui/widgets/useWorkerAnswer.ts'
+
+/** Drops `untilMs`, which the judge ignores, so that extending the run does not trigger a new verdict. */
+function endlessText(document: ScenarioDocument): string {
+  return printScenario({ ...document, untilMs: null })
+}
+
+/** Judges the current branch, or else `other`, again after every edit. `original`: the lesson's own scenario. */
+export function useVerdict(
+  goal: Goal,
+  original: ScenarioDocument,
+  other?: ScenarioDocument,
+): WorkerAnswer<Verdict | null> {
+  const document = useBranch((branch) => other ?? branch.document)
+  const texts = useMemo(() => ({ text: endlessText(document), original: endlessText(original) }), [document, original])
+  return useWorkerAnswer({ kind: 'goal', goal, ...texts })
+}
+
+/** False while the verdict is not known. The goal's texts are left out, so editing them starts no new check. */
+export function useIsSolved(goal: Goal, original: ScenarioDocument, other?: ScenarioDocument): boolean {
+  const { conditions, rules = [], allow = [] } = goal
+  const asked = useVerdict({ conditions, rules, allow }, original, other)
+  return asked.state === 'answered' && asked.answer?.solved === true
+}

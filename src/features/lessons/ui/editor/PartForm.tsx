@@ -1,0 +1,119 @@
+/** Form for one part of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
+import { openPart, currentMomentAndView } from '#features/lessons/store/authoring/editorRun.ts'
+import { changeLesson, lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
+import { withMomentAndView } from '#features/lessons/store/authoring/lessonEdits.ts'
+import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
+import type { Cursor } from '#store/session/session.ts'
+import { type ReactNode, useMemo } from 'react'
+import { Button } from '#ui/widgets/Button.tsx'
+import { CheckField } from '#ui/widgets/Field.tsx'
+import { useApp, useBranch, useSession } from '#ui/widgets/context.ts'
+import { newGoal } from './conditions.ts'
+import { AddButton, Section, TextField } from './fields.tsx'
+import styles from './form.module.css'
+import { GoalForm } from './GoalForm.tsx'
+import { NEW_QUESTION, QuestionForm } from './QuestionForm.tsx'
+import { SubjectFields } from './SubjectField.tsx'
+import { focusAfterRender, type OnChange, useEditor, useEditorWords, usePartChange } from './useEditor.ts'
+
+interface PartFormProps {
+  readonly lesson: Lesson
+  readonly index: number
+  /** The playback position at which the part stops the run; null if the run no longer has that moment. */
+  readonly stop: Cursor | null
+}
+
+/** Offers to move the part to the cursor, or the cursor back to the part, once the two differ. */
+function MomentControls({ lesson, index, stop }: PartFormProps): ReactNode {
+  const app = useApp()
+  const { t } = useEditorWords()
+  const isMomentMissing = useEditor((state) => state.isMomentMissing)
+  // The kind of diagram and its level of detail, if the lesson prescribes them.
+  const { figure, depth } = viewOfPart(lesson, index)
+  const isCursorAtPart = useSession(({ cursor, view }) => {
+    const isSameFigure = (figure ?? view.figure) === view.figure
+    const isSameDepth = view.figure !== 'sequence' || (depth ?? view.depth) === view.depth
+    return cursor.ordinal === stop?.ordinal && isSameFigure && isSameDepth
+  })
+  const movePartToCursor = (): void => {
+    app.intents.setPlaying(false)
+    changeLesson(app, (current) => withMomentAndView(current, index, currentMomentAndView(app.store.getState())))
+    lessonEditorStore(app).setState({ isMomentMissing: false })
+    focusAfterRender('[name=subject]')
+  }
+  if (isCursorAtPart) return <p className="muted">{t('subject.hint')}</p>
+  return (
+    <>
+      {isMomentMissing ? <p className={styles.warning}>{t('part.lost')}</p> : null}
+      <div className={styles.buttons}>
+        {isMomentMissing ? null : <Button onClick={() => openPart(app, index)}>{t('part.show')}</Button>}
+        <Button onClick={movePartToCursor}>{t('part.move')}</Button>
+      </div>
+    </>
+  )
+}
+
+/** A `Task` here is an action that the learner must perform, not a Mesos task. */
+function TaskForm({ task, onChange }: Readonly<{ task: Task; onChange: OnChange<Task | undefined> }>): ReactNode {
+  const { t } = useEditorWords()
+  const change: OnChange<Partial<Task>> = (changes, field) => onChange({ ...task, ...changes }, field)
+  return (
+    <Section title={t('task')} removeLabel={t('task.remove')} onRemove={() => onChange(undefined)}>
+      <TextField of={task} field="text" onChange={change} name="task" label={t('task')} isBare />
+      <TextField of={task} field="hint" onChange={change} name="taskHint" label={t('task.hint')} isLong />
+    </Section>
+  )
+}
+
+export function PartForm({ lesson, index, stop }: PartFormProps): ReactNode {
+  const { t } = useEditorWords()
+  const change = usePartChange(index)
+  const part = lesson.parts[index] as Part
+  const { question, task, goal } = part
+  const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
+  const { ordinal, at = 0 } = stop ?? {}
+  const moment = useMemo(
+    () => (ordinal === undefined ? null : { trace, scenario, ordinal, at }),
+    [trace, scenario, ordinal, at],
+  )
+  const addQuestion = (): void => {
+    change({ question: NEW_QUESTION })
+    focusAfterRender('[name=question]')
+  }
+  const addGoal = (): void => {
+    change({ goal: newGoal({ trace, scenario }, subjectsOf(part)[0]) })
+    focusAfterRender('[name=condition1]')
+  }
+  return (
+    <div className={styles.form}>
+      <TextField of={part} field="title" onChange={change} label={t('part.title')} />
+      <TextField
+        of={part}
+        field="text"
+        onChange={change}
+        label={t('part.text')}
+        placeholder={t('part.textHint')}
+        isLong
+      />
+      <SubjectFields part={part} moment={moment} onChange={change} />
+      <MomentControls lesson={lesson} index={index} stop={stop} />
+      <CheckField
+        label={t('part.showsResult')}
+        checked={part.showsResult === true}
+        onChange={(isOn) => change({ showsResult: isOn || undefined })}
+      />
+      {question ? <QuestionForm question={question} parts={lesson.parts} index={index} onChange={change} /> : null}
+      {task ? <TaskForm task={task} onChange={(next, field) => change({ task: next }, field)} /> : null}
+      {goal ? <GoalForm lesson={lesson} goal={goal} onChange={(next, field) => change({ goal: next }, field)} /> : null}
+      <div className={styles.buttons}>
+        {question ? null : <AddButton name="addQuestion" label={t('question.add')} onClick={addQuestion} />}
+        {goal || task ? null : <AddButton name="addGoal" label={t('goal.add')} onClick={addGoal} />}
+      </div>
+      <details className={styles.more}>
+        <summary>{t('part.notes')}</summary>
+        <TextField of={part} field="notes" onChange={change} label={t('part.notes')} isBare isLong />
+      </details>
+    </div>
+  )
+}

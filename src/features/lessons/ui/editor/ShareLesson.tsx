@@ -1,0 +1,110 @@
+/** Dialog for sharing the lesson being edited: as a link, an embed, a file, a presentation, a handout or a picture. */
+import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
+import { playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { withoutNotes } from '#model/lesson/notes.ts'
+import { lessonDocuments } from '#store/links/lessonSecrets.ts'
+import { isPrivate } from '#store/links/privacy.ts'
+import { linkOfLesson } from '#store/links/writeLink.ts'
+import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useState } from 'react'
+import { createPortal } from 'react-dom'
+import { Link } from '#ui/panels/share/dialog/Link.tsx'
+import { Privacy, useSharing } from '#ui/panels/share/dialog/Privacy.tsx'
+import { savePicture } from '#ui/panels/share/dialog/savePicture.ts'
+import { Button, CommandButton } from '#ui/widgets/Button.tsx'
+import { DialogFrame } from '#ui/widgets/DialogFrame.tsx'
+import { CheckField } from '#ui/widgets/Field.tsx'
+import { useApp, useSession } from '#ui/widgets/context.ts'
+import { useResolved } from '#ui/widgets/useResolved.ts'
+import { sheetPicture } from '../handout/sheetPicture.ts'
+import { usePictures } from '../handout/usePictures.tsx'
+import { lessonFileName, saveLessonFile } from './lessonFiles.ts'
+import { useEditorWords } from './useEditor.ts'
+
+type Format = 'svg' | 'png'
+
+const BLANK_PICTURE = { svg: '', width: 860, height: 0 }
+
+interface SaveProps {
+  readonly lesson: Lesson
+  readonly format: Format
+  readonly onDone: () => void
+}
+
+/** Draws each part (page) of the lesson off the screen, and then saves them all as one picture. */
+function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
+  const words = useEditorWords()
+  const { trace, pictures, isDone, offscreenRenderer } = usePictures(lesson)
+  const save = useEffectEvent(async () => {
+    const frames = lesson.parts.map(({ title, text, picture: pictureFromFile }, index) => {
+      const formatText = partTextFormatter(words, lesson, trace, index)
+      const caption = [formatText(title), formatText(text)].filter(Boolean).join(' — ')
+      const picture = pictures[index] ?? BLANK_PICTURE
+      return { caption, picture, isUntrusted: Boolean(pictureFromFile && pictures[index]) }
+    })
+    await savePicture(`${lessonFileName(lesson)}.${format}`, sheetPicture(frames)).finally(onDone)
+  })
+  useEffect(() => {
+    if (isDone) void save()
+  }, [isDone])
+  // Outside the dialog, whose styles would affect the pictures.
+  return createPortal(offscreenRenderer, document.body)
+}
+
+function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const { t } = useEditorWords()
+  // Finds secrets in the lesson's scenario documents. The link redacts them unless the author includes them.
+  const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
+  const { includesSecrets } = sharing
+  const [includesNotes, setIncludesNotes] = useState(false)
+  const shared = useMemo(() => (includesNotes ? lesson : withoutNotes(lesson)), [lesson, includesNotes])
+  const fragment = useResolved(useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets]))
+  const [savingFormat, setSavingFormat] = useState<Format | null>(null)
+  const pictureButton = (format: Format): ReactNode => (
+    <Button aria-disabled={savingFormat !== null} onClick={() => setSavingFormat(savingFormat ?? format)}>
+      {t(format)}
+    </Button>
+  )
+  return (
+    <DialogFrame
+      isStack
+      title={t('share.title')}
+      actions={
+        <>
+          <Button onClick={() => void saveLessonFile(lesson)}>{t('saveFile')}</Button>
+          <CommandButton id="handout" variant="outline" />
+          <CommandButton id="presentMoments" variant="outline">
+            {t('share.present')}
+          </CommandButton>
+        </>
+      }
+    >
+      {sharing.isSensitive ? <Privacy {...sharing} /> : null}
+      {fragment === null ? (
+        <p role="alert">{t('share.tooLarge')}</p>
+      ) : (
+        <Link label={t('share.link')} fragment={fragment} note={t('share.holds')} />
+      )}
+      {lesson.parts.some(({ notes }) => notes) ? (
+        <CheckField label={t('share.notes')} checked={includesNotes} onChange={setIncludesNotes} />
+      ) : null}
+      {lesson.parts.some(({ picture }) => picture) ? <p className="muted">{t('share.pictures')}</p> : null}
+      {sharing.redacted.some(({ replaced }) => replaced.length > 0) ? <p>{t('share.fileWarning')}</p> : null}
+      <p className="flex-wrap">
+        {pictureButton('png')}
+        {pictureButton('svg')}
+      </p>
+      {savingFormat ? <SavePicture lesson={lesson} format={savingFormat} onDone={() => setSavingFormat(null)} /> : null}
+    </DialogFrame>
+  )
+}
+
+export function ShareLesson(): ReactNode {
+  const app = useApp()
+  const [lesson] = useState(() => {
+    const draft = lessonEditorStore(app).getState().draft
+    return draft && playableLesson(draft.lesson)
+  })
+  return lesson ? <ShareDialog lesson={lesson} /> : null
+}

@@ -1,0 +1,92 @@
+/** Drop-downs for what a lesson's part highlights (its subjects), as an alternative to clicking them on the page. */
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { partFieldsFor } from '#features/lessons/store/authoring/lessonEdits.ts'
+import { type Part, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { LESSON_LIMITS } from '#model/lesson/limits.ts'
+import { type ReactNode, useMemo } from 'react'
+import { IconButton } from '#ui/widgets/Button.tsx'
+import { SelectField } from '#ui/widgets/Field.tsx'
+import { useSession } from '#ui/widgets/context.ts'
+import { AddButton } from './fields.tsx'
+import styles from './form.module.css'
+import { LISTED_KINDS, subjectKey, subjectName, type SubjectOption, subjectOptions } from './subjects.ts'
+import { focusAfterRender, type PartChange, useEditorWords } from './useEditor.ts'
+
+/** The diagram row at which the part pauses. Its key is ''. */
+const DEFAULT_SUBJECT: Subject = { kind: 'row' }
+
+interface SubjectFieldProps {
+  readonly subject: Subject
+  /** Its index among the part's subjects. */
+  readonly index: number
+  readonly options: readonly SubjectOption[]
+  readonly onChange: (subject: Subject) => void
+}
+
+function SubjectField({ subject, index, options, onChange }: SubjectFieldProps): ReactNode {
+  const words = useEditorWords()
+  const { t } = words
+  const value = subjectKey(subject)
+  const find = (key: string) => options.find((option) => subjectKey(option.subject) === key)
+  return (
+    <SelectField
+      label={index === 0 ? t('subject') : t('subject.nth', { n: index + 1 })}
+      name={index === 0 ? 'subject' : `subject${index}`}
+      value={value}
+      onChange={(key) => onChange(find(key)?.subject ?? DEFAULT_SUBJECT)}
+    >
+      <option value="">{t('subject.default')}</option>
+      {value !== '' && !find(value) ? <option value={value}>{subjectName(words, subject, options)}</option> : null}
+      {LISTED_KINDS.map((kind) => {
+        const optionsOfKind = options.filter((option) => option.subject.kind === kind)
+        return optionsOfKind.length === 0 ? null : (
+          <optgroup key={kind} label={t(`subjects.${kind}`)}>
+            {optionsOfKind.map((option) => (
+              <option key={subjectKey(option.subject)} value={subjectKey(option.subject)}>
+                {option.label}
+              </option>
+            ))}
+          </optgroup>
+        )
+      })}
+    </SelectField>
+  )
+}
+
+interface SubjectFieldsProps {
+  readonly part: Part
+  readonly moment: TraceMoment | null
+  readonly onChange: PartChange
+}
+
+export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): ReactNode {
+  const words = useEditorWords()
+  const view = useSession((session) => session.view)
+  const options = useMemo(() => (moment ? subjectOptions(words, moment, view) : []), [words, moment, view])
+  const subjects = subjectsOf(part)
+  const change = (next: readonly Subject[]): void => onChange(partFieldsFor(next))
+  const add = (): void => {
+    change([...subjects, DEFAULT_SUBJECT])
+    focusAfterRender(`[name=subject${subjects.length}]`)
+  }
+  const remove = (index: number): void => {
+    change(subjects.toSpliced(index, 1))
+    focusAfterRender('[name=subject]')
+  }
+  return (
+    <>
+      {subjects.map((subject, i) => (
+        // oxlint-disable-next-line react/no-array-index-key -- a field keeps the focus while its subject changes
+        <div key={i} className={styles.subject}>
+          <SubjectField {...{ subject, options }} index={i} onChange={(next) => change(subjects.with(i, next))} />
+          {subjects.length > 1 ? (
+            <IconButton icon="cross" label={words.t('subject.remove', { n: i + 1 })} onClick={() => remove(i)} />
+          ) : null}
+        </div>
+      ))}
+      {subjects.length < LESSON_LIMITS.subjects ? (
+        <AddButton name="addSubject" label={words.t('subject.add')} onClick={add} />
+      ) : null}
+    </>
+  )
+}

@@ -1,0 +1,38 @@
+/** Saves a lesson as a file, and opens one in the editor. */
+import { sameJson } from '#base/json.ts'
+import { editLesson } from '#features/lessons/store/authoring/editorOpening.ts'
+import { readLessonOrReport } from '#features/lessons/store/lessonLink.ts'
+import { textOfBytes } from '#model/import/bytes.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { LESSON_LIMITS } from '#model/lesson/limits.ts'
+import { lessonText } from '#model/lesson/text.ts'
+import type { App } from '#store/app.ts'
+import { findBuiltInOrigin } from '#store/links/builtIn.ts'
+import { fileName, saveText } from '#ui/panels/share/dialog/files.ts'
+import { askForFiles } from '#ui/widgets/askForFiles.ts'
+
+export function lessonFileName({ title }: Lesson): string {
+  return fileName(lessonText(title, 'en'), 'lesson')
+}
+
+/** An unchanged built-in scenario is saved as its id. */
+export async function saveLessonFile(lesson: Lesson): Promise<void> {
+  const base = findBuiltInOrigin(lesson.scenario)
+  const scenario = base && sameJson(base.document, lesson.scenario) ? base.id : lesson.scenario
+  const json = JSON.stringify({ ...lesson, scenario }, null, 2)
+  saveText(`${lessonFileName(lesson)}.lesson.json`, 'application/json', `${json}\n`)
+}
+
+async function editLessonFile(app: App, file: File): Promise<void> {
+  const max = LESSON_LIMITS.megabytes
+  if (file.size > max * 2 ** 20)
+    return app.intents.notify({ key: 'notice.import.lessonTooLarge', params: { name: file.name, max }, tone: 'error' })
+  const text = textOfBytes(new Uint8Array(await file.arrayBuffer()))
+  const lesson = await readLessonOrReport(app, text.ok ? text.value : await file.text(), file.name)
+  if (lesson) await editLesson(app, lesson, { isImported: true })
+}
+
+/** Must be called during a click or a key press. */
+export function chooseLessonFile(app: App): void {
+  askForFiles('oneJsonFile', (file) => editLessonFile(app, file))
+}

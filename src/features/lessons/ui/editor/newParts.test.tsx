@@ -1,0 +1,28 @@
+// @vitest-environment happy-dom
+import { FIRST_APP } from '#content/scenarios/first-app.ts'
+import { WORDS } from '#derive/diagram/diagram.fixture.ts'
+import { editLesson } from '#features/lessons/store/authoring/editorOpening.ts'
+import { lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
+import { subjectsOf } from '#model/lesson/document.ts'
+import { act } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { Machine } from '#ui/panels/inspect/machine/Machine.tsx'
+import { renderInApp } from '#ui/render.fixture.tsx'
+import { addPartHere } from './newParts.ts'
+
+const LANE = { kind: 'lane', id: 'agent-1' } as const
+/** The panel opens on the chart of the app's instance. */
+const CHART = { kind: 'chart', id: expect.stringMatching(/^marathon\/instance:my-app\./) }
+
+it.each([
+  ['the open chart', true, null, [CHART]],
+  ['the open chart beside the picked subject', true, LANE, [LANE, CHART]],
+  ['no chart if none is open', false, LANE, [LANE]],
+])('a new part shows learners %s', async (_, isOpen, picked, subjects) => {
+  const { app } = await renderInApp(isOpen ? <Machine /> : null)
+  await act(() => editLesson(app, { version: 1, kind: 'lesson', title: '', scenario: FIRST_APP, parts: [] }, {}))
+  const editor = lessonEditorStore(app)
+  editor.setState({ pickedSubject: picked })
+  act(() => addPartHere(app, WORDS))
+  expect(subjectsOf(editor.getState().draft.lesson.parts.at(-1))).toEqual(subjects)
+})

@@ -1,0 +1,70 @@
+/** The head of a handout: title, summary, lines for name and date, and the link to the lesson. */
+import { documentText } from '#content/locales/documentText.ts'
+import { LESSONS } from '#features/lessons/content/lessons/index.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { isLocalAddress } from '#store/links/publicAddress.ts'
+import { withoutNotes } from '#model/lesson/notes.ts'
+import { linkOfLesson } from '#store/links/writeLink.ts'
+import { type ReactNode, useCallback } from 'react'
+import { MAX_QR_LENGTH, Qr } from '#ui/widgets/Qr.tsx'
+import { useWords } from '#ui/widgets/context.ts'
+import { useResolved } from '#ui/widgets/useResolved.ts'
+import styles from './handout.module.css'
+import { shortLinkForTyping } from './typedLink.ts'
+
+export interface HeadProps {
+  readonly lesson: Lesson
+  readonly pageUrl: string
+  /** Whether the link includes values that can hold secrets. */
+  readonly includesSecrets: boolean
+}
+
+/** Link and QR code. Only URLs short enough to type are printed: that of a built-in lesson or a built-in scenario. */
+function Link({ lesson, pageUrl, includesSecrets }: HeadProps): ReactNode {
+  const { t, colon } = useWords('handout')
+  const { id } = lesson
+  const createLinkSuffix = useCallback(
+    async () =>
+      id === undefined ? linkOfLesson(withoutNotes(lesson), includesSecrets) : `?lesson=${encodeURIComponent(id)}`,
+    [id, lesson, includesSecrets],
+  )
+  const suffix = useResolved(createLinkSuffix)
+  if (!suffix) return null
+  const link = `${pageUrl}${suffix}`
+  // Only built-in lessons have an id. Any other link contains the whole lesson, and needs a larger code.
+  const isBuiltIn = id !== undefined
+  const qrPx = isBuiltIn ? 96 : 150
+  const shortLink = shortLinkForTyping(link)
+  return (
+    <figure className={styles.qr}>
+      {link.length <= MAX_QR_LENGTH ? <Qr text={link} sizePx={qrPx} /> : null}
+      <figcaption>
+        {isBuiltIn ? `${t('open')}${colon}` : null}
+        <a href={link}>{isBuiltIn ? link : t('open')}</a>
+        {shortLink === null ? null : <p>{`${t('openRun')}${colon}${shortLink}`}</p>}
+        {link.length > MAX_QR_LENGTH ? <p>{t('noQr')}</p> : null}
+        {isLocalAddress(pageUrl) ? <p>{t('local')}</p> : null}
+      </figcaption>
+    </figure>
+  )
+}
+
+export function Head(props: HeadProps): ReactNode {
+  const { t, lang } = useWords('handout')
+  const lessonWords = useWords('lessons')
+  const { id, summary, subtitle } = props.lesson
+  const n = LESSONS.findIndex((entry) => entry.id === id) + 1
+  const title = documentText(props.lesson.title, lang)
+  return (
+    <header className={styles.head}>
+      <div>
+        <h1>{n > 0 ? lessonWords.t('lesson.name', { n, title }) : title}</h1>
+        <p className={styles.written}>{documentText(summary ?? subtitle, lang)}</p>
+        <p className={styles.who}>
+          {t('name')} <i /> {t('date')} <i />
+        </p>
+      </div>
+      <Link {...props} />
+    </header>
+  )
+}

@@ -1,0 +1,79 @@
+/** Prints a lesson's questions on its handout, and the sheet of answers. */
+import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import type { Lesson, Question } from '#model/lesson/document.ts'
+import { useWords } from '#ui/widgets/context.ts'
+import type { ReactNode } from 'react'
+import styles from './handout.module.css'
+
+/** Ruled lines for handwriting. */
+export function Lines({ count }: { readonly count: number }): ReactNode {
+  return (
+    <div className={styles.lines} aria-hidden="true">
+      {Array.from({ length: count }, (_, n) => (
+        <i key={n} />
+      ))}
+    </div>
+  )
+}
+
+type QuestionProps = Readonly<{ question: Question; format: LessonTextFormatter }>
+
+export function PrintedQuestion({ question: { text, answers = [] }, format }: QuestionProps): ReactNode {
+  return (
+    <>
+      <p className={styles.written}>{format(text)}</p>
+      {answers.length === 0 ? (
+        <Lines count={3} />
+      ) : (
+        <ol className={styles.options}>
+          {answers.map((answer, k) => (
+            <li key={k}>{format(answer.text)}</li>
+          ))}
+        </ol>
+      )}
+    </>
+  )
+}
+
+/** The correct answers by their letters, with explanations. If none is marked correct, all explained ones. */
+function solutionOf({ answers = [], explanation }: Question, format: LessonTextFormatter): readonly string[] {
+  const hasCorrect = answers.some(({ correct }) => correct)
+  const lines = answers.flatMap((answer, index) => {
+    const isListed = hasCorrect ? answer.correct : answer.explanation
+    const letter = String.fromCodePoint('A'.charCodeAt(0) + index)
+    return isListed ? [`${letter}. ${format(answer.text)}`, format(answer.explanation)] : []
+  })
+  return [...lines, format(explanation)]
+}
+
+interface AnswersProps {
+  readonly lesson: Lesson
+  /** Returns the function that translates a part's texts and fills in their placeholders. */
+  readonly formatOf: (part: number) => LessonTextFormatter
+}
+
+export function Answers({ lesson, formatOf }: AnswersProps): ReactNode {
+  const { t } = useWords('handout')
+  const ofParts = lesson.parts.map(({ question, goal }, n) => {
+    const format = formatOf(n)
+    const lines = [...(question ? solutionOf(question, format) : []), format(goal?.cause), format(goal?.solution?.text)]
+    return { label: t('part', { n: n + 1 }), lines }
+  })
+  const ofReview = (lesson.review ?? []).map((question, n) => ({
+    label: t('question', { n: n + 1 }),
+    lines: solutionOf(question, formatOf(0)),
+  }))
+  return (
+    <section className={styles.answers}>
+      <h2>{t('answersTitle')}</h2>
+      {[...ofParts, ...ofReview].map(({ label, lines }) =>
+        lines.some(Boolean) ? (
+          <p key={label} className={styles.written}>
+            <strong>{label}</strong>
+            {`\n${lines.filter(Boolean).join('\n')}`}
+          </p>
+        ) : null,
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,76 @@
+/**
+ * Simulates a lesson for its printed handout, and describes the picture to draw (a `Shot`) for each of its parts.
+ *
+ * A part is one page of a lesson. It pauses the run at one event, its `stop`, and points at some things, its
+ * `subjects`. The picture shows the sequence diagram up to that event, and the views in which the subjects appear.
+ */
+import { machineOfSubject, timelineTargets } from '#derive/subjects/lessonSubject.ts'
+import type { Figure } from '#derive/view.ts'
+import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
+import { stopOfPart } from '#features/lessons/store/authoring/editorRun.ts'
+import { simulateLesson, type RunScenario } from '#features/lessons/store/learning/lessonRun.ts'
+import { type Lesson, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { viewOfPart } from '#model/lesson/lessonView.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { sameDocument } from '#store/links/opening.ts'
+import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
+import type { Shot } from '#ui/pictures/shot.ts'
+import { panelSelector, stateSelector } from '../lessons/selectors.ts'
+
+export type SimulatedLesson = Pick<Branch, 'trace' | 'scenario'>
+
+/**
+ * Reuses the run that is open in the page if it reaches every part, and else simulates the lesson with its exercises
+ * solved. If that fails, an incomplete open run is better than none.
+ */
+export async function simulateLessonForPrint(
+  lesson: Lesson,
+  session: Session,
+  run: RunScenario,
+): Promise<SimulatedLesson | null> {
+  const branch = currentBranch(session)
+  const isOpen = sameDocument(branch.document, lesson.scenario)
+  const reachesAllParts = isOpen && findPartPositions(lesson, branch.trace).every(({ stop }) => stop)
+  if (reachesAllParts) return branch
+  const simulated = await simulateLesson(lesson, run)
+  const parsed = simulated && parseScenario(simulated.document)
+  if (simulated && parsed?.ok) return { trace: simulated.trace, scenario: parsed.value }
+  return isOpen ? branch : null
+}
+
+/** The panel beside the diagram: the DRF order for a framework's share, the cluster for an app, agent or task. */
+function sidePanelFor(subjects: readonly Subject[]): Pick<Shot, 'panel'> {
+  if (subjects.some(({ kind }) => kind === 'share')) return { panel: 'order' }
+  return subjects.some(({ kind }) => ['app', 'agent', 'task'].includes(kind)) ? { panel: 'cluster' } : {}
+}
+
+/** Null if there is nothing to show. `defaultFigure` is the kind of diagram to draw unless the lesson chooses one. */
+export function shotOfPart(lesson: Lesson, part: number, run: SimulatedLesson, defaultFigure: Figure): Shot | null {
+  const { trace, scenario } = run
+  const ordinal = stopOfPart(lesson, trace, part)?.ordinal ?? -1 // Index of the last event to show; -1 for none.
+  const subjects = subjectsOf(lesson.parts[part])
+  const targetsInTimeline = timelineTargets(run, ordinal, subjects)
+  const showsTimeline = targetsInTimeline.length > 0
+  // A `chart` subject is a state in the chart of a state machine, which it names by a pattern such as `master/task:*`.
+  const chartSubject = subjects.find((subject) => subject.kind === 'chart')
+  const machineId = chartSubject && machineOfSubject(trace, ordinal, chartSubject.id)
+  // If the only subject is in the timeline or in a state chart, that view is the whole picture.
+  const omitsDiagram = subjects.length === 1 && (showsTimeline || Boolean(machineId))
+  if (ordinal < 0 && !omitsDiagram) return null
+
+  const selectorsToOutline = subjects.flatMap((subject) => panelSelector(subject) ?? [])
+  if (machineId) selectorsToOutline.push(stateSelector(chartSubject.state))
+  return {
+    trace,
+    scenario,
+    ordinal,
+    view: { figure: defaultFigure, ...viewOfPart(lesson, part) },
+    lessonPart: { lesson, part },
+    // The renderer adds the diagram to a timeline or chart only if it gets `subjects` to highlight in the diagram.
+    ...(omitsDiagram ? {} : { subjects }),
+    ...(showsTimeline ? { timelineTargets: targetsInTimeline } : {}),
+    ...(machineId ? { machine: machineId } : {}),
+    ...sidePanelFor(subjects),
+    framed: selectorsToOutline,
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * Provides a picture for each part (page) of a lesson's printed handout. A part that has no stored picture gets a
+ * `Shot`, a description of what to draw. The shots are drawn off the screen one by one, and replaced by their pictures.
+ */
+import type { Lesson } from '#model/lesson/document.ts'
+import { TraceStore } from '#model/trace/store.ts'
+import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
+import { useEffect, useState } from 'react'
+import { OffscreenRenderer } from '#ui/pictures/OffscreenRenderer.tsx'
+import type { Picture } from '#ui/pictures/picture.ts'
+import type { Shot } from '#ui/pictures/shot.ts'
+import { useApp } from '#ui/widgets/context.ts'
+import { simulateLessonForPrint, shotOfPart } from './partShots.ts'
+import { unpackPicture } from './storedPicture.ts'
+
+const MAX_RECORDS = 200_000
+const EMPTY_TRACE = new TraceStore()
+
+/** Null if the part has no picture. */
+type Slot = Picture | Shot | null
+
+const isShot = (slot: Slot): slot is Shot => slot !== null && 'trace' in slot
+
+/** `lesson` must stay the same while the caller is mounted. */
+export function usePictures(lesson: Lesson) {
+  const { makeWorker, store } = useApp()
+  const [trace, setTrace] = useState(EMPTY_TRACE)
+  // One slot for each part; null until the lesson is simulated.
+  const [slots, setSlots] = useState<readonly Slot[] | null>(null)
+  useEffect(() => {
+    const runs = new OffscreenRuns(makeWorker)
+    const session = store.getState()
+    let isWanted = true
+    const prepare = async (): Promise<void> => {
+      const simulated = await simulateLessonForPrint(lesson, session, (document) => runs.run(document, MAX_RECORDS))
+      runs.stop()
+      const stored = await Promise.all(lesson.parts.map(async ({ picture }) => picture && unpackPicture(picture)))
+      if (!isWanted) return
+      const shotOf = (part: number) => simulated && shotOfPart(lesson, part, simulated, session.view.figure)
+      setTrace(simulated?.trace ?? EMPTY_TRACE)
+      setSlots(stored.map((picture, part) => picture ?? shotOf(part)))
+    }
+    void prepare()
+    return () => {
+      isWanted = false
+      runs.stop()
+    }
+  }, [lesson, makeWorker, store])
+
+  const pictures: (Picture | null)[] = []
+  for (const slot of slots ?? []) {
+    if (isShot(slot)) break
+    pictures.push(slot)
+  }
+  const nextPart = pictures.length
+  const nextShot = slots?.find(isShot)
+  const onDrawn = (picture: Picture | null): void => setSlots(slots && slots.with(nextPart, picture))
+  return {
+    /** The event log of the lesson's run. Empty until it is simulated, and if that fails. */
+    trace,
+    /** By part, up to the first part that still has to be drawn. */
+    pictures,
+    isDone: slots !== null && !nextShot,
+    /** Draws the next picture. The caller must render it, or drawing stalls. */
+    offscreenRenderer: nextShot ? <OffscreenRenderer key={nextPart} shot={nextShot} onDrawn={onDrawn} /> : null,
+  }
+}

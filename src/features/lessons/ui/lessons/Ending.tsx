@@ -1,0 +1,102 @@
+/** A lesson's closing page: its takeaways, how the learner did, and where to go further. */
+import { documentText } from '#content/locales/documentText.ts'
+import { FIRST_COURSE, LESSONS } from '#features/lessons/content/lessons/index.ts'
+import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { scoreOf } from '#features/lessons/derive/questions.ts'
+import { beginLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
+import { goToPart } from '#features/lessons/store/learning/lessonPlay.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { parseNextSetting } from '#model/lesson/nextSetting.ts'
+import { openWhatIf } from '#store/session/openWhatIf.ts'
+import type { ReactNode } from 'react'
+import { Button } from '#ui/widgets/Button.tsx'
+import { Icon } from '#ui/widgets/Icon.tsx'
+import { useApp, useOpenPanels, useWords } from '#ui/widgets/context.ts'
+import { lazily } from '#ui/widgets/lazily.tsx'
+import styles from './ending.module.css'
+import { useBuiltInLesson } from './useBuiltInLesson.ts'
+import { usePartTexts } from './useLesson.ts'
+
+const MapOfFirstLaunch = lazily(async () => (await import('#ui/panels/explain/loss/MapButton.tsx')).MapOfFirstLaunch)
+
+interface EndingProps {
+  readonly lesson: Lesson
+  readonly progress: LessonProgress
+}
+
+function Score({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const app = useApp()
+  const { t } = useWords('lessons')
+  const given = useOpenPanels(({ givenAnswers }) => givenAnswers)
+  const { right, total, skippedParts } = scoreOf(lesson, given)
+  const [firstSkipped] = skippedParts
+  return (
+    <div className={styles.score}>
+      {skippedParts.length === total ? null : (
+        <p data-all-right={right === total || undefined}>
+          {right === total ? <Icon name="check" /> : null}
+          {t('ending.score', { right, count: total })}
+        </p>
+      )}
+      {firstSkipped === undefined ? null : (
+        <Button variant="link" onClick={() => void goToPart(app, firstSkipped)}>
+          {t('ending.skipped', { count: skippedParts.length })}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+function WhatIfLink({ lesson: { next }, progress }: EndingProps): ReactNode {
+  const app = useApp()
+  const { t } = useWords('whatIf')
+  const setting = parseNextSetting(next?.setting ?? '')
+  if (!setting) return null
+  const open = (): void => {
+    const stop = progress.partPositions[next?.part === undefined ? progress.part : next.part - 1]?.stop
+    if (stop) app.playback.pauseAt(stop)
+    openWhatIf(app, setting.id, setting.subject)
+  }
+  return <Button onClick={open}>{t('question', { ask: t(`ask.${setting.id}`) })}</Button>
+}
+
+function LessonLink({ id, kind }: { readonly id: string; readonly kind: 'challenge' | 'course' }): ReactNode {
+  const app = useApp()
+  const { t, lang } = useWords('lessons')
+  const target = useBuiltInLesson(id)
+  if (!target) return target === null ? <p>{t('ending.noChallenge', { id })}</p> : null
+  const title = documentText(target.title, lang)
+  return <Button onClick={() => beginLesson(app, target)}>{t(`ending.${kind}`, { title })}</Button>
+}
+
+/** The lesson that follows in the first course, unless it is the next lesson anyway. */
+function nextInFirstCourse({ id = '' }: Lesson): string | undefined {
+  const next = FIRST_COURSE.includes(id) ? FIRST_COURSE[FIRST_COURSE.indexOf(id) + 1] : undefined
+  return LESSONS[LESSONS.findIndex((entry) => entry.id === id) + 1]?.id === next ? undefined : next
+}
+
+export function Ending({ lesson, progress }: EndingProps): ReactNode {
+  const app = useApp()
+  const { t } = useWords('lessons')
+  const formatText = usePartTexts(lesson, progress.part)
+  const { takeaways = [], next = {} } = lesson
+  const inCourse = nextInFirstCourse(lesson)
+  return (
+    <div className={styles.ending} data-lesson-ending>
+      <h3>{t('ending.title')}</h3>
+      <ul>
+        {[...new Set(takeaways.map(formatText))].filter(Boolean).map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+      <Score lesson={lesson} />
+      <div className={styles.further}>
+        <h4>{t('ending.further')}</h4>
+        <WhatIfLink lesson={lesson} progress={progress} />
+        {lesson.id === 'two-acknowledgements' ? <MapOfFirstLaunch beforeOpen={() => endLesson(app)} /> : null}
+        {next.challenge ? <LessonLink id={next.challenge} kind="challenge" /> : null}
+        {inCourse ? <LessonLink id={inCourse} kind="course" /> : null}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,35 @@
+// @vitest-environment happy-dom
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
+import { renderInApp } from '#ui/render.fixture.tsx'
+import { Learn } from './Learn.tsx'
+
+it('exports, clears and imports the progress, and refuses other files', async () => {
+  const saved = vi.spyOn(URL, 'createObjectURL')
+  const download = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined)
+  onTestFinished(() => void vi.restoreAllMocks())
+  const { app, user } = await renderInApp(<Learn about={null} />)
+  const learning = learnerProgressStore(app)
+  act(() => learning.setState({ predicted: { offered: { right: 1, wrong: 0 } } }))
+  const { predicted } = learning.getState()
+  const progress = await screen.findByRole('region', { name: 'Progress' })
+  const click = (name: string) => user.click(within(progress).getByRole('button', { name }))
+  const openChooser = vi.spyOn(HTMLInputElement.prototype, 'click')
+  const choose = async (content: BlobPart) => {
+    await click('Import')
+    fireEvent.change(openChooser.mock.contexts.at(-1), { target: { files: [new File([content], 'progress.json')] } })
+  }
+
+  await click('Export')
+  expect(download).toHaveBeenCalledOnce()
+  const exported = await (saved.mock.calls[0][0] as Blob).text()
+  await click('Clear')
+  expect(learning.getState().predicted).not.toEqual(predicted)
+
+  await choose('{"lessons":"all"}')
+  await within(progress).findByRole('alert')
+  await choose(exported)
+  await waitFor(() => expect(learning.getState().predicted).toEqual(predicted))
+  expect(within(progress).queryByRole('alert')).toBe(null)
+})

@@ -1,0 +1,109 @@
+/** A lesson's Back and Next. At a task, a link that solves it takes Next's place; at the end, the way out does. */
+import { documentText } from '#content/locales/documentText.ts'
+import { LESSONS } from '#features/lessons/content/lessons/index.ts'
+import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { hasEnding } from '#features/lessons/derive/questions.ts'
+import { skipQuestion } from '#features/lessons/store/learning/givenAnswers.ts'
+import { pressNext, playToNextPart } from '#features/lessons/store/learning/lessonNext.ts'
+import { beginLesson, endLesson } from '#features/lessons/store/learning/lessonOpening.ts'
+import { pressBack } from '#features/lessons/store/learning/lessonPlay.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { openDialog } from '#store/session/openPanels.ts'
+import { type MouseEvent, type ReactNode } from 'react'
+import { Button } from '#ui/widgets/Button.tsx'
+import { useApp, useOpenPanels, useWords } from '#ui/widgets/context.ts'
+import { useListener } from '#ui/widgets/useListener.ts'
+import styles from './lesson.module.css'
+import { useBuiltInLesson } from './useBuiltInLesson.ts'
+
+/** The second click of a double click must not skip, solve or leave what the first has brought up. */
+const isRepeatedClick = (clickCount: number): boolean => clickCount > 1
+
+/** Page Down and Page Up step through the lesson regardless of the focus, unless a dialog is open. */
+function usePageKeys(): void {
+  const app = useApp()
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { dialog, presenting } = app.panels.getState()
+    // The presentation handles these keys itself.
+    if ((event.key !== 'PageDown' && event.key !== 'PageUp') || dialog !== null || presenting) return
+    event.preventDefault()
+    event.stopPropagation()
+    if (event.key === 'PageUp') pressBack(app)
+    else void pressNext(app)
+  }
+  useListener(window, 'keydown', onKeyDown, { capture: true })
+}
+
+/** Closes a user's lesson, or opens the next built-in one, or after the last one the challenges. */
+function ExitButton({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const app = useApp()
+  const { t, lang, colon } = useWords('lessons')
+  const index = LESSONS.findIndex(({ id }) => id === lesson.id)
+  const nextId = index < 0 ? undefined : LESSONS[index + 1]?.id
+  const next = useBuiltInLesson(nextId)
+  const leave = ({ detail }: MouseEvent): void => {
+    if (isRepeatedClick(detail)) return
+    if (next) beginLesson(app, next)
+    else if (index < 0) endLesson(app)
+    else openDialog(app.panels, 'learn', 'challenges')
+  }
+  if (nextId !== undefined && !next) return null
+  return (
+    <Button variant="primary" className={styles.exit} onClick={leave}>
+      {next ? `${t('lesson.following')}${colon}${documentText(next.title, lang)}` : t(index < 0 ? 'finish' : 'real')}
+    </Button>
+  )
+}
+
+/** What the lesson waits for. */
+export type AwaitedInput = 'answer' | 'task' | 'next'
+
+interface ButtonsProps {
+  readonly lesson: Lesson
+  readonly progress: LessonProgress
+  readonly awaited: AwaitedInput
+}
+
+function ForwardButton({ progress: { part, task }, awaited }: ButtonsProps): ReactNode {
+  const app = useApp()
+  const { t } = useWords('lessons')
+  const advance = ({ detail }: MouseEvent): void => {
+    if (isRepeatedClick(detail)) {
+      if (awaited === 'next') void playToNextPart(app)
+    } else if (awaited === 'answer' && task === 'open') skipQuestion(app, part)
+    else void pressNext(app)
+  }
+  // The keys keep React from turning the focused Next into the link.
+  return awaited === 'task' ? (
+    <Button key="solve" variant="link" className={styles.next} onClick={advance}>
+      {t('lesson.do')}
+    </Button>
+  ) : (
+    <Button
+      key="next"
+      variant={awaited === 'answer' ? 'outline' : 'primary'}
+      className={styles.next}
+      aria-description={awaited === 'answer' ? t('skips') : undefined}
+      data-lesson-next
+      onClick={advance}
+    >
+      {t('narration.next')}
+    </Button>
+  )
+}
+
+export function LessonButtons(props: ButtonsProps): ReactNode {
+  const { lesson, progress } = props
+  const app = useApp()
+  const { t } = useWords('lessons')
+  usePageKeys()
+  const isAtEnding = useOpenPanels((panels) => panels.isAtEnding)
+  const endsHere = !hasEnding(lesson) && progress.part === lesson.parts.length - 1 && progress.task !== 'open'
+  if (lesson.parts.length === 1 && endsHere) return null
+  return (
+    <div className={styles.actions}>
+      <Button onClick={() => pressBack(app)}>{t('narration.back')}</Button>
+      {isAtEnding || endsHere ? <ExitButton lesson={lesson} /> : <ForwardButton {...props} />}
+    </div>
+  )
+}

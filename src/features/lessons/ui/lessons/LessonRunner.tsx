@@ -1,0 +1,141 @@
+/**
+ * The card that plays a lesson. A lesson is a list of parts. Each stops the run at one moment, highlights `subjects` on
+ * the page, and may have a question, a `task` (one action to perform) or a `goal` (a challenge). The `panels` store
+ * holds the page's UI state, including the index of the current part.
+ */
+import { TERMS } from '#content/glossary/terms.ts'
+import { LESSONS } from '#features/lessons/content/lessons/index.ts'
+import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { termsOfParts } from '#features/lessons/derive/lessonTerms.ts'
+import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
+import { syncLessonWithPlayback } from '#features/lessons/store/learning/lessonPace.ts'
+import { saveProgress } from '#features/lessons/store/learning/saveProgress.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
+import { failedNextCount } from '#store/session/lessonStores.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { memo, type ReactNode, useCallback, useEffect, useState } from 'react'
+import { TermList } from '#ui/widgets/TermList.tsx'
+import { useApp, useBranch, useOpenPanels, useWords } from '#ui/widgets/context.ts'
+import { lazily } from '#ui/widgets/lazily.tsx'
+import { Ending } from './Ending.tsx'
+import { OffScriptNotice } from './OffScriptNotice.tsx'
+import styles from './lesson.module.css'
+import { type AwaitedInput, LessonButtons } from './LessonButtons.tsx'
+import { LessonHead } from './LessonHead.tsx'
+import { useShowSubjectPanels, useSubjects } from './useSubjects.ts'
+import { PartContent } from './PartContent.tsx'
+import { SubjectPanels } from './SubjectPanel.tsx'
+import { useTaskRoute } from './TaskBox.tsx'
+import { useProgress } from './useLesson.ts'
+import { useLessonFocus } from './useLessonFocus.ts'
+
+const GoalPanel = lazily(async () => (await import('../challenge/GoalPanel.tsx')).GoalPanel)
+
+const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; readonly part: number }): ReactNode {
+  const { t, lang, documentLang, series, colon } = useWords('lessons')
+  const terms = termsOfParts(lesson, TERMS, documentLang)[part] ?? []
+  if (terms.length === 0) return null
+  return (
+    <details className={styles.terms}>
+      <summary>
+        {t('lesson.terms')}
+        <span>{`${colon}${series(terms.map((term) => term[lang]))}`}</span>
+      </summary>
+      <TermList terms={terms} />
+    </details>
+  )
+})
+
+/** A flag that is cleared when the run is edited (which changes its `epoch`) or the part changes. */
+function useFlagForPart(): readonly [isSet: boolean, set: () => void] {
+  const { store, panels } = useApp()
+  const [setAt, markSetAt] = useState<{ epoch: number; part: number }>()
+  const set = useCallback(
+    () => markSetAt({ epoch: currentBranch(store.getState()).epoch, part: panels.getState().part }),
+    [store, panels],
+  )
+  const epoch = useBranch((branch) => branch.epoch)
+  const part = useOpenPanels((open) => open.part)
+  return [setAt?.epoch === epoch && setAt.part === part, set]
+}
+
+/** Makes playback follow the lesson, and returns which of the learner's attempts to go on have failed in this part. */
+function useLessonPlayback(lesson: Lesson) {
+  const app = useApp()
+  // Set when Next finds no further part in this run; each such press raises `failedNextCount`.
+  const [isNextPartMissing, onNextFailed] = useFlagForPart()
+  useEffect(() => failedNextCount.subscribe(onNextFailed), [onNextFailed])
+  // Set when the learner presses Play while the part's task is still open.
+  const [isPlayBlocked, onPlayBlocked] = useFlagForPart()
+  useEffect(() => syncLessonWithPlayback(app, lesson, onPlayBlocked), [app, lesson, onPlayBlocked])
+  return { isNextPartMissing, isPlayBlocked }
+}
+
+function useSavedProgress(lesson: Lesson, partIndex: number): void {
+  const app = useApp()
+  const answers = useOpenPanels(({ givenAnswers }) => givenAnswers)
+  useEffect(() => {
+    if (LESSONS.some(({ id }) => id === lesson.id)) saveProgress(learnerProgressStore(app), lesson, partIndex, answers)
+  }, [app, lesson, partIndex, answers])
+}
+
+/** A prediction comes before its part's task, unless the learner insists on playing. */
+function useAwaited({ question }: Part, { part, task }: LessonProgress, isPlayBlocked: boolean): AwaitedInput {
+  const isUnanswered = useOpenPanels(({ givenAnswers }) => Boolean(question?.answers?.length) && !givenAnswers[part])
+  if (task === 'open') return isUnanswered && question?.predicts && !isPlayBlocked ? 'answer' : 'task'
+  return isUnanswered ? 'answer' : 'next'
+}
+
+export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const { t } = useWords('lessons')
+  const progress = useProgress(lesson)
+  const partIndex = progress.part
+  const part = lesson.parts[partIndex] as Part
+  const isAtEnding = useOpenPanels((panels) => panels.isAtEnding)
+  const goal = isAtEnding ? undefined : part.goal
+  const { isNextPartMissing, isPlayBlocked } = useLessonPlayback(lesson)
+  const awaited = useAwaited(part, progress, isPlayBlocked)
+  const route = useTaskRoute(awaited === 'task' ? part.task : undefined)
+  const subjects = useSubjects(lesson, progress)
+  useShowSubjectPanels(lesson, part, subjects, route?.panel ?? null)
+  useSavedProgress(lesson, partIndex)
+  const page = `${lesson.id} ${isAtEnding ? 'ending' : partIndex}`
+  const card = useLessonFocus(lesson, page, awaited)
+  const isTaskHidden = awaited === 'answer' && progress.task === 'open'
+  const content = isAtEnding ? (
+    <Ending lesson={lesson} progress={progress} />
+  ) : (
+    <PartContent {...{ lesson, progress, isTaskHidden, route, isPlayBlocked }} />
+  )
+  return (
+    <section
+      ref={card}
+      className={styles.lesson}
+      aria-label={t('lesson.title')}
+      data-steps={!goal && lesson.parts.length > 1 ? '' : undefined}
+    >
+      <LessonHead lesson={lesson} part={partIndex} />
+      <div className={styles.body} aria-live="polite">
+        <div key={page} className={styles.part} tabIndex={-1} data-lesson-text>
+          {goal ? (
+            <GoalPanel lesson={lesson} goal={goal}>
+              {content}
+            </GoalPanel>
+          ) : (
+            content
+          )}
+          <OffScriptNotice
+            lesson={lesson}
+            progress={progress}
+            isNextPartMissing={isNextPartMissing && progress.next === null}
+          />
+        </div>
+      </div>
+      <SubjectPanels subjects={subjects} />
+      <div className={styles.foot}>
+        {goal || isAtEnding ? null : <Terms key={partIndex} lesson={lesson} part={partIndex} />}
+        <LessonButtons lesson={lesson} progress={progress} awaited={awaited} />
+      </div>
+    </section>
+  )
+}

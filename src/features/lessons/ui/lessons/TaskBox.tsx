@@ -1,0 +1,77 @@
+/** The learner's exercise (`task`, not a Mesos task) in a lesson. It points at the lab's control that does it. */
+import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import type { Task } from '#model/lesson/document.ts'
+import { taskReminderStore } from '#store/session/lessonStores.ts'
+import { type ReactNode, useEffect, useMemo } from 'react'
+import { actionLabel } from '#ui/acting/actionLabel.ts'
+import { useApp, useBranch, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
+import { useScreenSize } from '#ui/widgets/media.ts'
+import { useScrollIntoView } from '#ui/widgets/useScrollIntoView.ts'
+import styles from './lesson.module.css'
+import { markNextControl } from './markControl.ts'
+import { type TaskRoute, taskRoute } from './taskRoute.ts'
+
+/** Null without a task, and in a presentation, which has no controls. */
+export function useTaskRoute(task: Task | undefined): TaskRoute | null {
+  const words = useWords()
+  const scenario = useBranch((branch) => branch.scenario)
+  const presenting = useOpenPanels((panels) => panels.presenting)
+  const isDesktop = useScreenSize() === 'desktop'
+  const hasSheet = useSession(({ embed }) => embed || !isDesktop)
+  return useMemo(
+    () => (task && !presenting ? taskRoute({ words, scenario, hasSheet }, task.solution) : null),
+    [task, presenting, words, scenario, hasSheet],
+  )
+}
+
+function usePointAtControls(route: TaskRoute | null): void {
+  const { panels } = useApp()
+  const isTaskOpen = route !== null
+  useEffect(() => (route ? markNextControl(route.controls) : undefined), [route])
+  useEffect(() => {
+    if (!isTaskOpen) return undefined
+    panels.setState({ isTaskOpen })
+    return () => panels.setState(({ sheet }) => ({ isTaskOpen: false, sheet: { ...sheet, size: 'closed' } }))
+  }, [panels, isTaskOpen])
+}
+
+interface TaskProps {
+  readonly task: Task
+  readonly route: TaskRoute | null
+  readonly state: LessonProgress['task']
+  /** Whether the task tests a prediction that stands above it. */
+  readonly followsGuess: boolean
+  /** Whether the learner pressed Play while the task is open. */
+  readonly isPlayBlocked: boolean
+  readonly formatText: LessonTextFormatter
+}
+
+export function TaskBox({ task, route, state, followsGuess, isPlayBlocked, formatText }: TaskProps): ReactNode {
+  const words = useWords('lessons')
+  const { t } = words
+  const isOpen = state === 'open'
+  const box = useScrollIntoView<HTMLDivElement>(isPlayBlocked || followsGuess, isPlayBlocked)
+  // A hint may contain `{act}`, which stands for the name of the solution's action in the menus.
+  const hint = words.say(formatText(task.hint), { act: actionLabel(words, task.solution) })
+  usePointAtControls(isOpen ? route : null)
+
+  // Published in a store, so that a dialog that covers this box can repeat the task.
+  const reminder = isOpen ? [t('lesson.goal'), formatText(task.text), hint].join(words.gap) : null
+  useEffect(() => {
+    taskReminderStore.setState(reminder, /* replace */ true)
+    return () => taskReminderStore.setState(null, /* replace */ true)
+  }, [reminder])
+
+  return (
+    <div ref={box} className={styles.task} data-state={state}>
+      <p>
+        <strong>{t(followsGuess ? 'findOut' : 'lesson.goal')}</strong> {formatText(task.text)}{' '}
+        {isOpen ? '' : <span>{t('done')}</span>}
+      </p>
+      {isOpen && route?.directions ? <p className={styles.hint}>{route.directions}</p> : null}
+      {isOpen && hint ? <p className={styles.hint}>{hint}</p> : null}
+      {isOpen && isPlayBlocked ? <p className={styles.hint}>{t('held')}</p> : null}
+    </div>
+  )
+}

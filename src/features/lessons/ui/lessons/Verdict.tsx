@@ -1,0 +1,51 @@
+/** Says whether an answer was right. After a wrong or skipped one it gives the right answer with its reason. */
+import type { LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
+import type { Lesson, Question } from '#model/lesson/document.ts'
+import { useOpenPanels, useWords } from '#ui/widgets/context.ts'
+import type { ReactNode } from 'react'
+import styles from './question.module.css'
+import { usePartTexts } from './useLesson.ts'
+
+interface VerdictProps {
+  readonly question: Question
+  /** Index of the chosen answer; null without one. */
+  readonly index: number | null
+  readonly formatText: LessonTextFormatter
+  /** Whether the answers are out of view, so that the verdict has to quote them. */
+  readonly quotesAnswers?: boolean
+}
+
+export function Verdict({ question, index, formatText, quotesAnswers = false }: VerdictProps): ReactNode {
+  const { t, gap } = useWords('lessons')
+  const { answers = [], explanation } = question
+  const chosen = answers[index ?? -1]
+  const right = chosen?.correct ? chosen : answers.find(({ correct }) => correct)
+  const verdict = chosen && right && (chosen === right ? 'right' : 'wrong')
+  const missed = chosen === right ? undefined : right
+  const sentences = [
+    quotesAnswers && chosen && !missed && t('guessed', { answer: formatText(chosen.text) }),
+    formatText(chosen?.explanation),
+    missed && (quotesAnswers || missed.explanation) && t('rightAnswer', { answer: formatText(missed.text) }),
+    formatText(missed?.explanation),
+    formatText(explanation),
+  ].filter(Boolean)
+  return (
+    <p className={styles.verdict} data-verdict={verdict}>
+      {verdict ? <strong>{`${t(verdict)}${gap}`}</strong> : null}
+      {sentences.join(gap)}
+    </p>
+  )
+}
+
+/** The verdict on the prediction of an earlier part. There is none for a learner who has not seen that question. */
+export function GuessVerdict({ lesson, askedAt }: { readonly lesson: Lesson; readonly askedAt: number }): ReactNode {
+  const given = useOpenPanels(({ givenAnswers, isSeekingPart }) => (isSeekingPart ? null : givenAnswers[askedAt]))
+  const formatText = usePartTexts(lesson, askedAt)
+  const question = lesson.parts[askedAt]?.question
+  if (!given || !question) return null
+  return (
+    <div className={styles.guess}>
+      <Verdict question={question} index={given.index} formatText={formatText} quotesAnswers />
+    </div>
+  )
+}

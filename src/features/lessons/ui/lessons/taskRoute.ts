@@ -1,0 +1,200 @@
+/**
+ * The way through the lab's own controls to an action. For `crashMaster` on a phone it has four stops:
+ *
+ *     Apps › Break it › Crash… › Crash the master
+ *
+ * A control is found by its label, from the same dictionary entry that the control itself uses.
+ */
+import type { Words } from '#content/locales/words.ts'
+import type { LessonAction } from '#model/lesson/document.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { submittableKinds } from '#store/session/work.ts'
+import { actionLabel } from '#ui/acting/actionLabel.ts'
+import { frameworkKindById } from '#ui/acting/supportedActions.ts'
+import { frameworkName } from '#ui/widgets/names.ts'
+import { attributeSelector } from './selectors.ts'
+
+export interface Control {
+  readonly selector: string
+  /** If given, the element's text or accessible label is one of these. */
+  readonly labels?: readonly string[]
+  /** If given, the element lies in a fieldset with this legend. */
+  readonly legend?: string
+  /** How the directions call it. They leave out a control without a name. */
+  readonly name?: string
+}
+
+export interface TaskRoute {
+  /** In the order in which they are used. */
+  readonly controls: readonly Control[]
+  readonly directions: string
+  /** The panel that must be open for the first control. */
+  readonly panel: 'cluster' | 'timeline' | 'shares' | null
+}
+
+interface Page {
+  readonly words: Words
+  readonly scenario: Scenario
+  /** Whether the side panels are tabs of a sheet. */
+  readonly hasSheet: boolean
+}
+
+const labelled = (selector: string, name: string): Control => ({ selector, name, labels: [name] })
+const menuItem = (name: string): Control => labelled('[role=menuitem]:not([data-back])', name)
+
+function routeOf({ words }: Page, controls: readonly Control[], panel: TaskRoute['panel'] = null): TaskRoute {
+  const path = controls.flatMap(({ name }) => name ?? []).join(' › ')
+  return { controls, panel, directions: words.with('lessons').t('route.path', { path }) }
+}
+
+function throughSheet({ words: { t }, hasSheet }: Page, tab: 'apps' | 'cluster' | 'shares'): readonly Control[] {
+  const tabButton = labelled('[role=tab]', t(`sheet.${tab}`))
+  if (!hasSheet) return tab === 'shares' ? [tabButton] : []
+  return [labelled('footer button', t('sheet.apps')), ...(tab === 'apps' ? [] : [tabButton])]
+}
+
+type CardAction = 'drainAgent' | 'reactivateAgent' | 'powerOff' | 'restartAgent' | 'cutLink' | 'healLink'
+
+function onAgentCard({ words }: Page, agent: string, action: CardAction): TaskRoute {
+  const button = words.with('cluster').t(`do.${action}`)
+  const card = attributeSelector('agent-editor', agent)
+  return {
+    controls: [{ selector: attributeSelector('agent', agent) }, labelled(`${card} button`, button)],
+    directions: words.with('lessons').t('route.agent', { agent, button }),
+    panel: 'cluster',
+  }
+}
+
+function inBreakMenu(page: Page, ...entries: readonly Control[]): TaskRoute {
+  const menu = { selector: '[data-command=break]', name: page.words.with('lab').t('break') }
+  return routeOf(page, [...throughSheet(page, 'apps'), menu, ...entries])
+}
+
+function onTrack(page: Page, ...controls: readonly Control[]): TaskRoute {
+  return routeOf(page, [...throughSheet(page, 'apps'), ...controls], page.hasSheet ? null : 'timeline')
+}
+
+function trackMenu({ words }: Page, kind: 'app' | 'framework', id: string): Control {
+  const name = words.with('lessons').t('route.trackMenu', { name: id })
+  return { selector: `${attributeSelector(kind, id)} [aria-haspopup]`, name }
+}
+
+function onLink(page: Page, action: LessonAction & { readonly do: 'cutLink' | 'healLink' }): TaskRoute {
+  const { words, scenario } = page
+  const [a, b] = action.between
+  const agent = scenario.agents.find(({ id }) => id === a || id === b)
+  const isToMaster = a === 'master' || b === 'master'
+  if (agent && isToMaster) return onAgentCard(page, agent.id, action.do)
+  const label = actionLabel(words, action)
+  const entry = { ...menuItem(label), labels: [label, actionLabel(words, { ...action, between: [b, a] })] }
+  if (action.do === 'healLink') return inBreakMenu(page, entry)
+  return isToMaster ? inBreakMenu(page, menuItem(words.t('act.cut')), entry) : inAllActions(page)
+}
+
+const inAllActions = (page: Page): TaskRoute => inBreakMenu(page, menuItem(page.words.t('act.more')))
+
+/** The section and the field of the app's form, for the keys whose field is not named after them. */
+const APP_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  env: ['env', 'envLines'],
+  acceptedResourceRoles: ['placement', 'acceptedRoles'],
+}
+
+function inAppForm(page: Page, app: Readonly<Record<string, unknown>>): TaskRoute {
+  const { words } = page
+  const [key = '', ...otherKeys] = Object.keys(app).filter((one) => one !== 'id')
+  const ids = otherKeys.length > 0 ? [] : Object.hasOwn(APP_FIELDS, key) ? (APP_FIELDS[key] ?? []) : [key]
+  const fields = ids.map((id) => ({
+    selector: '[role=dialog] :is(summary, label)',
+    labels: [words.with('submit').maybe(`submit.${id}`, {}, id)],
+  }))
+  return onTrack(
+    page,
+    trackMenu(page, 'app', String(app['id'])),
+    menuItem(words.with('apps').t('apps.edit')),
+    ...fields,
+  )
+}
+
+function inShares(page: Page, action: LessonAction & { readonly do: 'setWeight' | 'setQuota' }): TaskRoute {
+  const { t } = page.words.with('drf')
+  const { frameworks } = page.scenario
+  const framework = frameworks.find(({ roles }) => roles[0] === action.role)
+  if (!framework) return inAllActions(page)
+  const name = frameworkName(framework.id)
+  const via = (...controls: Control[]) => routeOf(page, [...throughSheet(page, 'shares'), ...controls], 'shares')
+  if (action.do === 'setWeight') return via(labelled('label', t('set.weight', { name })))
+  const hasTasks = frameworks.some((one) => one.kind === 'batch' && one.tasks.length > 0)
+  const quotas = labelled('summary', t(hasTasks ? 'set.quotaAndTasks' : 'set.quota'))
+  // A stepper sets one of the two.
+  if (action.guarantees && action.limits) return via(quotas, labelled('button', t('set.others')))
+  const field = labelled('label', t(action.limits ? 'set.limit' : 'set.guarantee'))
+  return via(quotas, { ...field, legend: t('set.title', { name }) })
+}
+
+function bySubmitButton(page: Page, work: 'app' | 'job' | 'process'): TaskRoute {
+  const { words, scenario, hasSheet } = page
+  const name = words.t(work === 'app' ? (hasSheet ? 'act.app' : 'act.newApp') : `act.submit.${work}`)
+  if (hasSheet && submittableKinds(scenario)[0] === work)
+    return routeOf(page, [{ selector: 'footer [data-command=submit]', name }])
+  return routeOf(page, [...throughSheet(page, 'apps'), { selector: `[data-work=${work}]`, name }])
+}
+
+const WORK_OF_ACTION = { submitApp: 'app', submitTasks: 'job', submitProcess: 'process' } as const
+
+export function taskRoute(page: Page, action: LessonAction): TaskRoute {
+  const { words, scenario } = page
+  const label = actionLabel(words, action)
+  switch (action.do) {
+    case 'submitApp':
+    case 'submitTasks':
+    case 'submitProcess':
+      return bySubmitButton(page, WORK_OF_ACTION[action.do])
+    case 'updateApp':
+      return inAppForm(page, action.app)
+    case 'scaleApp':
+      return onTrack(page, trackMenu(page, 'app', action.app), menuItem(words.with('apps').t('apps.scale')))
+    case 'restartApp':
+    case 'resetDelay':
+    case 'destroyApp':
+      return onTrack(page, trackMenu(page, 'app', action.app), menuItem(label))
+    case 'reloadProcess':
+    case 'restartProcess':
+    case 'stopProcess':
+      return onTrack(page, labelled('[data-app] button', label))
+    case 'revive':
+    case 'suppress':
+    case 'reconcile':
+    case 'teardown':
+      // The tracks of these two belong to their apps.
+      if (['marathon', 'bcs'].includes(frameworkKindById(scenario, action.framework) ?? '')) return inAllActions(page)
+      return onTrack(page, trackMenu(page, 'framework', action.framework), menuItem(label))
+    case 'drainAgent':
+    case 'reactivateAgent':
+    case 'powerOff':
+    case 'restartAgent':
+      return onAgentCard(page, action.agent, action.do)
+    case 'cutLink':
+    case 'healLink':
+      return onLink(page, action)
+    case 'crashMaster':
+    case 'crashScheduler':
+    case 'crashAgent':
+    case 'crashExecutor':
+      return inBreakMenu(page, menuItem(words.t('act.crash')), menuItem(label))
+    case 'restartMaster':
+    case 'restartScheduler':
+      return inBreakMenu(page, menuItem(label))
+    case 'setWeight':
+    case 'setQuota':
+      return inShares(page, action)
+    case 'addAgent': {
+      const button = labelled('button', words.with('cluster').t('do.addAgent'))
+      return routeOf(page, [...throughSheet(page, 'cluster'), button], 'cluster')
+    }
+    case 'loseNext':
+      // Only the task's own hint can say which row has that menu.
+      return { controls: [menuItem(label)], directions: '', panel: null }
+    default:
+      return inAllActions(page)
+  }
+}

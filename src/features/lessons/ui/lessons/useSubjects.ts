@@ -1,0 +1,58 @@
+/** Brings what a lesson's part points at (its subjects) into view: opens their panels, and highlights them. */
+import type { LessonProgress } from '#features/lessons/derive/lessonProgress.ts'
+import { type Lesson, type Part, hasSubjectKind, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
+import { useEffect, useLayoutEffect, useMemo } from 'react'
+import { markSubjects } from './markSubject.ts'
+import type { TaskRoute } from './taskRoute.ts'
+import { usePlayedAnswer } from './useLesson.ts'
+
+/**
+ * Opens the panels that the part or its task points at, and folds the others. Outside a presentation, a part with a
+ * goal folds nothing: the learner needs the whole page to investigate.
+ */
+export function useShowSubjectPanels(
+  lesson: Lesson,
+  { goal }: Part,
+  subjects: readonly Subject[],
+  taskPanel: TaskRoute['panel'],
+): void {
+  const { panels } = useApp()
+  const keepsWholePage = useOpenPanels(({ presenting }) => goal !== undefined && !presenting)
+  useLayoutEffect(() => {
+    const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
+    // `order` is the panel with the DRF order, which shows the frameworks' shares.
+    const used = {
+      order: has('share'),
+      cluster: has('agent', 'task') || taskPanel === 'cluster',
+      timeline: has('track', 'bar', 'app') || taskPanel === 'timeline',
+    }
+    panels.setState({ lessonPanels: keepsWholePage ? null : used })
+    // The lab opens on the shares wherever frameworks compete, which would distract from a lesson on something else.
+    const mayShowShares = keepsWholePage || lesson.parts.some((part) => hasSubjectKind(part, 'share'))
+    const { columnTab } = panels.getState()
+    const tab = used.order || taskPanel === 'shares' ? 'shares' : mayShowShares || columnTab ? null : 'machines'
+    if (tab) panels.setState({ columnTab: tab })
+    return () => panels.setState((now) => ({ lessonPanels: null, ...(now.columnTab === tab && { columnTab }) }))
+  }, [panels, lesson, keepsWholePage, subjects, taskPanel])
+}
+
+/** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
+export function useSubjects(lesson: Lesson, { part: partIndex, partPositions }: LessonProgress): readonly Subject[] {
+  const app = useApp()
+  const words = useWords()
+  const answer = usePlayedAnswer()
+  const currentPart = lesson.parts[partIndex] as Part
+  const isAtEnding = useOpenPanels((panels) => panels.isAtEnding)
+  const stop = isAtEnding ? null : answer ? answer.stop : partPositions[partIndex]?.stop
+  const subjectSource = answer ? currentPart.question?.answers?.[answer.index] : currentPart
+  const subjects = useMemo(() => (isAtEnding ? [] : subjectsOf(subjectSource)), [subjectSource, isAtEnding])
+  // Another view draws new elements, which have to be marked again.
+  const view = useSession((session) => session.view)
+  const isPausedThere = useSession(({ cursor, playing }) => !playing && cursor.ordinal === stop?.ordinal)
+  useEffect(
+    () => (isPausedThere ? markSubjects(app, words, subjects) : undefined),
+    [app, words, subjects, isPausedThere, stop?.ordinal, view],
+  )
+  return subjects
+}
