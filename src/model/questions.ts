@@ -4,11 +4,11 @@
  * `QuestionMap` and a function to `worker/questions.ts`.
  */
 import type { ShrinkAnswer, TrialsAnswer } from '#features/sweep/model/answers.ts'
+import type { Trial, TrialAnswer } from '#features/whatIf/model/trial.ts'
 import type { Chart, ChartQuestion } from './chart.ts'
 import type { Goal, Verdict } from './lesson/goal.ts'
 import type { Launch, Loss, LossAnswers } from './loss.ts'
 import type { Remedies } from './fixes.ts'
-import type { Trial, TrialAnswer } from './whatIf/trial.ts'
 import type { Subject } from './explanation.ts'
 import type { WhyFramework, WhyAgent, Decision } from './offerExplanations.ts'
 

@@ -4,6 +4,7 @@ import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { suggestionsAt } from '#derive/experiments.ts'
 import { appDownWithItsHost } from '#derive/hostOutage.ts'
 import { resultLines } from '#derive/result/resultText.fixture.ts'
+import { spreadExperiments } from '#features/whatIf/ui/spreadOut.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { simulateComparedBranch } from '#store/compare/comparedRun.ts'
 import { simulatedEndMs, watchComparisonEnd } from '#store/compare/comparisonEnd.ts'
@@ -15,7 +16,6 @@ import { figureRows } from '../panels/explain/compare/figureRows.ts'
 import { summaryOf, workloadName } from '../panels/explain/compare/sentences.ts'
 import { experimentEntries } from './experimentMenu.ts'
 import { performUserAction } from './perform.ts'
-import { spreadExperiments } from '../panels/whatIf/spreadOut.ts'
 
 /** What the playground's form submits if it is left as it is. */
 export const WEB = { do: 'submitApp', framework: 'marathon', app: appFromShortForm(DEFAULT_SHORT_FIELDS, '/web') }

@@ -12,8 +12,8 @@ import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useKeyedState } from '../widgets/useKeyedState.ts'
 import styles from './caption.module.css'
 
-const SuggestedSetting = lazily(async () => (await import('../panels/whatIf/SuggestedSetting.tsx')).SuggestedSetting)
-const BeforeAndNow = lazily(async () => (await import('../panels/whatIf/BeforeAndNow.tsx')).BeforeAndNow)
+const SuggestedSetting = lazily(async () => (await import('#features/whatIf/ui/SuggestedSetting.tsx')).SuggestedSetting)
+const BeforeAndNow = lazily(async () => (await import('#features/whatIf/ui/BeforeAndNow.tsx')).BeforeAndNow)
 
 /** The link to the setting that the result depends on most. While it loads, its line is kept free. */
 export function WhatIfLink({ moment }: { readonly moment: Moment }): ReactNode {
@@ -41,7 +41,7 @@ export function useTestedExperiments(now: TraceMoment, isAtRow: boolean): readon
   useEffect(() => {
     if (subject === null) return undefined
     const controller = new AbortController()
-    void import('../panels/whatIf/spreadOut.ts')
+    void import('#features/whatIf/ui/spreadOut.ts')
       .then(
         ({ spreadExperiments }) => spreadExperiments(app, subject, controller.signal),
         () => [],

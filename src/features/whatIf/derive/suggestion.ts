@@ -1,0 +1,121 @@
+/** Chooses the setting that a result depends on most. */
+import { historyOf } from '#derive/history/history.ts'
+import { isProcessRunning, stepAt, workloadsUntil } from '#derive/history/steps.ts'
+import type { Span, Wait } from '#derive/history/types.ts'
+import { waitCauseAt, waitsOf } from '#derive/history/waits.ts'
+import { periodAt } from '#derive/result/period.ts'
+import type { Result } from '#derive/result/types.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { appAt } from '#derive/trace/seriesIndex.ts'
+import type { Subject } from '#features/whatIf/model/trial.ts'
+import { actsOn, isNetworkFault, TRAITS } from '#model/actions/traits.ts'
+import type { Why } from '#model/explanation.ts'
+import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import { SETTING_IDS, type SettingId } from '#model/settings/ids.ts'
+import { SETTINGS } from '#model/settings/settings.ts'
+import type { Situation } from '#model/settings/types.ts'
+import { greatest } from 'd3'
+import { endTimes, FAILURES, isTeam, subjectOf, workloadsOf } from './subjects.ts'
+
+const SITUATION_OF_WAIT: Partial<Record<Why, Situation>> = {
+  HeldByOthers: 'heldOffer',
+  Filtered: 'filter',
+  InsufficientCpus: 'lacksCpus',
+  InsufficientMemory: 'lacksMemory',
+}
+
+/** The agent that an action stops, drains or cuts off from the master. */
+export function hostHitBy(now: TraceMoment, action: Action): string | null {
+  if (TRAITS[action.do].kind !== 'fault' || action.do === 'deactivateAgent') return null
+  if (actsOn(action, 'agent', 'agentUse', 'machine')) return String(action['agent'])
+  const ends: readonly string[] =
+    action.do === 'cutLink' ? action.between : action.do === 'cutOneWay' ? [action.from, action.to] : []
+  const peer = ends.includes('master') ? ends.find((end) => end !== 'master') : undefined
+  return peer !== undefined && historyOf(now).component(peer)?.kind === 'agent' ? peer : null
+}
+
+/** The subject of the headline; else one that the action has touched; else the newest. */
+export function mainSubject(now: TraceMoment, result: Result | null): Subject | null {
+  const history = historyOf(now)
+  const {
+    actions: [first],
+    ordinal,
+  } = periodAt(now)
+  const host = first && hostHitBy(now, first.action)
+  const ofRole = now.scenario.frameworks.find(({ roles }) => roles.some((role) => role === first?.action['role']))
+  const framework = ofRole?.id ?? result?.splits[0]?.parts[0]?.owner.framework ?? first?.action['framework']
+  const workloads = workloadsUntil(history, now.ordinal).filter(
+    (one) => isTeam(one) || stepAt(one.counts, now.ordinal)?.presence !== 'gone',
+  )
+  const workload =
+    workloads.find((one) => one === result?.subject && result.splits.length === 0) ??
+    history.tasksOn(host ?? '').findLast((task) => isProcessRunning(task, ordinal - 1))?.workload ??
+    workloads.findLast((one) => one.framework === framework) ??
+    workloads.at(-1)
+  return workload ? subjectOf(now, workload) : null
+}
+
+function longestWait(now: TraceMoment, subject: Subject, fromMs: number): Span<Wait> | undefined {
+  const waits = workloadsOf(now, subject).flatMap((workload) => waitsOf(now, workload))
+  return greatest(
+    waits.filter(({ toMs, step }) => toMs > fromMs && step.why !== null),
+    (wait) => wait.toMs - wait.fromMs,
+  )
+}
+
+/** The launch during the subject's longest wait: `unconfirmed` if Marathon has had no status of it. */
+export function awaitedLaunch(now: TraceMoment, subject: Subject): 'unconfirmed' | 'staging' | null {
+  const wait = longestWait(now, subject, periodAt(now).fromMs)
+  const ordinal = wait ? now.trace.ordinalAt((wait.fromMs + wait.toMs) / 2) : now.ordinal
+  const { tasks = [] } = appAt(now.trace, subject.framework, subject.workload.id, ordinal)?.point ?? {}
+  if (tasks.some(({ condition }) => condition === 'Provisioned')) return 'unconfirmed'
+  return tasks.some(({ condition }) => condition === 'Staging' || condition === 'Starting') ? 'staging' : null
+}
+
+function situationOfWait(now: TraceMoment, subject: Subject, fromMs: number): Situation | undefined {
+  const newest = workloadsOf(now, subject).at(-1)
+  const { why, facts } = longestWait(now, subject, fromMs)?.step ?? (newest && waitCauseAt(now, newest)) ?? {}
+  if (why === 'ClusterFull') return facts?.resource === 'mem' ? 'lacksMemory' : 'lacksCpus'
+  return why ? SITUATION_OF_WAIT[why] : undefined
+}
+
+function situationOfFault(now: TraceMoment, action: Action): Situation | false {
+  if (hostHitBy(now, action) !== null) return TRAITS[action.do].fault ? 'silentHost' : 'lostHost'
+  if (action.do === 'crashScheduler') return 'schedulerCrash'
+  return actsOn(action, 'message') && /offers/i.test(String(action['name'])) && 'heldOffer'
+}
+
+/** What has happened to the subject in the result's period, the most telling first. */
+export function situationsAt(now: TraceMoment, subject: Subject, result: Result | null): readonly Situation[] {
+  const { fromMs, actions } = periodAt(now)
+  const kinds = actions.map(({ action }) => TRAITS[action.do].kind)
+  const version = stepAt(workloadsOf(now, subject)[0]?.versions ?? [], now.ordinal)
+  const isLaunch = kinds.length === 0 || kinds.includes('launch') || kinds.includes('change')
+  const situations: readonly (Situation | false | null | undefined)[] = [
+    ...actions.map(({ action }) => action.impossible === undefined && situationOfFault(now, action)),
+    result !== null && result.splits.length > 0 && 'contest',
+    endTimes(now, subject, fromMs, ['health']).length > 0 && 'checkKills',
+    actions.some(({ action }) => isNetworkFault(action)) && awaitedLaunch(now, subject) && 'lostLaunch',
+    endTimes(now, subject, fromMs, ['overdue']).length > 0 && 'lostLaunch',
+    !isTeam(subject.workload) && endTimes(now, subject, fromMs, FAILURES).length > 1 && 'crashLoop',
+    version && version.cause !== 'created' && version.atMs >= fromMs && 'upgrade',
+    situationOfWait(now, subject, fromMs),
+    isLaunch && subject.workload.kind === 'process' && 'processLaunch',
+    isLaunch && 'launch',
+  ]
+  return situations.filter((situation) => typeof situation === 'string')
+}
+
+/** Null if the result depends on none of the settings, as after a crash of the master. */
+export function suggestedSetting(
+  now: TraceMoment,
+  document: ScenarioDocument,
+  result: Result | null,
+): SettingId | null {
+  const subject = mainSubject(now, result)
+  if (!subject) return null
+  const suggested = situationsAt(now, subject, result).flatMap((situation) =>
+    SETTING_IDS.filter((id) => SETTINGS[id].suggestedAfter.includes(situation)),
+  )
+  return suggested.find((id) => SETTINGS[id].place(document, subject)) ?? null
+}

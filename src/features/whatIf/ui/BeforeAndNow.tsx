@@ -1,0 +1,96 @@
+/** In the branch of a watched row: the figures of the earlier value, beside those of this one. */
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { planAt, questionOf } from '#features/whatIf/derive/plan.ts'
+import type { Outcome } from '#features/whatIf/model/trial.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
+import { SETTINGS } from '#model/settings/settings.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { watchedRowOf } from '#store/session/watchedRow.ts'
+import { sort } from 'd3'
+import { type ReactNode, useMemo } from 'react'
+import { useApp, useWords } from '#ui/widgets/context.ts'
+import { useWorkerAnswer } from '#ui/widgets/useWorkerAnswer.ts'
+import styles from './beforeAndNow.module.css'
+import { type Column, columnOf, columnsOf, differsIn } from './figures.ts'
+import { outcomeOf } from './useTrials.ts'
+import { namedValueText } from './wording.ts'
+
+const MAX_FIGURES = 2
+
+/** Without the later actions and frameworks that the watched row has left out. */
+function cutLike(parent: ScenarioDocument, watched: ScenarioDocument): ScenarioDocument {
+  const frameworks = parent.frameworks.filter(({ id }) => watched.frameworks.some((one) => one.id === id))
+  const actions = parent.actions && sort(parent.actions, ({ atMs = 0 }) => atMs).slice(0, watched.actions?.length)
+  return { ...parent, frameworks, ...(actions && { actions }) }
+}
+
+/** Null once an edit has made the two branches differ in more than the value. */
+function comparisonAt(session: Session, now: TraceMoment) {
+  const branch = currentBranch(session)
+  const [row, parent] = [watchedRowOf(branch), session.branches[branch.parent ?? '']]
+  const planned = row && planAt(now, branch.document, null, row)
+  if (!row || !parent || !planned?.ok) return null
+  const { setting, target, place, toMs, document } = planned.value
+  const plan = { ...planned.value, fromMs: row.fromMs, toMs: row.toMs ?? toMs }
+  const original = cutLike(parent.document, document)
+  const earlier = SETTINGS[setting].place(original, target)
+  if (!earlier || earlier.value === place.value) return null
+  const isOnlyChange =
+    identicalUntilMs({ ...earlier.withValue(place.value), untilMs: null }, { ...document, untilMs: null }) === Infinity
+  return isOnlyChange ? { plan, earlier: questionOf({ ...plan, text: JSON.stringify(original) }, earlier.value) } : null
+}
+
+function Side({
+  label,
+  columns,
+  outcome,
+}: Readonly<{ label: string; columns: readonly Column[]; outcome: Outcome }>): ReactNode {
+  return (
+    <div>
+      <dt>{label}</dt>
+      {columns.map(({ id, head, owner, cellOf }) => {
+        const { text, tone, isWords } = cellOf(outcome)
+        return (
+          <dd key={id} data-tone={tone}>
+            {isWords ? text : `${owner ? head : head.replace(/^./, (letter) => letter.toLowerCase())} ${text}`}
+          </dd>
+        )
+      })}
+    </div>
+  )
+}
+
+export function BeforeAndNow({ now }: { readonly now: TraceMoment }): ReactNode {
+  const { store } = useApp()
+  const words = useWords('whatIf')
+  const compared = useMemo(() => comparisonAt(store.getState(), now), [store, now])
+  const first = useWorkerAnswer(compared && compared.earlier)
+  const before = first.state === 'answered' && outcomeOf(first.answer)
+  const second = useWorkerAnswer(compared && before ? questionOf(compared.plan, compared.plan.place.value) : null)
+  const after = second.state === 'answered' && outcomeOf(second.answer)
+  if (!compared || !before || !after) return null
+  const { plan, earlier } = compared
+  const { setting, place } = plan
+  const all = columnsOf(words, plan, [before, after])
+  const differing = all.filter((column) => differsIn(column, [before, after]))
+  // An outage that only one of them has says more than any other figure.
+  const isOneDown = before.service.downMs > 0 !== after.service.downMs > 0
+  const columns = isOneDown
+    ? [columnOf(words, plan, 'down')]
+    : (differing.length > 0 ? differing : all).slice(0, MAX_FIGURES)
+  return (
+    <dl className={styles.sides} data-watched={setting} data-spread={setting === 'perHost' || undefined}>
+      <Side
+        label={words.t('before', { value: namedValueText(words, setting, earlier.value) })}
+        columns={columns}
+        outcome={before}
+      />
+      <Side
+        label={words.t('now', { value: namedValueText(words, setting, place.value) })}
+        columns={columns}
+        outcome={after}
+      />
+    </dl>
+  )
+}

@@ -1,0 +1,121 @@
+/** One value: its picture, its figures, and the button that opens its run. */
+import { notesOf } from '#features/whatIf/derive/circumstances.ts'
+import type { Plan } from '#features/whatIf/derive/plan.ts'
+import type { Outcome } from '#features/whatIf/model/trial.ts'
+import type { SettingValue } from '#model/settings/types.ts'
+import { type ReactNode, useState } from 'react'
+import { Button } from '#ui/widgets/Button.tsx'
+import { useWords } from '#ui/widgets/context.ts'
+import type { Column } from './figures.ts'
+import styles from './rows.module.css'
+import { outcomeOf, type RowState, type Trials } from './useTrials.ts'
+import { noteText, valueText, type WhatIfWords } from './wording.ts'
+
+function problemText({ t }: WhatIfWords, row: RowState): string | null {
+  if (row.state === 'overBudget') return t('row.overBudget')
+  return row.state === 'failed' || row.state === 'refused' ? t(`row.${row.state}`, { reason: row.reason }) : null
+}
+
+function attributesOf(value: SettingValue, { service }: Outcome) {
+  return {
+    'data-value': value ?? 'none',
+    'data-down-ms': service.downMs,
+    'data-least': service.fewest,
+    'data-most': service.most,
+    'data-running': service.serving,
+  }
+}
+
+function Tags({ plan: { place }, value }: { readonly plan: Plan; readonly value: SettingValue }): ReactNode {
+  const { t } = useWords('whatIf')
+  return (
+    <>
+      {value === place.value ? <span data-tag="own">{t('tag.own')}</span> : null}
+      {place.defaults.map(({ of, value: byDefault }) =>
+        byDefault === value ? <span key={of}>{t('tag.default', { of })}</span> : null,
+      )}
+    </>
+  )
+}
+
+function FigureCell({
+  column,
+  outcome,
+}: {
+  readonly column: Column
+  readonly outcome: Outcome | undefined
+}): ReactNode {
+  const { text, detail, tone, isWords } = (outcome && column.cellOf(outcome)) ?? {}
+  return (
+    <td className={styles.figure} data-tone={tone} data-in-words={isWords}>
+      <b>{text}</b> {detail ? <small>{detail}</small> : null}
+    </td>
+  )
+}
+
+interface RowProps {
+  readonly trials: Trials
+  readonly value: SettingValue
+  /** Whether this is the first row, which follows the slider. */
+  readonly isChosen?: true
+  readonly columns: readonly Column[]
+  readonly draw: (outcome: Outcome | undefined) => ReactNode
+  readonly onWatch: (value: SettingValue) => void
+}
+
+export function Row({
+  trials: { plan, stateOf, request },
+  value,
+  isChosen,
+  columns,
+  draw,
+  onWatch,
+}: RowProps): ReactNode {
+  const words = useWords('whatIf')
+  const { t } = words
+  const row = stateOf(value)
+  const [fresh, own, problem] = [outcomeOf(row), outcomeOf(stateOf(plan.place.value)), problemText(words, row)]
+  // The last picture stays until the next is ready.
+  const [last, setLast] = useState(fresh)
+  if (fresh && fresh !== last) setLast(fresh)
+  const awaitsRequest = row.state === 'queued' && request?.isMade === false
+  const outcome = problem === null && !awaitsRequest ? (fresh ?? last) : undefined
+  const notes = outcome && own ? notesOf(outcome.circumstances, own.circumstances) : []
+  const note = notes.map((one) => noteText(words, plan, one)).join(' · ')
+  const shownValue = valueText(words, plan.setting, value)
+  return (
+    <tr
+      className={styles.row}
+      data-chosen={isChosen}
+      data-stale={(outcome && !fresh) || undefined}
+      {...(fresh && attributesOf(value, fresh))}
+    >
+      <th scope="row" className={styles.value}>
+        <b>{shownValue}</b>{' '}
+        <div className={styles.tags}>
+          {isChosen ? <span data-tag="chosen">{t('tag.chosen')}</span> : <Tags plan={plan} value={value} />}
+        </div>
+      </th>
+      <td className={styles.picture}>
+        {problem === null ? draw(outcome) : <p role={isChosen && 'alert'}>{problem}</p>}
+        {row.state === 'running' && (request || row.progress > 0) ? (
+          <progress value={row.progress || undefined} aria-label={t('row.running')} />
+        ) : null}
+        {note ? <small title={note}>{note}</small> : null}
+      </td>
+      {columns.map((column) => (
+        <FigureCell key={column.id} column={column} outcome={outcome} />
+      ))}
+      <td className={styles.watch} data-not-exported>
+        <Button
+          variant="link"
+          aria-label={t('watch.row', { value: shownValue })}
+          disabled={row.state === 'refused'}
+          onClick={() => onWatch(value)}
+        >
+          <span>{t('watch')}</span> ›
+        </Button>
+      </td>
+    </tr>
+  )
+}

@@ -1,0 +1,160 @@
+/** The table: the chosen value, and below it the usual ones. */
+import { amountText } from '#derive/text/amounts.ts'
+import { notesOf } from '#features/whatIf/derive/circumstances.ts'
+import type { Plan } from '#features/whatIf/derive/plan.ts'
+import { isTeam, ownerOf } from '#features/whatIf/derive/subjects.ts'
+import type { Outcome } from '#features/whatIf/model/trial.ts'
+import { SETTINGS } from '#model/settings/settings.ts'
+import type { SettingValue } from '#model/settings/types.ts'
+import { max, sum } from 'd3'
+import { type CSSProperties, type ReactNode, useState } from 'react'
+import { useWords } from '#ui/widgets/context.ts'
+import { useOwnerColor } from '#ui/widgets/useOwnerColor.ts'
+import { Agents } from './Agents.tsx'
+import { ActionLines, Axis, rangeOf, shownEndMs } from './Axis.tsx'
+import { type Column, columnsOf, differsIn, resourceOf, showsTeams } from './figures.ts'
+import pictureStyles from './pictures.module.css'
+import { Row } from './Row.tsx'
+import styles from './rows.module.css'
+import { Track } from './Track.tsx'
+import { outcomeOf, type Trials } from './useTrials.ts'
+import { valueText, type WhatIfWords } from './wording.ts'
+
+/** Says what the pictures show, and explains only the signs that occur in them. */
+function legendText(words: WhatIfWords, plan: Plan, outcomes: readonly Outcome[]): string {
+  const { t } = words
+  const { picture, marks } = SETTINGS[plan.setting]
+  const { workload } = plan.target
+  if (picture === 'agents') {
+    const { agents = [], agentCount: count = 0 } = outcomes[0]?.placement ?? {}
+    const total = amountText(
+      words,
+      resourceOf(plan),
+      sum(agents, (agent) => agent[resourceOf(plan)]),
+    )
+    return count === 0 || showsTeams(plan, outcomes[0])
+      ? t('legend.teams')
+      : t('legend.agents', { name: workload.id, count, total })
+  }
+  const shades = (['old', 'duplicates', 'unreported'] as const).filter((part) =>
+    outcomes.some(({ track }) => track.some((step) => step[part] > 0)),
+  )
+  const signs = marks && outcomes.some(({ markCount }) => markCount > 0) ? [marks, ...shades] : shades
+  const subject = t(isTeam(workload) ? 'legend.tasks' : 'legend.instances', { name: workload.id })
+  return [subject, ...signs.map((sign) => t(`legend.${sign}`))].join(' · ')
+}
+
+/** The figures are those of the subject alone. */
+function noDifferenceText({ t }: WhatIfWords, { target }: Plan, outcomes: readonly Outcome[]): string {
+  const all = outcomes.map(({ circumstances }) => circumstances)
+  const affectsOthers = all.some((a) => all.some((b) => notesOf(a, b).some(({ kind }) => kind === 'worse')))
+  return affectsOthers ? t('noDifference.subject', { name: target.workload.id }) : t('noDifference')
+}
+
+/** A team's queue may be far longer than what can run, so it does not count. */
+function topOf({ target }: Plan, outcomes: readonly Outcome[]): number {
+  const steps = outcomes.flatMap(({ track }) => track)
+  return max(steps, ({ serving, wanted }) => (isTeam(target.workload) ? serving : Math.max(serving, wanted))) || 1
+}
+
+/** The outcomes that decide the columns and the scales. While a row is computed again, the earlier ones do. */
+function useShownOutcomes({ plan, stateOf, isBusy }: Trials, chosen: SettingValue) {
+  const known = [...plan.values, chosen].flatMap((value) => outcomeOf(stateOf(value)) ?? [])
+  const [shown, setShown] = useState<Readonly<{ outcomes: readonly Outcome[]; endMs: number }>>()
+  const isSame = shown?.outcomes.length === known.length && known.every((one, index) => one === shown.outcomes[index])
+  // The axis does not shrink again during a drag.
+  const endMs = Math.min(plan.toMs, Math.max(shown?.endMs ?? 0, shownEndMs(plan, known)))
+  if (!isBusy && !isSame) setShown({ outcomes: known, endMs })
+  return shown ?? { outcomes: known, endMs: plan.toMs }
+}
+
+function Head({
+  plan,
+  legend,
+  columns,
+}: Readonly<{ plan: Plan; legend: string; columns: readonly Column[] }>): ReactNode {
+  const { t } = useWords('whatIf')
+  const color = useOwnerColor()
+  return (
+    <thead>
+      <tr className={styles.head}>
+        <th scope="col">{t(`column.${plan.setting}`)}</th>
+        <th scope="col">{legend}</th>
+        {columns.map(({ id, head, owner }) => (
+          <th key={id} scope="col">
+            {owner ? <i style={{ background: color(owner) }} /> : null}
+            {head}
+          </th>
+        ))}
+        <th scope="col">
+          <span className="unseen">{t('watch')}</span>
+        </th>
+      </tr>
+    </thead>
+  )
+}
+
+interface RowsProps {
+  readonly trials: Trials
+  readonly chosen: SettingValue
+  readonly onWatch: (value: SettingValue) => void
+}
+
+export function Rows({ trials, chosen, onWatch }: RowsProps): ReactNode {
+  const words = useWords('whatIf')
+  const { plan, stateOf } = trials
+  const { picture, marks } = SETTINGS[plan.setting]
+  const { outcomes, endMs } = useShownOutcomes(trials, chosen)
+  const [columns, shown, top] = [columnsOf(words, plan, outcomes), rangeOf(plan, endMs), topOf(plan, outcomes)]
+  const draw = (outcome: Outcome | undefined): ReactNode => (
+    <>
+      <div
+        className={pictureStyles.frame}
+        style={{ '--wanted': Math.min(1, (outcome?.wanted ?? 0) / top) } as CSSProperties}
+      >
+        {outcome?.placement ? (
+          <Agents
+            subject={plan.target}
+            placement={outcome.placement}
+            resource={showsTeams(plan, outcome) ? 'both' : resourceOf(plan)}
+          />
+        ) : outcome ? (
+          <>
+            <Track outcome={outcome} {...shown} top={top} markKind={marks} />
+            {outcome.wanted > 0 ? (
+              <b>{words.t('unit.part', { part: outcome.service.serving, total: outcome.wanted })}</b>
+            ) : null}
+          </>
+        ) : null}
+      </div>
+      {picture === 'track' ? <ActionLines plan={plan} shown={shown} /> : null}
+    </>
+  )
+  const values = plan.values.filter((value) => stateOf(value).state !== 'refused')
+  const hasAllRows = values.length > 1 && outcomes.length > values.length
+  const isAllEqual = hasAllRows && !columns.some((column) => differsIn(column, outcomes))
+  const style = {
+    '--owner': useOwnerColor()(ownerOf(plan.target)),
+    '--figures': Math.max(1, columns.length),
+    '--rows': values.length + 1,
+    '--value-length': max(plan.stops, (stop) => valueText(words, plan.setting, stop).length),
+  }
+  const shared = { trials, columns, draw, onWatch }
+  return (
+    <>
+      <table className={styles.table} style={style as CSSProperties} aria-label={words.t(`name.${plan.setting}`)}>
+        <Head plan={plan} legend={legendText(words, plan, outcomes)} columns={columns} />
+        <tbody>
+          <Row {...shared} value={chosen} isChosen />
+          {values.map((value) => (
+            <Row key={String(value)} {...shared} value={value} />
+          ))}
+        </tbody>
+      </table>
+      <div className={styles.foot} style={style as CSSProperties}>
+        {picture === 'track' ? <Axis plan={plan} shown={shown} /> : null}
+        <output>{isAllEqual ? noDifferenceText(words, plan, outcomes) : null}</output>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,20 @@
+import type { Result } from '#derive/result/types.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { suggestedSetting } from '#features/whatIf/derive/suggestion.ts'
+import { isSettingId } from '#model/settings/ids.ts'
+import { exampleOf } from '#store/links/builtIn.ts'
+import { watchedRowAt } from '#store/session/watchedRow.ts'
+import { currentBranch } from '#store/session/session.ts'
+import type { ReactNode } from 'react'
+import { WhatIfButton } from '#ui/caption/WhatIfButton.tsx'
+import { useApp } from '#ui/widgets/context.ts'
+
+/** A result's link. An example leads to its own setting, and a watched row back to its other values. */
+export function SuggestedSetting({ now, result }: { readonly now: TraceMoment; readonly result: Result }): ReactNode {
+  const session = useApp().store.getState()
+  const branch = currentBranch(session)
+  const isAfterLastAction = (now.scenario.actions.at(-1)?.atMs ?? 0) <= now.at
+  const given = watchedRowAt(branch, now.at) ?? (isAfterLastAction ? exampleOf(session) : null)
+  const setting = given?.setting ?? suggestedSetting(now, branch.document, result) ?? ''
+  return isSettingId(setting) ? <WhatIfButton setting={setting} subject={given?.subject} /> : null
+}

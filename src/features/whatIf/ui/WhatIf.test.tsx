@@ -1,0 +1,193 @@
+// @vitest-environment happy-dom
+import { submitApp } from '#content/appActions.ts'
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { runWhatIf } from '#features/whatIf/analysis/runTrial.ts'
+import { parseSelection } from '#store/links/linkView.ts'
+import { openScenarioInput } from '#store/links/opening.ts'
+import { watchedRowOf } from '#store/session/watchedRow.ts'
+import { act, screen, waitFor } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
+import { descriptionOf, fill, renderInApp } from '#ui/render.fixture.tsx'
+import { useSession } from '#ui/widgets/context.ts'
+import { WhatIf } from './WhatIf.tsx'
+
+const web = (more = {}) => submitApp(10_000, { id: '/web', cmd: './serve', cpus: 1, mem: 512, instances: 3, ...more })
+const DEAD_HOST = { actions: [web(), { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }] }
+
+function Slot() {
+  const selection = useSession((session) => session.selection)
+  return selection && <WhatIf selection={selection} />
+}
+
+function answerTo(question, maxRecords?: number) {
+  const steps = runWhatIf(JSON.parse(question.text), question, maxRecords)
+  for (;;) {
+    const { done, value } = steps.next()
+    if (done) return { ok: true, answer: value }
+  }
+}
+
+const view = () => document.querySelector('[data-what-if]')
+const values = () => [...document.querySelectorAll('[data-value]')].map((row) => row.dataset.value)
+const firstRow = () => screen.getAllByRole('row')[1]
+const field = () => screen.getByRole('spinbutton', { name: 'Value' })
+
+/** Opens the view at 30 s. The worker answers when the test tells it to. */
+async function open(link, scenario = DEAD_HOST) {
+  const page = await renderInApp(<Slot />)
+  const { app, work } = page
+  const asked = []
+  vi.spyOn(app.workers, 'askWorker').mockImplementation(
+    (question, { signal }) => new Promise((resolve) => asked.push({ question, signal, resolve })),
+  )
+  await act(async () => {
+    expect(openScenarioInput(app.opener, { ...PLAYGROUND, ...scenario })).toEqual([])
+    work()
+    app.playback.seekTime(30_000)
+    work()
+  })
+  await act(async () => app.intents.select(parseSelection(link)))
+  const pending = async () => {
+    await waitFor(() => expect(asked.at(-1).signal.aborted).toBe(false), { interval: 2 })
+    return asked.at(-1)
+  }
+  const answer = async (replyTo = answerTo) => {
+    const { question, resolve } = await pending()
+    await act(async () => resolve(replyTo(question)))
+  }
+  const answerAll = async () => {
+    while (view().getAttribute('aria-busy') === 'true') await answer()
+  }
+  return { ...page, asked, pending, answer, answerAll }
+}
+
+it('keeps the last picture, aborts a stale trial, and reuses a known value', async () => {
+  const { answerAll, pending, branch } = await open('what-if:missedPings')
+  await answerAll()
+  expect(values()).toEqual(['5', '1', '2', '5', '10', '20'])
+  fill(screen.getByRole('slider'), '15')
+  const stale = await pending()
+  expect(stale.question.value).toBe(15)
+  expect(firstRow().textContent).toContain('86 s')
+  expect(firstRow().dataset.value).toBeUndefined()
+  fill(field(), '8')
+  expect(stale.signal.aborted).toBe(true)
+  await answerAll()
+  await act(async () => stale.resolve(answerTo(stale.question)))
+  expect(firstRow().textContent).toContain('131 s')
+  expect(firstRow().querySelectorAll('[data-mark]')).toHaveLength(8)
+  fill(field(), '2')
+  expect({ ...firstRow().dataset }).toMatchObject({ value: '2', least: '0', most: '3', running: '3' })
+  expect(branch().document).toEqual({ ...PLAYGROUND, ...DEAD_HOST })
+})
+
+it('gives the reason for an invalid value, and waits longer for a large one', async () => {
+  const { answerAll } = await open('what-if:missedPings')
+  for (const text of ['0', '1.5', '']) {
+    fill(field(), text)
+    expect(descriptionOf(field())).toBe('Enter a whole number from 1 to 1,000,000.')
+    expect(screen.getByRole('button', { name: /^Watch it/ }).textContent).toBe('Watch it with 5')
+  }
+  fill(field(), '40')
+  await answerAll()
+  expect(firstRow().textContent).toContain('611 s')
+  fill(field(), '1000')
+  await answerAll()
+  expect(firstRow().textContent).toContain('still down')
+})
+
+it('says in its row that a trial has failed or is over the budget, and goes on', async () => {
+  const { answer, answerAll } = await open('what-if:missedPings')
+  await answer()
+  await answer(() => ({ ok: false, answer: 'out of memory' }))
+  await answer((question) => answerTo(question, 100))
+  await answerAll()
+  expect(screen.getAllByRole('row')[2].textContent).toContain('The simulation failed: out of memory')
+  expect(screen.getAllByRole('row')[3].textContent).toContain('too large to simulate')
+  expect(values()).toEqual(['5', '5', '10', '20'])
+})
+
+it('leaves out the usual values that Marathon refuses, and gives its reason for a typed one', async () => {
+  const upgradeStrategy = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
+  const single = web({ instances: 1, labels: { MARATHON_SINGLE_INSTANCE_APP: 'true' }, upgradeStrategy })
+  const { answerAll } = await open('what-if:minimumHealthCapacity', { actions: [single] })
+  await answerAll()
+  expect(screen.getAllByRole('row')).toHaveLength(3)
+  fill(field(), '0.5')
+  expect(screen.getByRole('alert').textContent).toMatch(/^This value is refused: .*minimumHealthCapacity/)
+  expect(screen.getByRole('button', { name: /^Watch it/ }).disabled).toBe(true)
+})
+
+it('leaves out the actions after the cursor, and says if the setting makes no difference', async () => {
+  const { answerAll } = await open('what-if:missedPings', {
+    actions: [web(), { ...DEAD_HOST.actions[1], atMs: 31_000 }],
+  })
+  await answerAll()
+  expect(screen.getByRole('status').textContent).toBe('This setting makes no difference in this run.')
+})
+
+it('does not say that of a setting that matters to another app', async () => {
+  const api = web({ id: '/api', instances: 1, constraints: [['hostname', 'IS', 'agent-3']] })
+  const { answerAll } = await open('what-if:missedPings:/api', {
+    actions: [...DEAD_HOST.actions, { ...api, atMs: 12_000 }],
+  })
+  await answerAll()
+  expect(screen.getByRole('status').textContent).toContain('no difference to /api, but')
+  expect(screen.getAllByText('/web is worse off')).toHaveLength(2)
+})
+
+it('waits for an upgrade that is slow but not stuck', async () => {
+  const healthChecks = [{ protocol: 'COMMAND', command: { value: 'true' }, delaySeconds: 0, intervalSeconds: 30 }]
+  const app = { id: '/web', env: { MESOSCOPE_HEALTHY_AFTER: '110' }, healthChecks }
+  const actions = [
+    web({ instances: 4, upgradeStrategy: { minimumHealthCapacity: 0.75, maximumOverCapacity: 0 } }),
+    { atMs: 20_000, do: 'updateApp', framework: 'marathon', app },
+  ]
+  const { answerAll } = await open('what-if', { actions })
+  await answerAll()
+  expect(view().dataset.whatIf).toBe('minimumHealthCapacity')
+  expect(firstRow().textContent).toMatch(/48\d s/)
+})
+
+it('computes the rows of a large cluster on request, and can be stopped', async () => {
+  const agents = [...PLAYGROUND.agents, { id: 'late', count: 500, startAtMs: 9_000_000 }]
+  const { user, asked, answer, pending } = await open('what-if:missedPings', { ...DEAD_HOST, agents })
+  await user.hover(view())
+  expect(asked).toEqual([])
+  await user.click(screen.getByRole('button', { name: 'Compute the rows' }))
+  await answer()
+  const { signal } = await pending()
+  expect(screen.getAllByRole('progressbar')).toHaveLength(1)
+  await user.click(screen.getByRole('button', { name: 'Stop' }))
+  expect([signal.aborted, values()]).toEqual([true, ['5', '5']])
+})
+
+it.each([
+  ['what-if:constructor', 'unknownSetting'],
+  ['what-if:cpus:/nobody', 'unknownSubject'],
+  ['what-if:gracePeriod:/web', 'noSubject'],
+])('gives the reason for the link %s', async (link, problem) => {
+  const { selection, notices } = (await open(link)).app.store.getState()
+  expect([selection, notices.at(-1).key]).toEqual([null, `notice.whatIf.${problem}`])
+})
+
+it('closes while a challenge hides its cause', async () => {
+  const { app } = await open('what-if:missedPings')
+  await act(async () => app.panels.setState({ lesson: { parts: [{ goal: { cause: {} } }] }, part: 0 }))
+  expect([view(), app.store.getState().notices.at(-1).key]).toEqual([null, 'notice.whatIf.hidden'])
+})
+
+it('reads a replay that an earlier release has stored as a row', () => {
+  const from = {
+    is: 'text',
+    feature: 'caption',
+    key: 'spread.branch',
+    parts: { framework: 'marathon', app: '/web', faultMs: 20_000 },
+  }
+  expect(watchedRowOf({ made: { lang: 'en', from } })).toEqual({
+    setting: 'perHost',
+    subject: '/web',
+    fromMs: 20_000,
+    lastChangeMs: 20_000,
+  })
+})

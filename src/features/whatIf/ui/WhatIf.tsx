@@ -1,0 +1,153 @@
+/** What if: one setting, several values, and a real run for each. It changes nothing until a row is watched. */
+import { sameJson } from '#base/json.ts'
+import { documentText } from '#content/locales/documentText.ts'
+import { EXAMPLES } from '#content/scenarios/examples.ts'
+import { resultAt } from '#derive/result/result.ts'
+import { type Plan, planAt } from '#features/whatIf/derive/plan.ts'
+import { watchRow } from '#features/whatIf/store/watch.ts'
+import { SETTING_IDS } from '#model/settings/ids.ts'
+import type { SettingValue } from '#model/settings/types.ts'
+import { isLive } from '#store/live/live.ts'
+import { currentBranch, type Cursor, type Session, shownMoment, type WhatIfSelection } from '#store/session/session.ts'
+import { isCatchingUpTo, meetsNeed } from '#store/session/simulated.ts'
+import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { Button } from '#ui/widgets/Button.tsx'
+import { Unbroken } from '#ui/widgets/Unbroken.tsx'
+import { useApp, useOpenPanels, useSession, useWords } from '#ui/widgets/context.ts'
+import { useRefocusOnRemoval } from '#ui/widgets/focus.ts'
+import { useScreenSize } from '#ui/widgets/media.ts'
+import { isLoading, useCloseOnLeaving } from '#ui/widgets/useCloseOnLeaving.ts'
+import { useHidesCauses } from '#ui/widgets/useHidesCauses.ts'
+import { useKeyedState } from '#ui/widgets/useKeyedState.ts'
+import { useListener } from '#ui/widgets/useListener.ts'
+import { Chooser } from './Chooser.tsx'
+import { Rows } from './Rows.tsx'
+import { useTrials } from './useTrials.ts'
+import { ValueInput } from './ValueInput.tsx'
+import styles from './whatIf.module.css'
+import { aboutText, branchNameOf, openingText, valueText } from './wording.ts'
+
+const MAX_QUOTED_LENGTH = 60
+
+/** The two sentences, and an example that shows the setting from another side. */
+function About({ plan }: { readonly plan: Plan }): ReactNode {
+  const words = useWords('whatIf')
+  const base = useSession((session) => session.base)
+  const isEmbedded = useSession(({ embed }) => embed)
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const example = EXAMPLES.findLast(({ id, setting }) => setting === plan.setting && id !== base)
+  return (
+    <div className={styles.about}>
+      <p>
+        <Unbroken text={aboutText(words, plan)} />
+      </p>
+      {example && !isEmbedded && !isInLesson ? (
+        <a href={`#/s/${example.id}?v=1`}>
+          {words.t('example', { title: documentText(example.document.title, words.lang) })}
+        </a>
+      ) : null}
+    </div>
+  )
+}
+
+function View({ planned, after }: { readonly planned: Plan; readonly after: string }): ReactNode {
+  const app = useApp()
+  const words = useWords('whatIf')
+  const { t } = words
+  const isPhone = useScreenSize() === 'phone'
+  const [chosen = planned.place.value, setChosen] = useKeyedState<SettingValue>(planned)
+  const trials = useTrials(planned, chosen)
+  const { plan, isBusy, request, stateOf } = trials
+  const { setting, target, place } = plan
+  const element = useRef<HTMLDivElement>(null)
+  const close = (): void => app.intents.select(null)
+  const watch = (value: SettingValue): void => void watchRow(app, plan, value, branchNameOf(words, plan, value))
+  useRefocusOnRemoval(element)
+  // An embedded page must not take the focus from its host.
+  useEffect(
+    () => void (document.hasFocus() && element.current?.querySelector('input')?.focus({ preventScroll: true })),
+    [],
+  )
+  // The page's shortcuts leave all keys to a field.
+  useListener(document, 'keydown', ({ key, target: focused }) => {
+    if (key === 'Escape' && element.current?.contains(focused as Node) && (focused as Element).matches('input, select'))
+      close()
+  })
+  const planKey = `${setting} ${target.workload.id} ${planned.toMs} ${place.value}`
+  return (
+    <div ref={element} className={styles.view} data-what-if={setting} aria-busy={isBusy}>
+      <Chooser plan={planned} />
+      <div className={styles.setting}>
+        <h2>{t(`name.${setting}`)}</h2>
+        <code>{place.key}</code>
+        <ValueInput key={planKey} plan={plan} value={chosen} onChange={setChosen} />
+        {isPhone ? null : <About plan={plan} />}
+      </div>
+      <div className={styles.buttons}>
+        <Button variant="primary" disabled={stateOf(chosen).state === 'refused'} onClick={() => watch(chosen)}>
+          {t('watch.chosen', { value: valueText(words, setting, chosen) })}
+        </Button>
+        <Button onClick={close}>{t('done')}</Button>
+      </div>
+      <div className={styles.results} data-drawing>
+        <header>
+          <h2>{after ? (isPhone ? after : t('title.after', { after })) : t('title')}</h2>
+          {request ? (
+            <Button aria-disabled={!isBusy} data-tip={t('large')} onClick={() => request.set(!request.isMade)}>
+              {t(request.isMade ? 'stop' : 'compute')}
+            </Button>
+          ) : null}
+        </header>
+        <Rows key={planKey} trials={trials} chosen={chosen} onWatch={watch} />
+        {isPhone ? <About plan={plan} /> : null}
+      </div>
+    </div>
+  )
+}
+
+function hasReachedCursor(session: Session): boolean {
+  const [branch, { ordinal, at }] = [currentBranch(session), session.cursor]
+  return !isLoading(session) && meetsNeed(branch, { ordinal }) && !isCatchingUpTo(branch, Math.floor(at))
+}
+
+/** Null until the run has reached it. It then stays, although a live cluster replays its last moments as it grows. */
+function useSimulatedCursor(selection: WhatIfSelection): Cursor | null {
+  const reached = useSession((session) => (hasReachedCursor(session) ? session.cursor : null))
+  const [kept = null, keep] = useKeyedState<Cursor>(selection)
+  if (reached && !sameJson(reached, kept)) keep(reached)
+  return useSession(isLoading) ? null : kept
+}
+
+export function WhatIf({ selection }: { readonly selection: WhatIfSelection }): ReactNode {
+  const { store, intents } = useApp()
+  const words = useWords()
+  const isHidden = useHidesCauses()
+  const cursor = useSimulatedCursor(selection)
+  // A live cluster's document keeps growing, so the view works on the one that it has opened with.
+  const edited = useSession((session) => (isLive(session) ? null : currentBranch(session).document))
+  useCloseOnLeaving(cursor === null)
+  const planned = useMemo(() => {
+    if (!cursor) return null
+    const session = store.getState()
+    const now = shownMoment(session, cursor)
+    return planAt(now, edited ?? currentBranch(session).document, resultAt(now, session.words), selection)
+  }, [store, cursor, edited, selection])
+  const after = useMemo(
+    () => cursor && openingText(words, shownMoment(store.getState(), cursor)),
+    [store, cursor, words],
+  )
+  const problem = isHidden ? 'hidden' : planned?.ok === false && planned.error
+  useEffect(() => {
+    if (!problem || store.getState().selection !== selection) return
+    const [setting = '', subject = ''] = [selection.setting, selection.subject].map((text) =>
+      text?.slice(0, MAX_QUOTED_LENGTH),
+    )
+    intents.select(null)
+    intents.notify({
+      key: `notice.whatIf.${problem}`,
+      params: { setting, subject, known: SETTING_IDS.join(', ') },
+      tone: 'warning',
+    })
+  }, [store, intents, problem, selection])
+  return planned?.ok && !isHidden ? <View planned={planned.value} after={after ?? ''} /> : null
+}

@@ -1,0 +1,143 @@
+/** The columns of figures beside the pictures. */
+import { MB_PER_GB } from '#derive/text/amounts.ts'
+import type { Owner } from '#derive/trace/owners.ts'
+import type { Plan } from '#features/whatIf/derive/plan.ts'
+import { isTeam } from '#features/whatIf/derive/subjects.ts'
+import type { Outcome } from '#features/whatIf/model/trial.ts'
+import { actsOn } from '#model/actions/traits.ts'
+import { SETTINGS } from '#model/settings/settings.ts'
+import type { FigureId } from '#model/settings/types.ts'
+import { frameworkName } from '#ui/widgets/names.ts'
+import { MINUTE_MS, roundTimeText, timeText, type WhatIfWords } from './wording.ts'
+
+export interface Cell {
+  readonly text: string
+  readonly detail?: string
+  readonly tone?: 'trouble' | 'warning' | undefined
+  /** Words such as "still down" take the place of a number, and need no heading. */
+  readonly isWords?: true
+}
+
+export interface Column {
+  readonly id: string
+  readonly head: string
+  readonly owner?: Owner
+  readonly cellOf: (outcome: Outcome) => Cell
+}
+
+interface Figure {
+  readonly cell: (outcome: Outcome, words: WhatIfWords, plan: Plan) => Cell
+  /** Absent: always. */
+  readonly isShown?: (plan: Plan, outcomes: readonly Outcome[]) => boolean
+}
+
+/** Instances that start together do so within this time. */
+const TOGETHER_MS = 2000
+
+const inWords = (text: string, tone?: Cell['tone']): Cell => ({ text, tone, isWords: true })
+
+function notBy(words: WhatIfWords, ms: number): Cell {
+  const unitMs = ms < 5 * MINUTE_MS ? 1000 : MINUTE_MS
+  return inWords(words.t('notBy', { time: roundTimeText(words, ms - (ms % unitMs)) }), 'trouble')
+}
+
+function moment(atMs: number | null, words: WhatIfWords, { fromMs, toMs }: Plan): Cell {
+  if (atMs === null) return notBy(words, toMs)
+  return atMs < fromMs ? inWords(words.t('throughout')) : { text: timeText(words, atMs) }
+}
+
+function partOf(part: number, total: number, { t }: WhatIfWords): Cell {
+  return { text: t('unit.part', { part, total }), tone: part === 0 && total > 0 ? 'trouble' : undefined }
+}
+
+const markCount: Figure['cell'] = (outcome, { number }) => ({ text: number(outcome.markCount) })
+const isProcess = ({ target }: Plan): boolean => target.workload.kind === 'process'
+
+export const resourceOf = ({ setting }: Plan): 'cpus' | 'mem' => (SETTINGS[setting].unit === 'mem' ? 'mem' : 'cpus')
+
+const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
+  down: {
+    cell: ({ service: { isDown, downMs } }, words) => {
+      if (isDown) return inWords(words.t('stillDown'), 'trouble')
+      return downMs === 0 ? inWords(words.t('neverDown')) : { text: timeText(words, downMs), tone: 'trouble' }
+    },
+  },
+  short: {
+    cell: ({ service: { isShort, shortMs } }, words) => {
+      if (isShort) return inWords(words.t('stillShort'), 'trouble')
+      return shortMs === 0 ? inWords(words.t('neverShort')) : { text: timeText(words, shortMs), tone: 'warning' }
+    },
+    isShown: (_, outcomes) => outcomes.some(({ service }) => service.shortMs > service.downMs + TOGETHER_MS),
+  },
+  duplicates: {
+    cell: ({ duplicates }, words) => {
+      if (!duplicates) return inWords(words.t('noDuplicates'))
+      const detail = words.t('from', { time: timeText(words, duplicates.fromMs) })
+      return { text: words.number(duplicates.count), detail, tone: 'warning' }
+    },
+    isShown: ({ actions }, outcomes) =>
+      actions.some((one) => actsOn(one, 'link')) || outcomes.some((one) => one.duplicates),
+  },
+  worst: { cell: ({ service, wanted }, words) => partOf(service.fewest, Math.max(wanted, service.fewest), words) },
+  most: { cell: ({ service }, { number }) => ({ text: number(service.most) }) },
+  completeAt: { cell: ({ runsAtMs }, words, plan) => moment(runsAtMs, words, plan) },
+  runsAt: { cell: ({ runsAtMs }, words, plan) => moment(runsAtMs, words, plan) },
+  reportedAt: { cell: ({ reportedAtMs }, words, plan) => moment(reportedAtMs, words, plan), isShown: isProcess },
+  doneAfter: {
+    cell: ({ upgrade }, words, { fromMs, toMs }) => {
+      if (!upgrade) return inWords(words.t('noUpgrade'))
+      return upgrade.tookMs === null ? notBy(words, toMs - fromMs) : { text: timeText(words, upgrade.tookMs) }
+    },
+  },
+  killed: {
+    cell: markCount,
+    isShown: (plan, outcomes) => !isProcess(plan) || outcomes.some((one) => one.markCount > 0),
+  },
+  failures: { cell: markCount },
+  declines: { cell: markCount },
+  running: { cell: ({ service, wanted }, words) => partOf(service.serving, wanted, words) },
+  freeCpus: { cell: ({ placement }, { number }) => ({ text: number(placement?.free.cpus ?? 0, 2) }) },
+  freeMemory: {
+    cell: ({ placement }, { t, number }) => ({
+      text: t('unit.gb', { n: number((placement?.free.mem ?? 0) / MB_PER_GB, 1) }),
+    }),
+  },
+}
+
+export function columnOf(words: WhatIfWords, plan: Plan, id: keyof typeof FIGURES): Column {
+  return { id, head: words.t(`figure.${id}`), cellOf: (outcome) => FIGURES[id].cell(outcome, words, plan) }
+}
+
+/** The size of a team's tasks matters for its rivals too. */
+export function showsTeams({ setting, target }: Plan, outcome: Outcome | undefined): boolean {
+  return (
+    SETTINGS[setting].figures.includes('teams') ||
+    (isTeam(target.workload) && (outcome?.placement?.teams.length ?? 0) > 1)
+  )
+}
+
+function teamColumn({ t, number }: WhatIfWords, framework: string): Column {
+  const cellOf = ({ placement }: Outcome): Cell => {
+    const { tasks = 0, share = 0 } = placement?.teams.find((team) => team.framework === framework) ?? {}
+    return {
+      text: number(tasks),
+      detail: t('percent', { n: number(100 * share, 0) }),
+      tone: tasks === 0 ? 'trouble' : undefined,
+    }
+  }
+  return { id: framework, head: frameworkName(framework), owner: { framework, app: null }, cellOf }
+}
+
+export function columnsOf(words: WhatIfWords, plan: Plan, outcomes: readonly Outcome[]): readonly Column[] {
+  const [first] = outcomes
+  if (showsTeams(plan, first)) return first?.placement?.teams.map(({ framework }) => teamColumn(words, framework)) ?? []
+  return SETTINGS[plan.setting].figures
+    .filter((id) => id !== 'teams')
+    .map((id) => (id === 'down' && isTeam(plan.target.workload) ? 'running' : id)) // A job is never down.
+    .filter((id) => FIGURES[id].isShown?.(plan, outcomes) ?? true)
+    .map((id) => columnOf(words, plan, id))
+}
+
+export function differsIn({ cellOf }: Column, outcomes: readonly Outcome[]): boolean {
+  return new Set(outcomes.map((outcome) => JSON.stringify(cellOf(outcome)))).size > 1
+}

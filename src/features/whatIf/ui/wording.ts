@@ -1,0 +1,105 @@
+/** Values, times and notes as the view writes them. */
+import type { FeatureWords, Words } from '#content/locales/words.ts'
+import { scanOf } from '#derive/overview/overview.ts'
+import { Phrases } from '#derive/overview/phrases.ts'
+import { afterText } from '#derive/result/change.ts'
+import { periodAt } from '#derive/result/period.ts'
+import { sizeText } from '#derive/text/amounts.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Note } from '#features/whatIf/derive/circumstances.ts'
+import type { Plan } from '#features/whatIf/derive/plan.ts'
+import type { SettingId } from '#model/settings/ids.ts'
+import { SETTINGS } from '#model/settings/settings.ts'
+import type { SettingValue } from '#model/settings/types.ts'
+import type { BranchName } from '#store/session/branchName.ts'
+import { actionLabel } from '#ui/acting/actionLabel.ts'
+import { branchNameFromFeatureText } from '#ui/acting/branchName.ts'
+import { frameworkName } from '#ui/widgets/names.ts'
+
+export type WhatIfWords = FeatureWords<'whatIf'>
+
+export const MINUTE_MS = 60_000
+const DAY_MS = 24 * 60 * MINUTE_MS
+/** Shorter times are all in seconds, so that the rows compare at a glance. */
+const MAX_IN_SECONDS_MS = 60 * MINUTE_MS
+
+/** A measured time. */
+export function timeText({ t, number, duration }: WhatIfWords, ms: number): string {
+  if (ms > MAX_IN_SECONDS_MS || (ms > 0 && ms < 100)) return duration(ms)
+  return t('unit.s', { n: number(ms / 1000, ms < 10_000 ? 1 : 0) })
+}
+
+/** A time that someone has chosen, exactly, in the largest unit that divides it. */
+export function roundTimeText({ t }: WhatIfWords, ms: number): string {
+  if (ms === 0 || ms % MINUTE_MS !== 0) return t('unit.s', { n: ms / 1000 })
+  return ms % DAY_MS === 0 ? t('days', { count: ms / DAY_MS }) : t('unit.min', { n: ms / MINUTE_MS })
+}
+
+export function valueText(words: WhatIfWords, setting: SettingId, value: SettingValue): string {
+  if (value === null) return words.t('none')
+  switch (SETTINGS[setting].unit) {
+    case 'ms':
+      return roundTimeText(words, value)
+    case 'seconds':
+      return words.t('unit.s', { n: value })
+    case 'share':
+      return words.t('percent', { n: 100 * value })
+    case 'mem':
+      return sizeText(words, value)
+    case 'count':
+    case 'factor':
+    case 'cpus':
+      return words.number(value)
+  }
+}
+
+/** Outside the table, a bare number needs its noun: "5 pings". */
+export function namedValueText(words: WhatIfWords, setting: SettingId, value: SettingValue): string {
+  const plain = valueText(words, setting, value)
+  return value === null ? plain : words.maybe(`named.${setting}`, { count: value }, plain)
+}
+
+/** "After agent-1 lost power": what the period begins with. Empty for the start of the run. */
+export function openingText(words: Words, now: TraceMoment): string {
+  return afterText(scanOf(now.trace, now.scenario), new Phrases(words), periodAt(now).opening, now.ordinal, '')
+}
+
+/** What the setting does, and what it costs. */
+export function aboutText(words: WhatIfWords, { setting, target, facts }: Plan): string {
+  const { workload, framework, role, isStaging } = target
+  const interval = roundTimeText(words, facts.master.agentPingTimeoutMs)
+  const params = { name: workload.id, framework: frameworkName(framework), role, interval }
+  const variant = workload.kind === 'process' ? 'process' : isStaging && 'staging'
+  return words.maybe(`about.${setting}.${variant}`, params, '') || words.maybe(`about.${setting}`, params, '')
+}
+
+export function noteText(words: WhatIfWords, { document }: Plan, note: Note): string {
+  const { t } = words
+  switch (note.kind) {
+    case 'hit':
+      return note.count === 0 ? t('note.heldNone', note) : t('note.held', note)
+    case 'lacked':
+      return t('note.lacked', note)
+    case 'worse':
+      return t('note.worse', { count: note.apps.length, name: note.apps[0] ?? '' })
+    case 'idle': {
+      const action = document.actions?.[note.action]
+      return t('note.idle', { action: action ? actionLabel(words, action) : '' })
+    }
+  }
+}
+
+/** What `watchedRowOf` reads from the name of a branch. */
+export const rowParts = ({ setting, target, fromMs, lastChangeMs, toMs }: Plan) => ({
+  lastChangeMs,
+  setting,
+  app: target.workload.id,
+  fromMs,
+  toMs,
+})
+
+export function branchNameOf(words: WhatIfWords, plan: Plan, value: SettingValue): BranchName {
+  const shown = value === null ? { key: 'none' } : valueText(words, plan.setting, value)
+  const parts = { ...rowParts(plan), column: { key: `column.${plan.setting}` }, value: shown }
+  return branchNameFromFeatureText(words, 'whatIf', 'branch', parts)
+}
