@@ -6,9 +6,9 @@ import { overviewDiagram } from '#derive/overview/diagramText.ts'
 import { summaryOverviewOf } from '#derive/contest/summaryOverview.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { type ChapterRecord, chapterRecords, summaryLines } from '#derive/overview/summary.ts'
+import { timelineOf } from '#derive/waits/timeline.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { timelineOf } from '#derive/history/timeline.ts'
 
 export type OverviewFormat = 'summary' | 'chapters' | 'timeline' | 'mermaid' | 'plantuml'
 

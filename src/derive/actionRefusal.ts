@@ -4,7 +4,7 @@ import { type ActionRefusal, whyImpossibleAt } from '#model/errors/refusal.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { actionIndexesByRecord } from './actionRecords.ts'
+import { actionIndexesByRecord } from './records/actionRecords.ts'
 
 export interface Refusal {
   /** HTTP status of the response; null if the action was not possible. */

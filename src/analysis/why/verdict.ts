@@ -5,8 +5,8 @@
  * It must do so twice: in the scenario as it is, and without the scenario's actions after the question.
  * The `Plan` of the search for fixes holds the original run (`problem`), the wait (`goal`) and time limits (`budget`).
  */
-import { isObstacle } from '#derive/history/causeClasses.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { isObstacle } from '#derive/waits/causeClasses.ts'
 import type { Fix } from '#model/fixes.ts'
 import { SAME_EVENT_MS } from '#model/next.ts'
 import { applyPatch } from '#model/patch.ts'

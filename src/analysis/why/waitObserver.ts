@@ -12,9 +12,9 @@
  * B and x are brief. So the forecast (`Next`) has the time at which C starts, and the event that finally ended A.
  */
 import { lastAtMost, partitionPoint } from '#base/search.ts'
-import { isObstacle } from '#derive/history/causeClasses.ts'
-import { type CauseSample, causeStartMs, type Stretch, withSample } from '#derive/history/stretches.ts'
+import { isObstacle } from '#derive/waits/causeClasses.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
+import { type CauseSample, causeStartMs, type Stretch, withSample } from '#derive/waits/stretches.ts'
 import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { unreachableSince } from '#derive/why/connections.ts'
 import { isWaiting, type PlacedInstance } from '#derive/why/instances.ts'

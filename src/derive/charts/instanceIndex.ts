@@ -3,7 +3,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { toInstanceId } from '../diagram/participants.ts'
+import { toInstanceId } from '../records/participants.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 
 export interface InstanceMachines {

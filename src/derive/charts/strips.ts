@@ -4,9 +4,9 @@
  *     scheduled ━━ provisioned ━━ STARTING ── running
  */
 import { ownerOf } from '#model/roles.ts'
-import { DEPTH } from '../diagram/depths.ts'
-import { rowEventOf } from '../diagram/effects.ts'
-import { runIndex } from '../diagram/runIndex.ts'
+import { DEPTH } from '../records/depths.ts'
+import { rowEventOf } from '../records/effects.ts'
+import { runIndex } from '../records/runIndex.ts'
 import { TROUBLE_STATES } from '../diagram/stateMarks.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'

@@ -4,7 +4,7 @@
  * The cursor has both an ordinal and a time (`at`). The transcript lists the records that the user sees, one per row.
  */
 import { historyOf } from '../history/history.ts'
-import type { MessageType } from '../diagram/runIndex.ts'
+import type { MessageType } from '../records/runIndex.ts'
 import type { Transcript } from '../panels/transcript.ts'
 import type { Cursor } from '../view.ts'
 import type { Box, ConceptComponents } from './components.ts'

@@ -1,6 +1,6 @@
 /** What a row of the diagram carries, made from its records. README.md has the rules. */
 import { getOrAdd } from '#base/collections.ts'
-import { runIndex } from '../diagram/runIndex.ts'
+import { runIndex } from '../records/runIndex.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import { historyOf } from '../history/history.ts'
 import { unique } from '../overview/context.ts'

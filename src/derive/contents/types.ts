@@ -1,6 +1,6 @@
 /** What a row of the diagram carries, as facts without words. Times are virtual ms. */
 import type { Amounts } from '../cluster/amounts.ts'
-import type { RunIndex } from '../diagram/runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import type { History } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Owner } from '../trace/owners.ts'

@@ -1,7 +1,7 @@
 /** Makes the two frameworks of "Let two teams compete": one bound by CPUs, one by memory, sized for the free room. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { max, sum } from 'd3'
-import { unusedName, withLateFramework } from '../cluster/additions.ts'
+import { unusedName, withLateFramework } from '../additions.ts'
 import { agentViews } from '../cluster/agents.ts'
 import type { Amounts } from '../cluster/amounts.ts'
 import type { TraceMoment } from '../trace/moment.ts'

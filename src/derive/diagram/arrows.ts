@@ -6,7 +6,7 @@
 import { RECORD } from '#model/trace/records.ts'
 import { shownStepOf } from '../trace/launchStep.ts'
 import type { DiagramHop } from './types.ts'
-import type { RunIndex } from './runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import type { RowContext } from './rows.ts'
 
 /** Number of events before and after a message that are searched for a message that crosses it. */

@@ -13,12 +13,12 @@
  * `launchStepStop` makes larger jumps, between the twelve messages that the diagram numbers as the steps of a launch.
  */
 import type { PlaybackStop } from '../overview/chapter.ts'
-import { DEPTH } from './depths.ts'
-import { effectsOf } from './effects.ts'
+import { DEPTH } from '../records/depths.ts'
+import { effectsOf } from '../records/effects.ts'
 import { isClientNotification } from './routine.ts'
 import type { RowList } from './rowList.ts'
 import { rowId } from './rows.ts'
-import type { RunIndex } from './runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import type { Sections } from './sections.ts'
 import { stateOfFirstUpdate } from './statusUpdates.ts'
 

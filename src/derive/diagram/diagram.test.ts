@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { rowText, runOf } from './diagram.fixture.ts'
-import { statesCausedBy } from './effects.ts'
+import { statesCausedBy } from '../records/effects.ts'
 
 const ALL = { kind: 'all' } as const
 const submit = (id: string, instances: number, atMs = 10_000) => ({

@@ -6,11 +6,11 @@
  * `words.maybe(key, params, fallback)` returns the fallback if there is no text for the key.
  */
 import { componentName, timerName } from '../text/names.ts'
-import { DEPTH } from './depths.ts'
-import { effectsOf } from './effects.ts'
+import { DEPTH } from '../records/depths.ts'
+import { effectsOf } from '../records/effects.ts'
 import { type LabelContext, messageNameInDialect } from './labels.ts'
 import { newsOfPoll, routineOf } from './routine.ts'
-import type { RunIndex } from './runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 
 export function eventLabel(context: LabelContext, event: number): string {
   const { run, words } = context

@@ -9,9 +9,9 @@ import { appNamesIn, mentions } from '#model/trace/messageParts.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Follow } from '../view.ts'
-import { findApp, instancesInMessage, knownInstances, ownerIncludes } from './instances.ts'
-import { toInstanceId, isPartOfAgent, type TraceParticipant } from './participants.ts'
-import type { RunIndex } from './runIndex.ts'
+import { findApp, instancesInMessage, knownInstances, ownerIncludes } from '../records/instances.ts'
+import { toInstanceId, isPartOfAgent, type TraceParticipant } from '../records/participants.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 
 /** The app that is followed, directly or through an instance. Null for `all` and for an unknown instance. */
 export function followedOwner(trace: TraceStore, follow: Follow): Owner | null {

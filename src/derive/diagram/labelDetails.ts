@@ -16,9 +16,9 @@ import { type DeclineReason, declineReasonFinder } from '../declineReason.ts'
 import { parseCpusAndMemory } from '../story/amount.ts'
 import { amountText } from '../text/amounts.ts'
 import { frameworkName, shortTaskId } from '../text/names.ts'
-import type { RunIndex } from './runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import { statusDetails } from './statusDetails.ts'
-import { instancesInMessage, knownInstances } from './instances.ts'
+import { instancesInMessage, knownInstances } from '../records/instances.ts'
 import type { LabelContext, RowWords } from './labels.ts'
 
 /** Maximum number of agents or apps that a label names. */

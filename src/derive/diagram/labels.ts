@@ -11,10 +11,10 @@ import type { FeatureWords } from '#content/locales/words.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import type { Dialect } from '../view.ts'
-import type { RunIndex } from './runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import { detailsOf, hasPathParameter } from './labelDetails.ts'
 import { newsOfPoll } from './routine.ts'
-import { bcsMethodNameOf } from './sourceNames.ts'
+import { bcsMethodNameOf } from '../records/sourceNames.ts'
 
 /** The translations. `hidesCauses` is set while an exercise asks the learner to find out why something failed. */
 export type RowWords = FeatureWords<'arrows'> & { readonly hidesCauses: boolean }

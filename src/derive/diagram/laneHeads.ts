@@ -13,9 +13,15 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { Role } from '#model/roles.ts'
 import { frameworkName } from '../text/names.ts'
 import type { LabelContext } from './labels.ts'
-import { type TraceParticipant, GROUP_BY_ROLE, ROLES } from './participants.ts'
+import { type TraceParticipant, GROUP_BY_ROLE, ROLES } from '../records/participants.ts'
 import type { LaneUse } from './rowList.ts'
-import { DRIVER_CLASSES, DRIVER_PROCESSES, isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from './sourceNames.ts'
+import {
+  DRIVER_CLASSES,
+  DRIVER_PROCESSES,
+  isBcsExecutor,
+  PROCESS_DAEMON,
+  PROCESS_EXECUTOR,
+} from '../records/sourceNames.ts'
 import type { Lane } from './types.ts'
 
 /** `words` translates texts. With the `dialect` 'driver', drivers are named after their classes in Mesos' source. */

@@ -9,9 +9,9 @@
  * either a note on one lifeline (`lane`), or a chain of arrows (`hops`).
  */
 import { RECORD } from '#model/trace/records.ts'
-import { DEPTH } from './depths.ts'
-import { causingEventOf } from './effects.ts'
-import { type RunIndex, SHORT_TIMER_MS } from './runIndex.ts'
+import { DEPTH } from '../records/depths.ts'
+import { causingEventOf } from '../records/effects.ts'
+import { type RunIndex, SHORT_TIMER_MS } from '../records/runIndex.ts'
 import { isRetried } from './statusUpdates.ts'
 import type { DiagramRow } from './types.ts'
 import { type OverviewDiagramContext, overviewLane, sampledMessages } from './overviewMarks.ts'

@@ -12,8 +12,8 @@
  * and at the time `atMs`. While that message is in flight, `completeOrdinal` is Infinity and `atMs` is absent.
  * `cursor` is the ordinal at the playback position. A remark is text beside an arrow, and a note is a row of text only.
  */
-import { DEPTH } from './depths.ts'
-import { causingEventOf } from './effects.ts'
+import { DEPTH } from '../records/depths.ts'
+import { causingEventOf } from '../records/effects.ts'
 import { labelledPause } from './rows.ts'
 import { isQueued } from './statusUpdates.ts'
 import type { DiagramRow } from './types.ts'

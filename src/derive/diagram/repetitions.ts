@@ -12,9 +12,9 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
-import { effectsOf } from './effects.ts'
+import { effectsOf } from '../records/effects.ts'
 import { isClientNotification, isHeartbeat } from './routine.ts'
-import type { MessageType, RunIndex } from './runIndex.ts'
+import type { MessageType, RunIndex } from '../records/runIndex.ts'
 import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 
 /** Events that are less than this virtual time apart belong to the same round or burst. */

@@ -1,9 +1,9 @@
 /** Tells routine messages, which teach little one by one, from those that bring news. Records are given by index. */
 import { fieldOf } from '#base/json.ts'
 import { RECORD } from '#model/trace/records.ts'
-import { DEPTH } from './depths.ts'
-import { effectsOf } from './effects.ts'
-import type { RunIndex } from './runIndex.ts'
+import { DEPTH } from '../records/depths.ts'
+import { effectsOf } from '../records/effects.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 
 export type Routine = 'allocator' | 'events' | 'heartbeats'
 

@@ -4,7 +4,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
-import { knownInstances, ownerOfMessage } from './instances.ts'
+import { knownInstances, ownerOfMessage } from '../records/instances.ts'
 import { type LabelContext, messageLabel } from './labels.ts'
 import type { RowList } from './rowList.ts'
 import type { DiagramRow } from './types.ts'

@@ -11,11 +11,11 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { IntColumn } from '../trace/columns.ts'
-import { DEPTH } from './depths.ts'
-import { effectsOf } from './effects.ts'
-import type { TraceParticipant } from './participants.ts'
+import { DEPTH } from '../records/depths.ts'
+import { effectsOf } from '../records/effects.ts'
+import type { TraceParticipant } from '../records/participants.ts'
 import { routineOf } from './routine.ts'
-import type { RunIndex } from './runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import type { Visibility } from './visibility.ts'
 
 /** A `foldHeading` is the title row of an open fold. Like a `pause`, it has no events of its own. */

@@ -7,11 +7,11 @@
  * components of one program (a scheduler and its driver), and `wire` shows everything.
  */
 import { RECORD } from '#model/trace/records.ts'
-import { DEPTH } from './depths.ts'
-import { effectsOf, causingEventOf, isHiddenTimer } from './effects.ts'
+import { DEPTH } from '../records/depths.ts'
+import { effectsOf, causingEventOf, isHiddenTimer } from '../records/effects.ts'
 import { isLateOrCopy, Repetitions } from './repetitions.ts'
 import { routineOf } from './routine.ts'
-import type { RunIndex } from './runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import { stateChangeRank, MAJOR_RANK, MINOR_RANK } from './stateMarks.ts'
 import type { RowList } from './rowList.ts'
 

@@ -13,14 +13,14 @@
  */
 import { RECORD } from '#model/trace/records.ts'
 import { arrowOf, finishedArrows } from './arrows.ts'
-import { DEPTH } from './depths.ts'
-import { effectsOf } from './effects.ts'
+import { DEPTH } from '../records/depths.ts'
+import { effectsOf } from '../records/effects.ts'
 import { eventLabel, foldLabel, pauseLabel } from './eventLabels.ts'
 import type { LabelContext } from './labels.ts'
 import { labelAndOwner, withAgentIfLaneIsShared } from './rowLabels.ts'
 import { RowList } from './rowList.ts'
 import { chooseStateMarks, MINOR_RANK } from './stateMarks.ts'
-import { knownInstances } from './instances.ts'
+import { knownInstances } from '../records/instances.ts'
 import type { DiagramRow, StateMark } from './types.ts'
 import { Visibility } from './visibility.ts'
 

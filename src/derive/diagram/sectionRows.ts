@@ -1,11 +1,11 @@
 /** Builds and caches the rows that the detailed sequence diagram shows for a section: a range of trace records. */
 import { getOrAdd } from '#base/collections.ts'
 import type { Follow, ViewOptions } from '../view.ts'
-import { rowEventOf } from './effects.ts'
+import { rowEventOf } from '../records/effects.ts'
 import { followedOwner, FollowFilter } from './followFilter.ts'
 import { RowList } from './rowList.ts'
 import { RowListBuilder } from './rowListBuilder.ts'
-import type { RunIndex } from './runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import { Visibility } from './visibility.ts'
 
 /** The records from the index `first` up to, but not including, `end`, and the app or instance to filter them by. */

@@ -12,8 +12,8 @@
  */
 import type { Words } from '#content/locales/words.ts'
 import { stateText } from '../text/names.ts'
-import type { TraceParticipant } from './participants.ts'
-import type { RunIndex } from './runIndex.ts'
+import type { TraceParticipant } from '../records/participants.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import type { StateMark } from './types.ts'
 
 /** Importance of a state change, by kind of machine. A row marks the change with the highest rank on each lane. */

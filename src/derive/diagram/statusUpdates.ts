@@ -11,9 +11,9 @@
  */
 import { reportedState } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
-import { DEPTH } from './depths.ts'
-import { effectsOf } from './effects.ts'
-import type { RunIndex } from './runIndex.ts'
+import { DEPTH } from '../records/depths.ts'
+import { effectsOf } from '../records/effects.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 
 /** The name of the status update manager among the kinds of component (`role`). */
 const UPDATE_MANAGER = 'updates'

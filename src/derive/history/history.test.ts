@@ -5,9 +5,9 @@ import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { historyOf } from './history.ts'
 import { troubledComponentsUntil, outagesOf, stepAt, tasksUntil, workloadsUntil } from './steps.ts'
-import { timelineOf } from './timeline.ts'
+import { timelineOf } from '../waits/timeline.ts'
 import { userRun } from './userRuns.fixture.ts'
-import { waitsOf } from './waits.ts'
+import { waitsOf } from '../waits/waits.ts'
 
 const framework = 'marathon'
 const CHECKED = {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { act, cluster, read, submit } from '../overview/chapters.fixture.ts'
 import { historyOf } from './history.ts'
 import { serviceIn, serviceOutagesOf, shortfallsOf, summarize } from './service.ts'
-import { timelineOf } from './timeline.ts'
+import { timelineOf } from '../waits/timeline.ts'
 
 const cut = (from: string, atMs = 30_000) => ({ atMs, do: 'cutLink', between: [from, 'agent-1'] })
 const check = (protocol: string) => [

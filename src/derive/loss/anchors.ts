@@ -12,11 +12,11 @@ import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { movedAction, type TimedEntry, timeOfEntry } from '#model/scenario/timedEntries.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { actionIndexesByRecord } from '../actionRecords.ts'
-import { runIndex } from '../diagram/runIndex.ts'
-import { patternKeysOf, targetOf } from '../messageTarget.ts'
+import { actionIndexesByRecord } from '../records/actionRecords.ts'
+import { runIndex } from '../records/runIndex.ts'
+import { patternKeysOf, targetOf } from '../records/messageTarget.ts'
 import { scanOf } from '../overview/overview.ts'
-import { launchChapterOf } from './launches.ts'
+import { launchChapterOf } from '../overview/launches.ts'
 
 /** An edit shifts messages that it did not cause by less than this: an allocation interval, and the latencies. */
 const SHIFT_MS = 2000

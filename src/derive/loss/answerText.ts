@@ -2,7 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { JITTER_MS, type Launch, type LossAnswer } from '#model/loss.ts'
 import { Phrases } from '../overview/phrases.ts'
-import { lossSentences, roundedDuration } from './effectsText.ts'
+import { lossSentences, roundedDuration } from '../overview/lines/lossText.ts'
 
 export interface AnswerText {
   readonly verdict: 'onTime' | 'later' | 'never' | 'notAtAll' | 'unknown'

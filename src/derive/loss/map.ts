@@ -1,14 +1,14 @@
 /** Chooses the messages of the map: each hop that the Overview shows for one instance of a launch. */
 import type { Launch } from '#model/loss.ts'
 import { isLargeCluster } from '#model/scenario/size.ts'
-import { instancesInMessage } from '../diagram/instances.ts'
-import { type RunIndex, runIndex } from '../diagram/runIndex.ts'
+import { instancesInMessage } from '../records/instances.ts'
+import { type RunIndex, runIndex } from '../records/runIndex.ts'
 import { unique } from '../overview/context.ts'
 import { planRows } from '../overview/rows/plan.ts'
 import type { Scan } from '../overview/scan/scan.ts'
 import type { ChapterLog } from '../overview/scan/types.ts'
-import { isPartOfLaunch, launchOfChapter } from './launches.ts'
-import { canBeLost } from './messages.ts'
+import { isPartOfLaunch, launchOfChapter } from '../overview/launches.ts'
+import { canBeLost } from '../recovery/messages.ts'
 
 /** A row of the Overview may stand for a thousand declines. Each costs a run, which takes seconds in a large cluster. */
 const MAX_SHARED_PER_ROW = { usual: 50, large: 4 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { gameProcess } from '#content/scenarios/bcs.ts'
 import { historyOf } from '../history/history.ts'
-import { waitCauseAt, waitsOf } from '../history/waits.ts'
+import { waitCauseAt, waitsOf } from '../waits/waits.ts'
 import { explain } from '../why/explain.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { chapterHeading } from './summary.ts'

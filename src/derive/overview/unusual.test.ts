@@ -1,6 +1,6 @@
 /** Runs with volumes, pods, groups and overlapping faults whose chapters or causes were once false. */
 import { expect, it } from 'vitest'
-import { timelineOf } from '../history/timeline.ts'
+import { timelineOf } from '../waits/timeline.ts'
 import { explain } from '../why/explain.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { summaryLines } from './summary.ts'

@@ -3,7 +3,7 @@
  * stuck if it has made no progress for long, or if it waits for something that is no normal phase of a launch. A lack
  * of CPUs counts, for example, but an image pull does not. An ordinal is the index of a trace record.
  */
-import { isLaunchPhase } from '../history/causeClasses.ts'
+import { isLaunchPhase } from '../waits/causeClasses.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import { frameworksWithTurnover } from '../why/leftovers.ts'

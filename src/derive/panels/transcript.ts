@@ -6,9 +6,9 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { DEPTH } from '../diagram/depths.ts'
-import { laneIdAtDepth } from '../diagram/participants.ts'
-import { type RunIndex, runIndex } from '../diagram/runIndex.ts'
+import { DEPTH } from '../records/depths.ts'
+import { laneIdAtDepth } from '../records/participants.ts'
+import { type RunIndex, runIndex } from '../records/runIndex.ts'
 import { IntColumn } from '../trace/columns.ts'
 import type { ViewOptions } from '../view.ts'
 

@@ -1,7 +1,7 @@
 import { EXAMPLES } from '#content/scenarios/examples.ts'
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { describe, expect, it } from 'vitest'
-import { withFramework } from '../cluster/additions.ts'
+import { withFramework } from '../additions.ts'
 import { read } from '../overview/chapters.fixture.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { rollbacksAt } from '../repairs.ts'

@@ -1,6 +1,6 @@
 /** Explains one message, timer or broken connection. */
 import type { Words } from '#content/locales/words.ts'
-import type { RunIndex } from '../diagram/runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import { timerName } from '../text/names.ts'
 import { type Facts, factsOf } from './facts.ts'
 import { type Field, fieldsOf } from './fields.ts'

@@ -1,6 +1,6 @@
 /** Explains a row of the detailed diagram. */
 import type { Words } from '#content/locales/words.ts'
-import type { RunIndex } from '../diagram/runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import { actionEffect } from './actions.ts'
 import { explainRecord, type RecordExplanation } from './explainRecord.ts'

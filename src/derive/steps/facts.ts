@@ -1,8 +1,8 @@
 /** What an explanation can know about one message or timer. */
 import { getOrAdd } from '#base/collections.ts'
 import { isPlainObject } from '#base/json.ts'
-import type { TraceParticipant } from '../diagram/participants.ts'
-import type { RunIndex } from '../diagram/runIndex.ts'
+import type { TraceParticipant } from '../records/participants.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 
 export interface Facts {
   readonly run: RunIndex

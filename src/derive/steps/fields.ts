@@ -1,7 +1,7 @@
 /** The few fields of a message that its caption shows, with short values. The inspector has the exact ones. */
 import type { Words } from '#content/locales/words.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
-import { toInstanceId } from '../diagram/participants.ts'
+import { toInstanceId } from '../records/participants.ts'
 import { resourcesText } from '../text/amounts.ts'
 import { shortOffer, shortTaskId } from '../text/names.ts'
 import type { Facts } from './facts.ts'

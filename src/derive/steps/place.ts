@@ -1,5 +1,5 @@
 /** Says where a row stands among the twelve steps of a launch. */
-import type { RunIndex } from '../diagram/runIndex.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { FIRST_UPDATE_STEP, shownStepOf } from '../trace/launchStep.ts'

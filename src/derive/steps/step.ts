@@ -1,6 +1,6 @@
 /** The caption of the marked row, at any depth. */
 import type { Words } from '#content/locales/words.ts'
-import { runIndex } from '../diagram/runIndex.ts'
+import { runIndex } from '../records/runIndex.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import type { Moment } from '../moment/moment.ts'
 import type { OverviewRow } from '../overview/chapter.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseParticipant } from '../diagram/participants.ts'
+import { parseParticipant } from '../records/participants.ts'
 import { participantFor, leftToRight } from './participants.ts'
 
 const AGENTS = [1, 2, 3, 4, 5, 6].map((n) => `a${n}`)

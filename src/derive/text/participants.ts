@@ -16,9 +16,9 @@
  */
 import type { Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
-import { DEPTH } from '../diagram/depths.ts'
-import { GROUP_BY_ROLE, laneIdAtDepth, type TraceParticipant } from '../diagram/participants.ts'
-import { isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from '../diagram/sourceNames.ts'
+import { DEPTH } from '../records/depths.ts'
+import { GROUP_BY_ROLE, laneIdAtDepth, type TraceParticipant } from '../records/participants.ts'
+import { isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from '../records/sourceNames.ts'
 import type { Components } from '../trace/components.ts'
 
 export interface Participant {

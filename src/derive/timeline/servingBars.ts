@@ -11,11 +11,11 @@
  */
 import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/explanation.ts'
-import { isTransient } from '../history/causeClasses.ts'
+import { isTransient } from '../waits/causeClasses.ts'
 import { LASTING_MS, QUEUE_FACTOR } from '../history/thresholds.ts'
 import { countStepsUntil, IN_FLIGHT_MS, stepAt, stepsToSpans, tasksUntil } from '../history/steps.ts'
 import type { Span, Wait, Workload } from '../history/types.ts'
-import { stretchesOf } from '../history/waits.ts'
+import { stretchesOf } from '../waits/waits.ts'
 import { type ServingStep, servingStepsOf, summedSteps } from './servingSteps.ts'
 import { barTextOf } from './servingText.ts'
 import { endMark, taskEndAsOf } from './taskBars.ts'

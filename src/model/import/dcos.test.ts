@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { nextAgent } from '#derive/cluster/additions.ts'
+import { nextAgent } from '#derive/additions.ts'
 import { cluster, read, submit } from '#derive/overview/chapters.fixture.ts'
 import { scenarioOf } from '#derive/overview/overview.fixture.ts'
 import { DCOS_CLUSTER, DCOS_FLAGS, dcosClusterOf } from './dcos.ts'

@@ -1,6 +1,6 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { withFramework } from '#derive/cluster/additions.ts'
+import { withFramework } from '#derive/additions.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { openBuiltIn } from '../links/opening.ts'

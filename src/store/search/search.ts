@@ -9,8 +9,8 @@
  * The caller calls `scan` repeatedly, so that a long trace does not block the page, and again when the trace grows.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { type MessageType, type RunIndex, runIndex } from '#derive/diagram/runIndex.ts'
-import { bcsMethodNameOf, sourceNameOf } from '#derive/diagram/sourceNames.ts'
+import { type MessageType, type RunIndex, runIndex } from '#derive/records/runIndex.ts'
+import { bcsMethodNameOf, sourceNameOf } from '#derive/records/sourceNames.ts'
 import { presetRecords, parseSearchText } from '#derive/search/query.ts'
 import { queryMatcher } from '#derive/search/select.ts'
 import { RECORD } from '#model/trace/records.ts'

@@ -1,6 +1,6 @@
 /** Menu entries that add an agent or a competing framework at the cursor, the simulated time that is shown. */
 import type { Words } from '#content/locales/words.ts'
-import { ADDED_KINDS, type AddedKind, nextAgent, withFramework } from '#derive/cluster/additions.ts'
+import { ADDED_KINDS, type AddedKind, nextAgent, withFramework } from '#derive/additions.ts'
 import { withTeams } from '#derive/contest/teams.ts'
 import type { App } from '#store/app.ts'
 import { afterSettling } from '#store/playback/settling.ts'

@@ -1,5 +1,5 @@
 /** Translated names of components, messages and states. */
-import type { MessageType } from '#derive/diagram/runIndex.ts'
+import type { MessageType } from '#derive/records/runIndex.ts'
 import type { Dialect } from '#derive/view.ts'
 import type { Words } from '#content/locales/words.ts'
 

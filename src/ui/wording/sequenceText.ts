@@ -1,6 +1,6 @@
 import type { Words } from '#content/locales/words.ts'
-import { runIndex } from '#derive/diagram/runIndex.ts'
-import { DRIVER_PROCESSES } from '#derive/diagram/sourceNames.ts'
+import { runIndex } from '#derive/records/runIndex.ts'
+import { DRIVER_PROCESSES } from '#derive/records/sourceNames.ts'
 import type { ExportFormat } from '#derive/text/diagramSyntax.ts'
 import { frameworkName } from '#derive/text/names.ts'
 import { type Participant, SHOWN_AGENTS } from '#derive/text/participants.ts'

@@ -11,7 +11,7 @@
  * (`SampledWait`). `now` is the moment that the summary describes, and an ordinal is the index of a trace record.
  */
 import type { Why } from '#model/explanation.ts'
-import { isLaunchPhase, isObstacle } from '../../history/causeClasses.ts'
+import { isLaunchPhase, isObstacle } from '../../waits/causeClasses.ts'
 import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { lastProgressOrdinal, ordinalsUntil } from '../context.ts'
 import { diagnoseAt, type SampledWait, sampledWaitsInChapter } from '../waits.ts'

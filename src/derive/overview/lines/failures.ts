@@ -5,7 +5,7 @@
  * analyses its failures. Both are costly, so `why` and `sentences` are functions, to be called on demand.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { isObstacle } from '../../history/causeClasses.ts'
+import { isObstacle } from '../../waits/causeClasses.ts'
 import type { TaskStep } from '../../history/types.ts'
 import { brokenText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'

@@ -5,8 +5,8 @@
  *      0.0 s  red is waiting: no agent has 2 CPUs free (from 5 s on; 3 of 20 running)
  *     40.0 s  /api loses 1 instance on agent-2 … (2 of 3 running since 101.1 s)
  */
-import { isObstacle } from '../../history/causeClasses.ts'
-import { joinEqualCauses } from '../../history/lastingCauses.ts'
+import { isObstacle } from '../../waits/causeClasses.ts'
+import { joinEqualCauses } from '../../waits/lastingCauses.ts'
 import { stepsUntil } from '../../history/steps.ts'
 import { isSampledCoarsely, LASTING_MS } from '../../history/thresholds.ts'
 import type { Diagnosis } from '../../why/explain.ts'

@@ -9,9 +9,9 @@
  * The summary must still say "waited: no agent has 3 CPUs free", so it reports the diagnosis from just before 60 s.
  * A moment is a trace record, given by its index (`ordinal`), and a time (`atMs`).
  */
-import { isLaunchPhase } from '../../history/causeClasses.ts'
+import { isLaunchPhase } from '../../waits/causeClasses.ts'
 import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
-import { hasSameCause } from '../../history/stretches.ts'
+import { hasSameCause } from '../../waits/stretches.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import type { Scan } from '../scan/scan.ts'

@@ -5,7 +5,7 @@
  * Text keys begin with their place: `row.` is the label, `head.` the caption's headline and `tell.` a sentence under
  * it. `rowTexts` looks them up by a common name, such as `round` for the wait for the next allocation.
  */
-import { isObstacle } from '../../history/causeClasses.ts'
+import { isObstacle } from '../../waits/causeClasses.ts'
 import { whyText } from '../../text/whyText.ts'
 import { eventsUntil, ordinalsUntil } from '../context.ts'
 import { shortCauseText } from '../lines/why.ts'

@@ -6,7 +6,7 @@
 import { fieldOf } from '#base/json.ts'
 import { LOST_BY_ACTION } from '#model/actions/losses.ts'
 import { matchesComponent } from '#model/roles.ts'
-import { isTargetOf } from '../../messageTarget.ts'
+import { isTargetOf } from '../../records/messageTarget.ts'
 import { hasEnded } from '../facts.ts'
 import type { EventKind } from './eventKinds.ts'
 import { hostOfComponent, linkIdOf } from './latestChapters.ts'

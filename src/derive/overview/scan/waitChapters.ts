@@ -18,7 +18,7 @@
  */
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { isLaunchPhase, isObstacle } from '../../history/causeClasses.ts'
+import { isLaunchPhase, isObstacle } from '../../waits/causeClasses.ts'
 import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { diagnoseAt, sampledWaitsInChapter } from '../waits.ts'
 import { beginNextChapter, minStableRunMs } from './chapters.ts'

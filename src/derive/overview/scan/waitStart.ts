@@ -16,9 +16,9 @@
  */
 import type { Why } from '#model/explanation.ts'
 import { IN_FLIGHT_MS } from '../../history/steps.ts'
-import { isObstacle } from '../../history/causeClasses.ts'
+import { isObstacle } from '../../waits/causeClasses.ts'
 import { LASTING_MS, NORMAL_WAIT_MS } from '../../history/thresholds.ts'
-import { joinEqualCauses } from '../../history/lastingCauses.ts'
+import { joinEqualCauses } from '../../waits/lastingCauses.ts'
 import { countsAt } from '../facts.ts'
 import { sampledWaitsInChapter, stretchesBetween } from '../waits.ts'
 import type { Scan } from './scan.ts'

@@ -7,7 +7,7 @@
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { type Upgrade, measureUpgrade } from '#derive/history/upgradeMetrics.ts'
-import { type AppState, appStateAt, classifyAppStatus } from '#derive/history/appState.ts'
+import { type AppState, appStateAt, classifyAppStatus } from '#derive/why/appState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { ImportPlan } from '#store/links/importPlan.ts'
 import { useEffect } from 'react'

@@ -1,9 +1,9 @@
 /** The caption's part about lost messages. It is rendered only at rest, so nothing is computed while playing. */
-import { instancesInMessage } from '#derive/diagram/instances.ts'
-import { runIndex } from '#derive/diagram/runIndex.ts'
+import { instancesInMessage } from '#derive/records/instances.ts'
+import { offersOfMessage } from '#derive/records/offers.ts'
 import { answerText } from '#derive/loss/answerText.ts'
-import { offersOfMessage } from '#derive/loss/offers.ts'
 import type { Moment } from '#derive/moment/moment.ts'
+import { runIndex } from '#derive/records/runIndex.ts'
 import { componentName, shortTaskId } from '#derive/text/names.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Launch, Loss } from '#model/loss.ts'

@@ -1,9 +1,9 @@
 /** The buttons that open the map of a complete launch. */
-import { toInstanceId } from '#derive/diagram/participants.ts'
-import { completionOf } from '#derive/loss/completion.ts'
-import { launchOfChapter } from '#derive/loss/launches.ts'
+import { launchOfChapter } from '#derive/overview/launches.ts'
+import { toInstanceId } from '#derive/records/participants.ts'
 import { lossMapOf } from '#derive/loss/map.ts'
 import { scanOf } from '#derive/overview/overview.ts'
+import { completionOf } from '#derive/recovery/completion.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { lossBranchOf } from '#store/loss/lossBranch.ts'
 import type { ReactNode } from 'react'

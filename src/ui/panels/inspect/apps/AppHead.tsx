@@ -1,12 +1,12 @@
 /** The head of an app's track: name, state, menu, and “Why?” while the app waits. Unfolded, it has a line of details. */
 import { asTexts, fieldOf, memberAt } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
-import { appStateAt, countInstancesInState, classifyAppStatus } from '#derive/history/appState.ts'
 import { stepAt, workloadOwner } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { appStateAt, countInstancesInState, classifyAppStatus } from '#derive/why/appState.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'

@@ -1,10 +1,10 @@
 /** The head of the track of a job or of plain tasks, which are known by their framework, or of an idle framework. */
-import { type AppStatus, schedulerOutageAt } from '#derive/history/appState.ts'
 import { serviceAt } from '#derive/history/service.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import { QUEUE_FACTOR } from '#derive/history/thresholds.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { type AppStatus, schedulerOutageAt } from '#derive/why/appState.ts'
 import type { ReactNode } from 'react'
 import { componentActionMenu } from '../../../acting/actionMenus.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'

@@ -1,9 +1,9 @@
 import type { Words } from '#content/locales/words.ts'
 import type { Workload } from '#derive/history/types.ts'
-import { waitCauseAt } from '#derive/history/waits.ts'
 import { shortCauseText } from '#derive/overview/lines/why.ts'
 import { Phrases } from '#derive/overview/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { waitCauseAt } from '#derive/waits/waits.ts'
 
 /** Returns a few words on why an app or job is waiting at this moment; null if it is not. */
 export function causeText(words: Words, moment: TraceMoment, workload: Workload | undefined): string | null {

@@ -11,7 +11,7 @@
  * A serving instance that will not stay is called outgoing.
  */
 import type { Words } from '#content/locales/words.ts'
-import { type AppState, countInstancesInState, type LiveTask } from '#derive/history/appState.ts'
+import { type AppState, countInstancesInState, type LiveTask } from '#derive/why/appState.ts'
 
 interface StatusTexts {
   /** Display name of the app's framework. */

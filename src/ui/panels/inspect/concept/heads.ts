@@ -1,7 +1,7 @@
 /** The arrowheads of the architecture diagram. The shape tells the kind of a message, as does its colour. */
 import type { Point } from '#derive/charts/geometry.ts'
 import type { PathPoint } from '#derive/concept/paths.ts'
-import type { MessageType } from '#derive/diagram/runIndex.ts'
+import type { MessageType } from '#derive/records/runIndex.ts'
 import type { MessageKind } from '#model/messages/catalogue.ts'
 
 /** Paths that point to the right, with the tip at 0, 0. */

@@ -3,13 +3,13 @@
  * record's index in the trace (`record.i`). A `Branch` is one run: a scenario with its trace.
  */
 import type { Words } from '#content/locales/words.ts'
-import { isTargetOf } from '#derive/messageTarget.ts'
+import { statesCausedBy } from '#derive/records/effects.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
-import { statesCausedBy } from '#derive/diagram/effects.ts'
-import { type MessageType, runIndex } from '#derive/diagram/runIndex.ts'
+import { isTargetOf } from '#derive/records/messageTarget.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
+import { type MessageType, runIndex } from '#derive/records/runIndex.ts'
 import { explainRecord } from '#derive/steps/explainRecord.ts'
 import { readStateRecord } from '#derive/trace/stateIndex.ts'
 import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'

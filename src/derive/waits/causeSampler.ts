@@ -8,11 +8,11 @@
 import { partitionPoint } from '#base/search.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { diagnoseWorkload } from '../why/explain.ts'
-import { historyOf } from './history.ts'
-import { IN_FLIGHT_MS } from './steps.ts'
+import { historyOf } from '../history/history.ts'
+import { IN_FLIGHT_MS } from '../history/steps.ts'
 import { type CauseSample, type CauseSource, causeStartMs, recheckMs, type Stretch, withSample } from './stretches.ts'
-import { isSampledCoarsely, LASTING_MS, samplingFactor } from './thresholds.ts'
-import type { RecordStamp, Workload } from './types.ts'
+import { isSampledCoarsely, LASTING_MS, samplingFactor } from '../history/thresholds.ts'
+import type { RecordStamp, Workload } from '../history/types.ts'
 
 /** The shortest time between samples. With whole seconds, they could fall in step with the allocator. */
 const MIN_GAP_MS = 850

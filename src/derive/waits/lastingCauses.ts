@@ -10,8 +10,8 @@
 import type { Why } from '#model/explanation.ts'
 import { isObstacle } from './causeClasses.ts'
 import { hasSameCause } from './stretches.ts'
-import { LASTING_MS } from './thresholds.ts'
-import type { RecordStamp, Span, Wait } from './types.ts'
+import { LASTING_MS } from '../history/thresholds.ts'
+import type { RecordStamp, Span, Wait } from '../history/types.ts'
 
 const MAX_BRIEF_CAUSES_MS = 2 * LASTING_MS
 /** An obstacle is not blamed for the beginning of a period if it arose at least this much later. */

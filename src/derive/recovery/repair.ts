@@ -12,11 +12,11 @@ import { agentOf, baseComponentOf, ownerOf } from '#model/roles.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { instancesInMessage } from '../diagram/instances.ts'
-import { toInstanceId } from '../diagram/participants.ts'
-import type { RunIndex } from '../diagram/runIndex.ts'
+import { instancesInMessage } from '../records/instances.ts'
+import { toInstanceId } from '../records/participants.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import { isLost } from './messages.ts'
-import { offersOfMessage } from './offers.ts'
+import { offersOfMessage } from '../records/offers.ts'
 
 const UPDATE = /^(?:StatusUpdateMessage|UPDATE)$/
 const UPDATE_OR_ACKNOWLEDGEMENT = /^(?:StatusUpdate|UPDATE$|ACKNOWLEDGE$)/

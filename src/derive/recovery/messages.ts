@@ -2,9 +2,9 @@
 import type { Loss } from '#model/loss.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { instancesInMessage } from '../diagram/instances.ts'
-import { toInstanceId } from '../diagram/participants.ts'
-import type { RunIndex } from '../diagram/runIndex.ts'
+import { instancesInMessage } from '../records/instances.ts'
+import { toInstanceId } from '../records/participants.ts'
+import type { RunIndex } from '../records/runIndex.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import type { Follow } from '../view.ts'
 

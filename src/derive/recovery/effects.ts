@@ -1,14 +1,14 @@
 /** Reads what has come of a lost message up to a moment: what repaired it, and what stays broken. */
 import type { Launch, LossEffects, Stall } from '#model/loss.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { instancesInMessage } from '../diagram/instances.ts'
-import { toInstanceId } from '../diagram/participants.ts'
-import { runIndex } from '../diagram/runIndex.ts'
+import { instancesInMessage } from '../records/instances.ts'
+import { toInstanceId } from '../records/participants.ts'
+import { runIndex } from '../records/runIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { diagnose } from '../why/explain.ts'
 import { completionOf, taskRecordsOf } from './completion.ts'
 import { isLost } from './messages.ts'
-import { offersOfMessage } from './offers.ts'
+import { offersOfMessage } from '../records/offers.ts'
 import { repairOf } from './repair.ts'
 
 /** A message counts as unanswered after this time. */

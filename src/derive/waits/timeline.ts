@@ -6,8 +6,8 @@
 import type { Why } from '#model/explanation.ts'
 import type { VersionCause } from '#model/trace/causes.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { historyOf } from './history.ts'
-import { outagesOf, stepsToSpans } from './steps.ts'
+import { historyOf } from '../history/history.ts'
+import { outagesOf, stepsToSpans } from '../history/steps.ts'
 import type {
   Component,
   ComponentState,
@@ -18,7 +18,7 @@ import type {
   TaskState,
   Workload,
   WorkloadKind,
-} from './types.ts'
+} from '../history/types.ts'
 import { waitsOf } from './waits.ts'
 
 /** Includes `fromMs` and excludes `toMs`. */

@@ -8,8 +8,8 @@
  */
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Diagnosis } from '../why/explain.ts'
-import { LASTING_MS } from './thresholds.ts'
-import type { RecordStamp } from './types.ts'
+import { LASTING_MS } from '../history/thresholds.ts'
+import type { RecordStamp } from '../history/types.ts'
 
 /** A diagnosis with its time, and the last record up to that time. */
 export interface CauseSample extends RecordStamp, Diagnosis {}

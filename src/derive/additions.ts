@@ -5,7 +5,7 @@ import { canonical } from '#model/scenario/canonical.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { team } from '#model/scenario/team.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { componentsOf } from '../trace/components.ts'
+import { componentsOf } from './trace/components.ts'
 
 export const ADDED_KINDS = ['batch', 'marathon', 'bcs'] as const
 export type AddedKind = (typeof ADDED_KINDS)[number]

@@ -3,13 +3,13 @@
  * sources: `app.point` is what the scheduler knows of the app, and the `Workload` is the app's history in the whole
  * run. A history is a list of changes (steps); `stepAt` finds the one in force at a trace index (ordinal).
  */
-import { historyOf } from './history.ts'
-import { stepAt } from './steps.ts'
-import type { InstanceCounts, LiveStep, Workload } from './types.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
+import type { InstanceCounts, LiveStep, Workload } from '../history/types.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
-import { isCrashLooping } from '../why/failures.ts'
+import { isCrashLooping } from './failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { STUCK_MS } from '../why/instances.ts'
+import { STUCK_MS } from './instances.ts'
 
 /** Order of the list: waiting apps, apps in trouble, all others. */
 export const APP_STATUSES = ['waits', 'unhealthy', 'starts', 'runs', 'stopped'] as const

@@ -2,12 +2,12 @@
 import { fieldOf } from '#base/json.ts'
 import type { Launch } from '#model/loss.ts'
 import { appOfId } from '#model/taskOwner.ts'
-import { instancesInMessage, ownerIncludes, ownerOfMessage } from '../diagram/instances.ts'
-import { runIndex } from '../diagram/runIndex.ts'
-import type { Scan } from '../overview/scan/scan.ts'
-import type { ChapterLog } from '../overview/scan/types.ts'
+import { instancesInMessage, ownerIncludes, ownerOfMessage } from '../records/instances.ts'
+import { runIndex } from '../records/runIndex.ts'
+import type { Scan } from './scan/scan.ts'
+import type { ChapterLog } from './scan/types.ts'
 import { taskIdsOf } from '../why/batchTasks.ts'
-import { completionOf } from './completion.ts'
+import { completionOf } from '../recovery/completion.ts'
 
 /** After a launch is complete, its last acknowledgements and events take at most this many hops. */
 const TRAILING_HOPS = 6

@@ -12,13 +12,13 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import { CauseSampler, sampleCause } from './causeSampler.ts'
-import { historyOf } from './history.ts'
+import { historyOf } from '../history/history.ts'
 import { joinEqualCauses, joinIntoWaits } from './lastingCauses.ts'
-import { stepAt } from './steps.ts'
+import { stepAt } from '../history/steps.ts'
 import type { CauseSample, Stretch } from './stretches.ts'
-import { isSampledCoarsely, minWaitMs } from './thresholds.ts'
-import type { Span, Wait, Workload } from './types.ts'
-import { type WaitPeriod, waitPeriodsUntil } from './waitPeriods.ts'
+import { isSampledCoarsely, minWaitMs } from '../history/thresholds.ts'
+import type { Span, Wait, Workload } from '../history/types.ts'
+import { type WaitPeriod, waitPeriodsUntil } from '../history/waitPeriods.ts'
 
 const SECOND_MS = 1000
 
