@@ -7,10 +7,17 @@ import type { Caption } from '../overview/chapter.ts'
 import { ownerOfWorkload } from '../overview/context.ts'
 import type { Phrases } from '../overview/phrases.ts'
 import type { Scan } from '../overview/scan/scan.ts'
-import type { SplitBar } from '../result/types.ts'
+import type { Owner } from '../trace/owners.ts'
 import { type Phase, queuedAt, type Team } from './contest.ts'
 import { sharesText, type Split, standingsOf } from './standings.ts'
 import { limitText, unevenSplit } from './unevenSplit.ts'
+
+/** How many tasks each team of a contest runs. */
+export interface SplitBar {
+  /** `Before` or `Now`; empty if it is the only bar. */
+  readonly label: string
+  readonly parts: readonly { readonly name: string; readonly owner: Owner; readonly tasks: number }[]
+}
 
 /** The median of a shorter period still bridges a gap, but does not show what is usual. */
 const MIN_USUAL_MS = 5000

@@ -3,13 +3,11 @@
  * launch. A chapter has rows, and a row has hops: arrows between lanes. The coarsest zoom level is the Overview.
  */
 import type { Chapter, OverviewArrow, OverviewRow, PlaybackStop } from '../overview/chapter.ts'
+import type { LaneGroup } from '../records/participants.ts'
 import type { Follow } from '../view.ts'
 
 /** The index of a trace record. The cursor is the record that the user is at. */
 type Ordinal = number
-
-/** Colour groups, as in the DC/OS documentation's launch figure. Source: docs/reference/launch-steps.md#colours. */
-export type LaneGroup = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
 
 /** One lifeline: a program, or a part of one. */
 export interface Lane {

@@ -9,7 +9,6 @@
 import type { Grant } from '#model/trace/records.ts'
 import type { SorterEntry, Sorters } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { OrderEntry } from '../overview/chapter.ts'
 import { sortersAt } from './current.ts'
 import {
   type Holding,
@@ -20,6 +19,14 @@ import {
   indexedAllocationAt,
   recordedOutcome,
 } from './allocationIndex.ts'
+
+/** A framework's place in the allocator's order. `share` is the unweighted dominant share, 0 to 1. */
+export interface OrderEntry {
+  readonly framework: string
+  readonly role: string
+  readonly weight: number
+  readonly share: number
+}
 
 /** A resource in CPUs, MB or its own unit. */
 export interface HeldResource {

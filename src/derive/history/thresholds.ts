@@ -35,3 +35,6 @@ export const QUEUE_FACTOR = 50
 
 /** From this number on, agents are drawn as a field of dots, and a round among many frameworks is told as a whole. */
 export const MIN_AGENTS_OF_DATA_CENTRE = 300
+
+/** A deployment is stuck if its new instances all serve, and it has waited this long for old ones to stop. */
+export const STUCK_MS = 10_000

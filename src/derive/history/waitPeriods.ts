@@ -13,9 +13,9 @@ import type { Series, TraceStore } from '#model/trace/store.ts'
 import { servingCountsAt } from '../trace/seriesIndex.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { STUCK_MS } from '../why/instances.ts'
 import { historyOf } from './history.ts'
 import { stepAt } from './steps.ts'
+import { STUCK_MS } from './thresholds.ts'
 import type { Component, ComponentStep, History, InstanceCounts, RecordStamp, Span, Task, Workload } from './types.ts'
 
 /** An unbroken wait. Its `step` is its start. */

@@ -9,6 +9,7 @@
  *     title (remark)    /api is running: 2 on agent-2, 1 on agent-3 (took 7.1 s, mostly pulling nginx)
  */
 import type { Decision } from '../drf/decision.ts'
+import type { OrderEntry } from '../drf/order.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { EventKind } from './scan/eventKinds.ts'
 
@@ -25,14 +26,6 @@ export interface Caption {
   readonly sentences: readonly string[]
   /** A general rule, without figures of the run. A result shows it last. */
   readonly rule?: string
-}
-
-/** A framework's place in the allocator's order. `share` is the unweighted dominant share, 0 to 1. */
-export interface OrderEntry {
-  readonly framework: string
-  readonly role: string
-  readonly weight: number
-  readonly share: number
 }
 
 /** One arrow of a row. A status update has one per hop on its way to the client; other messages have one. */

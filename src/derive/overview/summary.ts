@@ -2,7 +2,8 @@
  * Formats the Overview for the command line, as text and as JSON. The Overview lists a run as chapters, each with one
  * cause and its outcome, such as "Submit /api". `cursor` is the index of the last trace record that is considered.
  */
-import type { Chapter, OrderEntry, Outcome, Overview, OverviewRow } from './chapter.ts'
+import type { OrderEntry } from '../drf/order.ts'
+import type { Chapter, Outcome, Overview, OverviewRow } from './chapter.ts'
 
 /** For a chapter that lasts at least this long, the summary prints the start and the end. */
 const MIN_PRINTED_PERIOD_MS = 2500

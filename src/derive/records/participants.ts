@@ -17,7 +17,9 @@ import { appOfId, ownerOfTaskId } from '#model/taskOwner.ts'
 import { baseComponentOf, ownerOf, type Role, roleOf } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { DEPTH } from './depths.ts'
-import type { LaneGroup } from '../diagram/types.ts'
+
+/** Colour groups, as in the DC/OS documentation's launch figure. Source: docs/reference/launch-steps.md#colours. */
+export type LaneGroup = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
 
 /** The part of the cluster that each role belongs to. */
 export const GROUP_BY_ROLE: Readonly<Record<Role, LaneGroup>> = {

@@ -5,7 +5,6 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { instancesInMessage } from '../records/instances.ts'
 import { toInstanceId } from '../records/participants.ts'
 import type { RunIndex } from '../records/runIndex.ts'
-import type { DiagramRow } from '../diagram/types.ts'
 import type { Follow } from '../view.ts'
 
 /** The `sent` record of the message with this id, if it is sent at `fromMs` or later. */
@@ -28,8 +27,14 @@ export function canBeLost(run: RunIndex, record: number): boolean {
   return roles.includes('daemon') || !run.isInternalCall(record)
 }
 
+/** A row of the diagram: its arrows, and the records that it shows. */
+interface Row {
+  readonly hops: readonly unknown[]
+  readonly records: readonly number[]
+}
+
 /** The messages of a row that can be lost, those of the followed instance first. */
-export function messagesOfRow(run: RunIndex, row: DiagramRow | null, follow?: Follow | null): readonly number[] {
+export function messagesOfRow(run: RunIndex, row: Row | null, follow?: Follow | null): readonly number[] {
   const messages = row && row.hops.length > 0 ? row.records.filter((record) => canBeLost(run, record)) : []
   if (follow?.kind !== 'instance') return messages
   const followed = messages.filter((sent) => instancesInMessage(run, sent).includes(toInstanceId(follow.id)))

@@ -1,4 +1,5 @@
 import type { Subject } from '#model/explanation.ts'
+import type { SplitBar } from '../contest/split.ts'
 import type { Workload } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Period } from './period.ts'
@@ -26,13 +27,6 @@ export interface ResultLine {
   readonly affected: AffectedApp | null
   /** Whether the trouble still lasts. */
   readonly isTrouble: boolean
-}
-
-/** How many tasks each team of a contest runs. */
-export interface SplitBar {
-  /** `Before` or `Now`; empty if it is the only bar. */
-  readonly label: string
-  readonly parts: readonly { readonly name: string; readonly owner: Owner; readonly tasks: number }[]
 }
 
 /** All texts are translated, and any but the headline may be empty. */

@@ -5,11 +5,11 @@
  */
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
+import { STUCK_MS } from '../history/thresholds.ts'
 import type { InstanceCounts, LiveStep, Workload } from '../history/types.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isCrashLooping } from './failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { STUCK_MS } from './instances.ts'
 
 /** Order of the list: waiting apps, apps in trouble, all others. */
 export const APP_STATUSES = ['waits', 'unhealthy', 'starts', 'runs', 'stopped'] as const

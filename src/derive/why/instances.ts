@@ -4,6 +4,7 @@
  * The other supported scheduler is Tencent's BCS, whose instances are called taskgroups.
  */
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
+import { STUCK_MS } from '../history/thresholds.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isSchedulerGone, schedulerDisconnectionCause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -47,9 +48,6 @@ export interface InstanceSummary {
   /** An instance that the scheduler counts as serving, because not even the master has heard of its end. */
   readonly endMissedByMaster?: PlacedInstance | undefined
 }
-
-/** A deployment is stuck if its new instances all serve, and it has waited this long for old ones to stop. */
-export const STUCK_MS = 10_000
 
 /** The stage for each condition of a task; a task in any other condition is not placed. */
 const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {

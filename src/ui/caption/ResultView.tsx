@@ -1,6 +1,7 @@
 /** Draws a result: the worst news, where the time went, and the other apps. */
+import type { SplitBar } from '#derive/contest/split.ts'
 import { isStarting, isWaiting } from '#derive/result/phases.ts'
-import type { AffectedApp, Result, ResultLine, ResultPhase, SplitBar } from '#derive/result/types.ts'
+import type { AffectedApp, Result, ResultLine, ResultPhase } from '#derive/result/types.ts'
 import { max, sum } from 'd3'
 import type { CSSProperties, ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'

@@ -3,8 +3,9 @@
  * A lane's `role` is its kind of component, not a Mesos role, and `rows` counts the rows that touch it.
  */
 import type { FeatureWords } from '#content/locales/words.ts'
-import type { DiagramRow, Lane, LaneGroup } from '#derive/diagram/types.ts'
+import type { DiagramRow, Lane } from '#derive/diagram/types.ts'
 import type { LaneId } from '#derive/overview/chapter.ts'
+import type { LaneGroup } from '#derive/records/participants.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { frameworkName } from '../widgets/names.ts'

@@ -7,9 +7,10 @@
  *     on the command line   title (remark)    /api is running: 2 on agent-2 (took 7.1 s)
  *     beside the diagram    caption           a headline and a few sentences
  */
+import type { OrderEntry } from '../../drf/order.ts'
 import type { EndedTasks } from '../../history/endedTasks.ts'
 import type { Instances } from '../../history/instances.ts'
-import type { Caption, OrderEntry, Outcome } from '../chapter.ts'
+import type { Caption, Outcome } from '../chapter.ts'
 import type { LostTasks } from '../lostTasks.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'

@@ -18,10 +18,11 @@ import {
   type GrantOrder,
   type RankedFramework,
   type SorterNodeShare,
+  type OrderEntry,
 } from '../../drf/order.ts'
 import { skipReasonOf } from '../../drf/skips.ts'
 import { memoizePerTrace } from '../../trace/perTrace.ts'
-import type { Caption, OrderEntry } from '../chapter.ts'
+import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import type { Phrases } from '../phrases.ts'
 import type { OfferRound } from '../scan/offers.ts'

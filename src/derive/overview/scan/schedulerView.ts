@@ -5,9 +5,10 @@
  */
 import { readAppSummary } from '#model/trace/appPoints.ts'
 import { troubledComponentsUntil } from '../../history/steps.ts'
+import { STUCK_MS } from '../../history/thresholds.ts'
 import { servingCountsAt } from '../../trace/seriesIndex.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
-import { isWaiting, STUCK_MS } from '../../why/instances.ts'
+import { isWaiting } from '../../why/instances.ts'
 import { appSnapshotsOf, countsAt } from '../facts.ts'
 import { explainSubjectOf } from '../waits.ts'
 import type { Scan } from './scan.ts'
