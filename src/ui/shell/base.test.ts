@@ -2,19 +2,19 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 
-const ui = path.resolve(import.meta.dirname, '..')
-const read = (file: string): string => readFileSync(path.join(ui, file), 'utf8')
+const src = path.resolve(import.meta.dirname, '../..')
+const read = (file: string): string => readFileSync(path.join(src, file), 'utf8')
 const found = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].flatMap(([, names = '']) => names.split(' '))
 
 /** Unlike the classes of modules, the shared ones have no types. */
 describe('the shared classes', () => {
-  const files = readdirSync(ui, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(css|tsx)$/.test(file))
+  const files = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(css|tsx)$/.test(file))
   const used = files.flatMap((file) => [
     ...found(read(file), /composes: ([a-z -]+) from global;/g),
     ...found(read(file), /className="([a-z -]+)"/g),
   ])
-  const styles = (read('shell/base.css') + read('theme/unseen.css')).replaceAll(/\/\*[\s\S]*?\*\//g, '')
+  const styles = (read('ui/shell/base.css') + read('ui/theme/unseen.css')).replaceAll(/\/\*[\s\S]*?\*\//g, '')
 
   it('are exactly those that components and modules use', () => {
     expect(new Set(used)).toEqual(new Set(found(styles, /\.([a-z][a-z-]*)/g)))
