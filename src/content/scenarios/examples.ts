@@ -133,7 +133,7 @@ export const EXAMPLES: readonly Example[] = [
         team('analytics', { count: 10, cpus: 1, mem: 4096 }),
         team('builds', { count: 10, cpus: 3, mem: 1024 }),
       ],
-      untilMs: 25_000,
+      untilMs: 25_500,
     },
     opensAtMs: BEFORE_FIRST_OFFER_MS,
     pause: { atMs: 0 },

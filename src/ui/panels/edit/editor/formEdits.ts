@@ -60,15 +60,15 @@ export function withNewFramework(document: ScenarioDocument): ScenarioDocument {
   return withEntry(document, ['frameworks'], { id, kind: 'batch' })
 }
 
-/** Rounds before the first offer, and after the last launch. */
-const SPARE_ROUNDS = 5
+/** Rounds before the first offer, and after the last launch. Halfway through one, no offer distorts the shares. */
+const SPARE_ROUNDS = 5.5
 
 /** Teams may need an allocation round for each task, so a run that would end before their split gets longer. */
 export function withTimeForTeams(document: ScenarioDocument): ScenarioDocument {
   const { frameworks, master, untilMs } = document
   const tasks = frameworks.flatMap((framework) => (framework.kind === 'batch' ? (framework.tasks ?? []) : []))
   const rounds = sum(tasks, ({ count, perOffer }) => (perOffer ? Math.ceil((count ?? 1) / perOffer) : 0))
-  const neededMs = (rounds + SPARE_ROUNDS) * (master?.allocationIntervalMs ?? 1000)
+  const neededMs = Math.round((rounds + SPARE_ROUNDS) * (master?.allocationIntervalMs ?? 1000))
   return typeof untilMs === 'number' && untilMs < neededMs ? { ...document, untilMs: neededMs } : document
 }
 
