@@ -15,7 +15,7 @@ export default {
   'label.continues': 'The launch of {name} continues',
   'label.recovers': '{name} recovers',
   'label.newInstances': { one: 'A new instance of {name}', other: '{count} new instances of {name}' },
-  'label.newTasks': { one: '{name} starts another task', other: '{name} starts {count} more tasks' },
+  'label.newTasks': { one: '{name} starts a task', other: '{name} starts {count} tasks' },
   'label.offer': 'It is {who}’s turn',
   'label.offers': '{who} get offers',
   'label.round': 'A round of offers',

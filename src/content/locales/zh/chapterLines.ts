@@ -11,7 +11,7 @@ export default {
   'label.continues': '{name} 继续启动',
   'label.recovers': '{name} 恢复',
   'label.newInstances': '{name} 的 {count} 个新实例',
-  'label.newTasks': '{name} 又启动 {count} 个任务',
+  'label.newTasks': '{name} 启动 {count} 个任务',
   'label.offer': '轮到 {who}',
   'label.offers': '{who} 得到邀约',
   'label.round': '一轮邀约',
