@@ -6,10 +6,8 @@ import { runnerImport } from 'vite'
 
 const root = path.resolve(import.meta.dirname, '..')
 
-/** The story's style sheets: shared styles first, then those of each scene. */
-const STORY_STYLES = ['frame', 'map', 'arrows', 'opening/page', 'opening/scene', 'told', 'end'].map(
-  (name) => `src/ui/story/${name}.css`,
-)
+/** The opening page's style sheets. Those of the story's steps come with its script. */
+const STORY_STYLES = ['frame', 'opening/page', 'opening/scene'].map((name) => `src/ui/story/${name}.css`)
 
 /** Styles of both the lab and the story, and those shown before the lab's own style sheet is loaded. */
 const COMMON_STYLES = ['theme/tokens', 'theme/unseen', 'shell/skeleton', 'shell/gone'].map(

@@ -18,6 +18,7 @@ import { measureStoryLayout } from './places.ts'
 import { reduceStory, readingTimeMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
 import { gridOf } from './sequence.ts'
 import { type StoryWords, storyWords } from './storyWords.ts'
+import { addStepStyles } from './stepStyles.ts'
 import { stepPicture } from './stepView.ts'
 import { wholePicture } from './wholeView.ts'
 import type { Lang } from '#content/locales/words.ts'
@@ -54,7 +55,7 @@ export class StoryPage {
 
   /** Starts the opening. If the page opens in a later phase, only sets its layout, as nothing is simulated yet. */
   start(phase: StoryState['phase']): void {
-    if (phase !== 'opening') this.host.dataset['phase'] = phase
+    if (phase !== 'opening') this.showPhase(phase)
     else {
       // The first frame counts from the first paint, so that the time to load this script does not add to it.
       const firstPaintMs = performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? performance.now()
@@ -109,10 +110,15 @@ export class StoryPage {
       sendAfter(readingTimeMs(`${this.words.sentenceFor(message)} ${introduction}`), { do: 'next' })
   }
 
+  private showPhase(phase: StoryState['phase']): void {
+    if (phase !== 'opening') addStepStyles()
+    if (this.host.dataset['phase'] !== phase) this.host.dataset['phase'] = phase
+  }
+
   render(): void {
     const { host, state, words } = this
     const phase = displayedPhase(state)
-    if (host.dataset['phase'] !== phase) host.dataset['phase'] = phase
+    this.showPhase(phase)
     if (phase === 'opening') return this.scene.render()
     setControls(host, state, MESSAGE_COUNT, words)
     this.writeBoxes()

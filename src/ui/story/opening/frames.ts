@@ -16,7 +16,7 @@ export interface Frame {
 }
 
 const REQUEST: readonly Frame[] = [
-  { name: 'ready', beat: 'request', ms: 600 },
+  { name: 'ready', beat: 'request', ms: 500 },
   { name: 'sent', beat: 'request', ms: 700 },
   { name: 'queued', beat: 'request', ms: 900 },
 ]
