@@ -73,16 +73,16 @@ export class Replay {
   }
 
   /** Advances to a virtual time, and yields after each step to keep the caller responsive. False at the run's end. */
-  *advance(untilMs: number): Generator<void, boolean> {
+  *advance(untilMs: number, eventsPerStep = EVENTS_PER_STEP): Generator<void, boolean> {
     for (;;) {
       const eventsBefore = this.run.events
-      const canContinue = this.run.advance({ untilMs, events: EVENTS_PER_STEP })
+      const canContinue = this.run.advance({ untilMs, events: eventsPerStep })
       const eventCount = this.run.events - eventsBefore
       this.events += eventCount
       this.meter.events += eventCount
       this.trace.append(this.run.takeChunk())
       yield
-      const isStepFull = eventCount === EVENTS_PER_STEP // If not, no event is left before `untilMs`.
+      const isStepFull = eventCount === eventsPerStep // If not, no event is left before `untilMs`.
       if (!canContinue || !isStepFull) return canContinue
     }
   }

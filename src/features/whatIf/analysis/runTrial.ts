@@ -9,6 +9,8 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
 
 const MAX_RECORDS = 2_000_000
+/** A stale trial stops only between two steps, and a whole small run would fit into one of the usual size. */
+const EVENTS_PER_STEP = 100
 /** Progress is reported after so many records, which a small run never reaches. */
 const PROGRESS_RECORDS = 50_000
 /** The statuses with which Marathon and BCS answer an invalid definition. */
@@ -28,7 +30,7 @@ export function* runWhatIf(
   const run = Replay.start(scenario.value, { bodies: true, maxRecords })
   const { trace } = run
   let reportedRecords = 0
-  for (const steps = run.advance(toMs); !steps.next().done;) {
+  for (const steps = run.advance(toMs, EVENTS_PER_STEP); !steps.next().done;) {
     const isDue = trace.count >= reportedRecords + PROGRESS_RECORDS
     if (isDue) reportedRecords = trace.count
     yield isDue ? { state: 'running', progress: (trace.at[trace.count - 1] ?? 0) / toMs } : undefined
