@@ -79,8 +79,8 @@ test.describe('lesson 1', () => {
       await lesson.beginButton.tap()
       for (let step = 0; step < LAST; step += 1) {
         await expect(lesson.headline(step)).toBeVisible()
-        // A tap right after another one is a double tap, which must not perform the task.
-        if (step === GOAL) await page.waitForTimeout(700)
+        // A tap right after another one is a double tap, which must not perform a task or skip a question.
+        if (step === GOAL || TWELVE_STEPS.parts[step].question) await page.waitForTimeout(700)
         await (step === GOAL ? lesson.doIt : lesson.next).tap()
       }
       await expect(lesson.headline(LAST)).toBeVisible()

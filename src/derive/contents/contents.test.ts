@@ -25,8 +25,8 @@ describe('a launch', () => {
       'On offer: agent-1: 4 CPUs, 4 GB; agent-2: 4 CPUs, 4 GB; agent-3: 4 CPUs, 4 GB',
       'Accepted: /web × 3 on agent-1, and 1 CPU goes back',
       'Declined: agent-2: 4 CPUs, 4 GB; agent-3: 4 CPUs, 4 GB',
-      'To launch: /web × 3; to agent-1',
-      'To launch: /web × 3; to agent-1',
+      'To launch: /web × 3; on agent-1',
+      'To launch: /web × 3; on agent-1',
       'The status of /web × 3; TASK_STARTING; on agent-1',
       'The status of /web × 3; TASK_RUNNING; on agent-1',
     ])
@@ -49,7 +49,7 @@ describe('a launch', () => {
     ])
     expect(textsOf(pod, 'request')).toEqual(['The request: add /pair; 2.1 CPUs, 160 MB'])
     expect(textsOf(pod, 'accept')).toEqual(['Accepted: /pair on agent-1, and 1.9 CPUs go back'])
-    expect(textsOf(pod, 'launch')).toContain('To launch: /pair; to agent-1')
+    expect(textsOf(pod, 'launch')).toContain('To launch: /pair; on agent-1')
   })
 
   it('shows the tasks that are submitted to a batch framework', () => {

@@ -50,8 +50,7 @@ export function requestCard(words: CardWords, { groups }: RequestContents): Card
 }
 
 export function taskCard(words: CardWords, { kind, groups, agents }: TaskContents): Card {
-  const name =
-    agents.length === 0 ? '' : words.t(kind === 'launch' ? 'to' : 'on', { agents: card.agentsText(words, agents) })
+  const name = agents.length === 0 ? '' : words.t('on', { agents: card.agentsText(words, agents) })
   const blocks = blocksLine(words, groups, () => (kind === 'launch' ? { look: 'pending' } : STRUCK))
   return blocksCard(words, { name, style: 'quiet' }, blocks, groups)
 }

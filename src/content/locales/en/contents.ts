@@ -21,7 +21,6 @@ export default {
   each: '{size} each',
   instances: '{count} instances',
   total: '{count} in all',
-  to: 'to {agents}',
   on: 'on {agents}',
   'health.healthy': 'healthy',
   'health.unhealthy': 'unhealthy',

@@ -18,7 +18,6 @@ export default {
   each: '每个 {size}',
   instances: '{count} 个实例',
   total: '共 {count} 个',
-  to: '发往 {agents}',
   on: '位于 {agents}',
   'health.healthy': '健康',
   'health.unhealthy': '不健康',

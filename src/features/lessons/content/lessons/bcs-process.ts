@@ -49,8 +49,8 @@ export const BCS_PROCESS = lesson({
       subjects: [lastRowOf(sent('LAUNCH_GROUP')), CURRENT_ROW],
       title: both('LaunchTaskgroup', 'LaunchTaskgroup：启动任务组'),
       text: both(
-        "The scheduler has accepted an offer, and the agent has started process-executor. The event LAUNCH_GROUP becomes the executor's call LaunchTaskgroup. Each task of the group describes one process.",
-        '调度器接受了邀约，代理节点启动了 process-executor。LAUNCH_GROUP 事件转为执行器的 LaunchTaskgroup 调用，任务组中的每个任务描述一个进程。',
+        'The agent has started process-executor, which has no tasks yet. The event LAUNCH_GROUP brings them, and becomes the call LaunchTaskgroup. Each task of the group describes one process.',
+        '代理节点启动了 process-executor，它还没有任务。LAUNCH_GROUP 事件带来任务，并转为 LaunchTaskgroup 调用。任务组中的每个任务描述一个进程。',
       ),
       notes: both(
         'The lane “driver” of process-executor is its client of the executor HTTP API.',

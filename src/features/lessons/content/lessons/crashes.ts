@@ -94,10 +94,10 @@ export const CRASHES = lesson({
     {
       moment: arrived('SlaveReregisteredMessage'),
       subjects: [lastRowOf(arrived('ReregisterSlaveMessage')), highlight('agent', 'agent-1')],
-      title: both('The agent reports its tasks', '代理节点上报任务'),
+      title: both('The agent registers again', '代理节点重新注册'),
       text: both(
-        'The new master has only stored a list of agents. It learns about tasks when each agent registers again and reports what it is running.',
-        '新的管理节点只保存了代理节点列表。各代理节点重新注册并报告自己运行的任务后，它才知道有哪些任务。',
+        'The new master has only stored a list of agents. This message tells it what runs on agent-1, so the tasks are “running” in the master again.',
+        '新的管理节点只保存了代理节点列表。这条消息告诉它 agent-1 上在运行什么，于是这些任务在管理节点中又成了“运行中”。',
       ),
       notes: both(
         'The registry holds agents, not tasks. Everything else is reported by whoever knows it.',

@@ -86,7 +86,7 @@ export const EXECUTORS = lesson({
         answers: [
           both('One executor for each task', '每个任务一个执行器'),
           both('One executor for both tasks', '两个任务共用一个执行器'),
-          both('No executor, just the tasks', '不启动执行器，只有任务'),
+          both('Two command executors', '另外启动两个命令执行器'),
         ],
         correct: 1,
         explanation: both('Tasks with the same executor id share it.', '执行器 ID 相同的任务共用它。'),
@@ -255,8 +255,12 @@ export const EXECUTORS = lesson({
         correct: 0,
         experiment: {
           actions: [{ do: 'crashExecutor', executor: 'custom@agent-1' }],
-          moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_FAILED', 'scheduler')),
-          subjects: [lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:custom' })), highlight('agent', 'agent-1')],
+          moment: { afterMs: 1000 },
+          subjects: [
+            lastRowOf(sent('StatusUpdateMessage', { from: 'agent-1', 'body.update.status.state': 'TASK_FAILED' })),
+            lastRowOf(userAction('crashExecutor')),
+            highlight('agent', 'agent-1'),
+          ],
         },
         explanation: both(
           'The agent destroys the executor’s container. Sharing an executor saves resources, but its tasks fail together.',

@@ -180,7 +180,7 @@ export const LOST_AND_FOUND = lesson({
     ),
     both('Whoever replaces a lost task may end up with two copies.', '替换丢失的任务，最后可能得到两份。'),
   ],
-  next: { setting: 'missedPings', challenge: 'two-of-the-same' },
+  next: { challenge: 'two-of-the-same' },
   review: [
     {
       text: both('True or false: TASK_LOST means that the process is dead.', '判断：TASK_LOST 表示进程已经死亡。'),

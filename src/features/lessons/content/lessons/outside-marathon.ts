@@ -136,7 +136,7 @@ export const OUTSIDE_MARATHON = lesson({
         answers: [
           both('Marathon has them killed', 'Marathon 把它们终止'),
           both('They stay as spare copies', '它们作为多余的副本留下'),
-          both('They have already died', '它们在断网时就已结束'),
+          both('The master evicts them', '管理节点把它们驱逐'),
         ],
         correct: 0,
         experiment: {

@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest'
+import { loadDictionary } from '#content/locales/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceIn, summarize } from '#derive/history/service.ts'
 import { workloadsUntil } from '#derive/history/steps.ts'
 import { matchesRecord } from '#derive/subjects/recordPattern.ts'
 import { tasksAt } from '#derive/trace/seriesIndex.ts'
+import { DEFAULT_VIEW } from '#derive/view.ts'
 import { judgingPart, scoredParts } from '#features/lessons/derive/questions.ts'
 import type { LessonRun } from '#features/lessons/store/learning/lessonRun.ts'
 import type { Lesson, RecordPattern } from '#model/lesson/document.ts'
@@ -14,6 +18,7 @@ import { loadLessons } from './index.ts'
 import { outcomeOf, played, scenarioOf } from './runs.fixture.ts'
 
 const lessons = await loadLessons()
+const ENGLISH = makeWords('en', await loadDictionary('en'))
 
 /** What the run shows between the question of a part and its verdict. */
 function evidenceOf(lesson: Lesson, run: LessonRun, part: number) {
@@ -42,6 +47,14 @@ function evidenceOf(lesson: Lesson, run: LessonRun, part: number) {
     states: (seenBy: string, where = {}) => values({ type: 'task', where: { seenBy, ...where } }, 'state'),
     tasks: (framework: string) => tasksOf(framework).length,
     agents: (framework: string) => tasksOf(framework).map(({ agent }) => agent),
+    /** The labels in the Overview's open chapter. */
+    rows: () => {
+      const model = diagramModelOf(trace, scenarioOf(document), { ...DEFAULT_VIEW, figure: 'overview' }, ENGLISH)
+      return model
+        .bodyAt(model.defaultChapterAt(stop.ordinal), stop.ordinal)
+        .slice(0, Infinity)
+        .map(({ label }) => label)
+    },
     service: () => summarize(serviceIn(workloads, asked.at, stop.at, stop.ordinal)),
   }
 }
@@ -54,7 +67,7 @@ const lost = (where): RecordPattern => ({ type: 'lost', where })
 const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => unknown, unknown][]> = {
   'twelve-steps': [
     [
-      'It is offered them unasked',
+      'It waits to be sent some',
       (r) => [r.way('ResourceOffersMessage'), r.count(sent('REQUEST'))],
       ['master > driver', 0],
     ],
@@ -151,11 +164,7 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
     ['Both instances on node-2', (r) => r.agents('marathon'), ['node-2', 'node-2']],
   ],
   tickets: [
-    [
-      'Marathon declines the offer',
-      (r) => r.count({ type: 'timer', where: { name: 'filter/marathon/slave_public/public-1*', what: 'armed' } }),
-      1,
-    ],
+    ['An accepted resource role', (r) => r.rows().includes('declines public-1: wrong role'), true],
     ['A kill to be confirmed', (r) => [r.count(lost({ name: 'KillTaskMessage' })), r.count(sent('ACCEPT'))], [1, 0]],
     [
       'The readiness checks',

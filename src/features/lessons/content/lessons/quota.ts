@@ -36,7 +36,7 @@ export const QUOTA = lesson({
   // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
-      moment: nthSincePreviousPart(2, arrived('addSlave')),
+      moment: nthSincePreviousPart(2, sent('resourceOffers')),
       subjects: [highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('Two roles share two agents', '两个角色共享两个代理节点'),
       text: both(
@@ -88,8 +88,8 @@ export const QUOTA = lesson({
       subjects: [CURRENT_ROW, highlight('share', 'prod')],
       title: both('Guarantees are served first', '先满足保证量'),
       text: both(
-        'dev’s tasks have ended. prod is first offered what its guarantee lacks. Only then is the rest shared by DRF.',
-        'dev 的任务结束了。prod 先得到保证量所缺部分的邀约，其余资源才按 DRF 分配。',
+        'dev’s tasks have ended. prod is first offered what its guarantee lacks. Only then is it dev’s turn, by DRF.',
+        'dev 的任务结束了。prod 先得到保证量所缺部分的邀约，然后才按 DRF 轮到 dev。',
       ),
       question: prediction({
         text: both(
@@ -110,7 +110,7 @@ export const QUOTA = lesson({
       ),
     },
     {
-      moment: { type: 'allocation', where: { 'refusals.*.reason': 'Headroom' } },
+      moment: { afterMs: 1500 },
       subjects: [highlight('track', 'shares'), highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('Guaranteed resources are held back', '保证的资源会被留出来'),
       text: both(

@@ -189,7 +189,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: taskStateSeenBy('TASK_FAILED', 'client'),
-      subjects: [highlight('track', '/web')],
+      subjects: [CURRENT_ROW],
       title: both('It fails again', '再次失败'),
       text: both(
         '{elapsed} later, the same release has failed again. That is longer than the backoff, because Marathon asks for a new offer at most every 5 seconds.',

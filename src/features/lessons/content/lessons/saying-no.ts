@@ -215,7 +215,7 @@ export const SAYING_NO = lesson({
       'SUPPRESS 停止所有邀约；REVIVE 恢复邀约并清除过滤器。',
     ),
   ],
-  next: { setting: 'declineFor:batch', part: 6, challenge: 'endless-no' },
+  next: { setting: 'declineFor', challenge: 'endless-no' },
   review: [
     {
       text: both(

@@ -225,7 +225,7 @@ export const STATE_MACHINES = lesson({
       '状态停留在最后一条消息上，只有代理节点看得到进程。',
     ),
   ],
-  next: { setting: 'missedPings', challenge: 'dead-node' },
+  next: { challenge: 'dead-node' },
   review: [
     {
       text: both(

@@ -74,18 +74,18 @@ export const TICKETS = lesson({
       subjects: [highlight('app', '/api'), highlight('app', '/proxy')],
       title: both('“/proxy is waiting, but 4 CPUs are free”', '“/proxy 在等待，可明明有 4 个 CPU 空闲”'),
       text: both(
-        '/api is small and internal. /proxy needs 2 CPUs and is meant for public-1. Marathon has the role slave_public.',
-        '/api 很小，只对内服务。/proxy 需要 2 个 CPU，应当运行在 public-1 上。Marathon 的角色是 slave_public。',
+        '/api is small and internal. /proxy needs 2 CPUs and is meant to take public traffic.',
+        '/api 很小，只对内服务。/proxy 需要 2 个 CPU，用来接收公网流量。',
       ),
       question: prediction({
-        text: both('Why will /proxy not start on public-1?', '/proxy 为什么不会在 public-1 上启动？'),
+        text: both('What does /proxy lack to start on public-1?', '/proxy 缺了什么，才无法在 public-1 上启动？'),
         answers: [
-          both('public-1 is never offered', 'public-1 从不被邀约'),
-          both('The master refuses the task', '管理节点拒绝这个任务'),
-          both('Marathon declines the offer', 'Marathon 拒绝邀约'),
+          both('A hostname constraint', '一条主机名约束'),
+          both('A free public port', '一个空闲的公网端口'),
+          both('An accepted resource role', '一个它接受的资源角色'),
         ],
         correct: 2,
-        explanation: both('The app must accept the role too.', '应用也必须接受这个角色。'),
+        explanation: both('Marathon’s own role is not enough.', '光是 Marathon 有这个角色还不够。'),
       }),
       notes: both(
         'In most clusters, someone else would have submitted both. Nobody needs to know their definitions yet.',

@@ -18,8 +18,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [highlight('lane', 'master')],
       title: both('Five columns, one launch', '五列，一次启动'),
       text: both(
-        'Time runs down the page. The columns are you (the client), the scheduler (Marathon), the master, the agents, and the executors that run your processes.',
-        '时间自上而下。各列依次是你（客户端）、调度器（Marathon）、管理节点、代理节点，以及运行进程的执行器。',
+        'Time runs down the page. The columns are you (the client), the scheduler (Marathon), the master, the agents, and the executors that run your processes. The master keeps track of what each agent has free.',
+        '时间自上而下。各列依次是你（客户端）、调度器（Marathon）、管理节点、代理节点，以及运行进程的执行器。管理节点记录着每个代理节点的空闲资源。',
       ),
       notes: both(
         'Point at the five columns from left to right. Ask which of them will talk to each other, and collect the guesses.',
@@ -36,7 +36,7 @@ export const TWELVE_STEPS = lesson({
         text: both('How will Marathon get resources for its apps?', 'Marathon 会怎样为应用获得资源？'),
         answers: [
           both('It asks the master for them', '它向管理节点申请'),
-          both('It is offered them unasked', '不用申请就有邀约'),
+          both('It waits to be sent some', '不用申请就有邀约'),
           both('It asks each of the agents in turn', '它逐个询问节点'),
         ],
         correct: 1,

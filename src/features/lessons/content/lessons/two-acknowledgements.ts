@@ -33,8 +33,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       subjects: [highlight('lane', 'updates')],
       title: both('Who acknowledges what?', '谁确认什么？'),
       text: both(
-        'Three tasks will run, one after the other, and the diagram will follow one at a time. The lane “updates” is the agent’s status update manager, which stores and retries.',
-        '三个任务将依次运行，图中每次只跟随一个。“状态更新”这一列是代理节点的状态更新管理器，负责保存和重发。',
+        'Three tasks will run, one after the other, and the diagram will follow one at a time. The lane “updates” is the agent’s status update manager.',
+        '三个任务将依次运行，图中每次只跟随一个。“状态更新”这一列是代理节点的状态更新管理器。',
       ),
       notes: both(
         'There are many columns. Ask the audience to watch only the executor, the agent and the scheduler at first.',
@@ -182,11 +182,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: arrived('StatusUpdateMessage', { from: 'agent-1', to: 'master' }),
-      subjects: [
-        lastRowOf(sent('RunTaskMessage', { from: 'master' })),
-        lastRowOf({ type: 'timer', where: { name: 'statusUpdateRetry*', what: 'fired' } }),
-        CURRENT_ROW,
-      ],
+      subjects: [lastRowOf(sent('RunTaskMessage', { from: 'master' })), CURRENT_ROW],
       title: both('Late, but not lost', '迟到，但没有丢'),
       text: both(
         '{elapsed} later the agent has sent it again. It would keep retrying, at growing intervals of up to 10 minutes.',

@@ -106,7 +106,7 @@ export const WHO_IS_NEXT = lesson({
     {
       // The first offer with no CPU left: its resources begin with the memory.
       moment: { type: 'allocation', where: { 'grants.0.framework': 'cpu-hungry', 'grants.0.resources': 'mem:4096*' } },
-      subjects: [highlight('track', 'shares'), highlight('agent', 'agent-1')],
+      subjects: [highlight('track', 'shares')],
       title: both('The shares meet at two thirds', '份额在三分之二处相遇'),
       text: both(
         'memory-hungry has {mem:memory-hungry} of 18 GB, and cpu-hungry {cpus:cpu-hungry} of 9 CPUs, as in the paper. No CPU is left.',
@@ -211,7 +211,7 @@ export const WHO_IS_NEXT = lesson({
     ),
     both('A weight changes who is next. It takes nothing away.', '权重改变的是先后次序，不会收回资源。'),
   ],
-  next: { setting: 'weight:B', part: 6, challenge: 'many-idle-one-hungry' },
+  next: { setting: 'weight:B', challenge: 'many-idle-one-hungry' },
   review: [
     {
       text: both(

@@ -19,13 +19,13 @@ function PartResult({ stop }: { readonly stop: Cursor }): ReactNode {
   const words = useWords()
   const trace = useBranch((branch) => branch.trace)
   const scenario = useBranch((branch) => branch.scenario)
-  const isPhone = useScreenSize() === 'phone'
+  const isBrief = useScreenSize() !== 'desktop'
   const result = useMemo(() => resultAt({ trace, scenario, ...stop }, words), [trace, scenario, stop, words])
   if (!result) return null
   // The part's own text says what happened and why, so the result keeps its figures only.
   return (
     <div className={styles.result}>
-      <ResultView result={{ ...result, after: '', detail: '', notes: [] }} isBrief={isPhone} earlier={null} />
+      <ResultView result={{ ...result, after: '', detail: '', notes: [] }} isBrief={isBrief} earlier={null} />
     </div>
   )
 }

@@ -11,11 +11,11 @@ interface VerdictProps {
   /** Index of the chosen answer; null without one. */
   readonly index: number | null
   readonly formatText: LessonTextFormatter
-  /** Whether the answers are out of view, so that the verdict has to quote them. */
-  readonly quotesAnswers?: boolean
+  /** Whether the answers are out of view, so that the verdict quotes a guess that it does not correct. */
+  readonly quotesGuess?: boolean
 }
 
-export function Verdict({ question, index, formatText, quotesAnswers = false }: VerdictProps): ReactNode {
+export function Verdict({ question, index, formatText, quotesGuess = false }: VerdictProps): ReactNode {
   const { t, gap } = useWords('lessons')
   const { answers = [], explanation } = question
   const chosen = answers[index ?? -1]
@@ -23,9 +23,9 @@ export function Verdict({ question, index, formatText, quotesAnswers = false }: 
   const verdict = chosen && right && (chosen === right ? 'right' : 'wrong')
   const missed = chosen === right ? undefined : right
   const sentences = [
-    quotesAnswers && chosen && !missed && t('guessed', { answer: formatText(chosen.text) }),
+    quotesGuess && chosen && !missed && t('guessed', { answer: formatText(chosen.text) }),
     formatText(chosen?.explanation),
-    missed && (quotesAnswers || missed.explanation) && t('rightAnswer', { answer: formatText(missed.text) }),
+    missed && t('rightAnswer', { answer: formatText(missed.text) }),
     formatText(missed?.explanation),
     formatText(explanation),
   ].filter(Boolean)
@@ -45,7 +45,7 @@ export function GuessVerdict({ lesson, askedAt }: { readonly lesson: Lesson; rea
   if (!given || !question) return null
   return (
     <div className={styles.guess}>
-      <Verdict question={question} index={given.index} formatText={formatText} quotesAnswers />
+      <Verdict question={question} index={given.index} formatText={formatText} quotesGuess />
     </div>
   )
 }
