@@ -12,10 +12,9 @@ import { lacksInstances } from './history/service.ts'
 import { IN_FLIGHT_MS, stepAt, workloadsUntil } from './history/steps.ts'
 import { NORMAL_WAIT_MS } from './history/thresholds.ts'
 import type { RecordStamp, Task, Workload } from './history/types.ts'
-import { keepsFailing } from './repairs.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { appAt } from './trace/seriesIndex.ts'
-import { isQueue } from './why/queues.ts'
+import { isQueue, keepsFailing } from './why/relaunching.ts'
 
 /** A task that takes longer from its launch until it serves is not awaited. */
 const MAX_START_MS = 70_000

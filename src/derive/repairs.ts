@@ -16,7 +16,7 @@ import { historyOf } from './history/history.ts'
 import { stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
 import type { UserAction, Workload } from './history/types.ts'
 import { appAt } from './trace/seriesIndex.ts'
-import { isCrashLooping } from './why/failures.ts'
+import { keepsFailing } from './why/relaunching.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
 export type UntimedAction = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
@@ -113,14 +113,15 @@ function updateToPreviousDefinition({ trace, ordinal }: TraceMoment, workload: W
 
 /** Cancels the deployment of an app's last update, or undoes the update if that is over. */
 export function rollbackOf(moment: TraceMoment, workload: Workload): UntimedAction | null {
-  if (!canRollBack(workload, moment.ordinal)) return updateToPreviousDefinition(moment, workload)
+  const { ordinal } = moment
+  const updateOrdinal = stepAt(workload.versions, ordinal)?.ordinal ?? 0
+  const { wanted } = stepAt(workload.counts, updateOrdinal) ?? {}
+  // After a scaling, the deployment under way is no longer that of the update.
+  const isScaled = stepsUntil(workload.counts, ordinal).some(
+    (step) => step.ordinal > updateOrdinal && step.wanted !== wanted,
+  )
+  if (isScaled || !canRollBack(workload, ordinal)) return updateToPreviousDefinition(moment, workload)
   return { do: 'cancelDeployment', framework: workload.framework, app: workload.id }
-}
-
-/** Whether an app has failed again and again, and has not recovered, even if it runs at the moment. */
-export function keepsFailing(moment: TraceMoment, { framework, id }: Workload): boolean {
-  const app = appAt(moment.trace, framework, id, moment.ordinal)
-  return app ? isCrashLooping(moment, app) : false
 }
 
 /** The update that gives an app an earlier definition again, as Marathon has printed it. */

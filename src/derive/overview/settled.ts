@@ -12,7 +12,7 @@
  */
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
-import { isQueue } from '../why/queues.ts'
+import { isQueue, keepsFailing } from '../why/relaunching.ts'
 import { eventsUntil } from './context.ts'
 import { isComplete } from './rows/completion.ts'
 import type { Scan } from './scan/scan.ts'
@@ -62,7 +62,9 @@ function findClusterSettledOrdinal(scan: Scan, chapter: ChapterLog): number | nu
   const start = scan.traceMomentAt(chapter.firstOrdinal)
   const isOfQueue = ({ workload }: ChapterLog): boolean =>
     workload?.jobParts.some(({ received }) => received && isQueue(start, received.history)) ?? false
-  const awaited = affected.filter((one) => !isOfQueue(one))
+  const goesOnFailing = ({ workload }: ChapterLog): boolean =>
+    chapter.action?.do !== 'repairLaunches' && workload?.history ? keepsFailing(start, workload.history) : false
+  const awaited = affected.filter((one) => !isOfQueue(one) && !goesOnFailing(one))
   const reactionEnds = awaited.map((workloadChapter) =>
     findReactionEndOrdinal(scan, workloadChapter, chapter.firstOrdinal),
   )

@@ -12,7 +12,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 
 /** Frameworks that start earlier are a part of the cluster's start. */
 const MIN_LATE_START_MS = 5000
-/** Actions that follow each other so closely are one change. */
+/** Actions that follow each other so closely are one change, unless a fault follows a repair. */
 const SAME_CHANGE_MS = 10
 
 export interface Change extends RecordStamp {
@@ -31,8 +31,10 @@ export function lastChangeAt(scan: Scan, ordinal: number): Change {
     ({ startAtMs }) => startAtMs > Math.max(actionMs, MIN_LATE_START_MS) && startAtMs <= scan.timeOf(ordinal),
   )
   const lastMs = late.reduce((last, { startAtMs }) => Math.max(last, startAtMs), actionMs)
+  const slackMs = ({ kind }: ChapterLog): number =>
+    kind === 'recovery' && lastAction?.kind === 'fault' ? 0 : SAME_CHANGE_MS
   const actions = chapters.filter(
-    (chapter) => isAction(chapter) && scan.timeOf(chapter.firstOrdinal) >= lastMs - SAME_CHANGE_MS,
+    (chapter) => isAction(chapter) && scan.timeOf(chapter.firstOrdinal) >= lastMs - slackMs(chapter),
   )
   const firstOrdinal = actions[0]?.firstOrdinal ?? trace.ordinalAt(lastMs - 1) + 1
   return {

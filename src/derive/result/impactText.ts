@@ -2,7 +2,7 @@
 import { durationOf, serviceAt } from '../history/service.ts'
 import { stepAt, stepsUntil } from '../history/steps.ts'
 import { nonEmptyTexts, type OptionalTexts, type Phrases } from '../overview/phrases.ts'
-import { keepsFailing } from '../repairs.ts'
+import { keepsFailing } from '../why/relaunching.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Impact, outagesIn } from './impacts.ts'
 
@@ -113,6 +113,7 @@ export function impactLineText(phrases: Phrases, impact: Impact, now: TraceMomen
   const { down, current, worst, isStillDown } = figuresOf(phrases, impact, now)
   switch (impact.severity) {
     case 'isDown':
+      if (down.count > 1) return phrases.t('other.isDownAgain', down)
       return phrases.t(isStillDown ? 'other.stillDown' : 'other.isDown', down)
     case 'isShort':
       return phrases.t(impact.downMs > 0 ? 'other.wasDownIsShort' : 'other.isShort', { ...down, ...current })

@@ -12,7 +12,7 @@ import {
 } from '../history/service.ts'
 import { stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
 import type { ServiceStep, Span, Task, Workload } from '../history/types.ts'
-import { keepsFailing } from '../repairs.ts'
+import { keepsFailing } from '../why/relaunching.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { momentBefore } from './change.ts'
 import type { Period } from './period.ts'

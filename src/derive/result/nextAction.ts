@@ -8,7 +8,7 @@
 import { historyOf } from '../history/history.ts'
 import { lacksInstances } from '../history/service.ts'
 import { workloadsUntil } from '../history/steps.ts'
-import { keepsFailing } from '../repairs.ts'
+import { keepsFailing } from '../why/relaunching.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { isApp } from './impacts.ts'
 

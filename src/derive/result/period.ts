@@ -8,10 +8,10 @@ import type { UserAction, Workload } from '../history/types.ts'
 import { versionCreatedBy } from '../overview/facts.ts'
 import { scanOf } from '../overview/overview.ts'
 import type { ChapterLog } from '../overview/scan/types.ts'
-import { faultRepairedBy, keepsFailing } from '../repairs.ts'
+import { faultRepairedBy } from '../repairs.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
-import { isQueue } from '../why/queues.ts'
+import { isQueue, keepsFailing } from '../why/relaunching.ts'
 import { type Change, lastChangeAt, momentBefore } from './change.ts'
 
 export interface Period {
@@ -88,8 +88,10 @@ export function periodAt(now: TraceMoment): Period {
   )
   const workloads = change.actions.some(mayHelp) ? workloadsUntil(scan.history, before.ordinal) : []
   const helped = workloads.filter((workload) => !isQueue(before, workload) && isHelped(now, change, workload))
+  // A repair that helps nobody must not add its fault's old outage to an app's present trouble.
+  const troubled = fault && helped.length === 0 ? workloads : helped
   const start =
-    min(helped, (workload) => lossOrdinal(before, workload)) ??
+    min(troubled, (workload) => lossOrdinal(before, workload)) ??
     fault?.ordinal ??
     min(helped, (workload) => demandOrdinal(before, workload))
   const opening = start === undefined ? change : lastChangeAt(scan, start)

@@ -3,6 +3,7 @@ import { actsOn } from '#model/actions/traits.ts'
 import { durationOf, lacksInstances, serviceIn, serviceSince, summarize } from '../history/service.ts'
 import { stepAt, stepsUntil, workloadOwner, workloadsUntil } from '../history/steps.ts'
 import type { UserAction, Workload } from '../history/types.ts'
+import { lastChangeAt } from './change.ts'
 import type { Context, Lead } from './context.ts'
 import { isApp } from './impacts.ts'
 import { joinSentences, roundedTime } from './impactText.ts'
@@ -37,10 +38,18 @@ function duplicatesText({ now, phrases, period }: Context, app: Workload): strin
 /** Null unless every app that the fault could have harmed has served in full, and all is well again. */
 export function stayedUpLead(context: Context): Lead | null {
   const { now, scan, overview, phrases, change, period } = context
-  const { fault, fromMs, helped } = period
+  const { fault, helped } = period
   const [repair] = change.actions
   if (phrases.words.hidesCauses) return null
-  if (!fault || !repair || helped.length > 0 || (overview.settledAt(repair.id) ?? Infinity) > now.ordinal) return null
+  if (
+    !fault ||
+    !repair ||
+    helped.length > 0 ||
+    period.fromMs > fault.atMs ||
+    (overview.settledAt(repair.id) ?? Infinity) > now.ordinal
+  )
+    return null
+  const fromMs = fault.atMs
   const apps = workloadsUntil(scan.history, fault.ordinal).filter(
     (app) => isApp(app) && wasExposed(app, fault) && serviceSince(app, fromMs, now).most > 0,
   )
@@ -73,7 +82,7 @@ export function stayedUpLead(context: Context): Lead | null {
       if (fault.action.do === 'crashScheduler') return [phrases.t('cause.failoverTimeout')]
       return [
         phrases.sentence(overview.captionAt(repair.id, now.ordinal).headline),
-        ...faultRule(context, period.opening),
+        ...faultRule(context, lastChangeAt(scan, fault.ordinal)),
       ]
     },
   }

@@ -123,6 +123,7 @@ export default {
   'spent.polling': 'until the executor’s next poll',
   // The other apps
   'other.isDown': 'down for {time} so far',
+  'other.isDownAgain': 'down again; {time} in all so far',
   'other.stillDown': 'still down',
   'other.wasShort': 'short for {short}; {count} of {expected} for {time}',
   'other.wasDown': 'was down for {time}',

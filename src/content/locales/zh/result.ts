@@ -109,6 +109,7 @@ export default {
   'spent.grace': '等待宽限期结束及常驻进程的检查',
   'spent.polling': '等待执行器的下一次轮询',
   'other.isDown': '已中断 {time}',
+  'other.isDownAgain': '再次中断，至今共 {time}',
   'other.stillDown': '仍然中断',
   'other.wasShort': '缺少实例 {short}；其中 {time}只有 {count}/{expected}',
   'other.wasDown': '曾中断 {time}',

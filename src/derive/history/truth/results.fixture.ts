@@ -63,7 +63,7 @@ function figuresOf(changes, fromMs: number, toMs: number, knownMs: number) {
 
 /** Every wording with a figure, and the figure that it must have. */
 const CLAIMS = [
-  'down for {downMs}',
+  'down (?:for|again;) {downMs}',
   'No instance has served for {downMs}',
   'down {outages} times, for {downMs} in all',
   'short (?:of instances )?for {shortMs}',
