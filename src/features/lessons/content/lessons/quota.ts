@@ -40,8 +40,8 @@ export const QUOTA = lesson({
       subjects: [highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('Two roles share two agents', '两个角色共享两个代理节点'),
       text: both(
-        'Mesos shares resources among roles. The role dev has a queue of 400 tasks that take four seconds each. The role prod will have a few important tasks later.',
-        'Mesos 在角色之间分配资源。角色 dev 有 400 个任务在排队，每个运行四秒。角色 prod 稍后才会有几个重要的任务。',
+        'Mesos shares resources among roles. The role dev has a queue of 400 tasks that take four seconds each; its share counts what it uses and what it is offered (hatched). The role prod will have a few important tasks later.',
+        'Mesos 在角色之间分配资源。角色 dev 有 400 个任务在排队，每个运行四秒；它的份额包括正在使用的资源和邀约中的资源（斜线部分）。角色 prod 稍后才会有几个重要的任务。',
       ),
       notes: both(
         'Resources are shared between roles, and frameworks belong to roles. Use two of the audience’s teams instead of dev and prod.',

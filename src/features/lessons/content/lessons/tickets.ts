@@ -249,7 +249,7 @@ export const TICKETS = lesson({
     both('A failed health check does not prove that a task is dead.', '健康检查失败并不能证明任务已经结束。'),
     both('When something is stuck, first ask who is waiting for whom.', '遇到卡住的情况，先问：谁在等谁？'),
   ],
-  next: { setting: 'missedPings', part: 7, challenge: 'wrong-role' },
+  next: { challenge: 'wrong-role' },
   review: [
     {
       text: both(
