@@ -71,6 +71,15 @@ function usageOf(point: AgentPoint): Usage {
   }
 }
 
+const MAX_PARSED = 2000
+const parsed = new Map<string, Usage>()
+
+/** Cached, because one round of offers gives thousands of equal agents the same few snapshots. */
+function parseUsage(text: string): Usage {
+  if (parsed.size > MAX_PARSED) parsed.clear()
+  return getOrAdd(parsed, text, () => usageOf(JSON.parse(text) as AgentPoint))
+}
+
 /** Pairs of [state in the history, status to show]. An agent can be in several states; the first listed here wins. */
 const STATUS_BY_STATE = [
   ['maintenance', 'maintenance'],
@@ -128,8 +137,7 @@ function updateUsage(cached: CachedAgent, spec: AgentSpec, { trace, ordinal }: T
   if (!cached.series) return
   const pointIndex = trace.pointIndexAt(cached.series, ordinal)
   if (pointIndex === cached.pointIndex) return
-  const usage =
-    pointIndex < 0 ? unregisteredView(spec) : usageOf(trace.pointBody(cached.series, pointIndex) as AgentPoint)
+  const usage = pointIndex < 0 ? unregisteredView(spec) : parseUsage(trace.pointText(cached.series, pointIndex))
   cached.view = { ...cached.view, ...usage }
   cached.pointIndex = pointIndex
 }
