@@ -242,7 +242,7 @@ export const SHAPES = [
     web,
     60,
     'InsufficientCpus',
-    { offered: '2', does: 'addAgentLike' },
+    { offered: '2', does: 'ask' },
   ),
   row(
     'the agent comes back under a new id, and the app runs there again',
