@@ -144,6 +144,7 @@ export default {
   'line.launchRefused': '{clause} and gets the offer. The master rejects its launch of {what}',
   'line.launchLost': '{clause} and sends {what} to {agents}, which the master cannot reach',
   'line.starts': '{clause} and starts {what} on {agents}',
+  'tell.starts': '{who} starts {what} on {agents}',
   'line.declines': '{clause}, but does not use the offer',
   'line.alsoStart': { one: '{who} starts {tasks} too', other: '{who} start {tasks} too' },
   'line.offered': { one: '{who} gets offers', other: '{who} get offers' },

@@ -139,6 +139,7 @@ export default {
   'line.launchRefused': '{clause}，得到邀约。管理节点拒绝了它对 {what} 的启动',
   'line.launchLost': '{clause}，把 {what} 发往管理节点连不上的 {agents}',
   'line.starts': '{clause}，在 {agents} 上启动 {what}',
+  'tell.starts': '{who} 在 {agents} 上启动 {what}',
   'line.declines': '{clause}，但没有使用邀约',
   'line.alsoStart': '{who} 也启动了 {tasks}',
   'line.offered': '{who} 收到邀约',

@@ -4,7 +4,7 @@
  *
  *     label: result    for the page           It is a's turn: starts task a-0; share 0 % → 22 %
  *     title (remark)   for the command line   the same in full sentences
- *     caption          beside the diagram     why the winner came first
+ *     caption          beside the diagram     what came of the offer
  *
  * The allocator grants one agent's resources at a time, and sorts the frameworks by DRF for each grant (`GrantOrder`).
  * A round is the resulting offers message to one framework, and the answers to it. An ordinal is the index of a trace
@@ -18,6 +18,7 @@ import type { GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
 import { acceptedTasks, type LineContext, type OverviewContext } from '../context.ts'
+import { nonEmptyTexts } from '../phrases.ts'
 import { activeOrderEntries, explainOrder, firstOrderOf, orderForRound, QUOTA_STAGE } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import { frameworkParams, idleLine, latestUntil, mayHoldOffers } from './idleLine.ts'
@@ -64,17 +65,23 @@ function contestLine(
   const served = frameworkParams(phrases, [round, ...allTasks])
   const brief = phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params)
   const isShared = served.count > 1
+  const who = phrases.framework(round.framework)
+  const label = isShared ? phrases.t('label.offers', served) : phrases.t('label.offer', { who })
   return {
-    label: isShared
-      ? phrases.t('label.offers', served)
-      : phrases.t('label.offer', { who: phrases.framework(round.framework) }),
+    label,
     result: isShared && outcome === 'starts' ? phrases.t('brief.allStart', { count: allTasks.length }) : brief,
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
     title: phrases.paragraph([quotaText, statement, othersStartText(context, round)]),
     remark: shares ? phrases.t('remark.share', { ...shares, after: shares.afterInFull }) : '',
     // The line may still change while it waits for the share after a launch, or for the answers to the offers.
     dependsOnTime: hasLaunched ? shares === null && outcome !== 'launchRefused' : round.hasOpenOffers(cursor),
-    caption: () => phrases.caption(clause || statement, ...sentences),
+    details: () => sentences,
+    // The shares that decided the offer belong to its row. The summary stands beside the current ones.
+    caption: () => {
+      const told = outcome === 'starts' ? phrases.t('tell.starts', { ...params, who }) : phrases.withDetail(who, brief)
+      const texts = [told, shares && phrases.t('remark.share', shares), othersStartText(context, round)]
+      return phrases.caption(label, ...nonEmptyTexts(texts).map((text) => phrases.sentence(text)))
+    },
   }
 }
 
