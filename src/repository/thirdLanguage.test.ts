@@ -36,7 +36,7 @@ it('a language that is added as docs/extending.md says reaches lessons, challeng
   const at = (file: string): string => path.join(root, file)
   const edit = (file: string, from: string | RegExp, to: string): void =>
     writeFileSync(at(file), readFileSync(at(file), 'utf8').replace(from, to))
-  const layers = ['base', 'model', 'content', 'derive', 'store/links/builtIn.ts'].map((layer) => `src/${layer}`)
+  const layers = ['base', 'model', 'content', 'derive', 'features/lessons', 'store'].map((layer) => `src/${layer}`)
   for (const file of ['package.json', 'tools/texts.mjs', ...layers])
     cpSync(path.join(repository, file), at(file), { recursive: true, filter: (one) => !one.endsWith('tsconfig.json') })
   symlinkSync(path.join(repository, 'node_modules'), at('node_modules'), 'junction')
