@@ -11,24 +11,23 @@ interface VerdictProps {
   /** Index of the chosen answer; null without one. */
   readonly index: number | null
   readonly formatText: LessonTextFormatter
-  /** Whether the answers are out of view, so that the verdict quotes a guess that it does not correct. */
-  readonly quotesGuess?: boolean
+  /** Whether it stands in a later part than its question. It then begins by quoting the answer. */
+  readonly isLater?: boolean
 }
 
-export function Verdict({ question, index, formatText, quotesGuess = false }: VerdictProps): ReactNode {
+export function Verdict({ question, index, formatText, isLater = false }: VerdictProps): ReactNode {
   const { t, gap } = useWords('lessons')
   const { answers = [], explanation } = question
   const chosen = answers[index ?? -1]
   const right = chosen?.correct ? chosen : answers.find(({ correct }) => correct)
   const verdict = chosen && right && (chosen === right ? 'right' : 'wrong')
   const missed = chosen === right ? undefined : right
-  const sentences = [
-    quotesGuess && chosen && !missed && t('guessed', { answer: formatText(chosen.text) }),
-    formatText(chosen?.explanation),
-    missed && t('rightAnswer', { answer: formatText(missed.text) }),
-    formatText(missed?.explanation),
-    formatText(explanation),
-  ].filter(Boolean)
+  const correction = missed
+    ? [t('rightAnswer', { answer: formatText(missed.text) }), formatText(missed.explanation)]
+    : []
+  const reasons = [formatText(chosen?.explanation), formatText(explanation)]
+  const guess = chosen && !missed ? t('guessed', { answer: formatText(chosen.text) }) : ''
+  const sentences = (isLater ? [guess, ...correction, ...reasons] : [...reasons, ...correction]).filter(Boolean)
   return (
     <p className={styles.verdict} data-verdict={verdict}>
       {verdict ? <strong>{`${t(verdict)}${gap}`}</strong> : null}
@@ -45,7 +44,7 @@ export function GuessVerdict({ lesson, askedAt }: { readonly lesson: Lesson; rea
   if (!given || !question) return null
   return (
     <div className={styles.guess}>
-      <Verdict question={question} index={given.index} formatText={formatText} quotesGuess />
+      <Verdict question={question} index={given.index} formatText={formatText} isLater />
     </div>
   )
 }
