@@ -36,10 +36,10 @@ export function drawGrid(group: Element, axis: TimeAxis, height: number): void {
   renderSvgNodes(group, [layer('grid', lines), layer('folds', foldNodes(axis, 0, height))])
 }
 
-function timeLabels({ axis, words }: SceneContext) {
+function timeLabels({ axis, words, seenMs }: SceneContext) {
   const folds = axis.folds.flatMap(([fromMs, toMs]) => {
     const { x, width } = extentOf(axis, [fromMs, toMs])
-    const text = words.t('foldedFor', { time: lengthText(words, toMs - fromMs) })
+    const text = words.t(toMs > seenMs ? 'foldedAhead' : 'foldedFor', { time: lengthText(words, toMs - fromMs) })
     return width > 0 ? [{ x: x + width / 2, text, variant: 'foldLength' }] : []
   })
   const ticks = ticksOf(axis)

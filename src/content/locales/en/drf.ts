@@ -28,6 +28,7 @@ export default {
   dominant: '{share} dominant',
   hatched: 'Hatched: on offer, which counts as held',
   roleShare: 'Role {role}: {share}',
+  roleWeight: 'Weight of their shared role {role}',
   'quota.guarantees': 'Guarantee of {role}: {amount}',
   'quota.limits': 'Limit of {role} (red mark): {amount}',
   'skip.Filtered': 'Skipped: it declined these resources or left them unused in an accept, and that filter still holds',

@@ -130,6 +130,7 @@ export default {
   tableEmpty: 'Nothing has happened yet.',
   actions: '{count} actions',
   foldedFor: 'quiet for {time}',
+  foldedAhead: '{time} folded',
   'count.starting': 'not serving yet',
   'count.old': 'old version: {old} serving; new: {running} of {wanted}',
   'count.oldShort': '{old} old serving',

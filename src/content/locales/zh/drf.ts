@@ -23,6 +23,7 @@ export default {
   dominant: '{share} 主导',
   hatched: '斜线：邀约中，同样计入份额',
   roleShare: '角色 {role}：{share}',
+  roleWeight: '共同角色 {role} 的权重',
   'quota.guarantees': '{role} 的保证量：{amount}',
   'quota.limits': '{role} 的上限（红线）：{amount}',
   'skip.Filtered': '跳过：它拒绝过这些资源，或在接受邀约时没有用完，过滤器仍然有效',

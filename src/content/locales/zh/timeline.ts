@@ -122,6 +122,7 @@ export default {
   tableEmpty: '还没有发生任何事。',
   actions: '{count} 个操作',
   foldedFor: '{time}无变化',
+  foldedAhead: '已折叠 {time}',
   'count.starting': '尚未开始服务',
   'count.old': '旧版本 {old} 个在服务；新版本 {running}/{wanted}',
   'count.oldShort': '旧版本 {old} 个在服务',

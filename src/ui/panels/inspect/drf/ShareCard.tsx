@@ -94,6 +94,16 @@ function ResourceRow({ view, entry, amount }: CardProps & { readonly amount: Hel
 function Division({ view: { words, order }, entry, weight, role }: CardProps & { readonly role: SorterNodeShare }) {
   const { t } = words
   const isShared = order.entries.some((other) => other !== entry && other.sorterPath.includes(role))
+  const stepper = weight?.stepper ?? <span>{words.number(role.weight)}</span>
+  // Within the only role, the frameworks' own shares decide. The role's would read as theirs.
+  if (isShared && order.entries.every((other) => other.sorterPath.includes(role)))
+    return (
+      <div className={styles.division}>
+        <span>{t('roleWeight', { role: role.name })}</span>
+        {stepper}
+      </div>
+    )
+  const result = `= ${percent(words, role.share / role.weight)}`
   const isOutdated = weight !== undefined && weight.value !== role.weight
   const text = isOutdated
     ? t('division.earlier', { share: weightedText(words, role), weight: role.weight })
@@ -101,8 +111,8 @@ function Division({ view: { words, order }, entry, weight, role }: CardProps & {
   return (
     <div className={styles.division}>
       <span>{isShared ? t('roleShare', { role: role.name, share: text }) : text}</span>
-      {weight?.stepper ?? <span>{words.number(role.weight)}</span>}
-      {isOutdated ? null : <b>{`= ${percent(words, role.share / role.weight)}`}</b>}
+      {stepper}
+      {isOutdated ? null : isShared ? <span>{result}</span> : <b>{result}</b>}
     </div>
   )
 }

@@ -36,7 +36,7 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   const open = Math.max(0, changed.lastIndexOf(true))
   const strips = chain.machines.map((machine) => stripAt(now, machine))
   const hasProcessEnded = strips.some(
-    ({ kind, stops }) => kind === 'task' && stops.some(({ state }) => state === 'ended'),
+    ({ kind, stops }) => kind === 'task' && stops.some(({ state }) => state === 'ended' || state === 'reaped'),
   )
   return (
     <div className={styles.strips} style={{ '--color': color } as CSSProperties}>
