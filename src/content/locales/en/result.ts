@@ -104,7 +104,7 @@ export default {
   'spent.removed': 'with its framework removed',
   'spent.warmUp': 'until the process was ready',
   'spent.room': 'waiting for room',
-  'spent.backoff': 'backing off after a failure',
+  'spent.backoff': 'backing off before a relaunch',
   'spent.strategy': 'waiting for an unreachable instance',
   'spent.master': 'waiting for a master',
   'spent.scheduler': 'waiting for its scheduler',

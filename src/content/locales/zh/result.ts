@@ -91,7 +91,7 @@ export default {
   'spent.removed': '它的框架已被移除',
   'spent.warmUp': '等待进程就绪',
   'spent.room': '等待空闲资源',
-  'spent.backoff': '失败后的退避',
+  'spent.backoff': '重新启动前的退避',
   'spent.strategy': '等待不可达的实例',
   'spent.master': '等待管理节点',
   'spent.scheduler': '等待它的调度器',
