@@ -52,7 +52,7 @@ export default {
   'about.declineFor':
     'After a decline, the same resources are not offered to {framework} for this long, unless it revives offers. A short filter starts new work sooner, but costs many more offers and declines.',
   'about.minimumHealthCapacity':
-    'An upgrade stops old instances of {name} only while this share stays healthy. A higher share keeps more of them serving, but needs more rounds or spare room.',
+    'An upgrade stops old instances of {name} only while this share stays healthy. A higher share keeps more of them serving, but needs more rounds; if none may stop, Marathon needs room for an extra one.',
   'about.gracePeriod':
     'Failed health checks do not count for this long after {name} starts. Too short a period kills a slow starter again and again; a long one keeps a broken instance for longer.',
   'about.gracePeriod.process':
@@ -106,7 +106,7 @@ export default {
   'legend.missedPing': '× is a missed ping',
   'legend.failure': 'a red line is a failure',
   'legend.kill': 'a red line is a kill',
-  'legend.decline': 'a tick is a decline',
+  'legend.decline': 'a tick is a round of declines',
   'legend.rescind': 'a line is an expired offer',
   'legend.old': 'faint: the old version',
   'legend.duplicates': 'amber: duplicates',
@@ -128,6 +128,7 @@ export default {
   'figure.freeCpus': 'Free CPUs',
   'figure.freeMemory': 'Free memory',
   stillDown: 'still down',
+  neverServed: 'never served',
   neverDown: 'never down',
   stillShort: 'still short',
   neverShort: 'never short',
@@ -140,5 +141,6 @@ export default {
   'note.heldNone': '{agent} held none',
   'note.lacked': 'already {count} short',
   'note.worse': { one: '{name} is worse off', other: '{count} other apps are worse off, such as {name}' },
+  'note.starved': '{team} would fit, but {rival} is offered the room and declines it',
   'note.idle': '“{action}” had no effect',
 } as const

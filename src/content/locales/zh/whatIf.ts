@@ -50,7 +50,7 @@ export default {
   'about.declineFor':
     '{framework} 拒绝的资源在这段时间内不再提供给它，除非它要求恢复邀约。时长越短，新任务启动越早，但邀约和拒绝也多得多。',
   'about.minimumHealthCapacity':
-    '只有 {name} 仍有这一比例的实例健康，升级才会停掉旧实例。比例越高，保持服务的实例越多，但需要更多轮次或空余资源。',
+    '只有 {name} 仍有这一比例的实例健康，升级才会停掉旧实例。比例越高，保持服务的实例越多，但需要更多轮次；一个都不能停时，Marathon 需要资源来多启动一个。',
   'about.gracePeriod':
     '{name} 启动后的这段时间内，健康检查失败不计数。太短，启动慢的实例会被反复终止；太长，坏掉的实例会留得更久。',
   'about.gracePeriod.process':
@@ -103,7 +103,7 @@ export default {
   'legend.missedPing': '× 是无应答的 ping',
   'legend.failure': '红线是一次失败',
   'legend.kill': '红线是一次终止',
-  'legend.decline': '短线是一次拒绝',
+  'legend.decline': '短线是一轮拒绝',
   'legend.rescind': '竖线是过期的邀约',
   'legend.old': '淡色是旧版本',
   'legend.duplicates': '琥珀色是重复实例',
@@ -125,6 +125,7 @@ export default {
   'figure.freeCpus': '空闲 CPU',
   'figure.freeMemory': '空闲内存',
   stillDown: '仍然中断',
+  neverServed: '从未提供服务',
   neverDown: '从未中断',
   stillShort: '仍然不足',
   neverShort: '从未不足',
@@ -137,5 +138,6 @@ export default {
   'note.heldNone': '{agent} 上一个也没有',
   'note.lacked': '此前已缺 {count} 个',
   'note.worse': '{count} 个其他应用变差，如 {name}',
+  'note.starved': '{team} 放得下，但空余资源提供给了 {rival} 并被拒绝',
   'note.idle': '“{action}”没有效果',
 } as const

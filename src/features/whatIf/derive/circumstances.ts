@@ -1,8 +1,11 @@
 /** A value can move an app away from a later fault, or harm another app. A row's notes say so. */
 import { refusalsOf } from '#derive/actionRefusal.ts'
+import { agentViews } from '#derive/cluster/agents.ts'
+import { MEASURES, parseAmounts } from '#derive/cluster/amounts.ts'
+import { declinedBy } from '#derive/cluster/declines.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { serviceIn, serviceSince } from '#derive/history/service.ts'
-import { isProcessRunning, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import { isProcessRunning, stepAt, stepsUntil, workloadsUntil } from '#derive/history/steps.ts'
 import type { Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Circumstances, Trial } from '#features/whatIf/model/trial.ts'
@@ -18,6 +21,7 @@ export type Note = Readonly<
   | { kind: 'hit'; agent: string; count: number }
   | { kind: 'lacked'; count: number }
   | { kind: 'worse'; apps: readonly string[] }
+  | { kind: 'starved'; team: string; rival: string }
   | { kind: 'idle'; action: number }
 >
 
@@ -26,6 +30,18 @@ function hasLostNothing({ trace, ordinal }: TraceMoment, action: Action): boolea
   for (let i = trace.ordinalAt((action.atMs ?? 0) - 1) + 1; i <= ordinal; i += 1)
     if (trace.typeOf(i) === 'lost' && (action.name ?? trace.nameAt(i)) === trace.nameAt(i)) return false
   return true
+}
+
+function starvedTeam(now: TraceMoment): Circumstances['starved'] {
+  for (const { kind, framework: team, counts, tasks } of workloadsUntil(historyOf(now), now.ordinal)) {
+    const { wanted = 0, serving = 0 } = stepAt(counts, now.ordinal) ?? {}
+    if (kind !== 'job' || wanted <= serving || !tasks[0]) continue
+    const size = parseAmounts(tasks[0].resources)
+    const agent = agentViews(now).find(({ unused }) => MEASURES.every((name) => size[name] <= unused[name]))
+    const rival = agent && declinedBy(now, agent.id)
+    if (rival && rival !== team) return { team, rival }
+  }
+  return null
 }
 
 export function circumstancesAt(
@@ -54,7 +70,7 @@ export function circumstancesAt(
   const idleActions = (document.actions ?? []).flatMap((action, index) =>
     refusals.has(index) || hasLostNothing(now, action) ? index : [],
   )
-  return { hits, lackedBefore: lackingAt(own, fromMs - 1), others, idleActions }
+  return { hits, lackedBefore: lackingAt(own, fromMs - 1), others, starved: starvedTeam(now), idleActions }
 }
 
 /** How a row's circumstances differ from those of the run itself. */
@@ -72,6 +88,7 @@ export function notesOf(row: Circumstances, own: Circumstances): readonly Note[]
     hit !== undefined && { kind: 'hit', agent: hit.agent, count: hit.instances },
     row.lackedBefore > 0 && { kind: 'lacked', count: row.lackedBefore },
     worse.length > 0 && { kind: 'worse', apps: worse.map(({ id }) => id) },
+    row.starved !== null && { kind: 'starved', ...row.starved },
     idle !== undefined && { kind: 'idle', action: idle },
   ]
   return notes.filter((note) => note !== false)

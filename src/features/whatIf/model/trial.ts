@@ -56,6 +56,8 @@ export interface Circumstances {
   readonly lackedBefore: number
   /** The other apps that had too few instances. `lacking` is counted at the end. */
   readonly others: readonly Readonly<{ id: string; downMs: number; shortMs: number; lacking: number }>[]
+  /** A team whose next task would fit into room that a rival is offered and declines. */
+  readonly starved: { readonly team: string; readonly rival: string } | null
   /** Indexes of the document's actions that had no effect. */
   readonly idleActions: readonly number[]
 }

@@ -57,8 +57,9 @@ export const resourceOf = ({ setting }: Plan): 'cpus' | 'mem' => (SETTINGS[setti
 
 const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
   down: {
-    cell: ({ service: { isDown, downMs } }, words) => {
+    cell: ({ service: { isDown, downMs, most } }, words) => {
       if (isDown) return inWords(words.t('stillDown'), 'trouble')
+      if (most === 0 && downMs === 0) return inWords(words.t('neverServed'), 'trouble')
       return downMs === 0 ? inWords(words.t('neverDown')) : { text: timeText(words, downMs), tone: 'trouble' }
     },
   },

@@ -82,6 +82,8 @@ export function noteText(words: WhatIfWords, { document }: Plan, note: Note): st
       return t('note.lacked', note)
     case 'worse':
       return t('note.worse', { count: note.apps.length, name: note.apps[0] ?? '' })
+    case 'starved':
+      return t('note.starved', { team: note.team, rival: frameworkName(note.rival) })
     case 'idle': {
       const action = document.actions?.[note.action]
       return t('note.idle', { action: action ? actionLabel(words, action) : '' })
