@@ -63,7 +63,7 @@ export class ScreenCheck {
     for (const button of await buttons.all()) {
       const title = `${name}: menu ${(await button.getAttribute('aria-label')) ?? (await button.textContent())}`
       await button.click()
-      await expect(menu).toHaveAttribute('data-placed')
+      await expect(this.page.locator('[role=menu][data-placed], [data-placed] > [role=menu]')).toBeVisible()
       await this.look(title)
       for (const submenu of await menu.locator('[aria-haspopup=menu]:not([aria-disabled])').all()) {
         const label = await submenu.textContent()

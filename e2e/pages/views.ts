@@ -8,7 +8,7 @@ import type { Mesoscope } from './mesoscope.ts'
 export interface View {
   readonly name: string
   /** Element that the view adds to the page; the rest of the page is covered by other views. */
-  readonly within?: '[role=dialog]' | '[role=menu]'
+  readonly within?: '[role=dialog]' | '[role=menu]' | '[popover][data-wide]'
   readonly open: (mesoscope: Mesoscope) => Promise<void>
 }
 
