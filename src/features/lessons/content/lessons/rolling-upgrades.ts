@@ -80,7 +80,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: arrived('deployment_success'),
-      subjects: [CURRENT_ROW, highlight('track', '/web')],
+      subjects: [CURRENT_ROW],
       title: both('Both are healthy', '两个实例都健康'),
       text: both(
         'Both have just passed their health checks, which completes the deployment.',
