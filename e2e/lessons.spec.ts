@@ -26,9 +26,12 @@ async function expectSubjects(page: Page, pointing: HasSubjects, message: string
 }
 
 /** On a phone a question may take the diagram's room, so its rows and lanes need not be in view. */
-const outsideDiagram = (pointing: HasSubjects): HasSubjects => ({
-  subjects: subjectsOf(pointing).filter(({ kind }) => ['agent', 'task', 'share', 'app', 'track', 'bar'].includes(kind)),
-})
+function outsideDiagram(pointing: HasSubjects): HasSubjects {
+  const all = subjectsOf(pointing)
+  const subjects = all.filter(({ kind }) => ['agent', 'task', 'share', 'app', 'track', 'bar'].includes(kind))
+  // An empty list would stand for a row, which the part may not point at.
+  return { subjects: subjects.length > 0 ? subjects : all.slice(0, 1) }
+}
 
 /** The verdict on an earlier guess, the text, the task or the question with all its answers, and Next. */
 function essentials({ region, lesson, mesoscope }: LessonPage, n: number): Locator[] {

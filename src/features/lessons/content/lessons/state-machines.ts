@@ -115,7 +115,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: { afterMs: 2000 },
-      subjects: [highlight('track', '/web'), ...THREE_VIEWS],
+      subjects: THREE_VIEWS,
       title: both('What if messages stop?', '如果消息中断呢？'),
       text: both('{app} is running, and all three say so.', '{app} 正在运行，三方看法一致。'),
       question: prediction({
