@@ -151,6 +151,19 @@ async function resultPicture() {
   return png
 }
 
+async function whatIfPicture() {
+  const { page, take } = await launchInPlayground()
+  await playTo(page, /^Power off agent/)
+  await press(page, /^What if the master/)
+  await page.getByLabel('Value', { exact: true }).fill('8')
+  await page.keyboard.press('Tab')
+  await page.locator('[data-what-if]:not([aria-busy="true"]) [data-value="8"]').waitFor()
+  await page.evaluate(() => document.activeElement.blur())
+  const png = await take()
+  await page.close()
+  return png
+}
+
 async function timelinePicture() {
   const { page, take } = await launchInPlayground()
   await playTo(page, /^Power off agent/)
@@ -204,6 +217,7 @@ try {
   }
   if (isWanted('launch')) writeFileSync(path.join(folder, 'launch.png'), await launchPicture())
   if (isWanted('result')) writeFileSync(path.join(folder, 'result.png'), await resultPicture())
+  if (isWanted('what-if')) writeFileSync(path.join(folder, 'what-if.png'), await whatIfPicture())
   if (isWanted('timeline')) writeFileSync(path.join(folder, 'timeline.png'), await timelinePicture())
 } finally {
   await browser.close()
