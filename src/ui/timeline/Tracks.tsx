@@ -10,8 +10,7 @@ import type { PlacedRow, SceneContext } from '#derive/timeline/scene.ts'
 import type { TimelineTarget } from '#derive/timeline/types.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { timelineView } from '#store/session/timelineView.ts'
-import { memo, useDeferredValue, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import type { ComponentProps, PointerEvent, ReactNode } from 'react'
+import { type PointerEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
 import { useThrottledCursor } from '../widgets/moment.ts'
@@ -28,12 +27,6 @@ import { isOnHead, useDragZoom } from './useZoom.ts'
 /** Rows this far outside the view still have their head, so that Tab goes on to them. */
 const OVERSCAN_PX = 60
 const CARD_GAP_PX = 4
-
-/** Keeps its last drawing while `isHeld`. */
-const HeldPicture = memo<ComponentProps<typeof Picture> & { readonly isHeld: boolean }>(
-  Picture,
-  (_, next) => next.isHeld,
-)
 
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
@@ -56,10 +49,10 @@ export function Tracks(props: TracksProps): ReactNode {
   const { highlight: selectionCommands } = useApp()
   const selection = useHighlight()
   const selectedTask = selection.task
-  const targets = useStore(timelineView, (view) => view.targets)
+  const lessonTargets = useStore(timelineView, (view) => view.targets)
   const overlay = useScrollToTargets(rows, selection)
 
-  const { scenes, isHeld, scrollTop, bottom, setLastScrollTop } = useVisibleScenes(props)
+  const { scenes, scrollTop, bottom, setLastScrollTop } = useVisibleScenes(props)
   const rowsWithHead = rowsBetween(rows, scrollTop - OVERSCAN_PX, bottom + OVERSCAN_PX)
 
   const [hovered, setHovered] = useState<PointedItem | null>(null)
@@ -86,7 +79,7 @@ export function Tracks(props: TracksProps): ReactNode {
 
   return (
     <div className={styles.tracks} style={{ height }}>
-      <HeldPicture {...{ scenes, isHeld, context, namesWidth, width, height, scrollTop, selectedTask, targets }} />
+      <Picture {...{ scenes, context, namesWidth, width, height, scrollTop, selectedTask }} targets={lessonTargets} />
       <div
         ref={overlay}
         className={styles.overlay}
@@ -114,10 +107,7 @@ export function Tracks(props: TracksProps): ReactNode {
   )
 }
 
-function useVisibleScenes({ rows, height, context, branches }: TracksProps) {
-  // After an edit the bars need a new diagnosis of every wait. The cluster and the diagram do not wait for that.
-  const editCount = branches[0]?.run.trace.truncationCount
-  const isHeld = useDeferredValue(editCount) !== editCount
+function useVisibleScenes({ rows, height, context }: TracksProps) {
   const [lastScrollTop, setLastScrollTop] = useState(0)
   // Rows may have been folded or removed since the last scroll event.
   const scrollTop = Math.max(0, Math.min(lastScrollTop, bottomOfRows(rows) - height))
@@ -126,10 +116,10 @@ function useVisibleScenes({ rows, height, context, branches }: TracksProps) {
   const { at } = useThrottledCursor()
   const cursorMs = rows.some(({ row }) => row.kind === 'shares') ? Math.min(at, context.seenMs) : context.seenMs
   const scenes = useMemo(
-    () => (isHeld ? [] : rowsBetween(rows, scrollTop, bottom).map((row) => rowScene(row, { ...context, cursorMs }))),
-    [isHeld, rows, scrollTop, bottom, context, cursorMs],
+    () => rowsBetween(rows, scrollTop, bottom).map((row) => rowScene(row, { ...context, cursorMs })),
+    [rows, scrollTop, bottom, context, cursorMs],
   )
-  return { scenes, isHeld, scrollTop, bottom, setLastScrollTop }
+  return { scenes, scrollTop, bottom, setLastScrollTop }
 }
 
 /**
