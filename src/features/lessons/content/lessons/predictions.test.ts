@@ -164,7 +164,11 @@ const CLAIMS: Record<string, [string, (run: ReturnType<typeof evidenceOf>) => un
     ['Both instances on node-2', (r) => r.agents('marathon'), ['node-2', 'node-2']],
   ],
   tickets: [
-    ['An accepted resource role', (r) => r.rows().includes('declines public-1: wrong role'), true],
+    [
+      'An accepted resource role',
+      (r) => r.rows().includes('declines public-1: /proxy does not accept resources of this role'),
+      true,
+    ],
     ['A kill to be confirmed', (r) => [r.count(lost({ name: 'KillTaskMessage' })), r.count(sent('ACCEPT'))], [1, 0]],
     [
       'The readiness checks',
