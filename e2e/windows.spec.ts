@@ -225,9 +225,13 @@ test('at 320 px with a wide font, no name of a lane breaks, and the play bar’s
     document.adoptedStyleSheets = [sheet]
   })
   await new Overview(mesoscope).open()
-  // The heads become compact once the diagram has measured its width.
-  const heights = () => page.locator('[data-lane] b').evaluateAll((names) => names.map((name) => name.clientHeight))
-  await expect.poll(heights).toEqual([14, 14, 14, 14, 14])
+  const textHeights = await page.locator('[data-lane] b').evaluateAll((names) =>
+    names.map((name) => {
+      const { paddingTop, paddingBottom } = getComputedStyle(name)
+      return name.clientHeight - parseFloat(paddingTop) - parseFloat(paddingBottom)
+    }),
+  )
+  expect(textHeights).toEqual([14, 14, 14, 14, 14])
   const [next, app] = await Promise.all(['narration.next', 'act.app'].map((key) => mesoscope.button(key).boundingBox()))
   expect(app.y).toBe(next.y)
 })
