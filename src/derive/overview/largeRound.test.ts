@@ -24,3 +24,14 @@ it('tells a round among many frameworks with one row for each step', () => {
     ]
   `)
 })
+
+it('draws the unused offers of many frameworks as one loop', () => {
+  const { overview, chapters, end } = overviewOfRun(dataCentre(300, 10, 3))
+  const { rows } = overview.bodyAt(chapters.find(({ label }) => label === 'Unused offers').id, end)
+  expect(rows.map(({ label, repeat }) => `${label} (${repeat.label})`)).toMatchInlineSnapshot(`
+    [
+      "offers 300 agents to 10 frameworks (4 times so far)",
+      "decline 300 agents (4 times so far)",
+    ]
+  `)
+})

@@ -41,6 +41,7 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
     tasks.filter((task) => EXIT_STATE.test(stateOf(task))),
     ordinal,
   )
+  const heard = new Set(tasksOf(reports.filter(({ messages }) => scan.reachesScheduler(messages, ordinal))))
   const endedEarlier = new Set(earlier.flatMap((fact) => fact.tasks))
   const changed = tasks.filter((task) => !endedEarlier.has(task))
   const facts = [...groupBy(changed, stateOf)].map(([state, all]) =>
@@ -50,7 +51,11 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
     ...stateConsequence(context, facts, ordinal),
     ...earlier.map((fact) => ({
       kind: 'earlierEnd' as const,
-      ...earlierEndWords(phrases, fact),
+      ...earlierEndWords(
+        phrases,
+        fact,
+        fact.tasks.every((task) => heard.has(task)),
+      ),
       ordinal,
       facts: [fact],
     })),
