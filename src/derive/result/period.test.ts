@@ -107,7 +107,7 @@ it('an unhealthy process is an outage while Marathon is down, and its recovery a
 
 it.each([
   ['crash-loop', /\d+ launches had failed, and the backoff/],
-  ['short-partition', /stayed up.*duplicates: 6 instances instead of 3/],
+  ['short-partition', /stayed up, but 3 instances ran twice.*6 instances instead of 3.*only 50 s after the repair/],
   ['scheduler-crash', /stayed up.*failover timeout/],
   ['held-offers', /holding its offer.*no offer timeout/],
   ['declined-offers', /\d+ s until its decline filter ended/],

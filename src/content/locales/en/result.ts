@@ -56,6 +56,10 @@ export default {
   'impact.wasDownOften': '{name} was down {count} times, for {time} in all',
   'impact.isShort': '{name} is short of instances',
   'impact.stayedUp': '{name} stayed up',
+  'impact.ranTwice': {
+    one: '{name} stayed up, but an instance ran twice',
+    other: '{name} stayed up, but {count} instances ran twice',
+  },
   'impact.apps': '{count} apps',
   'impact.repaired': '{name} runs again',
   'impact.complete': '{name} has its instances back',
@@ -148,6 +152,9 @@ export default {
     one: 'One launch had failed, and its backoff ran for another {time} after the repair.',
     other: '{count} launches had failed, and the backoff ran for another {time} after the repair.',
   },
+  'cause.delays': 'Its delays before a relaunch: {delays}.',
+  'cause.lateReturn':
+    '{agent} came back only {time} after the repair, because it backs off between attempts to register.',
   'cause.noOfferTimeout': 'The master has no offer timeout, so it does not take the offer back.',
   'cause.finished': 'Its process finished without an error, and {scheduler} launched it again.',
   'cause.filter':

@@ -60,7 +60,7 @@ export default {
   'about.backoffFactor':
     'Each failure of {name} multiplies the delay before its next launch by this factor. A larger factor wastes fewer launches, but the app returns later after a repair.',
   'about.cpus':
-    'Each task of {name} needs this many CPUs on a single agent. Fewer large tasks fit, and they leave gaps that they cannot use.',
+    'Each task of {name} needs this many CPUs on a single agent. Small tasks fit more easily, but each gets less CPU time under load; large ones leave gaps that stay idle while tasks wait.',
   'about.mem':
     'Each task of {name} needs this much memory on a single agent. Fewer large tasks fit, but a task that outgrows its memory is killed.',
   'about.weight':
@@ -127,6 +127,7 @@ export default {
   'figure.running': 'Running',
   'figure.freeCpus': 'Free CPUs',
   'figure.freeMemory': 'Free memory',
+  leftIdle: 'left idle',
   stillDown: 'still down',
   neverServed: 'never served',
   neverDown: 'never down',

@@ -57,7 +57,8 @@ export default {
     '守护进程启动 {name} 后，等这么久才检查进程。太短，启动慢的进程会被判为失败；太长，“运行中”的上报会推迟。',
   'about.backoffFactor':
     '{name} 每失败一次，下次启动前的延迟就乘以这个倍数。倍数越大，浪费的启动越少，但修复后应用恢复得越晚。',
-  'about.cpus': '{name} 的每个任务都要在同一个代理节点上得到这么多 CPU。任务越大，放得下的越少，还会留下用不上的空隙。',
+  'about.cpus':
+    '{name} 的每个任务都要在同一个代理节点上得到这么多 CPU。小任务更容易放下，但繁忙时分到的 CPU 时间更少；大任务会留下空隙，任务在等待，空隙却闲置着。',
   'about.mem':
     '{name} 的每个任务都要在同一个代理节点上得到这么多内存。任务越大，放得下的越少，但用量超出内存的任务会被终止。',
   'about.weight':
@@ -124,6 +125,7 @@ export default {
   'figure.running': '运行中',
   'figure.freeCpus': '空闲 CPU',
   'figure.freeMemory': '空闲内存',
+  leftIdle: '被闲置',
   stillDown: '仍然中断',
   neverServed: '从未提供服务',
   neverDown: '从未中断',
