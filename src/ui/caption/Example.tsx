@@ -31,7 +31,14 @@ export function ExampleQuestion({ example }: { readonly example: Example }): Rea
         <h2>{t(`question.${example.id}`)}</h2>
         <PremiseText />
       </div>
-      <Button ref={button} variant="primary" className={styles.watch} data-not-exported onClick={() => play(app)}>
+      <Button
+        ref={button}
+        variant="primary"
+        className={styles.watch}
+        data-watch
+        data-not-exported
+        onClick={() => play(app)}
+      >
         <Icon name="play" />
         {t('watch')}
       </Button>

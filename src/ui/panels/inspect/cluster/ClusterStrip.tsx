@@ -65,7 +65,7 @@ function unusableBox(view: ClusterView, bar: Bar, agent: AgentView, texts: reado
   const taken = Math.max(agent.used.cpus, sumOfTaskAmounts(view.tasksOf(agent), bar))
   if (taken >= agent.total.cpus) return []
   const rect = barSegment(bar, taken, agent.total.cpus - taken)
-  const label = firstTextThatFits([...texts, '✕'], rect)
+  const label = firstTextThatFits([...texts, agent.status === 'joining' ? '…' : '✕'], rect)
   return [{ key: `${bar.key} unusable`, ...rect, variant: 'faded', color: view.color(null), label, isOverlay: true }]
 }
 
