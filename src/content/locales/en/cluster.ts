@@ -49,6 +49,8 @@ export default {
     other: '{count} status updates are not acknowledged yet',
   },
   'note.reserved': 'Dotted: reserved for role {role}',
+  'note.sharedExecutor': '{tasks} tasks of {name} share one executor',
+  'note.sharedExecutors': '{tasks} tasks share {count} executors',
   'note.headroom': 'Quota headroom: {amount}',
   'brief.headroom': 'headroom',
   'note.pulling': 'Pulling {image}: {time} so far',

@@ -44,6 +44,8 @@ export default {
   'note.offered': '正向 {framework} 邀约：{amount}',
   'note.updates': '{count} 条状态更新尚未确认',
   'note.reserved': '虚线框：为角色 {role} 预留',
+  'note.sharedExecutor': '{name} 的 {tasks} 个任务共用一个执行器',
+  'note.sharedExecutors': '{tasks} 个任务共用 {count} 个执行器',
   'note.headroom': '配额余量：{amount}',
   'brief.headroom': '余量',
   'note.pulling': '正在拉取 {image}：已用 {time}',

@@ -65,7 +65,7 @@ export function agentButtonProps({ words, highlight }: ClusterView, agent: strin
 }
 
 /** An agent's size, and a shorter form of it. */
-function sizeTexts({ words }: ClusterView, { total }: AgentView): readonly [string, string] {
+export function sizeTexts({ words }: ClusterView, { total }: AgentView): readonly [string, string] {
   return [amountsText(words, total, CPUS_AND_MEM), amountText(words, 'cpus', total.cpus)]
 }
 
