@@ -13,6 +13,7 @@ export default {
   'label.newInstances': '{name} 的 {count} 个新实例',
   'label.newTasks': '{name} 启动 {count} 个任务',
   'label.offer': '轮到 {who}',
+  'label.offerAfterQuota': '先满足 {first} 的配额，再轮到 {who}',
   'label.offers': '{who} 得到邀约',
   'label.round': '一轮邀约',
   'line.round.offered': '{who} 收到 {offers}',
