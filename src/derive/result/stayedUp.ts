@@ -3,6 +3,7 @@ import { actsOn } from '#model/actions/traits.ts'
 import { sum } from 'd3'
 import { durationOf, lacksInstances, serviceIn, serviceSince, summarize } from '../history/service.ts'
 import { stepAt, stepsUntil, workloadOwner, workloadsUntil } from '../history/steps.ts'
+import { LASTING_MS } from '../history/thresholds.ts'
 import type { UserAction, Workload } from '../history/types.ts'
 import { instanceCount } from '../overview/facts.ts'
 import { nonEmptyTexts } from '../overview/phrases.ts'
@@ -32,7 +33,9 @@ function duplicatesOf({ now, phrases, period }: Context, app: Workload) {
   )
   const surplus = serviceIn([app], period.fromMs, now.at, now.ordinal).filter(({ serving, wanted }) => serving > wanted)
   if (givenUp.length === 0 || surplus.length === 0) return null
-  const { most } = summarize(surplus)
+  // A scale-down has a surplus of its own until its kills arrive.
+  const lasting = surplus.filter(({ fromMs, toMs }) => toMs - fromMs >= LASTING_MS)
+  const { most } = summarize(lasting.length > 0 ? lasting : surplus)
   const highest = surplus.filter(({ serving }) => serving === most)
   const time = roundedTime(phrases, durationOf(highest))
   const wanted = highest[0]?.wanted ?? 0
