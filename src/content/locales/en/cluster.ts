@@ -8,6 +8,7 @@ export default {
   masterDown: 'This is what the master knew before it went down.',
   moreAgents: { one: 'and {count} more agent', other: 'and {count} more agents' },
   free: 'free: {amount}',
+  offeredToMany: '{amount} unused, on offer to {frameworks} frameworks',
   offered: '{amount} unused, on offer to {framework}',
   reserved: '{amount} unused, reserved for role {role}',
   reservedFor: 'for {role}',

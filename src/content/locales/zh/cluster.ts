@@ -7,6 +7,7 @@ export default {
   masterDown: '这是管理节点宕机前掌握的情况。',
   moreAgents: '另有 {count} 个代理节点',
   free: '空闲：{amount}',
+  offeredToMany: '{amount}未使用，已向 {frameworks} 个框架发出邀约',
   offered: '{amount}未使用，已向 {framework} 发出邀约',
   reserved: '{amount}未使用，已为角色 {role} 预留',
   reservedFor: '留给 {role}',
