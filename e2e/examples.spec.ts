@@ -17,7 +17,7 @@ test('a card opens its question, and Watch leads to the answer and the lesson', 
   await caption.getByRole('button', { name: 'Watch', exact: true }).click()
   const lesson = caption.getByRole('button', { name: 'Take the lesson on this' })
   await expect(lesson).toBeVisible({ timeout: 50_000 })
-  await expect(caption).toContainText('/web was down for 86 s')
+  await expect(caption).toContainText(/How long is my app down\?.*\/web was down for 86\ss/)
   await expect(caption).toBeFocused()
   await lesson.click()
   await expect(page.getByRole('banner')).toContainText('Lesson 7: lost and found')
@@ -32,7 +32,7 @@ test('an example with stored work opens at its question again', async ({ mesosco
   await page.getByRole('menuitemradio', { name: 'Playground' }).click()
   await mesoscope.button('scenario.menu', { title: 'Playground' }).click()
   await page.locator('[data-example=dead-host]').click()
-  await expect(caption).toContainText('How long is my app down?')
+  await expect(caption.getByRole('heading')).toHaveText('How long is my app down?')
   await expect.poll(async () => (await mesoscope.state()).record).toBeGreaterThan(0)
 })
 

@@ -22,7 +22,7 @@ import { standingOutageTexts } from './others.ts'
 import type { Phase } from './phases.ts'
 
 /** Why the app still lacks instances; else what a fault of this kind does. */
-export function impactNotes(context: Context, { workload, isOpen }: Impact): readonly string[] {
+export function impactNotes(context: Context, { workload, isOpen, severity }: Impact): readonly string[] {
   const { now, overview, phrases, change } = context
   if (phrases.words.hidesCauses) return []
   if (isOpen || (keepsFailing(now, workload) && !context.period.helped.includes(workload))) {
@@ -44,6 +44,8 @@ export function impactNotes(context: Context, { workload, isOpen }: Impact): rea
     return nonEmptyTexts([!isOpen && backoffText(context, workload), lateReturnText(context)])
   if (!isOpen && hasFinished(context, workload))
     return [phrases.t('cause.finished', { scheduler: phrases.framework(workload.framework) })]
+  if (severity === 'wasShort' && change.actions.some(({ action }) => action?.do === 'powerOff'))
+    return [phrases.t('cause.spread'), ...faultRule(context)]
   return hasLostMessage(context) ? lossStory(context, workload) : faultRule(context)
 }
 
