@@ -35,3 +35,13 @@ it('draws the unused offers of many frameworks as one loop', () => {
     ]
   `)
 })
+
+it('starts with one lane for all schedulers, and is ready only when its agents have registered', () => {
+  const { overview, chapters, trace, end } = overviewOfRun({ ...dataCentre(300, 10, 3), untilMs: 1500 })
+  const [{ id }] = chapters
+  expect(overview.bodyAt(id, end).rows[0].hops).toMatchObject([{ from: 'schedulers', to: 'master' }])
+  expect([trace.ordinalAt(500), end].map((ordinal) => overview.captionAt(id, ordinal).headline)).toEqual([
+    'The agents are registering',
+    'The cluster is ready',
+  ])
+})

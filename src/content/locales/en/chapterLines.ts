@@ -95,6 +95,7 @@ export default {
   'brief.tasks': '{tasks} {state}',
   // Headlines
   'head.cluster': 'The cluster is ready',
+  'head.registering': 'The agents are registering',
   'head.noAgents': 'No agent has registered yet',
   'head.import': 'The cluster has {free} free',
   'head.asked': 'Nothing has changed for {name} yet',

@@ -87,6 +87,7 @@ export default {
   'brief.lateKills': '终止了 {count} 个多余实例',
   'brief.tasks': '{tasks}{state}',
   'head.cluster': '集群已就绪',
+  'head.registering': '代理节点正在注册',
   'head.noAgents': '还没有代理节点注册',
   'head.import': '集群空闲 {free}',
   'head.asked': '{name} 暂时还没有变化',
