@@ -163,7 +163,7 @@ export default {
     'The master gave up on instances that it could not reach. They ran on beside their replacements until their agent was back.',
   'cause.failoverTimeout': 'The master keeps the tasks of a missing scheduler until its failover timeout ends.',
   'cause.capacity':
-    'The more instances must stay up (minimumHealthCapacity), the slower the upgrade. Only room for extra ones (maximumOverCapacity) makes it both fast and safe.',
+    'A higher minimumHealthCapacity is safer, but slower. To be fast as well, an upgrade needs extra instances.',
   'still.master': 'No master leads, so agents cannot register and nothing is launched.',
   'still.scheduler': '{scheduler} is still down, so it launches nothing.',
 } as const

@@ -142,6 +142,6 @@ export default {
   'note.heldNone': '{agent} held none',
   'note.lacked': 'already {count} short',
   'note.worse': { one: '{name} is worse off', other: '{count} other apps are worse off, such as {name}' },
-  'note.starved': '{team} would fit, but {rival} comes first in each round, and declines',
+  'note.starved': '{team} would fit, but {rival} always comes first, and declines',
   'note.idle': '“{action}” had no effect',
 } as const

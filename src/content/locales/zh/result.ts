@@ -138,8 +138,7 @@ export default {
   'cause.filter': '{scheduler} 之前拒绝过这些资源；过滤器生效期间，管理节点不会再次提供它们。',
   'cause.duplicates': '管理节点放弃了联系不上的实例。在代理节点回来之前，它们一直与替代实例同时运行。',
   'cause.failoverTimeout': '调度器失联后，管理节点会保留它的任务，直到故障转移超时。',
-  'cause.capacity':
-    '必须保留的实例越多（minimumHealthCapacity），升级就越慢。只有允许并放得下额外的实例（maximumOverCapacity），才能既快又稳。',
+  'cause.capacity': 'minimumHealthCapacity 越高越稳，但也越慢。要既快又稳，升级就需要额外的实例。',
   'still.master': '仍没有主导的管理节点，所以代理节点无法注册，也不会启动任何任务。',
   'still.scheduler': '{scheduler} 仍未恢复，所以不会启动任何任务。',
 }
