@@ -127,7 +127,6 @@ export type Safeguard =
   | 'shutdown'
   | 'unreachableStrategy'
   | 'guarantee'
-  | 'volumes' // The data in persistent volumes.
 
 /** What a fix costs, in a run without the scenario's later actions. */
 export interface Price {

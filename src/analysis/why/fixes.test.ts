@@ -61,7 +61,9 @@ function explainAt(document: ScenarioDocument, app: string, atMs: number): Retur
   return known
 }
 
+const replace = (path: string, value: unknown) => [{ op: 'replace', path, value }]
 const add = (path: string, value: unknown) => [{ op: 'add', path, value }]
+const remove = (path: string) => [{ op: 'remove', path }]
 const updateAt = (atMs: number, app: object) =>
   add('/actions/-', { atMs, do: 'updateApp', framework: 'marathon', app, force: true })
 
@@ -73,7 +75,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/big',
     40_000,
     'InsufficientCpus',
-    updateAt(40_000, { id: '/big', cpus: 1 }),
+    replace('/actions/1/app/cpus', 1),
   ],
   [
     'one agent is full, the other has its share',
@@ -89,7 +91,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/lb',
     30_000,
     'InsufficientPorts',
-    updateAt(30_000, { id: '/lb', requirePorts: false }),
+    remove('/actions/0/app/requirePorts'),
   ],
   [
     'what is offered is not of its role',
@@ -97,7 +99,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/lb',
     20_000,
     'UnfulfilledRole',
-    updateAt(20_000, { id: '/lb', acceptedResourceRoles: ['*', 'slave_public'] }),
+    remove('/actions/0/app/acceptedResourceRoles'),
   ],
   [
     'the new one waits for the old one',
@@ -107,14 +109,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     'InsufficientCpus',
     updateAt(30_000, { id: '/one', upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 } }),
   ],
-  [
-    'it failed once and is held back',
-    BACKOFF,
-    '/b',
-    12_000,
-    'Backoff',
-    updateAt(12_000, { id: '/b', backoffSeconds: 0 }),
-  ],
+  ['it failed once and is held back', BACKOFF, '/b', 12_000, 'Backoff', replace('/actions/0/app/backoffSeconds', 0)],
   [
     'there is no agent',
     LATE,
@@ -214,7 +209,7 @@ describe('additional evidence', () => {
 
   it('lists fewer operations first, then smaller changes, each once', () => {
     const { fixes } = explainAt(FULL, '/big', 40_000)
-    expect(fixes.map(({ does }) => does)).toEqual(['ask', 'addAgentLike'])
+    expect(fixes.map(({ change }) => change[0]?.path)).toEqual(['/actions/1/app/cpus', '/actions/-'])
   })
 
   it('changes the value that the last update set', () => {
@@ -223,7 +218,7 @@ describe('additional evidence', () => {
       [{ id: 'a', resources: 'cpus:4;mem:4096' }],
       [submit(2000, { id: '/web', cpus: 5 }), { ...update, force: true }],
     )
-    expect(explainAt(document, '/web', 40_000).fixes[0]?.change).toEqual(updateAt(40_000, { id: '/web', cpus: 4 }))
+    expect(explainAt(document, '/web', 40_000).fixes[0]?.change[0]?.path).toBe('/actions/1/app/cpus')
   })
 
   it('makes a volume small enough, or adds an agent with enough disk', () => {
@@ -235,9 +230,8 @@ describe('additional evidence', () => {
     )
     const { why, fixes } = explainAt(document, '/db', 40_000)
     expect(why).toBe('InsufficientDisk')
-    expect(fixes.flatMap(({ change }) => change)).toMatchObject([
-      { value: { atMs: 40_000, do: 'destroyApp' } },
-      { value: { do: 'submitApp', app: { container: { volumes: [{ persistent: { size: 280 } }] } } } },
+    expect(fixes.map(({ change }) => change[0])).toEqual([
+      { op: 'replace', path: '/actions/0/app/container/volumes/0/persistent/size', value: 280 },
       {
         op: 'add',
         path: '/actions/-',

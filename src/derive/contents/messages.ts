@@ -18,7 +18,6 @@ const NAMES = {
     'StartCmd',
   ],
   kill: ['killTask', 'KILL', 'KillTaskMessage', 'SIGTERM', 'SIGKILL', 'PUT /process/{id}/stop/{timeout}', 'StopCmd'],
-  report: ['ReregisterSlaveMessage'],
   status: [
     'sendStatusUpdate',
     'StatusUpdateMessage',

@@ -122,8 +122,7 @@ function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly Row[]): rea
       chapterId: chapter.id,
       rowId: `${chapter.id}/${id}`,
       topic,
-      ...(chapter.isLargeRound &&
-        chapter.origin === 'contest' && { growsUntilMs: scan.timeOf(chapter.firstOrdinal) + LARGE_ROUND_MS }),
+      ...(chapter.isLargeRound && { growsUntilMs: scan.timeOf(chapter.firstOrdinal) + LARGE_ROUND_MS }),
     }))
     .sort((a, b) => a.ordinal - b.ordinal)
 }

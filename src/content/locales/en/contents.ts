@@ -9,7 +9,6 @@ export default {
   'says.launch': 'To launch: {text}',
   'says.kill': 'To kill: {text}',
   'says.status': 'The status of {text}',
-  'says.report': 'Reported tasks: {text}',
   'says.wait': 'Waiting: {text}',
   'says.check': 'The health check of {text}',
   'request.kept': 'keep {what}',

@@ -1,7 +1,5 @@
 /** Content of a handout: head with link, parts with pictures, questions with room for answers, glossary, answers. */
 import { TERMS } from '#content/glossary/terms.ts'
-import { resultAt } from '#derive/result/result.ts'
-import type { Result } from '#derive/result/types.ts'
 import { termsOfParts } from '#features/lessons/derive/lessonTerms.ts'
 import { partTextFormatter, type LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { predictionsJudgedAt } from '#features/lessons/derive/questions.ts'
@@ -55,27 +53,16 @@ interface PartProps {
   readonly answered: readonly number[]
   readonly picture: Picture | null
   readonly stop: Cursor | null
-  readonly result: Result | null
   readonly format: LessonTextFormatter
   readonly hasWritingLines: boolean
 }
 
-function PrintedResult({ result: { headline, phases } }: { readonly result: Result }): ReactNode {
-  const { colon, series } = useWords()
-  return (
-    <p>
-      <strong>{headline}</strong>
-      {phases.length > 0 ? colon + series(phases.map(({ time, label }) => `${time} ${label}`)) : null}
-    </p>
-  )
-}
-
-function PartSheet({ part, index, answered, picture, stop, result, format, hasWritingLines }: PartProps): ReactNode {
+function PartSheet({ part, index, answered, picture, stop, format, hasWritingLines }: PartProps): ReactNode {
   const { t, seconds } = useWords('handout')
   const title = format(part.title)
   const name = t('part', { n: index + 1 })
   return (
-    <section className={styles.step} data-predicts={part.question?.predicts || undefined}>
+    <section className={styles.step}>
       <h2>{title === '' ? name : `${index + 1}. ${title}`}</h2>
       {picture ? (
         <figure>
@@ -86,7 +73,6 @@ function PartSheet({ part, index, answered, picture, stop, result, format, hasWr
         </figure>
       ) : null}
       <p className={styles.written}>{format(part.text)}</p>
-      {result ? <PrintedResult result={result} /> : null}
       {answered.map((asked) => (
         <p key={asked}>
           <strong>{t('checkPrediction', { n: asked + 1 })}</strong>
@@ -110,19 +96,15 @@ function Glossary({ lesson }: { readonly lesson: Lesson }): ReactNode {
   )
 }
 
-interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'trace' | 'scenario' | 'pictures'> {
+interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'trace' | 'pictures'> {
   readonly printsAnswers: boolean
   readonly hasWritingLines: boolean
 }
 
-export function Sheets({ trace, scenario, pictures, printsAnswers, hasWritingLines, ...head }: SheetsProps): ReactNode {
+export function Sheets({ trace, pictures, printsAnswers, hasWritingLines, ...head }: SheetsProps): ReactNode {
   const words = useWords('handout')
   const { lesson } = head
   const formatOf = (index: number): LessonTextFormatter => partTextFormatter(words, lesson, trace, index)
-  const resultOf = (index: number): Result | null => {
-    const stop = stopOfPart(lesson, trace, index)
-    return scenario && stop && resultAt({ trace, scenario, ...stop }, words)
-  }
   return (
     <article className={styles.paper} lang={words.locale}>
       <Head {...head} />
@@ -133,7 +115,6 @@ export function Sheets({ trace, scenario, pictures, printsAnswers, hasWritingLin
           answered={predictionsJudgedAt(lesson, index)}
           picture={pictures[index] ?? null}
           stop={stopOfPart(lesson, trace, index)}
-          result={part.showsResult ? resultOf(index) : null}
           format={formatOf(index)}
         />
       ))}
