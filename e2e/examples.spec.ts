@@ -1,3 +1,4 @@
+import { PHONE } from './pages/windows.ts'
 import { expect, test } from './test.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -16,7 +17,7 @@ test('a card opens its question, and Watch leads to the answer and the lesson', 
   await caption.getByRole('button', { name: 'Watch', exact: true }).click()
   const lesson = caption.getByRole('button', { name: 'Take the lesson on this' })
   await expect(lesson).toBeVisible({ timeout: 50_000 })
-  await expect(caption).toContainText('/web was down for 86 s')
+  await expect(caption).toContainText(/How long is my app down\?.*\/web was down for 86\ss/)
   await expect(caption).toBeFocused()
   await lesson.click()
   await expect(page.getByRole('banner')).toContainText('Lesson 7: lost and found')
@@ -31,7 +32,7 @@ test('an example with stored work opens at its question again', async ({ mesosco
   await page.getByRole('menuitemradio', { name: 'Playground' }).click()
   await mesoscope.button('scenario.menu', { title: 'Playground' }).click()
   await page.locator('[data-example=dead-host]').click()
-  await expect(caption).toContainText('How long is my app down?')
+  await expect(caption.getByRole('heading')).toHaveText('How long is my app down?')
   await expect.poll(async () => (await mesoscope.state()).record).toBeGreaterThan(0)
 })
 
@@ -46,4 +47,20 @@ test('a scenario about the protocol ends with what it showed, and returns to tha
   await expect(caption).toContainText('The task waited 4 s')
   await caption.getByRole('button', { name: 'Show me where' }).click()
   await expect(caption).toContainText('batch gives agent-1 back')
+})
+
+test('an embedded example opens in the Overview, and a script plays it to its answer', async ({ mesoscope, page }) => {
+  await page.goto('/?embed=1#/s/no-room?v=1')
+  await expect(page.getByRole('button', { name: 'Watch', exact: true })).toBeVisible({ timeout: 20_000 })
+  await page.evaluate(() => window.mesoscope.play())
+  await expect(page.locator('[data-caption]')).toContainText('Paused at this result', { timeout: 50_000 })
+  expect(await mesoscope.state()).toMatchObject({ view: 'overview', playing: false })
+})
+
+test('on a phone, Watch stands below the whole premise', async ({ mesoscope, page }) => {
+  await page.setViewportSize(PHONE)
+  await mesoscope.open('#/s/short-partition?v=1')
+  const premise = await page.getByText('about to be cut off').boundingBox()
+  const watch = await page.getByRole('button', { name: 'Watch', exact: true }).boundingBox()
+  expect(watch!.y).toBeGreaterThanOrEqual(premise!.y + premise!.height)
 })

@@ -87,3 +87,11 @@ test.describe('on a phone', () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
   })
 })
+
+test('the handout has the result that a part shows', async ({ mesoscope }) => {
+  await mesoscope.open('', '?lesson=draining')
+  await mesoscope.run('command.handout')
+  await expect(mesoscope.dialog.getByRole('article')).toContainText(/\/shop was down for [\d.]+\ss: /, {
+    timeout: 45_000,
+  })
+})

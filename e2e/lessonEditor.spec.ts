@@ -191,6 +191,35 @@ for (const lang of ['en', 'zh'] as const) {
   })
 }
 
+test('a trainer’s lesson keeps a guess through a reload, and has larger text when presented', async ({
+  mesoscope,
+  page,
+}) => {
+  const editor = await twoParts(mesoscope)
+  await editor.parts.first().click()
+  await editor.button('question.add').click()
+  await editor.field('question').fill('Will it run?')
+  await editor.field('answer', 1).fill('Yes')
+  await editor.field('answer', 2).fill('No')
+  await editor.region.getByLabel(editor.word('answer.correct', { n: 1 })).check()
+  await editor.region.getByLabel(editor.word('question.predicts')).check()
+  await editor.button('share').click()
+  const { hash } = new URL(await editor.link())
+
+  const student = new Mesoscope(await page.context().newPage())
+  const lesson = new LessonEditor(student)
+  await student.page.goto(`/${hash}`)
+  await lesson.player.getByRole('button', { name: 'No', exact: true }).click()
+  const guess = lesson.player.locator('[data-mark=guess]')
+  await expect(guess).toContainText('No')
+  await student.page.reload()
+  await expect(guess).toContainText('No')
+  await lesson.next()
+  await expect(lesson.player.locator('[data-verdict]')).toHaveAttribute('data-verdict', 'wrong')
+  await student.run('command.present')
+  await expect(lesson.player.getByText('Second', { exact: true })).toHaveCSS('font-size', '19px')
+})
+
 test('a lesson is presented, embedded, saved as a file, and found in the Learn list', async ({ mesoscope, page }) => {
   const editor = await twoParts(mesoscope)
   await editor.field('title').fill('Mine')

@@ -79,7 +79,9 @@ for (const lang of ['en', 'zh'] as const) {
     await expect(dialog.getByRole('radio', { name: word('subject.framework') })).toHaveCount(0)
     await page.keyboard.press('Escape')
     await fixes.first().getByRole('button').click()
-    await expect.poll(async () => JSON.stringify((await mesoscope.state()).scenario)).toContain('"cpus":1,"mem":256')
+    await expect
+      .poll(async () => JSON.stringify((await mesoscope.state()).scenario))
+      .toContain('{"id":"/big","cpus":1}')
     await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
     await expect(mesoscope.apps).toContainText(written(lang, TEXTS[lang].apps.running, { running: 1, wanted: 1 }))
   })

@@ -113,6 +113,8 @@ export interface Findings {
   readonly closest: Closest | null
   /** Failures of a batch framework's tasks or of the app's current version, even while an instance runs; or null. */
   readonly failures: Failures | null
+  /** Number of the subject's failed tasks in the dump that the scenario was made from; absent if none. */
+  readonly failedInDump?: number
   /** Set if the app counts as running on the assumption that its command, which is not simulated, does not end. */
   readonly assumesRunning?: true
   /** How many offers each of Marathon's checks has processed and declined since the launch began. */

@@ -127,6 +127,7 @@ export type Safeguard =
   | 'shutdown'
   | 'unreachableStrategy'
   | 'guarantee'
+  | 'volumes' // The data in persistent volumes.
 
 /** What a fix costs, in a run without the scenario's later actions. */
 export interface Price {

@@ -56,6 +56,8 @@ export interface Next {
   readonly outcome: 'ends' | 'more' | 'retries' | 'cause'
   /** With `more`: set if the remaining instances wait for an obstacle other than the present cause. */
   readonly hasNewCause?: true
+  /** With `ends`: set if a batch framework stops waiting because it has lost this many tasks. It never retries one. */
+  readonly lostTasks?: number
   /** Set if the change is only a phase of this loop. */
   readonly loop?: Loop
   /** This and the following fields have the values that `explain` reports at `atMs`. */

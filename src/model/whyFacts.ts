@@ -25,6 +25,7 @@ interface VariantsByCause {
     | 'unheard' // Marathon was not running when the app was submitted.
     | 'forgotten' // Its scheduler was restarted without its stored data.
     | 'deleted'
+    | 'onlyInDump' // The imported dump has only failed tasks of it.
   SchedulerGone:
     | 'ended' // Its process is not running.
     | 'removed' // The master has removed the framework.

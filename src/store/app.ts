@@ -13,6 +13,7 @@ import { makeSession, type Session, type SessionStore } from './session/session.
 import { readSettings, startLang } from './persistence/settings.ts'
 import { QuestionWorkers } from './simulator/questionWorkers.ts'
 import { SimClient } from './simulator/simClient.ts'
+import { play } from './playback/example.ts'
 import { Playback } from './playback/playback.ts'
 import { makeOpenPanels, type OpenPanelsStore } from './session/openPanels.ts'
 import { resetRunState } from './session/resetRunState.ts'
@@ -100,8 +101,8 @@ export function makeApp(browser: BrowserEnvironment): App {
   const reducedMotionQuery = browser.window.matchMedia('(prefers-reduced-motion: reduce)')
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? reducedMotionQuery.matches
   const playback = new Playback({ store, panels, intents, opener, reducedMotion })
-  const page = makePageApi(opener, playback)
-  const app = {
+  const page = makePageApi(opener, playback, () => play(app))
+  const app: App = {
     store,
     panels,
     highlight: makeHighlight(store),

@@ -15,6 +15,8 @@ const TIME_SHARE = 0.15
 /** The same in a long run, whose checkpoints are thinned out soon. */
 const LONG_RUN_TIME_SHARE = 0.04
 const LONG_RUN_RECORDS = 50_000
+/** The user waits for an edited run, so no checkpoint delays it within this wall time. */
+const URGENT_AFTER_EDIT_MS = 100
 
 export class Checkpoints {
   /** Oldest first. */
@@ -22,6 +24,7 @@ export class Checkpoints {
   /** Wall time spent simulating since the last checkpoint; the caller adds to it. */
   simulatingMs = 0
   private recordsAtLast = 0
+  private urgentMs = 0
   /** Wall time for copying one object of the run's state: an estimate, and then as last measured. */
   private copyMsPerObject = 0.01
 
@@ -32,11 +35,13 @@ export class Checkpoints {
     if (start && start !== heir.list.at(-1) && heir.list.length < MAX_CHECKPOINTS) heir.list.push(start)
     heir.recordsAtLast = start?.records ?? 0
     heir.copyMsPerObject = this.copyMsPerObject
+    heir.urgentMs = URGENT_AFTER_EDIT_MS
     return heir
   }
 
   /** Estimates the cost first: copying 10,000 agents takes longer than simulating tens of thousands of records again. */
-  isDue(run: Run): boolean {
+  isDue(run: Run, isAtGoal: boolean): boolean {
+    if (!isAtGoal && this.simulatingMs < this.urgentMs) return false
     if (run.halted !== null || run.records < this.recordsAtLast + MIN_RECORDS_BETWEEN) return false
     const share = run.records < LONG_RUN_RECORDS ? TIME_SHARE : LONG_RUN_TIME_SHARE
     return run.objectCount * this.copyMsPerObject <= this.simulatingMs * share
@@ -48,6 +53,7 @@ export class Checkpoints {
     this.list.push(run.checkpoint())
     this.copyMsPerObject = (nowMs() - startedMs) / run.objectCount
     this.simulatingMs = 0
+    this.urgentMs = 0
     this.recordsAtLast = run.records
     const { length } = this.list
     if (length > MAX_CHECKPOINTS) this.list = this.list.filter((_, k) => k % 2 === 0 || k >= length - NEWEST_KEPT)

@@ -64,7 +64,7 @@ export function runSlice(managed: ManagedRun, host: RunHost): void {
     if (managed.isReplaying) replay(managed, host)
     else advance(managed, host)
     checkpoints.simulatingMs += host.nowMs() - stepStartMs // Checkpoints may cost only a share of this time.
-    if (checkpoints.isDue(run)) {
+    if (checkpoints.isDue(run, !hasWork(managed))) {
       if (!managed.isReplaying) postChunk(managed, host) // The page then need not wait while the state is copied.
       checkpoints.take(run, host.nowMs)
     }

@@ -41,7 +41,7 @@ function one(question: Asked): unknown {
 describe('a question of the page', () => {
   it('finds the changes that would launch a waiting app', () => {
     expect(one({ kind: 'fixes', text, subject: { app: '/big' }, at: 20_000 })).toMatchObject({
-      fixes: [{ change: [{ op: 'replace', path: '/actions/0/app/cpus', value: 2 }] }, {}],
+      fixes: [{ change: [{ value: { atMs: 20_000, do: 'updateApp', app: { cpus: 2 } } }] }, {}],
     })
   })
 

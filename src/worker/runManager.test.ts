@@ -137,6 +137,18 @@ describe('RunManager', () => {
     ])
   })
 
+  it('takes no checkpoint until a short edited run has reached its goal', () => {
+    const page = aPage()
+    page.runManager.open(open('main', 1, textOf(600_000)))
+    const checkpoint = vi.spyOn(Run.prototype, 'checkpoint')
+    page.runManager.open(open('main', 2, textOf(600_000, [{ ...SLOW, atMs: 0 }]), 'main'))
+    page.runManager.setGoal('main', 600_000, 10_000)
+    page.finish()
+    const taken = checkpoint.mock.results.map(({ value }) => (value as Checkpoint).records)
+    checkpoint.mockRestore()
+    expect(taken).toEqual([page.traces.get('main')?.count])
+  })
+
   it('sends the first records after an edit at once, even if the events before them wrote none', () => {
     const chunks: number[] = []
     const post = (message: FromWorker): void => void (message.type === 'chunk' && chunks.push(message.chunk.count))

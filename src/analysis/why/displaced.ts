@@ -6,7 +6,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { taskPoint } from '#derive/trace/seriesIndex.ts'
 import type { Fix } from '#model/fixes.ts'
-import { ownerOfTaskId } from '#model/taskOwner.ts'
+import { appOfId, ownerOfTaskId } from '#model/taskOwner.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Trial } from './trial.ts'
 
@@ -115,7 +115,8 @@ function* taskSeriesOf(trace: TraceStore, changedFromMs = 0) {
   for (const [name, series] of trace.series) {
     if (!name.startsWith('task/') || (series.timesMs.at(-1) ?? -1) < changedFromMs) continue
     const task = name.slice(name.indexOf('/', 'task/'.length) + 1)
-    const { app = null, instance = task } = ownerOfTaskId(task) ?? {} // A batch task's id names neither.
+    const parsed = ownerOfTaskId(task) // Null for a batch task.
+    const [app, instance] = [parsed && appOfId(task, trace), parsed?.instance ?? task]
     yield { series, app, instance, owner: app ?? ownerKey(taskPoint(trace, series, 0).framework, null) }
   }
 }

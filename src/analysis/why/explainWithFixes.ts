@@ -1,6 +1,7 @@
 /** Answers why an app or a framework (the subject) waits, and which changes help. Used by the CLI and the library. */
 import { processIdOf } from '#model/bcs/processIds.ts'
 import { explain } from '#derive/why/explain.ts'
+import { countFailedInDump } from '#derive/why/reported.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
@@ -36,14 +37,19 @@ export function appSubject(id: string, { actions = [] }: ScenarioDocument): { re
   return { app: isBcsProcess ? id : canonicalPath(id) }
 }
 
-/** An app exists if a scheduler of the run had it or the scenario submits it. */
+/** An app exists if a scheduler of the run had it, the scenario submits it, or its dump has failed tasks of it. */
 export function isKnown(subject: Subject, document: ScenarioDocument, { series }: TraceStore): boolean {
   const { frameworks } = document
   if ('framework' in subject) return frameworks.some(({ id }) => id === subject.framework)
   // `appSubject` leaves a name without a slash only if the scenario submits a BCS process of that name.
   const isBcsProcess = !subject.app.startsWith('/')
   const isInTrace = frameworks.some(({ id }) => series.has(appSeries(id, subject.app)))
-  return isBcsProcess || isInTrace || findAppSettings(document, subject.app, /* untilMs */ Infinity) !== null
+  return (
+    isBcsProcess ||
+    isInTrace ||
+    countFailedInDump(document, subject) > 0 ||
+    findAppSettings(document, subject.app, /* untilMs */ Infinity) !== null
+  )
 }
 
 /** The apps that a run has had inside a group, or in its subgroups. */

@@ -61,9 +61,7 @@ function explainAt(document: ScenarioDocument, app: string, atMs: number): Retur
   return known
 }
 
-const replace = (path: string, value: unknown) => [{ op: 'replace', path, value }]
 const add = (path: string, value: unknown) => [{ op: 'add', path, value }]
-const remove = (path: string) => [{ op: 'remove', path }]
 const updateAt = (atMs: number, app: object) =>
   add('/actions/-', { atMs, do: 'updateApp', framework: 'marathon', app, force: true })
 
@@ -75,7 +73,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/big',
     40_000,
     'InsufficientCpus',
-    replace('/actions/1/app/cpus', 1),
+    updateAt(40_000, { id: '/big', cpus: 1 }),
   ],
   [
     'one agent is full, the other has its share',
@@ -91,7 +89,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/lb',
     30_000,
     'InsufficientPorts',
-    remove('/actions/0/app/requirePorts'),
+    updateAt(30_000, { id: '/lb', requirePorts: false }),
   ],
   [
     'what is offered is not of its role',
@@ -99,7 +97,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/lb',
     20_000,
     'UnfulfilledRole',
-    remove('/actions/0/app/acceptedResourceRoles'),
+    updateAt(20_000, { id: '/lb', acceptedResourceRoles: ['*', 'slave_public'] }),
   ],
   [
     'the new one waits for the old one',
@@ -109,7 +107,14 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     'InsufficientCpus',
     updateAt(30_000, { id: '/one', upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 } }),
   ],
-  ['it failed once and is held back', BACKOFF, '/b', 12_000, 'Backoff', replace('/actions/0/app/backoffSeconds', 0)],
+  [
+    'it failed once and is held back',
+    BACKOFF,
+    '/b',
+    12_000,
+    'Backoff',
+    updateAt(12_000, { id: '/b', backoffSeconds: 0 }),
+  ],
   [
     'there is no agent',
     LATE,
@@ -209,7 +214,7 @@ describe('additional evidence', () => {
 
   it('lists fewer operations first, then smaller changes, each once', () => {
     const { fixes } = explainAt(FULL, '/big', 40_000)
-    expect(fixes.map(({ change }) => change[0]?.path)).toEqual(['/actions/1/app/cpus', '/actions/-'])
+    expect(fixes.map(({ does }) => does)).toEqual(['ask', 'addAgentLike'])
   })
 
   it('changes the value that the last update set', () => {
@@ -218,7 +223,7 @@ describe('additional evidence', () => {
       [{ id: 'a', resources: 'cpus:4;mem:4096' }],
       [submit(2000, { id: '/web', cpus: 5 }), { ...update, force: true }],
     )
-    expect(explainAt(document, '/web', 40_000).fixes[0]?.change[0]?.path).toBe('/actions/1/app/cpus')
+    expect(explainAt(document, '/web', 40_000).fixes[0]?.change).toEqual(updateAt(40_000, { id: '/web', cpus: 4 }))
   })
 
   it('makes a volume small enough, or adds an agent with enough disk', () => {
@@ -230,8 +235,9 @@ describe('additional evidence', () => {
     )
     const { why, fixes } = explainAt(document, '/db', 40_000)
     expect(why).toBe('InsufficientDisk')
-    expect(fixes.map(({ change }) => change[0])).toEqual([
-      { op: 'replace', path: '/actions/0/app/container/volumes/0/persistent/size', value: 280 },
+    expect(fixes.flatMap(({ change }) => change)).toMatchObject([
+      { value: { atMs: 40_000, do: 'destroyApp' } },
+      { value: { do: 'submitApp', app: { container: { volumes: [{ persistent: { size: 280 } }] } } } },
       {
         op: 'add',
         path: '/actions/-',

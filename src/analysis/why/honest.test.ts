@@ -28,11 +28,11 @@ describe('several obstacles', () => {
     expect(obstacles).toEqual(['InsufficientCpus', 'InsufficientPorts'])
     expect(fixes).toMatchObject([
       { does: 'addAgentWithPort', fromMs: 60_000, displaces: [] },
-      { does: 'ask', also: [{ does: 'anyPort' }], fromMs: 20_000, displaces: [] },
+      { does: 'ask', also: [{ does: 'anyPort' }], fromMs: 60_000, displaces: [] },
     ])
     expect(text).toContain('2 CPUs needed, 1.5 free; port 80 is not available')
     expect(text).toContain('- Add an agent with port 80, 2 CPUs, 4 GB: if done now')
-    expect(text).toContain('- Request 1.5 CPUs, and use any free host port: if done at 20 s')
+    expect(text).toContain('- Request 1.5 CPUs, and use any free host port: if done now')
   })
 
   it('may be two constraints and the memory; a constraint that is met stays', () => {
@@ -45,10 +45,8 @@ describe('several obstacles', () => {
       app: '/a',
     })
     expect(obstacles).toEqual(['UnfulfilledConstraint', 'InsufficientMemory'])
-    expect(fixes.at(-1)?.change.map(({ path }) => path.replace('/actions/0/app/', ''))).toEqual([
-      'mem',
-      'constraints/2',
-      'constraints/0',
+    expect(fixes.at(-1)?.change).toMatchObject([
+      { value: { app: { mem: 4096, constraints: [['hostname', 'UNIQUE']] } } },
     ])
   })
 
@@ -71,13 +69,13 @@ describe('a change that harms another app', () => {
   })
 
   it('names that app and comes last, if it takes the room before the app is submitted', () => {
-    const { fixes, text } = ask(cluster([AGENT], [submit(2000, PROXY), { ...DB, atMs: 20_000 }]), { app: '/proxy' })
-    expect(fixes.map(({ does, displaces }) => [does, ...displaces])).toEqual([
-      ['addAgentWithPort'],
-      ['ask'],
-      ['anyPort', '/db'],
-    ])
-    expect(text).toContain('if done at 2 s, 1 of 1 is running at 7.1 s; /db loses instances')
+    const { fixes, text } = ask(
+      cluster([AGENT], [submit(2000, PROXY), { ...DB, atMs: 20_000 }]),
+      { app: '/proxy' },
+      15_000,
+    )
+    expect(fixes.map(({ does, displaces }) => [does, ...displaces])).toEqual([['addAgentWithPort'], ['anyPort', '/db']])
+    expect(text).toContain('if done now, 1 of 1 is running at 15.1 s; /db loses instances')
   })
 
   it('is not one that lets the upgrade of another app finish', () => {
@@ -94,17 +92,16 @@ describe('a change that harms a batch framework', () => {
       { id: 'marathon', kind: 'marathon' },
       { id: 'queue', kind: 'batch', tasks: [task] },
     ]
-    return ask(cluster([AGENT], [submit(2000, PROXY)], { frameworks }), { app: '/proxy' })
+    return ask(cluster([AGENT], [submit(2000, PROXY)], { frameworks }), { app: '/proxy' }, 15_000)
   }
 
   it('names the framework, and comes after the harmless ones', () => {
     const { fixes, text } = withQueue({ id: 'job', cpus: 0.5, atMs: 20_000 })
     expect(fixes.map(({ does, displaces, displacesTasksOf }) => [does, displaces, displacesTasksOf])).toEqual([
       ['addAgentWithPort', [], []],
-      ['ask', [], []],
       ['anyPort', [], ['queue']],
     ])
-    expect(text).toContain('if done at 2 s, 1 of 1 is running at 7.1 s; queue runs fewer tasks')
+    expect(text).toContain('if done now, 1 of 1 is running at 15.1 s; queue runs fewer tasks')
   })
 
   it('is not one after which its tasks have finished sooner', () => {

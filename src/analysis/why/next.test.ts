@@ -196,9 +196,9 @@ it('dates a fix by its launch, not by a later restart of the scheduler', () => {
   const outage = ['crashScheduler', 'restartScheduler'].map((name, k) =>
     act(15_000 + k * 1000, name, { framework: 'marathon' }),
   )
-  const { fixes } = answerAt(cluster([agents(1)], [web({ cpus: 5 }), ...outage]), 20, '/web', {
+  const { fixes } = answerAt(cluster([agents(1, 'cpus(a):4;mem(a):4096')], [web({}), ...outage]), 20, '/web', {
     ...FULL_BUDGET,
     nextEvents: 0,
   })
-  expect(fixes[0].launchesAtMs).toBeLessThan(15_000)
+  expect(fixes.find(({ fromMs }) => fromMs === 0).launchesAtMs).toBeLessThan(15_000)
 })

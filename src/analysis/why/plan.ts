@@ -72,11 +72,16 @@ export function planSearch(
     : proposed
   const chosen = testable.slice(0, budget.maxRuns)
   const candidates = chosen.flatMap((change) => {
-    const { operations } = asUserWouldApply(root, change)
+    const { operations, label } = asUserWouldApply(root, change)
     const patched = applyPatch(document, operations)
     if (!patched.ok) return []
     const edited = patched.value as ScenarioDocument
-    return { change, operations, document: edited, divergedAtMs: identicalUntilMs(document, edited) }
+    return {
+      change: { ...change, label },
+      operations,
+      document: edited,
+      divergedAtMs: identicalUntilMs(document, edited),
+    }
   })
   const helped = [problem, root].map((wait) =>
     ownerKey(wait.workload.framework, waitingAppId(wait.explanation, wait.workload)),

@@ -20,17 +20,13 @@ function withPod(second, more = {}, role = '*') {
 }
 
 const explained = (...pod) => explainAt(withPod(...pod), '/pair', 40_000)
-const changesOf = ({ fixes }, does) =>
-  fixes.find((fix) => fix.does === does)?.change.map(({ path, value }) => [path.replace('/actions/0/body', ''), value])
+const podWith = ({ fixes }, does) => fixes.find((fix) => fix.does === does).change.at(-1).value.body
 
 describe('a waiting pod', () => {
   it('is explained by the sum of its containers and its executor, and helped by smaller containers', () => {
     const answer = explained({ resources: { cpus: 4.5, mem: 64 } })
     expect(answer.agents[0].misfits).toMatchObject([{ reason: 'InsufficientCpus', needed: '5.1' }])
-    expect(changesOf(answer, 'ask')).toEqual([
-      ['/containers/0/resources/cpus', 0.39],
-      ['/containers/1/resources/cpus', 3.51],
-    ])
+    expect(podWith(answer, 'ask').containers.map(({ resources }) => resources.cpus)).toEqual([0.39, 3.51])
   })
 
   it('is told that all containers of its old instance take the room', () => {
@@ -48,7 +44,7 @@ describe('a waiting pod', () => {
 
   it('is helped by a dynamic port', () => {
     const answer = explained({ endpoints: [{ name: 'http', hostPort: 80 }] })
-    expect(changesOf(answer, 'anyPort')).toEqual([['/containers/1/endpoints/0/hostPort', 0]])
+    expect(podWith(answer, 'anyPort').containers[1].endpoints).toEqual([{ name: 'http', hostPort: 0 }])
   })
 
   it('is helped by dropping a constraint', () => {
@@ -61,7 +57,7 @@ describe('a waiting pod', () => {
     const volumes = [{ name: 'data', persistent: { type: 'mount', size: 100 } }]
     const answer = explained({ volumeMounts: [{ name: 'data', mountPath: 'data' }] }, { volumes }, 'prod')
     expect(answer.why).toBe('InsufficientDisk')
-    expect(changesOf(answer, 'rootVolume')).toEqual([['/volumes/0/persistent', { type: 'root', size: 100 }]])
+    expect(podWith(answer, 'rootVolume').volumes[0].persistent).toEqual({ type: 'root', size: 100 })
   })
 
   it('is said to pull while its executor waits for an image', () => {
@@ -82,7 +78,7 @@ describe('a failing pod', () => {
   it('gets more memory for the container that needs it', () => {
     const answer = explained(HUNGRY)
     expect([answer.failures.kind, answer.fixes[0].does]).toEqual(['memory', 'moreMemory'])
-    expect(changesOf(answer, 'moreMemory')).toEqual([['/containers/1/resources/mem', 1024]])
+    expect(podWith(answer, 'moreMemory').containers.map(({ resources }) => resources.mem)).toEqual([64, 1024])
   })
 
   it('is replaced by a request where only actions are tried', () => {

@@ -23,6 +23,7 @@ const SAFEGUARD_BY_KIND: Readonly<Partial<Record<FixKind, Safeguard>>> = {
 }
 
 function safeguardOf({ does, facts }: FixLabel): Safeguard | undefined {
+  if (facts['loses'] === 'volumes') return 'volumes'
   if (does === 'dropConstraint' && /^\S+ (?:UNIQUE|GROUP_BY|MAX_PER)\b/i.test(String(facts['constraint'])))
     return 'spread'
   if (does === 'leaveOut' && facts['key'] === 'healthChecks') return 'healthCheck'
@@ -89,9 +90,15 @@ export function* priceOf(plan: Plan, label: FixLabel, changed: Trial, unchanged:
 /** The harms of a fix, the gravest kind first. Nobody misses the tasks of an abandoned framework. */
 function harmsOf({ does, displaces, displacesTasksOf, price }: Fix): readonly number[] {
   const displacesBatchTasks = displacesTasksOf.length > 0 && does !== 'removeAbandoned'
-  return [displaces.length > 0, price.outageMs > 0, displacesBatchTasks, price.safeguards.length, price.missing].map(
-    Number,
-  )
+  const losesData = price.safeguards.includes('volumes')
+  return [
+    losesData,
+    displaces.length > 0,
+    price.outageMs > 0,
+    displacesBatchTasks,
+    price.safeguards.length,
+    price.missing,
+  ].map(Number)
 }
 
 export const isHarmless = (fix: Fix): boolean => harmsOf(fix).every((harm) => harm === 0)

@@ -1,11 +1,16 @@
 // @module-tag long
 /** Runs in which a time, a count or a reason is easily taken from the wrong place. */
 import { readFileSync } from 'node:fs'
+import { read as readChapters } from '#derive/overview/chapters.fixture.ts'
+import { summaryLines } from '#derive/overview/summary.ts'
 import { explain } from '#derive/why/explain.ts'
+import { scenarioFromFiles } from '#model/import/gather.ts'
+import { recognise } from '#model/import/recognise.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { describe, expect, it } from 'vitest'
 import { answerAt, ONLY_NEXT } from './answer.fixture.ts'
 import { FULL_BUDGET } from './budget.ts'
+import { isKnown } from './explainWithFixes.ts'
 import { cluster, momentOf, submit } from './incidents.fixture.ts'
 import { act, agents, ask, batch, frameworks, quota } from './retold/table.fixture.ts'
 
@@ -140,11 +145,11 @@ describe('the first fix', () => {
   const firstFix = (document, id: string) => /^- (.*)$/m.exec(answer(document, id, ONLY_FIXES).en)?.[1]
 
   it.each([
-    ['fix-time', '/api', /^Give it 384 MB of memory: if done at 3 s, 1 of 1 is running at 7.1 s$/],
+    ['fix-time', '/api', /^Give it 384 MB of memory: if done now, 1 of 1 is running at 17.1 s$/],
     ['spread', '/ledger', /^Add an agent with zone east, .*: if done now, 8 of 8 are running at 60.6 s$/],
     ['bothroles', '/ledger', /^Also accept resources of role edge: if done now, 6 of 6 are running at 61.1 s$/],
     ['idle', 'blue', /^Have red suppress offers while idle: if done now, 9 of 9 are running at 65.1 s$/],
-    ['bcsfit', 'ledger', /^Request 1.99 CPUs: if done at 2 s, 2 of 2 are running at [\d.]+ s$/],
+    ['bcsfit', 'ledger', /^Request 1.99 CPUs, and delete and resubmit it: if done now, 2 of 2 .* out of service for/],
     ['bcs-quota', 'arena', /^Raise the limit .* delete and resubmit it: if done now, 4 of 4 .* out of service for/],
   ])('in %s', (name, id, text) => expect(firstFix(read(name), id)).toMatch(text))
 
@@ -175,4 +180,52 @@ it('stops the running instances for a smaller request, whose update would hang b
   expect(answer(document, '/web', ONLY_FIXES).en).toMatch(
     /Request 0.6 CPUs, and let upgrades stop all old instances first: if done now, 6 of 6 .* out of service/,
   )
+})
+
+describe('a fix of an app with a volume', () => {
+  const container = { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 100 } }] }
+  const textFor = (app: object) => {
+    const marathon = frameworks({ id: 'marathon', kind: 'marathon', role: 'db' })
+    const actions = [submit(2000, { id: '/web', container, ...app })]
+    return answer(cluster([agents(1, 'cpus:4;mem:4096;disk:1000')], actions, marathon), '/web', ONLY_FIXES).en
+  }
+
+  it.each([
+    ['is an update if the size stays', { constraints: [['rack', 'IS', 'b']] }, /rack IS b: if done now, 1 of 1/],
+    ['creates it anew for another size', { cpus: 5 }, /4 CPUs, and delete and resubmit it: if done now, 1 of 1 [^;]*$/],
+    [
+      'comes last if it loses data',
+      { cpus: 3, instances: 2 },
+      /agent.*\n.*resubmit it: .* persistent volumes is lost$/,
+    ],
+  ])('%s', (_, app, text) => expect(textFor(app)).toMatch(text))
+})
+
+it('submits a refused app again, corrected', () => {
+  const document = cluster([agents(1)], [submit(2000, { id: '/web', cpus: -1 })])
+  expect(answer(document, '/web', ONLY_FIXES).en).toContain('Remove cpus, and resubmit it: if done now, 1 of 1')
+})
+
+it('forecasts the loss of a batch job’s tasks, and no end of its wait', () => {
+  const team = frameworks(batch('team', [{ id: 'job', count: 4, cpus: 2 }]))
+  const document = cluster([agents(2)], [act(20_000, 'powerOff', { agent: 'n-1' })], team)
+  expect(answer(document, 'team', ONLY_NEXT).en).toMatch(/unreachable, and 2 tasks are lost for good at 105\.\d s/)
+})
+
+it.each([
+  ['runs', (tasks) => tasks, 'does not wait'],
+  ['is between two attempts', () => [], 'it is between two attempts, or was deleted'],
+])('counts a dump’s failed tasks of an app that %s', (_, keep, status) => {
+  const dump = read('history')
+  dump.frameworks[0].tasks = keep(dump.frameworks[0].tasks)
+  const document = { ...scenarioFromFiles([{ name: 'state', found: recognise(dump) }]).document, untilMs: 20_000 }
+  expect(isKnown({ app: '/ledger' }, document, momentOf(document, 0).trace)).toBe(true)
+  expect(answer(document, '/ledger').en).toMatch(new RegExp(`${status}.*\n4 of its tasks failed before the dump`))
+  expect(answer(document, 'marathon').failedInDump).toBe(4)
+})
+
+it('a summary does not repeat a line’s cause below it', () => {
+  const { overview, end } = readChapters(read('always-first'))
+  const lines = summaryLines(overview, end, ' ').filter((line) => line.includes('its offer has not come yet'))
+  expect(lines).toEqual([expect.stringContaining('builds is waiting'), expect.stringContaining('reports is waiting')])
 })

@@ -13,6 +13,8 @@
  */
 import { lastAtMost, partitionPoint } from '#base/search.ts'
 import { isObstacle } from '#derive/waits/causeClasses.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { stepAt } from '#derive/history/steps.ts'
 import { LASTING_MS } from '#derive/history/thresholds.ts'
 import { type CauseSample, causeStartMs, type Stretch, withSample } from '#derive/waits/stretches.ts'
 import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -181,6 +183,18 @@ export class WaitObserver {
     return eventThatEndedCause(end, record, original, this.diagnoseAt(endMs - 1))
   }
 
+  /** The tasks of a batch framework that are lost between the question and a time. */
+  private countLostTasks(untilMs: number): number {
+    const { replay, original } = this
+    const { ordinal } = replay.momentAt(untilMs)
+    return historyOf(replay)
+      .workloads.filter(
+        ({ framework, kind }) => framework === original.scheduler && (kind === 'job' || kind === 'tasks'),
+      )
+      .flatMap(({ tasks }) => tasks.map(({ steps }) => stepAt(steps, ordinal)))
+      .filter((step) => step?.state === 'ended' && step.end.cause === 'lost' && step.atMs > original.at).length
+  }
+
   /** The change begins at `fromMs`. If it is progress, it is complete at `progressMs`. */
   private describeChange(fromMs: number, progressMs?: number): Next {
     const atMs = progressMs ?? fromMs
@@ -195,12 +209,14 @@ export class WaitObserver {
     )
     const loop = outcome === 'cause' || outcome === 'retries' ? loopAt(replay.momentAt(atMs), original) : null
     const hasNewCause = outcome === 'more' && why !== null && why !== original.why && isObstacle(why)
+    const lostTasks = outcome === 'ends' && serving <= original.instances.running ? this.countLostTasks(atMs) : 0
     return {
       atMs,
       why,
       ...event,
       outcome,
       ...(hasNewCause && { hasNewCause }),
+      ...(lostTasks > 0 && { lostTasks }),
       ...(loop && { loop }),
       scheduler: framework,
       running: serving,

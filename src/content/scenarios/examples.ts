@@ -94,7 +94,7 @@ export const EXAMPLES: readonly Example[] = [
         submitWeb({ instances: 1, backoffFactor: 1.15 }),
         { atMs: 155_000, do: 'repairLaunches', app: '/web' },
       ],
-      untilMs: 360_000,
+      untilMs: 240_000,
     },
     opensAtMs: justBefore(SUBMIT_MS),
     pause: { atMs: 155_000 },

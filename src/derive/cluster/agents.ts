@@ -105,41 +105,64 @@ interface CachedAgent {
   /** Index of the point of `series` that `view` shows; -1 before the agent has registered. */
   pointIndex: number
   view: AgentView
+  /** The view holds from this record up to, but not including, `untilOrdinal`. */
+  fromOrdinal: number
+  untilOrdinal: number
 }
 
 /** The last view of each agent: most agents do not change between two frames. */
-const agentCache = memoizePerTrace(() => new Map<string, CachedAgent>())
+const agentCache = memoizePerTrace(() => ({ agents: [] as CachedAgent[], views: [] as readonly AgentView[] }))
 
-function unregisteredView({ id, resources }: AgentSpec): AgentView {
-  const total = amountsOf(resources)
-  return { id, status: 'joining', total, used: NO_AMOUNTS, unused: total, usedBy: [], offeredTo: [], reservedFor: [] }
+function viewOf(id: string, status: AgentStatus, usage: Usage): AgentView {
+  const { total, used, unused, usedBy, offeredTo, reservedFor } = usage
+  return { id, status, total, used, unused, usedBy, offeredTo, reservedFor }
 }
 
-/** In the scenario's order. An unchanged agent is the same object as in the last call. */
+function unregisteredUsage({ resources }: AgentSpec): Usage {
+  const total = amountsOf(resources)
+  return { total, used: NO_AMOUNTS, unused: total, usedBy: [], offeredTo: [], reservedFor: [] }
+}
+
+function newCachedAgent(spec: AgentSpec): CachedAgent {
+  const view = viewOf(spec.id, 'joining', unregisteredUsage(spec))
+  return { series: undefined, pointIndex: -1, view, fromOrdinal: 0, untilOrdinal: 0 }
+}
+
+/** In the scenario's order. An unchanged agent is the same object as in the last call, and so is an unchanged list. */
 export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
-  const byId = agentCache(moment.trace)
+  const cache = agentCache(moment.trace)
   const history = historyOf(moment)
-  return agentsStartedBy(moment).map((spec) => {
-    const cached = getOrAdd(byId, spec.id, () => ({ series: undefined, pointIndex: -1, view: unregisteredView(spec) }))
-    updateUsage(cached, spec, moment)
-    const agentHistory = history.component(spec.id)
-    const isActive = cached.series?.values[cached.pointIndex] === 1 // The series' value flags an active agent.
-    const usualStatus = isActive ? 'active' : isIgnoredByMaster(moment.scenario, spec) ? 'ignored' : 'joining'
-    const status = (agentHistory && abnormalStatusOf(moment, agentHistory)) ?? usualStatus
-    if (status !== cached.view.status) cached.view = { ...cached.view, status }
+  const views = agentsStartedBy(moment).map((spec, i) => {
+    let cached = cache.agents[i]
+    if (cached?.view.id !== spec.id) cached = cache.agents[i] = newCachedAgent(spec)
+    if (moment.ordinal < cached.fromOrdinal || moment.ordinal >= cached.untilOrdinal)
+      update(cached, spec, history.component(spec.id), moment)
     return cached.view
   })
+  if (views.length !== cache.views.length || views.some((view, i) => view !== cache.views[i])) cache.views = views
+  return cache.views
 })
 
-/** Decodes the agent's snapshot at the moment, unless the cached view shows it already. */
-function updateUsage(cached: CachedAgent, spec: AgentSpec, { trace, ordinal }: TraceMoment): void {
-  cached.series ??= trace.series.get(agentSeries(spec.id))
-  if (!cached.series) return
-  const pointIndex = trace.pointIndexAt(cached.series, ordinal)
-  if (pointIndex === cached.pointIndex) return
-  const usage = pointIndex < 0 ? unregisteredView(spec) : parseUsage(trace.pointText(cached.series, pointIndex))
-  cached.view = { ...cached.view, ...usage }
+function update(cached: CachedAgent, spec: AgentSpec, agentHistory: Component | undefined, moment: TraceMoment): void {
+  const { trace, scenario, ordinal } = moment
+  const series = (cached.series ??= trace.series.get(agentSeries(spec.id)))
+  const pointIndex = series ? trace.pointIndexAt(series, ordinal) : -1
+  const isActive = series?.values[pointIndex] === 1 // The series' value flags an active agent.
+  const abnormalStatus = agentHistory && abnormalStatusOf(moment, agentHistory)
+  const status = abnormalStatus ?? (isActive ? 'active' : isIgnoredByMaster(scenario, spec) ? 'ignored' : 'joining')
+  if (pointIndex !== cached.pointIndex || status !== cached.view.status) {
+    const usage = series && pointIndex >= 0 ? parseUsage(trace.pointText(series, pointIndex)) : unregisteredUsage(spec)
+    cached.view = viewOf(spec.id, status, usage)
+  }
   cached.pointIndex = pointIndex
+  cached.fromOrdinal = ordinal
+  // An abnormal status can change without a step or a point, as when a drain ends.
+  cached.untilOrdinal = abnormalStatus
+    ? ordinal
+    : Math.min(
+        series?.ordinals[pointIndex + 1] ?? trace.count,
+        agentHistory?.steps.find((step) => step.ordinal > ordinal)?.ordinal ?? trace.count,
+      )
 }
 
 const OUT_OF_REACH: ReadonlySet<AgentStatus> = new Set(['cutOff', 'down', 'unreachable', 'maintenance', 'gone'])
@@ -149,9 +172,10 @@ export function reachableAgents(agents: readonly AgentView[]): readonly AgentVie
   return agents.filter(({ status }) => !OUT_OF_REACH.has(status))
 }
 
-function sumByName(all: readonly NamedAmounts[]): NamedAmounts {
+function sumByName(agents: readonly Usage[], partsOf: (agent: Usage) => NamedAmounts | undefined): NamedAmounts {
   const byName = new Map<string, Amounts[]>()
-  for (const parts of all) for (const [name, amounts] of parts) pushTo(byName, name, amounts)
+  const add = (part: NamedAmounts[number]): void => pushTo(byName, part[0], part[1])
+  agents.forEach((agent) => partsOf(agent)?.forEach(add))
   return [...byName].map(([name, amounts]) => [name, sumAmounts(amounts)] as const).sort(([a], [b]) => (a < b ? -1 : 1))
 }
 
@@ -162,9 +186,9 @@ export function sumUsage(agents: readonly Usage[]): Usage {
     total,
     used,
     unused: subtractAmounts(total, used),
-    usedBy: sumByName(agents.map(({ usedBy }) => usedBy)),
-    offeredTo: sumByName(agents.map(({ offeredTo }) => offeredTo)),
-    reservedFor: sumByName(agents.map(({ reservedFor }) => reservedFor)),
-    heldBackFor: sumByName(agents.map(({ heldBackFor = [] }) => heldBackFor)),
+    usedBy: sumByName(agents, ({ usedBy }) => usedBy),
+    offeredTo: sumByName(agents, ({ offeredTo }) => offeredTo),
+    reservedFor: sumByName(agents, ({ reservedFor }) => reservedFor),
+    heldBackFor: sumByName(agents, ({ heldBackFor }) => heldBackFor),
   }
 }

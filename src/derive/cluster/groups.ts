@@ -30,8 +30,14 @@ function sizeKey({ total }: AgentView): string {
   return getOrAdd(sizeKeys, total, () => `${total.cpus} ${total.mem} ${total.gpus}`)
 }
 
+const groupsByList = new WeakMap<readonly AgentView[], readonly AgentGroup[]>()
+
 /** The most common sizes first; within a size, agents in trouble first, and then the fullest. */
 export function groupAgents(agents: readonly AgentView[]): readonly AgentGroup[] {
+  return getOrAdd(groupsByList, agents, () => makeGroups(agents))
+}
+
+function makeGroups(agents: readonly AgentView[]): readonly AgentGroup[] {
   const sizes = [...group(agents, sizeKey).values()].sort((a, b) => b.length - a.length)
   const sizeClasses = [
     ...sizes.slice(0, MAX_SEPARATE_SIZES).map((ofSize) => ({ ofSize, size: ofSize[0]?.total ?? null })),

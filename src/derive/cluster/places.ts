@@ -23,6 +23,7 @@ function attribute({ attributes }: AgentSpec, name: RegExp): string | null {
 
 /** In the order of their names, with the agents that have no place last. */
 export function agentsByPlace(moment: TraceMoment, agents: readonly AgentView[]): readonly Place[] {
+  if (agents.length === 0) return []
   const specs = new Map(agentsStartedBy(moment).map((spec) => [spec.id, spec]))
   const placed = agents.map((agent) => {
     const spec = specs.get(agent.id)

@@ -28,6 +28,8 @@ export interface TaskView {
   /** The master's state, such as `TASK_RUNNING`. */
   readonly state: string
   readonly amounts: Amounts
+  /** Id of its executor, which is unique for a framework on an agent. */
+  readonly executor: string
 }
 
 type TaskRef = Pick<TaskView, 'id' | 'owner'>
@@ -62,7 +64,13 @@ export function tasksOn(moment: TraceMoment, { id: agent, status: agentStatus }:
       const taskInMaster = masterViewOfTask(moment, task)
       if (!taskInMaster) return []
       const owner = workloadOwner(task.workload)
-      return { id: task.id, owner, state: taskInMaster.state, amounts: parseAmounts(taskInMaster.resources) }
+      return {
+        id: task.id,
+        owner,
+        state: taskInMaster.state,
+        amounts: parseAmounts(taskInMaster.resources),
+        executor: task.executor,
+      }
     })
 }
 

@@ -3,7 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import type { Card, CardWords } from './card.ts'
 import { acceptCard, declineCard, offerCard } from './offerCards.ts'
 import { sharesCard } from './sharesCard.ts'
-import { requestCard, statusCard, taskCard } from './taskCards.ts'
+import { reportCard, requestCard, statusCard, taskCard } from './taskCards.ts'
 import type { Contents } from './types.ts'
 import { checkCard, waitCard } from './waitCards.ts'
 
@@ -24,6 +24,8 @@ function untitledCard(words: CardWords, contents: Contents, atMs: number): Card 
       return taskCard(words, contents)
     case 'status':
       return statusCard(words, contents)
+    case 'report':
+      return reportCard(words, contents)
     case 'wait':
       return waitCard(words, contents, atMs)
     case 'check':

@@ -219,3 +219,12 @@ it('does not call the pieces of an agent too small, which BCS declines to get th
   expect(declines.map(({ text }) => text.replaceAll(/\s/g, ' '))).toContain('Declined: node-1: 4 CPUs, 4 GB')
   expect(declines.filter(({ contents }) => contents.unmet)).toEqual([])
 })
+
+it.each([OVERVIEW, { depth: 2 }])('shows the tasks that an agent reports to a new master, in %o', (depth) => {
+  const failover = [
+    { atMs: 15_000, do: 'crashMaster' },
+    { atMs: 16_000, do: 'restartMaster' },
+  ]
+  const texts = textsOf(playground([submit(WEB), ...failover], 40_000), 'report', depth)
+  expect([...new Set(texts)]).toEqual(['Reported tasks: /web × 3; TASK_RUNNING; on agent-1'])
+})

@@ -9,7 +9,7 @@ import type { Owner } from '../trace/owners.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { checkOfApp, checkOfTasks, tasksOfProbe } from './checks.ts'
-import { statusContents, taskContents, tasksOfRow } from './instances.ts'
+import { reportContents, statusContents, taskContents, tasksOfRow } from './instances.ts'
 import { cargoOf } from './messages.ts'
 import { acceptContents, declineContents, offerContents } from './offers.ts'
 import { demandContents, requestContents, submittedJobContents } from './requests.ts'
@@ -69,6 +69,8 @@ function cargoContents(context: ContentsContext, row: DiagramRow, records: reado
     case 'launch':
     case 'kill':
       return taskContents(cargo, tasksOfRow(context, row, messages), ordinal)
+    case 'report':
+      return reportContents(context, messages)
     case 'status':
       return statusContents(context, tasksOfRow(context, row, messages), first)
   }

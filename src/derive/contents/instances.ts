@@ -1,13 +1,13 @@
-/** Counts tasks as instances, and reads the tasks that a launch, a kill or a status update names. */
+/** Counts tasks as instances, and reads the tasks that a launch, a kill, a status update or an agent's report names. */
 import { getOrAdd } from '#base/collections.ts'
 import { asObjects, asText, memberAt } from '#base/json.ts'
 import type { DiagramRow } from '../diagram/types.ts'
 import { stepAt, workloadOwner } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
-import { unique } from '../overview/context.ts'
+import { groupBy, unique } from '../overview/context.ts'
 import { oneTaskPerInstance } from '../overview/facts.ts'
-import { frameworkOf, payloadOf } from './messages.ts'
-import type { ContentsContext, Instances, StatusContents, TaskContents } from './types.ts'
+import { cargoOf, frameworkOf, payloadOf } from './messages.ts'
+import type { ContentsContext, Instances, ReportContents, StatusContents, TaskContents } from './types.ts'
 
 export function instanceOf({ workload, id, version }: Task, ordinal: number): Instances {
   const hasVersions = (stepAt(workload.versions, ordinal)?.number ?? 1) > 1
@@ -77,4 +77,25 @@ export function statusContents(context: ContentsContext, tasks: readonly Task[],
   const withoutResult = isChecking ? 'unchecked' : null
   const health = isHealthy === undefined ? withoutResult : isHealthy ? 'healthy' : 'unhealthy'
   return { kind: 'status', state, health, ...groupsAndAgents(tasks, ordinal) }
+}
+
+function reportedTasks({ trace, history }: ContentsContext, agent: string, sent: number) {
+  return asObjects(memberAt(trace.body(sent), ['tasks'])).flatMap(({ taskId, frameworkId, state }) => {
+    const candidates = history.tasksWithId(String(taskId), sent).filter((task) => task.agent === agent)
+    const task = candidates.findLast((one) => one.frameworkId === frameworkId) ?? candidates.at(-1)
+    return task ? { task, state: String(state) } : []
+  })
+}
+
+/** An agent repeats its report until the master answers, so only the newest of each counts. */
+export function reportContents(context: ContentsContext, messages: readonly number[]): ReportContents | null {
+  const { run, ordinal } = context
+  const reports = messages.filter((sent) => sent <= ordinal && cargoOf(run, sent) === 'report')
+  const newest = new Map(reports.map((sent) => [run.from(sent).component, sent]))
+  const reported = [...newest].flatMap(([agent, sent]) => reportedTasks(context, agent, sent))
+  const groups = [...groupBy(reported, ({ state }) => state)].flatMap(([state, same]) => {
+    const tasks = same.map(({ task }) => task)
+    return groupsAndAgents(tasks, ordinal).groups.map((group) => ({ ...group, state }))
+  })
+  return groups.length === 0 ? null : { kind: 'report', groups, agents: unique(reported.map(({ task }) => task.agent)) }
 }

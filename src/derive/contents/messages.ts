@@ -18,6 +18,7 @@ const NAMES = {
     'StartCmd',
   ],
   kill: ['killTask', 'KILL', 'KillTaskMessage', 'SIGTERM', 'SIGKILL', 'PUT /process/{id}/stop/{timeout}', 'StopCmd'],
+  report: ['ReregisterSlaveMessage'],
   status: [
     'sendStatusUpdate',
     'StatusUpdateMessage',

@@ -1,10 +1,10 @@
-/** The cards that count instances: of a request, a launch, a kill and a status. */
+/** The cards that count instances: of a request, a launch, a kill, a status and an agent's report. */
 import { sameJson } from '#base/json.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { sum } from 'd3'
 import * as card from './card.ts'
 import type { Card, CardWords, Line, Piece } from './card.ts'
-import type { Instances, RequestContents, StatusContents, TaskContents } from './types.ts'
+import type { Instances, ReportContents, RequestContents, StatusContents, TaskContents } from './types.ts'
 
 type Look = Pick<Piece, 'look' | 'isStruck' | 'isTrouble'> & { readonly sign?: string }
 
@@ -55,7 +55,7 @@ export function taskCard(words: CardWords, { kind, groups, agents }: TaskContent
   return blocksCard(words, { name, style: 'quiet' }, blocks, groups)
 }
 
-function lookOfStatus({ state, health }: StatusContents): Look {
+function lookOfStatus({ state, health }: Pick<StatusContents, 'state' | 'health'>): Look {
   if (state === 'TASK_STAGING' || state === 'TASK_STARTING') return { look: 'pending' }
   if (state === 'TASK_RUNNING' && health === 'unhealthy') return { look: 'faded', isTrouble: true, sign: '✕ ' }
   if (state === 'TASK_RUNNING') return health === 'unchecked' ? { look: 'faded' } : { look: 'solid', sign: '✓ ' }
@@ -74,4 +74,11 @@ export function statusCard(words: CardWords, status: StatusContents): Card {
   const heading: Line = { name: state, note: health ? words.t(`health.${health}`) : where, style: 'quiet' }
   const blocks = blocksLine(words, groups, () => lookOfStatus(status))
   return blocksCard(words, heading, blocks, groups)
+}
+
+export function reportCard(words: CardWords, { groups, agents }: ReportContents): Card {
+  const name = words.series([...new Set(groups.map(({ state }) => state))])
+  const note = words.t('on', { agents: card.agentsText(words, agents) })
+  const blocks = blocksLine(words, groups, ({ state }) => lookOfStatus({ state, health: null }))
+  return blocksCard(words, { name, note, style: 'quiet' }, blocks, groups)
 }

@@ -106,6 +106,13 @@ export interface StatusContents extends Omit<TaskContents, 'kind'> {
   readonly health: 'healthy' | 'unhealthy' | 'unchecked' | null
 }
 
+/** The tasks that agents list when they register again, each in the state that its agent knows. */
+export interface ReportContents {
+  readonly kind: 'report'
+  readonly groups: readonly (Instances & { readonly state: string })[]
+  readonly agents: readonly string[]
+}
+
 export interface WaitContents {
   readonly kind: 'wait'
   readonly timer: 'pings' | 'launchTimeout' | 'registrationTimeout' | 'backoff' | 'gracePeriod'
@@ -140,5 +147,6 @@ export type Contents =
   | DeclineContents
   | TaskContents
   | StatusContents
+  | ReportContents
   | WaitContents
   | CheckContents

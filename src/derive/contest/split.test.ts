@@ -78,3 +78,12 @@ it('states the usual split of a phase that an action ends between two tasks', ()
   const [, builds, reports] = /usually (\d+) tasks to (\d+)/.exec(told(SHORT_TASKS, { agents, actions })[0])
   expect(Number(builds) + Number(reports)).toBe(12)
 })
+
+it('bridges a gap in a young phase, and gives the shares of the tasks that it states', () => {
+  const short = { cpus: 6, runMs: 8300 }
+  const [text] = told(
+    [team('red', short, { refuseMs: 0 }), team('blue', { ...short, runMs: 20_000 }, { refuseMs: 0 })],
+    { untilMs: 17_900 },
+  )
+  expect(text).toMatch(/1 task to 1 .* 50 % of the CPUs for red and 50 % of the CPUs for blue/)
+})

@@ -19,6 +19,8 @@ export interface SplitBar {
   readonly parts: readonly { readonly name: string; readonly owner: Owner; readonly tasks: number }[]
 }
 
+/** More than twice the usual gap between two tasks, which is one allocation interval. */
+const MIN_MEDIAN_MS = 2500
 /** The median of a shorter period still bridges a gap, but does not show what is usual. */
 const MIN_USUAL_MS = 5000
 
@@ -33,17 +35,18 @@ export function usualCount(levels: readonly Level[]): number {
  * Short tasks make the split wobble, and any one moment may fall into a gap between two of them. So a phase that has its
  * result, or is over, states its usual split, for as long as all teams wait.
  */
-function splitAt(scan: Scan, { teams, plan, end }: Phase, ordinal: number): Split {
+function splitAt(scan: Scan, { teams, plan, firstOrdinal, end }: Phase, ordinal: number): Split {
   const { steadyFromMs, resultOrdinal } = plan()
   const toMs = scan.timeOf(ordinal)
   const isFinal = ordinal >= Math.min(resultOrdinal ?? Infinity, end - 1)
   const isSteady = isFinal && teams.every((team) => queuedAt(team, ordinal) > 0)
-  const fromMs = isSteady ? Math.min(steadyFromMs ?? toMs, toMs) : toMs
+  const latestFromMs = Math.min(toMs, Math.max(scan.timeOf(firstOrdinal), toMs - MIN_MEDIAN_MS))
+  const fromMs = isSteady && steadyFromMs !== null ? Math.min(steadyFromMs, latestFromMs) : toMs
   const tasks = teams.map(({ workload }) => {
     const jobs = workload.jobParts.flatMap(({ received }) => received?.history ?? [])
     return usualCount(serviceIn(jobs, fromMs, toMs, ordinal))
   })
-  return { tasks, isUsual: toMs - fromMs >= MIN_USUAL_MS }
+  return { tasks, isMedian: fromMs < toMs, isUsual: toMs - fromMs >= MIN_USUAL_MS }
 }
 
 function ratioText(phrases: Phrases, { tasks }: Split): string {

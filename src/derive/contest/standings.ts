@@ -13,6 +13,8 @@ export interface Split {
   /** The tasks that really run, by team. */
   readonly tasks: readonly number[]
   /** Whether these are the medians over a period, and not the numbers of one moment. */
+  readonly isMedian: boolean
+  /** Whether that period is long enough to show what is usual. */
   readonly isUsual: boolean
 }
 
@@ -36,7 +38,7 @@ export function standingsOf(scan: Scan, teams: readonly Team[], split: Split, or
     const tasks = split.tasks[k] ?? 0
     const scalars = demandAt(scan, team.workload, ordinal)?.scalars
     const size = mapAmounts((name) => (name === 'ports' ? 0 : (scalars?.[name] ?? 0) / 1000))
-    const used = split.isUsual
+    const used = split.isMedian
       ? mapAmounts((name) => tasks * size[name])
       : (new Map(usedBy).get(framework) ?? NO_AMOUNTS)
     const shareOf = (name: ScalarName): number => (total[name] > 0 ? used[name] / total[name] : 0)

@@ -39,6 +39,7 @@ export function explanationLines(
     findings.why && whyText(words, findings.why, factsWithoutFailureMessage(findings), framework),
     obstaclesText(words, findings), // All unmet needs on the agent that comes closest.
     findings.failures && nonEmptyTexts(failureSentences(words, findings.failures, findings.facts)).join(words.gap),
+    findings.failedInDump ? words.say(words.sentencesOf('why').failedInDump, { count: findings.failedInDump }) : null,
     hasWaitBegun && hasForecast(findings) && nextText(words, findings, findings.instances.running),
     withoutFixText(words, findings),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),

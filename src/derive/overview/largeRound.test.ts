@@ -24,3 +24,24 @@ it('tells a round among many frameworks with one row for each step', () => {
     ]
   `)
 })
+
+it('draws the unused offers of many frameworks as one loop', () => {
+  const { overview, chapters, end } = overviewOfRun(dataCentre(300, 10, 3))
+  const { rows } = overview.bodyAt(chapters.find(({ label }) => label === 'Unused offers').id, end)
+  expect(rows.map(({ label, repeat }) => `${label} (${repeat.label})`)).toMatchInlineSnapshot(`
+    [
+      "offers 300 agents to 10 frameworks (4 times so far)",
+      "decline 300 agents (4 times so far)",
+    ]
+  `)
+})
+
+it('starts with one lane for all schedulers, and is ready only when its agents have registered', () => {
+  const { overview, chapters, trace, end } = overviewOfRun({ ...dataCentre(300, 10, 3), untilMs: 1500 })
+  const [{ id }] = chapters
+  expect(overview.bodyAt(id, end).rows[0].hops).toMatchObject([{ from: 'schedulers', to: 'master' }])
+  expect([trace.ordinalAt(500), end].map((ordinal) => overview.captionAt(id, ordinal).headline)).toEqual([
+    'The agents are registering',
+    'The cluster is ready',
+  ])
+})

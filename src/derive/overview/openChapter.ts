@@ -25,6 +25,9 @@ export function defaultOpenChapter(
   if (isActionAfterRow) return actionChapter.id
   // What a lost message does to a launch is drawn in the launch's chapter.
   if (actionChapter.action?.do === 'loseMessage' && rowChapter.workload) return rowChapter.id
+  // The end of a crash loop is recognized late, and its chapter then takes over the rows of the last launch.
+  const sequel = rowChapter.nextChapterAt(cursor)
+  if (rowChapter.hadCrashLoop && sequel && sequel.firstOrdinal > actionChapter.firstOrdinal) return sequel.id
   // An older chapter has got a row since the action. It stays open until it has its outcome.
   const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastRow.ordinal) >= LINGER_MS
   const isDone = hasLingered && (settledAt(scan, rowChapter) ?? Infinity) <= cursor

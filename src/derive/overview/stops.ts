@@ -122,7 +122,8 @@ function stopsOfRows(scan: Scan, chapter: ChapterLog, rows: readonly Row[]): rea
       chapterId: chapter.id,
       rowId: `${chapter.id}/${id}`,
       topic,
-      ...(chapter.isLargeRound && { growsUntilMs: scan.timeOf(chapter.firstOrdinal) + LARGE_ROUND_MS }),
+      ...(chapter.isLargeRound &&
+        chapter.origin === 'contest' && { growsUntilMs: scan.timeOf(chapter.firstOrdinal) + LARGE_ROUND_MS }),
     }))
     .sort((a, b) => a.ordinal - b.ordinal)
 }

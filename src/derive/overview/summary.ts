@@ -71,7 +71,8 @@ export function summaryLines(overview: Overview, cursor: number, sentenceSeparat
     const details: string[] = []
     for (const sentence of overview.detailsAt(chapter.id, cursor)) {
       const isRepeatedRule = printedSentences.has(sentence) && isGeneralRule(chapter, sentence)
-      if (!isRepeatedRule) details.push(sentence)
+      const repeatsTitle = chapter.title.toLowerCase().includes(sentence.replace(/[.。]$/, '').toLowerCase())
+      if (!isRepeatedRule && !repeatsTitle) details.push(sentence)
       printedSentences.add(sentence)
     }
     const heading = `${startTimeText(chapter).padStart(timeWidth)}  ${chapterHeading(chapter)}${periodText(chapter)}`

@@ -4,22 +4,25 @@ import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { behaviourInEnvironment } from '#model/process.ts'
 import { greatest } from 'd3'
 import { stepAt, stepsUntil, tasksUntil } from '../history/steps.ts'
+import { NORMAL_WAIT_MS } from '../history/thresholds.ts'
 import type { Workload } from '../history/types.ts'
 import { waitCauseAt } from '../waits/waits.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import { actionTextParams } from '../overview/lines/actionParams.ts'
 import { nonEmptyTexts } from '../overview/phrases.ts'
+import { backoffDelaysText } from '../overview/rows/crashLoop.ts'
 import { isFault } from '../overview/scan/actions.ts'
 import { keepsFailing } from '../why/relaunching.ts'
 import { whyText } from '../text/whyText.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import type { Context } from './context.ts'
 import type { Impact } from './impacts.ts'
+import { joinSentences, roundedTime } from './impactText.ts'
 import { standingOutageTexts } from './others.ts'
 import type { Phase } from './phases.ts'
 
 /** Why the app still lacks instances; else what a fault of this kind does. */
-export function impactNotes(context: Context, { workload, isOpen }: Impact): readonly string[] {
+export function impactNotes(context: Context, { workload, isOpen, severity }: Impact): readonly string[] {
   const { now, overview, phrases, change } = context
   if (phrases.words.hidesCauses) return []
   if (isOpen || (keepsFailing(now, workload) && !context.period.helped.includes(workload))) {
@@ -37,9 +40,12 @@ export function impactNotes(context: Context, { workload, isOpen }: Impact): rea
     if (isTold) return []
     if (why) return nonEmptyTexts([whyText(phrases.words, why, facts, workload.framework), caption?.rule])
   }
-  if (context.period.helped.includes(workload)) return nonEmptyTexts([!isOpen && backoffText(context, workload)])
+  if (context.period.helped.includes(workload))
+    return nonEmptyTexts([!isOpen && backoffText(context, workload), lateReturnText(context)])
   if (!isOpen && hasFinished(context, workload))
     return [phrases.t('cause.finished', { scheduler: phrases.framework(workload.framework) })]
+  if (severity === 'wasShort' && change.actions.some(({ action }) => action?.do === 'powerOff'))
+    return [phrases.t('cause.spread'), ...faultRule(context)]
   return hasLostMessage(context) ? lossStory(context, workload) : faultRule(context)
 }
 
@@ -93,6 +99,19 @@ function slowStartText({ now, phrases }: Context, { framework, id }: Workload): 
   return ''
 }
 
+/** For an agent that was waiting between two attempts to register when its link was repaired. */
+export function lateReturnText({ now, scan, phrases, change }: Context): string {
+  const repair = change.actions.find(({ action }) => action?.do === 'healLink')
+  const attempt = repair?.events.find(({ kind, ordinal }) => kind === 'reregister' && ordinal <= now.ordinal)
+  if (!attempt?.subject) return ''
+  const timer = scan.causes.causeOf(attempt.ordinal)
+  const wasBackingOff =
+    scan.trace.nameAt(timer) === 'registrationBackoff' && scan.causes.causeOf(timer) < change.ordinal
+  const ms = scan.timeOf(attempt.ordinal) - change.atMs
+  if (!wasBackingOff || ms < NORMAL_WAIT_MS) return ''
+  return phrases.t('cause.lateReturn', { agent: attempt.subject, time: roundedTime(phrases, ms) })
+}
+
 /** The failed launches that a repair has ended, and the backoff that outlasted them. */
 function backoffText({ now, scan, phrases, change, period }: Context, workload: Workload): string {
   const launches = tasksUntil(workload, now.ordinal).filter(({ acceptOrdinal }) => acceptOrdinal > period.ordinal)
@@ -103,7 +122,14 @@ function backoffText({ now, scan, phrases, change, period }: Context, workload: 
   const count = new Set(failed.map(({ instance, acceptOrdinal }) => `${instance} ${acceptOrdinal}`)).size
   const untilMs = appAt(scan.trace, workload.framework, workload.id, change.ordinal)?.point.delayUntilMs ?? 0
   if (period.fault?.action.do !== 'failLaunches' || count === 0 || untilMs <= change.atMs) return ''
-  return phrases.t('cause.backoff', { count, time: phrases.duration(untilMs - change.atMs) })
+  const chapter = scan.chapters.findLast(
+    (one) => one.workload?.history === workload && one.firstOrdinal < change.ordinal,
+  )
+  const delays = count > 1 && chapter && backoffDelaysText({ scan, phrases, chapter, cursor: change.ordinal })
+  return joinSentences(phrases, [
+    phrases.t('cause.backoff', { count, time: phrases.duration(untilMs - change.atMs) }),
+    delays && phrases.t('cause.delays', { delays }),
+  ])
 }
 
 /** The timer or setting behind the outcome of a workload's chapter; empty if its caption says it all. */
@@ -117,7 +143,9 @@ export function causeText(
   if (phrases.words.hidesCauses) return ''
   if (outcome === 'failing') return slowStartText(context, workload)
   if (outcome === 'waiting')
-    return why === 'HeldByOthers' && now.scenario.master.offerTimeoutMs === null
+    return why === 'HeldByOthers' &&
+      now.scenario.master.offerTimeoutMs === null &&
+      waitCauseAt(now, workload)?.facts.how !== 'passed'
       ? phrases.t('cause.noOfferTimeout')
       : ''
   if (greatest(phases, ({ ms }) => ms)?.kind !== 'filter') return backoffText(context, workload)

@@ -107,8 +107,9 @@ it('an unhealthy process is an outage while Marathon is down, and its recovery a
 
 it.each([
   ['crash-loop', /\d+ launches had failed, and the backoff/],
-  ['short-partition', /stayed up.*duplicates: 6 instances instead of 3/],
+  ['short-partition', /stayed up, but 3 instances ran twice.*6 instances instead of 3.*another 50 s to return/],
   ['scheduler-crash', /stayed up.*failover timeout/],
+  ['spread-out', /stayed up.*spread over several hosts/],
   ['held-offers', /holding its offer.*no offer timeout/],
   ['declined-offers', /\d+ s until its decline filter ended/],
   ['slow-start', /needs 58 s.*grace period/],

@@ -242,6 +242,46 @@ it('a run without an end still ends if the kill of a lost launch is ignored', ()
   expect([run.halted, run.view().dataOf('marathon').killsInFlight.size]).toEqual(['quiet', 1])
 })
 
+describe('a run without an end, in which no decline filter is left to wait for', () => {
+  const oneAgent = {
+    document: { ...START.document, agents: [{ id: 'agent-1', resources: 'cpus:1;mem:128;ports:[31000-31000]' }] },
+  }
+  const runToHalt = (app, ...later) => {
+    const run = startRun(
+      scenarioOf({ ...oneAgent.document, actions: [{ atMs: 10_000, ...submit('/one', app) }, ...later] }),
+    )
+    run.advance({ untilMs: 3_600_000 })
+    expect(run.halted).toBe('quiet')
+    const { store, readyTasks } = run.view().dataOf('marathon')
+    return { ...[...store.instances.values()][0], readyTasks }
+  }
+
+  it.each(['HTTP', 'MESOS_HTTP'])('waits for the results of a %s check', (protocol) => {
+    const app = { healthChecks: [{ protocol }] }
+    expect(after(oneAgent, submit('/one', app)).result.headline).toBe('/one is running')
+    expect(runToHalt({ ...app, env: { MESOSCOPE_HEALTHY_AFTER: '200' } }).healthy).toBe(true)
+    const replacement = runToHalt(app, { atMs: 400_000, do: 'setHealth', task: '/one', healthy: false })
+    expect(replacement.since).toBeGreaterThan(400_000)
+  })
+
+  it('waits for a readiness check', () => {
+    const app = { portDefinitions: [{ name: 'http-api', port: 0 }], readinessChecks: [{}] }
+    expect(runToHalt({ ...app, env: { MESOSCOPE_READY_AFTER: '200' } }).readyTasks.size).toBe(1)
+  })
+
+  it('ends although a check never passes', () => {
+    const sick = { atMs: 12_000, do: 'setHealth', task: '/one', healthy: false }
+    expect(runToHalt({ healthChecks: [{ protocol: 'HTTP', maxConsecutiveFailures: 0 }] }, sick).healthy).toBe(false)
+  })
+})
+
+it('a scheduler that is cut off is not said to hear of a task', () => {
+  const onAgent = (name: string) => ({ do: name, agent: 'agent-1' })
+  const cut = { do: 'cutLink', between: ['master', 'marathon'] }
+  const { lines } = after(START, submit('/one'), cut, onAgent('powerOff'), onAgent('restartAgent'))
+  expect(lines.join(' ')).toContain('The master learns that 1 instance of /one had ended')
+})
+
 describe('an app that wants room in a contest', () => {
   const atMs = nextActionMs(web)
   const teams = pauseAfter(withTeams(web.document, { ...web, at: atMs - 1 }), atMs)

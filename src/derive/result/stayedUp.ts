@@ -1,13 +1,17 @@
 /** The result of a repair whose fault has cost no app an instance. */
 import { actsOn } from '#model/actions/traits.ts'
+import { sum } from 'd3'
 import { durationOf, lacksInstances, serviceIn, serviceSince, summarize } from '../history/service.ts'
 import { stepAt, stepsUntil, workloadOwner, workloadsUntil } from '../history/steps.ts'
+import { LASTING_MS } from '../history/thresholds.ts'
 import type { UserAction, Workload } from '../history/types.ts'
+import { instanceCount } from '../overview/facts.ts'
+import { nonEmptyTexts } from '../overview/phrases.ts'
 import { lastChangeAt } from './change.ts'
 import type { Context, Lead } from './context.ts'
 import { isApp } from './impacts.ts'
 import { joinSentences, roundedTime } from './impactText.ts'
-import { faultRule } from './notes.ts'
+import { faultRule, lateReturnText } from './notes.ts'
 import { standingOutageTexts } from './others.ts'
 
 /** Whether a fault has hit an app's scheduler, or an agent with one of its instances. */
@@ -21,18 +25,24 @@ function wasExposed({ framework, tasks }: Workload, { action, ordinal }: UserAct
 }
 
 /** For an app whose instances ran on beside their replacements. */
-function duplicatesText({ now, phrases, period }: Context, app: Workload): string {
-  const wasGivenUp = app.tasks.some(({ steps }) =>
+function duplicatesOf({ now, phrases, period }: Context, app: Workload) {
+  const givenUp = app.tasks.filter(({ steps }) =>
     stepsUntil(steps, now.ordinal).some(
       ({ ordinal, discrepancy }) => ordinal > period.ordinal && discrepancy === 'stillRunning',
     ),
   )
   const surplus = serviceIn([app], period.fromMs, now.at, now.ordinal).filter(({ serving, wanted }) => serving > wanted)
-  if (!wasGivenUp || !surplus[0]) return ''
-  const { most } = summarize(surplus)
+  if (givenUp.length === 0 || surplus.length === 0) return null
+  // A scale-down has a surplus of its own until its kills arrive.
+  const lasting = surplus.filter(({ fromMs, toMs }) => toMs - fromMs >= LASTING_MS)
+  const { most } = summarize(lasting.length > 0 ? lasting : surplus)
   const highest = surplus.filter(({ serving }) => serving === most)
   const time = roundedTime(phrases, durationOf(highest))
-  return phrases.t('cost.duplicates', { name: app.id, time, count: most, wanted: highest[0]?.wanted ?? 0 })
+  const wanted = highest[0]?.wanted ?? 0
+  return {
+    count: Math.min(instanceCount(givenUp), most - wanted),
+    text: phrases.t('cost.duplicates', { name: app.id, time, count: most, wanted }),
+  }
 }
 
 /** Null unless every app that the fault could have harmed has served in full, and all is well again. */
@@ -64,21 +74,26 @@ export function stayedUpLead(context: Context): Lead | null {
   }
   const [first] = apps
   if (!first || !apps.every(hasStayedUp) || standingOutageTexts(phrases, now, change).length > 0) return null
-  const duplicates = apps.map((app) => duplicatesText(context, app)).filter(Boolean)
+  const duplicates = apps.flatMap((app) => duplicatesOf(context, app) ?? [])
+  const count = sum(duplicates, (one) => one.count)
   const name =
     apps.length > 2 ? phrases.t('impact.apps', { count: apps.length }) : phrases.words.list(apps.map(({ id }) => id))
   const time = roundedTime(phrases, change.atMs - fault.atMs)
   return {
-    headline: phrases.t('impact.stayedUp', { name }),
+    headline: phrases.t(count > 0 ? 'impact.ranTwice' : 'impact.stayedUp', { name, count }),
     subject: first,
     affected: null,
     isTrouble: false,
     owner: workloadOwner(first),
     waiting: null,
-    detail: () => joinSentences(phrases, duplicates.slice(0, 2)) || phrases.t('cost.none', { time }),
+    detail: () =>
+      joinSentences(
+        phrases,
+        duplicates.slice(0, 2).map(({ text }) => text),
+      ) || phrases.t('cost.none', { time }),
     phases: () => [],
     notes: () => {
-      if (duplicates.length > 0) return [phrases.t('cause.duplicates')]
+      if (duplicates.length > 0) return nonEmptyTexts([phrases.t('cause.duplicates'), lateReturnText(context)])
       if (fault.action.do === 'crashScheduler') return [phrases.t('cause.failoverTimeout')]
       return [
         phrases.sentence(overview.captionAt(repair.id, now.ordinal).headline),

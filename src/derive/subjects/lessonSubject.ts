@@ -100,27 +100,31 @@ export function recordOfRow(body: DiagramBody, index: number): number | undefine
 }
 
 /** For a record that gets no row of its own, returns the record of the existing row that represents it best. */
-function standInRecord({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
-  // Chapters overlap in time, so the one on screen at the record's time need not be the record's own. We search both.
-  const shownChapter = model.defaultChapterAt(record)
-  const ownChapter = model.chapterOf(record, cursor)
-  const bodies = [...new Set([shownChapter, ownChapter])].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
-  const [shownBody] = bodies
-  if (!shownBody) return undefined
+function standInRecord(run: DisplayedRun, record: number): number | undefined {
+  const { model, cursor } = run
+  const shownChapter = model.defaultChapterAt(record) ?? model.chapterOf(record, cursor)
+  if (shownChapter === null) return undefined
+  const shownBody = model.bodyAt(shownChapter, cursor)
   // The current row is the last one whose message has arrived (`newest`), or the first row if none has.
   const currentRowIndex = Math.max(0, shownBody.newest)
   const currentRowRecord = recordOfRow(shownBody, currentRowIndex)
   // Playback pauses at the record that completes a row, so a lesson that points to that record means this row.
   if (rowAt(shownBody, currentRowIndex)?.completeOrdinal === record) return currentRowRecord
-  return recordOfCausingRow(trace, bodies, record) ?? currentRowRecord
+  return recordOfCausingRow(run, shownBody, record) ?? currentRowRecord
 }
 
 /** Follows a record's chain of causes to a row, such as from a change of state to the message that triggered it. */
-function recordOfCausingRow(trace: TraceStore, bodies: readonly DiagramBody[], record: number): number | undefined {
+function recordOfCausingRow(
+  { trace, model, cursor }: DisplayedRun,
+  shownBody: DiagramBody,
+  record: number,
+): number | undefined {
   const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
   for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
-    const body = bodies.find((candidate) => candidate.indexOf(i) >= 0)
-    if (body) return recordOfRow(body, body.indexOf(i))
+    // Chapters overlap in time, so the row may be in another one than that on screen.
+    const otherChapter = shownBody.indexOf(i) < 0 ? model.chapterOf(i, cursor) : null
+    const body = otherChapter === null ? shownBody : model.bodyAt(otherChapter, cursor)
+    if (body.indexOf(i) >= 0) return recordOfRow(body, body.indexOf(i))
   }
   return undefined
 }

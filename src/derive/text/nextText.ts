@@ -43,15 +43,21 @@ export function nextText(words: NamingFormats, forecast: Forecast, runningNow: n
   return words.say(texts[['health', 'memory', 'overdue'].includes(loop.kind) ? 'loop.killed' : 'loop.fails'], {})
 }
 
+function outcomeText(words: NamingFormats, next: Next, runningNow: number): string {
+  const texts = words.sentencesOf('fixes')
+  const { outcome, lostTasks, running, wanted, atMs } = next
+  const at = words.number(atMs / 1000, 1)
+  if (outcome === 'cause') return words.say(texts.causeChanges, { at })
+  if (lostTasks) return words.say(texts.tasksLost, { count: lostTasks, at })
+  const hasRisen = running > runningNow || (outcome === 'retries' && running < wanted)
+  return resultText(words, hasRisen ? next : undefined, atMs)
+}
+
 function changeText(words: NamingFormats, next: Next, runningNow: number): string {
   const texts = words.sentencesOf('fixes')
-  const { why, facts, event, outcome, atMs } = next
+  const { why, facts, event, outcome } = next
   const framework = next.scheduler ?? ''
-  const hasRisen = next.running > runningNow || (outcome === 'retries' && next.running < next.wanted)
-  const result =
-    outcome === 'cause'
-      ? words.say(texts.causeChanges, { at: words.number(atMs / 1000, 1) })
-      : resultText(words, hasRisen ? next : undefined, atMs)
+  const result = outcomeText(words, next, runningNow)
   // Any launch has a download and checks, and any queue a task that ends, so these events explain nothing.
   const sentence =
     event === 'other' || event === 'downloadEnds' || event === 'checkPasses' || event === 'taskEnds'

@@ -8,6 +8,7 @@
  */
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Diagnosis } from '../why/explain.ts'
+import { isObstacle } from './causeClasses.ts'
 import { LASTING_MS } from '../history/thresholds.ts'
 import type { RecordStamp } from '../history/types.ts'
 
@@ -47,7 +48,28 @@ export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
 /** The variants of a cause have texts of their own, so each gets its own stretch. */
 function isSameVariant(a: Diagnosis, b: Diagnosis): boolean {
   const variantOf = ({ facts }: Diagnosis) => facts.returned ?? facts.direction ?? facts.check ?? facts.how
-  return a.why === b.why && variantOf(a) === variantOf(b) && isOfferDue(a) === isOfferDue(b)
+  return (
+    a.why === b.why &&
+    variantOf(a) === variantOf(b) &&
+    isOfferDue(a) === isOfferDue(b) &&
+    obstacleOf(a) === obstacleOf(b)
+  )
+}
+
+/** The facts that the short text of an obstacle states. A stretch is labelled with its last sample, so they must not change within it. */
+function obstacleOf({ why, facts }: Diagnosis): string {
+  if (why === null || !isObstacle(why)) return ''
+  const { needed, together, constraint, oldOn, turnover, unaccepted, withheld } = facts
+  const agent = why === 'AgentsUnavailable' || why === 'Unreachable' || facts.how ? facts.agent : ''
+  return [
+    needed,
+    together,
+    constraint,
+    agent,
+    Boolean(oldOn && !turnover),
+    Boolean(unaccepted),
+    Boolean(withheld),
+  ].join()
 }
 
 /** A young cause may come and go, so we sample it often. A lasting one is trusted for as long again. */

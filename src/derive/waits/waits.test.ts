@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { cluster, read, submit } from '../overview/chapters.fixture.ts'
+import { act, cluster, read, submit } from '../overview/chapters.fixture.ts'
 import { diagnoseWorkload, explain } from '../why/explain.ts'
 import { historyOf } from '../history/history.ts'
 import { timelineOf } from './timeline.ts'
@@ -44,4 +44,16 @@ it.each([12, 34, 152])('the timeline and explain agree to the millisecond: seed 
   for (const { id, waits } of apps)
     for (const { fromMs, toMs } of waits.filter((wait, k) => waits[k - 1]?.toMs !== wait.fromMs))
       expect(explain(momentAt(toMs - 100), { app: id }).since).toBe(fromMs)
+})
+
+it('old instances are blamed only from the update on', () => {
+  const app = submit(2000, { id: '/web', cpus: 3, instances: 4 })
+  const { end, workloads } = runOf(
+    cluster([app, act(30_000, 'updateApp', { app: { id: '/web', mem: 64 }, force: true })], 50_000),
+  )
+  const waitAt = (ms) => stretchesOf(end, workloads[0]).findLast(({ fromMs }) => fromMs <= ms).step
+  expect([20_000, 45_000].map(waitAt).map(({ why, facts }) => [why, 'oldOn' in facts])).toEqual([
+    ['InsufficientCpus', false],
+    ['InsufficientCpus', true],
+  ])
 })

@@ -21,6 +21,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { bestFittingAgents, obstaclesOnClosestAgent } from './nearest.ts'
 import { filtersOn, allocatorRefusals } from './refusals.ts'
 import { rejectedSubmissionFacts } from './rejectedSubmission.ts'
+import { appsOnlyInDump, countFailedInDump } from './reported.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
 import { makeFitSearch } from './search.ts'
 import { waitCause } from './waitCause.ts'
@@ -44,13 +45,16 @@ export type Diagnosis = Pick<Findings, 'why' | 'facts'>
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
   const pending = pendingWorkloadOf(moment, subject)
-  if (!pending) return { ...subject, ...explainMissing(moment, subject) }
+  const failedInDump = countFailedInDump(moment.scenario, subject)
+  const past = failedInDump > 0 && { failedInDump }
+  if (!pending) return { ...subject, ...explainMissing(moment, subject), ...past }
   const findings = explainExisting(moment, pending)
   const { appState, kind, serving } = pending
   const isWell = 'app' in subject && kind === 'marathon' && serving > 0 && !findings.waiting && !findings.failures
   return {
     ...subject,
     ...findings,
+    ...past,
     ...(isWell && appState && hasUnsimulatedCommand(appState) && { assumesRunning: true }),
   }
 }
@@ -161,7 +165,7 @@ function explainExisting(moment: TraceMoment, pending: PendingWorkload): Finding
   }
 }
 
-/** Why no scheduler has an app: it was rejected, forgotten or deleted, or (no facts) it was never submitted. */
+/** Why no scheduler has an app: it was rejected, forgotten, deleted or not imported, or (no facts) it was never submitted. */
 function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
   const { trace, scenario, ordinal } = moment
   // The last snapshot of an app that no longer exists is its deletion. Only a rejection after that matters.
@@ -170,7 +174,10 @@ function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
     return series?.ordinals[trace.pointIndexAt(series, ordinal)] ?? []
   })
   const rejection = rejectedSubmissionFacts(moment, id, Math.max(0, ...deletionOrdinals))
-  return rejection ?? forgottenAppFacts(moment, id) ?? (deletionOrdinals.length > 0 ? { how: 'deleted' } : {})
+  const facts = rejection ?? forgottenAppFacts(moment, id)
+  if (facts) return facts
+  if (deletionOrdinals.length > 0) return { how: 'deleted' }
+  return appsOnlyInDump(scenario).some(({ app }) => app === id) ? { how: 'onlyInDump' } : {}
 }
 
 /** The findings for an app or a framework that does not exist at that moment. */

@@ -3,6 +3,7 @@
  * (an `AppPoint`): if Marathon counts 3 serving instances and the agent of one has just crashed, 2 serve.
  * The other supported scheduler is Tencent's BCS, whose instances are called taskgroups.
  */
+import { getOrAdd } from '#base/collections.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import { STUCK_MS } from '../history/thresholds.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
@@ -69,7 +70,7 @@ const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {
 
 /** An `AppPoint` lists at most 100 instances, so we cannot count anew. We subtract the wrong ones from its totals. */
 export function summarizeInstances(moment: TraceMoment, { framework, point: recorded }: AppSnapshot): InstanceSummary {
-  const listed = listedInstances(recorded)
+  const listed = getOrAdd(instancesByPoint, recorded, () => listedInstances(recorded))
   const isSchedulerConnected = schedulerDisconnectionCause(moment, framework) === null
   const realityOf = makeRealityCheck(moment, framework, isSchedulerConnected)
   const realities = listed.map(realityOf)
@@ -104,6 +105,9 @@ export function isWaiting(moment: TraceMoment, framework: string, instances: Ins
   const { serving, wanted, isDone = false, isStuck = false } = instances
   return serving < wanted || isStuck || (!isDone && isSchedulerGone(moment, framework))
 }
+
+/** A wait is diagnosed many times between two points of its app. */
+const instancesByPoint = new WeakMap<AppPoint, readonly PlacedInstance[]>()
 
 /** One entry per instance. BCS lists each task of a taskgroup, which counts as running only if all of them run. */
 function listedInstances({ tasks }: AppPoint): readonly PlacedInstance[] {

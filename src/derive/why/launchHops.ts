@@ -7,6 +7,8 @@ import type { StateChange } from '../trace/stateIndex.ts'
 import { recordedStateAt } from './connections.ts'
 
 const MAX_DELIVERY_MS = 1000
+/** The master sends a launch within so many records of its first record of the task. */
+const MAX_RECORDS_TO_LAUNCH = 8
 
 export function launchedTask(moment: TraceMoment, framework: string, id: string): Task | undefined {
   return historyOf(moment)
@@ -23,9 +25,21 @@ function recordsSeenBy({ trace, ordinal }: TraceMoment, { records }: Task, obser
   return records.filter((record) => record <= ordinal && trace.seenBy(record) === observer)
 }
 
+function isLaunchLost(moment: TraceMoment, task: Task): boolean {
+  const { trace, ordinal } = moment
+  const [staged = ordinal] = recordsSeenBy(moment, task, 'master')
+  for (let sent = staged; sent < Math.min(ordinal, staged + MAX_RECORDS_TO_LAUNCH); sent += 1) {
+    if (trace.typeOf(sent) !== 'sent' || !trace.nameAt(sent).startsWith('RunTask')) continue
+    const outcome = trace.outcomeOrdinal[sent] ?? -1
+    return outcome >= 0 && outcome <= ordinal && trace.typeOf(outcome) === 'lost'
+  }
+  return false
+}
+
 /** Whether the agent has not heard of a task. */
 export function isLaunchUndelivered(moment: TraceMoment, task: Task): boolean {
-  return isOverdue(moment, task.acceptOrdinal) && recordsSeenBy(moment, task, 'agent').length === 0
+  if (recordsSeenBy(moment, task, 'agent').length > 0) return false
+  return isOverdue(moment, task.acceptOrdinal) || isLaunchLost(moment, task)
 }
 
 /** Whether the agent has the task and a registered executor for it (`executor`), which has not begun the task. */

@@ -1,5 +1,5 @@
 /** Finds out why a submitted app does not exist: the scheduler rejected it, or no scheduler was running. */
-import { processNameOf } from '#model/bcs/keyCase.ts'
+import { processIdOf } from '#model/bcs/processIds.ts'
 import { fieldOf, listOf } from '#base/json.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -8,8 +8,11 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { appsOfGroup } from '../trace/owners.ts'
 
 /** The document may define one app or a group, so we search a made-up root group that lists it as both. */
-function containsApp(document: unknown, app: string): boolean {
-  return processNameOf(document) === app || appsOfGroup({ apps: [document], groups: [document] }, '/').includes(app)
+function containsApp({ scenario }: TraceMoment, framework: string, document: unknown, app: string): boolean {
+  return (
+    processIdOf(scenario, framework, document) === app ||
+    appsOfGroup({ apps: [document], groups: [document] }, '/').includes(app)
+  )
 }
 
 /** The errors in a scheduler's answer, or else its message, and the paths of the fields that they are about. */
@@ -36,19 +39,22 @@ export function requestOf(trace: TraceStore, responseOrdinal: number): number | 
 }
 
 /** Facts of a response that rejects the app, or null. A response is named after its HTTP status. */
-function rejectionFacts({ trace }: TraceMoment, record: number, app: string): WhyFacts | null {
+function rejectionFacts(moment: TraceMoment, record: number, app: string): WhyFacts | null {
+  const { trace } = moment
   if (!/^[45]\d\d$/.test(trace.nameAt(record))) return null
   const request = requestOf(trace, record)
-  if (request === null || !containsApp(fieldOf(trace.body(request), 'body'), app)) return null
+  if (request === null || !containsApp(moment, trace.fromAt(record), fieldOf(trace.body(request), 'body'), app))
+    return null
   return { framework: trace.fromAt(record), how: 'refused', ...errorsOf(trace, record) }
 }
 
 /** Facts of an action that submits the app while no scheduler is running (it is marked `impossible`), or null. */
-function noSchedulerFacts({ trace }: TraceMoment, record: number, app: string): WhyFacts | null {
-  const action = trace.body(record)
+function noSchedulerFacts(moment: TraceMoment, record: number, app: string): WhyFacts | null {
+  const action = moment.trace.body(record)
+  const framework = String(fieldOf(action, 'framework') ?? '')
   const document = fieldOf(action, 'group') ?? fieldOf(action, 'app') ?? fieldOf(action, 'process')
-  if (fieldOf(action, 'impossible') === undefined || !containsApp(document, app)) return null
-  return { framework: String(fieldOf(action, 'framework') ?? ''), how: 'unheard' }
+  if (fieldOf(action, 'impossible') === undefined || !containsApp(moment, framework, document, app)) return null
+  return { framework, how: 'unheard' }
 }
 
 /** Facts of the newest failed submission from `fromOrdinal` on, or null. */

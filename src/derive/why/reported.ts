@@ -1,10 +1,12 @@
-/** Reads the evidence that an app imported from a real Marathon carries: `lastTaskFailure` and `lastUnusedOffers`. */
+/** Reads the evidence from a real cluster: an app's `lastTaskFailure` and `lastUnusedOffers`, a dump's `failedTasks`. */
 import type { Fields } from '#base/json.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import { objectAt, objectsAt, textAt, textsAt } from '#model/import/dump/values.ts'
 import { failureKind } from '#model/failureKind.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
+import type { Subject } from '#model/explanation.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
@@ -59,4 +61,27 @@ export function importedFailure(moment: TraceMoment, appId: string): AppFailures
 export function importedFacts(moment: TraceMoment, appId: string): WhyFacts {
   const reasons = objectsAt(documentAt(moment, appId), 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
   return reasons.length === 0 ? {} : { reported: [...new Set(reasons)].join(', ') }
+}
+
+/** `app` is null for tasks of no app. */
+function failuresInDump({ frameworks }: Scenario | ScenarioDocument) {
+  return frameworks.flatMap((spec) => {
+    const failed = 'failedTasks' in spec ? (spec.failedTasks ?? []) : []
+    return failed.map(({ app, count }) => ({ framework: spec.id, app: app ? canonicalPath(app) : null, count }))
+  })
+}
+
+export function countFailedInDump(scenario: Scenario | ScenarioDocument, subject: Subject): number {
+  return failuresInDump(scenario)
+    .filter(({ framework, app }) => ('app' in subject ? app === subject.app : framework === subject.framework))
+    .reduce((sum, { count }) => sum + count, 0)
+}
+
+/** The apps that the dump knows only by their failed tasks, and that the scenario therefore does not start with. */
+export function appsOnlyInDump(scenario: Scenario) {
+  const failed = failuresInDump(scenario)
+  if (failed.length === 0) return []
+  const stored = scenario.frameworks.flatMap((spec) => (spec.kind === 'marathon' ? [...spec.apps, ...spec.pods] : []))
+  const storedIds = new Set(stored.map((app) => canonicalPath(textAt(app, 'id'))))
+  return failed.flatMap(({ framework, app }) => (app === null || storedIds.has(app) ? [] : { framework, app }))
 }

@@ -1,4 +1,5 @@
 /** Prints and parses Mesos resources in the form `cpus:2;mem(prod):1024`. Source: values.cpp, resources.cpp. */
+import { getOrAdd } from '#base/collections.ts'
 import { compareText } from '#base/naturalOrder.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
@@ -48,11 +49,18 @@ export function parseResources(text: string): Result<Resources, CodedError> {
   return forbidden ? err(coded('badResource', { text: formatEntry(forbidden) })) : entries
 }
 
+const MAX_CACHED = 1000
+/** Offers, filters and snapshots repeat the same few texts. */
+const resourcesByText = new Map<string, Resources>()
+
 /** `parseResources` for text from our own code: throws if it is invalid. Merges ranges that overlap. */
 export function resourcesOf(text: string): Resources {
-  const parsed = parseEntries(text, { allowsOverlap: true })
-  if (!parsed.ok) throw new Error(`Broken assumption: resources '${text}': ${parsed.error.code}`)
-  return parsed.value
+  if (resourcesByText.size >= MAX_CACHED) resourcesByText.clear()
+  return getOrAdd(resourcesByText, text, () => {
+    const parsed = parseEntries(text, { allowsOverlap: true })
+    if (!parsed.ok) throw new Error(`Broken assumption: resources '${text}': ${parsed.error.code}`)
+    return parsed.value
+  })
 }
 
 /** The first entry whose ranges overlap, such as `ports:[53-53,53-53]`, in a text that `formatResources` has printed. */

@@ -126,6 +126,10 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'framework.callbackMs': 'Time that the scheduler needs for a callback.',
   'framework.frameworkId':
     'Framework id from an earlier master; null: a generated id if an agent starts with its tasks or executors, otherwise none.',
+  'framework.failedTasks':
+    'Failed tasks in the dump that the scenario was made from: a `count` for each `app`. Only `explain` reads them.',
+  'framework.failedTasks.app': 'Id of an app or a pod; absent for other tasks.',
+  'framework.failedTasks.count': 'Number of failed tasks.',
   'framework.name': "Name in the answers of the master; null: the framework's id.",
   'framework.apps': 'App documents that Marathon had stored before the scenario.',
   'framework.pods': 'Pod documents that Marathon had stored before the scenario.',

@@ -119,7 +119,10 @@ export const TASK = object({
 export const TASKS = list(TASK, 1000)
 
 /** Keys of frameworks that can resume tasks from before the scenario. */
-const FAILOVER_KEYS = { frameworkId: withDefault(nullable(nonEmptyText('assignedId')), null) }
+const FAILOVER_KEYS = {
+  frameworkId: withDefault(nullable(nonEmptyText('assignedId')), null),
+  failedTasks: optional(list(object({ app: optional(nonEmptyText('appId')), count: required(integer(1)) }), 100_000)),
+}
 
 const MARATHON = object({
   kind: required(constant('marathon')),

@@ -50,6 +50,8 @@ export interface Definition<A extends Api<unknown> = never> {
   readonly data?: (input: unknown, scenario: Scenario) => A['data']
   /** Whether one of a component's background timers is going to act, as a launch timeout is after a lost launch. */
   readonly awaitsTimeout?: (data: object, now: number) => boolean
+  /** Whether a scheduler's periodic checks have yet to judge a new task, or one whose health an action has set. */
+  readonly awaitsCheck?: (data: object, now: number, healthSetAtMs: number) => boolean
 }
 
 /** How to start one machine. */

@@ -7,6 +7,7 @@ import { assert } from '#base/assert.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { performAction } from './actions.ts'
+import type { Definition } from './definition.ts'
 import { awaitMessagesOfInstant } from './awaitedMessages.ts'
 import { fireTimer, stepInstance } from './machines.ts'
 import { handleArrival, finishService } from './network.ts'
@@ -74,18 +75,27 @@ export function isQuiet(sim: Sim, at: number): boolean {
   const { world, scenario } = sim
   if (world.foregroundEntries > 0 || nextAction(sim) !== null) return false
   if (at - world.busyUntil <= 2 * scenario.master.allocationIntervalMs) return false
-  return !awaitsPings(scenario, at) && !awaitsTimeoutAfterLoss(sim)
+  return !awaitsPings(scenario, at) && !awaitsTimeoutAfterLoss(sim) && !awaitsChecks(sim)
+}
+
+function someScheduler(sim: Sim, test: (definition: Definition, data: object) => boolean | undefined): boolean {
+  return sim.scenario.frameworks.some(({ id }) => {
+    const scheduler = instanceOf(sim, id)
+    const kind = scheduler && sim.kinds.get(scheduler.kind)
+    return kind && scheduler.data && test(kind.definition, scheduler.data)
+  })
+}
+
+function awaitsChecks(sim: Sim): boolean {
+  const healthSetAtMs = sim.scenario.actions.findLast((action) => action.do === 'setHealth')?.atMs ?? -Infinity
+  return someScheduler(sim, ({ awaitsCheck }, data) => awaitsCheck?.(data, sim.world.now, healthSetAtMs))
 }
 
 /** A scheduler's periodic check repairs a lost launch. After a crash or a cut link, its retries might never end. */
 function awaitsTimeoutAfterLoss(sim: Sim): boolean {
-  const { actions, frameworks } = sim.scenario
-  const lastFault = actions.findLast((action) => TRAITS[action.do].kind === 'fault')
+  const lastFault = sim.scenario.actions.findLast((action) => TRAITS[action.do].kind === 'fault')
   if (!lastFault || TRAITS[lastFault.do].subject !== 'message') return false
-  return frameworks.some(({ id }) => {
-    const scheduler = instanceOf(sim, id)
-    return scheduler?.data && sim.kinds.get(scheduler.kind)?.definition.awaitsTimeout?.(scheduler.data, sim.world.now)
-  })
+  return someScheduler(sim, ({ awaitsTimeout }, data) => awaitsTimeout?.(data, sim.world.now))
 }
 
 /** Pings are periodic, but they are how master and agent learn that their link was cut or repaired, or a host died. */

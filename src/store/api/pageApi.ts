@@ -120,7 +120,7 @@ async function loadDocument(opener: Opener, documentOrJson: unknown): Promise<vo
   if (issues.length > 0) throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
 }
 
-export function makePageApi(opener: Opener, playback: Playback): PageApi {
+export function makePageApi(opener: Opener, playback: Playback, play: () => void): PageApi {
   const { intents, writer } = opener
   return {
     ready: waitUntilOpen(writer),
@@ -131,7 +131,7 @@ export function makePageApi(opener: Opener, playback: Playback): PageApi {
       const signal = writer.lifetimes.beginJump()
       if (await waitForRecords(writer, { ordinal }, { signal })) playback.jumpToRecord(ordinal)
     },
-    play: () => intents.setPlaying(true),
+    play,
     pause: () => intents.setPlaying(false),
     load: (scenario) => load(opener, scenario),
     lines: async (from, to) => {

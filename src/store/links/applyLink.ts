@@ -11,7 +11,7 @@
  */
 import { LANGS } from '#content/locales/languages.ts'
 import type { LinkCompared, LinkPosition, DecodedLink } from '#model/link/types.ts'
-import { initialCursorOf, reopeningCursorOf, titleOf } from './builtIn.ts'
+import { exampleOf, initialCursorOf, reopeningCursorOf, titleOf } from './builtIn.ts'
 import { addBranch, openDocument } from '../session/branches.ts'
 import { mergeMarkers, parseMarkers } from '../session/markers.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
@@ -60,7 +60,9 @@ export async function applyLink(opener: Opener, link: DecodedLink, options: Open
   }
 
   // Nothing is awaited from here on, so the page never renders the run in another view.
-  intents.setView(viewFromLink(link, preferredFigure(opener.storage, writer.session.embed)))
+  const { embed } = writer.session
+  const figure = embed && exampleOf(writer.session) ? 'overview' : preferredFigure(opener.storage, embed)
+  intents.setView(viewFromLink(link, figure))
   applyViewDetails(opener, link)
   // The seek may need a long simulation, so we do not await it. Only the link's guided lesson waits for it.
   const positionReached = position ? seekToLinkPosition(opener, position) : null

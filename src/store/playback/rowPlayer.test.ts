@@ -1,5 +1,6 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
+import { dataCentre } from '#content/scenarios/large.ts'
 import { withFramework } from '#derive/additions.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -112,6 +113,19 @@ describe('an action plays to its outcome', () => {
       times.push(app.store.getState().cursor.at)
     }
     expect(times[2] - times[1]).toBe(120_000)
+  })
+
+  it('searches on with one press of Next while the agents of a data centre register', { timeout: 60_000 }, async () => {
+    const { app, work } = await playground()
+    app.intents.openDocument(dataCentre(1500, 10, 1), { name: 'large', base: null })
+    for (let press = 0; press < 2; press += 1) {
+      app.playback.step(1)
+      for (let k = 0; k < 10; k += 1) {
+        work()
+        await vi.advanceTimersByTimeAsync(500)
+      }
+    }
+    expect(app.store.getState().cursor.ordinal).toBeGreaterThan(50_000) // One search covers 20,000 records.
   })
 
   it('does not play in a lesson', async () => {

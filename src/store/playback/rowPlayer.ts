@@ -23,6 +23,8 @@ import { waitForRecords } from '../session/waitForRecords.ts'
 const SPEED_BY_DEPTH = { 1: 1.25, 2: 2, 3: 2 } as const
 /** Virtual ms that each press of Play skips in a quiet run, which is one in which nothing happens any more. */
 const QUIET_SKIP_MS = 120_000
+/** In a data centre, one row of the Overview can span many searches. A step repeats them for so many virtual ms. */
+const STEP_SEARCH_MS = 2000
 /** The cursor's ordinal before the first record. */
 const START = -1
 
@@ -33,7 +35,7 @@ type Timer = ReturnType<typeof setTimeout>
 type Phase =
   | { readonly name: 'idle' }
   /** The user has asked for a single step forward, which waits here until the worker has simulated the next row. */
-  | { readonly name: 'stepRequested' }
+  | { readonly name: 'stepRequested'; readonly fromMs: number }
   | { readonly name: 'animating'; readonly timer: Timer; readonly stop: PlaybackStop }
   | { readonly name: 'resting'; readonly timer: Timer }
 
@@ -89,7 +91,7 @@ export class RowPlayer {
     this.app.intents.setPlaying(false)
     this.finishAnimation()
     if (direction === 1) {
-      this.setPhase({ name: 'stepRequested' })
+      this.setPhase({ name: 'stepRequested', fromMs: this.app.store.getState().cursor.at })
       return this.makeNextMove()
     }
     this.seekToStopBefore(this.app.store.getState().cursor.ordinal)
@@ -214,8 +216,15 @@ export class RowPlayer {
     const move = nextMove(session, stopsIn, this.app.panels.getState().lesson !== null)
     const awaitsRecords = move.kind === 'wait' || move.kind === 'simulateUpTo'
     // The phase `stepRequested` stays while we wait, so that the step is tried again when records arrive.
-    if (!awaitsRecords) this.setPhase({ name: 'idle' })
+    const searchesOn = move.kind === 'skipRecordsWithoutRows' && this.maySearchOn(session)
+    if (!awaitsRecords && !searchesOn) this.setPhase({ name: 'idle' })
     this.perform(move, session)
+    if (searchesOn) this.makeNextMove()
+  }
+
+  private maySearchOn(session: Session): boolean {
+    if (this.phase.name !== 'stepRequested' || session.view.figure !== 'overview') return false
+    return currentBranch(session).simulatedUntilMs < this.phase.fromMs + STEP_SEARCH_MS
   }
 
   private perform(move: Move, session: Session): void {

@@ -9,3 +9,16 @@ it.each([
 ])('names the subject in “%s”', (label, action) => {
   expect(actionLabel(makeWords('en', en), action)).toBe(label)
 })
+
+it('tells BCS processes of one name apart', () => {
+  const actions = ['prod', 'test'].map((namespace, atMs) => ({
+    atMs,
+    do: 'submitProcess',
+    framework: 'bcs',
+    process: { metadata: { name: 'game', namespace } },
+  }))
+  expect(actions.map((action) => actionLabel(makeWords('en', en), action, { actions }))).toEqual([
+    'Submit game',
+    'Submit game.test',
+  ])
+})

@@ -1,5 +1,5 @@
 /** Labels of user actions (such as crashing an agent), for menus and as names of the forked runs that they create. */
-import { processNameOf } from '#model/bcs/keyCase.ts'
+import { processIdOf, type WithActions } from '#model/bcs/processIds.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
@@ -8,7 +8,7 @@ import { componentName, frameworkName } from '../widgets/names.ts'
 import { actionName } from '../wording/actionName.ts'
 
 /** Name of the component, app or message that an action affects. The most specific of its keys is tested first. */
-function subjectOf(words: Words, draft: ActionDraft): string {
+function subjectOf(words: Words, draft: ActionDraft, scenario: WithActions): string {
   if (draft.do === 'failLaunches' || draft.do === 'repairLaunches') return draft.app ?? draft.agent ?? '*'
   if (draft.do === 'setWeight' || draft.do === 'setQuota') return draft.role
   if (draft.do === 'submitGroup') return String(draft.group['id'] ?? '/')
@@ -17,7 +17,9 @@ function subjectOf(words: Words, draft: ActionDraft): string {
   if ('task' in draft) return componentName(words, `task:${draft.task}`)
   if ('executor' in draft) return componentName(words, `executor:${draft.executor}`)
   if ('process' in draft)
-    return typeof draft.process === 'string' ? draft.process : (processNameOf(draft.process) ?? '')
+    return typeof draft.process === 'string'
+      ? draft.process
+      : (processIdOf(scenario, draft.framework, draft.process) ?? '')
   if ('tasks' in draft) return words.series(draft.tasks.map(({ id }) => id))
   if ('app' in draft) return typeof draft.app === 'string' ? draft.app : String(draft.app['id'] ?? '')
   if ('agent' in draft) return typeof draft.agent === 'string' ? draft.agent : draft.agent.id
@@ -35,9 +37,10 @@ export function formatActionLabel(words: Words, name: ActionName, params: Params
   return words.maybe(`actionLabel.${name}`, params, actionName(words, name))
 }
 
-export function actionLabel(words: Words, draft: ActionDraft): string {
+/** Only with the action's `scenario` are BCS processes of one name told apart. */
+export function actionLabel(words: Words, draft: ActionDraft, scenario: WithActions = {}): string {
   const pod = podOfAction(draft)
-  const name = pod ? String(pod['id'] ?? '') : subjectOf(words, draft)
+  const name = pod ? String(pod['id'] ?? '') : subjectOf(words, draft, scenario)
   if (pod && draft.do === 'request')
     return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name })
   if (draft.do === 'restartScheduler' && draft.takeover === true) return words.t('act.takeover', { name })

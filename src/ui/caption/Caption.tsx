@@ -17,7 +17,7 @@ import { MomentText } from './MomentText.tsx'
 import { WhatIfLink } from './ResultWhatIf.tsx'
 import { StepFields } from './Step.tsx'
 import { PremiseText, Premise } from './Premise.tsx'
-import { exampleAtStart, ExampleLesson, ExampleQuestion } from './Example.tsx'
+import { AnsweredQuestion, exampleAtStart, ExampleLesson, ExampleQuestion } from './Example.tsx'
 import { Experiments } from './Experiments.tsx'
 import { IfLost } from '../panels/explain/loss/IfLost.tsx'
 
@@ -56,6 +56,7 @@ function Text(): ReactNode {
   return (
     <>
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
+        {!isPlaying && moment.result ? <AnsweredQuestion /> : null}
         <MomentText moment={moment} />
         {endsWithPremise ? <PremiseText /> : null}
         {isResult && !isPlaying ? (

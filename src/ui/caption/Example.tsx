@@ -31,7 +31,14 @@ export function ExampleQuestion({ example }: { readonly example: Example }): Rea
         <h2>{t(`question.${example.id}`)}</h2>
         <PremiseText />
       </div>
-      <Button ref={button} variant="primary" className={styles.watch} data-not-exported onClick={() => play(app)}>
+      <Button
+        ref={button}
+        variant="primary"
+        className={styles.watch}
+        data-watch
+        data-not-exported
+        onClick={() => play(app)}
+      >
         <Icon name="play" />
         {t('watch')}
       </Button>
@@ -39,9 +46,16 @@ export function ExampleQuestion({ example }: { readonly example: Example }): Rea
   )
 }
 
-function lessonAfterAnswer(session: Session): string | null {
+function answeredExample(session: Session): Example | null {
   const example = exampleOf(session)
-  return example && hasReachedAnswer(session, example) ? example.lesson : null
+  return example && hasReachedAnswer(session, example) ? example : null
+}
+
+/** Stands above the result that answers it. */
+export function AnsweredQuestion(): ReactNode {
+  const { t } = useWords('examples')
+  const example = useSession(answeredExample)
+  return example && <div className={styles.question}>{t(`question.${example.id}`)}</div>
 }
 
 async function openLesson(app: App, id: string): Promise<void> {
@@ -53,8 +67,8 @@ async function openLesson(app: App, id: string): Promise<void> {
 export function ExampleLesson(): ReactNode {
   const app = useApp()
   const { t } = useWords('examples')
-  const lesson = useSession(lessonAfterAnswer)
-  if (lesson === null) return null
+  const lesson = useSession(answeredExample)?.lesson
+  if (!lesson) return null
   return (
     <Button variant="link" className={styles.link} data-not-exported onClick={() => void openLesson(app, lesson)}>
       {t('lesson')}

@@ -1,5 +1,8 @@
 /** A field that edits the run: a step applies at once, a typed value on Enter or on leaving the field. */
+import { currentBranch } from '#store/session/session.ts'
+import { isCatchingUpTo } from '#store/session/simulated.ts'
 import { type ReactNode, useId, useRef, useState } from 'react'
+import { useApp } from '../widgets/context.ts'
 import { Stepper } from '../widgets/Stepper.tsx'
 import { useListener } from '../widgets/useListener.ts'
 import styles from './editing.module.css'
@@ -22,6 +25,8 @@ interface Typed {
 }
 
 export function EditField({ value, unit, steps, apply, ...field }: EditFieldProps): ReactNode {
+  const { store } = useApp()
+  const isReplaying = (): boolean => isCatchingUpTo(currentBranch(store.getState()), store.getState().cursor.at)
   const errorId = useId()
   const input = useRef<HTMLInputElement>(null)
   const [typed, setTyped] = useState<Typed | null>(null)
@@ -47,6 +52,8 @@ export function EditField({ value, unit, steps, apply, ...field }: EditFieldProp
         onChange={(next) => setTyped({ text: next, replaces: value })}
         onBlur={() => commit(text)}
         onKeyDown={(event) => {
+          // Each step restarts the replay. A held key waits for it, or nothing would be drawn until its release.
+          if (event.repeat && /^Arrow(?:Up|Down)$/.test(event.key) && isReplaying()) event.preventDefault()
           if (event.key === 'Enter') commit(text)
           if (event.key !== 'Escape' || !typed) return
           event.stopPropagation()

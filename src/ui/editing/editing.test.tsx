@@ -2,7 +2,7 @@
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import { liveStore } from '#store/live/live.ts'
-import { act, screen, waitFor } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it, onTestFinished } from 'vitest'
 import { AgentEditor } from '../panels/inspect/cluster/AgentEditor.tsx'
 import { descriptionOf, fill, renderInApp } from '../render.fixture.tsx'
@@ -59,6 +59,15 @@ it('makes a series of presses one step of Undo, in place and at the same time', 
   expect(branch().scenario.agents.map(({ resources }) => resources[0].milli)).toEqual([4000, 7000, 4000])
   expect(branch().undo).toEqual([DOCUMENT])
   expect(app.store.getState()).toMatchObject({ branchIds: ['b0'], cursor: { at: 20_000 } })
+})
+
+it('takes the next step of a held key only when the last one has been replayed', async () => {
+  const { work } = await show(<AgentEditor id="agent-2" />)
+  for (const repeat of [false, true, true]) fireEvent.keyDown(field('CPUs'), { key: 'ArrowUp', repeat })
+  expect(field('CPUs').value).toBe('5')
+  act(work)
+  fireEvent.keyDown(field('CPUs'), { key: 'ArrowUp', repeat: true })
+  expect(field('CPUs').value).toBe('6')
 })
 
 it.each([

@@ -10,7 +10,7 @@ export function entryLabel(
   words: Words,
   document: ScenarioDocument,
   { list, index }: TimedEntry,
-  nameOf = (action: Action) => actionLabel(words, action),
+  nameOf = (action: Action) => actionLabel(words, action, document),
 ): string {
   const action = list === 'actions' && document.actions?.[index]
   if (action) return nameOf(action)

@@ -30,7 +30,7 @@ export function removeEntry(app: App, words: Words, entry: TimedEntry): void {
     change: (document) => withoutEntry(document, entry),
     describe: (shown) =>
       action
-        ? shown.t('did.delete', { action: actionLabel(shown, action) })
+        ? shown.t('did.delete', { action: actionLabel(shown, action, { actions }) })
         : shown.t('did.remove', { name: frameworkName(frameworks[entry.index]?.id ?? '') }),
   })
 }

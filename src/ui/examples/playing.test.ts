@@ -4,7 +4,7 @@ import { EXAMPLES } from '#content/scenarios/examples.ts'
 import { LESSONS } from '#features/lessons/content/lessons/index.ts'
 import { concludedScenarioOf } from '#store/links/builtIn.ts'
 import { returnToRow } from '#store/playback/conclusion.ts'
-import { hasReachedAnswer, play } from '#store/playback/example.ts'
+import { hasReachedAnswer } from '#store/playback/example.ts'
 import { startAgain } from '#store/session/startAgain.ts'
 import { expect, it } from 'vitest'
 import { userOf } from '../acting/user.fixture.ts'
@@ -23,7 +23,7 @@ it('plays each example from its question to the reviewed answer, without a pause
     const { id, lesson, document } = example
     const { app, watch, at, read, moment, leave } = await userOf(id)
     expect(exampleAtStart(app.store.getState())).toBe(example)
-    play(app)
+    app.page.play()
     expect.soft(await watch(), id).toBeLessThanOrEqual(MAX_WATCH_MS)
     expect(hasReachedAnswer(app.store.getState(), example), id).toBe(true)
     expect(at(), id).toBeGreaterThan(document.actions?.at(-1).atMs ?? 0)

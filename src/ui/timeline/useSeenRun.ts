@@ -17,7 +17,7 @@ import { START_CURSOR } from '#store/session/sessionWriter.ts'
 import { useMemo } from 'react'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { useBranchName } from '../shell/BranchMenu.tsx'
-import { useApp, useSession, useSessionShallow, useWords } from '../widgets/context.ts'
+import { useApp, useBranch, useSession, useSessionShallow, useWords } from '../widgets/context.ts'
 import { useThrottledCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
 import { componentName, markerName, shortTaskId } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
@@ -106,15 +106,18 @@ export function advanceFurthestPosition(session: Session): Cursor {
 /** The timeline's labels. While an exercise asks the user to find a fault (`hidesCauses`), they must not name it. */
 export function useNames(words: TimelineWords): Names {
   const hidesCauses = useHidesCauses()
+  const actions = useBranch(({ document }) => document.actions)
   return useMemo(
     () => ({
       component: (id) => componentName(words, id),
       task: shortTaskId,
       action: (action) =>
-        hidesCauses && isNetworkFault(action) ? new Phrases(words).t('fault.hidden') : actionLabel(words, action),
+        hidesCauses && isNetworkFault(action)
+          ? new Phrases(words).t('fault.hidden')
+          : actionLabel(words, action, { actions }),
       cause: (wait, workload) => (hidesCauses ? null : shortCauseText(new Phrases(words), wait, workload)),
       hidesCauses,
     }),
-    [words, hidesCauses],
+    [words, hidesCauses, actions],
   )
 }

@@ -39,7 +39,7 @@ export function Stepper({ label, onChange, steps, unit, onKeyDown, ...input }: S
           onChange={(event) => onChange(event.target.value)}
           onKeyDown={(event) => {
             onKeyDown?.(event)
-            if (!steps || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return
+            if (!steps || event.defaultPrevented || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return
             event.preventDefault()
             steps.onStep(event.key === 'ArrowUp' ? 1 : -1)
           }}

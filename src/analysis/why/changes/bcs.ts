@@ -7,12 +7,10 @@ import { processIdOf } from '#model/bcs/processIds.ts'
 import type { PatchOperation } from '#model/patch.ts'
 import { valueAt } from '#model/pointer.ts'
 import type { ScalarName } from '#model/shortages.ts'
-import { addActionOp, appIdOf, type Change, combineChanges, makeChange, type WaitProblem } from './change.ts'
+import { appIdOf, type Change, combineChanges, type WaitProblem } from './change.ts'
 import { rewritesPast } from './order.ts'
 import { type Path, setValueOp } from './patchOps.ts'
-
-/** Time that a deletion takes beyond the stop of the processes. */
-const DELETION_MS = 10_000
+import { deleteAndSubmit } from './refused.ts'
 
 function submissionOf({ document: { actions = [] }, moment, workload }: WaitProblem) {
   const index = actions.findLastIndex(
@@ -27,18 +25,25 @@ function submissionOf({ document: { actions = [] }, moment, workload }: WaitProb
   return parsed.ok ? { index, process: action.process, spec: { ...parsed.value, id: appIdOf(workload) ?? '' } } : null
 }
 
+/** Deletes the process, and submits it as the problem's document has it. */
+export function resubmitProcess(problem: WaitProblem): Change | null {
+  const submission = submissionOf(problem)
+  if (!submission) return null
+  const { process, spec } = submission
+  return deleteAndSubmit(problem, {
+    deletion: { do: 'stopProcess', process: spec.id },
+    submission: { do: 'submitProcess', process },
+    stopMs: Math.max(
+      ...spec.processes.map(({ gracePeriod, behaviour }) => (gracePeriod ?? 0) * 1000 + behaviour.stopMs),
+    ),
+  })
+}
+
 /** Adds the changes that delete the process and submit it again, because new room is of no use to a launch that is given up. */
 export function withResubmissions(problem: WaitProblem, changes: readonly Change[]): readonly Change[] {
-  const { framework, awaitingOfferCount, appState } = problem.workload
-  const submission = awaitingOfferCount > 0 && submissionOf(problem)
-  if (!submission) return changes
-  const { process, spec } = submission
-  const stopMs = Math.max(
-    ...spec.processes.map(({ gracePeriod, behaviour }) => (gracePeriod ?? 0) * 1000 + behaviour.stopMs),
-  )
-  const stop = addActionOp(problem, { do: 'stopProcess', framework, process: spec.id })
-  const submit = addActionOp(problem, { do: 'submitProcess', framework, process }, stopMs + DELETION_MS)
-  const resubmit = makeChange([stop, submit], 'submitAgain', { how: 'delete' })
+  const { awaitingOfferCount, appState } = problem.workload
+  const resubmit = awaitingOfferCount > 0 && resubmitProcess(problem)
+  if (!resubmit) return changes
   const combined = changes.filter((change) => !rewritesPast(change)).map((change) => combineChanges([change, resubmit]))
   const hasGivenUp = appState?.gaveUp && appState.queued === 0
   return hasGivenUp

@@ -5,6 +5,7 @@
  * document.
  */
 import { runningScheduler } from '#derive/why/connections.ts'
+import type { FixFacts } from '#model/fixes.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange, setInFrameworkOp } from './change.ts'
 import { gpuSupport } from './scheduler.ts'
 import { removeValueOp } from './patchOps.ts'
@@ -12,6 +13,8 @@ import { removeValueOp } from './patchOps.ts'
 /** Pauses between the actions of a change: from a crash to the restart, and from a restart to the submission. */
 const RESTART_DELAY_MS = 1000
 const SUBMIT_DELAY_MS = 2000
+/** Time that a deletion takes beyond the stop of the processes. */
+const DELETION_MS = 10_000
 /** Keys that an app cannot do without. The empty key stands for an error about the app as a whole. */
 const REQUIRED_KEYS: ReadonlySet<string> = new Set(['', 'id', 'cmd', 'args', 'container', 'containers', 'instances'])
 
@@ -34,6 +37,24 @@ export function submitAgain(problem: WaitProblem): readonly Change[] {
     return [makeChange([addActionOp(problem, submission)], 'submitAgain', { framework })]
   const restart = addActionOp(problem, { do: 'restartScheduler', framework })
   return [makeChange([restart, addActionOp(problem, submission, SUBMIT_DELAY_MS)], 'restartAndSubmit', { framework })]
+}
+
+interface Replacement {
+  readonly deletion: object
+  readonly submission: object
+  /** The longest time that the processes may take to stop. */
+  readonly stopMs: number
+  readonly facts?: FixFacts
+}
+
+/** Sends the scheduler a deletion now, and a submission once that is done. */
+export function deleteAndSubmit(problem: WaitProblem, { deletion, submission, stopMs, facts }: Replacement): Change {
+  const { framework } = problem.workload
+  const operations = [
+    addActionOp(problem, { ...deletion, framework }),
+    addActionOp(problem, { ...submission, framework }, stopMs + DELETION_MS),
+  ]
+  return makeChange(operations, 'submitAgain', { how: 'delete', ...facts })
 }
 
 /**

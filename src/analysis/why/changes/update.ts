@@ -5,15 +5,16 @@
  * A `WaitProblem` has the waiting app (`workload`) and its `settings`: their `values`, and their paths in the scenario.
  */
 import { type Fields, sameJson } from '#base/json.ts'
-import { historyOf } from '#derive/history/history.ts'
-import { tasksUntil } from '#derive/history/steps.ts'
 import type { FixKind } from '#model/fixes.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer, valueAt } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { volumesOf } from './amounts.ts'
-import { addActionOp, appIdOf, type WaitProblem, type Change } from './change.ts'
+import { resubmitProcess } from './bcs.ts'
+import { addActionOp, appIdOf, combineChanges, type WaitProblem, type Change } from './change.ts'
+import { submitAgain } from './refused.ts'
+import { recreateIfResized } from './resident.ts'
 import { findAppSettings } from './settings.ts'
 import { createActionListOnce, type Path } from './patchOps.ts'
 
@@ -23,25 +24,21 @@ const RESET_VALUES: Fields = { constraints: [], healthChecks: [], readinessCheck
 /** These settings act through instances that exist already, and an update does not reach those. */
 const NEEDED_BEFOREHAND: ReadonlySet<FixKind> = new Set(['shorterShutdown', 'replaceAtOnce', 'mesosChecks'])
 
-/**
- * An update must get past the instances that an app has, so it may hang where a corrected submission would work. A
- * new app without instances keeps the edit of its submission, as does one with a volume, which Marathon does not resize.
- */
+/** A JSON pointer into an app, a pod or a BCS process. */
+const IN_DEFINITION = /^\/(?:actions\/\d+\/(?:app|group|body|process)|frameworks\/\d+\/(?:apps|pods))\//
+
+/** Keeps the edit of the past only where no request to the running cluster has its effect. */
 export function asUserWouldApply(problem: WaitProblem, change: Change): Change {
-  const { workload, settings, moment } = problem
-  const app = historyOf(moment).workload(appIdOf(workload), workload.framework)
-  const hasRunUpdate = app && tasksUntil(app, moment.ordinal).some(({ version }) => version > 1)
-  const actsNow =
-    workload.placed.length > 0 || hasRunUpdate || change.operations.some((operation) => actionAddedBy(operation))
-  const canUpdate = settings && volumesOf(settings).length === 0 && !NEEDED_BEFOREHAND.has(change.label.does)
-  return (actsNow && canUpdate && asActions(problem, change)) || change
+  return (!NEEDED_BEFOREHAND.has(change.label.does) && asActions(problem, change)) || change
 }
 
 /** The same change as a patch that only adds actions. Null if no action has its effect, as for a master's flag. */
 export function asActions(problem: WaitProblem, change: Change, delayMs = 0): Change | null {
-  const actions = change.operations.map(actionAddedBy).filter((action) => action !== null)
   const edits = change.operations.filter((operation) => actionAddedBy(operation) === null)
-  if (edits.length > 0) {
+  const resubmission = edits.length > 0 ? resubmissionWith(problem, edits) : null
+  const whole = resubmission ? combineChanges([change, resubmission]) : change
+  const actions = whole.operations.map(actionAddedBy).filter((action) => action !== null)
+  if (edits.length > 0 && !resubmission) {
     const update = appUpdateAction(problem, edits)
     if (!update) return null
     actions.unshift(update)
@@ -49,7 +46,20 @@ export function asActions(problem: WaitProblem, change: Change, delayMs = 0): Ch
   const operations = actions.map((action) =>
     addActionOp(problem, { ...action, atMs: Number(action['atMs'] ?? Math.ceil(problem.moment.at)) + delayMs }),
   )
-  return { ...change, operations: createActionListOnce(operations) }
+  return { ...whole, operations: createActionListOnce(operations) }
+}
+
+/** Submits the edited definition anew if it cannot be updated: a BCS process, a refused app, a resized resident app. */
+function resubmissionWith(problem: WaitProblem, edits: Change['operations']): Change | null {
+  const { document, workload, settings, explanation } = problem
+  const isRefused = explanation.why === 'NotDeployed'
+  const isResident = settings !== null && volumesOf(settings).length > 0
+  if (workload.kind !== 'bcs' && !isRefused && !isResident) return null
+  const patched = edits.every(({ path }) => IN_DEFINITION.test(path)) && applyPatch(document, edits)
+  if (!patched || !patched.ok) return null
+  const edited = { ...problem, document: patched.value as ScenarioDocument }
+  if (workload.kind === 'bcs') return resubmitProcess(edited)
+  return isRefused ? (submitAgain(edited)[0] ?? null) : recreateIfResized(problem, edited.document)
 }
 
 /** The action that an operation adds, or null. */

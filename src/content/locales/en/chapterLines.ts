@@ -17,6 +17,7 @@ export default {
   'label.newInstances': { one: 'A new instance of {name}', other: '{count} new instances of {name}' },
   'label.newTasks': { one: '{name} starts a task', other: '{name} starts {count} tasks' },
   'label.offer': 'It is {who}’s turn',
+  'label.offerAfterQuota': '{first}’s quota first, then {who}’s turn',
   'label.offers': '{who} get offers',
   'label.round': 'A round of offers',
   'line.round.offered': { one: '{who} gets {offers}', other: '{who} get {offers}' },
@@ -94,6 +95,7 @@ export default {
   'brief.tasks': '{tasks} {state}',
   // Headlines
   'head.cluster': 'The cluster is ready',
+  'head.registering': 'The agents are registering',
   'head.noAgents': 'No agent has registered yet',
   'head.import': 'The cluster has {free} free',
   'head.asked': 'Nothing has changed for {name} yet',

@@ -234,7 +234,7 @@ export default {
     one: '{what} fails its health check in the grace period',
     other: '{what} fail their health checks in the grace period',
   },
-  'short.checkFails': 'the check of {what} fails',
+  'short.checkFails': 'check fails in the grace period',
   'head.checkFails': 'The health check fails',
   'tell.checkFails': 'Failures in the grace period do not count, so nothing is reported or killed yet.',
   'row.backoff': '{scheduler} delays the next launch by {time}',

@@ -182,8 +182,8 @@ export default {
   'result.late': 'The {who} arrives {time} after it was sent',
   'result.doubled': 'The message is doubled at {at}',
   'result.tasks': { one: '{who} is {state}', other: '{who} are {state}' },
-  'result.endedAt': '{scheduler} learns that {who} had ended at {at}',
-  'result.endedBy': '{scheduler} learns that {who} had ended by {at}',
+  'result.endedAt': '{listener} learns that {who} had ended at {at}',
+  'result.endedBy': '{listener} learns that {who} had ended by {at}',
   'result.keepRunning': {
     one: '{count} task is still running on that agent',
     other: '{count} tasks are still running on that agent',

@@ -9,6 +9,7 @@ export default {
   'says.launch': 'To launch: {text}',
   'says.kill': 'To kill: {text}',
   'says.status': 'The status of {text}',
+  'says.report': 'Reported tasks: {text}',
   'says.wait': 'Waiting: {text}',
   'says.check': 'The health check of {text}',
   'request.kept': 'keep {what}',

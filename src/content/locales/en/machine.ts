@@ -55,6 +55,7 @@ export default {
   'keeper.daemon': 'in the daemon',
   'keeper.process': 'its process',
   'strip.notYet': 'not yet',
+  'strip.noTaskYet': 'no task yet',
   'strip.unheard': 'The launch has not come this far.',
   'strip.unstarted': 'It has not started yet.',
   'strip.ended': 'It is no longer running.',

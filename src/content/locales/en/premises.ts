@@ -72,7 +72,7 @@ export default {
   'premise.weights':
     'Two teams with equal tasks compete for 12 CPUs. The role of builds has weight 2, and that of reports weight 1.',
   'premise.declined-offers':
-    'The scheduler of reports has no work yet, and declines each offer for 30 s. At 13 s it gets a task.',
+    'The scheduler of reports has no work yet, so it declines each offer, and asks not to get it again for 30 s. At 13 s it gets a task.',
   'premise.held-offers':
     'The scheduler of analytics joins an idle cluster, and neither accepts nor declines its offers. Then you submit /web to Marathon.',
   'premise.dead-host':

@@ -56,6 +56,10 @@ export default {
   'impact.wasDownOften': '{name} was down {count} times, for {time} in all',
   'impact.isShort': '{name} is short of instances',
   'impact.stayedUp': '{name} stayed up',
+  'impact.ranTwice': {
+    one: '{name} stayed up, but an instance ran twice',
+    other: '{name} stayed up, but {count} instances ran twice',
+  },
   'impact.apps': '{count} apps',
   'impact.repaired': '{name} runs again',
   'impact.complete': '{name} has its instances back',
@@ -104,7 +108,7 @@ export default {
   'spent.removed': 'with its framework removed',
   'spent.warmUp': 'until the process was ready',
   'spent.room': 'waiting for room',
-  'spent.backoff': 'backing off before a relaunch',
+  'spent.backoff': 'backing off, then waiting for offers',
   'spent.strategy': 'waiting for an unreachable instance',
   'spent.master': 'waiting for a master',
   'spent.scheduler': 'waiting for its scheduler',
@@ -148,14 +152,18 @@ export default {
     one: 'One launch had failed, and its backoff ran for another {time} after the repair.',
     other: '{count} launches had failed, and the backoff ran for another {time} after the repair.',
   },
+  'cause.delays': 'Marathon tried again with the first offer after each delay: {delays}.',
+  'cause.lateReturn': '{agent} took another {time} to return, because it backs off between attempts to register.',
+  'cause.spread': 'It survived because it was spread over several hosts.',
   'cause.noOfferTimeout': 'The master has no offer timeout, so it does not take the offer back.',
   'cause.finished': 'Its process finished without an error, and {scheduler} launched it again.',
   'cause.filter':
-    '{scheduler} had declined this room earlier, and the master does not offer it again while that filter lasts.',
+    '{scheduler} had declined these resources earlier, and the master does not offer them again while that filter lasts.',
   'cause.duplicates':
     'The master gave up on instances that it could not reach. They ran on beside their replacements until their agent was back.',
   'cause.failoverTimeout': 'The master keeps the tasks of a missing scheduler until its failover timeout ends.',
-  'cause.capacity': 'minimumHealthCapacity sets how many instances Marathon keeps while it replaces the others.',
+  'cause.capacity':
+    'A higher minimumHealthCapacity is safer, but slower. To be fast as well, an upgrade needs extra instances.',
   'still.master': 'No master leads, so agents cannot register and nothing is launched.',
   'still.scheduler': '{scheduler} is still down, so it launches nothing.',
 } as const

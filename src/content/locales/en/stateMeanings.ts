@@ -31,7 +31,7 @@ export default {
   'master/offer discarded': 'The master dropped it without sending a rescind.',
   'master/offer rescinded': 'The master took it back, and told the framework.',
   'master/task absent': 'The master is about to add this task.',
-  'master/task staging': 'Accepted; no executor has reported yet.',
+  'master/task staging': 'Accepted; no update has arrived yet.',
   'master/task starting': 'The executor reports that it is starting it.',
   'master/task running': 'The last news from the agent is that it runs.',
   'master/task killing': 'The executor reports that it is stopping it.',

@@ -50,9 +50,9 @@ export default {
   'about.offerTimeout':
     'The master takes back an offer that has had no answer for this long. A short timeout frees held resources sooner, but a slow scheduler loses its offers before it can use them.',
   'about.declineFor':
-    'After a decline, the same resources are not offered to {framework} for this long, unless it revives offers. A short filter starts new work sooner, but costs many more offers and declines.',
+    'After a decline, the same resources are not offered to {framework} for this long, unless it asks for them (REVIVE). A short filter starts new work sooner, but each useless offer keeps its resources from other frameworks.',
   'about.minimumHealthCapacity':
-    'An upgrade stops old instances of {name} only while this share stays healthy. A higher share keeps more of them serving, but needs more rounds; if none may stop, Marathon needs room for an extra one.',
+    'An upgrade stops old instances of {name} only while this share stays healthy. A higher share keeps more of them serving, but needs more rounds; if none may stop, Marathon starts an extra one in any case, which needs room.',
   'about.gracePeriod':
     'Failed health checks do not count for this long after {name} starts. Too short a period kills a slow starter again and again; a long one keeps a broken instance for longer.',
   'about.gracePeriod.process':
@@ -60,7 +60,7 @@ export default {
   'about.backoffFactor':
     'Each failure of {name} multiplies the delay before its next launch by this factor. A larger factor wastes fewer launches, but the app returns later after a repair.',
   'about.cpus':
-    'Each task of {name} needs this many CPUs on a single agent. Fewer large tasks fit, and they leave gaps that they cannot use.',
+    'Each task of {name} needs this many CPUs on a single agent. Small tasks fit more easily, but each gets less CPU time under load; large ones leave gaps that stay idle while tasks wait.',
   'about.mem':
     'Each task of {name} needs this much memory on a single agent. Fewer large tasks fit, but a task that outgrows its memory is killed.',
   'about.weight':
@@ -102,7 +102,7 @@ export default {
   'legend.instances': 'Instances of {name} that serve',
   'legend.tasks': 'Tasks of {name} that run',
   'legend.agents': { one: '{name} on an agent with {total}', other: '{name} on {count} agents with {total} in all' },
-  'legend.teams': 'Tasks, and dominant shares',
+  'legend.teams': 'Tasks, and dominant shares · dashed: the queue of {name}',
   'legend.missedPing': '× is a missed ping',
   'legend.failure': 'a red line is a failure',
   'legend.kill': 'a red line is a kill',
@@ -127,6 +127,7 @@ export default {
   'figure.running': 'Running',
   'figure.freeCpus': 'Free CPUs',
   'figure.freeMemory': 'Free memory',
+  leftIdle: 'left idle',
   stillDown: 'still down',
   neverServed: 'never served',
   neverDown: 'never down',
@@ -141,6 +142,6 @@ export default {
   'note.heldNone': '{agent} held none',
   'note.lacked': 'already {count} short',
   'note.worse': { one: '{name} is worse off', other: '{count} other apps are worse off, such as {name}' },
-  'note.starved': '{team} would fit, but {rival} is offered the room and declines it',
+  'note.starved': '{team} would fit, but {rival} always comes first, and declines',
   'note.idle': '“{action}” had no effect',
 } as const

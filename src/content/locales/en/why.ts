@@ -5,6 +5,8 @@
 export default {
   'why.NotDeployed': 'It does not exist: it has not been submitted yet, or it was deleted.',
   'why.NotDeployed.deleted': 'It was deleted.',
+  'why.NotDeployed.onlyInDump':
+    'It has no running task in the dump: it is between two attempts, or was deleted. If GET /v2/apps or /v2/pods lists it, import that answer with the dump.',
   'why.NotDeployed.forgotten': '{framework} no longer knows it: it was restarted without its stored data.',
   'why.NotDeployed.refused': '{framework} rejected it: {message}',
   'why.NotDeployed.unheard': 'It does not exist: {framework} was not running when it was submitted.',
@@ -139,6 +141,10 @@ export default {
   'obstacle.DeclinedScarceResources': 'the agent is kept for apps that need GPUs',
   'obstacle.Region': 'the agent is in region {offered}',
   'failures.reported': 'The real Marathon reported a failure, which this run does not repeat.',
+  failedInDump: {
+    one: '1 of its tasks failed before the dump (completed_tasks). This run does not repeat that.',
+    other: '{count} of its tasks failed before the dump (completed_tasks). This run does not repeat that.',
+  },
   'failures.message': '{state}: “{message}”',
   'failure.pull': 'its image could not be pulled',
   'failure.fetch': 'its files could not be fetched',

@@ -7,6 +7,7 @@ export default {
   'says.launch': '要启动：{text}',
   'says.kill': '要终止：{text}',
   'says.status': '状态：{text}',
+  'says.report': '上报的任务：{text}',
   'says.wait': '等待中：{text}',
   'says.check': '健康检查：{text}',
   'request.kept': '保留 {what}',

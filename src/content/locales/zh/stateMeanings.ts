@@ -29,7 +29,7 @@ export default {
   'master/offer discarded': '管理节点直接作废了邀约，未发撤回通知。',
   'master/offer rescinded': '管理节点撤回了邀约，并通知了框架。',
   'master/task absent': '管理节点即将添加此任务。',
-  'master/task staging': '启动已被接受，执行器尚未报告。',
+  'master/task staging': '启动已被接受，尚未收到状态更新。',
   'master/task starting': '执行器已报告正在启动它。',
   'master/task running': '代理节点最近的消息是它在运行。',
   'master/task killing': '执行器已报告正在停止它。',

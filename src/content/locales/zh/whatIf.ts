@@ -48,16 +48,17 @@ export default {
   'about.offerTimeout':
     '邀约这么久没有答复，管理节点就将其收回。超时越短，被占住的资源越早释放，但较慢的调度器会来不及使用邀约。',
   'about.declineFor':
-    '{framework} 拒绝的资源在这段时间内不再提供给它，除非它要求恢复邀约。时长越短，新任务启动越早，但邀约和拒绝也多得多。',
+    '{framework} 拒绝的资源在这段时间内不再提供给它，除非它要求恢复邀约。时长越短，新任务启动越早，但每份无用的邀约都会占住资源，使其他框架拿不到。',
   'about.minimumHealthCapacity':
-    '只有 {name} 仍有这一比例的实例健康，升级才会停掉旧实例。比例越高，保持服务的实例越多，但需要更多轮次；一个都不能停时，Marathon 需要资源来多启动一个。',
+    '只有 {name} 仍有这一比例的实例健康，升级才会停掉旧实例。比例越高，保持服务的实例越多，但需要更多轮次；一个都不能停时，Marathon 总会多启动一个，这需要空余资源。',
   'about.gracePeriod':
     '{name} 启动后的这段时间内，健康检查失败不计数。太短，启动慢的实例会被反复终止；太长，坏掉的实例会留得更久。',
   'about.gracePeriod.process':
     '守护进程启动 {name} 后，等这么久才检查进程。太短，启动慢的进程会被判为失败；太长，“运行中”的上报会推迟。',
   'about.backoffFactor':
     '{name} 每失败一次，下次启动前的延迟就乘以这个倍数。倍数越大，浪费的启动越少，但修复后应用恢复得越晚。',
-  'about.cpus': '{name} 的每个任务都要在同一个代理节点上得到这么多 CPU。任务越大，放得下的越少，还会留下用不上的空隙。',
+  'about.cpus':
+    '{name} 的每个任务都要在同一个代理节点上得到这么多 CPU。小任务更容易放下，但繁忙时分到的 CPU 时间更少；大任务会留下空隙，任务在等待，空隙却闲置着。',
   'about.mem':
     '{name} 的每个任务都要在同一个代理节点上得到这么多内存。任务越大，放得下的越少，但用量超出内存的任务会被终止。',
   'about.weight':
@@ -99,7 +100,7 @@ export default {
   'legend.instances': '{name} 正在服务的实例',
   'legend.tasks': '{name} 正在运行的任务',
   'legend.agents': '{name} 在 {count} 个代理节点上，共 {total}',
-  'legend.teams': '任务与主导份额',
+  'legend.teams': '任务与主导份额 · 虚线框是 {name} 的队列',
   'legend.missedPing': '× 是无应答的 ping',
   'legend.failure': '红线是一次失败',
   'legend.kill': '红线是一次终止',
@@ -124,6 +125,7 @@ export default {
   'figure.running': '运行中',
   'figure.freeCpus': '空闲 CPU',
   'figure.freeMemory': '空闲内存',
+  leftIdle: '被闲置',
   stillDown: '仍然中断',
   neverServed: '从未提供服务',
   neverDown: '从未中断',
@@ -138,6 +140,6 @@ export default {
   'note.heldNone': '{agent} 上一个也没有',
   'note.lacked': '此前已缺 {count} 个',
   'note.worse': '{count} 个其他应用变差，如 {name}',
-  'note.starved': '{team} 放得下，但空余资源提供给了 {rival} 并被拒绝',
+  'note.starved': '{team} 放得下，但每一轮都先轮到 {rival}，而它总是拒绝',
   'note.idle': '“{action}”没有效果',
 } as const

@@ -2,6 +2,8 @@
 export default {
   'why.NotDeployed': '它不存在：尚未启动，或已被删除。',
   'why.NotDeployed.deleted': '它已被删除。',
+  'why.NotDeployed.onlyInDump':
+    '转储中没有它正在运行的任务：它正处于两次尝试之间，或已被删除。如果 GET /v2/apps 或 /v2/pods 列出了它，请把该响应和转储一起导入。',
   'why.NotDeployed.forgotten': '{framework} 重启时丢失了存储的数据，已不知道它的存在。',
   'why.NotDeployed.refused': '{framework} 拒绝了它：{message}',
   'why.NotDeployed.unheard': '它不存在：提交它时 {framework} 没有运行。',
@@ -112,6 +114,7 @@ export default {
   'obstacle.DeclinedScarceResources': '该节点留给需要 GPU 的应用',
   'obstacle.Region': '该节点位于区域 {offered}',
   'failures.reported': '真实的 Marathon 报告过一次失败，本次运行不会重现它。',
+  failedInDump: '转储之前它有 {count} 个任务失败（completed_tasks），本次运行不会重现。',
   'failures.message': '{state}：“{message}”',
   'failure.pull': '镜像拉取失败',
   'failure.fetch': '文件下载失败',

@@ -64,10 +64,16 @@ const EVENTS: Readonly<Record<NextEvent, EventCheck>> = {
   checkPasses: (atMs, { asked, worldAt }) =>
     asked.facts.tasks?.some((task) => isAlive(worldAt(atMs).view, task)) === true &&
     servingRange(worldAt(atMs))[1] > servingRange(worldAt(atMs - 1))[0],
+  // Marathon counts the failure when it orders the kill, or when it hears that the executor has killed the task.
   healthKill: (atMs, { asked, worldAt }) => {
-    const { marathon, workload } = worldAt(atMs + IN_FLIGHT_MS)
-    const { kind, atMs: failedMs = 0 } = marathon?.store.failureCounts.get(workload.id)?.failures ?? {}
-    return asked.why === 'Unhealthy' && kind === 'health' && failedMs > asked.at
+    const [before, after] = [worldAt(atMs - IN_FLIGHT_MS), worldAt(atMs + IN_FLIGHT_MS)]
+    const isCountedIn = (world: World, id: string): boolean =>
+      !world.instances.some(({ task }) => task?.id === id && !task.isCountedAsFailure)
+    return (
+      asked.why === 'Unhealthy' &&
+      after.marathon?.store.failureCounts.get(after.workload.id)?.failures.kind === 'health' &&
+      asked.facts.tasks?.some((id) => !isCountedIn(before, id) && isCountedIn(after, id)) === true
+    )
   },
   killGraceEnds: fires('killGrace'),
   taskEnds: fires('run'),
@@ -110,6 +116,14 @@ function holdsThen({ atMs }: Next, { worldAt }: Future, holds: (world: World) =>
 
 const isApp = ({ atMs }: Next, { worldAt }: Future): boolean => wantedIn(worldAt(atMs)) !== undefined
 
+/** No more run than at the question only if an instance has been lost since, and one comes up in this very millisecond. */
+function replacesFailure(next: Next, future: Future): boolean {
+  // Only Marathon's instances can be counted here. `isTrueNext` checks the rise for the other schedulers.
+  if (!isApp(next, future)) return next.running > 0
+  const [before, then] = [servingRange(future.worldAt(next.atMs - 1)), servingRange(future.worldAt(next.atMs))]
+  return before[0] < next.running && (then[0] > before[0] || then[1] > before[1])
+}
+
 export const FORECAST_FACTS: FieldChecks<Next, Future> = {
   atMs: {
     holds: ({ atMs, eventAtMs, outcome }, { asked, worldAt }) =>
@@ -136,17 +150,30 @@ export const FORECAST_FACTS: FieldChecks<Next, Future> = {
   },
   eventAtMs: {
     holds: ({ event, eventAtMs }, future) => EVENTS[event](eventAtMs, future),
-    corrupt: ({ event, eventAtMs }) =>
-      ['other', 'checkPasses', 'healthKill'].includes(event) ? undefined : eventAtMs + 777,
+    corrupt: ({ event, eventAtMs }) => (event === 'other' || event === 'checkPasses' ? undefined : eventAtMs + 777),
   },
   outcome: {
-    holds: ({ outcome, why, facts, running, atMs }, { asked, worldAt }) => {
+    holds: (next, future) => {
+      const { outcome, why, facts, running, loop } = next
+      const { instances, failures } = future.asked
       const isOver = why === null || facts.how === 'deleted'
-      const hasMore = running > asked.instances.running
-      if (outcome === 'retries') return isOver || running > servingRange(worldAt(atMs - 1))[0]
-      return { ends: isOver, more: !isOver && hasMore, cause: !isOver && !hasMore }[outcome]
+      const hasMore = running > instances.running
+      const isFailing = failures !== null && (failures.looping || failures.broken || loop !== undefined)
+      return {
+        ends: !isFailing && isOver,
+        more: !isFailing && !isOver && hasMore,
+        retries: isFailing && (isOver || hasMore || replacesFailure(next, future)),
+        cause: !isOver && !hasMore,
+      }[outcome]
     },
-    corrupt: ({ outcome }) => (outcome === 'retries' ? undefined : outcome === 'cause' ? 'more' : 'cause'),
+    corrupt: ({ outcome, why }) =>
+      ({ ends: 'retries', more: 'cause', retries: why ? 'more' : 'ends', cause: 'more' } as const)[outcome],
+  },
+  lostTasks: {
+    holds: ({ lostTasks, outcome, wanted, atMs }, { asked, worldAt }) =>
+      lostTasks === undefined ||
+      (outcome === 'ends' && !worldAt(atMs).marathon && lostTasks <= asked.instances.wanted - wanted),
+    corrupt: (_, { asked }) => asked.instances.wanted + 1,
   },
   hasNewCause: {
     holds: ({ hasNewCause, outcome, why }, { asked }) => !hasNewCause || (outcome === 'more' && why !== asked.why),

@@ -144,13 +144,15 @@ export function holdsInReplay({ text, document, asked, fromMs }: Statement): boo
     return !/\d/.test(text) && (failures?.count ?? 0) >= (asked.failures?.count ?? 0) + 2
   }
   const [, running, wanted, seconds = ''] =
-    /(?:(\d+) of (\d+) \w+ running|wait(?: ends| changes)?) at ([\d,.]+) s/.exec(text) ?? []
+    /(?:(\d+) of (\d+) \w+ running|wait(?: ends| changes)?|lost for good) at ([\d,.]+) s/.exec(text) ?? []
   const atMs = Math.round(Number(seconds.replace(',', '')) * 1000)
   const answerAt = answersOf(document, subject, atMs + ROUNDING_MS)
   const changesCause = text.includes('wait changes')
+  const lost = /(\d+) tasks? \w+ lost for good/.exec(text)?.[1]
   const holdsAt = (ms: number): boolean => {
-    const { instances, waiting, why, facts } = answerAt(ms)
+    const { instances, waiting, why, facts, failures } = answerAt(ms)
     if (running) return instances.running === Number(running) && instances.wanted === Number(wanted)
+    if (lost) return !waiting && (failures?.count ?? 0) - (asked.failures?.count ?? 0) === Number(lost)
     return changesCause
       ? why !== asked.why && why === answerAt(atMs + ROUNDING_MS).why
       : !waiting || facts.how === 'deleted'

@@ -5,6 +5,7 @@ import { max, min, sum } from 'd3'
 import { WORDS } from '../../diagram/diagram.fixture.ts'
 import { Phrases } from '../../overview/phrases.ts'
 import { roundedTime } from '../../result/impactText.ts'
+import { LASTING_MS } from '../thresholds.ts'
 import { historyOf } from '../history.ts'
 import { Observer } from './service.fixture.ts'
 import { schedulerIn } from './world.fixture.ts'
@@ -46,7 +47,9 @@ function figuresOf(changes, fromMs: number, toMs: number, knownMs: number) {
     .map((change, k, all) => ({ ...change, ms: (all[k + 1]?.atMs ?? toMs) - Math.max(fromMs, change.atMs) }))
     .filter(({ ms }, k, all) => ms > 0 || k === all.length - 1)
   const short = parts.filter(({ serving, expected }) => serving < expected)
-  const [fewest, most] = [min(short, ({ serving }) => serving), max(parts, ({ serving }) => serving)]
+  const fewest = min(short, ({ serving }) => serving)
+  const lastingSurplus = parts.filter(({ serving, wanted, ms }) => serving > wanted && ms >= LASTING_MS)
+  const most = max(lastingSurplus.length > 0 ? lastingSurplus : parts, ({ serving }) => serving)
   const lowest = short.filter(({ serving }) => serving === fewest)
   return {
     ...parts.at(-1),

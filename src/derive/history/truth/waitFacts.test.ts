@@ -1,5 +1,6 @@
 // @module-tag long
 /** The checks of a wait's facts accept the true ones in situations from public reports, and reject corrupted ones. */
+import { readFileSync } from 'node:fs'
 import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
 import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
@@ -64,9 +65,21 @@ describe('the fields of a forecast', () => {
     const ofApps = situations().filter(({ asked }) => 'app' in asked)
     return [...new Map(ofApps.map((one) => [`${one.why} ${one.facts.how}`, one])).values()]
   }
+  const failingApps = () =>
+    [
+      ['check-passes', '/web', 'HTTP'],
+      ['check-passes', '/web', 'MESOS_HTTP'],
+      ['next-attempt', '/api'],
+      ['fix-time', '/api'],
+    ].map(([title, app, protocol]) => {
+      const file = new URL(`../../../analysis/why/statements/${title}.json`, import.meta.url)
+      const document = JSON.parse(readFileSync(file, 'utf8'))
+      if (protocol) document.actions[0].app.healthChecks[0].protocol = protocol
+      return situationOf({ title, document, subject: { app }, at: document.untilMs / 1000 } as Retold)
+    })
   const budget = { ...FULL_BUDGET, maxRuns: 0, nextEvents: 3000 }
   const samples = once(() =>
-    oneOfEachCause().flatMap(({ title, document, moment, asked, future }) => {
+    [...oneOfEachCause(), ...failingApps()].flatMap(({ title, document, moment, asked, future }) => {
       const { next } = findFixes(document, moment, asked, budget)
       return next ? { title, fact: next, state: future } : []
     }),
@@ -80,6 +93,9 @@ describe('the fields of a forecast', () => {
   })
 
   it('each have a check that fails if they are corrupted', () => {
+    expect(samples().flatMap(({ fact }) => [fact.event, fact.outcome])).toEqual(
+      expect.arrayContaining(['healthKill', 'retries']),
+    )
     expect(uncaughtFields(FORECAST_FACTS, samples())).toEqual([])
   })
 

@@ -61,17 +61,20 @@ function contestLine(
   // "{clause} and starts {what} on {agents}", and `brief.share` is "starts {what}; share {before} → {after}".
   const params = { clause, ...launchParams(context, winnerTasks), ...shares }
   const statement = phrases.tUnchecked(`line.${outcome}`, params)
-  const quotaText = quotaFirstText(context, round, initialOrder)
+  const quotaFirst = servedFirstForQuota(context, round, initialOrder)
   const served = frameworkParams(phrases, [round, ...allTasks])
   const brief = phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params)
   const isShared = served.count > 1
   const who = phrases.framework(round.framework)
-  const label = isShared ? phrases.t('label.offers', served) : phrases.t('label.offer', { who })
+  const turn = quotaFirst
+    ? phrases.t('label.offerAfterQuota', { who, first: quotaFirst.name })
+    : phrases.t('label.offer', { who })
+  const label = isShared ? phrases.t('label.offers', served) : turn
   return {
     label,
     result: isShared && outcome === 'starts' ? phrases.t('brief.allStart', { count: allTasks.length }) : brief,
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
-    title: phrases.paragraph([quotaText, statement, othersStartText(context, round)]),
+    title: phrases.paragraph([quotaFirst?.clause, statement, othersStartText(context, round)]),
     remark: shares ? phrases.t('remark.share', { ...shares, after: shares.afterInFull }) : '',
     // The line may still change while it waits for the share after a launch, or for the answers to the offers.
     dependsOnTime: hasLaunched ? shares === null && outcome !== 'launchRefused' : round.hasOpenOffers(cursor),
@@ -159,9 +162,10 @@ function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
   return { what, agents: phrases.agentsOf(tasks) }
 }
 
-/** If another framework was served before the winner because of its quota, says so. */
-function quotaFirstText(context: OverviewContext, round: OfferRound, initialOrder: GrantOrder | null): string | null {
+/** Another framework that was served before the winner because of its quota, and a clause that says so. */
+function servedFirstForQuota(context: OverviewContext, round: OfferRound, initialOrder: GrantOrder | null) {
   if (initialOrder?.grant.stage !== QUOTA_STAGE) return null
   const recipient = initialOrder.entries[initialOrder.winner]?.framework
-  return recipient === round.framework ? null : explainOrder(context, initialOrder).clause
+  if (recipient === undefined || recipient === round.framework) return null
+  return { name: context.phrases.framework(recipient), clause: explainOrder(context, initialOrder).clause }
 }

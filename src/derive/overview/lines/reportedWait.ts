@@ -9,10 +9,11 @@
  * The summary must still say "waited: no agent has 3 CPUs free", so it reports the diagnosis from just before 60 s.
  * A moment is a trace record, given by its index (`ordinal`), and a time (`atMs`).
  */
-import { isLaunchPhase } from '../../waits/causeClasses.ts'
+import type { Why } from '#model/explanation.ts'
+import { isLaunchPhase, isObstacle } from '../../waits/causeClasses.ts'
 import { NORMAL_WAIT_MS } from '../../history/thresholds.ts'
 import { hasSameCause } from '../../waits/stretches.ts'
-import { stepAt } from '../../history/steps.ts'
+import { IN_FLIGHT_MS, stepAt } from '../../history/steps.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, RecordedWait, WorkloadLog } from '../scan/types.ts'
@@ -61,7 +62,12 @@ function reportForOngoingChapter(query: ChapterQuery, wait: RecordedWait): WaitR
   const { why } = current.diagnosis
   if (why === null || isLaunchPhase(why)) return null
   // While an action takes effect, brief causes come and go. We keep the recorded one, so that the text stays steady.
-  return actionTakingEffect(query) ? reportForPastCause(query, wait) : current
+  return actionTakingEffect(query) && !isSettledObstacle(query, why) ? reportForPastCause(query, wait) : current
+}
+
+/** Whether an obstacle has held for longer than the messages that might remove it are on their way. */
+function isSettledObstacle({ scan, workload, now }: ChapterQuery, why: Why): boolean {
+  return isObstacle(why) && diagnoseAt(scan, workload, scan.momentAtTime(now.atMs - IN_FLIGHT_MS)).why === why
 }
 
 /** A chapter that is over reports its recorded cause, as it was at the end of the wait. */

@@ -83,13 +83,19 @@ function sendersOf(events: readonly ChapterEvent[], ...kinds: readonly EventKind
   return subjectsOf(events.filter(({ kind }) => kinds.includes(kind)))
 }
 
-function startCaption({ phrases, events }: LineContext): Caption {
-  const hasAgents = sendersOf(events, 'register').length > 0
+function startCaption({ scan, phrases, events, cursor }: LineContext): Caption {
+  const agentCount = sendersOf(events, 'register').length
+  const hasAgents = agentCount > 0
+  const dueAgents = scan.scenario.agents.filter(({ startAtMs }) => startAtMs === 0)
+  const isFilling =
+    agentCount < dueAgents.length &&
+    dueAgents.some(({ flags }) => scan.timeOf(cursor) < flags.registrationBackoffFactorMs)
+  const headline = isFilling ? 'head.registering' : 'head.cluster'
   // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores; we say so.
   const [requester] = sendersOf(events, 'request')
 
   return phrases.caption(
-    phrases.t(hasAgents ? 'head.cluster' : 'head.noAgents'),
+    phrases.t(hasAgents ? headline : 'head.noAgents'),
     requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) }),
 
     hasAgents && phrases.t('tell.cluster'),

@@ -15,7 +15,7 @@ import type { Consequence } from './line.ts'
 import { killsOfReturnedTasks } from './outages.ts'
 import { earlierEndWords, stateWords } from './wording.ts'
 
-const HARMLESS_STATE = /^TASK_(?:STARTING|RUNNING|KILLING|KILLED|FINISHED)$/
+const HARMLESS_STATE = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING|KILLED|FINISHED)$/
 /** These states say that a process has exited, and so would date an earlier exit wrongly. */
 const EXIT_STATE = /^TASK_(?:FAILED|KILLED|FINISHED)$/
 
@@ -33,7 +33,9 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
     const step = taskStepAt(task, ordinal)
     // The master may still have a task as running that has died. The line already calls the agent unreachable.
     const isStale = step?.discrepancy === 'dead' && step.state !== 'unreachable'
-    return !step || isStale || (step.state === 'unreachable' && chapter.losses.length > 0) ? '' : masterStateOf(step)
+    if (!step || isStale || (step.state === 'unreachable' && chapter.losses.length > 0)) return ''
+    const state = masterStateOf(step)
+    return state === 'TASK_STARTING' && isStaging(context, task, ordinal) ? 'TASK_STAGING' : state
   }
   const tasks = unique(tasksOf(reports)).filter((task) => stateOf(task) !== '')
   const earlier = earlierEnds(
@@ -41,6 +43,7 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
     tasks.filter((task) => EXIT_STATE.test(stateOf(task))),
     ordinal,
   )
+  const heard = new Set(tasksOf(reports.filter(({ messages }) => scan.reachesScheduler(messages, ordinal))))
   const endedEarlier = new Set(earlier.flatMap((fact) => fact.tasks))
   const changed = tasks.filter((task) => !endedEarlier.has(task))
   const facts = [...groupBy(changed, stateOf)].map(([state, all]) =>
@@ -50,11 +53,21 @@ export function statusConsequences(context: LineContext): readonly Consequence[]
     ...stateConsequence(context, facts, ordinal),
     ...earlier.map((fact) => ({
       kind: 'earlierEnd' as const,
-      ...earlierEndWords(phrases, fact),
+      ...earlierEndWords(
+        phrases,
+        fact,
+        fact.tasks.every((task) => heard.has(task)),
+      ),
       ordinal,
       facts: [fact],
     })),
   ]
+}
+
+/** The history has one state for a whole launch, but the line must agree with the update in its rows. */
+function isStaging({ scan: { trace } }: OverviewContext, { records }: Task, ordinal: number): boolean {
+  const inMaster = records.findLast((record) => record <= ordinal && trace.seenBy(record) === 'master')
+  return inMaster !== undefined && trace.nameAt(inMaster) === 'TASK_STAGING'
 }
 
 /** Whether an event tells the scheduler something about a task. */

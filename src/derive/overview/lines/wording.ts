@@ -139,9 +139,9 @@ export function stateWords(phrases: Phrases, fact: Instances) {
 }
 
 /** "Marathon learns that 2 instances of /web had ended by 20 s" */
-export function earlierEndWords(phrases: Phrases, fact: EndedTasks) {
-  const scheduler = phrases.framework(fact.tasks[0]?.framework ?? '')
-  const params = { ...subjectParams(phrases, fact), scheduler, at: phrases.timestamp(fact.toMs) }
+export function earlierEndWords(phrases: Phrases, fact: EndedTasks, hasSchedulerHeard: boolean) {
+  const listener = hasSchedulerHeard ? phrases.framework(fact.tasks[0]?.framework ?? '') : phrases.t('master')
+  const params = { ...subjectParams(phrases, fact), listener, at: phrases.timestamp(fact.toMs) }
   const text = phrases.t(fact.fromMs === fact.toMs ? 'result.endedAt' : 'result.endedBy', params)
   return { text, brief: text }
 }

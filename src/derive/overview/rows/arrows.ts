@@ -16,6 +16,7 @@ import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, type OverviewContext } from '../context.ts'
 import { isDaemonRole } from '../lanes.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
+import { hasLargeRounds } from '../scan/contests.ts'
 import { EVENT_TRAITS } from '../scan/eventKinds.ts'
 import { hostOfComponent } from '../scan/latestChapters.ts'
 import type { ChapterLog } from '../scan/types.ts'
@@ -40,10 +41,11 @@ export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
   return [...arrows.values()]
 }
 
-/** Each framework has its own lane, except in a large round. All agents share one lane, and so do all executors. */
+/** Frameworks share a lane only in large rounds and at the start of their cluster. Agents and executors always do. */
 export function overviewLaneOf({ scan, chapter }: OverviewContext, component: string): LaneId {
   const host = hostOfComponent(scan, component)
-  if (host.kind === 'framework') return chapter.isLargeRound ? 'schedulers' : `framework:${host.id}`
+  const isLaneShared = chapter.isLargeRound || (chapter.origin === 'start' && hasLargeRounds(scan))
+  if (host.kind === 'framework') return isLaneShared ? 'schedulers' : `framework:${host.id}`
   if (host.kind === 'master' || host.kind === 'client') return host.kind
   // The component runs on an agent's machine. `updates` is the agent's status update manager.
   const role = scan.role(component)

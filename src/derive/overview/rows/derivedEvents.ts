@@ -144,6 +144,8 @@ function heldOfferNote(chapter: ChapterLog, event: ChapterEvent): OptionalNote {
 /** Shows the DRF shares of competing frameworks, before the first offer of an allocation (a pass of the allocator). */
 function shareComparisonNote(chapter: ChapterLog, previous: ChapterEvent | null, event: ChapterEvent): OptionalNote {
   const { kind, round } = event
+  // Its one row of offers sums up hundreds of allocations.
+  if (chapter.isLargeRound && chapter.origin === 'idle') return null
   const isFirstOfAllocation = kind === 'offer' && round && previous?.round?.allocation !== round.allocation
   if (!isFirstOfAllocation || !round.allocation.isContested) return null
   const ordinal = chapter.visibleFromOrdinal <= round.allocation.ordinal ? round.allocation.ordinal : event.ordinal

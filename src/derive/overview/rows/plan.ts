@@ -35,7 +35,7 @@ export interface RowPlan {
   /** The event that started the row, and those that were merged with it. */
   readonly events: [ChapterEvent, ...ChapterEvent[]]
   readonly folded: ChapterEvent[]
-  /** Why the first of the `folded` events was folded. */
+  /** Why the `folded` events were folded. */
   foldReason: FoldReason | null
 }
 
@@ -135,7 +135,9 @@ class Planner {
 
   private fold(row: RowPlan, event: ChapterEvent, reason: FoldReason): RowPlan {
     row.folded.push(event)
-    row.foldReason ??= reason
+    // A row that repeats within an attempt, as a failed check does, must not split the frame of the crash loop.
+    if (row.foldReason === null || (row.foldReason === 'tooManyRows' && reason === 'failedRetries'))
+      row.foldReason = reason
     return row
   }
 

@@ -34,13 +34,18 @@ export function loopFrameOf(context: RowContext, allPlans: readonly RowPlan[]): 
   return { id: `${chapter.id}/${plan.id}`, count: plan.folded.length + 1, label }
 }
 
+/** In a large round, the messages of all frameworks in one allocation count once. */
+function repetitionsOf({ chapter }: OverviewContext, { folded }: RowPlan): number {
+  return chapter.isLargeRound ? new Set(folded.map(({ round }) => round?.allocation)).size : folded.length
+}
+
 /** The row is an offer or its answer. Both get the id of the offer's row, if any, so that they share a frame. */
 function frameOfUnusedOffers(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
   const { phrases, chapter, plan, firstEvent } = context
   const isSameRound = ({ round }: ChapterEvent): boolean => round === firstEvent.round
   const offerPlan = allPlans.find(({ kind, events }) => kind === 'offer' && events.some(isSameRound)) ?? plan
   // The answer's row lags behind while the last offer is unanswered, so we take the higher number of repetitions.
-  const count = Math.max(offerPlan.folded.length, plan.folded.length) + 1
+  const count = Math.max(repetitionsOf(context, offerPlan), repetitionsOf(context, plan)) + 1
   const id = `${chapter.id}/${offerPlan.id}`
   const filterEndMs = awaitedFilterEndMs(context, offerPlan)
   if (filterEndMs === null) return { id, count, label: phrases.t('repeat.times', { count }) }

@@ -80,7 +80,7 @@ export function maxSimilarRows(pair: EventAndRow): number {
   const { chapter, event } = pair
   // A contest shows each of the allocator's decisions, whereas an idle period shows the DRF shares only once.
   if (chapter.origin === 'contest') return Infinity
-  if (chapter.origin === 'idle' && event.kind === 'shareComparison') return 1
+  if (chapter.origin === 'idle' && (chapter.isLargeRound || event.kind === 'shareComparison')) return 1
   // Kinds that are expected to repeat, such as lost pings, get a single row.
   const isExpectedToRepeat = EVENT_TRAITS[event.kind].onRepeat !== undefined
   return isExpectedToRepeat && !isLateSubscribe(pair) ? 1 : MAX_SIMILAR_ROWS

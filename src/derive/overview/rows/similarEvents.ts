@@ -44,6 +44,7 @@ export function isPartOfRound(kind: EventKind): boolean {
 export function unusedRoundKey(chapter: ChapterLog, round: OfferRound, cursor: number): string | null {
   // A chapter about competing frameworks shows each of the allocator's decisions.
   if (chapter.origin === 'contest') return null
+  if (chapter.isLargeRound) return null // Its rounds are merged first, and only then repeat.
   // A chapter about offers that nobody needs has one loop per framework.
   if (chapter.origin === 'idle') return round.framework
   const isUnused = round.count('accepts', cursor) === 0 && !round.hasOpenOffers(cursor)

@@ -29,7 +29,7 @@ export function statusRow(context: RowContext<'status'>): RowTexts {
 function activeStatusRow(context: RowContext, { state, messages, firstHop }: TrackedUpdate): RowTexts {
   const { phrases, scan, cursor } = context
   const params = taskTextParams(context)
-  const headline = scan.isSentToScheduler(messages, cursor)
+  const headline = scan.reachesScheduler(messages, cursor)
     ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params) // "… is up", or a generic text
     : phrases.t('head.reported', params) // "…, but Marathon has not heard yet"
   // If the first hop goes to the scheduler, the master has made the update itself, because the task's agent is back.
@@ -58,7 +58,7 @@ function inactiveStatusRow(context: RowContext, update: TrackedUpdate): RowTexts
   const params = taskTextParams(context)
   // A specific headline, such as "… failed on agent-1", is shown at once, even before the scheduler hears of the end.
   const specificHeadline = phrases.tOrEmpty(`head.${state}`, params)
-  const genericHeadline = phrases.t(scan.isSentToScheduler(messages, cursor) ? 'head.status' : 'head.reported', params)
+  const genericHeadline = phrases.t(scan.reachesScheduler(messages, cursor) ? 'head.status' : 'head.reported', params)
   const caption = phrases.caption(
     specificHeadline || genericHeadline,
     quoteMesosStatus(context.phrases, statusReportOf(context, update)),

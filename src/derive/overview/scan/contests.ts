@@ -21,6 +21,10 @@ import type { ChapterLog, WorkloadLog } from './types.ts'
 export const USER_ATTENTION_MS = 15_000
 const MAX_FRAMEWORKS_WITH_OWN_ROWS = 8
 
+export function hasLargeRounds({ scenario: { agents, frameworks } }: Scan): boolean {
+  return agents.length >= MIN_AGENTS_OF_DATA_CENTRE && frameworks.length > MAX_FRAMEWORKS_WITH_OWN_ROWS
+}
+
 export class Contests {
   private readonly scan: Scan
   private lastContestChapter: ChapterLog | null = null
@@ -59,9 +63,6 @@ export class Contests {
 
   private openContest(usableRound: OfferRound, ordinal: number): void {
     const chapter = this.openOfferChapter('contest', usableRound, ordinal)
-    chapter.isLargeRound =
-      this.scan.scenario.agents.length >= MIN_AGENTS_OF_DATA_CENTRE &&
-      contenderCount(this.scan, usableRound.allocation.ordinal) > MAX_FRAMEWORKS_WITH_OWN_ROWS
     usableRound.allocation.contestChapter = chapter
     this.lastContestChapter = chapter
     // The allocation's rounds so far went to the idle chapter. The contest repeats them, without a second stop.
@@ -80,12 +81,17 @@ export class Contests {
       allocation.rounds.every((other) => other === round) && ordinal === round.sentOrdinal
         ? allocation.ordinal
         : ordinal
-    return createChapter(this.scan, visibleFromOrdinal, {
+    const chapter = createChapter(this.scan, visibleFromOrdinal, {
       kind: 'offer',
       origin,
       subject,
       firstOrdinal: allocation.ordinal,
     })
+    // An idle chapter may begin while most frameworks are still registering.
+    chapter.isLargeRound =
+      hasLargeRounds(this.scan) &&
+      (origin === 'idle' || contenderCount(this.scan, allocation.ordinal) > MAX_FRAMEWORKS_WITH_OWN_ROWS)
+    return chapter
   }
 
   /**

@@ -143,6 +143,12 @@ export class Scan {
     )
   }
 
+  /** Like `isSentToScheduler`, but a message that was lost on the way does not count. */
+  reachesScheduler(sentOrdinals: readonly number[], untilOrdinal: number): boolean {
+    const unlost = sentOrdinals.filter((sent) => this.deliveryAt(sent, untilOrdinal) !== 'lost')
+    return this.isSentToScheduler(unlost, untilOrdinal)
+  }
+
   /** The kind of a simulated component, such as `agent` or `scheduler`; not a Mesos role. */
   role(component: string): Role {
     const isAgent = (id: string): boolean => !this.frameworks.has(baseComponentOf(id))

@@ -1,4 +1,5 @@
 import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { findPartPositions } from '#features/lessons/derive/lessonProgress.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { applyPatch, makePatch } from '#model/patch.ts'
 import { withAction } from '#model/scenario/edit.ts'
@@ -10,6 +11,7 @@ import { lessonForAddressBar, lessonForSharedLink } from '#store/links/playingLe
 import { addressBarFragment, linkOfLesson } from '#store/links/writeLink.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
 import { isLessonText, playLessonFile } from './lessonLink.ts'
+import RELEASED_LINKS from './releasedLinks.fixture.json'
 
 const submit = (id, password) => ({
   do: 'submitApp',
@@ -19,14 +21,16 @@ const submit = (id, password) => ({
 const lessonOf = (parts, scenario = PLAYGROUND) => ({ version: 1, kind: 'lesson', title: 'Mine', scenario, parts })
 
 /** Opens a link and waits for its lesson or its notice. */
-async function opened(link: string) {
+async function opened(link: string, { stopsAtNotice = true } = {}) {
   const { app, work } = nearApp()
   await openLink(app.opener, link, { restore: false })
   await vi.waitFor(
     () => {
       work()
       const { lesson, isSeekingPart } = app.panels.getState()
-      expect((lesson !== null && !isSeekingPart) || app.store.getState().notices.length > 0).toBe(true)
+      expect((lesson !== null && !isSeekingPart) || (stopsAtNotice && app.store.getState().notices.length > 0)).toBe(
+        true,
+      )
     },
     { timeout: 60_000 },
   )
@@ -141,4 +145,11 @@ it('addresses a lesson that is too large for a link by its workspace, except in 
     addressBarFragment({ ...app.store.getState(), embed }, { source: lessonOf([{ text }]), part: 0 })
   expect(await address(false)).toMatch(/^#\/kept\//)
   expect(await address(true)).toBeNull()
+})
+
+it.each(RELEASED_LINKS)('opens a link of $release at the moment of part $part of $id', async ({ id, part, link }) => {
+  const shown = await opened(link, { stopsAtNotice: false })
+  expect([shown.lesson.id, shown.part + 1]).toEqual([id, part])
+  const { stop } = findPartPositions(shown.lesson, shown.branches[shown.current].trace)[shown.part]
+  expect(shown.cursor.ordinal).toBe(stop.ordinal)
 })

@@ -75,15 +75,17 @@ export async function playLessonOnOpenRun(app: App, lesson: Lesson, partIndex: n
   intents.setView(view)
   // A link of an older release may name part 3, but a position that now lies in part 2. Seeking there would show
   // part 2, so the position is then ignored.
-  if (!belongsToEarlierPart(app, lesson, cursor)) intents.seek(cursor)
+  if (!liesBeforeShownPart(app, lesson, cursor)) intents.seek(cursor)
   intents.select(selection)
 }
 
-function belongsToEarlierPart({ store, panels }: App, lesson: Lesson, { ordinal }: Cursor): boolean {
+function liesBeforeShownPart({ store, panels }: App, lesson: Lesson, { ordinal }: Cursor): boolean {
   const shownPart = panels.getState().part
   const { trace } = currentBranch(store.getState())
-  const partAtCursor = lessonProgress(lesson, trace, { ordinal, shown: shownPart }).part
-  return partAtCursor < shownPart
+  const { part, partPositions } = lessonProgress(lesson, trace, { ordinal, shown: shownPart })
+  // Only a built-in lesson can begin later than it did when the link was made.
+  const isBeforeLesson = lesson.id !== undefined && ordinal < (partPositions[0]?.stop?.ordinal ?? -1)
+  return isBeforeLesson || part < shownPart
 }
 
 /** Whether an imported file is meant to be a lesson, even if its JSON is broken. */

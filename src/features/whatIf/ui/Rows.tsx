@@ -33,7 +33,7 @@ function legendText(words: WhatIfWords, plan: Plan, outcomes: readonly Outcome[]
       sum(agents, (agent) => agent[resourceOf(plan)]),
     )
     return count === 0 || showsTeams(plan, outcomes[0])
-      ? t('legend.teams')
+      ? t('legend.teams', { name: workload.id })
       : t('legend.agents', { name: workload.id, count, total })
   }
   const shades = (['old', 'duplicates', 'unreported'] as const).filter((part) =>

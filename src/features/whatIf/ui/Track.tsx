@@ -42,12 +42,13 @@ export const Track = memo(function Track({ outcome, startMs, endMs, top, markKin
     <svg
       className={styles.track}
       data-versions={track.some(({ old }) => old > 0) || undefined}
+      data-duplicates={track.some(({ duplicates }) => duplicates > 0) || undefined}
       data-picture
       aria-hidden
     >
       <svg viewBox={`0 0 ${WIDTH} ${top}`} preserveAspectRatio="none">
         {Object.entries(LAYERS).map(([layer, count]) => (
-          <path key={layer} data-layer={layer} d={areaOf(count)} />
+          <path key={layer} data-layer={layer} vectorEffect="non-scaling-stroke" d={areaOf(count)} />
         ))}
         {hasCrosses ? null : (
           <path

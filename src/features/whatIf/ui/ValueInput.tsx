@@ -73,7 +73,9 @@ export function ValueInput({ plan, value, onChange }: ValueInputProps): ReactNod
         aria-describedby={errorId}
         onChange={({ target }) => type(target)}
       />
-      {unitKey ? <span>{t(unitKey, { n: '' })}</span> : null}
+      {unitKey ? (
+        <span style={{ visibility: value === null ? 'hidden' : undefined }}>{t(unitKey, { n: '' })}</span>
+      ) : null}
       <small aria-hidden>
         <span>{textOf(stops[0])}</span> <span>{textOf(stops.at(-1))}</span>
       </small>

@@ -50,6 +50,15 @@ function partOf(part: number, total: number, { t }: WhatIfWords): Cell {
   return { text: t('unit.part', { part, total }), tone: part === 0 && total > 0 ? 'trouble' : undefined }
 }
 
+/** Free resources are a cost while instances wait beside them. */
+function idleWarning(
+  placement: Outcome['placement'],
+  resource: 'cpus' | 'mem',
+  { t }: WhatIfWords,
+): Omit<Cell, 'text'> {
+  return placement?.waiting && placement.free[resource] > 0 ? { detail: t('leftIdle'), tone: 'warning' } : {}
+}
+
 const markCount: Figure['cell'] = (outcome, { number }) => ({ text: number(outcome.markCount) })
 const isProcess = ({ target }: Plan): boolean => target.workload.kind === 'process'
 
@@ -97,10 +106,16 @@ const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
   failures: { cell: markCount },
   declines: { cell: markCount },
   running: { cell: ({ service, wanted }, words) => partOf(service.serving, wanted, words) },
-  freeCpus: { cell: ({ placement }, { number }) => ({ text: number(placement?.free.cpus ?? 0, 2) }) },
+  freeCpus: {
+    cell: ({ placement }, words) => ({
+      text: words.number(placement?.free.cpus ?? 0, 2),
+      ...idleWarning(placement, 'cpus', words),
+    }),
+  },
   freeMemory: {
-    cell: ({ placement }, { t, number }) => ({
-      text: t('unit.gb', { n: number((placement?.free.mem ?? 0) / MB_PER_GB, 1) }),
+    cell: ({ placement }, words) => ({
+      text: words.t('unit.gb', { n: words.number((placement?.free.mem ?? 0) / MB_PER_GB, 1) }),
+      ...idleWarning(placement, 'mem', words),
     }),
   },
 }

@@ -10,7 +10,7 @@ import { CAPABILITIES } from '../../scenario/framework.ts'
 import { withExplicitPorts } from '../../scenario/leaves.ts'
 import { MAX_MS } from '../../scenario/shape.ts'
 import type { Notes } from '../note.ts'
-import { noteFailedTasks } from './failedTasks.ts'
+import { countFailedTasks } from './failedTasks.ts'
 import { masterSettingsFromDump } from './flags.ts'
 import { allocateOnAgent, ROUNDING_ERROR_MILLI } from './freeResources.ts'
 import { marathonFlagsFor, savedOrGuessedApps } from './marathon.ts'
@@ -106,6 +106,8 @@ function frameworkDocument(draft: FrameworkDraft, savedApps: SavedApps | undefin
   const { name, roles, active } = framework
   const failoverTimeoutMs = Math.min(MAX_MS, Math.round(framework.failoverTimeoutMs))
   const singleRole = role === '*' ? {} : { role }
+  const apps = savedApps ? savedOrGuessedApps(tasks, savedApps, role, notes) : null
+  const failedTasks = countFailedTasks(framework, apps, notes)
   const common = {
     id,
     frameworkId: framework.id,
@@ -114,9 +116,8 @@ function frameworkDocument(draft: FrameworkDraft, savedApps: SavedApps | undefin
     capabilities: CAPABILITIES.filter((capability) => framework.capabilities.includes(capability)),
     // An inactive framework with tasks is simulated as after a master failover: its scheduler never connects.
     ...(active || tasks.length === 0 ? {} : { startAtMs: NEVER_MS }),
+    ...(failedTasks.length > 0 && { failedTasks }),
   }
-  const apps = savedApps ? savedOrGuessedApps(tasks, savedApps, role, notes) : null
-  noteFailedTasks(framework, apps, notes)
   if (!apps) return { ...common, kind: 'batch', checkpoint: framework.checkpoint, failoverTimeoutMs }
   const pods = apps.filter(isPodDocument)
   return {

@@ -29,6 +29,7 @@ import { streamEnded } from './http.ts'
 import { instanceMachine } from './instanceMachine.ts'
 import { restoreInstance } from './instances.ts'
 import { awaitsLaunchTimeout, KILL_EFFECTS, killMachine, resumeKills } from './kills.ts'
+import { awaitsCheck } from './pendingChecks.ts'
 import { LAUNCHER_EFFECTS, launcherMachine } from './launcher.ts'
 import { marathonMachine } from './machine.ts'
 import { storeManualAnswer } from '../offerAnswers.ts'
@@ -160,6 +161,7 @@ export function defineMarathon(podCode: PodCode | null): Definition {
     },
     effects: { ...followedBySettle(effects), ...EFFECTS_WITHOUT_SETTLE },
     awaitsTimeout: (data, now) => awaitsLaunchTimeout(data as MarathonData, now),
+    awaitsCheck: (data, now, healthSetAtMs) => awaitsCheck(data as MarathonData, now, healthSetAtMs),
   })
 }
 

@@ -77,8 +77,8 @@ export const DRAINING = lesson({
       subjects: [CURRENT_ROW, highlight('track', '/shop')],
       title: both('The shop is down', '商店中断服务'),
       text: both(
-        'Both bars end at the same moment, and {running:/shop} of 2 instances are running. Two instances only protect you if they run on different machines.',
-        '两条时间条在同一时刻结束，2 个实例中有 {running:/shop} 个在运行。两个实例只有分布在不同机器上才有保护作用。',
+        'Both tasks are killed at the same moment, and {running:/shop} of 2 instances are running. Two instances only protect you if they run on different machines.',
+        '两个任务在同一时刻被终止，2 个实例中有 {running:/shop} 个在运行。两个实例只有分布在不同机器上才有保护作用。',
       ),
       notes: both('Count the seconds until the shop is back.', '数一数过了几秒商店才重新开张。'),
     },

@@ -95,7 +95,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: nthSincePreviousPart(2, sent('launchTask')),
-      subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('A custom executor', '自定义执行器'),
       text: both(
         'The second framework brings its own executor. Both of its tasks were queued on the agent until that one executor had registered.',
@@ -108,15 +108,11 @@ export const EXECUTORS = lesson({
     },
     {
       moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'custom' })),
-      subjects: [
-        lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:custom' })),
-        highlight('task', 'x-0'),
-        highlight('task', 'x-1'),
-      ],
+      subjects: [lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:custom' })), highlight('agent', 'agent-1')],
       title: both('Two tasks in one executor', '一个执行器，两个任务'),
       text: both(
-        'Both are running, and neither reported TASK_STARTING: the executor decides which states to report. Next comes BCS, Tencent’s BlueKing Container Service, which goes a step further.',
-        '两个任务都在运行，而且都没有上报 TASK_STARTING：上报哪些状态由执行器决定。接下来是更进一步的 BCS（腾讯蓝鲸容器服务）。',
+        'The frame around the two blocks on agent-1 is their executor. Neither task reported TASK_STARTING: the executor decides which states to report. Next comes BCS, Tencent’s BlueKing Container Service, which goes a step further.',
+        'agent-1 上框住两个方块的边框就是它们的执行器。两个任务都没有上报 TASK_STARTING：上报哪些状态由执行器决定。接下来是更进一步的 BCS（腾讯蓝鲸容器服务）。',
       ),
       notes: both(
         'Compare the states with those of the first task: no executor reports TASK_STAGING, and TASK_STARTING may be missing.',

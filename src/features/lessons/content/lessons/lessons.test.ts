@@ -10,11 +10,13 @@ import {
   diagramSubjects,
   machineOfSubject,
   type DisplayedRun,
+  rowAt,
   timelineTargets,
 } from '#derive/subjects/lessonSubject.ts'
 import { termsOfParts } from '#features/lessons/derive/lessonTerms.ts'
 import { laneFacts } from '#derive/panels/laneFacts.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
+import { diagnose } from '#derive/why/explain.ts'
 import { partTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { simulateLesson, type LessonRun } from '#features/lessons/store/learning/lessonRun.ts'
 import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
@@ -23,6 +25,7 @@ import { parseLesson } from '#model/lesson/parse.ts'
 import type { Action } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { CHALLENGES } from '../gallery/lessons.ts'
+import { taskStateSeenBy } from './events.ts'
 import { LESSONS, loadLessons } from './index.ts'
 import { outcomeOf, played, scenarioOf, traceOf } from './runs.fixture.ts'
 import { TOPICS } from './topics.ts'
@@ -231,6 +234,36 @@ it.each([
   const { model, cursor } = shownAt(lesson, run, n - 1)
   const results = model.chaptersAt(cursor).map(({ result }) => result)
   expect(results.filter((result) => /^waiting: (no agent|Marathon has not)/.test(result))).toEqual([])
+})
+
+it.each([
+  ['quota', 4, 'prod’s quota first, then dev’s turn: gets the offer'],
+  ['quota', 5, 'dev has tasks to run: waiting: the free resources are guaranteed to role prod'],
+  ['two-acknowledgements', 11, 'batch reconciles its tasks: 1 task staging'],
+])('a chapter of %s says what the text of part %i says', async (id, n, line) => {
+  const lesson = lessons.find((one) => one.id === id)
+  const { model, cursor } = shownAt(lesson, await played(lesson), n - 1)
+  expect(model.chaptersAt(cursor).map(({ label, result }) => `${label}: ${result}`)).toContain(line)
+})
+
+it('does not call a task starting whose launch has just been lost', async () => {
+  const { trace, document, partPositions } = await played(lessons.find(({ id }) => id === 'two-acknowledgements'))
+  const moment = { trace, scenario: scenarioOf(document), ...partPositions[9].stop }
+  expect(diagnose(moment, { framework: 'batch' })).toMatchObject({ why: 'Starting', facts: { how: 'unheard' } })
+})
+
+it('points at the row of an outcome while another chapter is still open', async () => {
+  const lesson = lessons.find(({ id }) => id === 'executors')
+  const run = await played(lesson)
+  const { document, trace, stop } = outcomeOf(run, {
+    text: 'The command executor',
+    actions: [{ do: 'crashExecutor', executor: 'job@agent-1' }],
+    moment: taskStateSeenBy('TASK_FAILED', 'scheduler', { task: 'job' }),
+  })
+  const shown = { ...shownAt(lesson, { ...run, document, trace }, lesson.parts.length - 1), cursor: stop.ordinal }
+  const [record] = diagramSubjects(shown, [{ kind: 'row' }]).records
+  const body = shown.model.bodyAt(shown.model.chapterOf(record, stop.ordinal), stop.ordinal)
+  expect(rowAt(body, body.indexOf(record)).label).toMatch(/^job failed/)
 })
 
 it('lesson 8 does not mark Marathon as down above the row in which it steps down', async () => {

@@ -26,7 +26,7 @@ export const OUTSIDE_MARATHON = lesson({
   parts: [
     {
       moment: { atMs: 2000 },
-      subjects: [lastRowOf(sent('ResourceOffersMessage')), highlight('agent', 'agent-1')],
+      subjects: [highlight('agent', 'agent-1')],
       title: both('Eight CPUs are free, three are needed', '八个 CPU 空闲，需要三个'),
       text: both(
         'Marathon runs in the role dev, which an operator has limited to 2 CPUs. An app with three instances of 1 CPU is coming.',
@@ -88,7 +88,10 @@ export const OUTSIDE_MARATHON = lesson({
         '上次拒绝留下的过滤器没有造成妨碍：它只挡住不比原来更大的邀约。第二个代理节点也已加入。',
       ),
       question: prediction({
-        text: both('agent-1 drops off the network. When will Marathon know?', 'agent-1 断网了。Marathon 何时会知道？'),
+        text: both(
+          'agent-1 loses its link to the master. When will Marathon know?',
+          'agent-1 与管理节点断开了。Marathon 何时会知道？',
+        ),
         answers: [
           both('Within a second or two', '一两秒之内'),
           both('After about 15 seconds', '大约 15 秒之后'),

@@ -114,8 +114,8 @@ export const QUOTA = lesson({
       subjects: [highlight('track', 'shares'), highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('Guaranteed resources are held back', '保证的资源会被留出来'),
       text: both(
-        'dev only gets {cpus:dev} of the 8 CPUs: the allocator keeps enough free to meet prod’s guarantee. This is called headroom, and it can look like waste.',
-        'dev 只能用 8 个 CPU 中的 {cpus:dev} 个：分配器会留出足够的空闲资源来满足 prod 的保证量。这叫余量（headroom），看起来可能像浪费。',
+        'dev only gets {cpus:dev} of the 8 CPUs: the allocator keeps the rest out of its offers, to meet prod’s guarantee. This is called headroom, and it can look like waste.',
+        'dev 只能用 8 个 CPU 中的 {cpus:dev} 个：为了满足 prod 的保证量，分配器不把其余的放进给 dev 的邀约。这叫余量（headroom），看起来可能像浪费。',
       ),
       notes: both(
         'Idle CPUs and a waiting role at the same time: this is when people open tickets. The reason is headroom.',

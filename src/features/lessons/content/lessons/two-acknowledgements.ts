@@ -230,8 +230,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       subjects: [lastRowOf(sent('RECONCILE')), lastRowOf(sent('StatusUpdateMessage'))],
       title: both('The master only knows what it sent', '管理节点只知道自己发过什么'),
       text: both(
-        'The answer is TASK_STAGING: the master counts the task as starting, and never learned that its launch was lost.',
-        '答复是 TASK_STAGING：管理节点认为任务正在启动，却不知道启动消息已经丢失。',
+        'The answer is TASK_STAGING: the master has sent the task to its agent, and never learned that the message was lost.',
+        '答复是 TASK_STAGING：管理节点已把任务发往代理节点，却不知道这条消息已经丢失。',
       ),
       question: {
         text: both('Which of these gets the work done?', '哪种做法能让这项工作运行起来？'),

@@ -74,7 +74,7 @@ function sanitizeMissed(value: unknown): Record<string, readonly string[]> {
   )
 }
 
-function sanitizeAnswers(value: unknown): GivenAnswers {
+export function sanitizeAnswers(value: unknown): GivenAnswers {
   return sanitizeEntries(value, ({ index, isJudged }) =>
     Number.isInteger(index) ? { index: toCount(index), isJudged: isJudged === true } : { index: null, isJudged: false },
   )

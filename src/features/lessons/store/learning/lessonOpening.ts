@@ -17,6 +17,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { learnerProgressStore } from './learning.ts'
 import { saveLessonWorkspace } from './saveProgress.ts'
 import { goToPart } from './lessonPlay.ts'
+import { answersInTab } from './tabAnswers.ts'
 
 /** Stops the subscription that ends the open lesson when another workspace is opened. */
 const UNSUBSCRIBE_BY_APP = new WeakMap<App, () => void>()
@@ -52,10 +53,11 @@ function isLessonScenarioOpen(app: App, lesson: Lesson): boolean {
   return sameJson(currentBranch(app.store.getState()).document.title, lesson.scenario.title)
 }
 
-/** The answers that were given in the open workspace. */
+/** The answers that were given before a reload. The editor's preview begins without any. */
 function earlierAnswers(app: App, lesson: Lesson): GivenAnswers {
-  const { lesson: open, givenAnswers } = app.panels.getState()
+  const { lesson: open, givenAnswers, editor } = app.panels.getState()
   if (open === lesson) return givenAnswers
+  if (!LESSONS.some(({ id }) => id === lesson.id)) return editor === null ? answersInTab(lesson) : {}
   const saved = learnerProgressStore(app).getState().lessons[lesson.id ?? '']
   return (saved?.run === app.store.getState().workspace && saved.answers) || {}
 }

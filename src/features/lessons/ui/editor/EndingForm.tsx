@@ -8,8 +8,7 @@ import { isSettingId, SETTING_IDS } from '#model/settings/ids.ts'
 import type { ReactNode } from 'react'
 import { SelectField } from '#ui/widgets/Field.tsx'
 import { useWords } from '#ui/widgets/context.ts'
-import { AddButton, TextField } from './fields.tsx'
-import styles from './form.module.css'
+import { AddButton, Folded, TextField } from './fields.tsx'
 import { PartSelect } from './PartSelect.tsx'
 import { focusAfterRender, type OnChange, useEditorWords } from './useEditor.ts'
 
@@ -75,8 +74,7 @@ export function EndingForm({ lesson, onChange }: EndingFormProps): ReactNode {
     focusAfterRender(`[name=takeaway${takeaways.length}]`)
   }
   return (
-    <details className={styles.more}>
-      <summary>{t('ending')}</summary>
+    <Folded title={t('ending')}>
       {takeaways.map((takeaway, index) => (
         <TextField
           key={index}
@@ -91,6 +89,6 @@ export function EndingForm({ lesson, onChange }: EndingFormProps): ReactNode {
       ))}
       {takeaways.length < LESSON_LIMITS.takeaways ? <AddButton label={t('takeaway.add')} onClick={add} /> : null}
       <NextFields lesson={lesson} onChange={onChange} />
-    </details>
+    </Folded>
   )
 }

@@ -11,7 +11,7 @@ import { itemText } from '../challenge/goalText.ts'
 import { useIsSolved } from '../challenge/useVerdict.ts'
 import { ConditionForm } from './ConditionForm.tsx'
 import { isConditionComplete, namesInRun, newCondition } from './conditions.ts'
-import { AddButton, Section } from './fields.tsx'
+import { AddButton, Folded, Section } from './fields.tsx'
 import styles from './form.module.css'
 import { GoalHelp } from './GoalHelp.tsx'
 import { focusAfterRender, type OnChange, useEditorWords } from './useEditor.ts'
@@ -53,11 +53,10 @@ function Rules({ goal, onChange }: Omit<GoalFormProps, 'lesson'>): ReactNode {
     return <CheckField key={kind} label={itemText({ kind }, words)} checked={isForbidden} onChange={toggle} />
   }
   return (
-    <details className={styles.more}>
-      <summary>{words.t('rules')}</summary>
+    <Folded title={words.t('rules')}>
       {selectableRules(goal, initial).map(ruleCheckbox)}
       {SHORTCUTS.map(cheatCheckbox)}
-    </details>
+    </Folded>
   )
 }
 

@@ -7,7 +7,7 @@ import { Tabs } from '#ui/widgets/Tabs.tsx'
 import { useApp } from '#ui/widgets/context.ts'
 import styles from './editor.module.css'
 import { EndingForm } from './EndingForm.tsx'
-import { TextField } from './fields.tsx'
+import { Folded, TextField } from './fields.tsx'
 import { Footer } from './Footer.tsx'
 import formStyles from './form.module.css'
 import { PartItem } from './PartItem.tsx'
@@ -45,11 +45,10 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
             ))}
           </ol>
           <EndingForm lesson={lesson} onChange={change} />
-          <details className={formStyles.more}>
-            <summary>{t('details')}</summary>
+          <Folded title={t('details')}>
             <TextField of={lesson} field="subtitle" onChange={change} label={t('subtitle')} />
             <TextField of={lesson} field="summary" onChange={change} label={t('summary')} isLong />
-          </details>
+          </Folded>
         </>
       )}
     </>

@@ -1,4 +1,6 @@
 /** Form for one part of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
+import { resultAt } from '#derive/result/result.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { openPart, currentMomentAndView } from '#features/lessons/store/authoring/editorRun.ts'
 import { changeLesson, lessonEditorStore } from '#features/lessons/store/authoring/editorState.ts'
 import { withMomentAndView } from '#features/lessons/store/authoring/lessonEdits.ts'
@@ -10,7 +12,7 @@ import { Button } from '#ui/widgets/Button.tsx'
 import { CheckField } from '#ui/widgets/Field.tsx'
 import { useApp, useBranch, useSession } from '#ui/widgets/context.ts'
 import { newGoal } from './conditions.ts'
-import { AddButton, Section, TextField } from './fields.tsx'
+import { AddButton, Folded, Section, TextField } from './fields.tsx'
 import styles from './form.module.css'
 import { GoalForm } from './GoalForm.tsx'
 import { NEW_QUESTION, QuestionForm } from './QuestionForm.tsx'
@@ -66,6 +68,12 @@ function TaskForm({ task, onChange }: Readonly<{ task: Task; onChange: OnChange<
   )
 }
 
+function ResultPreview({ moment }: { readonly moment: TraceMoment }): ReactNode {
+  const words = useEditorWords()
+  const result = useMemo(() => resultAt(moment, words), [moment, words])
+  return <p className={result ? 'muted' : styles.warning}>{result?.headline ?? words.t('part.noResult')}</p>
+}
+
 export function PartForm({ lesson, index, stop }: PartFormProps): ReactNode {
   const { t } = useEditorWords()
   const change = usePartChange(index)
@@ -103,6 +111,7 @@ export function PartForm({ lesson, index, stop }: PartFormProps): ReactNode {
         checked={part.showsResult === true}
         onChange={(isOn) => change({ showsResult: isOn || undefined })}
       />
+      {part.showsResult && moment ? <ResultPreview moment={moment} /> : null}
       {question ? <QuestionForm question={question} parts={lesson.parts} index={index} onChange={change} /> : null}
       {task ? <TaskForm task={task} onChange={(next, field) => change({ task: next }, field)} /> : null}
       {goal ? <GoalForm lesson={lesson} goal={goal} onChange={(next, field) => change({ goal: next }, field)} /> : null}
@@ -110,10 +119,9 @@ export function PartForm({ lesson, index, stop }: PartFormProps): ReactNode {
         {question ? null : <AddButton name="addQuestion" label={t('question.add')} onClick={addQuestion} />}
         {goal || task ? null : <AddButton name="addGoal" label={t('goal.add')} onClick={addGoal} />}
       </div>
-      <details className={styles.more}>
-        <summary>{t('part.notes')}</summary>
+      <Folded title={t('part.notes')}>
         <TextField of={part} field="notes" onChange={change} label={t('part.notes')} isBare isLong />
-      </details>
+      </Folded>
     </div>
   )
 }

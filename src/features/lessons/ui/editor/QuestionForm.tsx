@@ -102,7 +102,13 @@ export function QuestionForm({ question, parts, index, onChange }: QuestionFormP
           onChange={(judgedAt) => change({ judgedAt })}
         />
       ) : null}
-      <TextField of={question} field="explanation" onChange={change} label={t('question.explanation')} isLong />
+      <TextField
+        of={question}
+        field="explanation"
+        onChange={change}
+        label={t(question.predicts ? 'question.laterExplanation' : 'question.explanation')}
+        isLong
+      />
     </Section>
   )
 }

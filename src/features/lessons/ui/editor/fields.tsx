@@ -73,3 +73,16 @@ export function AddButton({ label, ...button }: ComponentProps<'button'> & { rea
     </Button>
   )
 }
+
+/** Fields that are folded away. They come last in a scrolling form, so opening them brings them into view. */
+export function Folded({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
+  return (
+    <details
+      className={styles.more}
+      onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
+    >
+      <summary>{title}</summary>
+      {children}
+    </details>
+  )
+}

@@ -66,3 +66,10 @@ it('asks for a later part if the last one has a prediction', () => {
     { part: 0, text: expect.stringContaining('needs a later part') },
   ])
 })
+
+it('asks for the correct answer of a prediction', () => {
+  const lesson = lessonWith({ ...QUESTION, answers: [{ text: 'Yes' }, { text: 'No' }], predicts: true })
+  expect(findDraftProblems(wordsFor('en', 'lessonEditor'), lesson)).toEqual([
+    { part: 0, text: expect.stringContaining('mark the correct answer') },
+  ])
+})

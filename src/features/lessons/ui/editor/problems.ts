@@ -1,5 +1,6 @@
 /** Validates a draft lesson before it is previewed or shared. */
 import { translatedError } from '#content/locales/errorText.ts'
+import { hasRightAnswer } from '#features/lessons/derive/questions.ts'
 import { nonBlankText, playableLesson } from '#features/lessons/store/authoring/lessonEdits.ts'
 import { solvedScenario } from '#features/lessons/store/learning/challenge.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
@@ -16,6 +17,7 @@ function problemKeyOf(part: Part, { scenario, parts }: Lesson) {
   if (!isOpenQuestion && answers.some(({ text, correct }) => correct && !nonBlankText(text))) return 'problem.correct'
   const playsOwnOutcome = answers.some(({ actions, moment }) => actions ?? moment)
   if (question?.predicts && part === parts.at(-1) && !playsOwnOutcome) return 'problem.prediction'
+  if (question?.predicts && !isOpenQuestion && !hasRightAnswer(question)) return 'problem.unjudged'
   const isSolutionOutdated = goal?.solution && !solvedScenario(scenario, goal.solution)
   if (isSolutionOutdated) return 'problem.solution'
   return goal && !goal.conditions.every(isConditionComplete) ? 'problem.name' : null

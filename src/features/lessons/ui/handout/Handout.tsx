@@ -54,7 +54,7 @@ function PrintPreview({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const [printsAnswers, setPrintsAnswers] = useState(false)
   const isUserMade = lesson.id === undefined // Only built-in lessons have an id.
   const [hasWritingLines, setWritingLines] = useState(isUserMade)
-  const { trace, pictures, isDone, offscreenRenderer } = usePictures(lesson)
+  const { trace, scenario, pictures, isDone, offscreenRenderer } = usePictures(lesson)
   const address = useAddress()
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
   const hasQuestions = Boolean(lesson.review?.length) || lesson.parts.some(({ question, goal }) => question ?? goal)
@@ -78,7 +78,7 @@ function PrintPreview({ lesson }: { readonly lesson: Lesson }): ReactNode {
           {sharing.isSensitive && isUserMade ? <Privacy {...sharing} /> : null}
         </div>
         <Sheets
-          {...{ lesson, trace, pictures, printsAnswers, hasWritingLines }}
+          {...{ lesson, trace, scenario, pictures, printsAnswers, hasWritingLines }}
           pageUrl={address.pageUrl}
           includesSecrets={sharing.includesSecrets}
         />

@@ -1,5 +1,7 @@
 /** Content of a handout: head with link, parts with pictures, questions with room for answers, glossary, answers. */
 import { TERMS } from '#content/glossary/terms.ts'
+import { resultAt } from '#derive/result/result.ts'
+import type { Result } from '#derive/result/types.ts'
 import { termsOfParts } from '#features/lessons/derive/lessonTerms.ts'
 import { partTextFormatter, type LessonTextFormatter } from '#features/lessons/derive/placeholders.ts'
 import { predictionsJudgedAt } from '#features/lessons/derive/questions.ts'
@@ -53,16 +55,27 @@ interface PartProps {
   readonly answered: readonly number[]
   readonly picture: Picture | null
   readonly stop: Cursor | null
+  readonly result: Result | null
   readonly format: LessonTextFormatter
   readonly hasWritingLines: boolean
 }
 
-function PartSheet({ part, index, answered, picture, stop, format, hasWritingLines }: PartProps): ReactNode {
+function PrintedResult({ result: { headline, phases } }: { readonly result: Result }): ReactNode {
+  const { colon, series } = useWords()
+  return (
+    <p>
+      <strong>{headline}</strong>
+      {phases.length > 0 ? colon + series(phases.map(({ time, label }) => `${time} ${label}`)) : null}
+    </p>
+  )
+}
+
+function PartSheet({ part, index, answered, picture, stop, result, format, hasWritingLines }: PartProps): ReactNode {
   const { t, seconds } = useWords('handout')
   const title = format(part.title)
   const name = t('part', { n: index + 1 })
   return (
-    <section className={styles.step}>
+    <section className={styles.step} data-predicts={part.question?.predicts || undefined}>
       <h2>{title === '' ? name : `${index + 1}. ${title}`}</h2>
       {picture ? (
         <figure>
@@ -73,6 +86,7 @@ function PartSheet({ part, index, answered, picture, stop, format, hasWritingLin
         </figure>
       ) : null}
       <p className={styles.written}>{format(part.text)}</p>
+      {result ? <PrintedResult result={result} /> : null}
       {answered.map((asked) => (
         <p key={asked}>
           <strong>{t('checkPrediction', { n: asked + 1 })}</strong>
@@ -96,15 +110,19 @@ function Glossary({ lesson }: { readonly lesson: Lesson }): ReactNode {
   )
 }
 
-interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'trace' | 'pictures'> {
+interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'trace' | 'scenario' | 'pictures'> {
   readonly printsAnswers: boolean
   readonly hasWritingLines: boolean
 }
 
-export function Sheets({ trace, pictures, printsAnswers, hasWritingLines, ...head }: SheetsProps): ReactNode {
+export function Sheets({ trace, scenario, pictures, printsAnswers, hasWritingLines, ...head }: SheetsProps): ReactNode {
   const words = useWords('handout')
   const { lesson } = head
   const formatOf = (index: number): LessonTextFormatter => partTextFormatter(words, lesson, trace, index)
+  const resultOf = (index: number): Result | null => {
+    const stop = stopOfPart(lesson, trace, index)
+    return scenario && stop && resultAt({ trace, scenario, ...stop }, words)
+  }
   return (
     <article className={styles.paper} lang={words.locale}>
       <Head {...head} />
@@ -115,6 +133,7 @@ export function Sheets({ trace, pictures, printsAnswers, hasWritingLines, ...hea
           answered={predictionsJudgedAt(lesson, index)}
           picture={pictures[index] ?? null}
           stop={stopOfPart(lesson, trace, index)}
+          result={part.showsResult ? resultOf(index) : null}
           format={formatOf(index)}
         />
       ))}

@@ -10,7 +10,7 @@ import { OffscreenRenderer } from '#ui/pictures/OffscreenRenderer.tsx'
 import type { Picture } from '#ui/pictures/picture.ts'
 import type { Shot } from '#ui/pictures/shot.ts'
 import { useApp } from '#ui/widgets/context.ts'
-import { simulateLessonForPrint, shotOfPart } from './partShots.ts'
+import { type SimulatedLesson, simulateLessonForPrint, shotOfPart } from './partShots.ts'
 import { unpackPicture } from './storedPicture.ts'
 
 const MAX_RECORDS = 200_000
@@ -24,7 +24,7 @@ const isShot = (slot: Slot): slot is Shot => slot !== null && 'trace' in slot
 /** `lesson` must stay the same while the caller is mounted. */
 export function usePictures(lesson: Lesson) {
   const { makeWorker, store } = useApp()
-  const [trace, setTrace] = useState(EMPTY_TRACE)
+  const [run, setRun] = useState<SimulatedLesson | null>(null)
   // One slot for each part; null until the lesson is simulated.
   const [slots, setSlots] = useState<readonly Slot[] | null>(null)
   useEffect(() => {
@@ -37,7 +37,7 @@ export function usePictures(lesson: Lesson) {
       const stored = await Promise.all(lesson.parts.map(async ({ picture }) => picture && unpackPicture(picture)))
       if (!isWanted) return
       const shotOf = (part: number) => simulated && shotOfPart(lesson, part, simulated, session.view.figure)
-      setTrace(simulated?.trace ?? EMPTY_TRACE)
+      setRun(simulated)
       setSlots(stored.map((picture, part) => picture ?? shotOf(part)))
     }
     void prepare()
@@ -57,7 +57,8 @@ export function usePictures(lesson: Lesson) {
   const onDrawn = (picture: Picture | null): void => setSlots(slots && slots.with(nextPart, picture))
   return {
     /** The event log of the lesson's run. Empty until it is simulated, and if that fails. */
-    trace,
+    trace: run?.trace ?? EMPTY_TRACE,
+    scenario: run?.scenario ?? null,
     /** By part, up to the first part that still has to be drawn. */
     pictures,
     isDone: slots !== null && !nextShot,

@@ -10,6 +10,7 @@ import { termsOfParts } from '#features/lessons/derive/lessonTerms.ts'
 import { learnerProgressStore } from '#features/lessons/store/learning/learning.ts'
 import { syncLessonWithPlayback } from '#features/lessons/store/learning/lessonPace.ts'
 import { saveProgress } from '#features/lessons/store/learning/saveProgress.ts'
+import { saveAnswersInTab } from '#features/lessons/store/learning/tabAnswers.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { failedNextCount } from '#store/session/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -28,6 +29,7 @@ import { SubjectPanels } from './SubjectPanel.tsx'
 import { useTaskRoute } from './TaskBox.tsx'
 import { useProgress } from './useLesson.ts'
 import { useLessonFocus } from './useLessonFocus.ts'
+import { useSlideText } from './useSlideText.ts'
 
 const GoalPanel = lazily(async () => (await import('../challenge/GoalPanel.tsx')).GoalPanel)
 
@@ -76,6 +78,7 @@ function useSavedProgress(lesson: Lesson, partIndex: number): void {
   const answers = useOpenPanels(({ givenAnswers }) => givenAnswers)
   useEffect(() => {
     if (LESSONS.some(({ id }) => id === lesson.id)) saveProgress(learnerProgressStore(app), lesson, partIndex, answers)
+    else if (app.panels.getState().editor === null) saveAnswersInTab(lesson, answers)
   }, [app, lesson, partIndex, answers])
 }
 
@@ -101,6 +104,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   useSavedProgress(lesson, partIndex)
   const page = `${lesson.id} ${isAtEnding ? 'ending' : partIndex}`
   const card = useLessonFocus(lesson, page, awaited)
+  useSlideText(card)
   const isTaskHidden = awaited === 'answer' && progress.task === 'open'
   const content = isAtEnding ? (
     <Ending lesson={lesson} progress={progress} />

@@ -19,6 +19,8 @@ function find({ selector, labels, legend }: Control): Element | undefined {
 /** Returns a function that removes the mark. */
 export function markNextControl(controls: readonly Control[]): () => void {
   let marked: Element | undefined
+  // Its panel may still be growing, or be pushed aside by another one.
+  const resizes = new ResizeObserver(() => marked?.scrollIntoView({ block: 'nearest' }))
   const update = (): void => {
     const next = controls.map(find).findLast(Boolean)
     // Redrawing an SVG element removes the attribute, so it is set again.
@@ -26,8 +28,9 @@ export function markNextControl(controls: readonly Control[]): () => void {
     if (next === marked) return
     marked?.removeAttribute(ATTRIBUTE)
     marked = next
-    // Its panel may still be growing.
     requestAnimationFrame(() => next?.scrollIntoView({ block: 'nearest' }))
+    resizes.disconnect()
+    for (const panel of next?.closest('aside')?.querySelectorAll('section') ?? []) resizes.observe(panel)
   }
   // A menu has `data-placed` once it is shown.
   const observer = new MutationObserver(update)
@@ -39,6 +42,7 @@ export function markNextControl(controls: readonly Control[]): () => void {
   update()
   return () => {
     observer.disconnect()
+    resizes.disconnect()
     // A section that was unfolded for the task would push the next part's subjects out of view.
     for (const control of controls) find(control)?.closest('aside details')?.removeAttribute('open')
     marked?.removeAttribute(ATTRIBUTE)

@@ -9,6 +9,7 @@ import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
 import { obstaclesText, factsWithoutFailureMessage } from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
+import { appsOnlyInDump } from '#derive/why/reported.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
@@ -130,7 +131,7 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
   const sinceKey = `since${unready === 0 ? '' : 'Unready'}${old === 0 ? '' : 'Old'}` as const
   return (
     <div className="stack" aria-live="polite">
-      {headline}
+      {facts.how === 'onlyInDump' ? <h3 className={styles.head}>{name}</h3> : headline}
       <p className={styles.first}>{whyText(words, explanation.why, facts, owner.framework)}</p>
       {obstacles === null ? null : <p className={styles.first}>{obstacles}</p>}
       {explanation.since === null || facts.deleting ? null : (
@@ -169,7 +170,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
   const { document } = currentBranch(useApp().store.getState())
   const subject = subjectOf(owner)
   const explanation = explain(moment, subject)
-  const words = useWords()
+  const words = useWords('why')
   const isInCaption = useIsInCaption(owner)
   const showsFixes = !isInCaption && mayHaveFixes(explanation)
   const cursor = { ordinal: moment.ordinal, at: moment.at }
@@ -179,6 +180,7 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
         <div className="stack">
           <WaitSummary explanation={explanation} owner={owner} />
           <Failures explanation={explanation} />
+          {explanation.failedInDump ? <p>{words.t('failedInDump', { count: explanation.failedInDump })}</p> : null}
           {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((warning, i) => (
             <p key={i}>{warningSentence(words, warning)}</p>
           ))}
@@ -198,7 +200,8 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
 /** A framework with apps waits only for what they wait for, so it is not listed besides them. */
 function ownersInTab({ trace, scenario, ordinal }: TraceMoment, tab: Tab): readonly Owner[] {
   const apps = existingApps(trace, ordinal).map(({ framework, point }) => ({ framework, app: point.id }))
-  if (tab === 'app') return apps
+  if (tab === 'app')
+    return [...apps, ...appsOnlyInDump(scenario).filter(({ app }) => !apps.some((one) => one.app === app))]
   const withApps = new Set(apps.map(({ framework }) => framework))
   return scenario.frameworks.flatMap(({ id }) => (withApps.has(id) ? [] : { framework: id, app: null }))
 }
@@ -206,5 +209,5 @@ function ownersInTab({ trace, scenario, ordinal }: TraceMoment, tab: Tab): reado
 /** The requested app or framework, else the first that waits. */
 function initialOwner(moment: TraceMoment, owners: readonly Owner[], requestedId: string | null): Owner | undefined {
   const requested = owners.find(({ framework, app }) => requestedId === (app ?? framework))
-  return requested ?? owners.find((owner) => explain(moment, subjectOf(owner)).waiting) ?? owners[0]
+  return requested ?? owners.find((owner) => explain(moment, subjectOf(owner)).since !== null) ?? owners[0]
 }

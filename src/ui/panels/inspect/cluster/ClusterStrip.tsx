@@ -25,7 +25,7 @@ import {
   sumOfTaskAmounts,
 } from './bars.ts'
 import { agentBar } from './taskBlocks.ts'
-import { agentSummary } from './cards.ts'
+import { agentSummary, sizeTexts } from './cards.ts'
 import { CPUS_AND_MEM } from './clusterText.ts'
 import { agentCardNotes, statusTone } from './notes.ts'
 
@@ -35,7 +35,7 @@ const BAR = { y: TEXT_LINE_HEIGHT + 1, height: MIN_LABELLED_HEIGHT }
 const HEIGHT = BAR.y + BAR.height
 const TEXT_Y = TEXT_LINE_HEIGHT / 2
 
-/** A note stands beside the name if it fits. An agent in trouble is still recognizable by its red name. */
+/** A note, or else the agent's size, stands beside the name if it fits. An agent in trouble also has a red name. */
 function agentCell(view: ClusterView, agent: AgentView): Scene {
   const { words, width } = view
   const key = `agent ${agent.id}`
@@ -46,7 +46,8 @@ function agentCell(view: ClusterView, agent: AgentView): Scene {
   const name = truncate(agent.id, width)
   const labels: Label[] = [{ key, x: 0, y: TEXT_Y, text: name, tone: statusTone(agent.status) ?? 'strong' }]
   const note = agentCardNotes(words, view, agent).find(({ isMinor, offeredTo }) => !isMinor || offeredTo !== undefined)
-  const text = note?.short?.find((form) => textWidth(name) + GAP + textWidth(form) <= width)
+  const forms = note ? note.short : sizeTexts(view, agent)
+  const text = forms?.find((form) => textWidth(name) + GAP + textWidth(form) <= width)
   if (text) labels.push({ key: `${key} state`, x: width, y: TEXT_Y, text, anchor: 'end', tone: note?.tone })
   const ariaLabel = `${agent.id}${words.colon}${agentSummary(view, agent)}`
   const target = { kind: 'agent', agent: agent.id } as const
@@ -65,7 +66,7 @@ function unusableBox(view: ClusterView, bar: Bar, agent: AgentView, texts: reado
   const taken = Math.max(agent.used.cpus, sumOfTaskAmounts(view.tasksOf(agent), bar))
   if (taken >= agent.total.cpus) return []
   const rect = barSegment(bar, taken, agent.total.cpus - taken)
-  const label = firstTextThatFits([...texts, '✕'], rect)
+  const label = firstTextThatFits([...texts, agent.status === 'joining' ? '…' : '✕'], rect)
   return [{ key: `${bar.key} unusable`, ...rect, variant: 'faded', color: view.color(null), label, isOverlay: true }]
 }
 

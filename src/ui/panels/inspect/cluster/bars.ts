@@ -35,6 +35,8 @@ export const MIN_BLOCK_PX = 4
 const BOLD_WIDTH_FACTOR = 1.1
 const BLOCK_GAP_PX = 1.5
 const LABEL_PADDING_PX = 4
+/** The offers to more frameworks than this are too narrow to tell apart, and share one box. */
+const MAX_SEPARATE_OFFERS = 12
 
 /** A bar of many agents together: one block for each framework. */
 export function summedBar(view: ClusterView, bar: Bar, usage: Usage): Box[] {
@@ -43,7 +45,19 @@ export function summedBar(view: ClusterView, bar: Bar, usage: Usage): Box[] {
     const color = view.color({ framework, app: null })
     return { key: `${bar.key} ${framework}`, ...barSegment(bar, from, amount), variant: 'solid', color, tip }
   })
-  return [...backgroundTrack(bar, usage), ...blocks, ...unusedBoxes(view, bar, usage)]
+  const unused =
+    usage.offeredTo.length > MAX_SEPARATE_OFFERS
+      ? [allOffersBox(view, bar, usage), ...unusedBoxes(view, bar, { ...usage, offeredTo: [] })]
+      : unusedBoxes(view, bar, usage)
+  return [...backgroundTrack(bar, usage), ...blocks, ...unused]
+}
+
+/** It has the colour of an offer in the field of agents. */
+function allOffersBox({ words }: ClusterView, bar: Bar, { used, offeredTo }: Usage): Box {
+  const amount = sum(offeredTo, ([, amounts]) => amounts[bar.measure])
+  const tip = words.t('offeredToMany', { amount: amountText(words, bar.measure, amount), frameworks: offeredTo.length })
+  const rect = barSegment(bar, used[bar.measure], amount)
+  return { key: `${bar.key} all offers`, ...rect, variant: 'hatched', color: 'var(--owner-7)', tip }
 }
 
 /** The position of an amount in a bar that holds `total`. A larger amount stays at the bar's end. */

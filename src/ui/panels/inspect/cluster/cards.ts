@@ -2,6 +2,7 @@
  * Lays out a small cluster as a `Scene` (boxes, labels and a height): a card for each agent, by rack or zone, and then
  * the waiting instances. The cards take the tallest shape (cardShapes.ts) with which all that fits the view's `room`.
  */
+import { getOrAdd } from '#base/collections.ts'
 import type { AgentView } from '#derive/cluster/agents.ts'
 import { agentsByPlace } from '#derive/cluster/places.ts'
 import { amountText } from '#derive/text/amounts.ts'
@@ -34,9 +35,12 @@ export function cardsScene(view: ClusterView, agentsWithCard = view.agents): Sce
   const places = agentsByPlace(view.moment, agentsWithCard)
   const notes = new Map(agentsWithCard.map((agent) => [agent, agentCardNotes(view.words, view, agent)]))
   const sideNotes = [...notes].flatMap(([agent, all]) => sideNoteOf(view, agent, all).short?.at(-1) ?? [])
-  const sceneIn = (shape: CardShape, openAgent: string | null): Scene => {
+  const sceneIn = (shape: CardShape, openAgent: string | null, closedCards = new Map<AgentView, Scene>()): Scene => {
     const layout = cardLayout(view, shape, sideNotes)
-    const card = (agent: AgentView) => agentCard(view, layout, agent, notes.get(agent) ?? [], agent.id === openAgent)
+    const card = (agent: AgentView): Scene => {
+      const make = (): Scene => agentCard(view, layout, agent, notes.get(agent) ?? [], agent.id === openAgent)
+      return agent.id === openAgent ? make() : getOrAdd(closedCards, agent, make)
+    }
     const cards = placesScene(view, places, shape.gap, (agents) => stackVertically(agents.map(card), shape.gap))
     return stackVertically([cards, waitingScene(view, layout)], shape.gap)
   }
@@ -47,8 +51,9 @@ export function cardsScene(view: ClusterView, agentsWithCard = view.agents): Sce
   const mayFit = (shape: CardShape): boolean => agentsWithCard.length * cardPitch(shape, thinBars) <= roomForCards
   const selected = view.highlight.agent
   for (const shape of CARD_SHAPES.filter(mayFit)) {
-    const scene = sceneIn(shape, null) // A click on a card must not change the shape of all.
-    if (scene.height <= room) return selected === null ? scene : sceneIn(shape, selected)
+    const closedCards = new Map<AgentView, Scene>()
+    const scene = sceneIn(shape, null, closedCards) // A click on a card must not change the shape of all.
+    if (scene.height <= room) return selected === null ? scene : sceneIn(shape, selected, closedCards)
   }
   return sceneIn(LOWEST_CARD, selected)
 }
@@ -65,7 +70,7 @@ export function agentButtonProps({ words, highlight }: ClusterView, agent: strin
 }
 
 /** An agent's size, and a shorter form of it. */
-function sizeTexts({ words }: ClusterView, { total }: AgentView): readonly [string, string] {
+export function sizeTexts({ words }: ClusterView, { total }: AgentView): readonly [string, string] {
   return [amountsText(words, total, CPUS_AND_MEM), amountText(words, 'cpus', total.cpus)]
 }
 

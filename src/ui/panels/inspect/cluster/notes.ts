@@ -12,6 +12,7 @@ import { type ClusterWords, offerText, ownerName } from './clusterText.ts'
 import { fitNote, type Note } from './fitNote.ts'
 import type { ClusterModel } from './model.ts'
 import type { Label } from './scene.ts'
+import { sharedExecutorNote } from './sharedExecutors.ts'
 
 const TROUBLE: ReadonlySet<AgentStatus> = new Set(['ignored', 'cutOff', 'down', 'unreachable', 'gone'])
 
@@ -20,7 +21,8 @@ export const statusTone = (status: AgentStatus): Label['tone'] => (TROUBLE.has(s
 export function agentCardNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const notes = agent.status === 'active' ? activeAgentNotes(words, model, agent) : statusNotes(words, model, agent)
   const count = overdueUpdates(model.moment, agent.id)
-  return count > 0 ? [...notes, { text: words.t('note.updates', { count }) }] : notes
+  const updates = count > 0 ? { text: words.t('note.updates', { count }) } : null
+  return [...notes, updates, sharedExecutorNote(words, model.tasksOf(agent))].filter((note) => note !== null)
 }
 
 /** Returns only the most important kind of note that applies. `model.fit` says where a waiting instance fits. */

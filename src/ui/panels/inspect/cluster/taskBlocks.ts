@@ -14,6 +14,7 @@ import * as bars from './bars.ts'
 import { nonZeroAmountsText, ownerName, taskRemarks, taskStateLabel } from './clusterText.ts'
 import type { ClusterView } from './model.ts'
 import type { Box } from './scene.ts'
+import { executorFrames, inExecutorOrder } from './sharedExecutors.ts'
 
 const MAX_ABBREVIATION_LENGTH = 16
 const OVERLAY_HEIGHT = 14
@@ -22,7 +23,7 @@ const COUNTABLE = { px: 7, maxFraction: 0.4 }
 const ROUNDING_ERROR = 0.0005
 
 export function agentBar(view: ClusterView, evenBar: bars.Bar, agent: AgentView): Box[] {
-  const tasks = view.tasksOf(agent).filter(({ amounts }) => amounts[evenBar.measure] > 0)
+  const tasks = inExecutorOrder(view.tasksOf(agent)).filter(({ amounts }) => amounts[evenBar.measure] > 0)
   const taskGroups = groups(tasks, (task) => `${ownerKey(task.owner)} ${taskMarksAt(view.moment, task).version}`)
   const inOrder = taskGroups.flatMap(([, group]) => group)
   const bar = withSmallTasksWidened(evenBar, inOrder, agent.total[evenBar.measure])
@@ -67,7 +68,8 @@ function groupBoxes(view: ClusterView, bar: bars.Bar, tasks: readonly TaskView[]
   const placed = bars.endToEnd(tasks, ({ amounts }) => amounts[bar.measure], groupFrom)
   const boxes = placed.map(({ item, from }) => taskBox(view, bar, item, from))
   const marks = taskMarksAt(view.moment, tasks[0] as TaskView)
-  return boxes.some((box) => hasFullLabel(view, box, marks)) ? boxes : withOverlayLabel(boxes, merged)
+  const labelled = boxes.some((box) => hasFullLabel(view, box, marks)) ? boxes : withOverlayLabel(boxes, merged)
+  return [...labelled, ...executorFrames(bar, tasks, groupFrom)]
 }
 
 /** A full label has an unabbreviated name and, during an upgrade, says "old" or "new". */

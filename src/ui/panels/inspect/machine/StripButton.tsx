@@ -19,7 +19,7 @@ function describe(words: Words, { kind, subject, keeper }: Strip, state: string)
   if (state === NOT_BEGUN)
     return isItself
       ? { name: t('state.notStarted'), meaning: t('strip.unstarted') }
-      : { name: t('strip.notYet'), meaning: t('strip.unheard') }
+      : { name: t(keeper.role === 'executor' ? 'strip.noTaskYet' : 'strip.notYet'), meaning: t('strip.unheard') }
   if (state !== VANISHED) return { name: stateText(words, state), meaning: stateMeaning(words, kind, state) }
   if (!isItself) return { name: t('strip.notKept'), meaning: t('strip.forgotten') }
   const name = t(keeper.role === 'process' ? 'state.gone' : 'state.down')
@@ -73,7 +73,7 @@ interface StripProps {
   readonly strip: Strip
   /** Whether the machine is about an instance, and not about a component itself. */
   readonly isOfInstance: boolean
-  /** An executor outlives its process, and a bare "running" would then read as the instance's state. */
+  /** An executor runs before and after its process, and a bare "running" would then read as the instance's state. */
   readonly isIdleExecutor: boolean
   readonly isChanged: boolean
   /** An open line also says what its state means. */

@@ -1,7 +1,7 @@
 /** The tab "State machines": a strip for each machine that one instance passes through. */
 import { type Chain, chainAt, chainOfTask } from '#derive/charts/chain.ts'
 import { endOfEvent } from '#derive/charts/changedMachine.ts'
-import { isChangedBy, stripAt } from '#derive/charts/strips.ts'
+import { isChangedBy, NOT_BEGUN, stripAt } from '#derive/charts/strips.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { taskAt } from '#derive/history/steps.ts'
 import type { Moment } from '#derive/moment/moment.ts'
@@ -35,8 +35,8 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   // One line is always open, so that the list keeps its height: the last that changed, else the scheduler's.
   const open = Math.max(0, changed.lastIndexOf(true))
   const strips = chain.machines.map((machine) => stripAt(now, machine))
-  const hasProcessEnded = strips.some(
-    ({ kind, stops }) => kind === 'task' && stops.some(({ state }) => state === 'ended' || state === 'reaped'),
+  const hasNoProcess = strips.some(
+    ({ kind, stops }) => kind === 'task' && stops.some(({ state }) => [NOT_BEGUN, 'ended', 'reaped'].includes(state)),
   )
   return (
     <div className={styles.strips} style={{ '--color': color } as CSSProperties}>
@@ -45,7 +45,7 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
         <StripButton
           key={strip.kind}
           strip={strip}
-          isIdleExecutor={hasProcessEnded && strip.subject === 'executor' && strip.state === 'running'}
+          isIdleExecutor={hasNoProcess && strip.subject === 'executor' && strip.state === 'running'}
           isOfInstance={chain.instance !== null}
           isChanged={changed[n] === true}
           isOpen={n === open}
