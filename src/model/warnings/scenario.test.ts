@@ -100,7 +100,17 @@ describe('every key of a scenario', () => {
   const { master, agentFlags, marathonFlags } = NOT_SIMULATED
   const warned = [...master, ...agentFlags, ...marathonFlags]
   /** Keys that the page shows, that the parser turns into others, or that allow one value. */
-  const RESOLVED = ['title', 'en', 'zh', 'mesosRole', 'suppressOffers', 'allocator', 'roleSorter', 'frameworkSorter']
+  const RESOLVED = [
+    'title',
+    'en',
+    'zh',
+    'failedTasks',
+    'mesosRole',
+    'suppressOffers',
+    'allocator',
+    'roleSorter',
+    'frameworkSorter',
+  ]
 
   it('is read by the simulator, or has a warning', () => {
     const keys = [...new Set(keysIn(SCENARIO))]
