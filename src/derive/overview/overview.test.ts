@@ -143,6 +143,14 @@ describe('a launch that fails', () => {
     expect(rows[broken + 1].label).toBe('Marathon delays the next launch by 1 s')
   })
 
+  it('lists one delay for each round of failures', () => {
+    const app = { id: '/job', cmd: 'sleep 2; exit 1', instances: 2 }
+    const { of, body, overview } = read(cluster([submit(8000, app)], 45_000))
+    const [job] = of('/job')
+    const { rows } = body(job, overview.settledAt(job.id))
+    expect(rows.find(({ repeat }) => repeat).repeat.label).toBe('4 failures in all; delays: 1.2 s, 1.3 s, 1.5 s')
+  })
+
   it('is not blamed on an earlier restart of the scheduler', () => {
     const actions = [
       act(3000, 'crashScheduler'),

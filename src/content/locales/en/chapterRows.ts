@@ -252,11 +252,11 @@ export default {
   'repeat.failures': { one: '{count} failure', other: '{count} failures' },
   'repeat.relaunched': {
     one: '{count} failure so far',
-    other: '{count} failures so far; it is launched again after each',
+    other: '{count} failures in all; it is launched again after each',
   },
   'repeat.retries': {
     one: '{count} failure so far; delay: {delays}',
-    other: '{count} failures so far; delays: {delays}',
+    other: '{count} failures in all; delays: {delays}',
   },
   // Competing frameworks
   'row.compare': 'compares shares: {figures}',

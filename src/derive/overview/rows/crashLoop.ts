@@ -5,6 +5,7 @@
  *
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
+import { partitionPoint } from '#base/search.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { eventsUntil, type OverviewContext, tasksOf } from '../context.ts'
 import { launchKey } from '../facts.ts'
@@ -56,7 +57,14 @@ export function backoffDelaysText({ phrases, cursor, scan, chapter }: OverviewCo
     const next = timers[index + 1]
     return !next || scan.timeOf(next.ordinal) - scan.timeOf(timer.ordinal) >= scan.delayMs(timer.ordinal)
   })
-  const delays = effectiveTimers.map(({ ordinal }) => phrases.duration(scan.delayMs(ordinal)))
+  // Marathon also restarts the delay when an instance starts. Such a timer follows no new failure.
+  const { failures } = chapter
+  const failuresBefore = effectiveTimers.map(({ ordinal }) =>
+    partitionPoint(0, failures.length, (n) => (failures[n]?.ordinal ?? 0) <= ordinal),
+  )
+  const delays = effectiveTimers
+    .filter((_, index) => failuresBefore[index] !== failuresBefore[index - 1])
+    .map(({ ordinal }) => phrases.duration(scan.delayMs(ordinal)))
   if (delays.length <= MAX_LISTED_DELAYS) return phrases.words.series(delays)
   return phrases.words.series([...delays.slice(0, MAX_LISTED_DELAYS - 1), `… ${delays.at(-1)}`])
 }
