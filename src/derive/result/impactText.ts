@@ -26,7 +26,7 @@ function figuresOf(phrases: Phrases, impact: Impact, now: TraceMoment) {
     outages,
     /** An outage from before the period has no length in it that would mean anything. */
     isStillDown: outages.some(({ open, step }) => open && step.atMs < fromMs),
-    down: { count: outages.length, time: roundedTime(phrases, downMs) },
+    down: { count: outages.length, time: roundedTime(phrases, downMs), since: phrases.timestamp(fromMs) },
     current: { count: instances, expected: wanted },
     worst: {
       count: fewest,

@@ -75,7 +75,7 @@ export default {
   'impact.downJustNow': 'Its last instance has just stopped serving.',
   'impact.stillDown': 'Still no instance serves.',
   'impact.downSince': 'No instance has served for {time}.',
-  'impact.downAgain': 'It has gone down {count} times, for {time} in all.',
+  'impact.downAgain': 'Since {since}, it has gone down {count} times, for {time} in all.',
   'impact.onlyServe': {
     one: 'Only {count} of {expected} instances serves.',
     other: 'Only {count} of {expected} instances serve.',
@@ -90,7 +90,7 @@ export default {
   'impact.runsAgain': 'It runs again, on {agents}.',
   'impact.backInFull': { one: 'The missing one now runs on {agents}.', other: 'The missing ones now run on {agents}.' },
   'cost.down': 'It was down for {time}.',
-  'cost.downOften': 'It was down {count} times, for {time} in all.',
+  'cost.downOften': 'It was down {count} times, for {time} in all, from {since} on.',
   'cost.served': '{count} of {expected} instances served for {time}.',
   'cost.short': 'It was short of instances for {short}. At worst, {count} of {expected} served for {time}.',
   'cost.duplicates': 'For {time}, {name} had duplicates: {count} instances instead of {wanted}.',
@@ -163,7 +163,7 @@ export default {
     'The master gave up on instances that it could not reach. They ran on beside their replacements until their agent was back.',
   'cause.failoverTimeout': 'The master keeps the tasks of a missing scheduler until its failover timeout ends.',
   'cause.capacity':
-    'A higher minimumHealthCapacity is safer, but slower. To be fast as well, an upgrade needs extra instances.',
+    'A higher minimumHealthCapacity is safer, but can take more rounds. To be fast as well, an upgrade needs several extra instances.',
   'still.master': 'No master leads, so agents cannot register and nothing is launched.',
   'still.scheduler': '{scheduler} is still down, so it launches nothing.',
 } as const
