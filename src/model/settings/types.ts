@@ -82,6 +82,8 @@ export interface RunFacts {
   readonly replaceAfterMs: number
   /** The longest backoff of an app whose launches were repaired; otherwise 0. */
   readonly backoffAfterRepairMs: number
+  /** The least time between two of Marathon's requests for offers; 0 for another scheduler. */
+  readonly reviveIntervalMs: number
 }
 
 export interface Setting {

@@ -58,7 +58,7 @@ export default {
   'about.gracePeriod.process':
     'The daemon waits this long after starting {name} before it checks the process. Too short a period fails a slow starter; a long one delays the report that it runs.',
   'about.backoffFactor':
-    'Each failure of {name} multiplies the delay before its next launch by this factor. A larger factor wastes fewer launches, but the app returns later after a repair.',
+    'Each failure of {name} multiplies the delay before its next launch by this factor, but Marathon asks for offers at most every {revive}. A larger factor wastes fewer launches, but the app returns later after a repair.',
   'about.cpus':
     'Each task of {name} needs this many CPUs on a single agent. Small tasks fit more easily, but each gets less CPU time under load; large ones leave gaps that stay idle while tasks wait.',
   'about.mem':
@@ -142,6 +142,6 @@ export default {
   'note.heldNone': '{agent} held none',
   'note.lacked': 'already {count} short',
   'note.worse': { one: '{name} is worse off', other: '{count} other apps are worse off, such as {name}' },
-  'note.starved': '{team} would fit, but {rival} always comes first, and declines',
+  'note.starved': '{team} would fit, but the room is offered to {rival}, which declines it',
   'note.idle': '“{action}” had no effect',
 } as const

@@ -56,7 +56,7 @@ export default {
   'about.gracePeriod.process':
     '守护进程启动 {name} 后，等这么久才检查进程。太短，启动慢的进程会被判为失败；太长，“运行中”的上报会推迟。',
   'about.backoffFactor':
-    '{name} 每失败一次，下次启动前的延迟就乘以这个倍数。倍数越大，浪费的启动越少，但修复后应用恢复得越晚。',
+    '{name} 每失败一次，下次启动前的延迟就乘以这个倍数，但 Marathon 最多每 {revive}索要一次邀约。倍数越大，浪费的启动越少，但修复后应用恢复得越晚。',
   'about.cpus':
     '{name} 的每个任务都要在同一个代理节点上得到这么多 CPU。小任务更容易放下，但繁忙时分到的 CPU 时间更少；大任务会留下空隙，任务在等待，空隙却闲置着。',
   'about.mem':
@@ -140,6 +140,6 @@ export default {
   'note.heldNone': '{agent} 上一个也没有',
   'note.lacked': '此前已缺 {count} 个',
   'note.worse': '{count} 个其他应用变差，如 {name}',
-  'note.starved': '{team} 放得下，但每一轮都先轮到 {rival}，而它总是拒绝',
+  'note.starved': '{team} 放得下，但空闲资源给了 {rival}，而它拒绝了',
   'note.idle': '“{action}”没有效果',
 } as const

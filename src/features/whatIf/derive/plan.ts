@@ -87,6 +87,7 @@ function factsAt(now: TraceMoment, subject: Subject, own: SettingValue, actions:
   const msAt = (...path: string[]): number => 1000 * Number(memberAt(app, path) ?? 0)
   const largest = (resource: 'cpus' | 'mem'): number => max(agentViews(now), ({ total }) => total[resource]) || 1
   const isRepaired = actions.some((action) => TRAITS[action.do].kind === 'recovery')
+  const scheduler = now.scenario.frameworks.find(({ id }) => id === subject.framework)
   return {
     master: now.scenario.master,
     own,
@@ -94,6 +95,7 @@ function factsAt(now: TraceMoment, subject: Subject, own: SettingValue, actions:
     largestAgent: { cpus: largest('cpus'), mem: largest('mem') },
     replaceAfterMs: msAt('unreachableStrategy', 'inactiveAfterSeconds'),
     backoffAfterRepairMs: isRepaired ? msAt('maxLaunchDelaySeconds') : 0,
+    reviveIntervalMs: scheduler?.kind === 'marathon' ? scheduler.flags.minReviveOffersIntervalMs : 0,
   }
 }
 

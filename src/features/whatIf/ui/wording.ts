@@ -68,7 +68,8 @@ export function openingText(words: Words, now: TraceMoment): string {
 export function aboutText(words: WhatIfWords, { setting, target, facts }: Plan): string {
   const { workload, framework, role, isStaging } = target
   const interval = roundTimeText(words, facts.master.agentPingTimeoutMs)
-  const params = { name: workload.id, framework: frameworkName(framework), role, interval }
+  const revive = roundTimeText(words, facts.reviveIntervalMs)
+  const params = { name: workload.id, framework: frameworkName(framework), role, interval, revive }
   const variant = workload.kind === 'process' ? 'process' : isStaging && 'staging'
   return words.maybe(`about.${setting}.${variant}`, params, '') || words.maybe(`about.${setting}`, params, '')
 }
