@@ -17,7 +17,7 @@ import { START_CURSOR } from '#store/session/sessionWriter.ts'
 import { useMemo } from 'react'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { useBranchName } from '../shell/BranchMenu.tsx'
-import { useApp, useBranch, useSession, useSessionShallow, useWords } from '../widgets/context.ts'
+import { useApp, useSession, useSessionShallow, useWords } from '../widgets/context.ts'
 import { useThrottledCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
 import { componentName, markerName, shortTaskId } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
@@ -106,7 +106,10 @@ export function advanceFurthestPosition(session: Session): Cursor {
 /** The timeline's labels. While an exercise asks the user to find a fault (`hidesCauses`), they must not name it. */
 export function useNames(words: TimelineWords): Names {
   const hidesCauses = useHidesCauses()
-  const actions = useBranch(({ document }) => document.actions)
+  // Only the name of a BCS process depends on other actions. Any other edit need not lay out the tracks again.
+  const actions = useSessionShallow(
+    (session) => currentBranch(session).document.actions?.filter((one) => 'process' in one) ?? [],
+  )
   return useMemo(
     () => ({
       component: (id) => componentName(words, id),
