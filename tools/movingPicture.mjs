@@ -10,22 +10,16 @@ function chunk(name, content) {
   return Buffer.concat([length, named, sum])
 }
 
-/** The chunks of a PNG file, in order. */
-function* chunks(file) {
-  for (let at = 8; at < file.length;) {
-    const length = file.readUInt32BE(at)
-    yield { name: file.toString('latin1', at + 4, at + 8), content: file.subarray(at + 8, at + 8 + length) }
-    at += length + 12
-  }
-}
-
 const numbered = (number, content) => {
   const head = Buffer.alloc(4)
   head.writeUInt32BE(number)
   return Buffer.concat([head, content])
 }
 
-/** Runs in a page. Makes each pixel transparent that the picture before has too; null if no pixel is left. */
+/**
+ * Runs in a page. Makes each pixel transparent that the picture before has too, and returns each picture's deflated
+ * rows; null if no pixel is left.
+ */
 async function withoutRepeatedPixels(pictures) {
   const changes = []
   let before = null
@@ -40,8 +34,13 @@ async function withoutRepeatedPixels(pictures) {
     const whole = pixels.slice()
     for (let i = 0; before && i < pixels.length; i += 1) if (pixels[i] === before[i]) pixels[i] = 0
     before = whole
-    context.putImageData(data, 0, 0)
-    changes.push(pixels.some(Boolean) ? canvas.toDataURL().split(',')[1] : null)
+    // A row begins with its filter. Scattered pixels compress best with none, which is 0.
+    const rows = Array.from({ length: image.height }, (_, y) => [
+      '\0',
+      pixels.subarray(y * image.width, (y + 1) * image.width),
+    ])
+    const deflated = new Response(new Blob(rows.flat()).stream().pipeThrough(new CompressionStream('deflate')))
+    changes.push(pixels.some(Boolean) ? [...new Uint8Array(await deflated.arrayBuffer())] : null)
   }
   return changes
 }
@@ -55,29 +54,27 @@ export async function movingPicture(page, screenshots) {
   const frames = []
   for (const [index, { ms }] of screenshots.entries()) {
     if (changes[index] === null) frames.at(-1).ms += ms
-    else frames.push({ png: Buffer.from(changes[index], 'base64'), ms })
+    else frames.push({ rows: inflateSync(Buffer.from(changes[index])), ms })
   }
-  return animatedPng(frames)
+  return animatedPng(screenshots[0].png, frames)
 }
 
-/** Each frame is drawn over the one before. */
-function animatedPng(frames) {
-  const header = [...chunks(frames[0].png)].find((it) => it.name === 'IHDR').content
+/** Each frame is drawn over the one before. The signature and the size come from the PNG file `first`. */
+function animatedPng(first, frames) {
+  const header = Buffer.concat([first.subarray(16, 24), Buffer.from([8, 6, 0, 0, 0])]) // 8-bit RGBA, not interlaced
   const control = Buffer.alloc(8)
   control.writeUInt32BE(frames.length)
-  const parts = [frames[0].png.subarray(0, 8), chunk('IHDR', header), chunk('acTL', control)]
+  const parts = [first.subarray(0, 8), chunk('IHDR', header), chunk('acTL', control)]
   let order = 0
-  for (const [index, { png, ms }] of frames.entries()) {
-    const own = [...chunks(png)]
-    if (!own.find((it) => it.name === 'IHDR').content.equals(header)) throw new Error(`frame ${index} has another size`)
+  for (const [index, { rows, ms }] of frames.entries()) {
+    if (rows.length !== frames[0].rows.length) throw new Error(`frame ${index} has another size`)
     const frame = Buffer.alloc(22)
     header.copy(frame, 0, 0, 8)
     frame.writeUInt16BE(ms, 16)
     frame.writeUInt16BE(1000, 18)
     frame.writeUInt8(1, 21) // APNG_BLEND_OP_OVER
     parts.push(chunk('fcTL', numbered(order++, frame)))
-    const packed = Buffer.concat(own.filter((it) => it.name === 'IDAT').map((it) => it.content))
-    const content = deflateSync(inflateSync(packed), { level: 9 })
+    const content = deflateSync(rows, { level: 9 })
     parts.push(index === 0 ? chunk('IDAT', content) : chunk('fdAT', numbered(order++, content)))
   }
   return Buffer.concat([...parts, chunk('IEND', Buffer.alloc(0))])
