@@ -25,7 +25,7 @@ import type {
 export const IN_FLIGHT_MS = 500
 
 /** Number of steps up to a record. */
-export function countStepsUntil(steps: readonly RecordStamp[], ordinal: number): number {
+export function countStepsUntil(steps: readonly Pick<RecordStamp, 'ordinal'>[], ordinal: number): number {
   return partitionPoint(0, steps.length, (index) => (steps[index] as RecordStamp).ordinal <= ordinal)
 }
 

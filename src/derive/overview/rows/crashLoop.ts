@@ -5,8 +5,8 @@
  *
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
-import { partitionPoint } from '#base/search.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { countStepsUntil } from '../../history/steps.ts'
 import { eventsUntil, type OverviewContext, tasksOf } from '../context.ts'
 import { launchKey } from '../facts.ts'
 import { NO_MESSAGES, type Scan } from '../scan/scan.ts'
@@ -58,10 +58,7 @@ export function backoffDelaysText({ phrases, cursor, scan, chapter }: OverviewCo
     return !next || scan.timeOf(next.ordinal) - scan.timeOf(timer.ordinal) >= scan.delayMs(timer.ordinal)
   })
   // Marathon also restarts the delay when an instance starts. Such a timer follows no new failure.
-  const { failures } = chapter
-  const failuresBefore = effectiveTimers.map(({ ordinal }) =>
-    partitionPoint(0, failures.length, (n) => (failures[n]?.ordinal ?? 0) <= ordinal),
-  )
+  const failuresBefore = effectiveTimers.map(({ ordinal }) => countStepsUntil(chapter.failures, ordinal))
   const delays = effectiveTimers
     .filter((_, index) => failuresBefore[index] !== failuresBefore[index - 1])
     .map(({ ordinal }) => phrases.duration(scan.delayMs(ordinal)))
