@@ -68,7 +68,7 @@ export default {
   'premise.rolling-upgrade':
     '/web gets a new version, which needs 18 s to become healthy. Three of its four instances must stay healthy, and no extra one may run.',
   'premise.fair-shares':
-    'Two teams want all they can get of 9 CPUs and 18 GB. A task of analytics needs 1 CPU and 4 GB, and one of builds 3 CPUs and 1 GB. Neither sets a decline filter.',
+    'Two teams want all they can get of 9 CPUs and 18 GB, and neither sets a decline filter. A task of analytics needs 1 CPU and 4 GB, and one of builds 3 CPUs and 1 GB.',
   'premise.weights':
     'Two teams with equal tasks compete for 12 CPUs. The role of builds has weight 2, and that of reports weight 1.',
   'premise.declined-offers':

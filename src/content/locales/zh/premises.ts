@@ -66,7 +66,7 @@ export default {
   'premise.rolling-upgrade':
     '/web 要升级到新版本，新实例需要 18 秒才能就绪。四个实例中必须有三个保持健康，且不能多运行实例。',
   'premise.fair-shares':
-    '两个团队都想从 9 个 CPU 和 18 GB 内存中尽量多拿。analytics 的任务需要 1 个 CPU 和 4 GB，builds 的任务需要 3 个 CPU 和 1 GB。双方拒绝时都不设过滤器。',
+    '两个团队都想从 9 个 CPU 和 18 GB 内存中尽量多拿，拒绝邀约时都不设过滤器。analytics 的任务需要 1 个 CPU 和 4 GB，builds 的任务需要 3 个 CPU 和 1 GB。',
   'premise.weights': '两个任务大小相同的团队争用 12 个 CPU。builds 的角色权重为 2，reports 的为 1。',
   'premise.declined-offers':
     'reports 的调度器还没有工作，于是拒绝每份邀约，并要求 30 秒内不再提供。第 13 秒它有了一个任务。',
