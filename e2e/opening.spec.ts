@@ -1,3 +1,4 @@
+import type { Route } from '@playwright/test'
 import { axeOn } from './pages/axe.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { Opening } from './pages/opening.ts'
@@ -199,3 +200,18 @@ test.describe('from the opening into the lab', () => {
     await expect(new Overview(new Mesoscope(page)).region).toBeVisible()
   })
 })
+
+for (const scenario of ['playground', 'dead-host']) {
+  test(`a link to ${scenario} works before the story's script has loaded`, async ({ mesoscope, page }) => {
+    const script = new Promise<Route>((resolve) => void page.route('**/assets/story-*.js', resolve, { times: 1 }))
+    await page.goto('/', { waitUntil: 'commit' })
+    await page.locator(`a[href^="#/s/${scenario}"]`).first().click()
+    await (await script).fallback()
+    await expect(new Overview(mesoscope).region).toBeVisible()
+    await expect(new Opening(page).question).toBeHidden()
+    await mesoscope.ready()
+    expect((await mesoscope.state()).scenario).toBe(scenario)
+    await page.goBack()
+    await expect(new Opening(page).question).toBeVisible()
+  })
+}

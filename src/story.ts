@@ -67,6 +67,9 @@ export function openStory(): PageApi {
   const page = { ...api, ready: api.ready.then(() => new Promise<void>((resolve) => setTimeout(resolve))) }
   window.mesoscope = Object.assign(window.mesoscope ?? {}, page)
   story.start(phaseInAddress())
+  // The opening is painted before this script arrives, so the user may already have followed a link to a scenario.
+  const builtInId = /^#\/s\/([\w-]+)(\?v=1)?$/.exec(location.hash)?.[1]
+  if (builtInId) void openLab({ builtInId })
   // Under `mesoscope serve`, the first API request that changes the cluster opens the lab.
   if (phaseInAddress() === 'opening') onFirstEdit(() => void openLab({}))
   void run.finished.then(() => {
