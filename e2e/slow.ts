@@ -35,15 +35,20 @@ export async function delayFiles(context: BrowserContext, ms = LATE_MS): Promise
 export async function delayAnswers(context: BrowserContext, delayMs = LATE_MS): Promise<void> {
   await context.addInitScript((ms) => {
     const { set } = Object.getOwnPropertyDescriptor(Worker.prototype, 'onmessage') ?? {}
+    // A message goes to the handler that is set when it arrives, as it does without a delay.
+    const handlers = new WeakMap<Worker, ((event: MessageEvent) => void) | null>()
     Object.defineProperty(Worker.prototype, 'onmessage', {
       set(this: Worker, hear: ((event: MessageEvent) => void) | null) {
+        const isListening = handlers.has(this)
+        handlers.set(this, hear)
+        if (isListening) return
         let last = 0
         const later = (event: MessageEvent): void => {
           const now = performance.now()
           last = Math.min(Math.max(now + ms, last + ms / 10), now + 3 * ms)
-          setTimeout(() => hear?.call(this, event), last - now)
+          setTimeout(() => handlers.get(this)?.call(this, event), last - now)
         }
-        set?.call(this, hear && later)
+        set?.call(this, later)
       },
     })
   }, delayMs)
