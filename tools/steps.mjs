@@ -74,8 +74,9 @@ export function playwrightReport(report) {
     ...specs
       .filter(({ ok, tests }) => !ok || tests.some(({ status }) => status === 'flaky'))
       .map(({ file, line, title, tests }) => {
-        const error = tests.flatMap(({ results }) => results).find((result) => result.error)?.error
-        return `e2e/${file}:${line} › ${title}\n${brief(error?.message)}`
+        // After a timeout, only the second error names the step that was waiting.
+        const testErrors = tests.flatMap(({ results }) => results).flatMap((result) => result.errors)
+        return [`e2e/${file}:${line} › ${title}`, ...testErrors.map(({ message }) => brief(message))].join('\n')
       }),
     ...inner.flatMap(failuresOf),
   ]
