@@ -1,4 +1,4 @@
-/** Times benchmarks, and parses, compares and formats their results. Each result is one row of a table. */
+/** Times benchmarks, and parses and formats their results. Each result is one row of a table. */
 import { median } from '#base/collections.ts'
 
 export interface BenchRow {
@@ -8,8 +8,10 @@ export interface BenchRow {
   readonly value: number
   /** The same figure at the baseline commit; null if that commit does not measure it. */
   readonly baseline?: number | null
-  /** `value / baseline`; null without a baseline or if it is 0. */
+  /** The median of each round's ratio to the baseline; null without a baseline or if it is 0. */
   readonly ratio?: number | null
+  /** The lowest and the highest ratio of a round. */
+  readonly range?: readonly [number, number] | null
 }
 
 /** Makes the rows of one benchmark. */
@@ -37,22 +39,13 @@ export function parseRows(output: string): BenchRow[] {
     .map((line) => JSON.parse(line) as BenchRow)
 }
 
-/** Adds the baseline's figures. Rows with equal names are paired in order. */
-export function withBaseline(rows: readonly BenchRow[], baselineRows: readonly BenchRow[]): BenchRow[] {
-  const unpaired = [...baselineRows]
-  return rows.map((row) => {
-    const index = unpaired.findIndex((other) => other.case === row.case && other.unit === row.unit)
-    const baseline = index < 0 ? null : (unpaired.splice(index, 1)[0]?.value ?? null)
-    return { ...row, baseline, ratio: baseline ? row.value / baseline : null }
-  })
-}
-
 const rounded = (value: number): string => String(Number(value.toPrecision(4)))
 
-function comparison({ baseline, ratio }: BenchRow): string {
+function comparison({ baseline, ratio, range }: BenchRow): string {
   if (baseline === undefined) return ''
   if (baseline === null) return 'not in the baseline'
-  return `${typeof ratio === 'number' ? `${ratio.toFixed(2)} × ` : ''}baseline ${rounded(baseline)}`
+  if (typeof ratio !== 'number' || !range) return `baseline ${rounded(baseline)}`
+  return `${ratio.toFixed(2)} × baseline ${rounded(baseline)} (${range[0].toFixed(2)} to ${range[1].toFixed(2)})`
 }
 
 /** Prints rows as a table, with numbers rounded to four digits. */

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { type BenchRow, parseRows } from './bench.ts'
 import { CliError } from './cliError.ts'
+import { builtProgram, measureProgram } from './benchProcess.ts'
 
 function git(cwd: string, ...args: string[]): string | null {
   const { status, stdout } = spawnSync('git', args, { cwd, encoding: 'utf8' })
@@ -41,12 +42,12 @@ export async function withCheckout(root: string, ref: string, work: (folder: str
 
 /** Runs one part in a new process, so that both sides start with the same heap. No rows if the checkout lacks it. */
 export function measureIn(checkout: string, part: string): readonly BenchRow[] {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['tools/mesoscope.mjs', 'bench', part, '--json'], {
-    cwd: checkout,
-    encoding: 'utf8',
-    maxBuffer: 1 << 26,
-  })
-  if (status === 0) return parseRows(stdout)
-  if (stderr.includes('there is no such benchmark')) return []
-  throw new CliError([`${part}: the benchmark failed in ${checkout}`, ...stderr.trim().split('\n').slice(-10)], 1)
+  try {
+    const { seconds, output } = measureProgram(builtProgram(checkout), 'bench', part, '--json')
+    return [...parseRows(output), { bench: part, case: 'benchmark process: processor time', unit: 's', value: seconds }]
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error
+    if (error.message.includes('there is no such benchmark')) return []
+    throw new CliError([`${part}: the benchmark failed in ${checkout}`, ...error.message.split('\n').slice(-10)], 1)
+  }
 }

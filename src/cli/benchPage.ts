@@ -1,18 +1,18 @@
-/** Runs the benchmarks that need a browser in a child process, which prints one JSON result per line. */
+/** Runs the benchmarks that need a browser in a child process. */
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { withDefaultEnd } from '#model/scenario/edit.ts'
 import { benchCharts } from '#sim/charts/bench.ts'
 import { replayCases } from '#verification/replay/steps.ts'
-import { type BenchRow, nowMs, parseRows } from './bench.ts'
+import { type BenchRow, nowMs } from './bench.ts'
 import { CliError } from './cliError.ts'
 import type { CliContext } from './io.ts'
 
-/** `input`: standard input of the benchmark. */
-export function benchPage(context: CliContext, name: string, input = ''): BenchRow[] {
+/** Returns the rows of each checkout. `input`: standard input of the benchmark. */
+export function benchPage(context: CliContext, name: string, checkouts: readonly string[], input = ''): BenchRow[][] {
   const script = path.join(context.root, 'tools', 'bench', 'page.mjs')
-  const result = spawnSync(process.execPath, [script, name], {
+  const result = spawnSync(process.execPath, [script, name, ...checkouts], {
     cwd: context.root,
     encoding: 'utf8',
     input,
@@ -20,7 +20,7 @@ export function benchPage(context: CliContext, name: string, input = ''): BenchR
     maxBuffer: 1 << 26,
   })
   if (result.status !== 0) throw new CliError(`${name}: the benchmark did not end well`, 1)
-  return parseRows(result.stdout)
+  return JSON.parse(result.stdout.trimEnd().split('\n').at(-1) ?? '') as BenchRow[][]
 }
 
 const STEPS = 400_000
@@ -29,7 +29,7 @@ const STEPS = 400_000
 export function benchMachines(context: CliContext): readonly BenchRow[] {
   const documents = SCENARIOS.map(({ document }) => withDefaultEnd(document))
   const inNode = benchCharts(replayCases(documents), nowMs, { steps: STEPS })
-  const inWorker = benchPage(context, 'machines', JSON.stringify({ documents, steps: STEPS }))
+  const [inWorker = []] = benchPage(context, 'machines', [context.root], JSON.stringify({ documents, steps: STEPS }))
   const labelled = (where: string) => (row: BenchRow) => ({ ...row, case: `${where}: ${row.case}` })
   return [...inNode.map(labelled('Node')), ...inWorker.map(labelled("Chromium's worker"))]
 }

@@ -1,21 +1,33 @@
 /** The parts of `bench`. A new benchmark is one entry of `BENCH_PARTS`. */
 import { benchLogs } from '#features/logs/cli/benchLogs.ts'
 import { benchAllocator } from '#sim/allocator/bench.ts'
-import { type BenchRow, nowMs, withBaseline } from './bench.ts'
+import { type BenchRow, nowMs } from './bench.ts'
 import { benchExplain } from './benchExplain.ts'
 import { benchChapters } from './benchChapters.ts'
 import { benchKernel } from './benchKernel.ts'
 import { benchLive } from './benchLive.ts'
 import { benchMachines, benchPage } from './benchPage.ts'
-import { benchSummary } from './benchSummary.ts'
+import { benchSummary, CONTEST, SUMMARY_CASES } from './benchSummary.ts'
 import type { CliContext } from './io.ts'
 
 type Rows = readonly BenchRow[]
 
-export interface BenchPart {
+/** A part that imports the code it measures. A baseline runs its own version of the part. */
+interface InternalPart {
   readonly run: (context: CliContext) => Rows | Promise<Rows>
-  /** Measures this checkout and the baseline's in turn, so that a slow minute of the machine counts against both. */
-  readonly runInTurn?: (context: CliContext, baseline: string) => Rows
+}
+
+/** A part that drives a built page or command. The same code measures the baseline. */
+interface ExternalPart {
+  /** Measures the checkouts in the given order. `name` is `PART` or `PART/GROUP`. */
+  readonly measure: (context: CliContext, name: string, checkouts: readonly string[]) => readonly Rows[]
+}
+
+export type BenchPart = (InternalPart | ExternalPart) & {
+  /** Groups of figures that have their own rounds, and can be run alone. */
+  readonly groups?: readonly string[]
+  /** The default number of rounds without a baseline, if one is not enough. */
+  readonly rounds?: number
   /** Selects or summarizes the few rows that `bench` without a name prints. */
   readonly headlines: (rows: Rows) => Rows
 }
@@ -53,30 +65,27 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
   explain: { run: benchExplain, headlines: matching(/of explain to state/, /of next to/) },
   chapters: { run: benchChapters, headlines: matching(/^1000 agents.*(÷|per record)/, /^250 agents.*per record/) },
   summary: {
-    run: ({ root }) => benchSummary(root),
-    runInTurn: ({ root }, baseline) => withBaseline(benchSummary(root), benchSummary(baseline)),
+    measure: (_, name, checkouts) => checkouts.map((checkout) => benchSummary(checkout, name.replace('summary/', ''))),
+    groups: Object.keys(SUMMARY_CASES),
     headlines: matching(/processor time/),
   },
   logs: { run: benchLogs, headlines: matching(/ratio/) },
   live: { run: benchLive, headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
   drawing: {
-    run: (context) => benchPage(context, 'drawing'),
+    measure: (context, name, checkouts) => benchPage(context, name, checkouts, JSON.stringify(CONTEST)),
+    groups: ['frames', 'edit', 'steps', 'contest', 'resize', 'tall', 'large', 'first'],
     headlines: matching(
       /^(playing|scrolling|large, playing): frames/,
       /^(edit at the cursor.*median|scrub.*95th|large: until all|large, scrub,.*median)/,
-      /times as long/,
+      /times as long|longest task/,
     ),
   },
-  overview: { run: (context) => benchPage(context, 'overview'), headlines: matching(/^ratio/) },
-  whatIf: { run: (context) => benchPage(context, 'whatIf'), headlines: matching(/^ratio/) },
+  overview: { measure: benchPage, headlines: matching(/^ratio/) },
+  whatIf: { measure: benchPage, headlines: matching(/^ratio/) },
   load: {
-    run: (context) => benchPage(context, 'load'),
-    runInTurn: (context, baseline) => {
-      const rows = benchPage(context, 'load', baseline)
-      // The first half of the rows measures this checkout, the second half the baseline.
-      return withBaseline(rows.slice(0, rows.length / 2), rows.slice(rows.length / 2))
-    },
+    measure: benchPage,
+    rounds: 5,
     headlines: matching(/^first message/, /^link to a step/),
   },
-  size: { run: (context) => benchPage(context, 'size'), headlines: matching(/^script (until|for) the first/) },
+  size: { measure: benchPage, headlines: matching(/^script (until|for) the first/) },
 }

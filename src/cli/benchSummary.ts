@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { BenchRow } from './bench.ts'
-import { measureProgram } from './benchProcess.ts'
+import { builtProgram, measureProgram } from './benchProcess.ts'
 
 const marathon = { id: 'marathon', kind: 'marathon' } as const
 
@@ -18,45 +18,48 @@ function team(role: string, task: string, mem: number, runMs: number) {
   return { id: role, kind: 'batch', role, refuseMs: 1000, tasks } as const
 }
 
-const DOCUMENTS: Readonly<Record<string, ScenarioDocument>> = {
-  // A launch, an upgrade and a lost host.
-  'app-3000': {
-    version: 1,
-    seed: 1,
-    agents: [{ id: 'agent', count: 1000, resources: 'cpus:8;mem:16384;disk:20000;ports:[31000-32000]' }],
-    frameworks: [marathon],
-    actions: [
-      submit(5000, 256, 3000),
-      { atMs: 130_000, do: 'updateApp', framework: marathon.id, app: { id: '/web', cmd: 'serve2' } },
-      { atMs: 300_000, do: 'powerOff', agent: 'agent-1' },
-    ],
-    untilMs: 400_000,
-  },
-  'contest-20min': {
-    version: 1,
-    seed: 1,
-    agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }],
-    frameworks: [marathon, team('builds', 'build', 256, 17_000), team('reports', 'report', 1536, 23_000)],
-    actions: [submit(10_000, 512, 3), { atMs: 60_000, do: 'setWeight', role: 'builds', weight: 3 }],
-    untilMs: 1_200_000,
-  },
+/** A launch, an upgrade and a lost host. */
+const LARGE_APP: ScenarioDocument = {
+  version: 1,
+  seed: 1,
+  agents: [{ id: 'agent', count: 1000, resources: 'cpus:8;mem:16384;disk:20000;ports:[31000-32000]' }],
+  frameworks: [marathon],
+  actions: [
+    submit(5000, 256, 3000),
+    { atMs: 130_000, do: 'updateApp', framework: marathon.id, app: { id: '/web', cmd: 'serve2' } },
+    { atMs: 300_000, do: 'powerOff', agent: 'agent-1' },
+  ],
+  untilMs: 400_000,
+}
+
+/** Two batch frameworks that compete for three agents for twenty minutes. */
+export const CONTEST: ScenarioDocument = {
+  version: 1,
+  seed: 1,
+  agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096;disk:20000;ports:[31000-32000]' }],
+  frameworks: [marathon, team('builds', 'build', 256, 17_000), team('reports', 'report', 1536, 23_000)],
+  actions: [submit(10_000, 256, 3)],
+  untilMs: 1_200_000,
+}
+
+export const SUMMARY_CASES: Readonly<Record<string, ScenarioDocument>> = {
+  'app-3000': LARGE_APP,
+  'contest-20min': CONTEST,
+  'contest-60min': { ...CONTEST, untilMs: 3_600_000 },
 }
 
 /** `checkout`: the folder whose command is measured, so that an earlier commit gets the same files. */
-export function benchSummary(checkout: string): readonly BenchRow[] {
-  const program = path.join(checkout, 'tools', 'mesoscope.mjs')
-  measureProgram(program, '--version') // Builds the command.
+export function benchSummary(checkout: string, name: string): readonly BenchRow[] {
+  const program = builtProgram(checkout)
   const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-summary-'))
   try {
-    return Object.entries(DOCUMENTS).flatMap(([name, document]) => {
-      const file = path.join(folder, `${name}.json`)
-      writeFileSync(file, JSON.stringify(document))
-      const { seconds, mib } = measureProgram(program, 'run', file, '--format', 'summary')
-      return [
-        { bench: 'summary', case: `${name}: processor time`, unit: 's', value: seconds },
-        { bench: 'summary', case: `${name}: most memory`, unit: 'MiB', value: mib },
-      ]
-    })
+    const file = path.join(folder, `${name}.json`)
+    writeFileSync(file, JSON.stringify(SUMMARY_CASES[name]))
+    const { seconds, mib } = measureProgram(program, 'run', file, '--format', 'summary')
+    return [
+      { bench: 'summary', case: `${name}: processor time`, unit: 's', value: seconds },
+      { bench: 'summary', case: `${name}: most memory`, unit: 'MiB', value: mib },
+    ]
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -1,12 +1,14 @@
 // Benchmarks of the page without throttling, at 1440 × 900: opening, stepping, dragging the slider, an edit, frames
 // while playing and scrolling.
+import { benchContest } from './contest.mjs'
+import { withCpuTime } from './cpuTime.mjs'
 import { benchEdit } from './edit.mjs'
-import { benchFirstDrawing } from './firstDrawing.mjs'
 import { arrowsDrawn, busyCluster, frames, idleFrames, jumps, load, open, row, spread, wheel } from './inPage.mjs'
 import { benchLarge } from './large.mjs'
 import { benchResize } from './resize.mjs'
 
 const SECONDS = 8
+const JUMPS = 120
 
 async function playing(page) {
   await page.evaluate(() => window.mesoscope.play())
@@ -28,10 +30,14 @@ async function typical(browser, url) {
   await page.evaluate(() => window.mesoscope.goto(1000))
   rows.push(row('playing: frames over 17.5 ms', '%', await playing(page)))
   await context.close()
-  const fresh = await open(browser, url)
-  await load(fresh.page, busyCluster(60_000), 20_000)
-  rows.push(...(await benchEdit(fresh.page)))
-  await fresh.context.close()
+  return rows
+}
+
+async function edit(browser, url) {
+  const { context, page } = await open(browser, url)
+  await load(page, busyCluster(60_000), 20_000)
+  const rows = await benchEdit(page)
+  await context.close()
   return rows
 }
 
@@ -41,7 +47,9 @@ async function long(browser, url) {
   const loaded = await load(page, busyCluster(400_000), 100_000)
   const rows = [row('long run: records', 'records', loaded.records)]
   for (const kind of ['step', 'back', 'scrub']) {
-    rows.push(...spread(`${kind}, until in the DOM`, await jumps(page, kind, 120, 100_000)))
+    await page.evaluate(() => window.mesoscope.goto(50_000))
+    const { result: times, cpuMs } = await withCpuTime(page, () => jumps(page, kind, JUMPS, 100_000))
+    rows.push(...spread(`${kind}, until in the DOM`, times), row(`${kind}: processor time`, 'ms', cpuMs / JUMPS))
   }
   await context.close()
   return rows
@@ -77,15 +85,20 @@ async function opening(browser, url) {
   return [row('opening in motion: frames over 17.5 ms', '%', share)]
 }
 
-export async function benchDrawing(browser, url) {
+async function slowFrames(browser, url) {
   return [
     row('an empty page: frames over 17.5 ms', '%', await idleFrames(browser, SECONDS)),
     ...(await opening(browser, url)),
     ...(await typical(browser, url)),
-    ...(await long(browser, url)),
-    ...(await benchResize(browser, url)),
-    ...(await dense(browser, url)),
-    ...(await benchLarge(browser, url)),
-    ...(await benchFirstDrawing(browser)),
   ]
+}
+
+export const DRAWING = {
+  'drawing/frames': slowFrames,
+  'drawing/edit': edit,
+  'drawing/steps': long,
+  'drawing/contest': benchContest,
+  'drawing/resize': benchResize,
+  'drawing/tall': dense,
+  'drawing/large': benchLarge,
 }

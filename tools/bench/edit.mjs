@@ -1,34 +1,39 @@
 // Measures an edit in the page: from the click that submits an app until its first new record is drawn.
-import { spread } from './inPage.mjs'
+import { withCpuTime } from './cpuTime.mjs'
+import { quantile, row, spread } from './inPage.mjs'
 
 const RECORD = 20_000
 
 /**
- * Submits an app at the cursor through the dialog. Returns the ms until its first record is in the page, and until it
- * is drawn.
+ * Submits an app at the cursor through the dialog. Returns the ms until its first record is drawn, and the main
+ * thread's processor time.
  */
 async function submit(page) {
   await page.keyboard.press('n')
   const send = page.getByRole('dialog').getByRole('button', { name: 'Submit app' })
-  return send.evaluate(async (button) => {
-    const turn = () => new Promise((resolve) => setTimeout(resolve, 0))
+  const oldLines = await send.evaluateHandle(async () => {
     const before = window.mesoscope.getState().record
-    const old = new Set(await window.mesoscope.lines(before + 1, before + 3000).then((text) => text.split('\n')))
-    const isNew = (line) => line.includes('"do":"submitApp"') && !old.has(line)
-    const started = performance.now()
-    button.click()
-    const here = window.mesoscope.getState().record // At a result, the cursor has skipped a few seconds.
-    let found
-    while (!found) {
-      await turn()
-      const text = await window.mesoscope.lines(here + 1, here + 40)
-      found = text.split('\n').find(isNew)
-    }
-    const computed = performance.now() - started
-    await window.mesoscope.goto(JSON.parse(found).i)
-    while (document.querySelector('[aria-busy="true"]')) await turn()
-    return { computed, drawn: performance.now() - started }
+    return new Set((await window.mesoscope.lines(before + 1, before + 3000)).split('\n'))
   })
+  const click = () =>
+    send.evaluate(async (button, old) => {
+      const turn = () => new Promise((resolve) => setTimeout(resolve, 0))
+      const isNew = (line) => line.includes('"do":"submitApp"') && !old.has(line)
+      const started = performance.now()
+      button.click()
+      const here = window.mesoscope.getState().record // At a result, the cursor has skipped a few seconds.
+      let found
+      while (!found) {
+        await turn()
+        const text = await window.mesoscope.lines(here + 1, here + 40)
+        found = text.split('\n').find(isNew)
+      }
+      await window.mesoscope.goto(JSON.parse(found).i)
+      while (document.querySelector('[aria-busy="true"]')) await turn()
+      return performance.now() - started
+    }, oldLines)
+  const { result: drawn, cpuMs } = await withCpuTime(page, click)
+  return { drawn, cpuMs }
 }
 
 /** Moves the cursor to the next record followed by a pause, so that the app's record is the first one after it. */
@@ -60,7 +65,10 @@ export async function benchEdit(page) {
   // The records after the cursor were already seen, so a branch is created.
   const branches = await several(page, 6, (k) => RECORD - 500 * k)
   const drawn = (all) => all.map((one) => one.drawn)
+  const cpuMs = (all) => all.map((one) => one.cpuMs)
   return [
+    row('edit at the cursor: processor time', 'ms', quantile(cpuMs(inPlace), 0.5)),
+    row('edit as a new branch: processor time', 'ms', quantile(cpuMs(branches), 0.5)),
     ...spread('edit at the cursor, until its first record is drawn', drawn(inPlace)),
     ...spread('edit as a new branch, until its first record is drawn', drawn(branches)),
   ]

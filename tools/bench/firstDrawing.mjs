@@ -1,10 +1,7 @@
 // Measures the first draw of the diagram in a separate page, for runs of any length and in comparison with other
 // libraries.
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { busyCluster, quantile, row } from './inPage.mjs'
-import { serve } from './serve.mjs'
 
 const DOCUMENT = busyCluster(3_600_000)
 
@@ -24,12 +21,12 @@ const launch = (instances) => ({
   untilMs: 600_000,
 })
 
-async function built(outDir) {
+export async function buildDrawings(checkout, outDir) {
   const { build } = await import('vite')
   const { default: react } = await import('@vitejs/plugin-react')
   await build({
     configFile: false,
-    root: path.join(import.meta.dirname, 'drawn'),
+    root: path.join(checkout, 'tools', 'bench', 'drawn'),
     base: './',
     plugins: [react()],
     logLevel: 'error',
@@ -84,18 +81,13 @@ async function sideBySide(page) {
   ]
 }
 
-export async function benchFirstDrawing(browser) {
-  const outDir = mkdtempSync(path.join(tmpdir(), 'mesoscope-drawn-'))
-  await built(outDir)
-  const server = await serve(outDir)
+export async function benchFirstDrawing(browser, url) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   try {
-    await page.goto(server.url)
+    await page.goto(url)
     await page.waitForFunction(() => window.drawings !== undefined)
     return [...(await firstDrawings(page)), ...(await chapters(page)), ...(await sideBySide(page))]
   } finally {
     await page.close()
-    server.close()
-    rmSync(outDir, { recursive: true, force: true })
   }
 }

@@ -3,14 +3,12 @@
 import { gzipSync } from 'node:zlib'
 import { serve } from './serve.mjs'
 
-const REPETITIONS = 5
 /** Two agents, Marathon, and one app that is submitted at 5 s. */
 const OWN_SCENARIO =
   '#/d/hZBLDsIwDESvgmYdibYCRM2KA3AC1EVoDUSQj-IUFqh3R2kBwYrlWG_GHj9w4yjGO1CpoE_skoD2D5gOBFdCIbL4PrYsILShF1psLFtal3WFQb3J6h_ZKByjtnz38TKtuBiXrVZHnc7eQU1RH50tuk3Gu4nXaSegZVEUCp0HQfqDNWkbAr6yfxN1CKDXjXM5-4y2Niu5ModZXdd5EnoZH2DZgqrlSsE4SdqNXaphaIYn?v=1'
 /** The step in which the master makes its second offer. */
 const STEP = '#/s/first-app?v=1&view=overview&at=235'
 const NETWORK = { roundTripMs: 150, bytesPerSecond: (1.6 * 1024 * 1024) / 8 }
-const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1]
 
 async function phone(browser, { isServerSlow = false } = {}) {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } })
@@ -90,50 +88,34 @@ async function once(browser, url) {
   return found
 }
 
-/** Visits the builds in `folders` in turn. Returns the rows of the first build, then those of the second. */
-export async function benchLoad(browser, folders) {
-  const builds = []
-  for (const folder of folders) {
-    const [fast, slow] = [await serve(folder), await serve(folder, { network: NETWORK })]
-    builds.push({ url: fast.url, fast, slow, stories: [], labs: [], links: [], steps: [] })
-    // A first visit fills the server's cache of compressed files.
-    await once(browser, fast.url)
-    await untilReason(browser, slow.url)
+async function visit(browser, url, slowUrl) {
+  const opening = await once(browser, url)
+  const lab = await once(browser, `${url}#/s/first-app`)
+  const link = await untilFirstChapter(browser, url)
+  const row = (name, value, unit = 'ms') => ({ bench: 'load', case: name, unit, value })
+  return [
+    row('first paint, mid phone', opening.paint),
+    row('first message in motion, mid phone', opening.message),
+    row('ready for interaction, mid phone', opening.ready),
+    row('lab by a link: ready for interaction, mid phone', lab.ready),
+    row('link with its own scenario: first chapter, mid phone', link.drawn),
+    row('link with its own scenario: script before the first chapter', link.bytes / 1000, 'kB gzip'),
+    row('link to a step: its reason shown, mid phone, gzip', await untilReason(browser, slowUrl)),
+  ]
+}
+
+/** Serves the build in `folder`. Each call of `measure` visits it once. */
+export async function prepareLoad(browser, folder) {
+  const [fast, slow] = [await serve(folder, { brotli: true }), await serve(folder, { network: NETWORK })]
+  let isWarm = false
+  async function measure() {
+    if (!isWarm) {
+      // A first visit fills the server's cache of compressed files.
+      await once(browser, fast.url)
+      await untilReason(browser, slow.url)
+      isWarm = true
+    }
+    return visit(browser, fast.url, slow.url)
   }
-  for (let k = 0; k < REPETITIONS; k += 1) {
-    for (const { url, stories } of builds) stories.push(await once(browser, url))
-    for (const { url, labs } of builds) labs.push(await once(browser, `${url}#/s/first-app`))
-    for (const { url, links } of builds) links.push(await untilFirstChapter(browser, url))
-    for (const { slow, steps } of builds) steps.push(await untilReason(browser, slow.url))
-  }
-  for (const { fast, slow } of builds) for (const server of [fast, slow]) server.close()
-  const row = (name, values, unit = 'ms') => ({ bench: 'load', case: name, unit, value: median(values) })
-  return builds.flatMap(({ stories, labs, links, steps }) => [
-    row(
-      'first paint, mid phone',
-      stories.map(({ paint }) => paint),
-    ),
-    row(
-      'first message in motion, mid phone',
-      stories.map(({ message }) => message),
-    ),
-    row(
-      'ready for interaction, mid phone',
-      stories.map(({ ready }) => ready),
-    ),
-    row(
-      'lab by a link: ready for interaction, mid phone',
-      labs.map(({ ready }) => ready),
-    ),
-    row(
-      'link with its own scenario: first chapter, mid phone',
-      links.map(({ drawn }) => drawn),
-    ),
-    row(
-      'link with its own scenario: script before the first chapter',
-      links.map(({ bytes }) => bytes / 1000),
-      'kB gzip',
-    ),
-    row('link to a step: its reason shown, mid phone, gzip', steps),
-  ])
+  return { measure, close: () => [fast, slow].forEach((server) => server.close()) }
 }

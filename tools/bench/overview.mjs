@@ -1,5 +1,6 @@
 // Main-thread time of a frame while playing: the Overview of 1,000 agents and 300 apps, and the depth Messages at
 // 20,000 records.
+import { withCpuTime } from './cpuTime.mjs'
 import { busyCluster, load, open } from './inPage.mjs'
 
 const SECONDS = 8
@@ -21,25 +22,21 @@ const bigCluster = () => ({
 
 /** Plays, and returns the mean time of the main thread's tasks per frame, in ms. */
 async function frameTime(context, page) {
-  const client = await context.newCDPSession(page)
-  await client.send('Performance.enable', { timeDomain: 'threadTicks' })
-  const busySeconds = async () =>
-    (await client.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value
   await page.waitForFunction(() => !document.querySelector('[aria-busy="true"]'))
   await page.waitForLoadState('networkidle')
-  const before = await busySeconds()
-  const frames = await page.evaluate(async (ms) => {
-    window.mesoscope.play()
-    let count = 0
-    for (const end = performance.now() + ms; performance.now() < end; count += 1)
-      await new Promise(requestAnimationFrame)
-    if (!window.mesoscope.getState().playing) throw new Error('the run ended during the measurement')
-    window.mesoscope.pause()
-    return count
-  }, SECONDS * 1000)
-  const time = (((await busySeconds()) - before) * 1000) / frames
+  const play = () =>
+    page.evaluate(async (ms) => {
+      window.mesoscope.play()
+      let count = 0
+      for (const end = performance.now() + ms; performance.now() < end; count += 1)
+        await new Promise(requestAnimationFrame)
+      if (!window.mesoscope.getState().playing) throw new Error('the run ended during the measurement')
+      window.mesoscope.pause()
+      return count
+    }, SECONDS * 1000)
+  const { result: frames, cpuMs } = await withCpuTime(page, play)
   await context.close()
-  return time
+  return cpuMs / frames
 }
 
 async function overview(browser, url) {

@@ -1,61 +1,76 @@
-// Benchmarks of the page in a browser: `node tools/bench/page.mjs NAME…` prints one JSON line for each row. Called by
-// `bench`.
-import { spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+// Benchmarks of the page: `node tools/bench/page.mjs NAME CHECKOUT…` measures the checkouts' builds in the given order,
+// and prints their rows as one JSON line. Called by `bench`.
+import { execFileSync } from 'node:child_process'
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { ensureDeps } from '../ensure.mjs'
-import { buildPage, DIST } from '../page.mjs'
+import { chromium } from 'playwright-core'
+import { requireChromium } from '../browser.mjs'
+import { root } from '../ensure.mjs'
+import { DRAWING } from './drawing.mjs'
+import { benchFirstDrawing, buildDrawings } from './firstDrawing.mjs'
+import { prepareLoad } from './load.mjs'
+import { benchMachines } from './machines.mjs'
+import { benchOverview } from './overview.mjs'
+import { serve } from './serve.mjs'
+import { benchSize } from './size.mjs'
+import { benchWhatIf } from './whatIf.mjs'
 
-ensureDeps()
-const { requireChromium } = await import('../browser.mjs')
-const { benchSize } = await import('./size.mjs')
-const { benchLoad } = await import('./load.mjs')
-const { benchDrawing } = await import('./drawing.mjs')
-const { benchMachines } = await import('./machines.mjs')
-const { benchOverview } = await import('./overview.mjs')
-const { benchWhatIf } = await import('./whatIf.mjs')
-const { serve } = await import('./serve.mjs')
+const [name, ...checkouts] = process.argv.slice(2)
+const ON_SERVED_PAGE = { ...DRAWING, 'drawing/first': benchFirstDrawing, overview: benchOverview, whatIf: benchWhatIf }
 
-const names = process.argv.slice(2)
-const ofPage = ['size', 'load', 'drawing', 'overview', 'whatIf'].some((name) => names.includes(name))
-// A separate folder, so that another build does not replace the files during a measurement of several minutes.
-const dist = mkdtempSync(path.join(tmpdir(), 'mesoscope-page-'))
-process.on('exit', () => rmSync(dist, { recursive: true, force: true }))
-if (ofPage) {
-  buildPage()
-  cpSync(DIST, dist, { recursive: true })
-}
-const print = (rows) => {
-  for (const row of rows) console.log(JSON.stringify(row))
-}
-
-/** `baseline`: the folder of another checkout, or empty. Its rows follow those of this checkout. */
-async function benchLoadBeside(browser, baseline) {
-  if (baseline === '') return benchLoad(browser, [dist])
-  spawnSync(process.execPath, ['tools/build.mjs'], { cwd: baseline, stdio: ['ignore', 'ignore', 'inherit'] })
-  return benchLoad(browser, [dist, path.join(baseline, 'dist')])
-}
-
-if (names.includes('size')) print(benchSize(dist))
-if (names.some((name) => name !== 'size')) {
-  const { chromium } = await import('playwright-core')
-  const executablePath = await requireChromium()
-  const args = [
-    ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
-    '--disable-quic',
-    '--disable-background-networking',
-  ]
-  const browser = await chromium.launch({ executablePath, args: [...args, '--disable-sync', '--no-first-run'] })
-  const server = await serve(dist)
-  try {
-    if (names.includes('machines')) print(await benchMachines(browser))
-    if (names.includes('load')) print(await benchLoadBeside(browser, readFileSync(0, 'utf8')))
-    if (names.includes('drawing')) print(await benchDrawing(browser, server.url))
-    if (names.includes('overview')) print(await benchOverview(browser, server.url))
-    if (names.includes('whatIf')) print(await benchWhatIf(browser, server.url))
-  } finally {
-    await browser.close()
-    server.close()
+/** Builds into a separate folder, so that another build does not replace the files during a measurement. */
+async function build(checkout) {
+  const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-page-'))
+  process.on('exit', () => rmSync(folder, { recursive: true, force: true }))
+  if (name === 'drawing/first') await buildDrawings(checkout, folder)
+  else {
+    execFileSync(process.execPath, ['tools/build.mjs'], { cwd: checkout, stdio: ['ignore', 'ignore', 'inherit'] })
+    cpSync(path.join(checkout, 'dist'), folder, { recursive: true })
   }
+  return folder
+}
+
+async function launch() {
+  const args = ['--disable-quic', '--disable-background-networking', '--disable-sync', '--no-first-run']
+  return chromium.launch({ executablePath: await requireChromium(), args })
+}
+
+/** Builds and serves a checkout. Returns `measure`, which runs one round, and `close` if it started a server. */
+async function prepare(browser, checkout) {
+  if (name === 'machines') return { measure: () => benchMachines(browser) }
+  const folder = await build(checkout)
+  if (name === 'size') return { measure: () => benchSize(folder) }
+  if (name === 'load') return prepareLoad(browser, folder)
+  const { url, close } = await serve(folder)
+  return { measure: () => ON_SERVED_PAGE[name](browser, url), close }
+}
+
+const browser = name === 'size' ? null : await launch()
+const builds = new Map()
+const unsupported = new Set()
+
+/** An old baseline may lack the controls that a benchmark uses. It then has no rows. */
+async function attempt(checkout, work) {
+  if (unsupported.has(checkout)) return null
+  try {
+    return await work()
+  } catch (error) {
+    if (checkout === root) throw error
+    console.error(`${name} does not run on the baseline: ${error.message}`)
+    unsupported.add(checkout)
+    for (const context of browser?.contexts() ?? []) await context.close()
+    return null
+  }
+}
+
+try {
+  for (const checkout of new Set(checkouts))
+    builds.set(checkout, await attempt(checkout, () => prepare(browser, checkout)))
+  const results = []
+  for (const checkout of checkouts) results.push((await attempt(checkout, () => builds.get(checkout).measure())) ?? [])
+  console.log(JSON.stringify(results))
+} finally {
+  await browser?.close()
+  for (const prepared of builds.values()) prepared?.close?.()
 }

@@ -1,4 +1,5 @@
 // Measures resizing an agent on its card, after five actions and two minutes of the playground, beside a step there.
+import { withCpuTime } from './cpuTime.mjs'
 import { jumps, open, quantile, row, spread } from './inPage.mjs'
 
 const AT_MS = 120_000
@@ -51,14 +52,18 @@ export async function benchResize(browser, url) {
   const steps = await jumps(page, 'step', 60, 2 * (record - 60))
   await page.locator('aside [data-agent="agent-2"][role=button]').click({ position: { x: 24, y: 14 } })
   const times = []
+  const cpuTimes = []
   for (let cpus = 5; cpus <= 16; cpus += 1) {
     // The panels finish drawing the previous press first, so that each time covers one resize.
     await page.waitForTimeout(300)
-    times.push(await resize(page, 'CPUs: more', cpus))
+    const { result, cpuMs } = await withCpuTime(page, () => resize(page, 'CPUs: more', cpus))
+    times.push(result)
+    cpuTimes.push(cpuMs)
   }
   await context.close()
   return [
     ...spread('resizing an agent, until drawn', times),
+    row('resizing an agent: processor time', 'ms', quantile(cpuTimes, 0.5)),
     row('resizing an agent: a step in the same run', 'ms', quantile(steps, 0.5)),
     row('resizing an agent takes so many steps', '×', quantile(times, 0.5) / quantile(steps, 0.5)),
   ]

@@ -51,11 +51,11 @@ function slowSender({ roundTripMs, bytesPerSecond }) {
 }
 
 /**
- * Starts a server on a free port; resolves to `{ url, close }`. With a `network`, it is slow, and uses gzip like the
- * supplied nginx configuration.
+ * Starts a server on a free port; resolves to `{ url, close }`. With a `network`, it is slow. Without `brotli`, it
+ * uses gzip like the supplied nginx configuration.
  */
-export async function serve(folder, { network } = {}) {
-  const cache = network ? new Map() : compressed(folder)
+export async function serve(folder, { network, brotli = false } = {}) {
+  const cache = brotli ? compressed(folder) : new Map()
   const send = network ? slowSender(network) : (response, head, bytes) => response.writeHead(200, head).end(bytes)
   const server = createServer((request, response) => {
     const { pathname } = new URL(`http://localhost${request.url ?? '/'}`)
@@ -70,7 +70,7 @@ export async function serve(folder, { network } = {}) {
       createReadStream(file).pipe(response)
       return
     }
-    const encoding = !network && /\bbr\b/.test(request.headers['accept-encoding'] ?? '') ? 'br' : 'gzip'
+    const encoding = brotli && /\bbr\b/.test(request.headers['accept-encoding'] ?? '') ? 'br' : 'gzip'
     const key = `${encoding} ${file}`
     if (!cache.has(key)) cache.set(key, PACK[encoding](readFileSync(file)))
     // Asset names contain a hash of their content.
