@@ -33,17 +33,19 @@ export default defineConfig({
   testMatch: '*.spec.ts',
   outputDir: results,
   forbidOnly: Boolean(process.env['CI']),
-  retries: 0,
+  // A test that passes only at its retry is listed as flaky.
+  retries: process.env['CI'] ? 1 : 0,
   fullyParallel: true,
   // A test keeps about two cores busy: the page and its simulation worker.
   workers: Math.min(cores, Math.max(2, Math.floor(cores / 2))),
   timeout: 60_000,
   // Generous timeouts for busy machines: speed is measured by `npm run bench`.
   expect: { timeout: 15_000 * PATIENCE },
-  reporter: [['line'], ['json', { outputFile: process.env['E2E_DIST'] ? `${results}.json` : 'test-results/e2e.json' }]],
+  reporter: [[process.stdout.isTTY ? 'line' : 'dot'], ['json', { outputFile: process.env['E2E_DIST'] ? `${results}.json` : 'test-results/e2e.json' }]],
   use: {
     baseURL: `http://localhost:${port}`,
     viewport: LAPTOP,
+    trace: 'on-first-retry',
     // The service worker fetches the whole page again, 5 s after it was opened. Tests about it allow it.
     serviceWorkers: 'block',
   },

@@ -56,6 +56,7 @@ const ALL_PROJECTS: TestProjectConfiguration[] = [
 export default defineConfig(({ mode }) => ({
   plugins: [react()],
   test: {
+    setupFiles: ['tools/propertySeed.mjs'],
     coverage: { provider: 'v8', include: ['src/**'] },
     // A bound for what hangs, not a measure of speed: the machines are noisy.
     testTimeout: 120_000,

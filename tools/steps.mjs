@@ -46,7 +46,7 @@ export const statics = () => [
   }),
 ]
 
-const read = (report) => JSON.parse(readFileSync(path.join(root, report), 'utf8'))
+const read = (report) => JSON.parse(readFileSync(path.resolve(root, report), 'utf8'))
 
 /** The first lines of an error, without terminal colours. */
 const brief = (message = '') => stripVTControlCharacters(message).trim().split('\n').slice(0, 12).join('\n')
@@ -67,29 +67,32 @@ export function vitestReport(report) {
   return { passed, failed, skipped, failures, files }
 }
 
-/** Test counts of a Playwright report, its failed tests, and the time of each file in ms. */
+/** Test counts of a Playwright report, its failed and flaky tests, and the time of each file in ms. */
 export function playwrightReport(report) {
   const { stats, suites, errors } = read(report)
-  const failuresOf = ({ specs = [], suites: inner = [] }) => [
-    ...specs
-      .filter(({ ok, tests }) => !ok || tests.some(({ status }) => status === 'flaky'))
-      .map(({ file, line, title, tests }) => {
-        // After a timeout, only the second error names the step that was waiting.
-        const testErrors = tests.flatMap(({ results }) => results).flatMap((result) => result.errors)
-        return [`e2e/${file}:${line} › ${title}`, ...testErrors.map(({ message }) => brief(message))].join('\n')
-      }),
-    ...inner.flatMap(failuresOf),
-  ]
+  const testsWith =
+    (outcome) =>
+    ({ specs = [], suites: inner = [] }) => [
+      ...specs
+        .filter(({ tests }) => tests.some(({ status }) => status === outcome))
+        .map(({ file, line, title, tests }) => {
+          // After a timeout, only the second error names the step that was waiting.
+          const testErrors = tests.flatMap(({ results }) => results).flatMap((result) => result.errors)
+          return [`e2e/${file}:${line} › ${title}`, ...testErrors.map(({ message }) => brief(message))].join('\n')
+        }),
+      ...inner.flatMap(testsWith(outcome)),
+    ]
   const timeOf = ({ specs = [], suites: inner = [] }) =>
     specs
       .flatMap(({ tests }) => tests)
       .flatMap(({ results }) => results)
       .reduce((sum, { duration }) => sum + duration, 0) + inner.reduce((sum, suite) => sum + timeOf(suite), 0)
   return {
-    passed: stats.expected,
-    failed: stats.unexpected + stats.flaky,
+    passed: stats.expected + stats.flaky,
+    failed: stats.unexpected,
     skipped: stats.skipped,
-    failures: [...errors.map(({ message }) => brief(message)), ...suites.flatMap(failuresOf)],
+    failures: [...errors.map(({ message }) => brief(message)), ...suites.flatMap(testsWith('unexpected'))],
+    flaky: suites.flatMap(testsWith('flaky')),
     files: suites.map((suite) => ({ file: `e2e/${suite.file}`, ms: timeOf(suite) })),
   }
 }

@@ -42,8 +42,12 @@ function omissions() {
 function nodeTests() {
   // All projects share one pool, so that no core waits for the longest file.
   const selection = all ? ['--mode=all'] : []
-  const reporters = ['--reporter=default', '--reporter=json', '--outputFile.json=test-results/vitest.json']
-  const args = ['run', `--maxWorkers=${availableParallelism()}`, ...reporters, ...selection]
+  const reporters = [
+    '--reporter=./tools/progressReporter.mjs',
+    '--reporter=json',
+    '--outputFile.json=test-results/vitest.json',
+  ]
+  const args = ['run', `--maxWorkers=${availableParallelism()}`, '--silent=passed-only', ...reporters, ...selection]
   return step('tests', 'node_modules/vitest/vitest.mjs', args, { show: 'live' })
 }
 

@@ -13,7 +13,26 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
+  linux:
+    name: Linux, Node 20
+    runs-on: ubuntu-latest
+    # The tests use Debian's builds of Firefox and WebKit.
+    container:
+      image: node:20-bookworm
+      options: --init --ipc=host
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup-debian
+      - run: .ci/run
+      - uses: actions/upload-artifact@v7
+        if: failure() || hashFiles('test-results/flaky.txt') != ''
+        with:
+          name: test-results-linux
+          path: test-results
+          retention-days: 7
+
+  short:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
@@ -21,22 +40,18 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, node: 20, command: .ci/run }
-          - { os: macos-latest, node: 22, command: npm test }
-          - { os: windows-latest, node: 24, command: npm test }
+          - { os: macos-latest, node: 22 }
+          - { os: windows-latest, node: 24 }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - name: Install Chinese fonts for the layout tests
-        if: runner.os == 'Linux'
-        run: sudo apt-get update -qq && sudo apt-get install -qq --no-install-recommends fonts-noto-cjk
       - run: npm ci
-      - run: ${{ matrix.command }}
+      - run: npm test
       - uses: actions/upload-artifact@v7
-        if: failure()
+        if: failure() || hashFiles('test-results/flaky.txt') != ''
         with:
           name: test-results-${{ matrix.os }}
           path: test-results
