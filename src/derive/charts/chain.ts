@@ -1,15 +1,23 @@
 /** Chooses the machines that get a strip: those that one instance passes through, from its scheduler to its process. */
+import { actsOn } from '#model/actions/traits.ts'
 import { baseComponentOf, ownerOf } from '#model/roles.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { greatest, least } from 'd3'
 import { instancesOfRecord, knownInstances, ownerIncludes } from '../records/instances.ts'
 import { toInstanceId } from '../records/participants.ts'
 import { runIndex } from '../records/runIndex.ts'
+import { contestOf } from '../contest/contest.ts'
 import { Sections } from '../diagram/sections.ts'
 import { historyOf } from '../history/history.ts'
+import { lacksInstances } from '../history/service.ts'
 import { workloadOwner } from '../history/steps.ts'
-import type { Task } from '../history/types.ts'
+import type { Task, Workload } from '../history/types.ts'
 import type { Moment } from '../moment/moment.ts'
+import type { Chapter } from '../overview/chapter.ts'
+import { scanOf } from '../overview/overview.ts'
+import { explainingTasks } from '../result/explainingTasks.ts'
+import type { Result } from '../result/types.ts'
+import { componentsOf } from '../trace/components.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Owner } from '../trace/owners.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
@@ -29,7 +37,7 @@ export interface ChainMachine {
 }
 
 export interface Chain {
-  /** Null before the first instance. The machines are then those of the components. */
+  /** Null before the first instance, and at a result without an app. The machines are then those of the components. */
   readonly instance: string | null
   readonly owner: Owner | null
   /** The instance's current or coming task, if the run has one. */
@@ -40,11 +48,55 @@ export interface Chain {
 /** How many of a row's records, and of the latest changes, are searched for an instance. */
 const MAX_SEARCHED = 48
 
-export function chainAt(moment: Pick<Moment, 'now' | 'row' | 'chapter'>, view: ViewOptions): Chain {
+/** The chain that explains the result, or else that of the marked row. An instance that the user follows comes first. */
+export function chainAt(moment: Pick<Moment, 'now' | 'row' | 'chapter' | 'result'>, view: ViewOptions): Chain {
+  const { now, result } = moment
+  const ofRow = chainOfRow(moment, view)
+  const { follow } = view
+  const isFollowed =
+    follow?.kind === 'instance' && follow.chapter === undefined && toInstanceId(follow.id) === ofRow.instance
+  if (!result || isFollowed) return ofRow
+  const { subject } = result
+  if (subject) return subjectChain(now, subject, result, ofRow) ?? componentChain(moment, [subject.framework])
+  const components = componentsOfChapter(now, result.chapter)
+  return components ? componentChain(moment, components) : ofRow
+}
+
+/** The waiting instance, the failed one or a new one. Among equals `ofRow` wins, so that a launch keeps its instance. */
+function subjectChain(now: TraceMoment, subject: Workload, result: Result, ofRow: Chain): Chain | null {
+  const { trace, ordinal } = now
+  const isUnlaunched = (one: InstanceMachines): boolean =>
+    ['Scheduled', 'Provisioned'].includes(stateIndex(trace).at(one.inScheduler ?? '', ordinal)?.state ?? '') &&
+    ownerIncludes(workloadOwner(subject), ownerOfInstance(now, one))
+  if (result.chapter.outcome !== 'failing' && lacksInstances(subject, ordinal)) {
+    const { byId } = instanceIndex(trace)
+    const inRow = byId.get(ofRow.instance ?? '')
+    if (inRow && isUnlaunched(inRow)) return ofRow
+    const waiting = [...byId.values()].findLast(isUnlaunched)
+    if (waiting) return instanceChain(now, waiting, currentTask(now, waiting, subject.framework))
+  }
+  const tasks = explainingTasks(now, subject, result)
+  const task = tasks.find((one) => one === ofRow.task) ?? tasks.at(-1)
+  return task ? chainOfTask(now, task) : null
+}
+
+/** The components that a chapter is about. Null if it is about tasks, as that of a group or a lost message is. */
+function componentsOfChapter({ trace, scenario }: TraceMoment, chapter: Chapter): readonly string[] | null {
+  const { id, kind, subject, owner, outcome } = chapter
+  const scan = scanOf(trace, scenario)
+  const contest = contestOf(scan)?.phases.find((phase) => phase.id === id)
+  if (contest) return contest.teams.map(({ workload }) => workload.framework)
+  const action = scan.chaptersById.get(id)?.action
+  const isAboutTasks = action ? actsOn(action, 'request', 'workload', 'task', 'message') : kind === 'offer'
+  if (isAboutTasks && outcome !== 'refused') return null
+  return [subject, owner?.framework, action?.['between']].flat().filter((name) => typeof name === 'string')
+}
+
+function chainOfRow(moment: Pick<Moment, 'now' | 'row' | 'chapter'>, view: ViewOptions): Chain {
   const { now } = moment
   const instance = instanceAt(moment, view)
-  if (!instance) return componentChain(moment)
   const { framework } = moment.row?.owner ?? moment.chapter?.owner ?? {}
+  if (!instance) return componentChain(moment, framework === undefined ? [] : [framework])
   return instanceChain(now, instance, currentTask(now, instance, framework))
 }
 
@@ -68,8 +120,7 @@ function instanceAt({ now, row, chapter }: Pick<Moment, 'now' | 'row' | 'chapter
   const changeOf = ({ inScheduler }: InstanceMachines) => stateIndex(trace).at(inScheduler ?? '', ordinal)
   const recent = instanceIndex(trace).changedLast(ordinal, MAX_SEARCHED)
   const owner = chapter?.owner
-  const own = owner ? recent.filter((one) => ownerIncludes(owner, ownerOfInstance(now, one))) : []
-  const candidates = own.length > 0 ? own : recent
+  const candidates = owner ? recent.filter((one) => ownerIncludes(owner, ownerOfInstance(now, one))) : recent
   // After an upgrade, the last change is the removal of an old instance. The one that has replaced it matters more.
   const isKept = (one: InstanceMachines): boolean => !['', 'Expunged'].includes(changeOf(one)?.state ?? 'none')
   const latest = slowestIn(row?.marks?.map((mark) => mark.ordinal)) ?? candidates.find(isKept) ?? candidates[0]
@@ -186,13 +237,17 @@ function instanceChain(now: TraceMoment, instance: InstanceMachines, task: Task 
   return chain({ id: inScheduler, kind: 'marathon/instance', keeper: scheduler, subject: 'instance' }, ...inMesos)
 }
 
-/** A scheduler, the master, the allocator and an agent. The row chooses among several schedulers and agents. */
-function componentChain({ now: { trace, scenario }, row }: Pick<Moment, 'now' | 'row'>): Chain {
+/** A scheduler, the master, the allocator and an agent. Among several, `named` chooses, or else the row. */
+function componentChain(
+  { now: { trace, scenario }, row }: Pick<Moment, 'now' | 'row'>,
+  named: readonly string[] = [],
+): Chain {
   const run = runIndex(trace, scenario)
   const message = row?.records.find((record) => trace.typeOf(record) === 'sent')
   const ends = message === undefined ? [] : [run.from(message), run.to(message)]
   const inRow = [...ends, ...(row?.marks ?? []).map(({ ordinal }) => run.from(ordinal))]
-  const agent = inRow.find(({ role }) => role === 'agent')?.component ?? scenario.agents[0]?.id
+  const isAgent = (id: string): boolean => componentsOf(scenario).agents.includes(id)
+  const agent = named.find(isAgent) ?? inRow.find(({ role }) => role === 'agent')?.component ?? scenario.agents[0]?.id
   const framework =
     scenario.frameworks.find(({ id }) => inRow.some((end) => end.framework === id)) ?? scenario.frameworks[0]
   const itself = (
@@ -202,12 +257,15 @@ function componentChain({ now: { trace, scenario }, row }: Pick<Moment, 'now' | 
     id = component,
   ): ChainMachine => ({ id, kind, keeper: { role, component }, subject: 'itself' })
   // Of a scheduler outside the simulator, only the connection has a machine.
-  const prefix = framework?.kind === 'external' ? 'driver:' : ''
+  const machineOf = ({ id, kind }: (typeof scenario.frameworks)[number]): ChainMachine =>
+    itself('scheduler', kind, id, kind === 'external' ? `driver:${id}` : id)
+  const namedFrameworks = scenario.frameworks.filter(({ id }) => named.includes(id))
+  const frameworks = namedFrameworks.length > 0 || !framework ? namedFrameworks : [framework]
   const machines = [
-    ...(framework ? [itself('scheduler', framework.kind, framework.id, prefix + framework.id)] : []),
+    ...frameworks.map(machineOf),
     itself('master', 'master', 'master'),
     itself('master', 'allocator', 'allocator'),
-    ...(agent === undefined ? [] : [itself('agent', 'agent', agent)]),
+    ...(agent === undefined || frameworks.length > 1 ? [] : [itself('agent', 'agent', agent)]),
   ]
   return { instance: null, owner: null, machines }
 }

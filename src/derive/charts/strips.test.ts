@@ -149,7 +149,9 @@ describe('the strips', () => {
     const update = { atMs: 20_000, do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cpus: 1 } }
     const join = { atMs: 60_000, do: 'addAgent', agent: { id: 'late', resources: 'cpus:1;mem:512' } }
     const { steps } = stepThrough(launch({ cpus: 9 }, update, join), { figure: 'overview' })
-    expect(steps.at(-1).strips[0].state).toBe('Running')
+    expect(steps.findLast(({ instance }) => instance !== null).strips[0].state).toBe('Running')
+    // The result of adding an agent is about that agent.
+    expect(steps.at(-1).strips.at(-1).id).toBe('late')
   })
 
   it('tell the tasks of two frameworks apart if they have one id', () => {

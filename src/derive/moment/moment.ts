@@ -16,6 +16,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { type Owner, ownerKey } from '../trace/owners.ts'
 import type { ViewOptions } from '../view.ts'
 import { isPauseAfterChange } from './result.ts'
+import { chapterAtResult, matchesResult } from './resultChapter.ts'
 
 /** Beyond so many records, a detailed view does without the Overview's rows, which would slow each step. */
 const MAX_CHAPTER_RECORDS = 20_000
@@ -37,6 +38,8 @@ export interface Focus {
   readonly chapterId?: string | null
   /** Whether the row at the cursor is still being animated, so that its result is not due yet. */
   readonly isArriving?: boolean
+  /** During playback the chapter at the cursor stays open, so that the diagram does not jump between rows. */
+  readonly isPlaying?: boolean
 }
 
 export interface Moment {
@@ -64,8 +67,25 @@ export interface Moment {
   readonly decision: Decision | null
 }
 
-/** What only the caption needs is computed when it is first read. */
+/** A result opens the chapter of its subject, unless the user or a lesson has chosen one. */
 export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords, focus: Focus = {}): Moment {
+  const moment = momentInChapter(now, view, words, focus)
+  if (!moment.chapter || moment.isSelected || focus.isArriving || focus.isPlaying) return moment
+  const overview = pageOverviewOf(now.trace, now.scenario, words)
+  const isChosen = focusedChapterId(overview.chaptersAt(now.ordinal), focus) !== undefined
+  const atCursor = isChosen ? momentInChapter(now, view, words, {}) : moment
+  const { result } = atCursor
+  if (!result || !atCursor.chapter) return moment
+  const chapter = chapterAtResult(result, atCursor.chapter, view)
+  if (isChosen && moment.chapter.id !== chapter.id)
+    return matchesResult(moment.chapter, result) ? moment : { ...moment, result: null }
+  if (chapter.id === atCursor.chapter.id) return atCursor
+  const row = newestRow(diagramModelOf(now.trace, now.scenario, view, words), chapter, now.ordinal)
+  return { ...atCursor, chapter, row, caption: overview.captionAt(chapter.id, now.ordinal) }
+}
+
+/** The moment in the chosen chapter, or else in the one at the cursor. What only the caption needs is computed lazily. */
+function momentInChapter(now: TraceMoment, view: ViewOptions, words: MomentWords, focus: Focus): Moment {
   const { trace, scenario, ordinal } = now
   const isOverview = view.figure === 'overview'
   const overview = pageOverviewOf(trace, scenario, words)

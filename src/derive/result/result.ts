@@ -13,10 +13,10 @@ import { impactsIn } from './impacts.ts'
 import { leadOf } from './lead.ts'
 import { otherApps, standingOutageTexts } from './others.ts'
 import { periodAt } from './period.ts'
-import { subjectChapter } from './subject.ts'
+import { chapterToOpen, subjectChapter } from './subject.ts'
 import type { Result } from './types.ts'
 
-/** `chapter` is the open one. Without it, we take the one that the Overview opens. Null before the first chapter. */
+/** `chapter` is the one at the cursor, by default that of the Overview. Null before the first chapter. */
 export function resultAt(now: TraceMoment, words: Formats, chapter?: Chapter): Result | null {
   const { trace, scenario, ordinal } = now
   const overview = pageOverviewOf(trace, scenario, words)
@@ -42,6 +42,7 @@ export function resultAt(now: TraceMoment, words: Formats, chapter?: Chapter): R
   return {
     ...lead,
     period,
+    chapter: chapterToOpen(scan, chapters, period, lead.subject, open),
     after: afterText(scan, phrases, change, ordinal, open.id),
     get detail() {
       return detail()

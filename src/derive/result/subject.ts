@@ -1,4 +1,4 @@
-/** Chooses the chapter whose outcome a result tells, which is not always the one that the diagram has open. */
+/** Chooses the chapter that a result reports on, and the one that it opens. Neither has to be the one at the cursor. */
 import type { Workload } from '../history/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import type { Scan } from '../overview/scan/scan.ts'
@@ -37,4 +37,24 @@ export function subjectChapter(
   const isOlder = (logOf(open)?.root.firstOrdinal ?? Infinity) < change.ordinal
   const isUnrelated = isOlder && (open.outcome === 'failing' || action.workload !== null)
   return unblocked ?? (isUnrelated && own ? own : open)
+}
+
+/**
+ * The subject's newest chapter, unless that was complete before the change. For example, an app gets no chapter about
+ * a dead host until the master notices, so the chapter of the fault opens instead.
+ */
+export function chapterToOpen(
+  scan: Scan,
+  chapters: readonly Chapter[],
+  { change }: Period,
+  subject: Workload | null,
+  reported: Chapter,
+): Chapter {
+  const workload = workloadOfChapter(scan, reported)
+  if (!subject || workload === subject) return reported
+  const newest = chapters.findLast((one) => workloadOfChapter(scan, one) === subject && one.outcome !== 'refused')
+  if (newest && (newest.toMs >= change.atMs || isStuck(newest))) return newest
+  const isCause = ({ id }: Chapter): boolean => change.actions.some((action) => action.id === id && !action.workload)
+  if (isCause(reported)) return reported
+  return chapters.findLast(isCause) ?? newest ?? reported
 }

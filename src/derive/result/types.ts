@@ -1,6 +1,7 @@
 import type { Subject } from '#model/explanation.ts'
 import type { SplitBar } from '../contest/split.ts'
 import type { Workload } from '../history/types.ts'
+import type { Chapter } from '../overview/chapter.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Period } from './period.ts'
 import type { PhaseKind } from './phases.ts'
@@ -34,6 +35,8 @@ export interface Result {
   readonly period: Period
   /** The app or job that the headline is about. */
   readonly subject: Workload | null
+  /** The chapter that shows what happened to the subject. Without a subject, that of the component or contest. */
+  readonly chapter: Chapter
   readonly after: string
   readonly headline: string
   /** Set if the headline is about an app's lost service. */

@@ -10,6 +10,7 @@ import { crashMenu, cutLinkMenu, drainAgentMenu } from './actionMenus.ts'
 import { addAgentEntry, addTeams } from './additionMenu.ts'
 import { actionMenuEntry } from './perform.ts'
 import { repairsMenu } from './repairMenu.ts'
+import { subjectProblems } from './subjects.fixture.ts'
 import { userOf } from './user.fixture.ts'
 import { appMenuEntries, taskMenuEntries } from './workMenus.ts'
 
@@ -86,8 +87,18 @@ export async function randomSession(seed: number, actionCount: number) {
     const action = user.branch().scenario.actions.findLast(({ atMs }) => atMs === actionMs)
     await user.watch()
     const { now, result } = user.moment()
+    const problems = subjectProblems(now)
     // A result computes its parts on demand, from a trace that the next action changes.
-    pauses.push({ label, action, clickMs, actionMs, at: now.at, result: result && { ...result }, lines: user.read() })
+    pauses.push({
+      label,
+      action,
+      clickMs,
+      actionMs,
+      at: now.at,
+      result: result && { ...result },
+      lines: user.read(),
+      problems,
+    })
   }
   user.leave()
   return { ...user.branch(), pauses }

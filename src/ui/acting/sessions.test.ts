@@ -22,7 +22,7 @@ function corrupted({ affected, others, ...rest }) {
 }
 
 it.each(SEEDS)(
-  'each result of a session has the figures of the simulator: seed %i',
+  'each result of a session has one subject and the figures of the simulator: seed %i',
   { timeout: 300_000 },
   async (seed) => {
     const session = await randomSession(seed, ACTIONS)
@@ -30,7 +30,9 @@ it.each(SEEDS)(
     if (process.env['PRINT']) process.stdout.write(`\n## Seed ${seed}\n${pauses.map(textOf).join('\n')}\n`)
     const service = trueService(session, pauses.at(-1).at)
     expect(
-      pauses.flatMap((pause) => problemsOfPause(service, pause).map((problem) => `${problem}\n${textOf(pause)}`)),
+      pauses.flatMap((pause) =>
+        [...pause.problems, ...problemsOfPause(service, pause)].map((problem) => `${problem}\n${textOf(pause)}`),
+      ),
     ).toEqual([])
     for (const pause of pauses.filter(
       ({ result, actionMs, at }) =>

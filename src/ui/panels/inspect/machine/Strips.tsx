@@ -43,7 +43,7 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
       <ChainHeading chain={chain} ordinal={moment.now.ordinal} />
       {strips.map((strip, n) => (
         <StripButton
-          key={strip.kind}
+          key={`${strip.kind} ${strip.keeper.role === 'scheduler' ? strip.keeper.component : ''}`}
           strip={strip}
           isIdleExecutor={hasNoProcess && strip.subject === 'executor' && strip.state === 'running'}
           isOfInstance={chain.instance !== null}
@@ -67,7 +67,10 @@ export function Strips(): ReactNode {
   const moment = useMoment()
   const view = useSession((session) => session.view)
   const { task } = useStore(subjectTaskStore)
-  const chain = (task && !moment.isSelected && chainOfTask(moment.now, task)) || chainAt(moment, view)
+  const { now, row, chapter } = moment
+  // During playback the strips stay with the rows, as the diagram does.
+  const result = useSession(({ playing }) => playing) ? null : moment.result
+  const chain = (task && !moment.isSelected && chainOfTask(now, task)) || chainAt({ now, row, chapter, result }, view)
   const [isListOpen, setListOpen] = useState(false)
   return (
     <>

@@ -1,0 +1,16 @@
+import type { Chapter } from '../overview/chapter.ts'
+import type { Result } from '../result/types.ts'
+import { ownerKey } from '../trace/owners.ts'
+import type { ViewOptions } from '../view.ts'
+
+/** Whether a chapter can be open beside a result: it is not about another app than the headline. */
+export function matchesResult({ id, owner }: Chapter, result: Result): boolean {
+  if (id === result.chapter.id || !owner) return true
+  if (!result.owner) return false
+  return owner.app === null ? owner.framework === result.owner.framework : ownerKey(owner) === ownerKey(result.owner)
+}
+
+/** Below the Overview, a chapter has all messages of its period, so the one at the cursor stays open if it matches. */
+export function chapterAtResult(result: Result, atCursor: Chapter, { figure }: ViewOptions): Chapter {
+  return figure !== 'overview' && matchesResult(atCursor, result) ? atCursor : result.chapter
+}

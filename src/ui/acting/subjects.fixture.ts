@@ -1,0 +1,32 @@
+/** Checks that the views beside a result are about the app in its headline. */
+import { chainAt } from '#derive/charts/chain.ts'
+import { stepAt } from '#derive/history/steps.ts'
+import { momentAt } from '#derive/moment/moment.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { DEFAULT_VIEW, type ViewOptions } from '#derive/view.ts'
+import { WORDS } from '#store/playback/watching.fixture.ts'
+
+const VIEWS: readonly ViewOptions[] = [
+  { ...DEFAULT_VIEW, figure: 'overview' },
+  { ...DEFAULT_VIEW, figure: 'sequence', depth: 1, followsOne: true },
+]
+
+function problemsIn(now: TraceMoment, view: ViewOptions): readonly string[] {
+  const moment = momentAt(now, view, WORDS)
+  const { result, chapter } = moment
+  if (!result || !chapter) return []
+  const app = result.owner?.app ?? null
+  const { owner, task } = chainAt(moment, view)
+  const named: readonly string[] = result.headline.match(/\/[a-z]+/g) ?? []
+  const hasEnded = task !== undefined && stepAt(task.steps, now.ordinal)?.state === 'ended'
+  const problems = [
+    app !== null && named.length > 0 && !named.includes(app) && `the subject is ${app}`,
+    chapter.owner?.app && chapter.owner.app !== app && `the open chapter is about ${chapter.owner.app}`,
+    result.subject?.tasks.length && (owner?.app ?? null) !== app && `the state machines are about ${owner?.app}`,
+    !result.subject && owner && !/task|instance|\w\.\w/.test(result.after) && `the state machines show ${owner.app}`,
+    /^Version .* is running/.test(result.headline) && hasEnded && 'the state machines show a task that has ended',
+  ]
+  return problems.flatMap((problem) => (problem ? `${view.figure}, “${result.headline}”: ${problem}` : []))
+}
+
+export const subjectProblems = (now: TraceMoment): readonly string[] => VIEWS.flatMap((view) => problemsIn(now, view))
