@@ -11,13 +11,9 @@ const { serve } = await import('./bench/serve.mjs')
 const { chromium } = await import('playwright-core')
 buildPage()
 
-/** Name, size, theme, steps before the picture is taken, address within the page, language. */
+/** Name, size, theme, steps before the picture is taken, address within the page. */
 const PICTURES = [
-  ['twelve-steps', [1366, 650], 'light', (page) => jump(page, 'RunTaskMessage')],
   ['inside', [1366, 650], 'light', (page) => jump(page, 'RunTaskMessage', 'p')],
-  ['dark', [1366, 650], 'dark', (page) => jump(page, 'status_update_event'), '', 'zh-CN'],
-  ['submit', [1366, 650], 'light', submit],
-  ['phone', [390, 664], 'light', (page) => jump(page, 'RunTaskMessage')],
   ['why', [1366, 650], 'light', why],
   ['lesson', [1366, 650], 'light', (page) => parts(page, 3), '?lesson=who-is-next'],
   ['presentation', [1280, 720], 'dark', present, '?lesson=twelve-steps'],
@@ -77,11 +73,6 @@ async function why(page) {
     .waitFor()
 }
 
-async function submit(page) {
-  await page.keyboard.press('n')
-  await page.getByRole('dialog').getByRole('textbox').first().waitFor()
-}
-
 /** Moves the cursor to the first message with a name, presses `keys`, and lets the message arrive. */
 async function jump(page, name, keys = '') {
   await page.evaluate(async (wanted) => {
@@ -101,15 +92,15 @@ async function playTo(page, name) {
   await page.waitForFunction(() => !window.mesoscope.getState().playing, null, { timeout: 120_000 })
 }
 
-/** Opens the playground and launches its app. `take` lets the panels follow, and takes a picture. */
-async function launchInPlayground() {
+/** Opens the playground. `take` lets the panels follow, and takes a picture. */
+async function openPlayground() {
   const page = await browser.newPage({
     viewport: { width: 1366, height: 650 },
     locale: 'en-US',
     reducedMotion: 'reduce',
   })
   await page.goto(`${server.url}#/s/playground`)
-  await playTo(page, /^Submit app$/)
+  await page.getByRole('button', { name: 'Submit app' }).waitFor()
   const take = async (options) => {
     await page.mouse.move(0, 0)
     // Slow panels follow the cursor once a second. A fixed time suffices, as nothing is tested here.
@@ -143,38 +134,27 @@ async function launchPicture() {
   return movingPicture(await browser.newPage(), frames)
 }
 
-async function resultPicture() {
-  const { page, take } = await launchInPlayground()
-  await playTo(page, /^Power off agent/)
-  const png = await take()
-  await page.close()
-  return png
-}
+const TUTORIAL = ['submit', 'step', 'result', 'timeline', 'what-if']
 
-async function whatIfPicture() {
-  const { page, take } = await launchInPlayground()
+/** Follows docs/guide.md, and returns its pictures by name. */
+async function tutorialPictures() {
+  const { page, take } = await openPlayground()
+  const pictures = { submit: await take() }
+  await playTo(page, /^Submit app$/)
+  await page.locator('[data-diagram]').getByText('accepts agent-1', { exact: true }).click()
+  pictures.step = await take()
+  await page.keyboard.press('Escape')
   await playTo(page, /^Power off agent/)
-  await press(page, /^What if the master/)
-  await page.getByLabel('Value', { exact: true }).fill('8')
+  pictures.result = await take()
+  pictures.timeline = await take({ clip: { ...(await page.getByRole('contentinfo').boundingBox()), width: 1050 } })
+  await press(page, /^What if the missed ping/)
+  await page.getByLabel('Value', { exact: true }).fill('2')
   await page.keyboard.press('Tab')
-  await page.locator('[data-what-if]:not([aria-busy="true"]) [data-value="8"]').waitFor()
+  await page.locator('[data-what-if]:not([aria-busy="true"]) [data-chosen][data-value="2"]').waitFor()
   await page.evaluate(() => document.activeElement.blur())
-  const png = await take()
+  pictures['what-if'] = await take()
   await page.close()
-  return png
-}
-
-async function timelinePicture() {
-  const { page, take } = await launchInPlayground()
-  await playTo(page, /^Power off agent/)
-  const png = await take({
-    clip: await page
-      .getByRole('contentinfo')
-      .boundingBox()
-      .then((box) => ({ ...box, width: 1050 })),
-  })
-  await page.close()
-  return png
+  return pictures
 }
 
 const names = process.argv.slice(2)
@@ -190,9 +170,14 @@ const server = await serve(path.join(root, 'dist'))
 const folder = path.join(root, 'docs', 'pictures')
 mkdirSync(folder, { recursive: true })
 try {
-  for (const [name, [width, height], colorScheme, act, address = '', locale = 'en-US'] of PICTURES) {
+  for (const [name, [width, height], colorScheme, act, address = ''] of PICTURES) {
     if (!isWanted(name)) continue
-    const page = await browser.newPage({ viewport: { width, height }, colorScheme, locale, reducedMotion: 'reduce' })
+    const page = await browser.newPage({
+      viewport: { width, height },
+      colorScheme,
+      locale: 'en-US',
+      reducedMotion: 'reduce',
+    })
     await page.addInitScript(() => {
       localStorage.setItem('mesoscope.lab', '1')
       localStorage.setItem('mesoscope.view', 'sequence')
@@ -216,9 +201,8 @@ try {
     await page.close()
   }
   if (isWanted('launch')) writeFileSync(path.join(folder, 'launch.png'), await launchPicture())
-  if (isWanted('result')) writeFileSync(path.join(folder, 'result.png'), await resultPicture())
-  if (isWanted('what-if')) writeFileSync(path.join(folder, 'what-if.png'), await whatIfPicture())
-  if (isWanted('timeline')) writeFileSync(path.join(folder, 'timeline.png'), await timelinePicture())
+  for (const [name, png] of Object.entries(TUTORIAL.some(isWanted) ? await tutorialPictures() : {}))
+    if (isWanted(name)) writeFileSync(path.join(folder, `${name}.png`), png)
 } finally {
   await browser.close()
   server.close()
