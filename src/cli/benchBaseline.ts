@@ -12,10 +12,17 @@ function git(cwd: string, ...args: string[]): string | null {
   return status === 0 ? stdout.trim() : null
 }
 
-/** Links the installed packages into a checkout with the same lockfile. Any other checkout installs its own. */
+/** The lockfile's packages, without the project's own entry, whose version changes with each release. */
+function dependenciesOf(checkout: string): string {
+  const { packages } = JSON.parse(readFileSync(path.join(checkout, 'package-lock.json'), 'utf8')) as {
+    packages: object
+  }
+  return JSON.stringify({ ...packages, '': null })
+}
+
+/** Links the installed packages into a checkout with the same dependencies. Any other checkout installs its own. */
 function sharePackages(root: string, checkout: string): void {
-  const lockfileOf = (folder: string): string => readFileSync(path.join(folder, 'package-lock.json'), 'utf8')
-  if (lockfileOf(root) !== lockfileOf(checkout)) return
+  if (dependenciesOf(root) !== dependenciesOf(checkout)) return
   const [from, to] = [path.join(root, 'node_modules'), path.join(checkout, 'node_modules')]
   mkdirSync(to)
   cpSync(path.join(from, '.package-lock.json'), path.join(to, '.package-lock.json'))

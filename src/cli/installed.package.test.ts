@@ -90,10 +90,22 @@ describe('the package, installed in an empty folder', () => {
     expect(readdirSync(path.join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual([
       'mesoscope',
     ])
-    expect(statSync(tarball).size).toBeLessThan(3_000_000)
+    const manual = spawnSync('tar', ['-czf', '-', 'docs'], { cwd: root, maxBuffer: 1 << 26 }).stdout.length
+    expect(manual).toBeLessThan(2_500_000)
+    expect(statSync(tarball).size - manual).toBeLessThan(3_000_000)
     const files = readdirSync(path.join(folder, 'node_modules/mesoscope'), { recursive: true }).map(String)
     expect(files.filter((file) => /\.map$|\.test\./.test(file))).toEqual([])
   })
+
+  it.each(['README.md', 'README.zh-CN.md', 'docs/README.md', 'docs/guide.md'])(
+    'has the files that %s links to',
+    (page) => {
+      const file = path.join(folder, 'node_modules/mesoscope', page)
+      const links = [...readFileSync(file, 'utf8').matchAll(/\]\((?![a-z]+:)([^)#]+)/g)].map(([, link = '']) => link)
+      expect(links).not.toEqual([])
+      expect(links.filter((link) => !existsSync(path.resolve(path.dirname(file), link)))).toEqual([])
+    },
+  )
 
   it('has its own licence and notice, and can be published', () => {
     const installed = path.join(folder, 'node_modules/mesoscope')
