@@ -10,7 +10,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const viewOf = (page: Page) => page.locator('[data-what-if]')
 const rowsOf = (page: Page) => viewOf(page).locator('[data-value]')
-const wayIn = (page: Page) => page.getByRole('button', { name: 'What if the master waited less, or more?' })
+const wayIn = (page: Page) => page.getByRole('button', { name: 'What if the missed ping limit changed?' })
 const complete = (page: Page) => expect(viewOf(page)).toHaveAttribute('aria-busy', 'false', { timeout: 50_000 })
 
 async function watchDeadHost(overview: Overview): Promise<void> {

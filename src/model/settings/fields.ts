@@ -1,6 +1,7 @@
 /** How each kind of workload spells a setting. */
 import { asList, asObject, asObjects, fieldOf, type Fields, listOf, memberAt, withMemberAt } from '#base/json.ts'
 import { defaultUpgrade } from '../marathon/normalise.ts'
+import { numberField } from './flagSyntax.ts'
 import type { SettingDefault } from './types.ts'
 import type { Field, FieldsByKind } from './workloadPlaces.ts'
 
@@ -28,6 +29,7 @@ const pathsOf = (definition: Fields, parts: Parts, key: string): readonly Path[]
 function inEach(parts: Parts, key: string, of: SettingDefault['of'], byDefault: number): Field {
   return {
     key,
+    syntax: numberField,
     default: () => ({ of, value: byDefault }),
     read: (definition) => {
       const values = pathsOf(definition, parts, key).map((path) => Number(memberAt(definition, path) ?? byDefault))
@@ -67,7 +69,7 @@ function sumOf(parts: Parts, key: string, byDefault: number): Field {
       return withMemberAt(changed, path, amount)
     }, definition)
   }
-  return { key, read, write }
+  return { key, read, write, ...(parts === itself && { syntax: numberField }) }
 }
 
 export const CPUS: FieldsByKind = {
@@ -94,6 +96,7 @@ function healthCapacity(path: Path, volumesPath: Path): Field {
     asObject(memberAt(definition, path)) ?? { ...defaultOf(definition) }
   return {
     key: 'minimumHealthCapacity',
+    syntax: numberField,
     default: (definition) => ({ of: 'Marathon', value: defaultOf(definition).minimumHealthCapacity }),
     read: (definition) => Number(strategyOf(definition)['minimumHealthCapacity'] ?? 1),
     write: (definition, value) =>

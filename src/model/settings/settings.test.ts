@@ -123,3 +123,16 @@ it('knows the defaults of the program and of DC/OS', () => {
     { of: 'DC/OS', value: 20 },
   ])
 })
+
+it.each([
+  ['missedPings', 20, '--max_agent_ping_timeouts=20'],
+  ['offerTimeout', 30_000, '--offer_timeout=30secs'],
+  ['offerTimeout', 1500, '--offer_timeout=1500ms'],
+  ['launchTimeout', 60_000, '--task_launch_confirm_timeout 60000'],
+  ['declineFor', 5000, '--decline_offer_duration 5000'],
+  ['failoverTimeout', 60_000, '--failover_timeout 60'],
+  ['minimumHealthCapacity', 0.5, 'minimumHealthCapacity: 0.5'],
+])('writes %s of %d as the real program takes it', (id, value, text) => {
+  const { key, syntax } = SETTINGS[id].place(documentOf(submit({})), WEB)
+  expect(syntax(key, value)).toBe(text)
+})

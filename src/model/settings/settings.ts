@@ -2,6 +2,7 @@
 import { MAX_MS } from '../scenario/shape.ts'
 import { anyOf, batchKey, marathonFlag, masterFlag, roleWeight } from './clusterPlaces.ts'
 import { BACKOFF_FACTOR, CPUS, GRACE_PERIOD, HEALTH_CAPACITY, MEMORY, PER_HOST } from './fields.ts'
+import { marathonMillis, marathonSeconds, mesosDuration, mesosNumber, secondsField } from './flagSyntax.ts'
 import type { SettingId } from './ids.ts'
 import type { RunFacts, Setting, SettingValue } from './types.ts'
 import { workloadField } from './workloadPlaces.ts'
@@ -30,8 +31,8 @@ function sizes(resource: 'cpus' | 'mem'): Pick<Setting, 'usual' | 'stops'> {
     usual: ({ own, largestAgent: { [resource]: agent } }) => {
       const quarter = agent >= 4 ? Math.floor(agent / 4) : agent / 4
       const size = own || quarter
-      const near = size < quarter ? 2 * size : quarter / 2
-      return [near, quarter, 2 * quarter, agent + quarter].map(round)
+      const near = size < quarter ? [size / 2, 2 * size] : [quarter / 2]
+      return [...near, quarter, 2 * quarter, agent + quarter].map(round)
     },
     stops: ({ largestAgent: { [resource]: agent } }) => {
       const step = 2 ** Math.floor(Math.log2(agent / 16))
@@ -40,12 +41,12 @@ function sizes(resource: 'cpus' | 'mem'): Pick<Setting, 'usual' | 'stops'> {
   }
 }
 
-const confirmTimeout = marathonFlag('taskLaunchConfirmTimeoutMs', '--task_launch_confirm_timeout')
-const stagingTimeout = marathonFlag('taskLaunchTimeoutMs', '--task_launch_timeout')
+const confirmTimeout = marathonFlag('taskLaunchConfirmTimeoutMs', '--task_launch_confirm_timeout', marathonMillis)
+const stagingTimeout = marathonFlag('taskLaunchTimeoutMs', '--task_launch_timeout', marathonMillis)
 
 export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
   missedPings: {
-    place: masterFlag('maxAgentPingTimeouts', '--max_agent_ping_timeouts'),
+    place: masterFlag('maxAgentPingTimeouts', '--max_agent_ping_timeouts', mesosNumber),
     unit: 'count',
     range: { min: 1, max: MAX_NUMBER, isWhole: true },
     usual: () => [1, 2, 5, 10, 20],
@@ -69,8 +70,8 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
   },
   failoverTimeout: {
     place: anyOf(
-      marathonFlag('failoverTimeoutMs', '--failover_timeout'),
-      batchKey('failoverTimeoutMs', 'FrameworkInfo.failover_timeout'),
+      marathonFlag('failoverTimeoutMs', '--failover_timeout', marathonSeconds),
+      batchKey('failoverTimeoutMs', 'FrameworkInfo.failover_timeout', secondsField),
     ),
     unit: 'ms',
     range: { min: 0, max: MAX_MS, isWhole: true },
@@ -95,7 +96,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     figures: ['runsAt'],
   },
   offerTimeout: {
-    place: masterFlag('offerTimeoutMs', '--offer_timeout'),
+    place: masterFlag('offerTimeoutMs', '--offer_timeout', mesosDuration),
     unit: 'ms',
     range: { min: 1, max: MAX_MS, isWhole: true, allowsNone: true },
     usual: () => [10 * SECOND, 30 * SECOND, 2 * MINUTE, null],
@@ -108,8 +109,8 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
   },
   declineFor: {
     place: anyOf(
-      marathonFlag('declineOfferDurationMs', '--decline_offer_duration'),
-      batchKey('refuseMs', 'Filters.refuse_seconds'),
+      marathonFlag('declineOfferDurationMs', '--decline_offer_duration', marathonMillis),
+      batchKey('refuseMs', 'Filters.refuse_seconds', secondsField),
     ),
     unit: 'ms',
     range: { min: 0, max: MAX_MS, isWhole: true },
@@ -150,7 +151,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
     range: { min: 1, max: 1000 },
     usual: () => [1, 1.15, 1.5, 2],
     stops: () => steps(1, 2, 0.05),
-    needsMs: (_, { backoffAfterRepairMs }) => backoffAfterRepairMs,
+    needsMs: (_, { isRepaired, maxBackoffMs }) => (isRepaired ? maxBackoffMs : 0),
     suggestedAfter: ['crashLoop'],
     picture: 'track',
     marks: 'failure',

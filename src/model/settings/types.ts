@@ -1,5 +1,6 @@
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { MasterFlags } from '../scenario/types.ts'
+import type { FlagSyntax } from './flagSyntax.ts'
 
 /** In the unit of the document. Null: no limit. */
 export type SettingValue = number | null
@@ -24,6 +25,8 @@ export interface SettingDefault {
 export interface Place {
   /** The flag or key of the real program. */
   readonly key: string
+  /** Absent if the value is not written in one place, as with the CPUs of a pod. */
+  readonly syntax?: FlagSyntax | undefined
   readonly value: SettingValue
   readonly defaults: readonly SettingDefault[]
   /** The document with another value: from the start, or from the action that last set it. */
@@ -80,8 +83,11 @@ export interface RunFacts {
   readonly largestAgent: { readonly cpus: number; readonly mem: number }
   /** How long Marathon waits before it replaces an unreachable instance. */
   readonly replaceAfterMs: number
-  /** The longest backoff of an app whose launches were repaired; otherwise 0. */
-  readonly backoffAfterRepairMs: number
+  readonly maxBackoffMs: number
+  /** Whether the period includes a repair. */
+  readonly isRepaired: boolean
+  /** Whether the subject has a persistent volume. */
+  readonly isResident: boolean
   /** The least time between two of Marathon's requests for offers; 0 for another scheduler. */
   readonly reviveIntervalMs: number
 }

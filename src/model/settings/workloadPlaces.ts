@@ -11,11 +11,10 @@ import { withProcessKeys } from '../bcs/process.ts'
 import { appDefinitions, type Definition, jobDefinitions, podDefinitions } from '../scenario/definitions.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { appOfId } from '../taskOwner.ts'
-import type { PlaceFinder, SettingDefault, SettingTarget, SettingValue } from './types.ts'
+import type { Place, PlaceFinder, SettingDefault, SettingTarget, SettingValue } from './types.ts'
 
 /** A setting in the definition of one kind of workload. */
-export interface Field {
-  readonly key: string
+export interface Field extends Pick<Place, 'key' | 'syntax'> {
   readonly default?: (definition: Fields) => SettingDefault
   /** Undefined if this definition has no such setting, as an app without health checks has no grace period. */
   readonly read: (definition: Fields) => SettingValue | undefined
@@ -90,6 +89,12 @@ export function workloadField(fields: FieldsByKind, { decidesPlacement = false }
         },
         launchesAnew ? withoutRunningTasks(document, target) : document,
       )
-    return { key: field.key, value, defaults: field.default ? [field.default(newest)] : [], withValue }
+    return {
+      key: field.key,
+      syntax: field.syntax,
+      value,
+      defaults: field.default ? [field.default(newest)] : [],
+      withValue,
+    }
   }
 }

@@ -9,7 +9,7 @@ interface WhatIfButtonProps {
   readonly subject?: string | undefined
 }
 
-/** "What if the master waited less, or more?" */
+/** "What if the missed ping limit changed?" */
 export function WhatIfButton({ setting, subject }: WhatIfButtonProps): ReactNode {
   const app = useApp()
   const { t } = useWords('whatIf')

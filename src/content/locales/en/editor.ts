@@ -16,7 +16,7 @@ export default {
   removeRole: 'Remove role {name}',
   notANumber: 'Enter a number, such as 2 or 0.5.',
   inSeconds: '{name}, s',
-  whileStaging: '{name} that is staging',
+  whileStaging: '{name} while staging',
   emptyIsNone: '{key} (empty: never)',
   pingTimeout: 'Time between pings, s',
   executorTimeout: 'Executor registration timeout, s',

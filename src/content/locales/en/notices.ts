@@ -4,7 +4,7 @@ export default {
   'notice.dismiss': 'Dismiss',
   'notice.whatIf.unknownSetting': 'What if has no setting “{setting}”. It has {known}.',
   'notice.whatIf.unknownSubject': 'At this moment the run has no app, framework or role “{subject}”.',
-  'notice.whatIf.noSubject': 'The setting “{setting}” does not apply to this app or team.',
+  'notice.whatIf.noSubject': 'The setting “{setting}” does not apply to this app or framework.',
   'notice.whatIf.nothingRuns': 'What if needs an app or a job. Submit one, or play the run until it has one.',
   'notice.whatIf.hidden': 'What if would give the answer away. It opens once the cause is shown.',
   'notice.branched': 'Created the branch “{name}”. The original is kept.',

@@ -3,7 +3,7 @@ export default {
   'notice.dismiss': '关闭',
   'notice.whatIf.unknownSetting': '“如果……”没有设置“{setting}”。可用的有 {known}。',
   'notice.whatIf.unknownSubject': '此刻的运行中没有名为“{subject}”的应用、框架或角色。',
-  'notice.whatIf.noSubject': '设置“{setting}”不适用于这个应用或团队。',
+  'notice.whatIf.noSubject': '设置“{setting}”不适用于这个应用或框架。',
   'notice.whatIf.nothingRuns': '“如果……”需要一个应用或作业。请先提交一个，或播放到它出现。',
   'notice.whatIf.hidden': '“如果……”会泄露答案，原因揭晓后才能打开。',
   'notice.branched': '已建立分支：{name}。原来的运行保留。',

@@ -1,5 +1,5 @@
 /** Plans the trials of one setting at a moment: their document, their values and their common period. */
-import { memberAt } from '#base/json.ts'
+import { asObjects, memberAt } from '#base/json.ts'
 import { err, ok, type Result as OrError } from '#base/result.ts'
 import { refusalsOf } from '#derive/actionRefusal.ts'
 import { agentViews } from '#derive/cluster/agents.ts'
@@ -87,6 +87,7 @@ function factsAt(now: TraceMoment, subject: Subject, own: SettingValue, actions:
   const msAt = (...path: string[]): number => 1000 * Number(memberAt(app, path) ?? 0)
   const largest = (resource: 'cpus' | 'mem'): number => max(agentViews(now), ({ total }) => total[resource]) || 1
   const isRepaired = actions.some((action) => TRAITS[action.do].kind === 'recovery')
+  const volumes = memberAt(app, ['pod', 'volumes']) ?? memberAt(app, ['container', 'volumes'])
   const scheduler = now.scenario.frameworks.find(({ id }) => id === subject.framework)
   return {
     master: now.scenario.master,
@@ -94,7 +95,9 @@ function factsAt(now: TraceMoment, subject: Subject, own: SettingValue, actions:
     instances: wanted || 1,
     largestAgent: { cpus: largest('cpus'), mem: largest('mem') },
     replaceAfterMs: msAt('unreachableStrategy', 'inactiveAfterSeconds'),
-    backoffAfterRepairMs: isRepaired ? msAt('maxLaunchDelaySeconds') : 0,
+    maxBackoffMs: msAt('maxLaunchDelaySeconds'),
+    isRepaired,
+    isResident: asObjects(volumes).some(({ persistent }) => persistent),
     reviveIntervalMs: scheduler?.kind === 'marathon' ? scheduler.flags.minReviveOffersIntervalMs : 0,
   }
 }

@@ -7,8 +7,15 @@ import { type CSSProperties, type ReactNode, useId, useState } from 'react'
 import styles from './whatIf.module.css'
 import { valueText, type WhatIfWords } from './wording.ts'
 
-/** Times are typed in seconds. */
-const scaleOf = ({ unit }: Setting): number => (unit === 'ms' ? 1000 : 1)
+/** The units in which values are typed. `scale` converts a typed number to the document's unit. */
+const FIELD_UNITS: Partial<Record<Setting['unit'], { key: 'unit.s' | 'unit.mb' | 'percent'; scale: number }>> = {
+  ms: { key: 'unit.s', scale: 1000 },
+  seconds: { key: 'unit.s', scale: 1 },
+  mem: { key: 'unit.mb', scale: 1 },
+  share: { key: 'percent', scale: 0.01 },
+}
+
+const scaleOf = ({ unit }: Setting): number => FIELD_UNITS[unit]?.scale ?? 1
 
 /** Undefined if the setting cannot have the typed value. */
 function parse(setting: Setting, { value: text, validity }: HTMLInputElement): SettingValue | undefined {
@@ -51,7 +58,7 @@ export function ValueInput({ plan, value, onChange }: ValueInputProps): ReactNod
     setTyped(parsed)
     onChange(parsed)
   }
-  const unitKey = setting.unit === 'mem' ? 'unit.mb' : (setting.unit === 'ms' || setting.unit === 'seconds') && 'unit.s'
+  const unitKey = FIELD_UNITS[setting.unit]?.key
   return (
     <div className={styles.input} style={{ '--filled': index / (stops.length - 1) } as CSSProperties}>
       <input
@@ -66,7 +73,7 @@ export function ValueInput({ plan, value, onChange }: ValueInputProps): ReactNod
       <input
         type="number"
         step="any"
-        value={draft?.text ?? (value === null ? '' : value / scaleOf(setting))}
+        value={draft?.text ?? (value === null ? '' : Number((value / scaleOf(setting)).toPrecision(15)))}
         placeholder={setting.range.allowsNone && t('none')}
         aria-label={t('value')}
         aria-invalid={draft?.isValid === false}
@@ -74,7 +81,9 @@ export function ValueInput({ plan, value, onChange }: ValueInputProps): ReactNod
         onChange={({ target }) => type(target)}
       />
       {unitKey ? (
-        <span style={{ visibility: value === null ? 'hidden' : undefined }}>{t(unitKey, { n: '' })}</span>
+        <span style={{ visibility: value === null ? 'hidden' : undefined }}>
+          {unitKey === 'percent' ? '%' : t(unitKey, { n: '' })}
+        </span>
       ) : null}
       <small aria-hidden>
         <span>{textOf(stops[0])}</span> <span>{textOf(stops.at(-1))}</span>

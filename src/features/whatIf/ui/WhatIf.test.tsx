@@ -113,8 +113,8 @@ it('leaves out the usual values that Marathon refuses, and gives its reason for 
   const { answerAll } = await open('what-if:minimumHealthCapacity', { actions: [single] })
   await answerAll()
   expect(screen.getAllByRole('row')).toHaveLength(3)
-  fill(field(), '0.5')
-  expect(screen.getByRole('alert').textContent).toMatch(/^This value is refused: .*minimumHealthCapacity/)
+  fill(field(), '50')
+  expect(screen.getByRole('alert').textContent).toMatch(/^This value was rejected: .*minimumHealthCapacity/)
   expect(screen.getByRole('button', { name: /^Watch it/ }).disabled).toBe(true)
 })
 

@@ -25,7 +25,7 @@ import { Rows } from './Rows.tsx'
 import { useTrials } from './useTrials.ts'
 import { ValueInput } from './ValueInput.tsx'
 import styles from './whatIf.module.css'
-import { aboutText, branchNameOf, openingText, valueText } from './wording.ts'
+import { aboutText, branchNameOf, flagText, openingText, valueText } from './wording.ts'
 
 const MAX_QUOTED_LENGTH = 60
 
@@ -79,7 +79,7 @@ function View({ planned, after }: { readonly planned: Plan; readonly after: stri
       <Chooser plan={planned} />
       <div className={styles.setting}>
         <h2>{t(`name.${setting}`)}</h2>
-        <code>{place.key}</code>
+        <code>{flagText(words, place, chosen)}</code>
         <ValueInput key={planKey} plan={plan} value={chosen} onChange={setChosen} />
         {isPhone ? null : <About plan={plan} />}
       </div>

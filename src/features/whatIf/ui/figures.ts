@@ -121,7 +121,8 @@ const FIGURES: Readonly<Record<Exclude<FigureId, 'teams'>, Figure>> = {
 }
 
 export function columnOf(words: WhatIfWords, plan: Plan, id: keyof typeof FIGURES): Column {
-  return { id, head: words.t(`figure.${id}`), cellOf: (outcome) => FIGURES[id].cell(outcome, words, plan) }
+  const head = words.t(id === 'runsAt' && isTeam(plan.target.workload) ? 'figure.startedAt' : `figure.${id}`)
+  return { id, head, cellOf: (outcome) => FIGURES[id].cell(outcome, words, plan) }
 }
 
 /** The size of a team's tasks matters for its rivals too. */

@@ -10,7 +10,7 @@ import type { Note } from '#features/whatIf/derive/circumstances.ts'
 import type { Plan } from '#features/whatIf/derive/plan.ts'
 import type { SettingId } from '#model/settings/ids.ts'
 import { SETTINGS } from '#model/settings/settings.ts'
-import type { SettingValue } from '#model/settings/types.ts'
+import type { Place, SettingValue } from '#model/settings/types.ts'
 import type { BranchName } from '#store/session/branchName.ts'
 import { actionLabel } from '#ui/acting/actionLabel.ts'
 import { branchNameFromFeatureText } from '#ui/acting/branchName.ts'
@@ -69,9 +69,17 @@ export function aboutText(words: WhatIfWords, { setting, target, facts }: Plan):
   const { workload, framework, role, isStaging } = target
   const interval = roundTimeText(words, facts.master.agentPingTimeoutMs)
   const revive = roundTimeText(words, facts.reviveIntervalMs)
-  const params = { name: workload.id, framework: frameworkName(framework), role, interval, revive }
-  const variant = workload.kind === 'process' ? 'process' : isStaging && 'staging'
-  return words.maybe(`about.${setting}.${variant}`, params, '') || words.maybe(`about.${setting}`, params, '')
+  const maxDelay = roundTimeText(words, facts.maxBackoffMs)
+  const params = { name: workload.id, framework: frameworkName(framework), role, interval, revive, maxDelay }
+  const variants = [workload.kind === 'process' && 'process', isStaging && 'staging', facts.isResident && 'resident']
+  const texts = variants.map((variant) => variant && words.maybe(`about.${setting}.${variant}`, params, ''))
+  return texts.find(Boolean) || words.maybe(`about.${setting}`, params, '')
+}
+
+/** The real program's flag or key, with the value in that program's unit. */
+export function flagText({ t }: WhatIfWords, { key, syntax }: Place, value: SettingValue): string {
+  if (!syntax) return key
+  return value === null ? t('flagNotSet', { flag: key }) : syntax(key, value)
 }
 
 export function noteText(words: WhatIfWords, { document }: Plan, note: Note): string {

@@ -37,17 +37,17 @@ const MOVES: Readonly<Record<string, Move>> = {
   'wrong-role': editApp('/lb', { 'Accepted resource roles': '*' }),
   'two-of-the-same': action('killTask', { Task: 'j1' }),
   'early-revive': action('revive', { Framework: 'late' }),
-  'endless-no': editScenario({ 'Time until a declined offer': '120' }),
+  'endless-no': editScenario({ 'Decline filter duration': '120' }),
   'impossible-spread': ['agentCard', 'small', { CPUs: '8' }],
   'never-ready': action('healLink', {}),
   'second-seat': editApp('/one', { 'Minimum health capacity': '0', 'Maximum over capacity': '0' }),
   'public-agents': editScenario({ Role: 'slave_public' }),
-  'hoarded-offers': editScenario({ 'Time until an offer is taken back': '10' }),
-  'zero-seconds': editScenario({ 'Time for a scheduler to come back': '60' }),
+  'hoarded-offers': editScenario({ 'Offer timeout': '10' }),
+  'zero-seconds': editScenario({ 'Failover timeout': '60' }),
   'one-minute-pull': editScenario({ 'Executor registration timeout': '120' }),
   'dead-node': action('markAgentGone', { Agent: 'agent-1' }),
   'sick-watchman': editApp('/shop', { Protocol: 'MESOS_HTTP' }),
-  'many-idle-one-hungry': editScenario({ 'Time until a declined offer': '600' }, [1, 9]),
+  'many-idle-one-hungry': editScenario({ 'Decline filter duration': '600' }, [1, 9]),
 }
 
 /** These open after the damage: the move also takes the button “Apply it from the start”. */

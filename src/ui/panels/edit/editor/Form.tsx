@@ -1,6 +1,7 @@
 /** Form for a scenario's most used settings. `TextAt`, `NumberAt` and `RemoveAt` edit its JSON document at a path. */
 import { attributesText, resourceValues, withAttributes, withResource } from '#model/scenario/agentEdits.ts'
 import type { AgentDocument } from '#model/scenario/document.ts'
+import { mesosDuration } from '#model/settings/flagSyntax.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
@@ -115,6 +116,8 @@ function RoleRow({ name }: { readonly name: string }): ReactNode {
   )
 }
 
+const DEFAULT_PING_MS = 15_000
+
 export function Form(): ReactNode {
   const { t, document, change, set } = useForm()
   const { agents, frameworks, roles = {}, seed = 0, untilMs } = document
@@ -127,8 +130,8 @@ export function Form(): ReactNode {
         <NumberAt
           path={['master', 'agentPingTimeoutMs']}
           label={t('pingTimeout')}
-          hint="--agent_ping_timeout"
-          fallback={15_000}
+          hint={mesosDuration('--agent_ping_timeout', document.master?.agentPingTimeoutMs ?? DEFAULT_PING_MS)}
+          fallback={DEFAULT_PING_MS}
           inSeconds
           wide
         />

@@ -14,10 +14,11 @@ export function SettingField({ id, ...target }: SettingTarget & { readonly id: S
   if (!place) return null
   const name = target.isStaging ? t('whileStaging', { name: settingName }) : settingName
   const inSeconds = unit === 'ms'
+  const key = place.syntax && place.value !== null ? place.syntax(place.key, place.value) : place.key
   return (
     <NumberField
       label={inSeconds ? t('inSeconds', { name }) : name}
-      hint={range.allowsNone ? t('emptyIsNone', { key: place.key }) : place.key}
+      hint={range.allowsNone ? t('emptyIsNone', { key }) : key}
       value={place.value ?? undefined}
       inSeconds={inSeconds}
       wide
