@@ -19,6 +19,8 @@ export interface LaneFacts extends TaskCounts {
   readonly agentsDown: number
   /** Lanes whose components are all down, with the step at which the last one went down. */
   readonly down: ReadonlyMap<LaneId, Pick<ComponentStep, 'ordinal' | 'down'>>
+  /** Lanes of the frameworks that the master has removed. Their schedulers may still be running. */
+  readonly removed: ReadonlySet<LaneId>
 }
 
 type Run = Pick<TraceMoment, 'trace' | 'scenario'>
@@ -37,11 +39,13 @@ export function laneFacts(run: Run, ordinal: number): LaneFacts {
   }
 }
 
-function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down'> {
+function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down' | 'removed'> {
   const down = new Map<LaneId, Pick<ComponentStep, 'ordinal' | 'down'>>()
+  const removed = new Set<LaneId>()
   const agentDownOrdinals: number[] = []
   for (const { id, kind, steps } of troubledComponentsUntil(historyOf(run), ordinal)) {
     const step = stepAt(steps, ordinal)
+    if (kind === 'scheduler' && step?.states.includes('removed')) removed.add(`framework:${id}`)
     // A recovering component has been started again, so it does not count as down.
     if (!step?.states.includes('down') || step.down === 'recovering') continue
     if (kind === 'agent') agentDownOrdinals.push(step.ordinal)
@@ -52,7 +56,7 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
     const lastDownOrdinal = agentDownOrdinals.reduce((a, b) => Math.max(a, b))
     down.set('agents', { ordinal: lastDownOrdinal })
   }
-  return { agentsDown, down }
+  return { agentsDown, down, removed }
 }
 
 /**

@@ -46,12 +46,26 @@ function openingCursor(parent: Branch, cursor: Cursor, divergesAtMs: number, tar
   return playbackStart(parent, cursor, divergesAtMs, target.atMs)
 }
 
+/**
+ * A fix acts in the cursor's own millisecond, which would rewrite the record at which a lesson has stopped and send the
+ * lesson back a part. This moves its actions to the next millisecond, where the learner's own actions go.
+ */
+function withNewActionsAfter({ at }: Cursor, before: ScenarioDocument, changed: ScenarioDocument): ScenarioDocument {
+  const [nowMs, oldCount] = [Math.floor(at), before.actions?.length ?? 0]
+  const actions = changed.actions?.map((action, index) =>
+    index >= oldCount && action.atMs === nowMs ? { ...action, atMs: nowMs + 1 } : action,
+  )
+  return actions ? { ...changed, actions } : changed
+}
+
 /** Opens the document as a child of the current branch. An invalid one changes nothing; its issues are returned. */
-export function openBranch(app: App, document: ScenarioDocument, name: BranchName, target: BranchPosition) {
+export function openBranch(app: App, changed: ScenarioDocument, name: BranchName, target: BranchPosition) {
   const { writer } = app.opener
   const { session } = writer
+  const parent = currentBranch(session)
+  const isFixInLesson = 'atMs' in target && app.panels.getState().lesson !== null
+  const document = isFixInLesson ? withNewActionsAfter(session.cursor, parent.document, changed) : changed
   return ifValid(document, (parsed) => {
-    const parent = currentBranch(session)
     const divergesAtMs = identicalUntilMs(parent.document, document)
     const cursor = openingCursor(parent, session.cursor, divergesAtMs, target)
     const branch: Branch = {

@@ -30,7 +30,7 @@ export function laneStatuses(
   ordinal: number,
 ): (lane: Lane, headerKind: Head['kind']) => LaneStatus {
   const { t } = words
-  const { down: downByOverviewLane, runningTasks, outOfContact, agents, agentsDown } = laneFacts(run, ordinal)
+  const { down: downByOverviewLane, removed, runningTasks, outOfContact, agents, agentsDown } = laneFacts(run, ordinal)
   const downStatus = (downSince: number): LaneStatus => ({ text: t('state.down'), outage: 'all', downSince })
   // `outOfContact` counts the tasks that still run although the master has given them up.
   const executorsText =
@@ -54,6 +54,8 @@ export function laneStatuses(
     // Marathon exits by itself when it loses its master. Nobody has crashed it, so the head gives the reason.
     const reason = outage?.down === 'restarting' && headerKind !== 'folded' && { text: t('lane.lostMaster') }
     if (outage && !isShared) return { ...downStatus(outage.ordinal), ...reason }
+    const isRemoved = removed.has(lane.id as LaneId) || removed.has(`framework:${lane.program}`)
+    if (isRemoved && !isShared) return { text: stateText(words, 'removed'), outage: 'all' }
     if (lane.role === 'client') return { text: t('lane.client.detail') }
     if (lane.id === 'daemons') return { text: t('lane.daemons.detail') }
     if (lane.role === 'executor') return { text: BCS_SERVICES.includes(lane.id) ? lane.name : executorsText }
