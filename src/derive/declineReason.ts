@@ -3,6 +3,7 @@
  * what one instance needs. A misfit (type `NoMatch`) is a need that an offer does not meet, such as too few CPUs.
  * An `AppPoint` is the snapshot that Marathon has recorded of an app at one point in time.
  */
+import { once } from '#base/once.ts'
 import { resourcesOf } from '#model/resources.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
 import { insufficientResource } from '#model/shortages.ts'
@@ -11,6 +12,8 @@ import { appAt, appsAt } from './trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask, misfitsOf } from '#model/demand.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { summarizeBatchTasks } from './why/batchTasks.ts'
+import { diagnose } from './why/explain.ts'
+import { mainMisfit } from './why/mainMisfit.ts'
 
 /** `subject`: the app or task that did not fit, or whose launch is delayed. */
 export type DeclineReason =
@@ -58,29 +61,27 @@ export function declineReasonFinder(moment: TraceMoment, framework: string, cand
 }
 
 /** If several apps wait, the first misfit is the reason. Without any misfit, it is the first other reason. */
-function finderForMarathon(
-  { trace, ordinal, at }: TraceMoment,
-  spec: MarathonSpec,
-  candidate?: Candidate,
-): ReasonFinder {
+function finderForMarathon(moment: TraceMoment, spec: MarathonSpec, candidate?: Candidate): ReasonFinder {
+  const { trace, ordinal } = moment
   const candidateApp = candidate && appAt(trace, spec.id, candidate.id, ordinal)
   const apps = candidateApp
     ? [candidateApp]
     : appsAt(trace, ordinal).filter((app) => app.framework === spec.id && waitsForOffer(app.point))
   if (apps.length === 0) return ALWAYS_IDLE
-  const finders = apps.map(({ point }) => finderForApp(point, spec, at))
+  const finders = apps.map(({ point }) => finderForApp(point, spec, moment))
   return (offer) => {
     const reasons = finders.flatMap((find) => find(offer) ?? [])
     return reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? null
   }
 }
 
-function finderForApp(snapshot: AppPoint, spec: MarathonSpec, atMs: number): ReasonFinder {
+function finderForApp(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMoment): ReasonFinder {
   const { id: subject, offers: unusedOffers = [], tasks, delayUntilMs } = snapshot
-  const recordedMisfits = new Map(unusedOffers.map(({ offer, reasons }) => [offer, reasons[0]]))
+  const recordedMisfits = new Map(unusedOffers.map(({ offer, reasons }) => [offer, reasons]))
+  const diagnosis = once(() => diagnose(moment, { app: subject }))
   const demand = demandOfApp(snapshot.app, spec.flags)
   const firstMisfitOf = makeResourceCheck(demand)
-  const isBackingOff = waitsForOffer(snapshot) && (delayUntilMs ?? 0) > atMs
+  const isBackingOff = waitsForOffer(snapshot) && (delayUntilMs ?? 0) > moment.at
   const hasQueuedOldInstance = tasks.some(({ leaves: isOld, condition }) => isOld && condition === 'Scheduled')
   const reasonFor = (offer: DeclinedOffer, misfit: NoMatch): DeclineReason => {
     const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(misfit, demand, firstMisfitOf(offer))
@@ -88,7 +89,8 @@ function finderForApp(snapshot: AppPoint, spec: MarathonSpec, atMs: number): Rea
   }
   return (offer) => {
     // Marathon records its reason only for the newest unused offer of each agent. For others we work it out.
-    const recorded = recordedMisfits.get(offer.id)
+    const misfits = recordedMisfits.get(offer.id) ?? []
+    const recorded = misfits.length > 1 ? mainMisfit(misfits, diagnosis()) : misfits[0]
     if (recorded) return reasonFor(offer, recorded)
     if (isBackingOff) return { kind: 'backoff', subject }
     const computed = firstMisfitOf(offer)

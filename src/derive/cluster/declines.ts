@@ -1,7 +1,8 @@
-/** Finds out whether an agent's resources were declined recently, so that the cluster panel can say so. */
+/** Finds out which framework declined an agent's resources. */
 import { pushTo } from '#base/collections.ts'
 import { partitionPoint } from '#base/search.ts'
-import type { OfferPoint } from '#model/trace/series.ts'
+import { asTexts, fieldOf } from '#base/json.ts'
+import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
@@ -35,4 +36,14 @@ export function declinedBy({ trace, ordinal, at }: TraceMoment, agent: string): 
     if (point.end === 'declined') framework ??= point.framework
   }
   return framework
+}
+
+/** The agents that the DECLINE calls among `records` return, each with the framework that declines it. */
+export function declinesIn(trace: TraceStore, records: readonly number[]): ReadonlyMap<string, string> {
+  const calls = records.filter((i) => i < trace.count && trace.nameAt(i) === 'DECLINE')
+  const ids = calls.flatMap((i) => asTexts(fieldOf(trace.body(trace.sentRecordOf(i)), 'offerIds')))
+  // The series of the offer `MASTER-O7` is named after `O7`.
+  const offers = ids.flatMap((id) => trace.series.get(offerSeries(id.slice(id.lastIndexOf('-') + 1))) ?? [])
+  const points = offers.map((offer) => trace.pointBody(offer, 0) as OfferPoint)
+  return new Map(points.map(({ agent, framework }) => [agent, framework]))
 }

@@ -21,16 +21,26 @@ function attribute({ attributes }: AgentSpec, name: RegExp): string | null {
   return Object.entries(attributes).find(([key]) => name.test(key))?.[1] ?? null
 }
 
+function placeOf(spec: AgentSpec | undefined): Omit<Place, 'agents'> {
+  if (!spec) return { zone: null, rack: null }
+  return { zone: spec.domain?.zone ?? attribute(spec, ZONE), rack: attribute(spec, RACK) }
+}
+
+const placeKey = ({ zone, rack }: Omit<Place, 'agents'>): string =>
+  [zone, rack].filter((name) => name !== null).join('\n')
+
+/** The number of groups that `agentsByPlace` makes of these agents, or 0 if none has a rack or zone. */
+export function countPlaces(specs: readonly AgentSpec[]): number {
+  const keys = new Set(specs.map((spec) => placeKey(placeOf(spec))))
+  return keys.size === 1 && keys.has('') ? 0 : keys.size
+}
+
 /** In the order of their names, with the agents that have no place last. */
 export function agentsByPlace(moment: TraceMoment, agents: readonly AgentView[]): readonly Place[] {
   if (agents.length === 0) return []
   const specs = new Map(agentsStartedBy(moment).map((spec) => [spec.id, spec]))
-  const placed = agents.map((agent) => {
-    const spec = specs.get(agent.id)
-    const zone = spec ? (spec.domain?.zone ?? attribute(spec, ZONE)) : null
-    return { agent, zone, rack: spec ? attribute(spec, RACK) : null }
-  })
-  return groups(placed, ({ zone, rack }) => [zone, rack].filter((name) => name !== null).join('\n'))
+  const placed = agents.map((agent) => ({ agent, ...placeOf(specs.get(agent.id)) }))
+  return groups(placed, placeKey)
     .sort(([a], [b]) => Number(a === '') - Number(b === '') || naturalOrder(a, b))
     .map(([, members]) => ({
       zone: members[0]?.zone ?? null,

@@ -21,6 +21,7 @@ import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
 import { slowestContainer } from '../why/nested.ts'
 import { appPointOf } from './apps.ts'
+import { hasKillReachedAgent } from './kills.ts'
 
 export interface TaskView {
   readonly id: string
@@ -81,8 +82,8 @@ export interface TaskMarks {
   readonly health: 'healthy' | 'unhealthy' | 'unchecked' | 'notReady' | null
   /** Whether it has passed its checks and its process really runs. */
   readonly isServing: boolean
-  /** Whether its scheduler or its agent is stopping it. */
-  readonly isStopping: boolean
+  /** `killPending`: the master has a kill that has not reached the agent. Null if nobody is stopping the task. */
+  readonly stop: 'stopping' | 'killPending' | null
   /** How the task's actual state differs from the master's view; null if they agree. */
   readonly discrepancy: Discrepancy | null
 }
@@ -102,6 +103,11 @@ function healthOf(moment: TraceMoment, task: TaskRef, stage: string | undefined)
   return stage === 'unhealthy' ? 'unhealthy' : null
 }
 
+function stopOf(moment: TraceMoment, task: Task): TaskMarks['stop'] {
+  const isUnderWay = hasKillReachedAgent(moment, task) || masterViewOfTask(moment, task)?.state === 'TASK_KILLING'
+  return isUnderWay ? 'stopping' : 'killPending'
+}
+
 /** What the cluster panel marks on a task, besides the master's state. */
 export function taskMarksAt(moment: TraceMoment, { id, owner }: TaskRef): TaskMarks {
   const task = taskAt(historyOf(moment), owner.framework, id, moment.ordinal)
@@ -111,7 +117,7 @@ export function taskMarksAt(moment: TraceMoment, { id, owner }: TaskRef): TaskMa
     version: task ? versionOf(task, moment.ordinal) : null,
     health: healthOf(moment, { id, owner }, stage),
     isServing: stage === 'running' && step?.discrepancy !== 'dead',
-    isStopping: stage === 'stopping',
+    stop: task && stage === 'stopping' ? stopOf(moment, task) : null,
     discrepancy: step?.discrepancy ?? null,
   }
 }

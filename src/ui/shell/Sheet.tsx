@@ -32,7 +32,7 @@ const NEXT_SIZE = { closed: 'low', low: 'high', high: 'closed' } as const
 
 const CONTENTS: Record<SheetTab, ReactNode> = {
   apps: <AppsTab />,
-  cluster: <ClusterColumn hasTabs={false} />,
+  cluster: <ClusterColumn hasTabs={false} sharesColumn={false} />,
   machines: <TabContents tab="machines" />,
   shares: <TabContents tab="shares" />,
   timing: <TabContents tab="timing" />,

@@ -20,17 +20,17 @@ import { cardPitch, LOWEST_CARD } from './cardShapes.ts'
 import styles from './cluster.module.css'
 import { ownerName } from './clusterText.ts'
 import { type ClusterModel, clusterModel, MIN_AGENTS_FOR_GROUPS, MIN_AGENTS_FOR_TILES } from './model.ts'
+import { agentCardNotes } from './notes.ts'
 import type { Target } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
 import { tilesScene } from './tiles.ts'
-import { selectTarget, useSceneContext } from './useCluster.ts'
+import { selectTarget, useSceneContext, useShownDeclines } from './useCluster.ts'
 
 const AgentField = lazily(async () => (await import('./AgentField.tsx')).AgentField)
 
 const MAX_IN_LEGEND = 12
 /** Up to this many agents keep their cards, even if these have to scroll. */
 const MAX_AGENTS_IN_LINES = 8
-const TEXT_ROW_HEIGHT = 20
 
 /** The apps and frameworks in tiles and groups, whose blocks have no labels. */
 function ownersNeedingLegend({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
@@ -91,8 +91,24 @@ export function Cluster({ agentEditor, room = Infinity }: ClusterProps): ReactNo
   const [used, total] = [sum(reachable, (agent) => agent.used.cpus), sum(reachable, (agent) => agent.total.cpus)]
   const linesFit = agents.length <= MAX_AGENTS_IN_LINES || agents.length * cardPitch(LOWEST_CARD) <= room
   const isTiled = agents.length >= MIN_AGENTS_FOR_TILES || !linesFit
+  const declines = useShownDeclines(moment, !isTiled)
+  const openAgent = agents.find(({ id }) => id === sceneContext.highlight.agent)
+  const openCard = (
+    <>
+      {(openAgent ? agentCardNotes(words, model, openAgent) : []).map(({ text }) => (
+        <p key={text} className={styles.note}>
+          {text}
+        </p>
+      ))}
+      {agentEditor}
+    </>
+  )
+  const usage =
+    reachable.length === 0
+      ? t('noneInContact')
+      : t('inUse', { used: words.number(used, 1), total: amountText(words, 'cpus', total) })
   const layout = (width: number) => {
-    const view = { ...model, ...sceneContext, width, showsAllNotes, room: room - (isMasterDown ? TEXT_ROW_HEIGHT : 0) }
+    const view = { ...model, ...sceneContext, width, showsAllNotes, declines, room }
     return isTiled ? tilesScene(view, openGroup) : cardsScene(view)
   }
   const onSelect = (target: Target): void => {
@@ -103,13 +119,8 @@ export function Cluster({ agentEditor, room = Infinity }: ClusterProps): ReactNo
     <section className={styles.section} aria-label={t('title')}>
       <header>
         <h2>{t('title')}</h2>
-        <p>
-          {reachable.length === 0
-            ? t('noneInContact')
-            : t('inUse', { used: words.number(used, 1), total: amountText(words, 'cpus', total) })}
-        </p>
+        {isMasterDown ? <p data-trouble>{t('masterDown')}</p> : <p>{usage}</p>}
       </header>
-      {isMasterDown ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
       {agents.length >= MIN_AGENTS_OF_DATA_CENTRE ? <AgentField model={model} room={room} /> : null}
       {isTiled ? <p>{t('tiles.key')}</p> : null}
@@ -117,7 +128,7 @@ export function Cluster({ agentEditor, room = Infinity }: ClusterProps): ReactNo
         label={t('agents', { count: agents.length })}
         layout={layout}
         onSelect={onSelect}
-        inset={agentEditor ? { cardKey: `agent ${sceneContext.highlight.agent}`, content: agentEditor } : null}
+        inset={agentEditor ? { cardKey: `agent ${sceneContext.highlight.agent}`, content: openCard } : null}
       />
       {isTiled ? <Legend model={model} /> : null}
     </section>

@@ -1,20 +1,21 @@
 /** The right-hand column of the main page: the cluster, and below it the tabs or the selected task or agent. */
+import type { Scenario } from '#model/scenario/types.ts'
 import { hasRivals } from '#store/session/scenarioFacts.ts'
 import { type ReactNode, useRef } from 'react'
 import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { MenuButton } from '../../../widgets/Menu.tsx'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import { AgentEditor } from './AgentEditor.tsx'
-import { CARD_SHAPES, cardPitch, LOWEST_CARD } from './cardShapes.ts'
+import { cardPitch, LOWEST_CARD } from './cardShapes.ts'
+import { fitCards } from './cards.ts'
 import styles from './column.module.css'
 import { ColumnTabs } from './ColumnTabs.tsx'
 import { Cluster } from './Cluster.tsx'
 import { Selected } from './Selected.tsx'
-import { waitingHeight } from './waitingInstances.ts'
 
 function AddButtons(): ReactNode {
   const app = useApp()
@@ -37,32 +38,40 @@ function AddButtons(): ReactNode {
   )
 }
 
-/** In px: the cluster's heading and its buttons; the tabs with five machines; with two frameworks' shares. */
+/** In px: the cluster's heading and its buttons; the tabs with four machines; with two frameworks' shares. */
 const AROUND_CARDS = 60
-const TABS_HEIGHT = 240
+const TABS_HEIGHT = 184
 const SHARES_HEIGHT = 284
 /** The field of more agents needs some of the tabs' room, or its dots would blur. */
 const MAX_AGENTS_IN_LOW_FIELD = 5000
+const LOW_TABS_HEIGHT = 120
 
-export function ClusterColumn({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
-  const column = useRef<HTMLDivElement>(null)
+function tabsHeight(scenario: Scenario): number {
+  if (hasRivals(scenario)) return SHARES_HEIGHT
+  return scenario.agents.length > MAX_AGENTS_IN_LOW_FIELD ? LOW_TABS_HEIGHT : TABS_HEIGHT
+}
+
+interface ClusterColumnProps {
+  readonly hasTabs: boolean
+  /** Whether the cluster shares the right column, with the tabs or the inspector. In a sheet it is alone. */
+  readonly sharesColumn?: boolean
+}
+
+export function ClusterColumn({ hasTabs, sharesColumn = true }: ClusterColumnProps): ReactNode {
+  // We measure the whole column, so that the cards keep their size when the inspector opens below them.
+  const column = useRef<HTMLElement>(null)
+  const findColumn = (element: HTMLElement | null): void => {
+    column.current = element?.closest('[data-right-column]') ?? element
+  }
   const { height } = useSize(column)
-  const agentCount = useBranch(({ scenario }) => scenario.agents.length)
-  const isContest = useBranch(({ scenario }) => hasRivals(scenario))
+  const scenario = useBranch((branch) => branch.scenario)
   const { task, agent } = useHighlight()
   const hasSelection = task !== null || agent !== null
-  const tabsHeight = useOpenPanels(({ lessonPanels }) => {
-    if (lessonPanels?.cluster && !lessonPanels.order && agentCount > 2) return TABS_HEIGHT / 2
-    if (agentCount > MAX_AGENTS_IN_LOW_FIELD && !isContest) return TABS_HEIGHT / 2
-    return isContest || lessonPanels?.order ? SHARES_HEIGHT : TABS_HEIGHT
-  })
-  const room = Math.max(2 * cardPitch(LOWEST_CARD), height - AROUND_CARDS - (hasTabs ? tabsHeight : 0))
-  // Room for a waiting app, or two rivals' queues, is kept, so that the tabs stay in place during a launch.
-  const heights = CARD_SHAPES.map((shape) => agentCount * cardPitch(shape) + waitingHeight(isContest ? 2 : 1))
-  const minHeight = AROUND_CARDS + (heights.find((cards) => cards <= room) ?? room)
+  const room = Math.max(2 * cardPitch(LOWEST_CARD), height - AROUND_CARDS - (sharesColumn ? tabsHeight(scenario) : 0))
+  const minHeight = AROUND_CARDS + fitCards(scenario, room).height
   const showsTabs = hasTabs && !hasSelection
   return (
-    <div ref={column} className={styles.column} data-column>
+    <div ref={findColumn} className={styles.column} data-column>
       <div className={styles.cluster} style={showsTabs ? { minHeight, maxHeight: room + AROUND_CARDS } : undefined}>
         <div className={`${styles.cards} scroll-shadows`}>
           <Cluster room={room} agentEditor={agent === null ? null : <AgentEditor key={agent} id={agent} />} />

@@ -17,11 +17,11 @@ interface FitPictureProps {
   readonly moment: TraceMoment
   readonly owner: Owner
   /** `asks` is what one instance needs, such as `cpus:1;mem:256`. `agents` says how it fits on each, the best first. */
-  readonly fit: Pick<Explanation, 'asks' | 'agents'>
+  readonly fit: Pick<Explanation, 'asks' | 'agents'> & Partial<Pick<Explanation, 'why' | 'facts'>>
 }
 
 export function FitPicture({ moment, owner, fit: explanation }: FitPictureProps): ReactNode {
-  const { asks: neededResourcesText, agents: candidates } = explanation
+  const { asks: neededResourcesText, agents: candidates, why = null, facts = {} } = explanation
   const sceneContext = { ...useSceneContext(), highlight: NOTHING_HIGHLIGHTED }
   const { t } = sceneContext.words
   if (neededResourcesText === '' || candidates.length === 0) return null
@@ -34,10 +34,10 @@ export function FitPicture({ moment, owner, fit: explanation }: FitPictureProps)
     agents: shownAgents,
     waiting: [{ owner, count: 1, need: parseAmounts(neededResourcesText) }],
     moreWaiting: 0,
-    fit: { owner, candidates }, // Makes each card show how the instance fits.
+    fit: { owner, candidates, why, facts }, // Makes each card show how the instance fits.
   }
   const layout = (width: number) => {
-    const scene = cardsScene({ ...reducedCluster, ...sceneContext, width, showsAllNotes: true })
+    const scene = cardsScene({ ...reducedCluster, ...sceneContext, width })
     return { ...scene, boxes: scene.boxes.map((box) => ({ ...box, target: undefined })) } // Nothing is clickable.
   }
   const hiddenAgentCount = cluster.agents.length - shownAgents.length

@@ -78,12 +78,12 @@ type LaunchProps = { readonly moment: TraceMoment; readonly launch: Launch }
 function TaskDetails({ moment, launch }: LaunchProps): ReactNode {
   const { t } = useSceneContext().words
   // `discrepancy` says how the real process differs from what the master believes.
-  const { health, version, discrepancy, isStopping } = taskMarksAt(moment, launch)
+  const { health, version, discrepancy, stop } = taskMarksAt(moment, launch)
   const hasEnded = isTerminal(launch.states.at(-1) ?? '')
   const facts = [
     t('selected.where', { task: shortTaskId(launch.id), agent: launch.agent }),
     (discrepancy === 'dead' || discrepancy === 'stillRunning') && t(`fact.${discrepancy}`),
-    isStopping && t('stopping'),
+    stop && t(stop),
     ...(hasEnded ? [launch.reason] : [health && t(`health.${health}`), version && t(`version.${version}`)]),
   ]
   return (

@@ -21,6 +21,6 @@ function offerBoxes(frameworks) {
 it('draws the offers to a few frameworks apart, and those to many as one box', () => {
   expect(offerBoxes(12)).toHaveLength(12)
   expect(offerBoxes(20)).toMatchObject([
-    { x: 10, width: 38.5, tip: expect.stringMatching(/^40\sCPUs unused, on offer to 20 frameworks$/) },
+    { x: 10, width: 38, tip: expect.stringMatching(/^40\sCPUs unused, offered to 20 frameworks$/) },
   ])
 })

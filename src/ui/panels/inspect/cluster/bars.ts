@@ -12,7 +12,7 @@ import type { TaskView } from '#derive/cluster/tasks.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { sum } from 'd3'
+import { range, sum } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
 import { textWidth } from '../../../widgets/textWidth.ts'
 import type { ClusterView } from './model.ts'
@@ -25,6 +25,8 @@ export interface Bar {
   readonly scale: (amount: number) => number
   readonly y: number
   readonly height: number
+  /** Whether the unused part is divided into one cell per unit. */
+  readonly hasCells?: boolean
 }
 
 /** Bars thinner than this, in px, have no labels, and their blocks are not buttons. */
@@ -33,10 +35,30 @@ export const MIN_LABELLED_HEIGHT = 18
 export const MIN_BLOCK_PX = 4
 /** Width of a bold text relative to a normal one. */
 const BOLD_WIDTH_FACTOR = 1.1
-const BLOCK_GAP_PX = 1.5
+const BLOCK_GAP_PX = 2
+export const ROUNDING_ERROR = 0.0005
 const LABEL_PADDING_PX = 4
 /** The offers to more frameworks than this are too narrow to tell apart, and share one box. */
 const MAX_SEPARATE_OFFERS = 12
+
+const MAX_CPU_CELLS = 16
+const MIN_CELL_PX = 6
+
+/** Gives an agent's CPU bar a cell for each CPU, if there are few enough to count. */
+export function withCpuCells(bar: Bar, total: number): Bar {
+  const isCountable = total <= MAX_CPU_CELLS && bar.scale(1) - bar.scale(0) >= MIN_CELL_PX
+  return { ...bar, hasCells: bar.measure === 'cpus' && isCountable }
+}
+
+/** Splits a range at the bar's cell borders: 0.5 to 2 becomes 0.5 to 1 and 1 to 2. */
+function cellsOf(bar: Bar, key: string, from: number, to: number): (Rect & Pick<Box, 'key'>)[] {
+  if (to <= from) return []
+  if (!bar.hasCells) return [{ key, ...barSegment(bar, from, to - from) }]
+  return range(Math.floor(from + ROUNDING_ERROR), to - ROUNDING_ERROR).map((cell) => {
+    const start = Math.max(from, cell)
+    return { key: `${key} ${cell}`, ...barSegment(bar, start, Math.min(to, cell + 1) - start) }
+  })
+}
 
 /** A bar of many agents together: one block for each framework. */
 export function summedBar(view: ClusterView, bar: Bar, usage: Usage): Box[] {
@@ -117,13 +139,11 @@ export function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usag
   const clipped = (from: number, to: number) =>
     barSegment(bar, Math.max(from, taskAmount), to - Math.max(from, taskAmount))
   const [used, total] = [usage.used[measure], usage.total[measure]]
-  const offers = stackParts(usage.offeredTo, measure, used).map(({ name: framework, amount, from, to }): Box => ({
-    key: `${bar.key} offer ${framework}`,
-    ...clipped(from, to),
-    variant: 'hatched',
-    color: color({ framework, app: null }),
-    tip: words.t('offered', { amount: amountText(words, measure, amount), framework: frameworkName(framework) }),
-  }))
+  const offers = stackParts(usage.offeredTo, measure, used).flatMap(({ name: framework, amount, from, to }) => {
+    const tip = words.t('offered', { amount: amountText(words, measure, amount), framework: frameworkName(framework) })
+    const cells = cellsOf(bar, `${bar.key} offer ${framework}`, Math.max(from, taskAmount), to)
+    return cells.map((cell): Box => ({ ...cell, variant: 'hatched', color: color({ framework, app: null }), tip }))
+  })
   const keptBoxes = (kind: 'reserved' | 'heldBack', byRole: NamedAmounts, start: number): Box[] =>
     stackParts(byRole, measure, start).map(({ name: role, amount, from, to }) => {
       const rect = clipped(total - to, total - from)
@@ -137,6 +157,5 @@ export function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usag
 }
 
 export function backgroundTrack(bar: Bar, usage: Usage): Box[] {
-  const total = usage.total[bar.measure]
-  return total > 0 ? [{ key: `${bar.key} track`, ...barSegment(bar, 0, total), variant: 'track' }] : []
+  return cellsOf(bar, `${bar.key} track`, 0, usage.total[bar.measure]).map((cell) => ({ ...cell, variant: 'track' }))
 }

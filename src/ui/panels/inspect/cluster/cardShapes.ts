@@ -1,17 +1,17 @@
 /**
  * The shapes of an agent's card, and where its bars lie. Lengths are in px.
  *
- *     agent-1             on offer        agent-1  [/web][/db ]///  powered off
+ *     agent-1              offered        agent-1  [/web][/db ]///  powered off
  *     4 CPUs  [/web][/db ]////////                 ==-==----------
  *     4 GB    ==-==---------------
  */
-import type { Amounts, Measure } from '#derive/cluster/amounts.ts'
+import type { Measure } from '#derive/cluster/amounts.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { max } from 'd3'
 import { textWidth } from '../../../widgets/textWidth.ts'
 import { type Bar, barScale } from './bars.ts'
-import { type ClusterView, resourcesToDraw } from './model.ts'
-import { TEXT_LINE_HEIGHT } from './scene.ts'
+import { CPUS_AND_MEM } from './clusterText.ts'
+import { type ClusterView, thirdResource } from './model.ts'
 
 export interface CardShape {
   /** Above and below the contents. */
@@ -20,24 +20,26 @@ export interface CardShape {
   readonly title: number
   /** The CPU bar, which is tall enough for the names of tasks. */
   readonly cpus: number
-  /** The row of each other resource. If it has room for a text, every bar has its amount on its left. */
+  /** The row of memory and of a third resource. If it has room for a text, every bar has its amount on its left. */
   readonly thin: number
   /** Between two cards. */
   readonly gap: number
 }
 
+export const TALLEST_CARD: CardShape = { padding: 4, title: 20, cpus: 32, thin: 13, gap: 5 }
 export const LOWEST_CARD: CardShape = { padding: 2, title: 0, cpus: 18, thin: 4, gap: 1 }
 export const CARD_SHAPES: readonly CardShape[] = [
-  { padding: 6, title: 21, cpus: 26, thin: 16, gap: 6 },
-  { padding: 5, title: 19, cpus: 20, thin: 15, gap: 4 },
+  TALLEST_CARD,
+  { padding: 3, title: 20, cpus: 25, thin: 13, gap: 5 },
+  { padding: 3, title: 18, cpus: 20, thin: 13, gap: 4 },
   { padding: 4, title: 17, cpus: 18, thin: 6, gap: 3 },
   { padding: 4, title: 0, cpus: 20, thin: 6, gap: 3 },
   LOWEST_CARD,
 ]
 
-/** From the top of a card without notes to that of the next. */
-export function cardPitch({ padding, title, cpus, thin, gap }: CardShape, thinBars = 1): number {
-  return 2 * padding + title + cpus + thinBars * thin + gap
+/** From the top of a card to that of the next. */
+export function cardPitch({ padding, title, cpus, thin, gap }: CardShape): number {
+  return 2 * padding + title + cpus + thin + gap
 }
 
 export const SIDE_PADDING = 10
@@ -46,55 +48,61 @@ export const LABEL_GAP = 6
 export const TITLE_WIDTH_FACTOR = 1.17
 /** Beside the bars, a name or a note takes at most this part of the card's width. */
 const MAX_SIDE_FRACTION = 0.32
-const MIN_AMOUNT_WIDTH = 44
+const MIN_AMOUNT_WIDTH = 42
+const MIN_AMOUNT_HEIGHT = 13
+const SIDE_NOTE_WIDTH = 76
 const THIN_BAR_HEIGHT = 6
 /** The full width of a bar stands for at most this many times the largest agent. */
 const MAX_NEED_TO_AGENT_RATIO = 3
+
+/** `amountX`: where the label with the agent's total begins. */
+export type CardBar = Omit<Bar, 'key'> & { readonly amountX: number }
 
 export interface CardLayout extends CardShape {
   readonly hasAmounts: boolean
   /** Where the bars begin and end. */
   readonly left: number
   readonly right: number
-  /** One scale for each resource, shared by all agents and the waiting instances. */
-  readonly scales: ReadonlyMap<Measure, Bar['scale']>
+  /** One bar for each resource, with the scale that all agents and the waiting instances share. */
+  readonly bars: readonly [cpus: CardBar, ...others: CardBar[]]
 }
 
-/** `sideNotes`: the texts that need room on the right of the bars, if the shape has no title. */
-export function cardLayout(view: ClusterView, shape: CardShape, sideNotes: readonly string[]): CardLayout {
+/** A third resource takes the second half of the memory's row, so that the card keeps its height. */
+export function cardLayout(view: ClusterView, shape: CardShape): CardLayout {
   const { width, words, agents, waiting } = view
-  const measures = resourcesToDraw(view)
-  const hasAmounts = shape.thin >= TEXT_LINE_HEIGHT - 1
+  const { title, cpus, thin } = shape
+  const hasAmounts = thin >= MIN_AMOUNT_HEIGHT
   const column = (textPx = 0) => (textPx > 0 ? Math.ceil(Math.min(textPx, width * MAX_SIDE_FRACTION)) + LABEL_GAP : 0)
-  const sizes = [...new Set(agents.map(({ total }) => total)), ...waiting.map(({ need }) => need)]
-  const amountWidth = (size: Amounts) =>
-    max(measures, (measure) => textWidth(amountText(words, measure, size[measure])))
-  const amountsPx = hasAmounts ? Math.max(MIN_AMOUNT_WIDTH, max(sizes, amountWidth) ?? 0) : 0
-  const leftPx = shape.title > 0 ? amountsPx : max(agents, ({ id }) => textWidth(id) * TITLE_WIDTH_FACTOR)
+  const amountPx = (measure: Measure): number => {
+    const widths = agents.map(({ total }) => textWidth(amountText(words, measure, total[measure])))
+    return hasAmounts ? Math.max(MIN_AMOUNT_WIDTH, ...widths) : 0
+  }
+  const leftPx = title > 0 ? max(CPUS_AND_MEM, amountPx) : max(agents, ({ id }) => textWidth(id) * TITLE_WIDTH_FACTOR)
   const left = SIDE_PADDING + column(leftPx)
-  const right = width - SIDE_PADDING - (shape.title > 0 ? 0 : column(max(sideNotes, textWidth)))
-  const scaleOf = (measure: Measure): Bar['scale'] => {
+  const end = width - SIDE_PADDING
+  const right = end - (title > 0 ? 0 : column(SIDE_NOTE_WIDTH))
+  // A waiting instance has no note, so its bar may go on to `limit`.
+  const barOf = (measure: Measure, from: number, to: number, limit = to, amountX = SIDE_PADDING) => {
     const largestAgent = max(agents, ({ total }) => total[measure]) ?? 0
     const largestNeed = max(waiting, ({ need }) => need[measure]) ?? 0
     // An instance that fits no agent should be seen to be larger, but must not shrink the agents to slivers.
     const shownNeed = largestAgent > 0 ? Math.min(largestNeed, largestAgent * MAX_NEED_TO_AGENT_RATIO) : largestNeed
-    // An instance has no note, so its bar may reach into their column.
-    const reach = (width - SIDE_PADDING - left) / Math.max(1, right - left)
-    return barScale(Math.max(largestAgent * reach, shownNeed), [left, width - SIDE_PADDING])
+    const reach = (limit - from) / Math.max(1, to - from)
+    const scale = barScale(Math.max(largestAgent * reach, shownNeed), [from, limit])
+    const height = hasAmounts ? THIN_BAR_HEIGHT : thin - Math.ceil(thin / 4)
+    const y = cpus + (hasAmounts ? Math.floor((thin - height) / 2) : thin - height)
+    return { measure, scale, amountX, ...(measure === 'cpus' ? { y: 0, height: cpus } : { y, height }) }
   }
-  return { ...shape, hasAmounts, left, right, scales: new Map(measures.map((measure) => [measure, scaleOf(measure)])) }
-}
-
-/** Empty bars for CPUs, memory and any other resource in `size`, each with the height of its row. */
-export function barsFor({ scales, cpus, thin, hasAmounts }: CardLayout, key: string, size: Amounts) {
-  const height = hasAmounts ? THIN_BAR_HEIGHT : thin - Math.ceil(thin / 4)
-  const thinBar = { y: hasAmounts ? (thin - height) / 2 + 1 : thin - height, height, rowHeight: thin }
-  return [...scales]
-    .filter(([measure]) => measure === 'cpus' || measure === 'mem' || size[measure] > 0)
-    .map(([measure, scale]): Bar & { readonly rowHeight: number } => ({
-      key: `${key} ${measure}`,
-      measure,
-      scale,
-      ...(measure === 'cpus' ? { y: 0, height: cpus, rowHeight: cpus } : thinBar),
-    }))
+  const thinBars = (third: Measure | undefined) => {
+    if (!third) return [barOf('mem', left, right, end)]
+    const length = (right - left - LABEL_GAP - column(amountPx(third))) / 2
+    return [barOf('mem', left, left + length), barOf(third, right - length, right, right, left + length + LABEL_GAP)]
+  }
+  return {
+    ...shape,
+    hasAmounts,
+    left,
+    right,
+    bars: [barOf('cpus', left, right, end), ...thinBars(thirdResource(view))],
+  }
 }

@@ -1,24 +1,36 @@
 import { wordsFor } from '#content/locales/allLanguages.ts'
+import { declinesIn } from '#derive/cluster/declines.ts'
+import { declineReasonFinder } from '#derive/declineReason.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
+import { range } from 'd3'
 import { expect, it } from 'vitest'
 import { cardsScene } from './cards.ts'
 import { clusterModel } from './model.ts'
 
-function sceneOf(agents, app, room) {
+function runOf(agents, app, ...actions) {
   const { value: scenario } = parseScenario({
     version: 1,
-    agents: agents.map((agent) => ({ resources: 'cpus:16;mem:8192;ports:[31000-32000]', ...agent })),
+    agents: agents.map((agent) => ({ resources: 'cpus:16;mem:8192;disk:1000;ports:[31000-32000]', ...agent })),
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
-    actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 99', ...app } }],
-    untilMs: 20_000,
+    actions: [
+      { atMs: 10_000, do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 999', ...app } },
+      ...actions,
+    ],
+    untilMs: actions.length > 0 ? 130_000 : 20_000,
   })
-  const { trace } = simulate(scenario)
-  const model = clusterModel({ trace, scenario, ordinal: trace.count - 1, at: 20_000 }, null)
-  const highlight = { owner: null, task: null, agent: null }
-  return cardsScene({ ...model, words: wordsFor('en', 'cluster'), color: () => '', highlight, width: 290, room })
+  return { scenario, trace: simulate(scenario).trace }
 }
 
+function sceneAt(run, at, { subject = null, ...context } = {}) {
+  const model = clusterModel({ ...run, ordinal: run.trace.ordinalAt(at), at }, subject)
+  const highlight = { owner: null, task: null, agent: null }
+  return cardsScene({ ...model, words: wordsFor('en', 'cluster'), color: () => '', highlight, width: 290, ...context })
+}
+
+const sceneOf = (agents, app, room) => sceneAt(runOf(agents, app), 20_000, { room })
+const sentDeclines = ({ trace }) =>
+  range(trace.count).filter((i) => trace.typeOf(i) === 'sent' && trace.nameAt(i) === 'DECLINE')
 const textsOf = ({ labels }) => labels.map(({ text }) => text)
 
 it.each([1, 3, 4, 6, 8])('fits %i agents and an app that waits into a laptop’s column', (count) => {
@@ -52,4 +64,58 @@ it('groups the agents by zone and rack', () => {
 it.each([3, 6])('gives the size of each of %i agents in racks', (count) => {
   const agents = Array.from({ length: count }, (_, n) => ({ id: `agent-${n}`, attributes: { rack: `r${n % 3}` } }))
   expect(textsOf(sceneOf(agents, { cpus: 1 }, 255)).filter((text) => text.startsWith('16 CPUs'))).toHaveLength(count)
+})
+
+it.each([
+  [2.5, 3],
+  [16, 16],
+  [17, 1],
+])('draws %d CPUs as %i cells', (cpus, cells) => {
+  const { boxes } = sceneOf([{ id: 'agent', resources: `cpus:${cpus};mem:1024` }], { cpus: 1 }, 310)
+  expect(boxes.filter(({ key }) => key.includes('cpus track'))).toHaveLength(cells)
+})
+
+const POWER_OFF = { atMs: 20_000, do: 'powerOff', agent: 'agent-1' }
+const ONE_PER_HOST = { cpus: 10, disk: 400, instances: 4, constraints: [['hostname', 'UNIQUE']] }
+
+it('keeps the size of four cards through a launch, a fault and a selection', () => {
+  const run = runOf([{ id: 'agent', count: 4 }], ONE_PER_HOST, POWER_OFF)
+  const highlight = { owner: null, task: null, agent: 'agent-1' }
+  for (const at of [5000, 10_500, 15_000, 30_000, 130_000]) {
+    const { boxes, height } = sceneAt(run, at, { room: 310, highlight })
+    expect(boxes.filter(({ variant }) => variant === 'card').map((card) => card.height)).toEqual([64, 64, 64, 64])
+    expect(height).toBeLessThanOrEqual(310)
+  }
+})
+
+it('names the caption’s cause on the agents and in the declines, although a constraint also applies', () => {
+  const run = runOf([{ id: 'agent', count: 4 }], ONE_PER_HOST, POWER_OFF)
+  expect(textsOf(sceneAt(run, 130_000)).filter((text) => text === '4 CPUs short')).toHaveLength(3)
+  const ordinal = sentDeclines(run).at(-1)
+  const reasonOf = declineReasonFinder({ ...run, ordinal, at: run.trace.at[ordinal] }, 'marathon')
+  expect(reasonOf({ id: run.trace.body(ordinal).offerIds[0], resources: '' }).reason).toBe('InsufficientCpus')
+})
+
+it('has no note about a waiting app while another app is the subject', () => {
+  const scene = sceneAt(runOf([{ id: 'agent' }], { cpus: 20 }), 20_000, {
+    subject: { framework: 'marathon', app: '/api' },
+  })
+  expect(textsOf(scene)).not.toContain('4 CPUs short')
+})
+
+it('mentions a harmless decline only while it is being shown', () => {
+  const run = runOf([{ id: 'agent', count: 2 }], { cpus: 1 })
+  const declines = declinesIn(run.trace, sentDeclines(run).slice(-1))
+  expect(textsOf(sceneAt(run, 12_000))).not.toContain('declined by Marathon')
+  expect(textsOf(sceneAt(run, 12_000, { declines }))).toContain('declined by Marathon')
+})
+
+it('says that a task is stopping only once its agent has the kill', () => {
+  const stop = { atMs: 21_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 0 }
+  const labelsAt = (run, at) => sceneAt(run, at).boxes.flatMap(({ label }) => label ?? [])
+  const cut = { atMs: 20_000, do: 'cutLink', between: ['master', 'agent'] }
+  expect(labelsAt(runOf([{ id: 'agent' }], { cpus: 16 }, cut, stop), 30_000)).toEqual(['/web, kill pending'])
+  const run = runOf([{ id: 'agent' }], { cpus: 16 }, stop)
+  const kill = range(run.trace.count).findLast((i) => run.trace.nameAt(i) === 'KillTaskMessage')
+  expect(labelsAt(run, run.trace.at[kill])).toEqual(['/web, stopping'])
 })

@@ -38,14 +38,14 @@ export function taskStateLabel({ maybe }: ClusterWords, state: string): string {
 export function taskRemarks(
   words: ClusterWords,
   state: string,
-  { version, health, isStopping, discrepancy }: TaskMarks,
+  { version, health, stop, discrepancy }: TaskMarks,
 ): string[] {
   const isRunning = state === 'TASK_RUNNING'
   return [
     // `discrepancy`: what is true on the agent, where the master believes otherwise.
     ...(discrepancy === 'dead' || discrepancy === 'stillRunning' ? [words.t(`fact.${discrepancy}`)] : []),
-    ...(isStopping ? [words.t('stopping')] : []),
-    ...(!isStopping && !isRunning ? [taskStateLabel(words, state)] : []),
+    ...(stop ? [words.t(stop)] : []),
+    ...(!stop && !isRunning ? [taskStateLabel(words, state)] : []),
     ...(isRunning && health !== null && health !== 'healthy' ? [words.t(`health.${health}`)] : []),
     ...(version ? [words.t(`version.${version}`)] : []),
   ]

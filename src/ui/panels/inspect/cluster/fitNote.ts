@@ -4,33 +4,46 @@
  */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import { amountText } from '#derive/text/amounts.ts'
+import { mainMisfit } from '#derive/why/mainMisfit.ts'
 import type { AgentCapacity, Misfit } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
+import { frameworkName } from '../../../widgets/names.ts'
 import { type ClusterWords, ownerName } from './clusterText.ts'
 import type { Fit } from './model.ts'
 import type { Label } from './scene.ts'
 
+/** `text` is the full form, for the card's tooltip and the open card. */
 export interface Note extends Pick<Label, 'text' | 'tone'> {
-  /** A note that comes and goes with every round of offers. It is in the card's tip, so that the cards do not jump. */
+  /** A note that comes and goes with every round of offers. One-line cards and the strip leave it out. */
   readonly isMinor?: boolean
-  /** Its short forms for the line of the agent's name, longest first. */
-  readonly short?: readonly string[]
+  /** Its forms for the line of the agent's name, longest first. */
+  readonly short: readonly string[]
   /** The framework whose offer it names. */
   readonly offeredTo?: string
 }
 
-/** Says whether the waiting instance fits on this agent; red only if an app fits on no agent. */
+export function declineNote({ t }: ClusterWords, frameworkId: string): Note {
+  const text = t('bar.declinedBy', { framework: frameworkName(frameworkId) })
+  return { text, short: [text, t('bar.declined')] }
+}
+
+/** Says whether the waiting instance fits on this agent. */
 export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView): Note | null {
   const candidate = fit?.candidates.find((capacity) => capacity.agent === agent.id)
   if (!fit || !candidate || agent.status !== 'active' || !needsFitNotes(fit)) return null
-  const name = ownerName(fit.owner)
-  const isMinor = fit.owner.app === null // A batch framework's queue is no sign of trouble.
+  const { owner } = fit
+  const isMinor = owner.app === null // A batch framework's queue is no sign of trouble.
   if (hasRoom(candidate) && candidate.heldBy !== undefined) return null // It is on offer to another framework.
   if (hasRoom(candidate) && fit.filtered?.includes(agent.id))
-    return { text: words.t('fit.filtered', { name }), short: [words.t('brief.withheld')], isMinor }
-  const appFitsNowhere = fit.owner.app !== null && !fit.candidates.some(hasRoom)
-  return { ...fitTexts(words, name, candidate), tone: appFitsNowhere ? 'trouble' : undefined, isMinor }
+    return {
+      ...declineNote(words, owner.framework),
+      text: words.t('fit.filtered', { name: ownerName(owner) }),
+      isMinor,
+    }
+  return { ...fitTexts(words, fit, candidate, agent), isMinor }
 }
+
+export const appFitsNowhere = (fit: Fit | null): boolean => Boolean(fit?.owner.app && !fit.candidates.some(hasRoom))
 
 function refusalText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
   const { t } = words
@@ -47,22 +60,32 @@ function refusalText(words: ClusterWords, name: string, { reason, needed = '' }:
 }
 
 /** `misfits`: the checks that the waiting instance fails on this agent. `standing`: whether Mesos offers the agent. */
-function fitTexts(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): Note {
-  const ruledOut = (text: string): Note => ({ text, short: [words.t('brief.ruledOut')] })
+function fitTexts(words: ClusterWords, fit: Fit, { standing, misfits }: AgentCapacity, agent: AgentView): Note {
+  const name = ownerName(fit.owner)
+  const ruledOut = (text: string, brief = text): Note => ({ text, short: [text, brief, words.t('brief.ruledOut')] })
   if (standing === 'unlisted') return ruledOut(words.t('fit.unlisted')) // Not on the master's whitelist.
   if (standing === 'avoided') return ruledOut(words.t('fit.avoided')) // The BCS framework avoids a recently lost agent.
   if (standing === 'maintenance') return ruledOut(words.t('fit.maintenance', { name }))
-  const refusal = misfits.find(({ reason }) => !insufficientResource(reason))
-  const shortages = misfits.flatMap(({ reason, needed, offered }) => {
+  const main = mainMisfit(misfits, fit)
+  if (!main) {
+    const text = words.t('fit.room', { name })
+    return { text, short: [text, words.t('brief.room')] }
+  }
+  const [amount] = missingAmounts(words, [main])
+  if (amount === undefined) {
+    const text = refusalText(words, name, main)
+    return ruledOut(text, words.maybe(`brief.${main.reason}`, { needed: main.needed ?? '' }, text))
+  }
+  const text = words.t('fit.short', { amounts: words.list(missingAmounts(words, misfits)), name })
+  const isFull = main.reason === 'InsufficientCpus' && agent.unused.cpus <= 0
+  return { text, short: [isFull ? words.t('brief.noCpu') : words.t('brief.short', { amount })] }
+}
+
+function missingAmounts(words: ClusterWords, misfits: readonly Misfit[]): string[] {
+  return misfits.flatMap(({ reason, needed, offered }) => {
     const resource = insufficientResource(reason)
     return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
   })
-  // A refusal (such as a role or constraint) is named if it is the first failed check, or if no amount is short.
-  if (refusal && (refusal === misfits[0] || shortages.length === 0)) return ruledOut(refusalText(words, name, refusal))
-  const [amount] = shortages
-  if (amount === undefined) return { text: words.t('fit.room', { name }), short: [words.t('brief.room')] }
-  const text = words.t('fit.short', { amounts: words.list(shortages), name })
-  return { text, short: [words.t('brief.short', { amount })] }
 }
 
 const hasRoom = ({ standing, misfits }: AgentCapacity): boolean => standing === 'active' && misfits.length === 0

@@ -1,14 +1,15 @@
 /** Collects the data that the layouts of the cluster picture (cards.ts, tiles.ts, ClusterStrip.tsx) draw. */
 import { getOrAdd } from '#base/collections.ts'
 import { type AgentView, agentViews } from '#derive/cluster/agents.ts'
-import { type Measure, MEASURES } from '#derive/cluster/amounts.ts'
+import type { Measure } from '#derive/cluster/amounts.ts'
 import { withHeadroom } from '#derive/cluster/headroom.ts'
 import { type TaskView, tasksOn } from '#derive/cluster/tasks.ts'
 import { type Waiting, waitingAt } from '#derive/cluster/waiting.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import { explain } from '#derive/why/explain.ts'
+import { type Diagnosis, explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { AgentCapacity } from '#model/explanation.ts'
+import { INSUFFICIENT } from '#model/shortages.ts'
 import { type Highlight, isHighlighted } from '#store/session/highlight.ts'
 import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
 import type { ClusterWords } from './clusterText.ts'
@@ -19,7 +20,7 @@ export const MIN_AGENTS_FOR_GROUPS = 200
 const MAX_WAITING = 3
 
 /** How one more instance of a waiting app or framework (the owner) would fit on each agent. */
-export interface Fit {
+export interface Fit extends Diagnosis {
   readonly owner: Owner
   readonly candidates: readonly AgentCapacity[]
   /** Agents that are not offered to its framework, because it declined them. */
@@ -36,22 +37,30 @@ export interface SceneLayoutContext {
   readonly width: number
   /** The height that the picture should not exceed. */
   readonly room?: number | undefined
-  /** Whether cards spell out their minor notes too. */
+  /** Whether one-line cards show their minor notes too. */
   readonly showsAllNotes?: boolean
+  /** The agents of the decline that the user is looking at, each with the framework that declines it. */
+  readonly declines?: ReadonlyMap<string, string>
 }
 
 export type ClusterView = ClusterModel & SceneLayoutContext
 
-/** The fit of the selected owner if it waits, else of the first one that does. */
+/** The fit of the selected owner if it waits. Unless an app is selected, the first owner that waits takes its place. */
 function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner | null): Fit | null {
   const selectedWaiting = selected && waitingAt(moment, 1, (other) => isHighlighted(selected, other)).shown[0]
-  const { owner } = selectedWaiting ?? waiting[0] ?? {}
+  const { owner } = selectedWaiting ?? (selected?.app ? null : waiting[0]) ?? {}
   if (!owner) return null
   const subject = owner.app === null ? { framework: owner.framework } : { app: owner.app }
-  const { why, agents, filters } = explain(moment, subject)
+  const { why, facts, agents, filters } = explain(moment, subject)
   // An app in backoff waits because its tasks fail, not for resources, so its fit is not shown.
   if (why === 'Backoff') return null
-  return { owner, candidates: agents, filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [] }
+  return {
+    owner,
+    why,
+    facts,
+    candidates: agents,
+    filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [],
+  }
 }
 
 /** `hidesCauses`: the learner is to find out why an app waits, which its fit and the headroom would give away. */
@@ -67,13 +76,16 @@ export function clusterModel(moment: TraceMoment, selected: Owner | null, hidesC
 /** Disk and ports get a bar once used plus needed amounts exceed this fraction of an agent's total. */
 const SCARCE = 0.25
 
-/** CPUs and memory; GPUs if an agent has some; disk and ports if they are, or are about to be, scarce. */
-export function resourcesToDraw({ agents, waiting, fit }: ClusterModel): readonly Measure[] {
-  const lacksPorts = fit?.candidates.some(({ misfits }) => misfits.some(({ reason }) => reason === 'InsufficientPorts'))
-  return MEASURES.filter((measure) => {
-    if (measure === 'cpus' || measure === 'mem' || (measure === 'ports' && lacksPorts)) return true
+const OTHER_RESOURCES = ['gpus', 'disk', 'ports'] as const
+const SHORTAGES = { ...INSUFFICIENT, ports: 'InsufficientPorts' }
+
+/** What the cards show besides CPUs and memory: what the waiting instance lacks, else GPUs, else a scarce resource. */
+export function thirdResource({ agents, waiting, fit }: ClusterModel): Measure | undefined {
+  const reasons = new Set<string>(fit?.candidates.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
+  const matters = (measure: Measure): boolean => {
     const need = Math.max(0, ...waiting.map((one) => one.need[measure]))
     if (measure === 'gpus') return need > 0 || agents.some(({ total }) => total.gpus > 0)
     return agents.some(({ used, total }) => used[measure] + need > total[measure] * SCARCE)
-  })
+  }
+  return OTHER_RESOURCES.find((measure) => reasons.has(SHORTAGES[measure])) ?? OTHER_RESOURCES.find(matters)
 }

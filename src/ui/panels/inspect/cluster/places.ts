@@ -7,8 +7,7 @@ import { type Scene, shifted, stackVertically, TEXT_LINE_HEIGHT } from './scene.
 
 export const PLACE_HEAD_HEIGHT = TEXT_LINE_HEIGHT
 
-export const hasPlaces = (places: readonly Place[]): boolean =>
-  places.some(({ zone, rack }) => zone !== null || rack !== null)
+const hasPlaces = (places: readonly Place[]): boolean => places.some(({ zone, rack }) => zone !== null || rack !== null)
 
 function placeName({ words: { t, series } }: ClusterView, { zone, rack }: Place): string {
   const names = [zone === null ? [] : t('place.zone', { zone }), rack === null ? [] : t('place.rack', { rack })].flat()

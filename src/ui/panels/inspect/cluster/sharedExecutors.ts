@@ -6,7 +6,7 @@ import { type ClusterWords, ownerName } from './clusterText.ts'
 import type { Note } from './fitNote.ts'
 import type { Box } from './scene.ts'
 
-const FRAME_MARGIN = { x: 0.75, y: 2 }
+const FRAME_MARGIN = { x: 1, y: 2 }
 
 function byExecutor(tasks: readonly TaskView[]): [key: string, tasks: TaskView[]][] {
   return groups(tasks, ({ owner, executor }) => `${owner.framework} ${executor}`)
@@ -34,5 +34,6 @@ export function sharedExecutorNote({ t }: ClusterWords, tasks: readonly TaskView
   const sharing = shared.flat()
   if (!sharing[0]) return null
   const params = { tasks: sharing.length, count: shared.length, name: ownerName(sharing[0].owner) }
-  return { text: t(shared.length === 1 ? 'note.sharedExecutor' : 'note.sharedExecutors', params), isMinor: true }
+  const text = t(shared.length === 1 ? 'note.sharedExecutor' : 'note.sharedExecutors', params)
+  return { text, short: [t('note.sharedExecutors', params), t('brief.executors')], isMinor: true }
 }

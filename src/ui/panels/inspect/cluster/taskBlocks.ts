@@ -20,18 +20,18 @@ const MAX_ABBREVIATION_LENGTH = 16
 const OVERLAY_HEIGHT = 14
 /** A small task is drawn this wide, so that it can be counted, while all such take at most a fraction of the bar. */
 const COUNTABLE = { px: 7, maxFraction: 0.4 }
-const ROUNDING_ERROR = 0.0005
 
 export function agentBar(view: ClusterView, evenBar: bars.Bar, agent: AgentView): Box[] {
   const tasks = inExecutorOrder(view.tasksOf(agent)).filter(({ amounts }) => amounts[evenBar.measure] > 0)
   const taskGroups = groups(tasks, (task) => `${ownerKey(task.owner)} ${taskMarksAt(view.moment, task).version}`)
   const inOrder = taskGroups.flatMap(([, group]) => group)
-  const bar = withSmallTasksWidened(evenBar, inOrder, agent.total[evenBar.measure])
+  const total = agent.total[evenBar.measure]
+  const bar = withSmallTasksWidened(bars.withCpuCells(evenBar, total), inOrder, total)
   const placed = bars.endToEnd(taskGroups, ([, group]) => bars.sumOfTaskAmounts(group, bar))
   const usedBoxes = placed.flatMap(({ item: [, group], from }) => groupBoxes(view, bar, group, from))
   const taskAmount = placed.at(-1)?.to ?? 0
   const executorAmount = agent.used[bar.measure] - taskAmount
-  if (executorAmount > ROUNDING_ERROR) {
+  if (executorAmount > bars.ROUNDING_ERROR) {
     const tip = view.words.t('executors', { amount: amountText(view.words, bar.measure, executorAmount) })
     const rect = bars.barSegment(bar, taskAmount, executorAmount)
     usedBoxes.push({ key: `${bar.key} executors`, ...rect, variant: 'faded', color: view.color(null), tip })
@@ -46,12 +46,12 @@ function withSmallTasksWidened(bar: bars.Bar, tasks: readonly TaskView[], total:
   const isSmall = (amount: number): boolean => (amount / total) * length < COUNTABLE.px
   const small = amounts.filter(isSmall)
   const smallPx = small.length * COUNTABLE.px
-  if (small.length === 0 || smallPx > length * COUNTABLE.maxFraction || sum(amounts) > total + ROUNDING_ERROR)
+  if (small.length === 0 || smallPx > length * COUNTABLE.maxFraction || sum(amounts) > total + bars.ROUNDING_ERROR)
     return bar
   const pxPerUnit = (length - smallPx) / (total - sum(small))
   const ends = bars.endToEnd(amounts, (amount) => amount).map(({ to }) => to)
   const xs = bars.endToEnd(amounts, (amount) => (isSmall(amount) ? COUNTABLE.px : amount * pxPerUnit), left)
-  const scale = scaleLinear([0, ...ends, total + ROUNDING_ERROR], [left, ...xs.map(({ to }) => to), left + length])
+  const scale = scaleLinear([0, ...ends, total + bars.ROUNDING_ERROR], [left, ...xs.map(({ to }) => to), left + length])
   return { ...bar, scale: scale.clamp(true) }
 }
 
@@ -89,7 +89,7 @@ function taskBox(view: ClusterView, bar: bars.Bar, task: TaskView, from: number)
   const marks = taskMarksAt(view.moment, task)
   const [name, remarks] = [ownerName(owner), taskRemarks(words, state, marks)]
   const rect = bars.barSegment(bar, from, amounts[bar.measure])
-  const isReallyRunning = state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead'
+  const isReallyRunning = state === 'TASK_RUNNING' && !marks.stop && marks.discrepancy !== 'dead'
   const stateLabel = isReallyRunning ? [taskStateLabel(words, state)] : [] // Otherwise `remarks` has the state.
   const description = words.series([name, ...stateLabel, ...remarks, nonZeroAmountsText(words, amounts)])
   const namesWithRemarks = [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)])]
