@@ -136,11 +136,11 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
   await expect(cluster.agent('agent-1')).toBeInViewport({ ratio: 1 })
   await expect(order).toContainText('cpu-hungry is offered 4 CPUs, 9 GB')
   await expect(order.locator('[data-share]').first()).toHaveAccessibleName(
-    /^1. cpu-hungry: 33\s%; gets the offer; CPUs 3 of 9/,
+    /^1. cpu-hungry: 33%; gets the offer; CPUs 3 of 9/,
   )
   await expect(order).not.toContainText('Result')
   await cluster.seek(6900)
-  await expect(order).toContainText('memory-hungry runs 3 tasks (67 %) and cpu-hungry runs 2 tasks (67 %)')
+  await expect(order).toContainText('memory-hungry runs 3 tasks (67%) and cpu-hungry runs 2 tasks (67%)')
   await mesoscope.more('timeline.allTracks')
   await expect(page.locator('[data-track=shares]')).toContainText('67 %')
   expect(await violationsOf(axeOn(page))).toEqual([])

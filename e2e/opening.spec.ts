@@ -89,7 +89,7 @@ test.describe('in the story', () => {
     await expect(opening.question).toBeVisible()
     await page.goto('about:blank')
     await opening.open('#/story/7')
-    expect(await opening.hears(7)).toContain('The master tells agent-1')
+    expect(await opening.hears(7)).toContain('The master sends the task to agent-1')
   })
 })
 

@@ -16,10 +16,17 @@ test('the request starts without the worker, and a size that is chosen meanwhile
   await opening.size(1).check()
   release()
   await expect(opening.scene).toHaveAttribute('data-opening', 'running', { timeout: 30_000 })
-  await expect(opening.scene).toContainText('my-app runs on agent-1')
+  await expect(opening.scene).toContainText('my-app is running on agent-1')
   await opening.button('again').click()
   await opening.button('pause').click()
   await expect(opening.button('play')).toBeVisible()
+})
+
+test('an error in the simulator is shown', async ({ page }) => {
+  const body = `onmessage = () => postMessage({ type: 'crashed', run: 'story', epoch: 1, message: 'out of memory' })`
+  await page.context().route('**/host-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body }))
+  await page.goto('/')
+  await expect(page.getByRole('alert')).toContainText(`${new Opening(page).word('failed')}out of memory`)
 })
 
 test.describe('with reduced motion', () => {
@@ -39,18 +46,19 @@ test.describe('with reduced motion', () => {
     await expect(page).toHaveTitle('Who decides where? · Mesoscope')
   })
 
-  test('four cards are whole, all follow, and one opens in a tab with its name', async ({ page }) => {
+  test('four cards are whole, the others follow, and one opens in a tab with its name', async ({ page }) => {
     const opening = new Opening(page)
     const cards = page.locator('[data-example]')
     await opening.open()
-    await expect(cards).toHaveCount(4 + 12)
+    await expect(cards).toHaveCount(12)
     await expect(cards.nth(3)).toBeInViewport({ ratio: 1 })
+    await expect(page.getByRole('contentinfo')).toContainText(/Mesoscope \d+\.\d+\.\d+.*not affiliated/)
     await page.getByRole('button', { name: '中文' }).click()
-    await expect(cards.filter({ hasText: /[一-鿿]/ })).toHaveCount(4 + 12)
+    await expect(cards.filter({ hasText: /[一-鿿]/ })).toHaveCount(12)
     await page.getByRole('button', { name: 'English' }).click()
     await opening.link('allExamples').click()
     await expect(cards.nth(4)).toBeInViewport()
-    await cards.filter({ hasText: 'A host dies' }).last().click()
+    await cards.filter({ hasText: 'A host dies' }).click()
     await expect(page).toHaveTitle('A host dies · Mesoscope', { timeout: 20_000 })
     await page.goBack()
     await expect(cards.nth(4)).toBeInViewport({ timeout: 20_000 })

@@ -52,7 +52,7 @@ test.describe('the same run in other panels', () => {
     await mesoscope.more('command.toEnd')
     await page.keyboard.press('G')
     const order = page.getByRole('region', { name: 'Fair shares' })
-    await expect(order).toContainText('What each framework holds now')
+    await expect(order).toContainText('Current allocation per framework')
     const title = order.getByText(/^Round \d+/)
     const last = (await title.textContent()) ?? ''
     await mesoscope.button('allocation.previous').click()

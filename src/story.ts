@@ -72,6 +72,10 @@ export function openStory(): PageApi {
   if (builtInId) void openLab({ builtInId })
   // Under `mesoscope serve`, the first API request that changes the cluster opens the lab.
   if (phaseInAddress() === 'opening') onFirstEdit(() => void openLab({}))
+  void run.failed.then((error) => {
+    story.showFailure(error)
+    void writeCards(host)
+  })
   void run.finished.then(() => {
     story.onRunFinished()
     if (story.state.phase === 'opening' && parseStoryAddress(location.hash).is !== 'opening')

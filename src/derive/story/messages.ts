@@ -19,6 +19,8 @@ const STEPS = [
   { step: 12, from: 'scheduler', to: 'client', meaning: 'reports', kind: 'status' },
 ] as const
 
+export const STEP_COUNT = STEPS.length
+
 export type StoryRole = StoryMessage['from']
 
 export type StoryMessage = (typeof STEPS)[number] & {

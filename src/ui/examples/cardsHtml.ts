@@ -73,13 +73,23 @@ export function featuredCardsHtml(words: CardWords): string {
   return `<div class="example-gallery">${cards(words, featured)}</div>`
 }
 
-export function allCardsHtml(words: CardWords): string {
+function gallery(words: CardWords, sections: readonly string[]): string {
   const { t } = words
   const starts = START_HERE.map((id) => linkItem(id, escaped(t(`start.${id}`))))
+  const startHere = `${textIn('h2', t('startHere'))}<ul class="example-cards example-starts">${starts.join('')}</ul>`
+  return `<div class="example-gallery">${startHere}${sections.join('')}${protocolDetails(words)}</div>`
+}
+
+/** What the opening page shows below the featured cards. */
+export function otherCardsHtml(words: CardWords): string {
+  const others = EXAMPLES.filter(({ id }) => !FEATURED.includes(id))
+  return gallery(words, [textIn('h2', words.t('moreExamples')), cards(words, others)])
+}
+
+export function allCardsHtml(words: CardWords): string {
   const topics = TOPICS.map((topic) => {
     const examples = EXAMPLES.filter((example) => example.topic === topic)
-    return textIn('h2', t(`topic.${topic}`)) + cards(words, examples)
+    return textIn('h2', words.t(`topic.${topic}`)) + cards(words, examples)
   })
-  const startHere = `${textIn('h2', t('startHere'))}<ul class="example-cards example-starts">${starts.join('')}</ul>`
-  return `<div class="example-gallery">${startHere}${topics.join('')}${protocolDetails(words)}</div>`
+  return gallery(words, topics)
 }

@@ -1,5 +1,4 @@
 /** The landing page's card that explains the current message below the diagram. Screen readers announce its text. */
-import { LANGUAGES } from '#content/locales/languages.ts'
 import type { StoryMessage, StoryRole } from '#derive/story/messages.ts'
 import { element } from './controls.ts'
 import type { StoryWords } from './storyWords.ts'
@@ -27,12 +26,11 @@ export function writeCard(card: HTMLElement, sentence: Sentence | null, words: S
   if (card.dataset['key'] === key) return // Rewriting the same text would make screen readers repeat it.
   card.dataset['key'] = key
   const { say, term, sentenceFor } = words
-  const step = `${say('step', { n, count })}${LANGUAGES[words.lang].isWide ? '。' : '. '}`
   card.replaceChildren(
-    element('span', 'unseen', `${step}${words.fromTo(message)}`),
-    element('small', 'term', term(message)),
+    element('small', 'term', `${say('step', { n, count })} · ${term(message)}`),
+    element('span', 'unseen', words.fromTo(message)),
     element('p', 'sentence', sentenceFor(message)),
-    ...(newcomer ? [element('p', `introduction ${newcomer}`, say(`meet.${newcomer}`))] : []),
+    ...(newcomer ? [element('p', 'introduction', say(`meet.${newcomer}`))] : []),
     ...(more === '' ? [] : [element('p', 'explanation', more)]),
   )
 }

@@ -7,4 +7,5 @@ it('rejects `ready` if the run crashes before its first record', async () => {
   worker.onmessage({ data: { type: 'crashed', run: 'story', epoch: 1, message: 'broken' } })
   run.release()
   await Promise.all([run.ready, run.finished].map((promise) => expect(promise).rejects.toThrow('broken')))
+  expect((await run.failed).message).toBe('broken')
 })

@@ -22,7 +22,9 @@ export function startRun(makeWorker: () => Worker) {
   const ready = deferred()
   let current = { epoch: 1, trace: new TraceStore(), finished: deferred() }
   const { trace, finished } = current
-  const fail = (message?: string): void => [ready, current.finished].forEach(({ reject }) => reject(new Error(message)))
+  const failure = deferred()
+  const fail = (message?: string): void =>
+    [ready, current.finished, failure].forEach(({ reject }) => reject(new Error(message)))
   const client = new SimClient(makeWorker, {
     onReset: (_, records, strings) => current.trace.truncate(records, strings),
     onChunk: (_, chunk) => current.trace.append(chunk),
@@ -61,6 +63,8 @@ export function startRun(makeWorker: () => Worker) {
     ready: ready.promise,
     /** Resolves when the run has ended. */
     finished: finished.promise,
+    /** Resolves with the first error of any run. */
+    failed: new Promise<Error>((resolve) => void failure.promise.catch(resolve)),
     /** Returns the worker without ending it, so that the lab can use it. */
     release: () => client.handOverWorker(),
     /** Resolves `ready` for a run that was released before it had records. */

@@ -1,42 +1,22 @@
-/** Measures the landing page's component boxes and sequence area. */
-import type { StoryRole } from '#derive/story/messages.ts'
+/** Measures the story's drawings and the boxes on its map. */
+import type { Point, Size } from './arrow.ts'
 
-export interface Bounds {
-  readonly left: number
-  readonly top: number
-  readonly right: number
-  readonly bottom: number
+export interface Place extends Size {
+  readonly centre: Point
 }
 
-export interface StoryLayout {
-  readonly boxes: Readonly<Record<StoryRole, Bounds>>
-  /** Area of the sequence diagram. */
-  readonly sequenceArea: Bounds
-}
+const BASE_FONT_PX = 16
 
-const MIN_DIAGRAM_PX = 150
-
-/** Bounds of an element relative to `host`, px. */
-function placeOf(host: HTMLElement, selector: string): Bounds {
-  const own = host.getBoundingClientRect()
-  const { left, top, right, bottom } = (host.querySelector(selector) as HTMLElement).getBoundingClientRect()
-  return { left: left - own.left, top: top - own.top, right: right - own.left, bottom: bottom - own.top }
-}
-
-export function measureStoryLayout(host: HTMLElement): StoryLayout {
-  const box = (role: StoryRole): Bounds => placeOf(host, `.box.${role}`)
-  const room = placeOf(host, '.room')
-  const card = placeOf(host, '.step-card')
-  // The diagram makes way for a long caption, as far as it can.
-  const bottom = card.bottom > card.top ? Math.max(room.top + MIN_DIAGRAM_PX, card.top) : room.bottom
-  return {
-    boxes: {
-      client: box('client'),
-      scheduler: box('scheduler'),
-      master: box('master'),
-      agent: box('agent'),
-      executor: box('executor'),
-    },
-    sequenceArea: { ...room, bottom },
+/** Sets the `viewBox` so that the drawing grows with the page's font. All results are in the drawing's units. */
+export function fitDrawing(svg: SVGSVGElement) {
+  const frame = svg.getBoundingClientRect()
+  const zoom = Math.max(1, Number.parseFloat(getComputedStyle(svg).fontSize) / BASE_FONT_PX)
+  const size: Size = { width: frame.width / zoom, height: frame.height / zoom }
+  svg.setAttribute('viewBox', `0 0 ${size.width} ${size.height}`)
+  const placeOf = (element: Element): Place => {
+    const { left, top, width, height } = element.getBoundingClientRect()
+    const centre: Point = [(left + width / 2 - frame.left) / zoom, (top + height / 2 - frame.top) / zoom]
+    return { centre, width: width / zoom, height: height / zoom }
   }
+  return { size, placeOf }
 }

@@ -1,118 +1,96 @@
-/**
- * The sequence diagram of the story: the landing page's walk through the launch of one task. It has a lane for each
- * component (`role`; not a Mesos role). A message's `step`, from 1, is its number and its row, so nothing scrolls.
- */
-import type { StoryMessage, StoryRole } from '#derive/story/messages.ts'
-import { arrow, type Arrow } from '../diagram/arrow.ts'
+/** The story's sequence diagram, for both the steps and the ending: a lane for each component, a row for each message. */
+import { clamp } from '#base/clamp.ts'
+import { STEP_COUNT, type StoryMessage, type StoryRole } from '#derive/story/messages.ts'
 import { type SvgNode, svgNode } from '../diagram/nodes.ts'
-import type { Bounds } from './places.ts'
-import type { StoryWords } from './storyWords.ts'
 import { widthOf } from '../widgets/textWidth.ts'
+import { arrow, block, placedAt, type Size, stepNumber } from './arrow.ts'
+import { messageAttributes, type Progress } from './progress.ts'
+import type { StoryWords } from './storyWords.ts'
 
-export const LANES: readonly StoryRole[] = ['client', 'scheduler', 'master', 'agent', 'executor']
+const LANES: readonly StoryRole[] = ['client', 'scheduler', 'master', 'agent', 'executor']
 
-export interface Grid {
-  readonly laneX: (role: StoryRole) => number
-  readonly rowY: (row: number) => number
-  /** Baseline of a lane's name. It depends on the lane only in `wholeLayout.ts`, which staggers close names. */
-  readonly headY: (role: StoryRole) => number
-  /** The y at which lifelines start and end. */
-  readonly lifeTop: number
-  readonly lifeEnd: number
-  /** Whether the rows are too close for labels above their arrows. */
-  readonly isTight: boolean
-  /** Radius of the numbered badge on an arrow. */
-  readonly radius: number
+const PHASES = {
+  finds: 'connect',
+  offers: 'offer',
+  declines: 'decision',
+  asks: 'request',
+  accepts: 'decision',
+  launches: 'launch',
+  reports: 'status',
+} as const
+
+/** The gutter has the names of the phases. A narrow diagram has only their separators. */
+const WIDE = { gutter: 60, padding: 10, headHeight: 28, fontPx: 15, radius: 10, labelGap: 20, minRowHeight: 23 }
+const NARROW = { gutter: 0, padding: 4, headHeight: 22, fontPx: 12, radius: 9, labelGap: 14, minRowHeight: 20 }
+const MIN_WIDE = 560
+const MAX_ROW_HEIGHT = 44
+const MAX_HEAD_WIDTH = 124
+const ARROW_HEAD = 10
+const BLOCK = { width: 22, height: 12 }
+
+type Grid = ReturnType<typeof gridOf>
+
+/** Leaves space for all steps, so that the rows stay still. In a low diagram, the oldest rows scroll out instead. */
+function gridOf({ width, height }: Size, rowCount: number) {
+  const sizes = width < MIN_WIDE ? NARROW : WIDE
+  const { gutter, padding, headHeight, minRowHeight } = sizes
+  const [top, bottom] = [headHeight + 1.8 * padding, height - padding]
+  const slots = clamp(Math.floor((bottom - top) / minRowHeight), 1, Math.max(STEP_COUNT, rowCount))
+  const rowHeight = Math.min(MAX_ROW_HEIGHT, (bottom - top) / slots)
+  const laneWidth = (width - gutter - 2 * padding) / LANES.length
+  const laneX = (role: StoryRole): number => padding + gutter + (LANES.indexOf(role) + 0.5) * laneWidth
+  return { ...sizes, width, top, bottom, rowHeight, laneWidth, laneX, firstRow: Math.max(0, rowCount - slots) }
 }
 
-/** Radius of the dot before a lane's name, and the space for it, px. */
-const DOT = { radius: 4.5, spaceWidth: 16 }
-
-/** Width of a lane's head: its name and dot. In a tight grid, the dot is below the name and takes no width. */
-export function headWidth(role: StoryRole, isTight: boolean, words: StoryWords): number {
-  return isTight ? widthOf(words.say(role), '600 12px') : widthOf(words.say(role), '600 15px') + DOT.spaceWidth
-}
-
-/** Distances from the top of the area, and the maximum height of a row, px. */
-const SMALL_AREA = { headY: 14, lifeTop: 28, firstRowY: 46, maxRowHeight: 44 }
-const LARGE_AREA = { headY: 32, lifeTop: 46, firstRowY: 76, maxRowHeight: 48 }
-const BOTTOM_MARGIN = 16
-const MIN_ROW_HEIGHT_FOR_LABEL = 40
-const MIN_LANE_GAP_FOR_LABEL = 130
-
-/** Positions of heads, rows and lanes within an area, for a number of rows. The outer names end at its edges. */
-export function gridOf({ left, right, top, bottom }: Bounds, rowCount: number, words: StoryWords): Grid {
-  const isSmall = right - left < 480 || bottom - top < 560
-  const sizes = isSmall ? SMALL_AREA : LARGE_AREA
-  const firstRowY = top + sizes.firstRowY
-  const rowHeight = Math.min(sizes.maxRowHeight, (bottom - BOTTOM_MARGIN - firstRowY) / (rowCount - 1))
-  const isTight = rowHeight < MIN_ROW_HEIGHT_FOR_LABEL
-  const firstLaneX = left + headWidth('client', isTight, words) / 2
-  const lastLaneX = right - headWidth('executor', isTight, words) / 2
-  return {
-    laneX: (role) => firstLaneX + (LANES.indexOf(role) * (lastLaneX - firstLaneX)) / (LANES.length - 1),
-    rowY: (row) => firstRowY + (row - 1) * rowHeight,
-    headY: () => top + sizes.headY,
-    lifeTop: top + sizes.lifeTop,
-    lifeEnd: Math.min(bottom, firstRowY + rowCount * rowHeight + (isTight ? 0 : 24)),
-    isTight,
-    radius: isTight ? 9 : 10,
-  }
-}
-
-/** Name and lifeline of a component. The lifeline is solid in the past and dotted in the future. */
-export function laneNode(
-  role: StoryRole,
-  grid: Grid,
-  words: StoryWords,
-  { solidUntilY, isDimmed }: { solidUntilY: number; isDimmed: boolean },
-): SvgNode {
-  const x = grid.laneX(role)
-  const { isTight } = grid
-  const nameX = x - headWidth(role, isTight, words) / 2 + (isTight ? 0 : DOT.spaceWidth)
-  const dot = isTight
-    ? { cx: x, cy: grid.lifeTop, r: 3.5 }
-    : { cx: nameX - DOT.spaceWidth + DOT.radius, cy: grid.headY(role) - 5 }
-  return svgNode('g', { key: `lane ${role}`, class: `lane ${role}${isDimmed ? ' dim' : ''}` }, [
-    svgNode('text', { x: nameX, y: grid.headY(role), class: isTight ? 'head small' : 'head' }, words.say(role)),
-    svgNode('path', { d: `M${x} ${grid.lifeTop}V${solidUntilY}`, class: 'life' }),
-    svgNode('path', { d: `M${x} ${solidUntilY}V${Math.max(solidUntilY, grid.lifeEnd)}`, class: 'life ahead' }),
-    svgNode('circle', { r: DOT.radius, ...dot }),
+function laneNode(role: StoryRole, { current }: Progress, grid: Grid, words: StoryWords): SvgNode {
+  const { padding, headHeight } = grid
+  const [x, width] = [grid.laneX(role), Math.min(MAX_HEAD_WIDTH, grid.laneWidth - padding)]
+  const isInvolved = role === current?.from || role === current?.to
+  return svgNode('g', { key: role, class: `lane ${role}${isInvolved ? ' involved' : ''}` }, [
+    svgNode('path', { d: `M${x} ${grid.top}V${grid.bottom}` }),
+    svgNode('rect', { x: x - width / 2, y: padding, width, height: headHeight, rx: 7 }),
+    svgNode('text', { x, y: padding + headHeight / 2 }, words.say(role)),
   ])
 }
 
-/** `variant` is the arrow's style, and `turn` its position among arrows that are animated one after the other. */
-export interface StoryRow extends Pick<Arrow, 'key' | 'variant' | 'turn'> {
-  readonly message: StoryMessage
-  /** The row's position from 1; by default the message's step. */
-  readonly row?: number
-  readonly hasNumber?: boolean
-  /** Text above or beside the arrow, if there is room. */
-  readonly label?: string
+/** The label follows the arrow if it fits, and otherwise comes before it. */
+function messageMarks(message: StoryMessage, grid: Grid, words: StoryWords): SvgNode[] {
+  const { kind, step } = message
+  const { radius, labelGap } = grid
+  const [from, to] = [grid.laneX(message.from), grid.laneX(message.to)]
+  const [left, right] = [Math.min(from, to), Math.max(from, to)]
+  const label = words.labelFor(message)
+  const fitsAfter = right + labelGap + widthOf(label, `600 ${grid.fontPx}px`) <= grid.width - grid.padding
+  const place = fitsAfter ? { x: right + labelGap } : { x: left - labelGap, 'text-anchor': 'end' }
+  const cargo = kind === 'offer' || kind === 'launch' ? [block(kind === 'offer' ? 'offered' : 'pending', BLOCK)] : []
+  return [
+    svgNode('path', { key: 'band', class: 'band', d: `M${left - 3} 0H${right + 3}` }),
+    arrow([from, 0], [to, 0], ARROW_HEAD),
+    placedAt([(from + to) / 2, 0], 'cargo', [svgNode('g', { class: 'late' }, cargo)]),
+    placedAt([from, 0], 'number', [stepNumber(step, radius)]),
+    svgNode('text', { key: 'label', class: 'label', ...place }, label),
+  ]
 }
 
-/** In a tight grid a label stands in the next gap between two lanes, if that is wide enough. */
-function labelPlace(x1: number, x2: number, grid: Grid): SvgNode['attributes'] | null {
-  const [left, right] = [Math.min(x1, x2), Math.max(x1, x2)]
-  if (!grid.isTight) return { x: (left + right) / 2, y: -16, 'text-anchor': 'middle' }
-  if (right - left < MIN_LANE_GAP_FOR_LABEL || grid.rowY(2) - grid.rowY(1) < 2 * grid.radius) return null
-  return right < grid.laneX('executor') ? { x: right + 12, y: 4 } : { x: left - 12, y: 4, 'text-anchor': 'end' }
+function rowNode(message: StoryMessage, index: number, progress: Progress, grid: Grid, words: StoryWords): SvgNode {
+  const { padding, rowHeight } = grid
+  const slot = index - grid.firstRow
+  const [phase, previous] = [PHASES[message.meaning], progress.sent[index - 1]]
+  const startsPhase = slot === 0 || phase !== (previous && PHASES[previous.meaning])
+  const separator = svgNode('path', { class: 'separator', d: `M${padding} ${-rowHeight / 2}H${grid.width - padding}` })
+  const name = svgNode('text', { class: 'phase', x: padding + 5 }, words.say(`phase.${phase}`))
+  const heading = startsPhase ? [...(slot > 0 ? [separator] : []), ...(grid.gutter > 0 ? [name] : [])] : []
+  const attributes = messageAttributes(message, progress)
+  const style = `transform: translateY(${grid.top + (slot + 0.5) * rowHeight}px)`
+  return svgNode('g', { key: attributes.key, class: slot < 0 ? 'row scrolled-out' : 'row', style }, [
+    svgNode('g', attributes, [...heading, ...messageMarks(message, grid, words)]),
+  ])
 }
 
-export function rowNode(spec: StoryRow, grid: Grid): SvgNode {
-  const { key, message, variant, turn, label = '', row = message.step, hasNumber = true } = spec
-  const number = hasNumber ? message.step : 0 // `arrow` draws no badge for 0.
-  const [x1, x2] = [grid.laneX(message.from), grid.laneX(message.to)]
-  const inset = x1 < x2 ? 5 : -5 // Keeps the arrow's ends off the dots on the lifelines.
-  const dots = [message.from, message.to].map((role) =>
-    svgNode('circle', { key: role, class: `dot ${role}`, cx: grid.laneX(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
-  )
-  const ends = { from: [x1 + inset, 0], to: [x2 - inset, 0] } as const
-  const shape = arrow({ ...ends, key: 'arrow', kind: message.kind, number, variant, turn, radius: grid.radius })
-  const place = label === '' ? null : labelPlace(x1, x2, grid)
-  return svgNode('g', { key, class: `row ${variant}`, style: `transform: translateY(${grid.rowY(row)}px)` }, [
-    ...dots,
-    shape,
-    ...(place ? [svgNode('text', { key: 'label', class: 'label', ...place }, label)] : []),
+export function sequencePicture(progress: Progress, size: Size, words: StoryWords): SvgNode {
+  const grid = gridOf(size, progress.sent.length)
+  return svgNode('g', { 'font-size': grid.fontPx }, [
+    ...LANES.map((role) => laneNode(role, progress, grid, words)),
+    ...progress.sent.map((message, index) => rowNode(message, index, progress, grid, words)),
   ])
 }

@@ -5,28 +5,26 @@
  *   explains it.
  * - `end`: the TASK_RUNNING updates are animated (`state.isMoving` again), and then the whole launch is shown.
  */
-import { FIRST_MESSAGE, type StoryMessage, storyOf } from '#derive/story/messages.ts'
+import { FIRST_MESSAGE, STEP_COUNT, type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
-import { boxTexts, EXECUTOR_LAUNCH_STEP } from './boxes.ts'
+import { writeBoxes } from './boxes.ts'
 import { newcomerOf, writeCard } from './card.ts'
-import { find, setControls, translate } from './controls.ts'
+import { element, find, setControls, translate } from './controls.ts'
 import { writeEnd } from './endView.ts'
 import type { StoryRun } from './engine.ts'
-import { renderSvgNodes, type SvgNode } from '../diagram/nodes.ts'
+import { renderSvgNodes } from '../diagram/nodes.ts'
 import { OpeningScene } from './opening/scene.ts'
-import { measureStoryLayout } from './places.ts'
+import { mapPicture } from './mapDrawing.ts'
+import { fitDrawing } from './places.ts'
 import { reduceStory, readingTimeMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
-import { gridOf } from './sequence.ts'
+import { type Progress, progressOf } from './progress.ts'
+import { sequencePicture } from './sequence.ts'
 import { type StoryWords, storyWords } from './storyWords.ts'
 import { addStepStyles } from './stepStyles.ts'
-import { stepPicture } from './stepView.ts'
-import { wholePicture } from './wholeView.ts'
 import type { Lang } from '#content/locales/words.ts'
 
-/** Number of messages in the tour. The controls show it before the launch is simulated. */
-const MESSAGE_COUNT = 12
 const FLIGHT_MS = 1000
-const LATER_UPDATES_MS = 2000
+const LATER_UPDATES_MS = 2300
 
 /** The end begins with the animation of the later updates, which still uses the layout of `told`. */
 const showsLaterUpdates = ({ phase, isMoving }: StoryState): boolean => phase === 'end' && isMoving
@@ -81,7 +79,7 @@ export class StoryPage {
   /** Applies an event from a control or a timer, such as `next`, renders the result and sets the next timer. */
   send(event: StoryEvent): void {
     const { host, state: before } = this
-    const next = reduceStory(before, event, MESSAGE_COUNT)
+    const next = reduceStory(before, event, STEP_COUNT)
     this.state = this.isMotionReduced ? { ...next, isMoving: false } : next
     const { phase } = this.state
     const wasOpening = host.dataset['phase'] === 'opening'
@@ -116,58 +114,44 @@ export class StoryPage {
   }
 
   render(): void {
-    const { host, state, words } = this
+    const { host, state, words, narrated } = this
     const phase = displayedPhase(state)
     this.showPhase(phase)
     if (phase === 'opening') return this.scene.render()
-    setControls(host, state, MESSAGE_COUNT, words)
-    this.writeBoxes()
-    if (phase === 'end') writeEnd(find(host, '.end'), [...this.narrated, ...this.laterUpdates], words)
-    renderSvgNodes(host.querySelector('.picture') as SVGSVGElement, this.layOutCardAndPicture(phase))
-  }
-
-  /** Writes the card, and returns the picture above it. */
-  private layOutCardAndPicture(phase: StoryState['phase']): readonly SvgNode[] {
-    const { host, words, narrated, state } = this
-    const { n, isMoving } = state
+    setControls(host, state, STEP_COUNT, words)
+    const progress = progressOf(state, narrated, this.laterUpdates)
+    if (phase === 'end') writeEnd(find(host, '.end'), progress.sent, words)
+    // The card comes first, because its explanation takes space from the drawings.
+    const { n } = state
     const message = phase === 'told' ? narrated[n - 1] : undefined
     const more = message && state.isCardExpanded ? words.explain(message) : ''
-    const sentence = message && { message, n, count: MESSAGE_COUNT, newcomer: newcomerOf(narrated, n), more }
+    const sentence = message && { message, n, count: STEP_COUNT, newcomer: newcomerOf(narrated, n), more }
     writeCard(find(host, '.step-card'), sentence ?? null, words)
-    const layout = measureStoryLayout(host)
-    if (phase === 'end') return wholePicture(narrated, this.laterUpdates, layout, words)
-    if (!message) return []
-    const grid = gridOf(layout.sequenceArea, MESSAGE_COUNT, words)
-    const laterUpdates = showsLaterUpdates(state) ? this.laterUpdates : []
-    return stepPicture({ narrated, grid, n, isMoving, laterUpdates }, layout, words)
+    if (phase === 'told') this.drawMap(progress)
+    const svg = host.querySelector('.sequence .picture') as SVGSVGElement
+    renderSvgNodes(svg, [sequencePicture(progress, fitDrawing(svg).size, words)])
   }
 
-  /** The newest message on the screen, and all messages that have arrived. */
-  private progress() {
-    const { state, narrated } = this
-    const index = state.n - 1
-    const isInFlight = state.phase === 'told' && state.isMoving
-    const arrivedCount = isInFlight ? Math.max(0, index) : index + 1
-    return { currentMessage: narrated[index], arrived: narrated.slice(0, arrivedCount) }
+  private drawMap(progress: Progress): void {
+    const map = find(this.host, '.map')
+    writeBoxes(map, this.run.trace, progress, this.words)
+    const svg = map.querySelector('.picture') as SVGSVGElement
+    const { placeOf } = fitDrawing(svg)
+    renderSvgNodes(
+      svg,
+      mapPicture(progress, (name) => placeOf(find(map, `.${name}`)), this.words),
+    )
   }
 
-  private writeBoxes(): void {
-    const { host, state } = this
-    const { currentMessage, arrived } = this.progress()
-    const texts = boxTexts({ trace: this.run.trace, past: arrived }, this.words)
-    const hasExecutor = arrived.length >= EXECUTOR_LAUNCH_STEP
-    for (const box of host.querySelectorAll<HTMLElement>('.box')) {
-      const text = find(box, 'small')
-      // In story.html, `data-at` names the component that a box's text is about.
-      const component = text.dataset['at'] as keyof typeof texts
-      if (text.textContent !== texts[component]) text.textContent = texts[component]
-      box.toggleAttribute('data-not-started', (component === 'executor' || component === 'task') && !hasExecutor)
-      box.toggleAttribute('data-sending', component === currentMessage?.from)
-      const isRunningTask = component === 'task' && arrived.length === MESSAGE_COUNT
-      box.toggleAttribute('data-running', isRunningTask)
-      const isInvolved = isRunningTask || component === currentMessage?.from || component === currentMessage?.to
-      box.toggleAttribute('data-dim', state.phase === 'told' && !isInvolved)
-    }
+  showFailure({ message }: Error): void {
+    this.stopTimers()
+    this.render()
+    const advice = element('b', '', this.words.say('failed'))
+    advice.dataset['word'] = 'failed'
+    const alert = element('div', 'failure')
+    alert.setAttribute('role', 'alert')
+    alert.append(advice, element('p', '', message.split('\n')[0]))
+    this.host.append(alert)
   }
 
   stopTimers(): void {

@@ -24,14 +24,14 @@ describe('the sentences of the story', () => {
   it('contain the numbers of the run, in both languages', () => {
     const [, offer] = narrated
     if (!offer) throw new Error('the run has an offer')
-    expect(storyWords('en').sentenceFor(offer)).toBe('The master offers Marathon what is free: 1 CPU, 128 MB.')
+    expect(storyWords('en').sentenceFor(offer)).toBe('The master offers Marathon the free resources: 1 CPU, 128 MB.')
     expect(storyWords('zh').sentenceFor(offer)).toBe('管理节点给 Marathon 发邀约：空着 1 个 CPU、128 MB 内存。')
   })
 
   it('have no empty placeholder', () => {
     for (const lang of ['en', 'zh'] as const) {
       const { sentenceFor: tell, labelFor: means, term } = storyWords(lang)
-      const texts = narrated.flatMap((one) => [tell(one), means(one), means(one, true), term(one)])
+      const texts = narrated.flatMap((one) => [tell(one), means(one), term(one)])
       expect(texts.filter((text) => /[{}]/.test(text) || text === '')).toEqual([])
     }
   })

@@ -1,10 +1,9 @@
 /**
  * The translated texts of the landing page's guided tour (the story), which explains one launch message by message.
- * A message's `meaning` is a verb such as `offers`. The locale files word each meaning in four ways:
+ * A message's `meaning` is a verb such as `offers`. The locale files word each meaning in three ways:
  *
- *     tell.offers    the narrator's sentence   “The master offers Marathon what is free: 1 CPU, 128 MB.”
+ *     tell.offers    the narrator's sentence   “The master offers Marathon the free resources: 1 CPU, 128 MB.”
  *     means.offers   the arrow's label         “offers 1 CPU”
- *     brief.offers   a shorter label           “offers”
  *     term.offers    the name in DC/OS' docs   “resource offer”
  */
 import { STORY_TEXTS } from '#content/locales/storyTexts.ts'
@@ -24,11 +23,11 @@ const taskStateKey = ({ state }: StoryMessage) => (state === 'TASK_RUNNING' ? 'r
 /** The tour numbers the steps of a launch. This is the step in which the master makes its first offer. */
 const FIRST_OFFER_STEP = 2
 
-function labelKey(prefix: 'means' | 'brief', message: StoryMessage): StoryKey {
+function labelKey(message: StoryMessage): StoryKey {
   // The tour's only decline happens because no app waits yet.
-  if (message.meaning === 'declines') return `${prefix}.nothingWaits`
-  if (message.meaning === 'reports') return `${prefix}.${taskStateKey(message)}`
-  return `${prefix}.${message.meaning}` as StoryKey
+  if (message.meaning === 'declines') return 'means.nothingWaits'
+  if (message.meaning === 'reports') return `means.${taskStateKey(message)}`
+  return `means.${message.meaning}` as StoryKey
 }
 
 /** A launch or a status report is passed on several times, and the narrator has a sentence for each sender. */
@@ -68,7 +67,6 @@ export function storyWords(lang: Lang) {
     sentenceFor: (message: StoryMessage) => say(sentenceKey(message), paramsOf(message)),
     /** Shown by “Tell me more”: the explanation of the message's step. */
     explain: ({ step }: StoryMessage) => features.steps[`step.${step}.text`],
-    labelFor: (message: StoryMessage, isBrief = false) =>
-      say(labelKey(isBrief ? 'brief' : 'means', message), paramsOf(message)),
+    labelFor: (message: StoryMessage) => say(labelKey(message), paramsOf(message)),
   } as const
 }

@@ -4,6 +4,6 @@ export default {
   'allocation.previous': 'Previous round',
   'allocation.nextRun': 'Next round',
   'allocation.none': 'No allocation round yet.',
-  'allocation.nothing': 'No agent had free resources, so there was nothing to decide.',
+  'allocation.nothing': 'No agent had free resources, so there was nothing to offer.',
   'allocation.offered': 'is offered {what}',
 } as const

@@ -6,7 +6,7 @@ export default {
     'Marathon launches one app on one agent, in the twelve steps of the DC/OS documentation. Watch Marathon wait for an offer: it cannot take resources, only accept them.',
   'premise.playground': 'This cluster is yours. Submit an app, watch it launch, then break something.',
   'premise.docker-app':
-    'Marathon runs nginx from a Docker image, on an agent with room to spare. Watch the unused part of the offer go back, and the task wait while the image is pulled.',
+    'Marathon runs nginx from a Docker image, on an agent with spare resources. Watch the unused part of the offer go back, and the task wait while the image is pulled.',
   'premise.you-decide':
     'Four apps wait for one offer, which is too small for all of them. Watch which apps Marathon places, and which framework is offered the agent that joins at 30 s.',
   'premise.two-frameworks':
@@ -16,7 +16,7 @@ export default {
   'premise.agent-unreachable':
     'An agent with tasks of three frameworks crashes, and restarts 88 s later. Watch what each framework is told and when, and which tasks were running all along.',
   'premise.weighted-roles':
-    'Two roles with weights 1 and 2 compete for six agents, each with room for one task. Watch the heavier role get four of them, round after round.',
+    'Two roles with weights 1 and 2 compete for six agents, each big enough for one task. Watch the heavier role get four of them, round after round.',
   'premise.idea-1-who-asks':
     'A framework asks the master for resources, and gets no answer. Watch offers come on the allocator’s own schedule, stop when it suppresses them, and return when it revives them.',
   'premise.idea-2-who-launches':
@@ -24,11 +24,11 @@ export default {
   'premise.idea-3-hoarding':
     'One framework keeps every offer and runs nothing. Watch the other one starve on an idle cluster, until a new agent joins at 12 s.',
   'premise.idea-3-offer-timeout':
-    'One framework keeps its offer and runs nothing, but this master has an offer timeout. Watch it take the offer back after 10 s, so that the other framework gets its turn.',
+    'One framework keeps its offer and runs nothing, but this master has an offer timeout. Watch it rescind the offer after 10 s, so that the other framework gets its turn.',
   'premise.idea-4-declining-costs':
     'A framework declines an offer shortly before it gets work. Watch both its tasks wait beside free resources: what it declines or leaves unused is hidden from it for 5 s.',
   'premise.idea-5-whole-agents':
-    'Two frameworks share one large agent and two small ones. Watch each offer hand over all that is free on an agent, so that shares can even out only over several offers.',
+    'Two frameworks share one large agent and two small ones. Watch each offer hand over all of an agent’s free resources, so that shares can even out only over several offers.',
   'premise.idea-6-two-acknowledgements':
     'A status update is acknowledged by the agent and by the scheduler, and here the scheduler’s acknowledgement is lost. Watch TASK_RUNNING wait on the agent until it repeats TASK_STARTING, 10 s later.',
   'premise.idea-7-freed-before-ack':
@@ -40,15 +40,15 @@ export default {
   'premise.idea-10-crashes':
     'The master crashes and restarts; later, two schedulers crash. Watch the tasks survive the master, but outlive their scheduler only for its failover timeout.',
   'premise.resident-app':
-    'A database keeps its data in a persistent volume on one agent. Watch Marathon reserve room first, return there after a crash, an update and a stop, and release it only when the app is deleted.',
+    'A database keeps its data in a persistent volume on one agent. Watch Marathon reserve resources first, return there after a crash, an update and a stop, and release it only when the app is deleted.',
   'premise.resident-agent-lost':
     'The agent that holds a database’s volume is cut off. Watch Marathon wait for it, and start elsewhere with an empty volume only when an operator marks the agent as gone.',
   'premise.operators-day':
-    'An operator reserves resources, sets a weight and a quota, and takes agents out of service. Watch the master take back the offers that are in the way, and what happens to the tasks.',
+    'An operator reserves resources, sets a weight and a quota, and takes agents out of service. Watch the master rescind the offers that are in the way, and what happens to the tasks.',
   'premise.http-apis':
     'Two frameworks use Mesos’ v1 HTTP APIs for half an hour, with a pod, a kill and a crashed executor. Watch each scheduler subscribe, then send calls and receive a stream of events and heartbeats.',
   'premise.timers-run-out':
-    'An executor starts too slowly, a task runs too long, and agents stay away. Watch who waits for whom, and what each one does when its timeout expires.',
+    'An executor starts too slowly, a task runs too long, and agents stay disconnected. Watch who waits for whom, and what each one does when its timeout expires.',
   'premise.bcs-launch':
     'BCS, Tencent’s BlueKing Container Service, is a Mesos framework that has a daemon on each host start plain processes. Watch its executor poll that daemon, and report the process as running well after it has started.',
   'premise.bcs-stop':
@@ -56,7 +56,7 @@ export default {
   'premise.bcs-stop-short-grace':
     'BCS, Tencent’s BlueKing Container Service, gives a process 10 s to stop, but the agent gives its executor only 5 s. Watch the agent destroy the executor first, so that the task ends as failed.',
   'premise.bcs-crash':
-    'BCS, Tencent’s BlueKing Container Service, runs a process that keeps crashing. Watch the news travel from the daemon on its host to the executor and the scheduler, which launches it again after a growing delay.',
+    'BCS, Tencent’s BlueKing Container Service, runs a process that keeps crashing. Watch the failure report travel from the daemon on its host to the executor and the scheduler, which launches it again after a growing delay.',
   'premise.bcs-orphan':
     'BCS, Tencent’s BlueKing Container Service, is told to stop a process whose package is still downloading. Watch the task end, and the daemon on the host start the process anyway, unknown to Mesos.',
   'premise.large':
@@ -66,21 +66,21 @@ export default {
   'premise.crash-loop':
     'No agent can start the container of /web. At 155 s the fault is repaired, but nobody tells Marathon.',
   'premise.rolling-upgrade':
-    '/web gets a new version, which needs 18 s to become healthy. Three of its four instances must stay healthy, and no extra one may run.',
+    '/web gets a new version, which needs 18 s to become healthy. Three of its four instances must stay healthy, and no extra instance may run.',
   'premise.fair-shares':
-    'Two teams want all they can get of 9 CPUs and 18 GB, and neither sets a decline filter. A task of analytics needs 1 CPU and 4 GB, and one of builds 3 CPUs and 1 GB.',
+    'Two frameworks compete for 9 CPUs and 18 GB, and neither sets a decline filter. An analytics task needs 1 CPU and 4 GB; a builds task needs 3 CPUs and 1 GB.',
   'premise.weights':
-    'Two teams with equal tasks compete for 12 CPUs. The role of builds has weight 2, and that of reports weight 1.',
+    'Two frameworks with equal tasks compete for 12 CPUs. The builds role has weight 2, and the reports role has weight 1.',
   'premise.declined-offers':
-    'The scheduler of reports has no work yet, so it declines each offer, and asks not to get it again for 30 s. At 13 s it gets a task.',
+    'The reports framework has no work yet, so it declines each offer with a 30 s decline filter. At 13 s it gets a task.',
   'premise.held-offers':
-    'The scheduler of analytics joins an idle cluster, and neither accepts nor declines its offers. Then you submit /web to Marathon.',
+    'The analytics framework joins an idle cluster, and neither accepts nor declines its offers. Then you submit /web to Marathon.',
   'premise.dead-host':
-    'All three instances of /web run on agent-1, which is about to lose power. The other two agents are empty.',
+    'All three instances of /web are running on agent-1, which is about to lose power. The other two agents are empty.',
   'premise.spread-out':
     '/web allows at most two of its three instances on one host. agent-1 has two, and is about to lose power.',
   'premise.short-partition':
-    '/web runs on agent-1, which is about to be cut off from the master for a minute. This master gives up on an agent after two missed pings.',
+    '/web is running on agent-1, which is about to be cut off from the master for a minute. This master marks an agent unreachable after two missed pings.',
   'premise.scheduler-crash':
-    'Marathon runs three instances of /web. It is about to crash, and is restarted a minute later.',
+    'Marathon is running three instances of /web. It is about to crash, and will restart a minute later.',
 } as const

@@ -70,6 +70,6 @@ export default {
   'division.earlier': '权重为 {weight} 时是 {share}；现为',
   'place.second': '第二',
   'place.later': '第 {n} 位',
-  'idle.suppressed': '{name}：{share}，不需要邀约',
+  'idle.suppressed': '{name}：{share}，已暂停接收邀约',
   'idle.inactive': '{name}：{share}，未激活，收不到邀约',
 }

@@ -34,4 +34,5 @@ export default {
   'figure.down': '中断 {count} 秒',
   'figure.duplicates': '{count} 个重复实例',
   'figure.neverDown': '从未中断',
+  moreExamples: '更多示例',
 }

@@ -66,14 +66,14 @@ export default {
   'premise.rolling-upgrade':
     '/web 要升级到新版本，新实例需要 18 秒才能就绪。四个实例中必须有三个保持健康，且不能多运行实例。',
   'premise.fair-shares':
-    '两个团队都想从 9 个 CPU 和 18 GB 内存中尽量多拿，拒绝邀约时都不设过滤器。analytics 的任务需要 1 个 CPU 和 4 GB，builds 的任务需要 3 个 CPU 和 1 GB。',
-  'premise.weights': '两个任务大小相同的团队争用 12 个 CPU。builds 的角色权重为 2，reports 的为 1。',
+    '两个框架都想从 9 个 CPU 和 18 GB 内存中尽量多拿，拒绝邀约时都不设过滤器。analytics 的任务需要 1 个 CPU 和 4 GB，builds 的任务需要 3 个 CPU 和 1 GB。',
+  'premise.weights': '两个任务大小相同的框架争用 12 个 CPU。builds 的角色权重为 2，reports 的为 1。',
   'premise.declined-offers':
     'reports 的调度器还没有工作，于是拒绝每份邀约，并要求 30 秒内不再提供。第 13 秒它有了一个任务。',
   'premise.held-offers': 'analytics 的调度器加入一个空闲的集群，对邀约既不接受也不拒绝。随后你向 Marathon 提交 /web。',
   'premise.dead-host': '/web 的三个实例都在 agent-1 上，而它即将断电。另外两个代理节点是空的。',
   'premise.spread-out': '/web 有三个实例，每台主机最多放两个。agent-1 上有两个，而它即将断电。',
   'premise.short-partition':
-    '/web 运行在 agent-1 上，它与管理节点的链路即将中断一分钟。这个管理节点错过两次 ping 就会放弃代理节点。',
+    '/web 运行在 agent-1 上，它与管理节点的链路即将中断一分钟。这个管理节点错过两次 ping 就会把代理节点标记为不可达。',
   'premise.scheduler-crash': 'Marathon 运行着 /web 的三个实例。它即将崩溃，一分钟后重启。',
 }

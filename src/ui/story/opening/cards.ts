@@ -4,11 +4,11 @@
  */
 import { loadWords } from '#content/locales/index.ts'
 import { type Lang, LANGS } from '#content/locales/languages.ts'
-import { allCardsHtml, featuredCardsHtml } from '../../examples/cardsHtml.ts'
+import { featuredCardsHtml, otherCardsHtml } from '../../examples/cardsHtml.ts'
 
-export const CARDS = {} as Record<Lang, { readonly featured: string; readonly all: string }>
+export const CARDS = {} as Record<Lang, { readonly featured: string; readonly others: string }>
 
 for (const lang of LANGS) {
   const words = (await loadWords(lang)).with('examples')
-  CARDS[lang] = { featured: featuredCardsHtml(words), all: allCardsHtml(words) }
+  CARDS[lang] = { featured: featuredCardsHtml(words), others: otherCardsHtml(words) }
 }

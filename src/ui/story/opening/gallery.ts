@@ -5,9 +5,9 @@ import { currentLang } from '../settings.ts'
 /** Cards that are in the page's language already stay, and keep the focus. */
 export async function writeCards(host: HTMLElement): Promise<void> {
   const { CARDS } = await import('./cards.ts')
-  const { featured, all } = CARDS[currentLang()]
+  const { featured, others } = CARDS[currentLang()]
   const { lang } = document.documentElement
-  for (const [selector, innerHTML] of Object.entries({ '.featured': featured, '.gallery': all })) {
+  for (const [selector, innerHTML] of Object.entries({ '.featured': featured, '.gallery': others })) {
     const section = find(host, selector)
     if (section.lang !== lang) Object.assign(section, { lang, innerHTML })
   }
@@ -15,7 +15,7 @@ export async function writeCards(host: HTMLElement): Promise<void> {
 
 export async function scrollToGallery(host: HTMLElement): Promise<void> {
   await writeCards(host)
-  const gallery = find(host, '.gallery')
-  gallery.focus({ preventScroll: true })
-  gallery.scrollIntoView()
+  const heading = find(host, '.questions')
+  heading.focus({ preventScroll: true })
+  heading.scrollIntoView()
 }
