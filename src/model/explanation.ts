@@ -87,6 +87,12 @@ export interface Failures extends AppFailures {
   readonly broken: boolean
 }
 
+export interface AssumedCluster {
+  readonly name: 'DC/OS'
+  /** The app's fixed host ports that are outside the default range of a Mesos agent. */
+  readonly nonDefaultPorts: readonly number[]
+}
+
 export interface Findings {
   /** The time that is explained. */
   readonly at: number
@@ -117,6 +123,8 @@ export interface Findings {
   readonly failedInDump?: number
   /** Set if the app counts as running on the assumption that its command, which is not simulated, does not end. */
   readonly assumesRunning?: true
+  /** Set if the agents are the default ones, which an app gets when it is imported without a cluster. */
+  readonly assumedCluster?: AssumedCluster
   /** How many offers each of Marathon's checks has processed and declined since the launch began. */
   readonly funnel: readonly FunnelStep[]
   /** Like `funnel`, but counts only the offers in `offers`. */

@@ -14,6 +14,7 @@ export const FIX_KINDS = [
   'smallerVolume',
   'anyPort',
   'noPorts',
+  'offerPort', // Add a fixed port to the resources of existing agents.
   'dropConstraint',
   'correctConstraint',
   'anyRole', // Let the app accept resources of any role.
@@ -65,6 +66,7 @@ export const FIX_KINDS = [
   'smallerOffers', // Lower `min_allocatable_resources`.
   'leaveOut', // Remove a key for which Marathon rejects the app.
   'submitAgain',
+  'recreate', // Delete an app whose update is stuck, and submit it again.
   'restartAndSubmit',
   'restartAnew', // Restart the scheduler with an empty store.
   'restartAnewAndSubmit',

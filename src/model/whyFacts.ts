@@ -174,6 +174,8 @@ type FitFacts = {
   oldOn?: string
   /** An agent that has room, but only in a role that the app does not accept. */
   unaccepted?: string
+  /** For `UnfulfilledRole` and `OtherRole`: the fixed host ports that exist only in a role that the app cannot use. */
+  port?: string
   /** An agent that has room, but violates a constraint. */
   excluded?: string
   /** An agent that satisfies the constraints, and what it does not have free: like `together`, but `ports:80` too. */

@@ -74,7 +74,11 @@ describe('a change that harms another app', () => {
       { app: '/proxy' },
       15_000,
     )
-    expect(fixes.map(({ does, displaces }) => [does, ...displaces])).toEqual([['addAgentWithPort'], ['anyPort', '/db']])
+    expect(fixes.map(({ does, displaces }) => [does, ...displaces])).toEqual([
+      ['addAgentWithPort'],
+      ['anyPort', '/db'],
+      ['offerPort', '/db'],
+    ])
     expect(text).toContain('if done now, 1 of 1 is running at 15.1 s; /db loses instances')
   })
 
@@ -100,6 +104,7 @@ describe('a change that harms a batch framework', () => {
     expect(fixes.map(({ does, displaces, displacesTasksOf }) => [does, displaces, displacesTasksOf])).toEqual([
       ['addAgentWithPort', [], []],
       ['anyPort', [], ['queue']],
+      ['offerPort', [], ['queue']],
     ])
     expect(text).toContain('if done now, 1 of 1 is running at 15.1 s; queue runs fewer tasks')
   })

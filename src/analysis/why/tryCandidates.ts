@@ -58,10 +58,14 @@ type KnownFixes = ReadonlyMap<Fix, Change>
 const leastHarmful = (fixes: KnownFixes) => [...fixes.keys()].sort(compareHarm).slice(0, MAX_FIXES)
 
 /** The known fixes of which a change is a more drastic form: it names their kind, or has all their operations. */
-function milderFormsOf({ operations, supersededBy = [] }: Change, fixes: KnownFixes): readonly Fix[] {
+function milderFormsOf({ operations, label, supersededBy = [] }: Change, fixes: KnownFixes): readonly Fix[] {
   const patch = new Set(operations.map((operation) => JSON.stringify(operation)))
   const isIncluded = (known: Change) => known.operations.every((operation) => patch.has(JSON.stringify(operation)))
-  return [...fixes].flatMap(([fix, known]) => (supersededBy.includes(fix.does) || isIncluded(known) ? fix : []))
+  // An edit that comes with a resubmission is needless if the resubmission alone helps.
+  const milderKinds = label.also?.some(({ does }) => does === 'submitAgain')
+    ? [...supersededBy, 'recreate']
+    : supersededBy
+  return [...fixes].flatMap(([fix, known]) => (milderKinds.includes(fix.does) || isIncluded(known) ? fix : []))
 }
 
 /** Whether a change is not worth a test run, given the harmless fixes that are known already. */

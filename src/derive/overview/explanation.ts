@@ -20,7 +20,13 @@ import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
 import { priceText, fixText, joinClauses, effectText } from '../text/fixText.ts'
 import { frameworkName } from '../text/names.ts'
 import { hasForecast, nextText, withoutFixText } from '../text/nextText.ts'
-import { type Formats, obstaclesText, whyText, factsWithoutFailureMessage } from '../text/whyText.ts'
+import {
+  assumedClusterText,
+  type Formats,
+  obstaclesText,
+  whyText,
+  factsWithoutFailureMessage,
+} from '../text/whyText.ts'
 import { type OptionalTexts, Phrases, nonEmptyTexts } from './phrases.ts'
 
 export function explanationLines(
@@ -44,6 +50,7 @@ export function explanationLines(
     withoutFixText(words, findings),
     ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
     findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
+    findings.assumedCluster && assumedClusterText(words, findings.assumedCluster),
     // Warnings about the app's constraints.
     ...hostWarningsAt(scenario, name, findings.at).map((warning) => warningSentence(words, warning)),
   ])

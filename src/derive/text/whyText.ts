@@ -4,7 +4,7 @@
  * the placeholders of the texts in content/locales/en/why.ts. The comments quote examples of those texts.
  */
 import type { Params, Words } from '#content/locales/words.ts'
-import type { Findings, Misfit, Why } from '#model/explanation.ts'
+import type { AssumedCluster, Findings, Misfit, Why } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { frameworkName } from './names.ts'
@@ -139,4 +139,10 @@ export function obstaclesText(words: NamingFormats, { closest }: Pick<Findings, 
   const { agent, misfits } = closest
   const all = misfits.map((misfit) => misfitText(words, misfit)).join(whyTranslator(words)('obstacles.and'))
   return whyTranslator(words)('obstacles', { agent, count: misfits.length, all })
+}
+
+export function assumedClusterText(words: Formats, { nonDefaultPorts }: AssumedCluster): string {
+  const say = whyTranslator(words)
+  const ports = { count: nonDefaultPorts.length, ports: words.list(nonDefaultPorts.map(String)) }
+  return [say('assumedCluster'), ...(ports.count > 0 ? [say('assumedCluster.ports', ports)] : [])].join(words.gap)
 }

@@ -26,9 +26,9 @@ function variantsOf(why: Why, facts: WhyFacts): readonly (string | undefined)[] 
       if (facts.message === undefined) return [subcase]
       return subcase === 'over' ? ['overMessage'] : ['message']
     case 'OtherRole': // The 'plain' texts paraphrase the default role `*`, as in "unreserved resources".
-      return facts.role === '*' ? ['plain'] : []
+      return [facts.port && 'port', facts.role === '*' ? 'plain' : undefined]
     case 'UnfulfilledRole': // `needed` lists the roles that the app accepts.
-      return facts.needed === '*' ? ['plain'] : []
+      return [facts.port && 'port', facts.needed === '*' ? 'plain' : undefined]
     case 'UnfulfilledConstraint': // `needed` lists the constraints, separated by commas.
       return facts.needed?.includes(', ') ? [subcase, 'several'] : [subcase]
     case 'ClusterFull': // `offered` is the free amount of the resource that is short.

@@ -7,12 +7,12 @@
  */
 import { rollups } from 'd3'
 import { fieldAttribute } from '#model/marathon/constraints.ts'
-import { constraintText, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
+import { acceptedResources, constraintText, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { distinctFieldValues } from '#model/marathon/hosts.ts'
 import type { Misfit } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { type Resources, portRanges, toMilli } from '#model/resources.ts'
+import { containsRanges, type Resources, portRanges, toMilli } from '#model/resources.ts'
 import { type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
@@ -20,7 +20,15 @@ import { stepAt } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import { sitesOfAgents } from './agentSnapshots.ts'
 import { executorShare } from './processDemand.ts'
-import { acceptingAnyRole, fitsWhenEmpty, isActive, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
+import {
+  acceptingAnyRole,
+  allocatableToRoles,
+  fitsWhenEmpty,
+  isActive,
+  shortfallScore,
+  type FitSearch,
+  type AgentFit,
+} from './search.ts'
 
 const MAX_SHOWN_VALUES = 5
 
@@ -39,6 +47,7 @@ export const listsConstraint = (list: string, constraint: string): boolean =>
 /** An example `agent` with what is `needed` and `offered` there, and further facts for a constraint or a shortage. */
 export function declineFacts(search: FitSearch, reason: NoMatchReason, agents: readonly AgentFit[]): WhyFacts {
   if (reason.startsWith('Insufficient')) return withExecutorShare(search, reason, shortageFacts(search, reason, agents))
+  if (reason === 'UnfulfilledRole') return roleFacts(search, agents)
   const best = bestAgentFacts(reason, agents)
   if (reason !== 'UnfulfilledConstraint') return best
   // Agents that have room may each fail a different constraint. `needed` lists all of these, not only the best agent's.
@@ -51,6 +60,26 @@ export function declineFacts(search: FitSearch, reason: NoMatchReason, agents: r
     ...(example && groupFacts(search, example)),
     ...eligibleAgentFacts(search, agents),
   }
+}
+
+/** If a fixed port is what the app needs from another role, the example is an agent that has this port. */
+function roleFacts(search: FitSearch, agents: readonly AgentFit[]): WhyFacts {
+  const { port } = missingPortFacts(search)
+  const { unaccepted } = port ? unacceptedRoleFacts(search, agents) : {}
+  const example = agents.find((fit) => fit.snapshot.agent === unaccepted && misfitFor(fit, 'UnfulfilledRole'))
+  if (!port || !example) return bestAgentFacts('UnfulfilledRole', agents)
+  return { ...bestAgentFacts('UnfulfilledRole', [example]), port }
+}
+
+/** `port`: the fixed ports that no agent has in a role that the app can use. Absent if it can use no agent at all. */
+export function missingPortFacts({ demand, workload, agentFits }: FitSearch): WhyFacts {
+  if (demand.fixedPorts.length === 0) return {}
+  const usable = agentFits
+    .map(({ snapshot }) => acceptedResources(demand, allocatableToRoles(workload.roles, snapshot.total)))
+    .filter(({ length }) => length > 0)
+    .map(portRanges)
+  const missing = demand.fixedPorts.filter((port) => !usable.some((ranges) => containsRanges(ranges, [[port, port]])))
+  return usable.length > 0 && missing.length > 0 ? { port: missing.join(', ') } : {}
 }
 
 function withExecutorShare({ workload }: FitSearch, reason: NoMatchReason, facts: WhyFacts): WhyFacts {

@@ -11,6 +11,7 @@ import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/serie
 import { STUCK_MS } from '../history/thresholds.ts'
 import { appAt, servingConditionSince } from '../trace/seriesIndex.ts'
 import { formatDemand } from '#model/demand.ts'
+import { assumedClusterOf } from './assumedCluster.ts'
 import { hasUnsimulatedCommand } from './behavior.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { forgottenAppFacts } from './forgetting.ts'
@@ -46,15 +47,16 @@ export type Diagnosis = Pick<Findings, 'why' | 'facts'>
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
   const pending = pendingWorkloadOf(moment, subject)
   const failedInDump = countFailedInDump(moment.scenario, subject)
-  const past = failedInDump > 0 && { failedInDump }
-  if (!pending) return { ...subject, ...explainMissing(moment, subject), ...past }
+  const assumedCluster = assumedClusterOf(moment.scenario, pending?.demand?.fixedPorts ?? [])
+  const fromImport = { ...(failedInDump > 0 && { failedInDump }), ...(assumedCluster && { assumedCluster }) }
+  if (!pending) return { ...subject, ...explainMissing(moment, subject), ...fromImport }
   const findings = explainExisting(moment, pending)
   const { appState, kind, serving } = pending
   const isWell = 'app' in subject && kind === 'marathon' && serving > 0 && !findings.waiting && !findings.failures
   return {
     ...subject,
     ...findings,
-    ...past,
+    ...fromImport,
     ...(isWell && appState && hasUnsimulatedCommand(appState) && { assumesRunning: true }),
   }
 }

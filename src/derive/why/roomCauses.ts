@@ -9,7 +9,7 @@ import { withoutLabels } from '#model/reservations.ts'
 import { withoutVolumes, addResources, formatMilli, type Resource, type Resources } from '#model/resources.ts'
 import { SCALARS, type ScalarName } from '#model/shortages.ts'
 import { declinedOffersCause } from './declined.ts'
-import { unmetNeedsFacts, withheldFacts } from './declineFacts.ts'
+import { missingPortFacts, unmetNeedsFacts, withheldFacts } from './declineFacts.ts'
 import { windowFacts } from './maintenance.ts'
 import { demandOfMany } from './packing.ts'
 import {
@@ -102,7 +102,10 @@ function otherRole(search: FitSearch): Cause | null {
   const unused = addResources(freeInAnyRole, offeredToOthers)
   const ours = allocatableToRoles(roles, unused)
   const otherRoles = [...new Set(unused.filter((entry) => !ours.includes(entry)).map(({ role }) => role))]
-  return { why: 'OtherRole', facts: { agent, role: roles.join(', '), others: otherRoles.join(', ') } }
+  return {
+    why: 'OtherRole',
+    facts: { agent, role: roles.join(', '), others: otherRoles.join(', '), ...missingPortFacts(search) },
+  }
 }
 
 /** Whether the framework's roles have too little of a scalar or too few ports, whichever of them the app accepts. */

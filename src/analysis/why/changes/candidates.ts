@@ -11,6 +11,8 @@ import { releaseLeftovers } from './leftovers.ts'
 import { forceLockedRequest } from './locked.ts'
 import { removeAllObstacles, removeOneObstacle } from './obstacles.ts'
 import { moreMemory } from './memory.ts'
+import { offerPorts } from './ports.ts'
+import { recreateStuckApp } from './recreate.ts'
 import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
 import { repairs, rollBackAndRestoreCluster } from './repairs.ts'
 import { SCHEDULER_CHANGES } from './scheduler.ts'
@@ -50,6 +52,8 @@ const CAPACITY_PROPOSERS = [
   lowerDemands,
   removeOneObstacle, // An obstacle is anything but a lack of scalar resources, such as a constraint.
   removeAllObstacles,
+  offerPorts,
+  recreateStuckApp,
   anotherAgent,
   raiseLimit, // Of the role's quota.
   addAgentAndRelaxChecks,

@@ -5,9 +5,10 @@
  * that the user asks about. `callbackMs` is the time that a scheduler takes to process a message.
  */
 import { designAgent } from '#derive/why/newAgent.ts'
-import { agentsStartedBy, sitesOfAgents } from '#derive/why/agentSnapshots.ts'
+import { agentSnapshots, agentsStartedBy, sitesOfAgents } from '#derive/why/agentSnapshots.ts'
 import { batchPendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { Demand } from '#model/demand.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { scalarMilli } from '#model/resources.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
@@ -44,8 +45,17 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
     moment.scenario,
     document,
   )
+  if (does === 'addAgentNamed' && isHostnameInUse(problem, String(facts['name']))) return []
   const operations = agents.map((agent) => addActionOp(problem, { do: 'addAgent', agent }))
   return [makeChange(operations, does, facts, { cost: COSTS.anotherAgent })]
+}
+
+/** A new host may replace a lost one, but cannot share the name of one that is still in the cluster. */
+function isHostnameInUse({ moment, workload }: WaitProblem, name: string): boolean {
+  const hostnames = hostnamesAt(moment.scenario, moment.at)
+  return agentSnapshots(moment, workload.framework, 'registered').some(
+    ({ agent, availability }) => availability !== 'unreachable' && (agent === name || hostnames.get(agent) === name),
+  )
 }
 
 /** How many launches fit on the largest agent if it is empty; at least 1. */

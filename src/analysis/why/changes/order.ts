@@ -11,6 +11,7 @@ const RANKS: Readonly<Partial<Record<FixKind, number>>> = {
   longerGrace: -1,
   repairAgent: -1,
   repairLaunches: -1,
+  recreate: -1,
   unreserve: -1,
   removeAbandoned: -1,
   ignoreMaintenance: 1,

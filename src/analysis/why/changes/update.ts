@@ -10,11 +10,10 @@ import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer, valueAt } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { volumesOf } from './amounts.ts'
 import { resubmitProcess } from './bcs.ts'
 import { addActionOp, appIdOf, combineChanges, type WaitProblem, type Change } from './change.ts'
 import { submitAgain } from './refused.ts'
-import { recreateIfResized } from './resident.ts'
+import { mayUpdateFail, recreateIfUpdateFails } from './recreate.ts'
 import { findAppSettings } from './settings.ts'
 import { createActionListOnce, type Path } from './patchOps.ts'
 
@@ -49,17 +48,16 @@ export function asActions(problem: WaitProblem, change: Change, delayMs = 0): Ch
   return { ...whole, operations: createActionListOnce(operations) }
 }
 
-/** Submits the edited definition anew if it cannot be updated: a BCS process, a refused app, a resized resident app. */
+/** Submits the edited definition anew if it cannot be updated: a BCS process, a refused app, or see recreate.ts. */
 function resubmissionWith(problem: WaitProblem, edits: Change['operations']): Change | null {
-  const { document, workload, settings, explanation } = problem
+  const { document, workload, explanation } = problem
   const isRefused = explanation.why === 'NotDeployed'
-  const isResident = settings !== null && volumesOf(settings).length > 0
-  if (workload.kind !== 'bcs' && !isRefused && !isResident) return null
+  if (workload.kind !== 'bcs' && !isRefused && !mayUpdateFail(problem)) return null
   const patched = edits.every(({ path }) => IN_DEFINITION.test(path)) && applyPatch(document, edits)
   if (!patched || !patched.ok) return null
   const edited = { ...problem, document: patched.value as ScenarioDocument }
   if (workload.kind === 'bcs') return resubmitProcess(edited)
-  return isRefused ? (submitAgain(edited)[0] ?? null) : recreateIfResized(problem, edited.document)
+  return isRefused ? (submitAgain(edited)[0] ?? null) : recreateIfUpdateFails(problem, edited.document)
 }
 
 /** The action that an operation adds, or null. */

@@ -264,6 +264,7 @@ export default {
   'why.short.constraint': 'no agent that meets {constraint} offers {needed}',
   'why.short.disk': 'no agent offers a {disk} disk of {needed}',
   'why.port': 'no agent offers port {port}',
+  'why.port.role': 'port {port} is offered only for role {role}',
   'why.unique': 'its constraint hostname:UNIQUE allows only one per host',
   'why.noAgent': 'no agent can be offered',
   'why.InsufficientPorts': 'no agent has enough ports that it can use',

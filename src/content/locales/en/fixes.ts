@@ -71,6 +71,15 @@ export default {
   'fix.smallerVolume': 'Use a volume of {amount}',
   'fix.anyPort': 'Use any free host port',
   'fix.noPorts': 'Request no ports',
+  'fix.offerPort': {
+    one: 'Offer port {port} on {agent} (add it to --resources and restart the agent)',
+    other: 'Offer port {port} on {count} agents (add it to --resources and restart them)',
+  },
+  'fix.offerPort.newId': {
+    one: 'Offer port {port} on {agent} (add it to --resources and restart with a new agent ID, which ends any tasks there)',
+    other:
+      'Offer port {port} on {count} agents (add it to --resources and restart with new agent IDs, which ends any tasks there)',
+  },
   'fix.dropConstraint': 'Drop the constraint {constraint}',
   'fix.correctConstraint': 'Change the constraint to {constraint}',
   'fix.anyRole': 'Accept resources of any role',
@@ -123,6 +132,7 @@ export default {
   'fix.smallerOffers': 'Lower the master’s minimum offer size',
   'fix.submitAgain': 'Resubmit it',
   'fix.submitAgain.delete': 'Delete and resubmit it',
+  'fix.recreate': 'Delete {app} and resubmit its newest version',
   'fix.restartAndSubmit': 'Restart {framework} and resubmit it',
   'fix.restartAnew': 'Start {framework} with an empty store',
   'fix.restartAnewAndSubmit': 'Start {framework} with an empty store and resubmit it',

@@ -75,6 +75,8 @@ export default {
   'why.AgentsUnavailable.down': '{agent} has room, but was shut down for maintenance.',
   'why.OtherRole': '{agent} has room, but only for role {others}. {framework} has role {role}.',
   'why.OtherRole.plain': '{agent} has room, but only for role {others}, and {framework} has no role of its own.',
+  'why.OtherRole.port':
+    'It needs port {port}, which the agents that it can use do not offer. {agent} has the port, but it is reserved for role {others}.',
   'why.ClusterFull': 'The cluster is full: one task needs {needed}, and no agent has more than {offered} free.',
   'why.ClusterFull.nothing': 'The cluster is full: one task needs {needed}, and no agent has any free.',
   'why.QuotaLimit': {
@@ -97,6 +99,8 @@ export default {
   'why.Incapable': 'The free resources on {agent} are revocable, and {framework} does not accept those.',
   'why.UnfulfilledRole': 'It accepts only resources of role {needed}, and no suitable agent offers any.',
   'why.UnfulfilledRole.plain': 'It accepts only unreserved resources, and no suitable agent offers any.',
+  'why.UnfulfilledRole.port':
+    'It needs port {port}, which the agents that it can use do not offer. {agent} has the port, but only for role {offered}, which the app does not accept.',
   'why.UnfulfilledConstraint': 'No agent with room satisfies the constraint {needed}.',
   'why.UnfulfilledConstraint.several': 'No agent with room satisfies all of the constraints {needed}.',
   'why.UnfulfilledConstraint.volume':
@@ -279,6 +283,13 @@ export default {
   isWell: '{name} is not waiting: {running} of {wanted} running.',
   assumesRunning:
     'Its command is not simulated, and is assumed to keep running. If it ends, Marathon launches it again.',
+  assumedCluster:
+    'This assumes a default DC/OS cluster: five private agents and a public one, each with 4 CPUs and 16 GB.',
+  'assumedCluster.ports': {
+    one: 'Port {ports} is outside Mesos’ default range, 31000–32000. On agents with that range, the app would never start.',
+    other:
+      'Ports {ports} are outside Mesos’ default range, 31000–32000. On agents with that range, the app would never start.',
+  },
   nobodyWaits: 'There are no apps or frameworks yet.',
   since: 'Waiting since {s} s; {running} of {wanted} running.',
   sinceOld: 'Waiting since {s} s; {running} of {wanted} running, plus {old} to be replaced or stopped.',

@@ -223,6 +223,7 @@ export default {
   'why.short.constraint': '满足 {constraint} 的代理节点都不能提供 {needed}',
   'why.short.disk': '没有代理节点提供 {needed} 的 {disk} 磁盘',
   'why.port': '没有代理节点提供端口 {port}',
+  'why.port.role': '端口 {port} 只提供给角色 {role}',
   'why.unique': '约束 hostname:UNIQUE 只允许每台主机一个实例',
   'why.noAgent': '没有可以提供的代理节点',
   'why.InsufficientPorts': '没有代理节点有足够的可用端口',

@@ -68,6 +68,9 @@ export default {
   'fix.smallerVolume': '卷改为 {amount}',
   'fix.anyPort': '使用任意空闲的主机端口',
   'fix.noPorts': '不申请端口',
+  'fix.offerPort': '让 {count} 个代理节点（如 {agent}）提供端口 {port}（加入 --resources 后重启）',
+  'fix.offerPort.newId':
+    '让 {count} 个代理节点（如 {agent}）提供端口 {port}（加入 --resources 后以新的 ID 重启，其上的任务会终止）',
   'fix.dropConstraint': '去掉约束 {constraint}',
   'fix.correctConstraint': '把约束改为 {constraint}',
   'fix.anyRole': '接受所有角色的资源',
@@ -117,6 +120,7 @@ export default {
   'fix.smallerOffers': '降低管理节点的邀约大小下限',
   'fix.submitAgain': '重新提交',
   'fix.submitAgain.delete': '删除后重新提交',
+  'fix.recreate': '删除 {app}，再提交它的最新版本',
   'fix.restartAndSubmit': '重启 {framework} 并重新提交',
   'fix.restartAnew': '清空存储后启动 {framework}',
   'fix.restartAnewAndSubmit': '清空存储后启动 {framework} 并重新提交',

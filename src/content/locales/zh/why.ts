@@ -60,6 +60,7 @@ export default {
   'why.AgentsUnavailable.down': '{agent} 有空间，但已因维护而关闭。',
   'why.OtherRole': '{agent} 有空间，但只留给角色 {others}。{framework} 的角色是 {role}。',
   'why.OtherRole.plain': '{agent} 有空间，但只留给角色 {others}，而 {framework} 没有自己的角色。',
+  'why.OtherRole.port': '它需要端口 {port}，而它能用的代理节点都不提供。{agent} 有这个端口，但已预留给角色 {others}。',
   'why.ClusterFull': '集群已满：一个任务需要 {needed}，而单个代理节点最多空闲 {offered}。',
   'why.ClusterFull.nothing': '集群已满：一个任务需要 {needed}，而所有代理节点都没有空闲。',
   'why.QuotaLimit': '角色 {role} 最多可用 {limit}，已用 {used}。',
@@ -76,6 +77,8 @@ export default {
   'why.Incapable': '{agent} 上的空闲资源随时可能被收回，而 {framework} 不接受这类资源。',
   'why.UnfulfilledRole': '它只接受角色 {needed} 的资源，而没有合适的代理节点提供这类资源。',
   'why.UnfulfilledRole.plain': '它只接受未预留的资源，而没有合适的代理节点提供这类资源。',
+  'why.UnfulfilledRole.port':
+    '它需要端口 {port}，而它能用的代理节点都不提供。{agent} 有这个端口，但只留给角色 {offered}，而该应用不接受这个角色。',
   'why.UnfulfilledConstraint': '有空间的代理节点都不满足约束 {needed}。',
   'why.UnfulfilledConstraint.several': '有空间的代理节点都不能同时满足约束 {needed}。',
   'why.UnfulfilledConstraint.volume': '有一个实例绑定在 {agent} 的预留资源上，而在那里运行会违反约束 {needed}。',
@@ -221,6 +224,9 @@ export default {
   waits: '{name} 在等待',
   isWell: '{name} 没有在等待：{running}/{wanted} 个运行中。',
   assumesRunning: '它的命令没有被模拟，这里假定它一直运行。如果命令结束，Marathon 会再次启动它。',
+  assumedCluster: '这里假定使用默认的 DC/OS 集群：五个私有代理节点和一个公共代理节点，各有 4 个 CPU 和 16 GB 内存。',
+  'assumedCluster.ports':
+    '端口 {ports} 不在 Mesos 的默认范围 31000–32000 内。在使用默认范围的代理节点上，该应用永远无法启动。',
   nobodyWaits: '还没有应用或框架。',
   since: '自 {s} 秒起等待；{running}/{wanted} 个运行中。',
   sinceOld: '自 {s} 秒起等待；{running}/{wanted} 个运行中，另有 {old} 个旧实例。',

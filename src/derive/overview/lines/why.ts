@@ -56,8 +56,10 @@ function combinedNeedOrDiskText(phrases: Phrases, facts: WhyFacts): string | nul
   return disk ? phrases.t('why.short.disk', { disk, needed: sizeText(phrases.words, Number(facts.needed ?? 0)) }) : null
 }
 
-/** Three frequent cases that have plainer words than their cause's general text. */
-function commonCaseText(phrases: Phrases, why: Why, { needed = '', how, agent }: WhyFacts): string | null {
+/** Frequent cases that have plainer words than their cause's general text. */
+function commonCaseText(phrases: Phrases, why: Why, facts: WhyFacts): string | null {
+  const { needed = '', offered = '', how, agent, port, others } = facts
+  if (port) return phrases.t('why.port.role', { port, role: others ?? offered })
   const fixedPort = why === 'InsufficientPorts' && parsePortDemand(needed).port
   if (fixedPort) return phrases.t('why.port', { port: fixedPort })
   if (how) return null // A variant has a text of its own.

@@ -6,7 +6,7 @@
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
-import { obstaclesText, factsWithoutFailureMessage } from '#derive/text/whyText.ts'
+import { assumedClusterText, obstaclesText, factsWithoutFailureMessage } from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
 import { appsOnlyInDump } from '#derive/why/reported.ts'
@@ -181,6 +181,9 @@ function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly momen
           <WaitSummary explanation={explanation} owner={owner} />
           <Failures explanation={explanation} />
           {explanation.failedInDump ? <p>{words.t('failedInDump', { count: explanation.failedInDump })}</p> : null}
+          {explanation.assumedCluster ? (
+            <p className="muted">{assumedClusterText(words, explanation.assumedCluster)}</p>
+          ) : null}
           {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((warning, i) => (
             <p key={i}>{warningSentence(words, warning)}</p>
           ))}

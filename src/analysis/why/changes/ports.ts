@@ -1,0 +1,74 @@
+/** Proposes to add an app's fixed host ports to the `--resources` of existing agents, which needs their restart. */
+import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { AgentCapacity } from '#model/explanation.ts'
+import {
+  addResources,
+  containsRanges,
+  formatResources,
+  mergeRanges,
+  portRanges,
+  ports,
+  type Resources,
+  resourcesOf,
+} from '#model/resources.ts'
+import { resourcesOfFlag } from '#model/scenario/resourcesFlag.ts'
+import type { AgentSpec } from '#model/scenario/types.ts'
+import { addActionOp, type Change, makeChange, type WaitProblem } from './change.ts'
+
+const RESTART_DELAY_MS = 1000
+/** The Mesos agent itself listens here, so no task can. */
+const AGENT_PORT = 5051
+
+function portsNotIn(resources: string, wanted: readonly number[]): readonly number[] {
+  const ranges = portRanges(resourcesOf(resources))
+  return wanted.filter((port) => !containsRanges(ranges, [[port, port]]))
+}
+
+/** Whether the agent only lacks fixed ports, and none of them because it is in use or reserved. */
+function onlyNeedsPorts({ standing, misfits, total, free }: AgentCapacity, fixedPorts: readonly number[]): boolean {
+  if (standing !== 'active' || misfits.some(({ reason }) => reason !== 'InsufficientPorts')) return false
+  const absent = portsNotIn(total, fixedPorts)
+  return absent.length > 0 && absent.length === portsNotIn(free, fixedPorts).length
+}
+
+/** The agent's `--resources`. Its total in the master differs, because that includes dynamic reservations. */
+function configuredResources({ scenario, at }: TraceMoment, { id, resources }: AgentSpec): Resources {
+  const restarts = scenario.actions.filter((action) => action.do === 'restartAgent')
+  const flag = restarts.findLast(
+    (restart) => restart.agent === id && restart.atMs <= at && restart.resources,
+  )?.resources
+  return flag ? resourcesOfFlag(flag) : resources
+}
+
+const isIdle = ({ free, total }: AgentCapacity): boolean => free === total
+
+/** Each waiting instance needs an agent of its own. Idle agents come first, because a restart may end their tasks. */
+export function offerPorts(problem: WaitProblem): readonly Change[] {
+  const { moment, explanation, workload } = problem
+  const { fixedPorts = [], acceptedRoles = null } = workload.demand ?? {}
+  if (fixedPorts.length === 0 || fixedPorts.includes(AGENT_PORT)) return []
+  const role = acceptedRoles?.includes('*') === false ? acceptedRoles[0] : '*'
+  const specs = new Map(agentsStartedBy(moment).map((spec) => [spec.id, spec]))
+  const restarts = explanation.agents
+    .filter((agent) => onlyNeedsPorts(agent, fixedPorts))
+    .sort((a, b) => Number(isIdle(b)) - Number(isIdle(a)))
+    .slice(0, workload.awaitingOfferCount)
+    .flatMap(({ agent, total }) => {
+      const spec = specs.get(agent)
+      if (!spec) return []
+      const added = portsNotIn(total, fixedPorts)
+      const addition = ports(mergeRanges(added.map((port) => [port, port])), role)
+      const resources = formatResources(addResources(configuredResources(moment, spec), [addition]))
+      return { agent, added, resources, newId: spec.flags.reconfigurationPolicy !== 'additive' }
+    })
+  const [first] = restarts
+  if (!first) return []
+  const operations = restarts.flatMap(({ agent, resources, newId }) => [
+    addActionOp(problem, { do: 'crashAgent', agent }),
+    addActionOp(problem, { do: 'restartAgent', agent, resources, ...(newId && { newId }) }, RESTART_DELAY_MS),
+  ])
+  const port = [...new Set(restarts.flatMap(({ added }) => added))].join(', ')
+  const variant = restarts.some(({ newId }) => newId) && { how: 'newId' }
+  return [makeChange(operations, 'offerPort', { agent: first.agent, count: restarts.length, port, ...variant })]
+}
