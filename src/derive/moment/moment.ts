@@ -17,6 +17,7 @@ import { type Owner, ownerKey } from '../trace/owners.ts'
 import type { ViewOptions } from '../view.ts'
 import { isPauseAfterChange } from './result.ts'
 import { chapterAtResult, matchesResult } from './resultChapter.ts'
+import { findSelectedRow, type RowReference, type SelectedRow } from './selectedRow.ts'
 
 /** Beyond so many records, a detailed view does without the Overview's rows, which would slow each step. */
 const MAX_CHAPTER_RECORDS = 20_000
@@ -28,10 +29,7 @@ export type MomentWords = Words & Pick<Formats, 'hidesCauses'>
 
 /** What takes the place of the chapter and the row at the cursor. */
 export interface Focus {
-  /** The selected record. */
-  readonly record?: number | null
-  /** Id of the row that was clicked, since several rows can show that record. */
-  readonly rowId?: string | null
+  readonly selection?: RowReference | null
   /** An app or framework, whose newest chapter opens. */
   readonly owner?: Owner | null
   /** The chapter that a lesson points at, or that the user has just gone to. */
@@ -43,8 +41,10 @@ export interface Focus {
 }
 
 export interface Moment {
-  /** The run at the cursor. */
+  /** The run at the selected row, or else at the cursor. */
   readonly now: TraceMoment
+  /** The run at the cursor, up to which the diagram has rows. */
+  readonly reached: TraceMoment
   /** The view, in which the selected record is revealed if it would have no row. */
   readonly view: ViewOptions
   /** Null before the first chapter. */
@@ -69,8 +69,10 @@ export interface Moment {
 
 /** A result opens the chapter of its subject, unless the user or a lesson has chosen one. */
 export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords, focus: Focus = {}): Moment {
+  const selected = focus.selection && findSelectedRow(now, view, words, focus.selection)
+  if (selected) return momentAtSelection(now, view, words, selected)
   const moment = momentInChapter(now, view, words, focus)
-  if (!moment.chapter || moment.isSelected || focus.isArriving || focus.isPlaying) return moment
+  if (!moment.chapter || focus.isArriving || focus.isPlaying) return moment
   const overview = pageOverviewOf(now.trace, now.scenario, words)
   const isChosen = focusedChapterId(overview.chaptersAt(now.ordinal), focus) !== undefined
   const atCursor = isChosen ? momentInChapter(now, view, words, {}) : moment
@@ -84,24 +86,45 @@ export function momentAt(now: TraceMoment, view: ViewOptions, words: MomentWords
   return { ...atCursor, chapter, row, caption: overview.captionAt(chapter.id, now.ordinal) }
 }
 
+/** What stepping to the row shows. A row at which Next does not stop is explained, and has no result. */
+function momentAtSelection(reached: TraceMoment, view: ViewOptions, words: MomentWords, selected: SelectedRow): Moment {
+  const { now, row, chapterId } = selected
+  const common = { now, reached, view: selected.view, isSelected: true }
+  const stepped = momentInChapter(now, view, words, {})
+  const isStop =
+    stepped.row?.id === row.id && stepped.row.shape === row.shape && stepped.row.completeOrdinal === now.ordinal
+  if (isStop && stepped.chapter?.id === chapterId) return { ...stepped, ...common }
+  const overview = pageOverviewOf(now.trace, now.scenario, words)
+  // A chapter that was recognized late has rows from before it was listed.
+  const earliest = <T>(findAt: (ordinal: number) => T): T => findAt(now.ordinal) ?? findAt(reached.ordinal)
+  const chapter = earliest((ordinal) => overview.chaptersAt(ordinal).find(({ id }) => id === chapterId))
+  if (!chapter) return { ...stepped, reached }
+  const overviewRow = earliest((ordinal) => overviewRowOf(overview, chapter, row, ordinal, view))
+  const caption = overviewRow?.caption ?? overview.captionAt(chapterId, now.ordinal)
+  const decision = decisionOf(overviewRow)
+  return { ...BEFORE_FIRST_CHAPTER, ...common, chapter, row, isSummary: false, overviewRow, caption, decision }
+}
+
+function decisionOf(row: OverviewRow | null): Decision | null {
+  return (row && DECISION_ROWS.has(row.events?.kind) && row.decision) || null
+}
+
 /** The moment in the chosen chapter, or else in the one at the cursor. What only the caption needs is computed lazily. */
 function momentInChapter(now: TraceMoment, view: ViewOptions, words: MomentWords, focus: Focus): Moment {
   const { trace, scenario, ordinal } = now
   const isOverview = view.figure === 'overview'
   const overview = pageOverviewOf(trace, scenario, words)
   const model = diagramModelOf(trace, scenario, view, words)
-  const selected = focus.isArriving ? null : selectedRow(now, view, words, focus)
   const chapters = overview.chaptersAt(ordinal)
   const defaultId = once(
     () => (isOverview ? idleImport(overview, chapters, ordinal) : undefined) ?? model.defaultChapterAt(ordinal),
   )
-  const chapterId = focusedChapterId(chapters, focus, selected?.chapterId) ?? defaultId()
+  const chapterId = focusedChapterId(chapters, focus) ?? defaultId()
   const chapter = chapters.find(({ id }) => id === chapterId)
-  if (!chapter) return { now, view, ...BEFORE_FIRST_CHAPTER }
+  if (!chapter) return { now, reached: now, view, ...BEFORE_FIRST_CHAPTER }
 
-  const isSelected = selected?.chapterId === chapter.id
-  const row = isSelected ? selected.row : newestRow(model, chapter, ordinal)
-  const isHeldAtRow = row !== null && (isSelected || focus.isArriving === true)
+  const row = newestRow(model, chapter, ordinal)
+  const isHeldAtRow = row !== null && focus.isArriving === true
   const isPause = once(
     () => (chapter.outcome !== null && overview.settledAt(chapter.id) === ordinal) || isPauseAfterChange(overview, now),
   )
@@ -118,11 +141,12 @@ function momentInChapter(now: TraceMoment, view: ViewOptions, words: MomentWords
   const result = once(() => (isSummary() && chapter.id === defaultId() ? resultAt(now, words, chapter) : null))
   return {
     now,
+    reached: now,
     chapter,
     row,
-    isSelected,
+    isSelected: false,
     isArriving: focus.isArriving ?? false,
-    view: isSelected ? selected.view : view,
+    view,
     get isSummary() {
       return isSummary()
     },
@@ -139,13 +163,12 @@ function momentInChapter(now: TraceMoment, view: ViewOptions, words: MomentWords
       return caption()
     },
     get decision() {
-      const part = overviewRow()
-      return (part && DECISION_ROWS.has(part.events?.kind) && part.decision) || null
+      return decisionOf(overviewRow())
     },
   }
 }
 
-const BEFORE_FIRST_CHAPTER: Omit<Moment, 'now' | 'view'> = {
+const BEFORE_FIRST_CHAPTER: Omit<Moment, 'now' | 'reached' | 'view'> = {
   chapter: null,
   row: null,
   isSelected: false,
@@ -168,10 +191,10 @@ function isPastRow({ trace, ordinal, at }: TraceMoment, view: ViewOptions, chapt
   return sinceMs >= ROW_LINGERS_MS || (sinceMs > 0 && chapter.outcome !== null)
 }
 
-function focusedChapterId(chapters: readonly Chapter[], focus: Focus, selectedId?: string): string | undefined {
+function focusedChapterId(chapters: readonly Chapter[], focus: Focus): string | undefined {
   const { owner: wanted, chapterId } = focus
   const ownersNewest = wanted && chapters.findLast(({ owner }) => owner && ownerKey(owner) === ownerKey(wanted))
-  return ownersNewest?.id ?? selectedId ?? chapters.find(({ id }) => id === chapterId)?.id
+  return ownersNewest?.id ?? chapters.find(({ id }) => id === chapterId)?.id
 }
 
 /** An imported cluster stays on its import, not on the unused offers that follow, until the user steps or acts. */
@@ -183,24 +206,6 @@ function idleImport(overview: Overview, chapters: readonly Chapter[], ordinal: n
 function newestRow(model: DiagramModel, chapter: Chapter, ordinal: number): DiagramRow | null {
   const body = model.bodyAt(chapter.id, ordinal)
   return body.newest < 0 ? null : (body.slice(body.newest, body.newest + 1)[0] ?? null)
-}
-
-/** A selected record has a row even if the view leaves it out. */
-function selectedRow(now: TraceMoment, view: ViewOptions, words: MomentWords, { record, rowId }: Focus) {
-  if (typeof record !== 'number' || record > now.ordinal) return null
-  const findIn = (options: ViewOptions) => {
-    const model = diagramModelOf(now.trace, now.scenario, options, words)
-    const chapterId = model.chapterOf(record, now.ordinal)
-    if (chapterId === null) return null
-    const body = model.bodyAt(chapterId, now.ordinal)
-    const index = body.indexOf(record)
-    if (index < 0) return null
-    const candidates = view.figure === 'overview' ? body.slice(0, body.count) : []
-    const clicked = candidates.find(({ id, records }) => id === rowId && records.includes(record))
-    const row = clicked ?? (body.slice(index, index + 1)[0] as DiagramRow)
-    return row.shape === 'fold' && row.id !== rowId ? null : { chapterId, row, view: options }
-  }
-  return findIn(view) ?? findIn({ ...view, revealed: [...(view.revealed ?? []), record] })
 }
 
 function overviewRowOf(overview: Overview, chapter: Chapter, row: DiagramRow, ordinal: number, view: ViewOptions) {

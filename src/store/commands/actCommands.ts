@@ -40,7 +40,10 @@ export const ACT_COMMANDS: readonly Command[] = [
     branch: {
       keys: ['b'],
       when: hasRun,
-      run: ({ intents, store }) => intents.branchHere(`@ ${(store.getState().cursor.at / 1000).toFixed(3)} s`),
+      run: ({ intents, store, playback }) => {
+        playback.rewindToSelection()
+        intents.branchHere(`@ ${(store.getState().cursor.at / 1000).toFixed(3)} s`)
+      },
     },
     renameBranch: { when: hasRun, run: dialogOpener('branchName') },
     closeBranch: {

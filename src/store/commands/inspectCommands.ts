@@ -17,6 +17,7 @@ import {
 import { currentBranch, type Marker } from '../session/session.ts'
 import { decisionsShownStore } from '../session/decisionsShown.ts'
 import { columnTabOf, isPanelOpen, showColumnTab } from '../session/sidePanels.ts'
+import { shownCursor } from '../playback/selectedRow.ts'
 
 export function goToMarker({ store, playback }: App, marker: Marker): void {
   playback.pauseAt(cursorOfMarker(currentBranch(store.getState()).trace, marker))
@@ -56,7 +57,7 @@ export const INSPECT_COMMANDS: readonly Command[] = [
       when: hasRun,
       run: ({ store, intents }) => {
         const session = store.getState()
-        intents.setMarkers(withMarker(currentBranch(session), session.cursor))
+        intents.setMarkers(withMarker(currentBranch(session), shownCursor(session)))
       },
     },
     unmark: {

@@ -13,28 +13,39 @@ import { currentBranch, cursorAtRecord } from '../session/session.ts'
 import { makeHasRowPredicate, rowsOfOpenChapter } from '../session/shownDiagram.ts'
 import { startAgain } from '../session/startAgain.ts'
 import { MAX_SPEED, MIN_SPEED } from '../session/intents.ts'
+import { selectedCursor } from '../playback/selectedRow.ts'
+import { momentOf } from '../playback/moment.ts'
 
 function selectedOrdinal({ store }: App): number {
   const { selection } = store.getState()
   return selection?.kind === 'record' ? selection.ordinal : -1
 }
 
-function selectRecord({ intents }: App, ordinal: number): void {
-  if (ordinal >= 0) intents.select({ kind: 'record', ordinal })
+function selectRecord({ store, intents, playback }: App, ordinal: number, rowId?: string): void {
+  if (ordinal < 0) return
+  // Each side of a comparison has its own selection, behind its own intents.
+  if (store.getState().comparedWith === null) playback.selectRow({ ordinal, rowId })
+  else intents.select({ kind: 'record', ordinal })
 }
 
 /** Selects the diagram's row below or above the selected one; without a selection, the newest row. */
 function selectNeighbour(app: App, by: 1 | -1): void {
-  const shownRows = rowsOfOpenChapter(app.store.getState())
+  const session = app.store.getState()
+  const shownRows = rowsOfOpenChapter(session)
   if (!shownRows) return
-  const selectedIndex = shownRows.indexOf(selectedOrdinal(app)) // -1 if no row shows the record.
+  const { view, row: marked, isSelected } = momentOf(session, session.words)
+  // In the Overview, several rows can show one record.
+  const selectedIndex =
+    isSelected && view.figure === 'overview'
+      ? shownRows.slice(0, shownRows.count).findIndex(({ id }) => id === marked?.id)
+      : shownRows.indexOf(selectedOrdinal(app)) // -1 if no row shows the record.
   const { start, direction } =
     selectedIndex < 0 ? { start: shownRows.newest, direction: -1 } : { start: selectedIndex + by, direction: by }
   for (let index = start; index >= 0 && index < shownRows.count; index += direction) {
     const [row] = shownRows.slice(index, index + 1) // `shownRows` is no array, and gives out rows only in slices.
     // Folds (collapsed repetitions) and rows without a record are skipped.
     const ordinal = row?.fold ? undefined : row?.records[0]
-    if (ordinal !== undefined) return selectRecord(app, ordinal)
+    if (ordinal !== undefined) return selectRecord(app, ordinal, row?.id)
   }
 }
 
@@ -47,14 +58,15 @@ function selectCauseOrEffect(app: App, which: 'cause' | 'effect'): void {
   const hasRow = makeHasRowPredicate(session)
   const found = which === 'cause' ? findShownCause(trace, selected, hasRow) : findShownEffect(trace, selected, hasRow)
   // If the effect is after the cursor, the cursor moves to it.
-  if (found > session.cursor.ordinal) app.playback.pauseAt(cursorAtRecord(trace, found))
   selectRecord(app, found)
+  if (found > session.cursor.ordinal) app.playback.pauseAt(cursorAtRecord(trace, found))
 }
 
 const hasSelectedRecord = (app: App): boolean => selectedOrdinal(app) >= 0
 
 /** Moves the cursor to the selected record. For a message, moves to its delivery or loss, if that is known. */
 function goToSelection(app: App): void {
+  if (selectedCursor(app.store.getState())) return app.playback.rewindToSelection()
   const { trace } = currentBranch(app.store.getState())
   // Any record about a message leads to the record of its sending. Other ordinals are returned unchanged.
   const ordinal = trace.sentRecordOf(selectedOrdinal(app))

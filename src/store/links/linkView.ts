@@ -11,12 +11,17 @@ import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
 
-/** `ev:37` selects the event (trace record) with index 37, `of:master` a component, and `lost:action-302.0` a map. */
+/**
+ * `ev:37` selects the event (trace record) with index 37, `of:master` a component, and `lost:action-302.0` a map.
+ * An event may be followed by `.details`, and by `:` and the id of its row.
+ */
 export function selectionText(selection: Selection | null): string | undefined {
   if (selection === null) return undefined
   if (selection.kind === 'losses') return `lost:${selection.chapter}.${selection.instance}`
   if (selection.kind === 'whatIf') return ['what-if', selection.setting, selection.subject].filter(Boolean).join(':')
-  return selection.kind === 'record' ? `ev:${selection.ordinal}` : `of:${selection.id}`
+  if (selection.kind === 'component') return `of:${selection.id}`
+  const { ordinal, showsDetails, rowId } = selection
+  return `ev:${ordinal}${showsDetails ? '.details' : ''}${rowId ? `:${rowId}` : ''}`
 }
 
 export function parseSelection(text: string | undefined): Selection | null {
@@ -28,7 +33,9 @@ export function parseSelection(text: string | undefined): Selection | null {
   if (!match) return null
   const [, kind, rest = ''] = match
   if (kind === 'of') return { kind: 'component', id: rest }
-  return /^\d{1,9}$/.test(rest) ? { kind: 'record', ordinal: Number(rest) } : null
+  const [, ordinal, details, rowId] = /^(\d{1,9})(\.details)?(?::(.+))?$/.exec(rest) ?? []
+  if (ordinal === undefined) return null
+  return { kind: 'record', ordinal: Number(ordinal), ...(details && { showsDetails: true }), ...(rowId && { rowId }) }
 }
 
 /** To keep links short, omits the values that a link implies anyway. */

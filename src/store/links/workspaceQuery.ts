@@ -36,10 +36,12 @@ export interface WorkspaceQuery {
 export function workspaceAddressOf(session: Session): string {
   const { document } = currentBranch(session)
   const position = cursorPosition(session)
-  // Hidden lanes, markers, a selected component and the subject of What if can name hosts and apps.
+  // Hidden lanes, markers, a selected component, a row's id and the subject of What if can name hosts and apps.
   const { hidden: _hidden, markers: _markers, selection, ...publicOptions } = linkViewOf(session)
   const publicSelection =
-    selection && !selection.startsWith('of:') ? { selection: selection.replace(/^(what-if:\w*):.*/, '$1') } : {}
+    selection && !selection.startsWith('of:')
+      ? { selection: selection.replace(/^(what-if:\w*|ev:[^:]*):.*/, '$1') }
+      : {}
   const compared = branchInComparison(session)
   const query = new URLSearchParams({
     b: session.current,

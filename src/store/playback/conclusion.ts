@@ -10,7 +10,7 @@ export function returnToRow({ store, intents, playback }: App, row: RecordPatter
   const found = searchPattern(currentBranch(session).trace, row, RUN_START)()
   if (!found) return
   const { ordinal } = found
-  const moment = momentOf(session, session.words, session.cursor, { record: ordinal })
+  const moment = momentOf(session, session.words, session.cursor, { selection: { ordinal } })
   playback.jumpToRecord(moment.isSelected && moment.row ? Math.max(ordinal, moment.row.completeOrdinal) : ordinal)
   intents.select({ kind: 'record', ordinal })
 }

@@ -14,8 +14,9 @@ export function hasReachedAnswer(session: Session, { pause }: Example): boolean 
   return answer !== null && answer <= session.cursor.ordinal
 }
 
-/** Starts playback, which pauses at an example's answer if that lies ahead. */
+/** Plays from the moment that is shown, and pauses at an example's answer if that lies ahead. */
 export function play(app: App): void {
+  app.playback.rewindToSelection()
   const session = app.store.getState()
   const example = app.panels.getState().lesson === null ? exampleOf(session) : null
   if (example && !hasReachedAnswer(session, example)) playToOutcome(app, example.pause)

@@ -10,12 +10,12 @@ export function momentOf(session: Session, words: MomentWords, cursor: Cursor = 
   const { view, selection, playing: isPlaying } = session
   const now = shownMoment(session, isAwaitingLink(session) ? { ordinal: -1, at: 0 } : cursor)
   const { trace, scenario, ordinal, at } = now
-  const record = selection?.kind === 'record' ? selection.ordinal : null
+  const record = selection?.kind === 'record' ? selection : null
   const key = JSON.stringify([trace.count, trace.truncationCount, ordinal, at, record, isPlaying, focus])
   const inputs = [key, scenario, view, words.lang, words.hidesCauses]
   const last = LAST.get(trace)
   if (last?.inputs.every((input, index) => input === inputs[index])) return last.moment
-  const moment = momentAt(now, view, words, { record, isPlaying, ...focus })
+  const moment = momentAt(now, view, words, { selection: record, isPlaying, ...focus })
   LAST.set(trace, { inputs, moment })
   return moment
 }

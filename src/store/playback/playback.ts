@@ -7,12 +7,22 @@
  * ended, and is null until then. The "launch steps" are the twelve numbered messages of the DC/OS launch diagram.
  * `currentBranch` returns the run on the screen; the user can keep several variants (branches) of a scenario.
  */
+import type { RowReference } from '#derive/moment/selectedRow.ts'
 import type { Change } from '#derive/outcome.ts'
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import { findLaunchStep, followInstanceAtCursor } from '../session/shownDiagram.ts'
 import { currentBranch, type Cursor, cursorAtRecord } from '../session/session.ts'
 import type { PlaybackStatus } from './status.ts'
 import { type Host, RowPlayer } from './rowPlayer.ts'
+import {
+  adjacentRow,
+  selectedCursor,
+  sessionAsShown,
+  shortestReference,
+  shownCursor,
+  adjacentLaunchStep,
+} from './selectedRow.ts'
+import { isLive } from '../live/live.ts'
 import { createStore } from 'zustand/vanilla'
 
 export class Playback {
@@ -22,7 +32,6 @@ export class Playback {
     isRepeating: false,
     isInLastWait: false,
     pause: null,
-    clickedRow: null,
     visited: null,
     owner: null,
   }))
@@ -47,21 +56,54 @@ export class Playback {
     return this.player.start()
   }
 
-  /** Moves to the next (1) or previous (-1) row of the diagram, and stops playing. */
+  /** Moves to the next (1) or previous (-1) row: the selection if that is before the cursor, or else the cursor. */
   step(direction: 1 | -1): void {
+    if (this.moveSelection(adjacentRow, direction)) return
     this.deselectRow()
     this.player.step(direction)
   }
 
-  /** Plays the last row again. */
+  /** Returns false if no row before the cursor is selected. A selection that reaches the cursor ends. */
+  private moveSelection(findRow: typeof adjacentRow, direction: 1 | -1): boolean {
+    const session = this.host.store.getState()
+    const selected = selectedCursor(session)
+    if (!selected) return false
+    const row = findRow(session, selected.ordinal, direction)
+    if (row) this.selectRow(row)
+    else if (direction === 1) this.deselectRow()
+    return true
+  }
+
+  /** Shows the run at a row, without moving the cursor. An open inspector stays open. */
+  selectRow(reference: RowReference): void {
+    const { store, intents } = this.host
+    if (!isLive(store.getState()) && store.getState().comparedWith === null) this.player.pause()
+    const session = store.getState()
+    const showsDetails = session.selection?.kind === 'record' && session.selection.showsDetails
+    intents.select({ kind: 'record', ...shortestReference(session, reference), ...(showsDetails && { showsDetails }) })
+  }
+
+  /** Moves the cursor back to the selected row, if there is one. */
+  rewindToSelection(): void {
+    const cursor = selectedCursor(this.host.store.getState())
+    if (cursor) this.pauseAt(cursor)
+  }
+
+  /** Plays the marked row again. */
   replay(): void {
+    this.rewindToSelection()
+    this.deselectRow()
     this.player.replay()
   }
 
-  /** Stops playing and moves the cursor. */
+  /** Stops playing and moves the cursor. A row elsewhere is deselected, or the page would go on showing it. */
   pauseAt(cursor: Cursor): void {
-    this.host.intents.setPlaying(false)
-    this.host.intents.seek(cursor)
+    const { store, intents } = this.host
+    intents.setPlaying(false)
+    intents.seek(cursor)
+    const session = store.getState()
+    if (session.selection?.kind !== 'record' || session.comparedWith !== null) return
+    if (session.selection.ordinal > cursor.ordinal || selectedCursor(session)) this.deselectRow()
   }
 
   toStart(): void {
@@ -92,7 +134,7 @@ export class Playback {
 
   /** Where the cursor lands for the next or previous launch step; null if none is simulated. */
   findLaunchStep(direction: 1 | -1) {
-    return findLaunchStep(this.host.store.getState(), direction)
+    return findLaunchStep(sessionAsShown(this.host.store.getState()), direction)
   }
 
   /** In the Overview, the least detailed diagram, the commands for launch steps move by one row instead. */
@@ -103,6 +145,7 @@ export class Playback {
   /** Plays to the next launch step and stops there. A second call on the way skips the rest of the animation. */
   playLaunchStep(reducedMotion: boolean): void {
     if (this.showsOverview) return this.step(1)
+    if (this.moveSelection(adjacentLaunchStep, 1)) return
     const { playing, playUntil } = this.host.store.getState()
     if (playing && playUntil !== null) return this.jumpToRecord(playUntil)
     const next = this.findLaunchStep(1)
@@ -113,7 +156,7 @@ export class Playback {
 
   previousLaunchStep(): void {
     if (this.showsOverview) this.step(-1)
-    else this.jumpToRecord(this.findLaunchStep(-1)?.ordinal ?? -1)
+    else if (!this.moveSelection(adjacentLaunchStep, -1)) this.jumpToRecord(this.findLaunchStep(-1)?.ordinal ?? -1)
   }
 
   /** Moves the cursor to a record and stops playing. */
@@ -140,6 +183,7 @@ export class Playback {
   rewindAtEnd(): void {
     const session = this.host.store.getState()
     const { halted, trace } = currentBranch(session)
-    if (halted !== null && session.cursor.ordinal >= trace.count - 1) this.host.intents.seek({ ordinal: -1, at: 0 })
+    if (halted !== null && shownCursor(session).ordinal >= trace.count - 1)
+      this.host.intents.seek({ ordinal: -1, at: 0 })
   }
 }

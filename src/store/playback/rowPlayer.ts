@@ -87,9 +87,14 @@ export class RowPlayer {
     }
   }
 
-  step(direction: 1 | -1): void {
+  /** Also completes the row that is being animated. */
+  pause(): void {
     this.app.intents.setPlaying(false)
     this.finishAnimation()
+  }
+
+  step(direction: 1 | -1): void {
+    this.pause()
     if (direction === 1) {
       this.setPhase({ name: 'stepRequested', fromMs: this.app.store.getState().cursor.at })
       return this.makeNextMove()
@@ -99,8 +104,7 @@ export class RowPlayer {
 
   /** Animates the row at the cursor again. */
   replay(): void {
-    this.app.intents.setPlaying(false)
-    this.finishAnimation()
+    this.pause()
     const session = this.app.store.getState()
     const stop = stopsIn(session).previousStop(session.cursor.ordinal + 1) // At or before the cursor.
     if (!stop) return

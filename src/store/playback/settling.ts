@@ -7,6 +7,7 @@ import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import type { ActionDraft } from '../session/possible.ts'
 import { currentBranch, type Session, shownMoment } from '../session/session.ts'
+import { rewindForAction } from './selectedRow.ts'
 
 /** The task, offer or message that the user has picked may be gone a few seconds later. */
 function hasFleetingTarget(draft: ActionDraft): boolean {
@@ -35,9 +36,20 @@ function settledTimeMs({ store, panels }: App, words: Words, draft?: ActionDraft
 
 /**
  * Calls `change` with the time of the user's next action, and with the cursor 1 ms before that time. If `change`
- * returns false, because the scenario refuses it, the cursor stays where it was.
+ * returns false, because the scenario refuses it, the cursor and the selection stay as they were.
  */
 export function afterSettling(app: App, words: Words, change: (atMs: number) => boolean, draft?: ActionDraft): boolean {
+  const { cursor, selection, comparedWith } = app.store.getState()
+  if (selection?.kind !== 'record' || comparedWith !== null) return settleAndChange(app, words, change, draft)
+  if (rewindForAction(app)) app.playback.rewindToSelection()
+  app.playback.deselectRow()
+  if (settleAndChange(app, words, change, draft)) return true
+  app.intents.seek(cursor)
+  app.intents.select(selection)
+  return false
+}
+
+function settleAndChange(app: App, words: Words, change: (atMs: number) => boolean, draft?: ActionDraft): boolean {
   const { cursor } = app.store.getState()
   const atMs = settledTimeMs(app, words, draft)
   if (atMs === null) return change(Math.floor(cursor.at) + 1)

@@ -9,6 +9,7 @@
  */
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Branch, type Cursor, type Marker, type Session } from './session.ts'
+import { shownCursor } from '../playback/selectedRow.ts'
 
 /** More markers would not fit into a shared link. */
 export const MAX_MARKERS = 50
@@ -31,7 +32,7 @@ export function markersOf(session: Session): readonly Marker[] {
 /** The marker on the cursor's record, or null. */
 export function markerAtCursor(session: Session): Marker | null {
   const isAtCursor = (marker: Marker): boolean =>
-    cursorOfMarker(currentBranch(session).trace, marker).ordinal === session.cursor.ordinal
+    cursorOfMarker(currentBranch(session).trace, marker).ordinal === shownCursor(session).ordinal
   return markersOf(session).find(isAtCursor) ?? null
 }
 
@@ -64,7 +65,7 @@ export function withoutMarker(markers: readonly Marker[], ordinal: number): read
 
 /** The next marker after the cursor, or the last one before it; null if there is none. */
 export function adjacentMarker(session: Session, direction: 1 | -1): Marker | null {
-  const { ordinal } = session.cursor
+  const { ordinal } = shownCursor(session)
   const { trace, markers } = currentBranch(session)
   const isBeyond = (marker: Marker): boolean => Math.sign(cursorOfMarker(trace, marker).ordinal - ordinal) === direction
   return (direction === 1 ? markers.find(isBeyond) : markers.findLast(isBeyond)) ?? null

@@ -45,8 +45,6 @@ export interface OpenPanels {
   readonly dialog: { readonly name: DialogName; readonly about: string | null } | null
   /** Null until a tab is chosen in this run; `columnTabOf` gives the one that is shown. */
   readonly columnTab: ColumnTab | null
-  /** The record whose fields the user has asked for. A mere click on an offer leaves the shares in their place. */
-  readonly fieldsOf: number | null
   /** The bottom sheet, which holds the side panels on narrow screens. */
   readonly sheet: { readonly tab: SheetTab; readonly size: 'closed' | 'low' | 'high' }
   readonly find: { readonly open: boolean; readonly text: string }
@@ -104,7 +102,6 @@ export function makeOpenPanels(sheetSize: 'closed' | 'low'): OpenPanelsStore {
   return createStore<OpenPanels>(() => ({
     dialog: null,
     columnTab: null,
-    fieldsOf: null,
     sheet: { tab: 'apps', size: sheetSize },
     find: { open: false, text: '' },
     menu: null,

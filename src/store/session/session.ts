@@ -6,6 +6,7 @@
 import type { GeneratedName } from './branchName.ts'
 import type { Lang, Words, Key } from '#content/locales/words.ts'
 import type { Cursor, ViewOptions } from '#derive/view.ts'
+import type { RowReference } from '#derive/moment/selectedRow.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { CodedError } from '#model/errors/coded.ts'
 import type { Halt } from '#model/protocol.ts'
@@ -159,10 +160,17 @@ export interface Session {
 }
 
 export type Selection =
-  | { readonly kind: 'record'; readonly ordinal: number }
+  | RecordSelection
   | { readonly kind: 'component'; readonly id: string }
   | LossesSelection
   | WhatIfSelection
+
+/** A record, and with it the row of the diagram that shows it. */
+export interface RecordSelection extends RowReference {
+  readonly kind: 'record'
+  /** Whether the inspector is open for it. */
+  readonly showsDetails?: boolean
+}
 
 /** The view What if. A link may name any setting and subject, so the view checks both. */
 export interface WhatIfSelection {

@@ -17,17 +17,13 @@ import type { DiagramBody, DiagramStops } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { Intents } from './intents.ts'
 import { currentBranch, type Session } from './session.ts'
+import { momentOf } from '../playback/moment.ts'
 
-/** The open chapter is the one with the selected record, or else with the cursor. Null before the first record. */
+/** Null before the first record. */
 export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
-  const { trace, scenario } = currentBranch(session)
-  const { view, selection } = session
-  const cursor = Math.min(session.cursor.ordinal, trace.count - 1) // The user may be ahead of the simulation.
-  const selected = selection?.kind === 'record' && selection.ordinal <= cursor ? selection.ordinal : null
-  const revealed = selected === null ? [] : [selected] // These records get a row even if the view would hide them.
-  const diagram = diagramModelOf(trace, scenario, { ...view, revealed, ...viewOverrides }, session.words)
-  const chapterId = selected === null ? diagram.defaultChapterAt(cursor) : diagram.chapterOf(selected, cursor)
-  return chapterId === null ? null : diagram.bodyAt(chapterId, cursor)
+  const { reached, view, chapter } = momentOf(session, session.words)
+  const diagram = diagramModelOf(reached.trace, reached.scenario, { ...view, ...viewOverrides }, session.words)
+  return chapter && diagram.bodyAt(chapter.id, reached.ordinal)
 }
 
 /**

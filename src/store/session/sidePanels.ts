@@ -1,4 +1,5 @@
 /** The panels of the right-hand column. Each is open while it has content, unless the user opened or closed it. */
+import type { RowReference } from '#derive/moment/selectedRow.ts'
 import type { App } from '../app.ts'
 import { openDockTab } from './dock.ts'
 import type { ColumnTab } from './openPanels.ts'
@@ -22,16 +23,27 @@ export const STORED_PANEL_KEYS = [...Object.values(STORAGE_KEY_BY_PANEL), ...LEG
 export type PanelChoices = Readonly<Partial<Record<(typeof STORED_PANEL_KEYS)[number], boolean>>>
 
 function hasContent(name: SidePanel, { selection }: Session): boolean {
-  return name === 'capacity' || selection?.kind === 'record' || selection?.kind === 'component'
+  return name === 'capacity' || selection?.kind === 'component'
 }
 
 export function isPanelOpen(name: SidePanel, session: Session): boolean {
+  if (name === 'inspector' && session.selection?.kind === 'record' && session.selection.showsDetails) return true
   return session.settings.panels[STORAGE_KEY_BY_PANEL[name]] ?? hasContent(name, session)
 }
 
-/** Opens or closes a panel at the user's request, and stores that choice. */
+/** Opens or closes a panel, and stores that choice. The details of a row stay open only while rows are selected. */
 export function togglePanel({ store, intents }: App, name: SidePanel): void {
-  intents.setSettings({ panels: choicesAfterToggle(name, store.getState()) })
+  const session = store.getState()
+  if (name === 'inspector' && session.selection?.kind === 'record') {
+    intents.select({ ...session.selection, showsDetails: !isPanelOpen(name, session) })
+    if (!session.settings.panels.inspector) return
+  }
+  intents.setSettings({ panels: choicesAfterToggle(name, session) })
+}
+
+/** Selects a record, and opens the inspector for it. */
+export function showDetails({ intents }: Pick<App, 'intents'>, reference: RowReference): void {
+  intents.select({ kind: 'record', ...reference, showsDetails: true })
 }
 
 /** The chosen tab, or else the shares if frameworks compete, or else the machines. */
@@ -44,7 +56,7 @@ export function columnTabOf(chosen: ColumnTab | null, session: Session): ColumnT
 export function showColumnTab(app: App, tab: ColumnTab, sheetSize = app.panels.getState().sheet.size): void {
   const { task, agent } = app.highlight.getState()
   if (task !== null || agent !== null) app.highlight.clear()
-  app.intents.select(null)
+  if (app.store.getState().selection?.kind !== 'record') app.intents.select(null)
   openDockTab(null)
   if (isPanelOpen('inspector', app.store.getState())) togglePanel(app, 'inspector')
   if (!isPanelOpen('capacity', app.store.getState())) togglePanel(app, 'capacity')
@@ -56,7 +68,7 @@ function choicesAfterToggle(name: SidePanel, session: Session): PanelChoices {
   const opens = !isPanelOpen(name, session)
   const updated = { ...choices, [STORAGE_KEY_BY_PANEL[name]]: opens }
   if (name !== 'inspector') return updated
-  // If the user chooses what the inspector would do by itself, it goes back to opening with each selection.
+  // If the user chooses what the inspector would do by itself, it goes back to opening for a selected component.
   const { inspector: _inspector, ...otherChoices } = choices
   return opens === hasContent(name, session) ? otherChoices : updated
 }

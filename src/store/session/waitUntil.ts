@@ -11,12 +11,14 @@ const AFTER_MS = 30_000
  * Extends a run that ends before `toMs`. If the scenario has actions between the two times, they would change the
  * result: then a branch (a copy of the run) with this `name` is made, without the actions after `fromMs`.
  */
-export function waitUntil({ store, intents }: App, fromMs: number, toMs: number, name: BranchName): void {
+export function waitUntil({ store, intents, playback }: App, fromMs: number, toMs: number, name: BranchName): void {
   const { document, simulatedUntilMs: knownMs } = currentBranch(store.getState())
   const { actions = [], untilMs } = document
   const editInPlace = (change: Partial<typeof document>) =>
     intents.edit({ ...document, ...change }, name, store.getState().current)
   const hasActionsBetween = actions.some(({ atMs = 0 }) => atMs > fromMs && atMs <= toMs)
+  playback.rewindToSelection()
+  playback.deselectRow()
   intents.setPlaying(false)
   if (hasActionsBetween || isLive(store.getState())) intents.branchHere(name) // A live cluster cannot skip ahead.
   if (hasActionsBetween) {

@@ -12,6 +12,7 @@ import { deliveryOf } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { App } from '#store/app.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { loseMessageEntry } from '../panels/explain/loss/loseMessage.ts'
 import { removalMenuEntry } from '../editing/removals.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
@@ -29,7 +30,7 @@ type EntryFactory = (draft: ActionDraft) => MenuAction
 
 /** The cluster's status at the playback cursor, and `entryFor`, which builds the menu entry of an action. */
 function menuContext(app: App, words: Words) {
-  const session = app.store.getState()
+  const session = sessionForAction(app)
   const moment = { ...currentBranch(session), ...session.cursor }
   const status = clusterStatusAt(moment)
   const entryFor: EntryFactory = (draft) => {

@@ -41,6 +41,7 @@ export function addFrameworkMenu(app: App, words: Words): readonly MenuGroup[] {
   const items = ADDED_KINDS.map((kind) => ({
     label: t(`add.${kind}`),
     note: t(`add.${kind}.note`),
+    isAction: true,
     run: () => addFramework(app, words, kind),
   }))
   return [{ label: t('add.hint'), items }]

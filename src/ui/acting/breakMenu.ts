@@ -7,6 +7,7 @@ import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { clusterStatusAt } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { loseMessageEntry } from '../panels/explain/loss/loseMessage.ts'
 import type { MenuGroup, MenuAction } from '../widgets/Menu.tsx'
 import { crashMenu, cutLinkMenu, drainAgentMenu } from './actionMenus.ts'
@@ -33,7 +34,7 @@ function whyStepCannotFail(step: LaunchStep, definition: AppDefinition | null): 
 
 function stepGroups(app: App, words: Words, scope: Scope, definition: AppDefinition | null): readonly MenuGroup[] {
   const { t } = words.with('launchFaults')
-  const session = app.store.getState()
+  const session = sessionForAction(app)
   const { actions } = currentBranch(session).scenario
   const faults = launchFaultsAt(actions, session.cursor.at).filter((fault) => scopeIncludes(scope, fault))
   const items = LAUNCH_STEPS.map((step): MenuAction => {
@@ -47,7 +48,7 @@ function stepGroups(app: App, words: Words, scope: Scope, definition: AppDefinit
 /** For each app and agent, the steps of a launch that can fail. */
 function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
   const { t } = words.with('launchFaults')
-  const session = app.store.getState()
+  const session = sessionForAction(app)
   const { trace, scenario } = currentBranch(session)
   const submenuEntry = (label: string, scope: Scope, definition: AppDefinition | null): MenuAction => ({
     label,
@@ -78,6 +79,7 @@ export function breakItMenu(app: App, words: Words): readonly MenuGroup[] {
   const faults = FAULT_SUBMENUS.map(([name, icon, groupsOf]) => ({
     label: words.t(`act.${name}`),
     icon,
+    isAction: true,
     submenu: () => groupsOf(app, words),
   }))
   const more = { label: words.t('act.more'), run: () => openDialog(app.panels, 'operate', 'crashAgent') }

@@ -71,7 +71,7 @@ export function actionMenuEntry(
   draft: ActionDraft,
   label = actionLabel(words, draft),
 ): MenuAction {
-  return { label, run: () => void performUserAction(app, words, draft) }
+  return { label, isAction: true, run: () => void performUserAction(app, words, draft) }
 }
 
 /** Plays to the outcome of the user's action at `atMs`. Closes a small screen's bottom sheet if that would hide it. */

@@ -5,6 +5,7 @@ import { teamSizes } from '#derive/contest/teams.ts'
 import { chance, pick } from '#derive/history/userRuns.fixture.ts'
 import { WORDS } from '#store/playback/watching.fixture.ts'
 import { MAX_SPEED } from '#store/session/intents.ts'
+import { problemsOfSelecting } from '#store/playback/selecting.fixture.ts'
 import { actionContextAt } from './actionContext.ts'
 import { crashMenu, cutLinkMenu, drainAgentMenu } from './actionMenus.ts'
 import { addAgentEntry, addTeams } from './additionMenu.ts'
@@ -87,7 +88,7 @@ export async function randomSession(seed: number, actionCount: number) {
     const action = user.branch().scenario.actions.findLast(({ atMs }) => atMs === actionMs)
     await user.watch()
     const { now, result } = user.moment()
-    const problems = subjectProblems(now)
+    const problems = [...subjectProblems(now), ...problemsOfSelecting(user, makeRng(seed, `row ${pauses.length}`))]
     // A result computes its parts on demand, from a trace that the next action changes.
     pauses.push({
       label,

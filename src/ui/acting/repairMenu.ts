@@ -4,6 +4,7 @@ import { type UntimedAction, repairsAt } from '#derive/repairs.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
 import { shownMoment } from '#store/session/session.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { actionMenuEntry } from './perform.ts'
 
@@ -15,6 +16,6 @@ export function repairEntry(app: App, words: Words, repair: UntimedAction): Menu
 
 /** No group if nothing is broken. */
 export function repairsMenu(app: App, words: Words): readonly MenuGroup[] {
-  const items = repairsAt(shownMoment(app.store.getState())).map((repair) => repairEntry(app, words, repair))
+  const items = repairsAt(shownMoment(sessionForAction(app))).map((repair) => repairEntry(app, words, repair))
   return items.length === 0 ? [] : [{ label: words.t('act.repair'), items }]
 }

@@ -13,6 +13,7 @@ import { currentBranch, shownMoment } from '#store/session/session.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { countStepsUntil } from '#derive/history/steps.ts'
 import { rollbackOf } from '#derive/repairs.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { shortTaskId } from '../widgets/names.ts'
 import { formatActionLabel } from './actionLabel.ts'
@@ -58,7 +59,7 @@ function versionEntries(page: App, words: Words, app: AppSnapshot): readonly Men
     framework,
     point: { id, deployments },
   } = app
-  const moment = shownMoment(page.store.getState())
+  const moment = shownMoment(sessionForAction(page))
   const workload = historyOf(moment).workload(id, framework)
   const rollback = workload && rollbackOf(moment, workload)
   const rollbackEntries = rollback ? [repairEntry(page, words, rollback)] : []

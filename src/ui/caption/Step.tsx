@@ -2,7 +2,8 @@
 import { getOrAdd } from '#base/collections.ts'
 import type { Moment } from '#derive/moment/moment.ts'
 import { type Step, stepAt } from '#derive/steps/step.ts'
-import { isPanelOpen, togglePanel } from '#store/session/sidePanels.ts'
+import { showDetails } from '#store/session/sidePanels.ts'
+import { shortestReference } from '#store/playback/selectedRow.ts'
 import { Fragment, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../widgets/Button.tsx'
@@ -65,9 +66,8 @@ export function StepFields({ moment }: StepProps): ReactNode {
   if (!step || step.record === null) return null
   const { fields, record } = step
   const inspect = (): void => {
-    app.intents.select({ kind: 'record', ordinal: record })
-    if (!isPanelOpen('inspector', app.store.getState())) togglePanel(app, 'inspector')
-    app.panels.setState({ fieldsOf: record, sheet: { tab: 'details', size: 'high' } })
+    showDetails(app, shortestReference(app.store.getState(), { ordinal: record, rowId: moment.row?.id }))
+    app.panels.setState({ sheet: { tab: 'details', size: 'high' } })
   }
   return (
     <div key={record} className={styles.fields}>

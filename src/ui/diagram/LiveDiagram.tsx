@@ -6,7 +6,6 @@ import { isAwaitingLink } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
-import { runAtMarkedRow } from '../widgets/moment.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useFlight, useUnthrottledMoment } from '../widgets/useMoment.ts'
 import { useSize } from '../widgets/useSize.ts'
@@ -15,9 +14,11 @@ import type { ContentsCursor } from './contents/chooseContents.ts'
 import { Diagram } from './Diagram.tsx'
 import styles from './diagram.module.css'
 import { useHighlights } from './useHighlights.ts'
+import { useListener } from '../widgets/useListener.ts'
 
 /** `narrowRow`: a row whose label wraps on a phone. `frame`: the lane headers, the chapter's title and the legend. */
 const HEIGHT_PX = { row: 40, narrowRow: 52, frame: 140 }
+const NOT_EMPTY_SPACE = '[data-row], [data-contents], [popover], button, a, summary, select'
 
 export function LiveDiagram(): ReactNode {
   const element = useRef<HTMLDivElement>(null)
@@ -30,12 +31,12 @@ export function LiveDiagram(): ReactNode {
   const flight = useFlight()
   const words = useWords()
   const moment = useUnthrottledMoment()
-  const { now, chapter, row, isSelected } = moment
-  const { ordinal } = now
+  const { now, reached, chapter, row, isSelected } = moment
+  const { ordinal } = reached
   const highlights = useHighlights(ordinal, isOverview)
   // A chapter that the user has unfolded stays open until the moment changes.
   const [unfolded, setUnfolded] = useState<{ id: string | null; momentKey: string } | null>(null)
-  const momentKey = `${ordinal} ${chapter?.id}`
+  const momentKey = `${now.ordinal} ${chapter?.id}`
   if (unfolded && unfolded.momentKey !== momentKey) setUnfolded(null)
   const openId = unfolded ? unfolded.id : chapter?.id
   const pause = useStore(playback.status, (status) => status.pause)
@@ -47,6 +48,10 @@ export function LiveDiagram(): ReactNode {
     return () => playback.status.setState({ owner: null })
   }, [playback, framework, app])
 
+  useListener(element, 'click', ({ target }) => {
+    if (target instanceof Element && !target.closest(NOT_EMPTY_SPACE)) playback.deselectRow()
+  })
+
   const contentsCursor = useContentsCursor(moment, (highlights.subjects?.records.length ?? 0) > 0)
   const isLoadingRun = useSession((session) => session.opening || isAwaitingLink(session))
   return (
@@ -54,7 +59,7 @@ export function LiveDiagram(): ReactNode {
       <Diagram
         {...{ trace, scenario, ordinal, flight, isQuiet, contentsCursor }}
         view={moment.view}
-        statusOrdinal={runAtMarkedRow(moment).ordinal}
+        statusOrdinal={now.ordinal}
         {...highlights}
         chapter={openId}
         isAside={openId !== chapter?.id}
@@ -66,12 +71,11 @@ export function LiveDiagram(): ReactNode {
         onToggleChapter={({ id }) => setUnfolded({ id: id === openId ? null : id, momentKey })}
         onOpenChapter={({ id }) => {
           setUnfolded(null)
-          if (id !== chapter?.id) playback.visitChapter(id, recordOfChapter(now, view, words, id))
+          if (id !== chapter?.id) playback.visitChapter(id, recordOfChapter(reached, view, words, id))
         }}
-        onSelect={(selectedOrdinal, { id }) => {
-          playback.status.setState({ clickedRow: id })
-          intents.select(selectedOrdinal === null ? null : { kind: 'record', ordinal: selectedOrdinal })
-        }}
+        onSelect={(record, { id }) =>
+          record === null ? intents.select(null) : playback.selectRow({ ordinal: record, rowId: id })
+        }
         onSeek={(targetOrdinal) => playback.jumpToRecord(targetOrdinal)}
         onState={(stateChange) => openStateChart(stateChange.machine, stateChange.ordinal)}
         onLane={({ id, component }) => openStateChart(component ?? id)}

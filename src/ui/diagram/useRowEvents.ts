@@ -4,8 +4,16 @@
  */
 import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
 import { select } from 'd3'
-import { type DOMAttributes, type KeyboardEvent, type MouseEvent, type SyntheticEvent, useRef } from 'react'
+import {
+  type DOMAttributes,
+  type KeyboardEvent,
+  type MouseEvent,
+  type SyntheticEvent,
+  useRef,
+  type RefObject,
+} from 'react'
 import type { PlacedRow } from './rowStack.ts'
+import { useListener } from '../widgets/useListener.ts'
 
 /** Safari on a touch screen has no `contextmenu` event, so a long press is timed here. */
 const LONG_PRESS_MS = 500
@@ -58,8 +66,28 @@ function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: Ro
   event.preventDefault()
 }
 
+/**
+ * The first click of a double click can move the rows, so the second may land on another row or outside them. Returns a
+ * ref for the row of the first click, which then gets the rest of the gesture.
+ */
+function useDoubleClick({ onRow, onSeek }: RowHandlers): RefObject<DiagramRow | undefined> {
+  const firstRow = useRef<DiagramRow>(undefined)
+  const onClick = (event: UIEvent): void => {
+    if (event.type === 'click' && event.detail < 2) firstRow.current = undefined
+    const row = firstRow.current
+    if (!row) return
+    event.stopPropagation()
+    if (event.type === 'click') onRow?.(row)
+    else if (!row.fold && hasArrived(row)) onSeek?.(row.completeOrdinal)
+  }
+  useListener(document, 'click', onClick, { capture: true })
+  useListener(document, 'dblclick', onClick, { capture: true })
+  return firstRow
+}
+
 export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement> {
-  const { onRow, onState, onSeek, onRowMenu } = handlers
+  const { onRow, onState, onRowMenu } = handlers
+  const firstRowRef = useDoubleClick(handlers)
   const longPress = useRef({ timer: 0, hasOpenedMenu: false })
   const cancelLongPress = (): void => clearTimeout(longPress.current.timer)
   const openMenu = (event: MouseEvent): void => {
@@ -75,12 +103,9 @@ export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement
       const row = rowOf(rowElementOf(event))
       const markOrdinal = (event.target as Element).closest('[data-transition]')?.getAttribute('data-transition')
       const mark = row?.marks?.find((candidate) => String(candidate.ordinal) === markOrdinal)
-      if (mark && onState) onState(mark)
-      else if (row) onRow?.(row)
-    },
-    onDoubleClick: (event) => {
-      const row = rowOf(rowElementOf(event))
-      if (row && !row.fold && hasArrived(row)) onSeek?.(row.completeOrdinal)
+      if (mark && onState) return onState(mark)
+      firstRowRef.current = row
+      if (row) onRow?.(row)
     },
     onKeyDown: (event) => onKey(event, handlers),
     onContextMenu: openMenu,

@@ -8,6 +8,7 @@ import { NewApp } from '../panels/act/submit/NewApp.tsx'
 import { useBranch, useOpenPanels, useWords } from '../widgets/context.ts'
 import { CaptionOrLesson } from './CaptionOrLesson.tsx'
 import styles from './left.module.css'
+import { BranchNote } from '../widgets/BranchNote.tsx'
 
 /** Whether the scenario has no framework but Marathon, and never submits anything to it. */
 function isUnused({ frameworks, actions }: Scenario): boolean {
@@ -27,6 +28,7 @@ export function LeftColumn(): ReactNode {
       <CaptionOrLesson />
       {showsNewAppForm ? (
         <div className={styles.form}>
+          <BranchNote />
           <NewApp />
         </div>
       ) : null}

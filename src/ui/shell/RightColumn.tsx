@@ -1,38 +1,18 @@
 /** The right column of a wide screen. The cluster with a tab or details below it, or one view such as a chart. */
-import { momentOf } from '#store/playback/moment.ts'
 import { dockStore } from '#store/session/dock.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
-import { useColumnTab } from '../panels/inspect/cluster/useColumnTab.ts'
-import { useApp, useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
+import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { ClusterColumn } from '../panels/inspect/cluster/ClusterColumn.tsx'
 import styles from './right.module.css'
 import { DockedPanel, Inspector } from './lazyComponents.tsx'
 import { isAwaitingLink } from '#store/session/session.ts'
 
-/** Whether the user has clicked an offer in the Overview while the shares, which explain that offer, are shown. */
-function useKeepsShares(): boolean {
-  const showsCluster = usePanel('capacity')
-  const showsShares = useColumnTab() === 'shares' && showsCluster
-  const fieldsOf = useOpenPanels((panels) => panels.fieldsOf)
-  const isRowClicked = useSession(
-    ({ selection, view }) =>
-      view.figure === 'overview' && selection?.kind === 'record' && selection.ordinal !== fieldsOf,
-  )
-  const { store, playback } = useApp()
-  const words = useWords()
-  const rowId = useStore(playback.status, ({ clickedRow }) => clickedRow)
-  if (!showsShares || !isRowClicked || dockStore.getState().tab !== null) return false
-  const session = store.getState()
-  return momentOf(session, words, session.cursor, { rowId }).decision !== null
-}
-
 export function RightColumn(): ReactNode {
   const { t } = useWords()
   const tab = useStore(dockStore, (state) => state.tab)
-  const keepsShares = useKeepsShares()
-  const hasInspector = usePanel('inspector') && !keepsShares
+  const hasInspector = usePanel('inspector')
   const lessonShowsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster || lessonPanels?.order)
   // `capacity` is the stored name of the cluster panel.
   const userShowsCluster = usePanel('capacity')

@@ -1,6 +1,7 @@
 /** ARIA live region that announces the message at the cursor, at every depth except the Overview. */
 import { rowsOfOpenChapter } from '#store/session/shownDiagram.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
+import { sessionAsShown, shownCursor } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { eventText } from './momentText.ts'
@@ -11,7 +12,7 @@ const REST_MS = 250
 /** The index (ordinal) of the trace record to announce, or -1: a message just sent, else the last that has arrived. */
 function recordToAnnounce(session: Session): number {
   const { ordinal } = session.cursor
-  const rows = rowsOfOpenChapter({ ...session, selection: null }) // The diagram at the cursor, not at the selection.
+  const rows = rowsOfOpenChapter({ ...session, selection: null })
   if (!rows) return -1
   const lastArrivedIndex = rows.newest
   const [lastArrived] = rows.slice(lastArrivedIndex, lastArrivedIndex + 1)
@@ -23,12 +24,12 @@ function recordToAnnounce(session: Session): number {
 function EventSpeaker(): ReactNode {
   const { store } = useApp()
   const words = useWords()
-  const resting = useSession(({ playing, cursor }) => (playing ? null : cursor.ordinal))
+  const resting = useSession((session) => (session.playing ? null : shownCursor(session).ordinal))
   const [announcement, setAnnouncement] = useState('')
   useEffect(() => {
     if (resting === null) return undefined
     const timer = setTimeout(() => {
-      const session = store.getState()
+      const session = sessionAsShown(store.getState())
       setAnnouncement(eventText(words, currentBranch(session), recordToAnnounce(session)))
     }, REST_MS)
     return () => clearTimeout(timer)

@@ -7,6 +7,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { shownTimeMs } from '#store/session/simulated.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { openSubmitForm } from '#store/session/work.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { useTracksRoom } from '../timeline/height.ts'
@@ -17,7 +18,7 @@ import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widge
 import { Icon } from '../widgets/Icon.tsx'
 import type { ScreenSize } from '../widgets/media.ts'
 import { type MenuAction, Dropdown, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
-import { useThrottledCursor } from '../widgets/moment.ts'
+import { useShownCursor } from '../widgets/moment.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { commandEntry } from './commandEntry.ts'
@@ -74,7 +75,7 @@ function SpeedMenu(): ReactNode {
 
 function Clock(): ReactNode {
   const { t, seconds } = useWords()
-  const { ordinal, at } = useThrottledCursor('atOnce')
+  const { ordinal, at } = useShownCursor('atOnce')
   // The trace grows in place; a new `revision` in the store makes this selector run again.
   const isSimulated = useBranch((branch) => ordinal < branch.trace.count)
   const shownMs = useBranch((branch) => shownTimeMs(branch, { ordinal, at }))
@@ -137,7 +138,7 @@ function MoreMenu({ screenSize, actionEntries }: MoreMenuProps): ReactNode {
   const entries = (...ids: string[]): MenuAction[] => ids.flatMap((id) => commandEntry(app, words, id))
   const groups = (): readonly MenuGroup[] => {
     const session = app.store.getState()
-    const [n, { count }] = [session.cursor.ordinal + 1, currentBranch(session).trace]
+    const [n, { count }] = [shownCursor(session).ordinal + 1, currentBranch(session).trace]
     const showsAllTracks = timelineView.getState().showsAllTracks && hasTracks
     const moves = entries('replay', 'toStart', 'toEnd')
     const edits = entries('goOn', ...(session.embed ? [] : ['undo', 'startAgain']))

@@ -2,8 +2,9 @@
 import { clamp } from '#base/clamp.ts'
 import { type TimeAxis, windowBetween } from '#derive/timeline/axis.ts'
 import { timelineView } from '#store/session/timelineView.ts'
-import { type ReactNode, useEffect } from 'react'
-import { useApp, useSession } from '../widgets/context.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { useSession } from '../widgets/context.ts'
 import { RAIL_Y } from './drawRuler.ts'
 import styles from './timeline.module.css'
 
@@ -47,20 +48,17 @@ export function CursorLine({
   )
 }
 
-/** The cursor at the session's time. When it leaves a zoomed view, the view pans to put it 30% from the left. */
+/** The cursor at the time shown. When it leaves a zoomed view, the view pans to put it 30% from the left. */
 export function MovingCursor(props: CursorProps): ReactNode {
   const { axis } = props
-  const { store } = useApp()
-  const at = useSession(({ cursor }) => cursor.at)
-  useEffect(
-    () =>
-      store.subscribe(({ cursor }, before) => {
-        const x = axis.x(cursor.at)
-        const isInView = x > -1 && x < axis.width + 1
-        if (cursor.at === before.cursor.at || !timelineView.getState().zoom || isInView) return
-        timelineView.setState({ zoom: windowBetween(axis, x - 0.3 * axis.width, x + 0.7 * axis.width) })
-      }),
-    [store, axis],
-  )
+  const at = useSession((session) => shownCursor(session).at)
+  const lastAt = useRef(at)
+  useEffect(() => {
+    const x = axis.x(at)
+    const hasLeftView = at !== lastAt.current && (x <= -1 || x >= axis.width + 1)
+    lastAt.current = at
+    if (hasLeftView && timelineView.getState().zoom)
+      timelineView.setState({ zoom: windowBetween(axis, x - 0.3 * axis.width, x + 0.7 * axis.width) })
+  }, [at, axis])
   return <CursorLine {...props} at={at} />
 }

@@ -9,7 +9,7 @@ import type { SeenRun } from '#derive/timeline/types.ts'
 import { type DOMAttributes, type PointerEvent, type ReactNode, useRef, useState } from 'react'
 import { describeMoment } from '../shell/momentText.ts'
 import { useApp, useGrowingBranch, useWords } from '../widgets/context.ts'
-import { useThrottledCursor } from '../widgets/moment.ts'
+import { useShownCursor } from '../widgets/moment.ts'
 import { ItemCard, type PointedItem } from './ItemCard.tsx'
 import { positionIn } from './pointer.ts'
 import styles from './timeline.module.css'
@@ -87,7 +87,7 @@ function usePointer({ axis, run, actions, onHold, onEdit }: SliderProps) {
 export function Slider(props: SliderProps): ReactNode {
   const { axis, left, run, isEditing } = props
   const words = useWords()
-  const { ordinal, at } = useThrottledCursor(/* seekMode */ 'atOnce')
+  const { ordinal, at } = useShownCursor(/* seekMode */ 'atOnce')
   const branch = useGrowingBranch() // The run that is shown: its scenario, and its trace so far.
   const { handlers, hovered } = usePointer(props)
   return (

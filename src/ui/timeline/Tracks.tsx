@@ -13,7 +13,7 @@ import { timelineView } from '#store/session/timelineView.ts'
 import { type PointerEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
-import { useThrottledCursor } from '../widgets/moment.ts'
+import { useShownCursor } from '../widgets/moment.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import { MoreRows } from './Controls.tsx'
 import { Heads } from './Heads.tsx'
@@ -113,7 +113,7 @@ function useVisibleScenes({ rows, height, context }: TracksProps) {
   const scrollTop = Math.max(0, Math.min(lastScrollTop, bottomOfRows(rows) - height))
   const bottom = scrollTop + height
   // Only the shares are labelled at the cursor, so other rows are not laid out again when it moves back.
-  const { at } = useThrottledCursor()
+  const { at } = useShownCursor()
   const cursorMs = rows.some(({ row }) => row.kind === 'shares') ? Math.min(at, context.seenMs) : context.seenMs
   const scenes = useMemo(
     () => rowsBetween(rows, scrollTop, bottom).map((row) => rowScene(row, { ...context, cursorMs })),

@@ -8,6 +8,7 @@ import { Button, IconButton } from './Button.tsx'
 import { useApp, useOpenPanels, useWords } from './context.ts'
 import { useFocusAfterDialog } from './focus.ts'
 import styles from './dialog.module.css'
+import { BranchNote } from './BranchNote.tsx'
 
 interface DialogFrameProps {
   readonly title: string
@@ -27,12 +28,12 @@ const INITIAL_FOCUS_SELECTORS = [
   'button, a[href], summary',
 ] as const
 
-/** The dialogs in which the exercise (`task`) of a guided lesson can be done. They repeat its text. */
-const EXERCISE_DIALOGS: ReadonlySet<string | undefined> = new Set(['submit', 'scale', 'operate'])
+/** The dialogs that act on the cluster. They repeat the text of a lesson's exercise (`task`). */
+const ACTION_DIALOGS: ReadonlySet<string | undefined> = new Set(['submit', 'newApp', 'scale', 'operate'])
 
 function ExerciseText(): ReactNode {
   const task = useStore(taskReminderStore)
-  const isExerciseDialog = useOpenPanels(({ dialog }) => EXERCISE_DIALOGS.has(dialog?.name))
+  const isExerciseDialog = useOpenPanels(({ dialog }) => ACTION_DIALOGS.has(dialog?.name))
   return isExerciseDialog && task !== null ? <p className={styles.task}>{task}</p> : null
 }
 
@@ -52,6 +53,7 @@ export function DialogHead({ title, children }: { readonly title: string; readon
 export function DialogFrame({ title, size = 'medium', isStack, children, actions }: DialogFrameProps): ReactNode {
   const { panels } = useApp()
   const body = useRef<HTMLDivElement>(null)
+  const isActionDialog = useOpenPanels(({ dialog }) => ACTION_DIALOGS.has(dialog?.name))
   const finalFocus = useFocusAfterDialog()
   const initialFocus = (): HTMLElement | true => {
     const found = INITIAL_FOCUS_SELECTORS.map((selector) => body.current?.querySelector<HTMLElement>(selector))
@@ -64,6 +66,7 @@ export function DialogFrame({ title, size = 'medium', isStack, children, actions
         <Dialog.Popup className={styles.dialog} data-size={size} initialFocus={initialFocus} finalFocus={finalFocus}>
           <DialogHead title={title} />
           <ExerciseText />
+          {isActionDialog ? <BranchNote className={styles.task} /> : null}
           <div className={styles.body} ref={body}>
             {isStack ? <div className="stack">{children}</div> : children}
           </div>

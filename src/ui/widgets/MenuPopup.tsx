@@ -7,6 +7,7 @@ import { Kbd } from './Button.tsx'
 import { useWords } from './context.ts'
 import { Icon, type IconName } from './Icon.tsx'
 import styles from './menu.module.css'
+import { BranchNote } from './BranchNote.tsx'
 
 export interface MenuAction {
   readonly label: string
@@ -24,6 +25,8 @@ export interface MenuAction {
   /** Entries of a submenu, which replaces the menu. An entry has either this or `run`. */
   readonly submenu?: () => readonly MenuGroup[]
   readonly run?: () => void
+  /** Whether the entry, or its submenu, acts on the cluster. */
+  readonly isAction?: boolean
 }
 
 export interface MenuGroup {
@@ -138,6 +141,7 @@ export function Entries({ groups, close, placeAndFocus }: EntriesProps): ReactNo
     action.run?.()
   }
   const shownGroups = submenuParent?.submenu?.() ?? groups
+  const hasActions = shownGroups.some(({ items }) => items.some(({ isAction }) => isAction))
   const hasCheckMarks = shownGroups.some(({ items }) => items.some((item) => roleOf(item) !== 'menuitem'))
   return (
     <>
@@ -157,6 +161,7 @@ export function Entries({ groups, close, placeAndFocus }: EntriesProps): ReactNo
           </button>
         </div>
       ) : null}
+      {hasActions ? <BranchNote className={styles.branchNote} /> : null}
       {shownGroups
         .filter((group) => group.items.length > 0)
         .map((group, i) => (

@@ -10,7 +10,7 @@ function Times() {
 }
 
 it.each(['overview', 'sequence'])(
-  'shows a selected row’s moment in the panels until the user steps: %s',
+  'shows a selected row’s moment in the panels and forms until it is deselected: %s',
   async (view) => {
     const ui = (
       <>
@@ -36,7 +36,7 @@ it.each(['overview', 'sequence'])(
     const atCursor = shown()
     act(() => app.intents.select({ kind: 'record', ordinal: sent }))
     const arrivedMs = trace.at[trace.outcomeOrdinal[sent]]
-    expect(screen.getByRole('status').textContent).toBe(`${arrivedMs} 14000`)
+    expect(screen.getByRole('status').textContent).toBe(`${arrivedMs} ${arrivedMs}`)
     expect(shown()[1]).not.toBe(atCursor[1])
     act(() => app.playback.deselectRow())
     expect(shown()).toEqual(atCursor)

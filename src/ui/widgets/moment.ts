@@ -4,15 +4,13 @@
  * A panel follows a single seek (a jump of the cursor) at once. It updates only a few times a second during playback,
  * and during a series of seeks, as when the user drags the slider (scrubbing) or holds a key.
  */
-import type { Moment } from '#derive/moment/moment.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import { momentOf } from '#store/playback/moment.ts'
-import { type Cursor, cursorAtRecord, shownMoment } from '#store/session/session.ts'
+import { type Cursor, shownMoment } from '#store/session/session.ts'
+import { rewindForAction, selectedCursor } from '#store/playback/selectedRow.ts'
 import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
-import { useStore } from 'zustand'
-import { useApp, useBranch, useSessionShallow, useSessionStore, useWords } from './context.ts'
+import { useApp, useBranch, useSessionStore, useSession } from './context.ts'
 import { SeekTracker, UpdateThrottle } from './pacing.ts'
 
 /** With `atOnce`, only playback is throttled and every seek shows immediately, as the slider itself needs. */
@@ -67,27 +65,32 @@ export function useRerenderOnRecordsUpTo(ordinal: number): void {
   useBranch(({ trace, revision }) => (trace.count - 1 > ordinal ? null : revision))
 }
 
-/** The run at the throttled cursor, where an action would happen. Renders again when either changes. */
-export function useCursorMoment(): TraceMoment {
+/** The position of the selected row, or else the throttled cursor. */
+export function useShownCursor(seekMode: 'throttled' | 'atOnce' = 'throttled'): Cursor {
+  const cursor = useThrottledCursor(seekMode)
+  return useSession(selectedCursor) ?? cursor
+}
+
+/** Where an action would happen. */
+export function useActionCursor(): Cursor {
+  const app = useApp()
   const cursor = useThrottledCursor()
+  return useSession(() => rewindForAction(app)) ?? cursor
+}
+
+function useRunAt(cursor: Cursor): TraceMoment {
   useRerenderOnRecordsUpTo(cursor.ordinal)
   return shownMoment(useApp().store.getState(), cursor)
 }
 
-/** The run as it was when a selected row was the newest one. Without a selection, the run at the cursor. */
-export function runAtMarkedRow({ now, row, isSelected }: Moment): TraceMoment {
-  const ordinal = isSelected && row ? row.completeOrdinal : -1
-  return ordinal >= 0 && ordinal < now.ordinal ? { ...now, ...cursorAtRecord(now.trace, ordinal) } : now
+/** The run where an action would happen. */
+export function useCursorMoment(): TraceMoment {
+  return useRunAt(useActionCursor())
 }
 
 /** What a panel shows: the run at the selected row, or else at the throttled cursor. */
 export function useShownMoment(): TraceMoment {
-  const { store, playback } = useApp()
-  const words = useWords()
-  const now = useCursorMoment()
-  const [selection] = useSessionShallow(({ selection: one, view }) => (one?.kind === 'record' ? [one, view] : []))
-  const rowId = useStore(playback.status, ({ clickedRow }) => (selection ? clickedRow : null))
-  return selection ? runAtMarkedRow(momentOf(store.getState(), words, now, { rowId })) : now
+  return useRunAt(useShownCursor())
 }
 
 /** The app or framework of the diagram's open chapter. A panel that lags behind the cursor gets it when it catches up. */

@@ -51,7 +51,6 @@ function useMomentAt(cursor: Cursor, flight: Flight | null, isHeld = false): Mom
   })
   const visitedId = useStore(playback.status, ({ visited }) => (visited?.cursor === shown ? visited.chapterId : null))
   const focus = {
-    rowId: useStore(playback.status, ({ clickedRow }) => clickedRow),
     owner: useStore(highlight, ({ owner, ordinal }) => (ordinal === shown.ordinal ? owner : null)),
     chapterId: useStore(diagramSubjectsStore, ({ chapter }) => visitedId ?? chapter),
     isArriving: flight !== null || isHeld,

@@ -27,7 +27,7 @@ export function launchStepParts(words: Words, trace: TraceStore): readonly Part[
 /** Default title of a new part: the caption's headline for the picked diagram row, or else at the cursor. */
 function defaultTitle(words: Words, session: Session, subject: Subject | null): string {
   const record = subject?.kind === 'row' ? (subject.ordinal ?? null) : null
-  const moment = momentOf(session, words, session.cursor, { record })
+  const moment = momentOf(session, words, session.cursor, { selection: record === null ? null : { ordinal: record } })
   return (moment.isSummary ? moment.caption : stepAt(moment, session.view.figure, words))?.headline ?? ''
 }
 

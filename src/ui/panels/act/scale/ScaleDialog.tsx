@@ -2,6 +2,7 @@
 import { existingApps } from '#derive/cluster/apps.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import type { ReactNode } from 'react'
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -21,7 +22,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const { t } = words
   const edited = useEditedAction()
   const earlier = edited?.draft.do === 'scaleApp' ? edited.draft : null
-  const session = edited?.session ?? app.store.getState()
+  const session = edited?.session ?? sessionForAction(app)
   const { trace, scenario } = currentBranch(session)
   const apps = existingApps(trace, session.cursor.ordinal).filter(
     ({ framework }) => frameworkKindById(scenario, framework) === 'marathon',

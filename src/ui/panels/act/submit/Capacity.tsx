@@ -9,14 +9,14 @@ import { useEditedAction } from '../../../editing/editedAction.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
-import { useThrottledCursor } from '../../../widgets/moment.ts'
+import { useActionCursor } from '../../../widgets/moment.ts'
 import { fixText, whyText } from '../../explain/why/displayText.ts'
 import styles from './submit.module.css'
 
 /** Forecast for an app at the cursor; null if Marathon refuses it anyway. */
 export function useForecast(app: App | null, framework: string): Forecast | null {
   const { store } = useApp()
-  const shownCursor = useThrottledCursor()
+  const shownCursor = useActionCursor()
   const cursor = useEditedAction()?.session.cursor ?? shownCursor
   const revision = useBranch((branch) => branch.revision) // The trace grows in place; this changes when it does.
   const clusterAtCursor = useMemo(() => {

@@ -5,6 +5,7 @@ import type { ActionDraft } from '#store/session/possible.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { useMemo, useState } from 'react'
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
@@ -18,13 +19,13 @@ export type AppDraft = ReturnType<typeof useAppDraft>
 
 /** A Marathon's apps and flags, against which the text is validated. */
 function useMarathonView(framework: string): ClusterView {
-  const { store } = useApp()
+  const { store, panels } = useApp()
   const earlierSession = useEditedAction()?.session
   const scenarioDocument = useBranch((branch) => branch.document)
   return useMemo(() => {
     void scenarioDocument // A dependency, because the dialog can edit Marathon's flags in the scenario.
-    return marathonViewAtCursor(earlierSession ?? store.getState(), framework)
-  }, [store, earlierSession, framework, scenarioDocument])
+    return marathonViewAtCursor(earlierSession ?? sessionForAction({ store, panels }), framework)
+  }, [store, panels, earlierSession, framework, scenarioDocument])
 }
 
 /** What the dialog shows of an earlier request. */
@@ -41,7 +42,7 @@ export function useAppDraft(idToUpdate: string | null) {
   const words = useWords()
   const edited = useEditedAction()
   const earlier = requestOf(edited?.draft)
-  const session = edited?.session ?? page.store.getState()
+  const session = edited?.session ?? sessionForAction(page)
   const isNew = idToUpdate === null
   const [existing] = useState(() => (isNew ? undefined : findAppAtCursor(session, idToUpdate)))
   const [firstMarathon = ''] = frameworksOf(currentBranch(session).scenario, 'marathon')
@@ -66,7 +67,7 @@ export function useAppDraft(idToUpdate: string | null) {
     if (isNew) return { do: 'submitApp', framework, app: definition, ...(force ? { force } : {}) } as const
     // Marathon keeps the old value of a key that an update omits, so a key that the user removed must be reset.
     // An earlier update is shown as it was sent, and may be partial.
-    const update = earlier ? definition : withDefaultsForRemovedKeys(page.store.getState(), idToUpdate, definition)
+    const update = earlier ? definition : withDefaultsForRemovedKeys(sessionForAction(page), idToUpdate, definition)
     return { do: 'updateApp', framework, app: update, ...(force ? { force } : {}) } as const
   }
   /** Sends the request, even one that Marathon will refuse, and closes the dialog. */

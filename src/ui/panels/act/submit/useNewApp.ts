@@ -6,6 +6,7 @@ import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch, type Session, shownMoment } from '#store/session/session.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { performUserAction } from '../../../acting/perform.ts'
 import { useEditedAction } from '../../../editing/editedAction.ts'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
@@ -72,8 +73,8 @@ export function useNewApp() {
   const scenario = useBranch((branch) => branch.scenario)
   const framework = earlier?.framework ?? frameworksOf(scenario, 'marathon')[0] ?? ''
   // Needs no subscription to the store, as `useForecast` below rerenders the form when the cursor moves.
-  const taken = takenNames(edited?.session ?? page.store.getState(), { countsLater: !edited })
-  const agents = agentsStartedBy(shownMoment(edited?.session ?? page.store.getState()))
+  const taken = takenNames(edited?.session ?? sessionForAction(page), { countsLater: !edited })
+  const agents = agentsStartedBy(shownMoment(edited?.session ?? sessionForAction(page)))
   const spreads = new Map(spreadChoices(agents.length > 0 ? agents : scenario.agents))
   // An edit of another field keeps the app's constraint as it is.
   const earlierSpread = spreadOf(earlier?.app['constraints'])

@@ -15,6 +15,7 @@ import { importPlanStore, type ImportPlan } from '#store/links/importPlan.ts'
 import { markImported } from '#store/session/branches.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { notifyOfWarnings } from './warnings.ts'
 import { mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from './submitting.ts'
 
@@ -58,8 +59,8 @@ function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]
   const button = dcosButton(openInNewCluster)
   if (!marathon && files.some(needsMarathon))
     return page.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button })
-  const submissions = prepareSubmissions(page.store.getState(), marathon?.id ?? '', files)
-  const { at } = page.store.getState().cursor
+  const submissions = prepareSubmissions(sessionForAction(page), marathon?.id ?? '', files)
+  const { at } = sessionForAction(page).cursor
   markImported(page.opener.writer) // Imported apps may be private, and this mark keeps them out of the URL.
   if (!submitAll(page, words, marathon?.id ?? '', submissions)) return
   notifyOfWarnings(page, words)

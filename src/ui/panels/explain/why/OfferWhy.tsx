@@ -7,6 +7,7 @@ import { printScenario } from '#model/scenario/print.ts'
 import type { OfferPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName, shortOffer } from '../../../widgets/names.ts'
@@ -124,7 +125,7 @@ function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
   const session = useApp().store.getState()
   // A worker replays the scenario (`text`) up to the time `at`. Both are fixed when the tab opens.
   const [text] = useState(() => printScenario(currentBranch(session).document))
-  const [at] = useState(Math.floor(session.cursor.at))
+  const [at] = useState(Math.floor(shownCursor(session).at))
   const request = useWorkerAnswer({ kind: 'offer', text, at, offer })
   if (request.state === 'asking') return <output className="muted">{words.t('asking')}</output>
   if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>

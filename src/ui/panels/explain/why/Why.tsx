@@ -17,7 +17,7 @@ import { currentBranch, type Cursor, type Session } from '#store/session/session
 import { type ReactNode, useState } from 'react'
 import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
-import { useThrottledCursor } from '../../../widgets/moment.ts'
+import { useShownCursor } from '../../../widgets/moment.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
@@ -95,7 +95,7 @@ function OwnerTab({ requestedId, tab, moment }: OwnerTabProps): ReactNode {
  * available moment.
  */
 function useMomentAtOpening(): TraceMoment {
-  const cursor = useThrottledCursor()
+  const cursor = useShownCursor()
   const { trace, scenario } = useGrowingBranch()
   const [pinned, setPinned] = useState<Cursor | null>(null)
   const isLoaded = cursor.ordinal >= 0 && cursor.ordinal < trace.count

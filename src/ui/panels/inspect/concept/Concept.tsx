@@ -10,11 +10,12 @@ import { flightsAtCursor } from '#derive/concept/flights.ts'
 import { componentsOf } from '#derive/trace/components.ts'
 import { transcriptOf } from '#derive/panels/transcript.ts'
 import { runCommand } from '#store/commands/commands.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import { useMemo, useRef, useState, type ReactNode, type Ref } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
-import { useThrottledCursor } from '../../../widgets/moment.ts'
+import { useShownCursor } from '../../../widgets/moment.ts'
 import { BoxButton } from './BoxButton.tsx'
 import styles from './concept.module.css'
 import { useMessageAnimation } from './useMessageAnimation.ts'
@@ -38,12 +39,12 @@ export function Concept(): ReactNode {
     [scenario, columns, expanded],
   )
   const layout = useMemo(() => conceptLayout(components, width, height), [components, width, height])
-  const throttledCursor = useThrottledCursor('atOnce') // Playback is throttled, but a seek shows at once.
+  const throttledCursor = useShownCursor('atOnce') // Playback is throttled, but a seek shows at once.
   const { trace } = useGrowingBranch() // Renders again whenever the simulation adds records.
   const view = useSession((session) => session.view)
   const isLoading = useSession((session) => session.opening)
   // The throttled cursor lags: after a jump back it may point at records that the run no longer has, so cap it.
-  const { cursor: exactCursor } = app.store.getState()
+  const exactCursor = shownCursor(app.store.getState())
   const ordinal = Math.min(throttledCursor.ordinal, exactCursor.ordinal)
   // What the names of the boxes and messages depend on.
   const naming: BoxTextContext = { words, scenario, docker: dockerTasks(trace, ordinal) }

@@ -5,6 +5,8 @@ import type { ConceptLayout } from '#derive/concept/layout.ts'
 import { type Flight, flightsAtCursor, cursorDuringAnimation } from '#derive/concept/flights.ts'
 import { transcriptOf } from '#derive/panels/transcript.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
+import { showDetails } from '#store/session/sidePanels.ts'
+import { sessionAsShown } from '#store/playback/selectedRow.ts'
 import { timer, type Timer } from 'd3'
 import { useEffectEvent, useLayoutEffect, useRef } from 'react'
 import { useApp } from '../../../widgets/context.ts'
@@ -31,7 +33,7 @@ export function useMessageAnimation(figure: FigureContext) {
     const session = store.getState()
     if (!arrowLayer.current || !labelLayer.current || figure.layout.width === 0 || session.branchIds.length === 0)
       return
-    const onSelect = (ordinal: number): void => intents.select({ kind: 'record', ordinal })
+    const onSelect = (ordinal: number): void => showDetails({ intents }, { ordinal })
     const picture = pictureOf(figure, session, glide.current)
     drawMessages(arrowLayer.current, labelLayer.current, { ...picture, onSelect })
   })
@@ -56,7 +58,7 @@ export function useMessageAnimation(figure: FigureContext) {
 }
 
 function pictureOf({ components, layout, naming }: FigureContext, session: Session, glide: Glide | null) {
-  const { selection, view, cursor } = session
+  const { selection, view, cursor } = sessionAsShown(session)
   const { trace, scenario } = currentBranch(session)
   const transcript = transcriptOf(trace, scenario, view)
   const shownCursor = glide ? cursorDuringAnimation(transcript, cursor, glide.endOrdinal, glide.progress) : cursor

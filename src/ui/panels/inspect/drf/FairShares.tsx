@@ -10,7 +10,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { recordedStateAt } from '#derive/why/connections.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels } from '../../../widgets/context.ts'
-import { runAtMarkedRow, useShownMoment } from '../../../widgets/moment.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useMoment } from '../../../widgets/useMoment.ts'
 import styles from '../cluster/cluster.module.css'
@@ -111,15 +111,13 @@ function Shares({ now, decision, hasControls, isBrief = false }: SharesProps): R
 export function FairShares(): ReactNode {
   const { t } = useDrfWords()
   const moment = useMoment()
-  const { decision } = moment
-  // A decision has the shares of its own time.
-  const now = decision ? moment.now : runAtMarkedRow(moment)
+  const { decision, now, reached } = moment
   // A lesson's part may stop anywhere on an offer's way, and not only at its row.
   const isQuoted = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
   const shown = decision ?? (isQuoted ? latestDecision(now.trace, now.ordinal) : null)
   return (
     <section className={styles.section} aria-label={t('order.title')}>
-      <Shares now={now} decision={shown} hasControls={now === moment.now} />
+      <Shares now={now} decision={shown} hasControls={now.ordinal === reached.ordinal} />
       <Decisions {...now} ordinal={shown?.allocation ?? now.ordinal} />
     </section>
   )

@@ -11,6 +11,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, shownMoment } from '#store/session/session.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import type { ReactNode } from 'react'
 import { editScenario } from '../../../acting/editScenario.ts'
 import { performUserAction } from '../../../acting/perform.ts'
@@ -40,7 +41,7 @@ export function FrameworkSetting({ spec: { id, roles }, setting, value }: Settin
   const app = useApp()
   const words = useDrfWords()
   const onChange = (next: number | null): void => {
-    const session = app.store.getState()
+    const session = sessionForAction(app)
     if (!isTaskSetting(setting))
       performUserAction(app, words, roleSettingAction(shownMoment(session), roles[0] ?? '*', setting, next))
     else if (next !== null)

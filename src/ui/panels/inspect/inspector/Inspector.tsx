@@ -3,7 +3,7 @@
  * cursor. A record's `i` is its index in the trace, elsewhere called its ordinal, and `at` is its time in ms.
  */
 import { type StateChange, stateIndex } from '#derive/trace/stateIndex.ts'
-import { togglePanel } from '#store/session/sidePanels.ts'
+import { togglePanel, showDetails } from '#store/session/sidePanels.ts'
 import { openStateChart } from '#store/session/machineChoice.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
@@ -70,7 +70,7 @@ function Related({ inspected, relation }: { inspected: InspectedRecord; relation
           type="button"
           className={styles.link}
           aria-current={related.record.i === inspected.record.i || undefined}
-          onClick={() => intents.select({ kind: 'record', ordinal: related.record.i })}
+          onClick={() => showDetails({ intents }, { ordinal: related.record.i })}
         >
           {nameOf(related)}
         </button>
@@ -194,11 +194,13 @@ export function Inspector({ closes: hasCloseButton = false }: { readonly closes?
           <>
             <CommandButton id="cause" icon="left" />
             <CommandButton id="effect" icon="right" />
-            <IconButton icon="cross" label={t('inspector.unselect')} onClick={() => app.intents.select(null)} />
           </>
-        ) : (
-          hasCloseButton && <IconButton icon="cross" label={closeLabel} onClick={() => togglePanel(app, 'inspector')} />
-        )}
+        ) : null}
+        {hasCloseButton ? (
+          <IconButton icon="cross" label={closeLabel} onClick={() => togglePanel(app, 'inspector')} />
+        ) : inspected?.isSelected ? (
+          <IconButton icon="cross" label={t('inspector.unselect')} onClick={() => app.intents.select(null)} />
+        ) : null}
       </header>
       {inspected ? <RecordDetails inspected={inspected} /> : <p className={styles.section}>{t('inspector.empty')}</p>}
     </div>

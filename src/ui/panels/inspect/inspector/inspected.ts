@@ -4,9 +4,7 @@
  */
 import type { Words } from '#content/locales/words.ts'
 import { statesCausedBy } from '#derive/records/effects.ts'
-import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { isTargetOf } from '#derive/records/messageTarget.ts'
-import type { DiagramRow } from '#derive/diagram/types.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
 import { type MessageType, runIndex } from '#derive/records/runIndex.ts'
@@ -18,6 +16,7 @@ import { recordAt } from '#model/trace/decode.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import { findShownCause } from '#store/playback/causeAndEffect.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
+import { momentOf } from '#store/playback/moment.ts'
 
 export interface RecordWithType {
   /** For a message always its `sent` record. */
@@ -78,25 +77,13 @@ function recordToInspect(session: Session, words: Words, cursorOrdinal: number) 
   if (selection?.kind === 'record' && selection.ordinal >= trace.count) return null
   // A delivery or loss is shown as its `sent` record.
   const selected = selection?.kind === 'record' ? trace.sentRecordOf(selection.ordinal) : null
-  const rowRecords = rowOf(session, words, cursorOrdinal, selected)?.records ?? []
+  const { row, isSelected } = momentOf(session, words, { ...session.cursor, ordinal: cursorOrdinal })
+  const rowRecords = row && (isSelected || selected === null) ? row.records : []
   const rowMessages = rowRecords.filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_ROW_MESSAGES)
   if (selected !== null) return { ordinal: selected, rowMessages }
   const atCursor = rowMessages[0] ?? rowRecords[0] ?? cursorOrdinal
   const isBeforeRun = atCursor < 0
   return isBeforeRun ? null : { ordinal: trace.sentRecordOf(atCursor), rowMessages }
-}
-
-/** The diagram row of the selected record; without one, the newest row of the chapter (section) open at the cursor. */
-function rowOf(session: Session, words: Words, cursorOrdinal: number, selected: number | null): DiagramRow | undefined {
-  const { trace, scenario } = currentBranch(session)
-  const diagram = diagramModelOf(trace, scenario, session.view, words)
-  const chapter =
-    selected === null ? diagram.defaultChapterAt(cursorOrdinal) : diagram.chapterOf(selected, cursorOrdinal)
-  if (chapter === null) return undefined
-  // A chapter may have thousands of rows, so they are built only on demand.
-  const { newest: newestRowIndex, indexOf: rowIndexOfRecord, slice: buildRows } = diagram.bodyAt(chapter, cursorOrdinal)
-  const index = selected === null ? newestRowIndex : rowIndexOfRecord(selected)
-  return index < 0 ? undefined : buildRows(index, index + 1)[0]
 }
 
 /** When the user had this message dropped: the last action that names it, or whose `from`, `to` and `name` match. */

@@ -10,7 +10,6 @@ import { shownMoment } from '#store/session/session.ts'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
-import { runAtMarkedRow } from '../../../widgets/moment.ts'
 import { useMoment } from '../../../widgets/useMoment.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { ChainHeading } from './ChainHeading.tsx'
@@ -24,7 +23,7 @@ function ChainStrips({ chain, moment }: { readonly chain: Chain; readonly moment
   const color = useOwnerColor()(chain.owner)
   const { row, isArriving } = moment
   // A state changes when the row's arrow has arrived, not when it sets off.
-  const atCursor = isArriving ? shownMoment(store.getState()) : runAtMarkedRow(moment)
+  const atCursor = isArriving ? shownMoment(store.getState()) : moment.now
   // The record that a task's state has arrived precedes the machines' reactions to it.
   const { trace, ordinal } = atCursor
   const now =
@@ -77,7 +76,7 @@ export function Strips(): ReactNode {
       <ChainStrips chain={chain} moment={moment} />
       <details className={styles.list} onToggle={({ currentTarget }) => setListOpen(currentTarget.open)}>
         <summary className="muted">{t('machine.list')}</summary>
-        {isListOpen ? <MachineList now={runAtMarkedRow(moment)} /> : null}
+        {isListOpen ? <MachineList now={moment.now} /> : null}
       </details>
     </>
   )

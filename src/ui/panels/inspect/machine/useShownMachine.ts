@@ -26,7 +26,7 @@ import type { Session } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useGrowingBranch, useSession } from '../../../widgets/context.ts'
-import { useCursorMoment, useShownMoment } from '../../../widgets/moment.ts'
+import { useThrottledCursor, useShownMoment } from '../../../widgets/moment.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 
 /** The choice that shows whichever machine the run changed last. No machine has this id. */
@@ -42,7 +42,7 @@ export interface ShownMachine {
 
 export function useShownMachine(): ShownMachine {
   const cursor = useShownMoment()
-  const atCursor = useCursorMoment()
+  const atCursor = useThrottledCursor()
   const { id: chosenId, pinned: pinnedOrdinal } = useChoice()
   const highlight = useHighlight()
   const selection = useSession((session) => session.selection)
@@ -50,7 +50,7 @@ export function useShownMachine(): ShownMachine {
   // The cursor stops at a message's arrival. The state changes that it causes are later records, which we include.
   const ordinal = endOfEvent(trace, Math.min(cursor.ordinal, trace.count - 1))
   // A selected row sets the time of the state that is shown, but the user picks among the machines at the cursor.
-  const cursorOrdinal = endOfEvent(trace, atCursor.ordinal)
+  const cursorOrdinal = endOfEvent(trace, Math.min(atCursor.ordinal, trace.count - 1))
   const initialMachineId = useInitialMachine(trace, ordinal)
 
   if (chosenId !== null && pinnedOrdinal !== null && pinnedOrdinal < trace.count) {

@@ -5,6 +5,7 @@
 import { clamp } from '#base/clamp.ts'
 import { transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
 import { visibleRowWindow, scrollPositionForRow } from '#derive/panels/virtualScroll.ts'
+import { showDetails } from '#store/session/sidePanels.ts'
 import { range } from 'd3'
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
@@ -53,7 +54,7 @@ function Row({ table, index, topPx, isSelected, isAtCursor, isTabStop, onKeyDown
               aria-pressed={isSelected}
               title={why || undefined}
               aria-label={`${cells.event}: ${cells.time}, ${description}`}
-              onClick={() => intents.select({ kind: 'record', ordinal })}
+              onClick={() => showDetails({ intents }, { ordinal })}
               onDoubleClick={() => playback.jumpToRecord(ordinal)}
               onKeyDown={onKeyDown}
             >
@@ -102,7 +103,7 @@ function useKeyboardNavigation(list: RefObject<HTMLDivElement | null>, table: Ta
     event.stopPropagation()
     if (event.key === 'Enter') return playback.jumpToRecord(table.ordinals.at(activeRow))
     wantsFocus.current = true
-    intents.select({ kind: 'record', ordinal: table.ordinals.at(clamp(activeRow + rowDelta, 0, table.length - 1)) })
+    showDetails({ intents }, { ordinal: table.ordinals.at(clamp(activeRow + rowDelta, 0, table.length - 1)) })
   }
 }
 

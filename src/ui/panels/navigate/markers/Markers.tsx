@@ -3,6 +3,7 @@ import { goToMarker } from '#store/commands/inspectCommands.ts'
 import { markerAtCursor, cursorOfMarker, withoutMarker, withMarker, withMarkerRenamed } from '#store/session/markers.ts'
 import { currentBranch, type Marker } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
+import { shownCursor } from '#store/playback/selectedRow.ts'
 import type { ReactNode } from 'react'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
@@ -16,7 +17,7 @@ export function Markers(): ReactNode {
   const { intents, store } = useApp()
   const { t, seconds } = useWords('dialogs')
   const markers = useBranch((branch) => branch.markers)
-  const cursor = useSession((session) => session.cursor)
+  const cursor = useSession(shownCursor)
   const hasMarkerAtCursor = useSession((session) => markerAtCursor(session) !== null)
   const add = (): void => intents.setMarkers(withMarker(currentBranch(store.getState()), cursor))
   const actions = (

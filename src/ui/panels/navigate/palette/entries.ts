@@ -6,6 +6,7 @@ import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chooseLevel, LEVELS } from '#store/session/level.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { sessionForAction } from '#store/playback/selectedRow.ts'
 import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts'
 import { breakItMenu } from '../../../acting/breakMenu.ts'
 import { appMenuEntries } from '../../../acting/workMenus.ts'
@@ -51,7 +52,7 @@ function itemsOf(groups: readonly MenuGroup[]): readonly MenuAction[] {
 
 export function menuEntries(app: App, words: Words): readonly Entry[] {
   const { t } = words
-  const session = app.store.getState()
+  const session = sessionForAction(app)
   const { trace } = currentBranch(session)
   const apps = existingApps(trace, Math.min(session.cursor.ordinal, trace.count - 1)).slice(0, MAX_APPS)
   return [

@@ -5,7 +5,7 @@ import { launchStepsIn, type LaunchStepNumber } from '#store/playback/launchStep
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { useThrottledCursor } from '../../../widgets/moment.ts'
+import { useShownCursor } from '../../../widgets/moment.ts'
 import styles from './presentation.module.css'
 
 const twoDigits = (n: number): string => String(n).padStart(2, '0')
@@ -75,7 +75,7 @@ const FORWARD = 1
 function LaunchStepNotes(): ReactNode {
   const { t } = useWords()
   const { playback, store } = useApp()
-  const { ordinal } = useThrottledCursor('atOnce')
+  const { ordinal } = useShownCursor('atOnce')
   const { trace } = currentBranch(store.getState())
   const stepNumberAt = (record: number): number => {
     const lastStepMessage = launchStepsIn(trace).at(record)

@@ -1,0 +1,66 @@
+/** Finds the row that a selection means, and the position that Next would have at that row. */
+import type { Words } from '#content/locales/words.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { diagramModelOf } from '../diagram/diagram.ts'
+import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import type { ViewOptions } from '../view.ts'
+
+export interface RowReference {
+  /** A record that the row shows. */
+  readonly ordinal: number
+  /** Needed if several rows show that record, or the row is a group of collapsed repetitions. */
+  readonly rowId?: string | undefined
+}
+
+export interface SelectedRow {
+  readonly chapterId: string
+  readonly row: DiagramRow
+  /** The view, in which the record is revealed if it would have no row. */
+  readonly view: ViewOptions
+  /** The run when the row had just arrived. For a message that is still in flight, the run at the cursor. */
+  readonly now: TraceMoment
+}
+
+/** The record by which a row is selected: its first message, if it has one. */
+export function mainRecordOf(trace: TraceStore, { records, completeOrdinal }: DiagramRow): number {
+  return records.find((record) => trace.typeOf(record) === 'sent') ?? records[0] ?? completeOrdinal
+}
+
+/** The id of a row in the Overview is `CHAPTER/ROW`. */
+export function overviewRowById(model: DiagramModel, rowId: string, cursor: number) {
+  const [chapterId = ''] = rowId.split('/')
+  const body = model.bodyAt(chapterId, cursor)
+  const row = body.slice(0, body.count).find(({ id }) => id === rowId)
+  return row ? { chapterId, row } : null
+}
+
+function rowOfRecord(model: DiagramModel, { ordinal, rowId }: RowReference, cursor: number) {
+  const chapterId = model.chapterOf(ordinal, cursor)
+  if (chapterId === null) return null
+  const body = model.bodyAt(chapterId, cursor)
+  const index = body.indexOf(ordinal)
+  const [row] = index < 0 ? [] : body.slice(index, index + 1)
+  return row && (row.shape !== 'fold' || row.id === rowId) ? { chapterId, row } : null
+}
+
+/** `reached` is the run at the cursor. A selected record has a row even if the view leaves it out. */
+export function findSelectedRow(
+  reached: TraceMoment,
+  view: ViewOptions,
+  words: Words,
+  reference: RowReference,
+): SelectedRow | null {
+  const { trace, scenario, ordinal: cursor } = reached
+  if (reference.ordinal > cursor) return null
+  const findIn = (options: ViewOptions): SelectedRow | null => {
+    const model = diagramModelOf(trace, scenario, options, words)
+    const named = view.figure === 'overview' && reference.rowId ? overviewRowById(model, reference.rowId, cursor) : null
+    const found = named ?? rowOfRecord(model, reference, cursor)
+    if (!found) return null
+    const ordinal = found.row.completeOrdinal
+    const now = ordinal >= 0 && ordinal <= cursor ? { ...reached, ordinal, at: trace.at[ordinal] ?? 0 } : reached
+    return { ...found, view: options, now }
+  }
+  return findIn(view) ?? findIn({ ...view, revealed: [...(view.revealed ?? []), reference.ordinal] })
+}

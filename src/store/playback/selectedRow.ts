@@ -1,0 +1,101 @@
+/** A selected row is the moment that the page shows, while the cursor stays where it is (../README.md). */
+import { sameJson } from '#base/json.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { findSelectedRow, mainRecordOf, overviewRowById, type RowReference } from '#derive/moment/selectedRow.ts'
+import type { PlaybackStop } from '#derive/overview/chapter.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { Sections } from '#derive/diagram/sections.ts'
+import type { App } from '../app.ts'
+import { isLive } from '../live/live.ts'
+import { type Cursor, isAwaitingLink, type Session, shownMoment } from '../session/session.ts'
+
+const LAST = new WeakMap<TraceStore, { readonly inputs: readonly unknown[]; readonly cursor: Cursor | null }>()
+
+const rowOf = (session: Session, reference: RowReference) =>
+  findSelectedRow(shownMoment(session), session.view, session.words, reference)
+
+/**
+ * The position of the selected row, if it is before the cursor. An unchanged position is the same object, so this can
+ * be a selector. In a comparison, a selection only opens the inspector.
+ */
+export function selectedCursor(session: Session): Cursor | null {
+  const { selection, view, comparedWith } = session
+  if (selection?.kind !== 'record' || comparedWith !== null || isAwaitingLink(session)) return null
+  const { trace, scenario, ordinal, at } = shownMoment(session)
+  const inputs = [selection, view, scenario, ordinal, at, trace.count, trace.truncationCount]
+  const last = LAST.get(trace)
+  if (last?.inputs.every((input, index) => input === inputs[index])) return last.cursor
+  const now = rowOf(session, selection)?.now
+  const found = now && (now.ordinal < ordinal || now.at < at) ? { ordinal: now.ordinal, at: now.at } : null
+  const cursor = last && sameJson(last.cursor, found) ? last.cursor : found
+  LAST.set(trace, { inputs, cursor })
+  return cursor
+}
+
+/** The position that the page shows. */
+export function shownCursor(session: Session): Cursor {
+  return selectedCursor(session) ?? session.cursor
+}
+
+/** The session as if the user had stepped to the selected row. */
+export function sessionAsShown(session: Session): Session {
+  const cursor = selectedCursor(session)
+  return cursor ? { ...session, cursor } : session
+}
+
+/** Where an action would take the cursor back to. Actions on a live cluster, or for a lesson's exercise, do not. */
+export function rewindForAction({ store, panels }: Pick<App, 'store' | 'panels'>): Cursor | null {
+  const session = store.getState()
+  return isLive(session) || panels.getState().isTaskOpen ? null : selectedCursor(session)
+}
+
+/** For menus and forms: the session with its cursor where an action would happen. */
+export function sessionForAction(app: Pick<App, 'store' | 'panels'>): Session {
+  const [session, cursor] = [app.store.getState(), rewindForAction(app)]
+  return cursor ? { ...session, cursor } : session
+}
+
+/** Leaves out the row's id if the record alone finds the row, which keeps links short. */
+export function shortestReference(session: Session, { ordinal, rowId }: RowReference): RowReference {
+  if (rowId === undefined) return { ordinal }
+  const [plain, named] = [rowOf(session, { ordinal })?.row, rowOf(session, { ordinal, rowId })?.row]
+  // A group of repetitions has the id of its first message.
+  return plain?.id === named?.id && plain?.shape === named?.shape ? { ordinal } : { ordinal, rowId }
+}
+
+/** Null if the stop's row is no longer drawn, because later repetitions have absorbed it. */
+function referenceOfStop(session: Session, { ordinal, chapterId, rowId }: PlaybackStop): RowReference | null {
+  const { trace, scenario } = shownMoment(session)
+  const model = diagramModelOf(trace, scenario, session.view, session.words)
+  const body = model.bodyAt(chapterId, ordinal)
+  const named = session.view.figure === 'overview' ? overviewRowById(model, rowId, ordinal) : null
+  const row = named?.row ?? body.slice(body.newest, body.newest + 1)[0]
+  const reference = row && { ordinal: mainRecordOf(trace, row), rowId: row.id }
+  return reference && rowOf(session, reference)?.now.ordinal === ordinal ? reference : null
+}
+
+/** The row that Next (1) or Back (-1) reaches from a record. Null at the start, and on reaching the cursor. */
+export function adjacentRow(session: Session, from: number, direction: 1 | -1): RowReference | null {
+  const { trace, scenario, ordinal, at } = shownMoment(session)
+  const { nextStop, previousStop } = diagramModelOf(trace, scenario, session.view, session.words)
+  const stopFrom = direction === 1 ? nextStop : previousStop
+  for (let stop = stopFrom(from); stop && stop.ordinal <= ordinal; stop = stopFrom(stop.ordinal)) {
+    if (stop.ordinal === ordinal && trace.at[ordinal] === at) break
+    const reference = referenceOfStop(session, stop)
+    if (reference) return reference
+  }
+  return null
+}
+
+/** Like `adjacentRow`, for the twelve numbered steps of a launch. */
+export function adjacentLaunchStep(session: Session, from: number, direction: 1 | -1): RowReference | null {
+  const { trace, scenario, ordinal: cursor } = shownMoment(session)
+  const sections = new Sections(trace, scenario, session.view)
+  for (let i = from; i >= 0 && i <= cursor; i += direction) {
+    if (trace.typeOf(i) !== 'delivered' || trace.stepOf(i) === 0 || !sections.rowListAt(i)?.hasOwnRow(i)) continue
+    const reference = { ordinal: trace.sentRecordOf(i) }
+    const ordinal = rowOf(session, reference)?.now.ordinal ?? from
+    if (Math.sign(ordinal - from) === direction) return ordinal < cursor ? reference : null
+  }
+  return null
+}

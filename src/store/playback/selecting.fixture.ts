@@ -1,0 +1,61 @@
+/** Checks that selecting a row shows what stepping to it shows. */
+import { nextInt } from '#base/rng.ts'
+import { agentViews } from '#derive/cluster/agents.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { mainRecordOf } from '#derive/moment/selectedRow.ts'
+import { resultLines } from '#derive/result/resultText.fixture.ts'
+import { stepAt } from '#derive/steps/step.ts'
+import type { App } from '../app.ts'
+import { parseSelection, selectionText } from '../links/linkView.ts'
+import { cursorAtRecord, type Session, shownMoment } from '../session/session.ts'
+import { momentOf } from './moment.ts'
+import { shownCursor } from './selectedRow.ts'
+
+/** The caption, the cluster and the clock. */
+export function screenOf(session: Session): Record<string, unknown> {
+  const moment = momentOf(session, session.words)
+  const { result, isSummary, caption } = moment
+  const cursor = shownCursor(session)
+  return {
+    caption: result ? resultLines(result) : isSummary ? caption : stepAt(moment, session.view.figure, session.words),
+    cluster: JSON.stringify(agentViews(shownMoment(session, cursor))),
+    clock: cursor.at,
+  }
+}
+
+/** Selects a random row at a random depth, among those at which Next stops. Leaves the session as it was. */
+export function problemsOfSelecting({ app }: { readonly app: App }, rng): string[] {
+  const { store, intents, playback } = app
+  const before = store.getState()
+  const depth = nextInt(rng, -1, 3)
+  intents.setView(depth < 1 ? { figure: 'overview' } : { figure: 'sequence', depth })
+  const session = store.getState()
+  const { trace, scenario, ordinal } = shownMoment(session)
+  const model = diagramModelOf(trace, scenario, session.view, session.words)
+  const rows = model
+    .chaptersAt(ordinal)
+    .slice(-4)
+    .flatMap(({ id }) => {
+      const body = model.bodyAt(id, ordinal)
+      const from = nextInt(rng, 0, Math.max(0, body.newest))
+      return body.slice(from, Math.min(from + 5, body.newest + 1)).filter((row) => {
+        const stop = model.nextStop(row.completeOrdinal - 1)
+        return stop?.rowId === row.id && stop.ordinal === row.completeOrdinal
+      })
+    })
+  const row = rows[nextInt(rng, 0, Math.max(0, rows.length - 1))]
+  const problems: string[] = []
+  if (row) {
+    const stepped = screenOf({ ...session, cursor: cursorAtRecord(trace, row.completeOrdinal) })
+    playback.selectRow({ ordinal: mainRecordOf(trace, row), rowId: row.id })
+    if (store.getState().cursor !== before.cursor) problems.push(`Selecting "${row.label}" moves the cursor`)
+    // By way of a link, which must keep the selection.
+    const selected = screenOf({ ...session, selection: parseSelection(selectionText(store.getState().selection)) })
+    for (const part of Object.keys(stepped)) {
+      const [expected, actual] = [stepped, selected].map((screen) => JSON.stringify(screen[part]))
+      if (actual !== expected) problems.push(`The ${part} of ${row.id} "${row.label}" is ${actual}, not ${expected}`)
+    }
+  }
+  store.setState({ view: before.view, selection: before.selection })
+  return problems
+}
