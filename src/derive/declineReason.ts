@@ -12,8 +12,7 @@ import { appAt, appsAt } from './trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask, misfitsOf } from '#model/demand.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { summarizeBatchTasks } from './why/batchTasks.ts'
-import { diagnose } from './why/explain.ts'
-import { mainMisfit } from './why/mainMisfit.ts'
+import { diagnoseAtDecline, mainMisfit } from './why/mainMisfit.ts'
 
 /** `subject`: the app or task that did not fit, or whose launch is delayed. */
 export type DeclineReason =
@@ -78,7 +77,7 @@ function finderForMarathon(moment: TraceMoment, spec: MarathonSpec, candidate?: 
 function finderForApp(snapshot: AppPoint, spec: MarathonSpec, moment: TraceMoment): ReasonFinder {
   const { id: subject, offers: unusedOffers = [], tasks, delayUntilMs } = snapshot
   const recordedMisfits = new Map(unusedOffers.map(({ offer, reasons }) => [offer, reasons]))
-  const diagnosis = once(() => diagnose(moment, { app: subject }))
+  const diagnosis = once(() => diagnoseAtDecline(moment, subject))
   const demand = demandOfApp(snapshot.app, spec.flags)
   const firstMisfitOf = makeResourceCheck(demand)
   const isBackingOff = waitsForOffer(snapshot) && (delayUntilMs ?? 0) > moment.at

@@ -170,7 +170,7 @@ export function returningAgent(moment: TraceMoment): string | undefined {
 }
 
 /** Agents that the scenario has started by that time, including those that `addAgent` actions have added. */
-export function agentsStartedBy({ scenario, at }: TraceMoment): readonly AgentSpec[] {
+export function agentsStartedBy({ scenario, at }: Pick<TraceMoment, 'scenario' | 'at'>): readonly AgentSpec[] {
   const additions = scenario.actions.filter((action) => action.do === 'addAgent').filter(({ atMs }) => atMs <= at)
   return [...scenario.agents.filter(({ startAtMs }) => startAtMs <= at), ...additions.map(addedAgent)]
 }

@@ -6,10 +6,10 @@ import { placementOf } from '#derive/story/placement.ts'
 import { storyWords } from '../storyWords.ts'
 import { captionOf, DECIDING_FRAME, framesOf } from './frames.ts'
 
-const ONLY_ONE = 'Only agent-2 is big enough, so Marathon takes that offer.'
+const ONLY_ONE = 'Only agent-2 is big enough, so Marathon accepts that offer.'
 
 it.each([
-  [1, [0, 0, 0], 'running', '3 offers are big enough. Marathon takes the first, agent-1.'],
+  [1, [0, 0, 0], 'running', '3 offers are big enough. Marathon accepts the first, agent-1.'],
   [2, [1, 0, 1], 'running', ONLY_ONE],
   [3, [2, 0, 2], 'running', ONLY_ONE],
   [4, [3, 0, 3], 'running', ONLY_ONE],

@@ -96,6 +96,26 @@ it('names the caption’s cause on the agents and in the declines, although a co
   expect(reasonOf({ id: run.trace.body(ordinal).offerIds[0], resources: '' }).reason).toBe('InsufficientCpus')
 })
 
+it('does not blame a constraint for an agent that another app has just filled', () => {
+  const submit = (atMs, app) => ({ atMs, do: 'submitApp', framework: 'marathon', app: { cmd: 'sleep 999', ...app } })
+  const agents = [
+    { id: 'a', resources: 'cpus:1;mem:1024' },
+    { id: 'b', resources: 'cpus:2;mem:1024' },
+    { id: 'c', resources: 'cpus:1;mem:1024' },
+  ]
+  const web = { cpus: 2, portDefinitions: [], constraints: [['hostname', 'IS', 'c']] }
+  const run = runOf(agents, web, submit(20_000, { id: '/api', cpus: 2, portDefinitions: [] }))
+  const ordinal = sentDeclines(run).find((i) => run.trace.at[i] > 20_000 && declinesIn(run.trace, [i]).has('a'))
+  const reasonOf = declineReasonFinder({ ...run, ordinal, at: run.trace.at[ordinal] }, 'marathon', { id: '/web' })
+  expect(reasonOf({ id: run.trace.body(ordinal).offerIds[0], resources: '' }).reason).toBe('InsufficientCpus')
+})
+
+it('leaves space for an agent that an action adds', () => {
+  const add = { atMs: 30_000, do: 'addAgent', agent: { id: 'late', resources: 'cpus:4;mem:1024' } }
+  const run = runOf([{ id: 'agent', count: 3 }], { cpus: 20 }, add)
+  expect(sceneAt(run, 40_000, { room: 310 }).height).toBeLessThanOrEqual(310)
+})
+
 it('has no note about a waiting app while another app is the subject', () => {
   const scene = sceneAt(runOf([{ id: 'agent' }], { cpus: 20 }), 20_000, {
     subject: { framework: 'marathon', app: '/api' },

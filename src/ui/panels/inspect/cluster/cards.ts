@@ -5,6 +5,7 @@
 import type { AgentView } from '#derive/cluster/agents.ts'
 import { agentsByPlace, countPlaces } from '#derive/cluster/places.ts'
 import { amountText } from '#derive/text/amounts.ts'
+import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { hasRivals } from '#store/session/scenarioFacts.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
@@ -34,8 +35,8 @@ import { waitingHeight, waitingScene } from './waitingInstances.ts'
  * that join later and a row for a waiting app, or two rivals' queues, so that it is the same at every moment.
  */
 export function fitCards(scenario: Scenario, room: number): { readonly shape: CardShape; readonly height: number } {
-  const { agents } = scenario
   if (room === Infinity) return { shape: TALLEST_CARD, height: room }
+  const agents = agentsStartedBy({ scenario, at: Infinity })
   if (agents.length >= MIN_AGENTS_FOR_TILES) return { shape: LOWEST_CARD, height: room }
   const around = waitingHeight(hasRivals(scenario) ? 2 : 1) + countPlaces(agents) * PLACE_HEAD_HEIGHT
   const sized = CARD_SHAPES.map((shape) => ({ shape, height: around + agents.length * cardPitch(shape) }))
