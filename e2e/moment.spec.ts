@@ -19,7 +19,7 @@ test('a click on a chapter takes the page there, and its triangle only unfolds i
   await expect(overview.caption.getByRole('heading').first()).toHaveText(headline)
   expect((await mesoscope.state()).record).toBe(added.record)
   await launch.click()
-  await expect(overview.region.locator('.row.current')).toContainText('running')
+  await expect(overview.rows.last()).toContainText('running')
   expect((await mesoscope.state()).record).toBe(launched.record)
 })
 

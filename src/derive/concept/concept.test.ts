@@ -184,9 +184,11 @@ describe('labels of messages', () => {
     }
   })
 
-  it('avoid boxes only if the message is older', () => {
+  it('move off a box, or are left out if the message is older', () => {
     expect(placeMessageLabels([request(1, 300, 140, true)], room)).toEqual([])
-    expect(placeMessageLabels([request(1, 300, 140)], room)).toHaveLength(1)
+    const [{ left, top }] = placeMessageLabels([request(1, 300, 140)], room)
+    const rect = { x: left, y: top, width: 110, height: LABEL_HEIGHT_PX }
+    expect(room.boxes.filter((box) => rectsOverlap(box, rect))).toEqual([])
   })
 })
 

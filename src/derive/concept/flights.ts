@@ -4,12 +4,13 @@
  * The cursor has both an ordinal and a time (`at`). The transcript lists the records that the user sees, one per row.
  */
 import { historyOf } from '../history/history.ts'
+import { type MessageStyle, messageStyle } from '../records/messageStyle.ts'
 import type { MessageType } from '../records/runIndex.ts'
 import type { Transcript } from '../panels/transcript.ts'
 import type { Cursor } from '../view.ts'
 import type { Box, ConceptComponents } from './components.ts'
 
-export interface Flight {
+export interface Flight extends MessageStyle {
   /** Ordinal of the `sent` record. */
   readonly sent: number
   readonly messageType: MessageType
@@ -104,5 +105,14 @@ function flightOf(
   const from = components.boxOf(sender, receiver, agentOfTask)
   const to = components.boxOf(receiver, sender, agentOfTask)
   if (!from || !to) return []
-  return [{ messageType: run.messageTypeOf(sent), launchStep: trace.stepOf(sent), from, to, ...progress }]
+  return [
+    {
+      ...messageStyle(run, sent),
+      messageType: run.messageTypeOf(sent),
+      launchStep: trace.stepOf(sent),
+      from,
+      to,
+      ...progress,
+    },
+  ]
 }

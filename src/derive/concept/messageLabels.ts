@@ -1,6 +1,6 @@
 /**
  * Places the labels of moving messages in the concept figure, an animated architecture diagram. A label stands next to
- * its message, never overlaps another label, and stays outside the components' boxes if possible.
+ * its message, and never overlaps another label or a component's box.
  */
 import { clamp } from '#base/clamp.ts'
 import type { Rect } from './layout.ts'
@@ -27,9 +27,9 @@ export interface PlacedLabel {
 export const LABEL_HEIGHT_PX = 26
 const GAP_TO_MESSAGE_PX = 13
 const AREA_MARGIN_PX = { x: 4, y: 2 }
-const OFFSET_STEP_PX = LABEL_HEIGHT_PX + 4
+const OFFSET_STEP_PX = (LABEL_HEIGHT_PX + 4) / 3
 /** How far a label is moved if the places beside its message are taken, in the order of trying. */
-const EXTRA_OFFSETS_PX = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * OFFSET_STEP_PX)
+const EXTRA_OFFSETS_PX = Array.from({ length: 13 }, (_, steps) => steps * OFFSET_STEP_PX).flatMap((px) => [px, -px])
 
 interface Area {
   readonly width: number
@@ -43,9 +43,7 @@ export function placeMessageLabels(requests: readonly LabelRequest[], area: Area
   const taken: Rect[] = []
   const labels: PlacedLabel[] = []
   for (const request of requests) {
-    const clearOfLabels = candidateRects(request, area).filter(isClearOf(taken))
-    const clearOfBoxes = clearOfLabels.find(isClearOf(area.boxes))
-    const found = clearOfBoxes ?? (request.isOptional ? undefined : clearOfLabels[0])
+    const found = candidateRects(request, area).find(isClearOf([...taken, ...area.boxes]))
     if (!found) continue
     taken.push(found)
     labels.push({ key: request.key, left: found.x, top: found.y })

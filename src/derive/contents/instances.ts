@@ -6,7 +6,7 @@ import { stepAt, workloadOwner } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import { groupBy, unique } from '../overview/context.ts'
 import { oneTaskPerInstance } from '../overview/facts.ts'
-import { cargoOf, frameworkOf, payloadOf } from './messages.ts'
+import { cargoOf, frameworkOf, payloadOf } from '../records/cargo.ts'
 import type { ContentsContext, Instances, ReportContents, StatusContents, TaskContents } from './types.ts'
 
 export function instanceOf({ workload, id, version }: Task, ordinal: number): Instances {

@@ -155,7 +155,9 @@ function ruleText(words: CardWords, { reason, name, needed }: Unmet): string | n
 }
 
 export function declineCard(words: CardWords, decline: DeclineContents): Card {
-  const { unmet } = decline
+  const unmet = decline.unmet?.isOldVersion
+    ? { ...decline.unmet, name: words.t('oldVersion', { name: decline.unmet.name }) }
+    : decline.unmet
   const resource = unmet && insufficientResource(unmet.reason)
   if (resource && Number(unmet.needed) > Number(unmet.offered)) return shortageCard(words, decline, unmet, resource)
   const rule = unmet && ruleText(words, unmet)

@@ -11,7 +11,7 @@ import { groupBy, unique } from '../overview/context.ts'
 import { appsAt, readSeriesAt } from '../trace/seriesIndex.ts'
 import { demandOfProcess } from '../why/processDemand.ts'
 import { grouped, instanceOf } from './instances.ts'
-import { frameworkOf, payloadOf } from './messages.ts'
+import { frameworkOf, payloadOf } from '../records/cargo.ts'
 import type {
   AcceptContents,
   ContentsContext,
@@ -151,10 +151,18 @@ function unmetNeedOf(
   )
   if (!alike) return null
   const closestFirst = alike.toSorted((a, b) => (Number(b.offered) || 0) - (Number(a.offered) || 0))
-  const { reason, subject, needed = '', offered = '' } = closestFirst[0] ?? alike[0]
+  const { reason, subject, isOldVersion, needed = '', offered = '' } = closestFirst[0] ?? alike[0]
   const isJob = context.scenario.frameworks.find(({ id }) => id === framework)?.kind === 'batch'
   const agents = unique(closestFirst.map(({ agent }) => agent))
-  return { owner: { framework, app: isJob ? null : subject }, name: subject, reason, needed, offered, agents }
+  return {
+    owner: { framework, app: isJob ? null : subject },
+    name: subject,
+    isOldVersion,
+    reason,
+    needed,
+    offered,
+    agents,
+  }
 }
 
 export function declineContents(

@@ -82,6 +82,8 @@ export interface AcceptContents {
 export interface Unmet extends Pick<Instances, 'owner' | 'name'> {
   /** One of Marathon's reasons, such as `InsufficientCpus`. */
   readonly reason: string
+  /** Whether the need is that of an instance which was queued before the app was updated. */
+  readonly isOldVersion?: true | undefined
   readonly needed: string
   readonly offered: string
   readonly agents: readonly string[]

@@ -103,8 +103,8 @@ function answerDetails(context: LabelContext, sent: number, offerId: string): st
 /** Says that there is nothing to launch, or that an app (`subject`) is in backoff or does not fit the offer. */
 function declineReasonText(words: RowWords, decline: DeclineReason): string {
   if (decline.kind === 'idle') return words.t('idle')
-  const { subject } = decline
-  if (decline.kind === 'backoff') return words.t('backoff', { subject })
+  if (decline.kind === 'backoff') return words.t('backoff', { subject: decline.subject })
+  const subject = decline.isOldVersion ? words.t('oldVersionOf', { name: decline.subject }) : decline.subject
   const resource = insufficientResource(decline.reason)
   if (!resource || !Number.isFinite(Number(decline.needed)))
     return words.t('misfit', { subject, reason: words.t(decline.reason) })

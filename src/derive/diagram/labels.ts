@@ -53,6 +53,17 @@ export function messageLabel(context: LabelContext, sent: number, arrival: numbe
   return { label: withDetails(withGloss(context, sent, name), details), shortLabel: withDetails(name, details) }
 }
 
+/** For the Overview: "acknowledge update: starting". Null if the record has no name in plain words. */
+export function plainMessageLabel({ run, words }: Pick<LabelContext, 'run' | 'words'>, record: number) {
+  if (!run.isMessage(record)) return null
+  const { figure } = run.messageTypeOf(record)
+  const name = words.maybe(`message.${figure}`, {}, /* fallback */ '')
+  if (name === '') return null
+  const state = taskStateIn(run, record)
+  const label = state ? name + words.colon + words.maybe(`task.${state}`, {}, state) : name
+  return { label, shortLabel: label }
+}
+
 /** The Mesos task state in the body of a status message or of a call within a program, if it has one. */
 function taskStateIn(run: RunIndex, sent: number): string | undefined {
   if (run.messageTypeOf(sent).kind !== 'status' && !run.isInternalCall(sent)) return undefined

@@ -12,6 +12,8 @@ import type { OverviewRow } from '../overview/chapter.ts'
 import type { ViewOptions } from '../view.ts'
 import { DEPTH } from '../records/depths.ts'
 import { rowEventOf } from '../records/effects.ts'
+import { plainMessageLabel } from './labels.ts'
+import { withPhases } from './phases.ts'
 import { standaloneRow } from './rows.ts'
 import { buildStateMark } from './stateMarks.ts'
 import type { DiagramBody, DiagramRow, Lane, StateMark } from './types.ts'
@@ -50,11 +52,12 @@ function rowsToDraw(context: OverviewDiagramContext, view: ViewOptions, chapterR
   const regularRows = chapterRows.map((row) => withRemarkAndTime(context, withMarks(context, row)))
   const extraRows = extraRecords(context, chapterRows)
     .filter((record) => !regularRows.some((row) => showsRecord(context, row, record)))
-    .map((record) => withoutOutOfOrderMarks(extraRow(context, view, record), regularRows))
+    .map((record) => ({ ...extraRow(context, view, record), ...plainMessageLabel(context, record) }))
+    .map((row) => withoutOutOfOrderMarks(row, regularRows))
   const sorted = sortedByArrival(regularRows, extraRows)
   const rowsAndPauses = withPauses(context, withUniqueMarks(context, sorted))
   // A delayed message's arrow slopes down from an earlier row. It stores that row's index, so this step comes last.
-  return withSlopes(context, rowsAndPauses)
+  return withSlopes(context, withPhases(context.run, rowsAndPauses))
 }
 
 function showsRecord({ run }: OverviewDiagramContext, row: DiagramRow, record: number): boolean {

@@ -5,14 +5,15 @@
 import { getOrAdd } from '#base/collections.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { knownInstances, ownerOfMessage } from '../records/instances.ts'
+import { type MessageStyle, messageStyle } from '../records/messageStyle.ts'
 import { type LabelContext, messageLabel } from './labels.ts'
 import type { RowList } from './rowList.ts'
 import type { DiagramRow } from './types.ts'
 
 type Context = LabelContext & { readonly list: RowList }
 type Labels = Pick<DiagramRow, 'label' | 'shortLabel'>
-/** The owner is the app or framework that gives a row its colour. */
-type LabelAndOwner = Labels & Pick<DiagramRow, 'owner'>
+/** The owner is the app or framework that a row is about. */
+type LabelAndOwner = Labels & MessageStyle & Pick<DiagramRow, 'owner'>
 
 const CACHE = new WeakMap<RowList, Map<string, LabelAndOwner>>()
 const MAX_CACHED_LABELS = 500
@@ -23,6 +24,7 @@ export function labelAndOwner(context: Context, sent: number, arrival: number | 
   if (cache.size > MAX_CACHED_LABELS) cache.clear()
   return getOrAdd(cache, cacheKey(context, sent, arrival), () => ({
     ...withAgentIfLaneIsShared(context, sent, messageLabel(context, sent, arrival)),
+    ...messageStyle(context.run, sent),
     owner: ownerOfMessage(context.run, sent),
   }))
 }

@@ -155,7 +155,6 @@ function messageFields(context: RowContext, sent: number, arrival: number | null
   return {
     ...ROW_DEFAULTS,
     ...labelAndOwner(context, sent, arrival),
-    shape: kind === 'decline' || kind === 'status' ? kind : ('message' as const),
     isTrouble: kind === 'fault',
     ...(delayMs > 0 && { remark: words.t('delayed', { span: words.duration(delayMs) }) }),
   }

@@ -4,6 +4,7 @@
  */
 import type { Chapter, OverviewArrow, OverviewRow, PlaybackStop } from '../overview/chapter.ts'
 import type { LaneGroup } from '../records/participants.ts'
+import type { Owner } from '../trace/owners.ts'
 import type { Follow } from '../view.ts'
 
 /** The index of a trace record. The cursor is the record that the user is at. */
@@ -56,6 +57,9 @@ export interface Fold {
   readonly isOpen: boolean
 }
 
+/** The part of a launch that a row of the Overview belongs to. `other` has no name in the diagram. */
+export type Phase = 'connect' | 'request' | 'offer' | 'decision' | 'launch' | 'status' | 'other'
+
 /** What only the Overview's rows know of themselves. */
 type OverviewFacts = Partial<Pick<OverviewRow, 'drawnLabel' | 'events' | 'tasks' | 'decision'>>
 
@@ -78,6 +82,14 @@ export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' |
   /** The most important state change on each lane. */
   readonly marks?: readonly StateMark[]
   readonly fold?: Fold
+  /** The app or framework in whose colour the row is drawn. Without one it is grey. */
+  readonly colorOwner?: Owner | null
+  /** Set on all rows of the Overview, and on no others. */
+  readonly phase?: Phase
+  /** Only in the Overview: what the first arrow carries, drawn as a small block on it. */
+  readonly block?: 'offer' | 'task'
+  /** Whether the step numbers are left out, because a newer status row shows them. */
+  readonly hidesSteps?: boolean
 }
 
 /** An entry of the Follow menu, which filters the rows by one app or instance. */

@@ -8,7 +8,7 @@
  * - `subjects`: the records, lanes and state changes that a lesson points at;
  * - `image`: set for a static picture, which has only the open chapter and no controls.
  */
-import type { DiagramRow, Fold, Lane, StateMark } from '#derive/diagram/types.ts'
+import type { DiagramBody, DiagramModel, DiagramRow, Fold, Lane, StateMark } from '#derive/diagram/types.ts'
 import { withChapterBelow } from '#derive/moment/chapterPlaces.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { type Owner, ownerColorIndex } from '#derive/trace/owners.ts'
@@ -76,17 +76,19 @@ export function Diagram(props: DiagramProps): ReactNode {
   )
   const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
   const listed = withChapterBelow(chapters, openChapterId, props.continuedBelow ?? null)
-  const emphasis = body && emphasize(body, props, isSelectionNew)
   const openChapter = chapters.find(({ id }) => id === openChapterId)
+  const shown = withResultAtSelection(listed, openChapterId, model, props)
+  const emphasis = body && emphasisAndContents(props, body, openChapter, isSelectionNew)
   return (
     <Sequence
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
-      chapters={image ? chapters.filter(({ id }) => id === openChapterId) : withPlaceholders(listed, props)}
+      chapters={image ? chapters.filter(({ id }) => id === openChapterId) : withPlaceholders(shown, props)}
       isContinued={listed !== chapters}
       open={openChapterId}
       lanes={lanes}
       folded={view.folded}
       isDetailed={!isOverview}
+      isOverview={isOverview}
       fixedWidth={image?.width}
       headers={{
         ...(isOverview ? {} : headerHandlers(props)),
@@ -105,7 +107,6 @@ export function Diagram(props: DiagramProps): ReactNode {
           transition,
           body,
           flight,
-          contents: chooseContents({ ...props, ...emphasis, body, owner: openChapter?.owner }),
           stackRows: props.stackRows,
           markers: markersInOpenChapter,
           fromMs: openChapter?.fromMs,
@@ -123,6 +124,29 @@ export function Diagram(props: DiagramProps): ReactNode {
       {image ? null : <Footer {...{ body, view, onView }} />}
     </Sequence>
   )
+}
+
+/** The open chapter's line says how far it had come at the selected row. */
+function withResultAtSelection(chapters: readonly Chapter[], openId: string | null, model: DiagramModel, props: DiagramProps) {
+  const { selection, ordinal, statusOrdinal = ordinal, hidesCauses } = props
+  const isEarlier = typeof selection === 'number' && statusOrdinal < ordinal && !hidesCauses
+  const earlier = isEarlier && model.chaptersAt(statusOrdinal).find(({ id }) => id === openId)
+  if (!earlier) return chapters
+  const { result, isResultTrouble } = earlier
+  return chapters.map((chapter) => (chapter.id === openId ? { ...chapter, result, isResultTrouble } : chapter))
+}
+
+function emphasisAndContents(
+  props: DiagramProps,
+  body: DiagramBody,
+  chapter: Chapter | undefined,
+  isSelectionNew: boolean,
+) {
+  const emphasis = emphasize(body, props, isSelectionNew)
+  const ordinal = typeof props.selection === 'number' ? (props.statusOrdinal ?? props.ordinal) : props.ordinal
+  const contents = chooseContents({ ...props, ...emphasis, ordinal, body, owner: chapter?.owner })
+  const isFinished = contents?.room === 'none' && !props.flight
+  return { ...(isFinished ? emphasize(body, { ...props, isFinished }, isSelectionNew) : emphasis), contents }
 }
 
 function withPlaceholders(chapters: readonly Chapter[], { placeholders = [] }: DiagramProps): readonly Chapter[] {

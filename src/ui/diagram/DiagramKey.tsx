@@ -1,30 +1,57 @@
-/** The diagram's part of the Key dialog: a sample of each kind of arrow and mark. */
+/** The legend of the diagram, for Help and the Key dialog. Its samples are drawn with the diagram's own shapes. */
+import type { DiagramHop, DiagramRow } from '#derive/diagram/types.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../widgets/context.ts'
 import styles from './key.module.css'
+import { RING_RADIUS } from './markLayout.ts'
+import { renderSvgNodes, type SvgNode, svgNode } from './nodes.ts'
+import rowStyles from './rows.module.css'
+import { hopShapes } from './rowShapes.ts'
 
-export function DiagramKey({ className }: { readonly className: string }): ReactNode {
+const [WIDTH_PX, HEIGHT_PX] = [64, 22]
+
+type Sample = Partial<Pick<DiagramRow, 'shape' | 'block'> & Pick<DiagramHop, 'fate' | 'step'>>
+
+function arrowSample(token: string, { shape = 'message', block, fate = 'arrived', step = null }: Sample = {}): SvgNode {
+  const tailX = step === null ? 0 : HEIGHT_PX / 2
+  const hop = { from: '', to: '', fate, step }
+  const placed = { hop, step, direction: 1, senderX: tailX, tailX, receiverX: WIDTH_PX, tipX: WIDTH_PX }
+  const shapes = hopShapes(placed, HEIGHT_PX / 2, /* flown */ 1, { block })
+  return svgNode('g', { class: `sample ${shape}`, style: `--color: var(${token})` }, shapes)
+}
+
+const SAMPLES = [
+  ['offer', arrowSample('--owner-7', { block: 'offer' })],
+  ['launch', arrowSample('--owner-1', { block: 'task' })],
+  ['status', arrowSample('--owner-1', { shape: 'status' })],
+  ['decline', arrowSample('--owner-none', { shape: 'decline' })],
+  ['message', arrowSample('--owner-none')],
+  ['lost', arrowSample('--trouble', { fate: 'lost' })],
+  ['step', arrowSample('--owner-1', { step: 6 })],
+  [
+    'state',
+    svgNode('g', { class: 'mark' }, [svgNode('circle', { cx: WIDTH_PX / 2, cy: HEIGHT_PX / 2, r: RING_RADIUS })]),
+  ],
+] as const
+
+export function DiagramKey({ headingClass }: { readonly headingClass?: string }): ReactNode {
   const { t } = useWords('overview')
   return (
     <>
-      <h3>{t('legend')}</h3>
-      <ul className={className}>
-        {(['message', 'decline', 'status'] as const).map((shape) => (
-          <li key={shape}>
-            <i className={styles.line} data-shape={shape} />
-            {t(`legend.${shape}`)}
+      <h3 className={headingClass}>{t('legend')}</h3>
+      <ul className={styles.legend}>
+        {SAMPLES.map(([name, sample]) => (
+          <li key={name}>
+            <svg
+              ref={(svg) => void (svg && renderSvgNodes(svg, [sample]))}
+              className={rowStyles.rows}
+              width={WIDTH_PX}
+              height={HEIGHT_PX}
+              aria-hidden="true"
+            />
+            <span>{t(`legend.${name}`)}</span>
           </li>
         ))}
-        <li>
-          <b className={styles.step} aria-hidden="true">
-            5
-          </b>
-          {t('legend.step')}
-        </li>
-        <li>
-          <i className={styles.state} />
-          {t('legend.state')}
-        </li>
       </ul>
     </>
   )

@@ -48,7 +48,7 @@ function typeOfNames({ heads, columnWidth }: Columns): 'small' | 'light' | undef
       const roomPx = columnWidth * columns.length - 2 * MARGIN_PX.least - EDGES_PX
       return unbreakableParts(lane.programName).every((part) => widthOf(part, font) <= roomPx)
     })
-  if (columnWidth >= NARROW_COLUMN_PX && fitsIn('600 14px')) return undefined
+  if (columnWidth >= NARROW_COLUMN_PX && fitsIn('600 15px')) return undefined
   return fitsIn('600 12px') ? 'small' : 'light'
 }
 
@@ -84,7 +84,7 @@ export function LaneHeaders(props: LaneHeadersProps): ReactNode {
         undefined
       }
       data-names={typeOfNames(props.columns)}
-      data-tight={(columnWidth < NARROW_COLUMN_PX && timeColumnPx === 0) || undefined}
+      data-tight={(columnWidth < NARROW_COLUMN_PX && (timeColumnPx === 0 || !props.onLaneMenu)) || undefined}
     >
       {heads.map((head) => (
         <ProgramHead key={head.lane.program} {...props} head={head} />

@@ -5,11 +5,14 @@
  */
 import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
-import { useWords } from '../widgets/context.ts'
+import { useApp, useWords } from '../widgets/context.ts'
 import { textMeasurer } from '../widgets/textWidth.ts'
+import { NARROW_PX } from './columns.ts'
+import { SLIDE_MS, slideSpaces, type Spaces, withSpaces } from './contents/cardSpace.ts'
 import type { ShownContents } from './contents/chooseContents.ts'
-import { drawingOf } from './contents/drawCard.ts'
+import { type Drawing, drawingOf } from './contents/drawCard.ts'
 import { HangingContents } from './contents/HangingContents.tsx'
+import { DROP_PX, POINTER_PX } from './contents/placeCard.ts'
 import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
 import { layoutRows, type PlacedRow, type RowLayout, type RowLayoutContext } from './rowStack.ts'
@@ -46,6 +49,8 @@ export interface RowsProps extends Appearance, RowHandlers, Pick<RowLayoutContex
   /** What hangs below the strong row. `isLow`: the diagram has room for only one line of it. */
   readonly contents?: ShownContents | null | undefined
   readonly isLow: boolean
+  /** Whether these are the Overview's rows, which have phases and larger labels. */
+  readonly isOverview?: boolean
   /** The element that scrolls, and its height. */
   readonly area: RefObject<HTMLElement | null>
   readonly height: number
@@ -58,6 +63,11 @@ export function Rows(props: RowsProps): ReactNode {
 
 type WindowProps = RowsProps & { readonly rowWindow: RowWindow }
 
+/** The open chapter's line, which covers the top of the view. */
+const CHAPTER_LINE_PX = 31
+
+const labelPxOf = ({ isOverview, columns }: RowsProps): number => (isOverview && columns.width >= NARROW_PX ? 14 : 13)
+
 function layoutWindow(words: DiagramWords, props: WindowProps): RowLayout {
   const { body, columns, markers = [], rowWindow, times, fromMs } = props
   const { first, end } = rowWindow
@@ -69,46 +79,71 @@ function layoutWindow(words: DiagramWords, props: WindowProps): RowLayout {
     times,
     fromMs,
     heightOf: props.heightOf,
-    widthOf: textMeasurer('600 13px'),
-    plainWidthOf: textMeasurer('400 13px'),
+    widthOf: textMeasurer(`600 ${labelPxOf(props)}px`),
+    plainWidthOf: textMeasurer(`400 ${labelPxOf(props)}px`),
     smallWidthOf: textMeasurer('600 12px'),
     timeText: (ms) => words.t('time.s', { s: times === 'all' ? words.seconds(ms) : words.number(ms / 1000, 0) }),
+    phaseText: (phase) => words.t(`gutter.${phase}`),
+    pauseText: (label) => words.t('row.then', { label }),
     markersAfter: (row) =>
       markers.filter((marker) => rowAboveMarker(marker, drawnRows, hasRowsBelow) === row).map(({ name }) => name),
   })
 }
 
+const spaceFor = (card: Drawing | null): number => (card ? POINTER_PX + card.scene.height + DROP_PX : 0)
+
+/** Whether a card would push one of a lesson's subjects out of the view. */
+function displacesSubject(card: Drawing, { rows }: RowLayout, props: WindowProps): boolean {
+  const subjects = rows.filter(
+    ({ row }, index) =>
+      props.emphasisOf(row, props.rowWindow.first + index).subject ||
+      row.marks?.some(({ ordinal }) => props.subjects?.includes(ordinal)),
+  )
+  const [first, last] = [subjects[0], subjects.at(-1)]
+  if (!first || !last || last.top <= card.row.top) return false
+  const neededPx = last.top + last.height + spaceFor(card) - Math.min(first.top, card.row.top)
+  return neededPx > props.height - CHAPTER_LINE_PX
+}
+
+/** Lays out the card, and finds the space that the rows below it must leave. */
+function layoutContents(words: DiagramWords, layout: RowLayout, props: WindowProps) {
+  const { contents, columns, isLow, colorOf, rowWindow } = props
+  const setting = { words, layout, width: columns.width, isOneLine: isLow, colorOf }
+  const own = contents ? drawingOf(setting, contents.own, contents.atMs) : null
+  const card = own && !displacesSubject(own, layout, props) ? own : null
+  const strong = contents ? layout.rows[contents.index - rowWindow.first] : undefined
+  const isLast = !strong || strong.top === layout.rows.at(-1)?.top
+  const px =
+    contents && !isLast ? Math.max(spaceFor(card), spaceFor(drawingOf(setting, contents.awaited, contents.atMs))) : 0
+  const spaces: Spaces = new Map(strong && px > 0 ? [[strong.row.id, px]] : [])
+  return { setting, card, strong, spaces }
+}
+
 function RowsInWindow(props: WindowProps): ReactNode {
   const { title, columns, target, area, rowWindow } = props
   const svg = useRef<SVGSVGElement>(null)
+  const holder = useRef<HTMLDivElement>(null)
   const words = useWords('overview')
   const { first, above: marginTop, below: marginBottom } = rowWindow
-  const layout = layoutWindow(words, props)
-  const isSubject = ({ row }: PlacedRow, index: number): boolean =>
-    props.emphasisOf(row, first + index).subject === true ||
-    (row.marks ?? []).some(({ ordinal }) => props.subjects?.includes(ordinal))
-  const setting = { words, layout, isSubject, width: columns.width, isOneLine: props.isLow, colorOf: props.colorOf }
-  const card = props.contents ? drawingOf(setting, props.contents.own, props.contents.atMs) : null
+  const { reducedMotion } = useApp()
+  const plain = layoutWindow(words, props)
+  const { setting, card, strong, spaces } = layoutContents(words, plain, props)
+  const layout = withSpaces(plain, spaces)
+  // Rows slide for a step and for a selection, but not after a jump.
+  const isSliding = (Boolean(props.contents?.flight) || target.align === 'nearest') && !reducedMotion()
   useLayoutEffect(() => {
     // A column of the diagram may hold several lanes.
     const lanes = columns.all.flatMap((column) => column.lanes)
     const nameOf = (row: DiagramRow): string => rowName(words, lanes, row)
-    const emphasisOf: Scene['emphasisOf'] = (row, index) => ({
-      ...props.emphasisOf(row, index),
-      underCard: card?.covered.some((placed) => placed.row === row) ?? false,
-    })
-    if (svg.current)
-      drawRows(svg.current, {
-        ...props,
-        layout,
-        first,
-        nameOf,
-        emphasisOf,
-        waitPart: props.contents?.awaited?.part ?? 0,
-      })
+    if (!svg.current) return
+    const waitPart = props.contents?.awaited?.part ?? 0
+    const position = drawRows(svg.current, { ...props, layout, first, nameOf, waitPart })
+    const hasBegun = slideSpaces(svg.current, spaces, isSliding, (shown) => position(withSpaces(plain, shown)))
+    // The card appears when the rows have made way.
+    if (hasBegun) holder.current?.animate({ opacity: [0, 0, 1], offset: [0, 0.7, 1] }, SLIDE_MS)
   })
   const events = useRowEvents(props)
-  useScrolling({ area, svg, layout, rows: rowWindow, target, flightMs: props.flight?.durationMs ?? 0 })
+  useScrolling({ area, svg, layout, rows: rowWindow, target, isSliding, flightMs: props.flight?.durationMs ?? 0 })
   return (
     <>
       {props.overlayOf ? (
@@ -120,7 +155,7 @@ function RowsInWindow(props: WindowProps): ReactNode {
         ref={svg}
         {...events}
         className={styles.rows}
-        style={{ marginTop, marginBottom }}
+        style={{ marginTop, marginBottom, fontSize: labelPxOf(props) }}
         // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing cannot be a fieldset
         role="group"
         aria-label={words.t('messages', { title })}
@@ -129,8 +164,8 @@ function RowsInWindow(props: WindowProps): ReactNode {
         <HangingContents
           shown={props.contents}
           {...setting}
+          {...{ layout, strong, holder }}
           atRest={card}
-          strong={layout.rows[props.contents.index - first]}
           belowPx={marginBottom}
         />
       ) : null}

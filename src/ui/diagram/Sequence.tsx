@@ -12,7 +12,7 @@ import { useWords } from '../widgets/context.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { Chapters, type ChaptersProps } from './Chapters.tsx'
 import { type Column, fitColumns, lifelineLeft, NARROW_PX } from './columns.ts'
-import { LOW_DIAGRAM_PX, ROOM_PX } from './contents/placeCard.ts'
+import { LOW_DIAGRAM_PX, ROOM_PX, roomPxOf } from './contents/placeCard.ts'
 import styles from './diagram.module.css'
 import headStyles from './heads.module.css'
 import { LaneHeaders, type LaneHeadersProps } from './LaneHeaders.tsx'
@@ -36,6 +36,8 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height' | 'isLow'> | null
   /** Whether single messages are shown, with a column of times (the gutter), rather than a summary (the Overview). */
   readonly isDetailed?: boolean
+  /** Whether the rows have phases, which the gutter names. */
+  readonly isOverview?: boolean
   /** For an exported image: its width. It is then as high as its rows, and nothing scrolls. */
   readonly fixedWidth?: number | undefined
   /** Width at the right that the lanes leave free. */
@@ -47,22 +49,22 @@ interface SequenceProps<C> extends ChaptersProps<C> {
 
 export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode {
   const { name, lanes, folded = NOT_FOLDED, headers, rows, isDetailed = false, fixedWidth, isBusy, children } = props
+  const { isOverview = false } = props
   const { t } = useWords('overview')
   const area = useRef<HTMLDivElement>(null)
   const size = useSize(area)
   const section = useRef<HTMLElement>(null)
   const isLow = useSize(section).height < LOW_DIAGRAM_PX && fixedWidth === undefined
-  const room = rows?.contents
-    ? { index: rows.contents.index, px: ROOM_PX[isLow ? 'oneLine' : rows.contents.room] }
-    : undefined
+  const room = rows?.contents ? { index: rows.contents.index, px: roomPxOf(rows.contents.room, isLow) } : undefined
   // The list's end keeps the greatest room, or its scroll position would jump when less is needed.
   const areaStyle = { '--room': `${room ? ROOM_PX.tall : 0}px` } as CSSProperties
   const width = fixedWidth ?? Math.max(0, size.width - (props.asidePx ?? 0))
   // `subjects` are the lanes that a lesson points at. They keep a column of their own.
   const highlighted = headers.subjects ?? NO_LANES
+  const hasGutter = isDetailed || isOverview
   const layout = useMemo(
-    () => fitColumns(lanes, { width, hasGutter: isDetailed, folded, highlighted }),
-    [lanes, width, isDetailed, folded, highlighted],
+    () => fitColumns(lanes, { width, hasGutter, folded, highlighted }),
+    [lanes, width, hasGutter, folded, highlighted],
   )
   const { colorOf } = props
   const title = props.chapters.find(({ id }) => id === props.open)?.label ?? t('title')
@@ -97,7 +99,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
           {rows && width > 0 ? (
             <Rows
               {...rows}
-              {...{ title, columns: layout, colorOf, downSince, area, isLow }}
+              {...{ title, columns: layout, colorOf, downSince, area, isLow, isOverview }}
               target={{ ...rows.target, key: scrollKey, room }}
               height={size.height}
             />

@@ -5,19 +5,23 @@
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { lifelineLeft } from './columns.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
+import { EDGE_PX } from './rowLayout.ts'
 import type { PlacedRow } from './rowStack.ts'
 import { HEAD_PX, labelShapes } from './rowShapes.ts'
 import type { Emphasis, Scene } from './drawRows.ts'
 
 export function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): readonly SvgNode[] {
   const { layout, columns } = scene
-  const bands = layout.rows.flatMap(({ top, height, hops }, i) => {
+  const bands = layout.rows.flatMap(({ top, height, hops, left }, i) => {
     const box = { x: 3, y: top, width: Math.max(0, columns.width - 6), height, rx: 6 }
     // A current row with arrows has a glow along them instead.
-    const { current, marked } = emphases[i] ?? {}
-    if (!marked && !(current && hops.length === 0)) return []
+    const { current, selected, marked } = emphases[i] ?? {}
+    if (left !== undefined || (!marked && !((current || selected) && hops.length === 0))) return []
     return [svgNode('rect', { class: marked ? 'band marked' : 'band', ...box })]
   })
+  const separators = layout.rows
+    .filter(({ hasSeparator }) => hasSeparator)
+    .map(({ top }) => svgNode('path', { class: 'separator', d: `M${EDGE_PX},${top - 0.5}H${columns.width - EDGE_PX}` }))
   const frames = layout.frames.map(({ left, right, top, bottom, label }) =>
     svgNode('g', { class: 'frame' }, [
       // A bookmark's line is a frame of height 0, which SVG would not draw.
@@ -25,8 +29,8 @@ export function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): r
       ...labelShapes(label),
     ]),
   )
-  return Object.entries({ bands, lifelines: lifelines(scene), slopes: slopes(scene), frames }).map(([key, shapes]) =>
-    svgNode('g', { key }, shapes),
+  return Object.entries({ separators, bands, lifelines: lifelines(scene), slopes: slopes(scene), frames }).map(
+    ([key, shapes]) => svgNode('g', { key }, shapes),
   )
 }
 
@@ -54,7 +58,7 @@ function slopes(scene: Scene): readonly SvgNode[] {
       const line = svgNode('path', { class: 'line', d: `M${x0},${y0}C${middle},${y0} ${middle},${y1} ${x1},${y1}` })
       const start = svgNode('circle', { class: 'tip', cx: x0, cy: y0, r: 3 })
       const attributes = { key: `${row.id} ${senderX}`, class: `slope ${row.shape}` }
-      return [svgNode('g', { ...attributes, style: `--kind: ${colorOfRow(row, scene)}` }, [line, start])]
+      return [svgNode('g', { ...attributes, style: `--color: ${colorOfRow(row, scene)}` }, [line, start])]
     }),
   )
 }
@@ -67,4 +71,4 @@ function slopeStart(row: PlacedRow | undefined, senderX: number): readonly [x: n
 }
 
 export const colorOfRow = (row: DiagramRow, { colorOf }: Scene): string =>
-  row.isTrouble ? 'var(--trouble)' : colorOf(row.owner)
+  row.isTrouble ? 'var(--trouble)' : colorOf(row.colorOwner ?? null)

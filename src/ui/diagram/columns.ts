@@ -33,7 +33,7 @@ export interface Columns {
   readonly sharedName: (laneId: string) => string | undefined
   /** Distance between two columns, px. */
   readonly columnWidth: number
-  /** Width of the time gutter at the left, px. */
+  /** Width of the gutter at the left, which holds times and phases, px. */
   readonly gutter: number
   readonly width: number
 }

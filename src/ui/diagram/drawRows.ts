@@ -29,8 +29,8 @@ export interface Emphasis {
   /** A cause or an effect of the selected row. */
   readonly related?: boolean
   readonly dimmed?: boolean
-  /** Hidden, because the contents of an earlier row hang in its place. */
-  readonly underCard?: boolean
+  /** Comes after the selected row. */
+  readonly later?: boolean
 }
 
 export interface Scene extends RowScene {
@@ -51,12 +51,11 @@ export interface Scene extends RowScene {
 /** What a row's element shows, so that a redraw paints only the rows that have changed. */
 const paintKeys = new WeakMap<Element, string>()
 
-export function drawRows(svg: SVGSVGElement, scene: Scene): void {
+/** Returns a function that positions the drawn rows and their background. It is cheap enough to call in every frame. */
+export function drawRows(svg: SVGSVGElement, scene: Scene): (positions: RowLayout) => void {
   const { layout, columns, first, flight } = scene
-  setAttributes(svg, { width: columns.width, height: layout.height })
   const emphases = layout.rows.map(({ row }, i) => scene.emphasisOf(row, first + i))
   const background = ensureLayer(svg, 'ground').attr('aria-hidden', true).node() as SVGGElement
-  renderSvgNodes(background, backgroundShapes(scene, emphases))
   // Tab reaches only one row: the selected one, or else the last.
   const selectedIndex = emphases.findIndex((emphasis) => emphasis.selected)
   const tabbableIndex = selectedIndex < 0 ? emphases.length - 1 : selectedIndex
@@ -64,7 +63,7 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const ids = new Set(layout.rows.map(({ row }) => row.id))
   // After a jump no row stays. Rewriting the old elements in order is then faster than making new ones.
   const isJump = !oldRows.data().some(({ row }) => ids.has(row.id))
-  oldRows
+  const drawn = oldRows
     .data(layout.rows, ({ row }, i) => (isJump ? i : row.id))
     .join('g')
     .each((placed, i, elements) => {
@@ -75,10 +74,23 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
       if (isAnimated) animateRow(element, painted, scene, flight)
       else paintStaticRow(element, painted, scene)
     })
+    .nodes() as SVGGElement[]
+  return (positions) => {
+    setAttributes(svg, { width: columns.width, height: positions.height })
+    renderSvgNodes(background, backgroundShapes({ ...scene, layout: positions }, emphases))
+    positions.rows.forEach(({ top }, i) => setAttributes(drawn[i] as Element, { transform: `translate(0 ${top})` }))
+  }
 }
 
-function attributesOf({ row, top, hops }: PlacedRow, emphasis: Emphasis, scene: Scene) {
-  const flags = Object.entries({ ...emphasis, trouble: row.isTrouble, bold: isBold(emphasis), banded: !hops[0] })
+function attributesOf({ row, hops, left }: PlacedRow, emphasis: Emphasis, scene: Scene) {
+  const flags = Object.entries({
+    ...emphasis,
+    trouble: row.isTrouble,
+    bold: isBold(emphasis),
+    banded: !hops[0],
+    brief: row.phase,
+    beside: left,
+  })
   return {
     role: 'button',
     class: ['row', row.shape, ...flags.filter(([, isSet]) => isSet).map(([name]) => name)].join(' '),
@@ -88,8 +100,7 @@ function attributesOf({ row, top, hops }: PlacedRow, emphasis: Emphasis, scene: 
     'data-marked': emphasis.marked ? '' : null,
     'data-subject': emphasis.subject ? '' : null,
     'aria-pressed': String(row.fold ? row.fold.isOpen : emphasis.selected === true),
-    transform: `translate(0 ${top})`,
-    style: `--kind: ${colorOfRow(row, scene)}`, // The style sheet colours the row's arrows with this variable.
+    style: `--color: ${colorOfRow(row, scene)}`, // The style sheet colours the row's arrows with this variable.
   }
 }
 
@@ -115,7 +126,16 @@ function paintKeyOf(painted: PaintedRow, scene: Scene): string {
   // The geometry includes all arrows between columns. A loop within one column is drawn from the first hop.
   const [loopHop] = row.hops
   const highlightedStateChanges = [scene.transition, scene.subjects]
-  return JSON.stringify([geometryAndTexts, row.shape, loopHop, width, gutter, highlightedStateChanges])
+  return JSON.stringify([
+    geometryAndTexts,
+    row.shape,
+    row.phase,
+    row.block,
+    loopHop,
+    width,
+    gutter,
+    highlightedStateChanges,
+  ])
 }
 
 /** A redraw during the same flight continues it, with the newest layout. */

@@ -22,6 +22,8 @@ export interface Highlights {
     | undefined
   /** Whether the user has unfolded another chapter than the moment's. None of its rows is the current one. */
   readonly isAside?: boolean | undefined
+  /** Whether the page shows a result that waits for nothing. No row is the current one then either. */
+  readonly isFinished?: boolean | undefined
   /** Matches of the search. */
   readonly matches?: ReadonlySet<number> | undefined
   /** Causes and effects of the selection. */
@@ -36,13 +38,13 @@ const IN_FLIGHT_ROWS = 3
 /** `isSelectionNew`: whether the user has set or cleared the selection since the playback cursor last moved. */
 export function emphasize(rows: DiagramBody, highlights: Highlights, isSelectionNew: boolean) {
   const { selectedRow: selectedRowId, matches, related, isDimmed } = highlights
-  const [selectedIndex] = rowIndexesOf(rows, [highlights.selection])
+  const selectedIndex = selectedIndexOf(rows, highlights)
   const [clickedStateIndex] = rowIndexesOf(rows, [highlights.anchor])
   const differenceIndexes = rowIndexesOf(rows, highlights.marked)
   const lessonIndexes = rowIndexesOf(rows, highlights.subjects?.records)
   const isComparison = highlights.marked !== undefined
   // Normally the newest row stands out as the current one, but it must not distract from a lesson or a comparison.
-  const highlightsNewest = lessonIndexes.length === 0 && !isComparison && !highlights.isAside
+  const highlightsNewest = lessonIndexes.length === 0 && !isComparison && !highlights.isAside && !highlights.isFinished
   // A selected row takes its place.
   const currentIndex = highlightsNewest && selectedIndex === undefined ? rows.newest : -1
 
@@ -56,6 +58,7 @@ export function emphasize(rows: DiagramBody, highlights: Highlights, isSelection
       marked: differenceIndexes.includes(index),
       subject: lessonIndexes.includes(index),
       match: showsAnyOf(row, matches),
+      later: !isComparison && index > (selectedIndex ?? Infinity),
       related: !isSelected && isRelated,
       dimmed: !isSelected && (isUnrelated || isDimmed?.(row.owner) === true),
     }
@@ -78,6 +81,14 @@ export function emphasize(rows: DiagramBody, highlights: Highlights, isSelection
   const strongIndex = selectedIndex ?? lessonIndexes.at(-1) ?? currentIndex
   const [strongRow] = strongIndex < 0 ? [] : rows.slice(strongIndex, strongIndex + 1)
   return { emphasisOf, target: chooseScrollTarget(), strongIndex, activeLanes: strongRow ? endsOf(strongRow) : [] }
+}
+
+/** In the Overview, a note and a message may show the same record. The id then says which of them is selected. */
+function selectedIndexOf(rows: DiagramBody, { selection, selectedRow }: Highlights): number | undefined {
+  const [index] = rowIndexesOf(rows, [selection])
+  if (index === undefined || !selectedRow || !rows.slice(index, index + 1)[0]?.phase) return index
+  const indexOfId = rows.slice(0, rows.count).findIndex(({ id }) => id === selectedRow)
+  return indexOfId < 0 ? index : indexOfId
 }
 
 /** The indexes of the rows that show these records. Records without a row are skipped. */

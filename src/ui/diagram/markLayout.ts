@@ -11,10 +11,10 @@ import type { DiagramHop, DiagramRow, StateMark } from '#derive/diagram/types.ts
 import type { WidthOf } from '../widgets/textWidth.ts'
 import type { Columns } from './columns.ts'
 
-export const BADGE_RADIUS = 9
-export const RING_RADIUS = 4
+export const BADGE_RADIUS = 10
+export const RING_RADIUS = 3
 /** From the middle of a ring to its text. */
-export const MARK_TEXT_PX = RING_RADIUS + 5
+export const MARK_TEXT_PX = RING_RADIUS + 7
 const MARK_HEIGHT_PX = 16
 /** From the middle of a badge to whatever stands next to it. */
 const BADGE_CLEARANCE_PX = BADGE_RADIUS + 1
@@ -65,7 +65,7 @@ function wholeArrows(row: DiagramRow, columns: Columns): readonly PlacedHop[] {
   return row.hops.flatMap((hop): PlacedHop[] => {
     const [senderX, receiverX] = [columns.x(hop.from), columns.x(hop.to)]
     if (senderX === undefined || receiverX === undefined || senderX === receiverX) return []
-    const step = Math.abs(receiverX - senderX) >= MIN_BADGE_ARROW_PX ? hop.step : null
+    const step = Math.abs(receiverX - senderX) >= MIN_BADGE_ARROW_PX && !row.hidesSteps ? hop.step : null
     const direction = Math.sign(receiverX - senderX)
     return [{ hop, senderX, receiverX, direction, tailX: senderX, tipX: receiverX, step }]
   })

@@ -8,7 +8,7 @@
  *                      5 s later                     only a text
  *
  * A lane is a component, and `columns.x(lane)` is the x of its lifeline, which several lanes may share. The gutter is
- * the column of times at the left. Where there is no gutter (its width is 0), the time stands on the label's line.
+ * the column of times and phases at the left. Where there is no gutter (its width is 0), the time stands on the label's line.
  */
 import { clamp } from '#base/clamp.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
@@ -27,6 +27,7 @@ const MAX_LABEL_PX = 640
 const MIN_SIDE_LABEL_PX = 100
 const MAX_SIDE_LABEL_LINES = 2
 const HALF_ARROWHEAD_PX = 5
+export const BLOCK_PX = { width: 22, height: 12 }
 const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText: 10 }
 /** A label that is longer than this many widths of the diagram is replaced by its short form. */
 const MAX_LABEL_TO_DIAGRAM_RATIO = 2.8
@@ -100,15 +101,19 @@ function lifelineXOf({ lane, hops: [hop] }: DiagramRow, { columns }: LayoutConte
   return columns.x(lane ?? hop?.to ?? '') ?? columns.x(hop?.from ?? '')
 }
 
-function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutContext): RowParts {
-  const [left, right] = extent(hops.flatMap(({ tailX, tipX }) => [tailX, tipX])) as Range
+function layoutArrowRow({ row, texts, range, marks, hops }: RowInput, ctx: LayoutContext): RowParts {
+  // A status update is labelled where it starts, clear of the numbers of its later hops.
+  const labelledHops = row.phase === 'status' ? hops.slice(0, 1) : hops
+  const [left, right] = extent(labelledHops.flatMap(({ tailX, tipX }) => [tailX, tipX])) as Range
   // A late message was sent after an earlier row (`sentAfter`), and is drawn as a curve from there. The curve would
   // cross a centred label, so the label begins at the arrow's tip instead.
   const lateHop = hops.find(({ hop }) => hop.sentAfter !== undefined)
   const lateLabelMiddle = lateHop && lateHop.tipX + (lateHop.direction * unwrappedWidth(texts, ctx)) / 2
   const label = placeLabel(range, lateLabelMiddle ?? (left + right) / 2, texts, ctx)
-  const hasBadge = hops.some(({ step }) => step !== null)
-  return { marks, hops, ...stackLabelAbove(label, marks, hasBadge ? BADGE_RADIUS : HALF_ARROWHEAD_PX) }
+  // A row keeps its height when a newer one takes over its numbers.
+  const hasBadge = row.hidesSteps || hops.some(({ step }) => step !== null)
+  const halfHeight = hasBadge ? BADGE_RADIUS : row.block ? BLOCK_PX.height / 2 + GAP_PX.tight : HALF_ARROWHEAD_PX
+  return { marks, hops, ...stackLabelAbove(label, marks, halfHeight) }
 }
 
 /** A timer, a loop, or a note with a mark, on the lifeline at `x`. One line if that fits, else the label is on top. */
@@ -159,8 +164,10 @@ function arrangeBesideLifeline({ row, texts, range: [minX, maxX], marks }: RowIn
   const left = Math.min(x - halfClock, ...marks.map((mark) => mark.left))
   const right = Math.max(x + halfClock, ...marks.map((mark) => mark.left + mark.width))
   const [roomLeft, roomRight] = [left - minX, maxX - right]
-  const fitsRight = roomRight >= unwrappedWidth(texts, ctx) + 2 * SYMBOL_PX
-  const direction = fitsRight || roomRight >= roomLeft ? 1 : -1
+  const neededPx = unwrappedWidth(texts, ctx) + 2 * SYMBOL_PX
+  // The Overview usually hides a mark's text, which would leave a gap between the ring and the label.
+  const avoidsMarkText = row.phase && roomLeft >= neededPx && marks.some(({ text, side }) => text && side > 0)
+  const direction = !avoidsMarkText && (roomRight >= neededPx || roomRight >= roomLeft) ? 1 : -1
   const afterMarks = direction > 0 ? right : left
   if (row.shape === 'note') return { direction, labelX: afterMarks + direction * GAP_PX.besideSymbol }
   const symbolX = marks.length === 0 ? x - direction * halfClock : afterMarks + direction * GAP_PX.tight

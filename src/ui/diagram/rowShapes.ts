@@ -8,11 +8,11 @@
  * comes with all positions, in px from its top left corner; `y` is the vertical position of its arrows.
  */
 import { clamp } from '#base/clamp.ts'
-import type { DiagramHop } from '#derive/diagram/types.ts'
+import type { DiagramHop, DiagramRow } from '#derive/diagram/types.ts'
 import type { Columns } from './columns.ts'
 import { BADGE_RADIUS, MARK_TEXT_PX, type PlacedHop, type PlacedMark, RING_RADIUS } from './markLayout.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
-import { EDGE_PX, type Label, LINE_PX, SYMBOL_PX } from './rowLayout.ts'
+import { BLOCK_PX, EDGE_PX, type Label, LINE_PX, SYMBOL_PX } from './rowLayout.ts'
 import type { PlacedRow } from './rowStack.ts'
 
 /** Drawn fraction of an arrow's length. `sent` is still in flight; `unseen` is assumed, as no record shows it. */
@@ -24,9 +24,13 @@ export const DRAWN_FRACTION: Readonly<Record<DiagramHop['fate'], number>> = {
 }
 /** The fraction of a row's animation in which the arrows travel; in the rest, the last state appears. */
 export const ARROW_PHASE = 0.75
-export const HEAD_PX = 9
+export const HEAD_PX = 10
 const MIN_ARROW_PX = 20
 const TIME_WIDTH_PX = 60
+/** Phases are indented like the chapters' lines. */
+const PHASE_TEXT_PX = { x: 14, y: 17 }
+/** The diagonal lines in an offer's block, from its centre. */
+const HATCHING = 'M-11,1l7,-7M-9,5l11,-11M-4,6l12,-12M2,6l9,-9'
 /** Where the baseline of a text lies, relative to the box or line that it belongs to. */
 const BASELINE_PX = { belowLabelTop: 12, belowArrow: 4, belowBadgeCentre: 4.2, aboveRowBottom: 5 }
 const HALF_SPACE_PX = 1.7
@@ -46,9 +50,11 @@ export interface RowScene {
 export function rowShapes(painted: PaintedRow, progress: number, scene: RowScene): readonly SvgNode[] {
   const { label, height, y, hops, marks } = painted
   const { width } = scene.columns
-  const clickTarget = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
+  const { left = 3, right = width - 3 } = painted
+  const clickTarget = { key: 'target', class: 'target', x: left, width: Math.max(0, right - left), height, rx: 6 }
   const shapes = [
     ...dottedLineShapes(painted, scene.columns),
+    ...phaseShapes(painted),
     ...timeShapes(painted, scene.columns),
     ...labelShapes(label, { isBold: painted.isBold, attributes: { 'data-row-label': '' } }),
     ...arrowShapes(painted, progress),
@@ -63,22 +69,30 @@ export function rowShapes(painted: PaintedRow, progress: number, scene: RowScene
 }
 
 /** A pause, or a row of collapsed repetitions (a fold), is a dotted line across the diagram, right of the time. */
-function dottedLineShapes({ row, time, y }: PlacedRow, { width, gutter }: Columns): readonly SvgNode[] {
-  if (row.shape !== 'pause' && row.shape !== 'fold') return []
-  const timeWidth = time === '' ? 0 : Math.max(gutter, TIME_WIDTH_PX)
+function dottedLineShapes({ row, time, y, left }: PlacedRow, { width, gutter }: Columns): readonly SvgNode[] {
+  if ((row.shape !== 'pause' && row.shape !== 'fold') || left !== undefined) return []
+  const timeWidth = time === '' ? gutter : Math.max(gutter, TIME_WIDTH_PX)
   return [svgNode('path', { key: 'rule', class: 'rule', d: `M${timeWidth + EDGE_PX},${y}H${width - EDGE_PX}` })]
 }
 
+function phaseShapes({ row, phaseName }: PlacedRow): readonly SvgNode[] {
+  return phaseName
+    ? [svgNode('text', { key: 'phase', class: `phase ${row.phase}Phase`, ...PHASE_TEXT_PX }, phaseName)]
+    : []
+}
+
 /** If the diagram has a column for times (the gutter), the time is level with the arrow; otherwise, with the label. */
-function timeShapes({ time, label, y, height }: PlacedRow, { gutter }: Columns): readonly SvgNode[] {
+function timeShapes({ row, time, label, y, height, phaseName }: PlacedRow, { gutter }: Columns): readonly SvgNode[] {
   if (time === '') return []
+  const x = row.phase && gutter > 0 ? PHASE_TEXT_PX.x : EDGE_PX
+  if (phaseName) return [svgNode('text', { key: 'time', class: 'time', x, y: PHASE_TEXT_PX.y + LINE_PX }, time)]
   const besideArrow = Math.min(y + BASELINE_PX.belowArrow, height - BASELINE_PX.aboveRowBottom)
   const besideLabel = label.top + BASELINE_PX.belowLabelTop
-  return [svgNode('text', { key: 'time', class: 'time', x: EDGE_PX, y: gutter > 0 ? besideArrow : besideLabel }, time)]
+  return [svgNode('text', { key: 'time', class: 'time', x, y: gutter > 0 ? besideArrow : besideLabel }, time)]
 }
 
 /** The hops of a row travel one after the other. */
-function arrowShapes({ hops, y, isBold }: PaintedRow, progress: number): readonly SvgNode[] {
+function arrowShapes({ row, hops, y, isBold }: PaintedRow, progress: number): readonly SvgNode[] {
   const timePerHop = ARROW_PHASE / hops.length
   return hops.flatMap((placedHop, i) => {
     const flown = progressInInterval(progress, i * timePerHop, timePerHop)
@@ -86,12 +100,28 @@ function arrowShapes({ hops, y, isBold }: PaintedRow, progress: number): readonl
     const followsHopInFlight = hops.slice(0, i).some(({ hop }) => hop.fate === 'sent')
     if (awaitsItsTurn || followsHopInFlight) return []
     const attributes = { key: `hop ${i}`, class: placedHop.hop.fate === 'unseen' ? 'hop assumed' : 'hop' }
-    return [svgNode('g', attributes, hopShapes(placedHop, y, flown, isBold))]
+    return [
+      svgNode(
+        'g',
+        attributes,
+        hopShapes(placedHop, y, flown, { hasGlow: isBold, block: i === 0 ? row.block : undefined }),
+      ),
+    ]
   })
 }
 
+interface HopExtras {
+  readonly hasGlow?: boolean
+  readonly block?: DiagramRow['block']
+}
+
 /** An arrow that grows as `flown` goes from 0 to 1. `direction` is 1 if it points right, and -1 if left. */
-function hopShapes(placed: PlacedHop, y: number, flown: number, hasGlow: boolean): readonly SvgNode[] {
+export function hopShapes(
+  placed: PlacedHop,
+  y: number,
+  flown: number,
+  { hasGlow, block }: HopExtras,
+): readonly SvgNode[] {
   const { hop, direction, tailX, tipX, step } = placed
   // A message that was sent in an earlier row needs only its tip, because `backgroundShapes.ts` draws its sloping line.
   if (hop.sentAfter !== undefined && hop.fate === 'arrived') return [tipShape(tipX, y, direction, hop.fate)]
@@ -100,9 +130,14 @@ function hopShapes(placed: PlacedHop, y: number, flown: number, hasGlow: boolean
   // A lost message looks like any other while it moves. Its tip becomes a cross when it stops.
   const tipStyle = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
   const lineEndX = tipStyle === 'lost' ? x : x - direction * HEAD_PX
+  const lineStartX = tailX + direction * (step === null ? 0 : BADGE_RADIUS)
+  const hasRoomForBlock = Math.abs(x - lineStartX) >= BLOCK_PX.width + 2 * HEAD_PX
   return [
-    ...(hasGlow ? [svgNode('path', { key: 'glow', class: 'glow', d: `M${tailX},${y}H${x}` })] : []),
+    ...(hasGlow
+      ? [svgNode('path', { key: 'glow', class: 'glow', d: `M${tailX - direction * 5},${y}H${x + direction * 2}` })]
+      : []),
     svgNode('path', { key: 'line', class: 'line', d: `M${tailX},${y}H${lineEndX}` }),
+    ...(block && hasRoomForBlock ? [blockShape(block, (lineStartX + x - direction * HEAD_PX) / 2, y)] : []),
     tipShape(x, y, direction, tipStyle),
     ...(step === null ? [] : [badgeShape(tailX, y, step)]),
   ]
@@ -135,13 +170,23 @@ export function labelShapes(
 function tipShape(x: number, y: number, direction: number, fate: DiagramHop['fate']): SvgNode {
   if (fate === 'lost')
     return svgNode('path', { key: 'tip', class: 'cross', d: `M${x - 5},${y - 5}l10,10m0,-10l-10,10` })
-  const d = `M${x},${y}l${-direction * HEAD_PX},-4.5v9z`
+  const d = `M${x},${y}l${-direction * HEAD_PX},-5v10z`
   return svgNode('path', { key: 'tip', class: fate === 'sent' ? 'tip open' : 'tip', d })
+}
+
+/** An offer is hatched, and a task that is not running yet is dashed. */
+function blockShape(block: NonNullable<DiagramRow['block']>, x: number, y: number): SvgNode {
+  const box = { x: -BLOCK_PX.width / 2, y: -BLOCK_PX.height / 2, ...BLOCK_PX, rx: 3 }
+  return svgNode('g', { key: 'block', class: `${block}Block`, transform: `translate(${Math.round(x)} ${y})` }, [
+    svgNode('rect', { class: 'plate', ...box }),
+    svgNode('rect', { class: 'blockFace', ...box }),
+    ...(block === 'offer' ? [svgNode('path', { d: HATCHING })] : []),
+  ])
 }
 
 function badgeShape(x: number, y: number, step: number): SvgNode {
   return svgNode('g', { key: 'step', class: 'step' }, [
-    svgNode('circle', { cx: x, cy: y, r: BADGE_RADIUS }),
+    svgNode('circle', { cx: x, cy: y, r: BADGE_RADIUS - 0.25 }),
     svgNode('text', { x, y: y + BASELINE_PX.belowBadgeCentre }, String(step)),
   ])
 }
@@ -162,7 +207,17 @@ function markShape(placedMark: PlacedMark, y: number, opacity: number, scene: Ro
   const textStart = { x: ringX + side * MARK_TEXT_PX, y: y + BASELINE_PX.belowArrow }
   return svgNode('g', attributes, [
     ...(text === wholeText ? [] : [svgNode('title', { key: 'title' }, wholeText)]),
-    svgNode('rect', { key: 'plate', x: left, y: y - height / 2, width, height, rx: 4, class: text && 'named' }),
+    svgNode('rect', {
+      key: 'target',
+      x: ringX - RING_RADIUS,
+      y: y - height / 2,
+      width: 2 * RING_RADIUS,
+      height,
+      rx: 4,
+    }),
+    ...(text
+      ? [svgNode('rect', { key: 'plate', x: left, y: y - height / 2, width, height, rx: 4, class: 'named' })]
+      : []),
     svgNode('circle', { key: 'ring', cx: ringX, cy: y, r: RING_RADIUS - 0.5 }),
     ...(text ? [svgNode('text', { key: 'text', ...textStart, 'text-anchor': side > 0 ? 'start' : 'end' }, text)] : []),
   ])

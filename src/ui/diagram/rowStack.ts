@@ -2,19 +2,27 @@
  * Stacks the sequence diagram's rows from top to bottom, in px. It also decides which rows show their time, frames the
  * rows of a repeated exchange (such as offer and decline), and adds a line for each marker, a bookmark set by the user.
  */
-import type { DiagramRow } from '#derive/diagram/types.ts'
+import type { DiagramRow, Phase } from '#derive/diagram/types.ts'
 import { extent } from 'd3'
-import type { LayoutContext } from './markLayout.ts'
+import { BADGE_RADIUS, type LayoutContext } from './markLayout.ts'
 import { bottomOf, EDGE_PX, type Label, layoutRow, LINE_PX, placeLabel, type RowParts } from './rowLayout.ts'
 
-const GAP_PX = { tight: 2, normal: 4, aroundFrame: 8, inFrame: 14 }
+const GAP_PX = { tight: 2, normal: 4, aroundFrame: 8, inFrame: 14, besideArrow: 14 }
 /** With `times: 'gaps'`, a row shows its time only if it comes this long after the row above it. */
 const LONG_GAP_MS = 5000
+const TWO_LINES_PX = 38
 
 export interface PlacedRow extends RowParts {
   readonly row: DiagramRow
   readonly top: number
   readonly time: string
+  /** Set on the first row of a phase: the name in the gutter, which may be empty. */
+  readonly phaseName?: string | undefined
+  /** Whether a line above the row separates it from the previous phase. */
+  readonly hasSeparator?: boolean
+  /** Set if the row shares its line with another: where its own part begins or ends. */
+  readonly left?: number
+  readonly right?: number
 }
 
 /** A labelled rectangle: the frame of a repeated exchange, or a marker's line, for which `top` equals `bottom`. */
@@ -38,6 +46,9 @@ export interface RowLayoutContext extends LayoutContext {
   /** The first row has no row above it, so its gap is measured from this time: the start of the episode shown. */
   readonly fromMs?: number | undefined
   readonly timeText: (ms: number) => string
+  readonly phaseText: (phase: Exclude<Phase, 'other'>) => string
+  /** The text of a pause that stands beside an arrow. */
+  readonly pauseText: (label: string) => string
   /** Gives a row more height than its drawing needs. */
   readonly heightOf?: ((row: DiagramRow, ownPx: number) => number) | undefined
   /** Empty space above some rows. */
@@ -58,18 +69,50 @@ export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): 
     const { repeat } = group.at(-1) as DiagramRow
     if (repeat) top += GAP_PX.aroundFrame
     for (const row of group) {
-      const previousMs = placed.findLast((above) => above.row.atMs !== undefined)?.row.atMs
+      const above = placed.at(-1)
+      const pause = above && pauseBeside(above, row, ctx)
+      if (pause) {
+        placed.splice(-1, 1, { ...above, right: pause.left }, pause)
+        continue
+      }
+      const previousMs = placed.findLast((one) => one.row.atMs !== undefined && one.left === undefined)?.row.atMs
       const time = timeLabel(row, previousMs, ctx)
+      const phaseName = phaseNameOf(row, above?.row, ctx)
+      // A frame sets its rows apart already.
+      const hasSeparator = above !== undefined && phaseName !== undefined && !repeat
       const parts = layoutRow(row, time, ctx)
-      top += ctx.gaps?.get(row) ?? 0
-      placed.push({ ...parts, row, top, time })
-      top += ctx.heightOf?.(row, parts.height) ?? parts.height
+      // The time stands below the phase's name.
+      const height = phaseName && time ? Math.max(parts.height, TWO_LINES_PX) : parts.height
+      top += (ctx.gaps?.get(row) ?? 0) + (hasSeparator ? GAP_PX.normal : 0)
+      placed.push({ ...parts, height, row, top, time, phaseName, hasSeparator })
+      top += ctx.heightOf?.(row, height) ?? height
     }
     if (repeat) addDecorationAndAdvance(frameAround(placed.slice(-group.length), repeat.label, ctx))
     for (const name of group.flatMap((row) => ctx.markersAfter?.(row) ?? []))
       addDecorationAndAdvance(markerLine(name, top + GAP_PX.tight, ctx))
   }
   return { rows: placed, frames, height: top + GAP_PX.normal }
+}
+
+function phaseNameOf({ phase }: DiagramRow, above: DiagramRow | undefined, ctx: RowLayoutContext): string | undefined {
+  if (phase === undefined || phase === above?.phase) return undefined
+  return phase === 'other' || ctx.columns.gutter === 0 ? '' : ctx.phaseText(phase)
+}
+
+/** In the Overview, a pause stands at the right of the arrow that it follows. Null if it does not fit there. */
+function pauseBeside(above: PlacedRow, row: DiagramRow, ctx: RowLayoutContext): (PlacedRow & { left: number }) | null {
+  const { hops, marks, top, height, y } = above
+  if (row.shape !== 'pause' || !row.phase || hops.length === 0 || row.repeat || above.row.repeat) return null
+  const left = Math.max(
+    ...hops.map(({ senderX, receiverX }) => Math.max(senderX + BADGE_RADIUS, receiverX)),
+    ...[above.label, ...marks].map((box) => box.left + box.width),
+  )
+  const text = ctx.pauseText(row.drawnLabel ?? row.label)
+  const [from, to] = [left + GAP_PX.besideArrow, ctx.columns.width - EDGE_PX]
+  if (ctx.smallWidthOf(text) > to - from) return null
+  const small = { ...ctx, widthOf: ctx.smallWidthOf, plainWidthOf: ctx.smallWidthOf }
+  const label = { ...placeLabel([from, to], from, { text }, small), top: y - LINE_PX / 2 }
+  return { row, top, height, y, label, left: left + GAP_PX.normal, time: '', marks: [], hops: [] }
 }
 
 function timeLabel({ atMs }: DiagramRow, previousMs: number | undefined, ctx: RowLayoutContext): string {
@@ -81,7 +124,7 @@ function timeLabel({ atMs }: DiagramRow, previousMs: number | undefined, ctx: Ro
 
 /** A frame around everything that the rows draw, with `text` centred below them, inside the frame. */
 function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContext): Decoration {
-  const { width } = ctx.columns
+  const { width, gutter } = ctx.columns
   const contentXs = rows.flatMap(({ label, hops, marks }) => [
     ...[label, ...marks].flatMap((box) => [box.left, box.left + box.width]),
     ...hops.flatMap(({ senderX, receiverX }) => [senderX, receiverX]),
@@ -90,10 +133,10 @@ function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContex
   const last = rows.at(-1) as PlacedRow
   const centreX = (contentLeft + contentRight) / 2
   const labelTop = last.top + last.height + GAP_PX.tight
-  const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], centreX, { text }, ctx), top: labelTop }
+  const label = { ...placeLabel([gutter + EDGE_PX, width - EDGE_PX], centreX, { text }, ctx), top: labelTop }
   return {
     label,
-    left: Math.max(GAP_PX.tight, Math.min(contentLeft, label.left) - GAP_PX.inFrame),
+    left: Math.max(gutter + GAP_PX.tight, Math.min(contentLeft, label.left) - GAP_PX.inFrame),
     right: Math.min(width - GAP_PX.tight, Math.max(contentRight, label.left + label.width) + GAP_PX.inFrame),
     top: (rows[0] as PlacedRow).top - GAP_PX.normal,
     bottom: bottomOf(label) + GAP_PX.normal,

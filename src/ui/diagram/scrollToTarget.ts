@@ -20,33 +20,41 @@ const HEADER_GAP_PX = 3
 /** Browsers round scroll positions. */
 const ROUNDING_PX = 1
 /** Of a longer way only the end is animated, so that the target is in view from the start. */
-const MAX_GLIDE_PX = { up: 120, down: ROOM_PX.usual }
+const MAX_GLIDE_PX = { up: ROOM_PX.tall + 10, down: ROOM_PX.usual }
 
 export interface TargetWithRoom extends ScrollTarget {
   /** Room to keep in view below the row with this index, for its contents. */
   readonly room?: { readonly index: number; readonly px: number } | undefined
 }
 
-/** Takes `glideMs` to get there; with 0 it is there at once. */
+interface ScrollOptions {
+  /** With 0, the target is in view at once. */
+  readonly glideMs: number
+  /** How far the target's first row has just moved down, because the card has changed its place. */
+  readonly movedPx: number
+  /** Whether that row must stay under the pointer, even if its card is then not in view. */
+  readonly isClicked: boolean
+}
+
 export function scrollToTarget(
   area: HTMLElement,
   svg: SVGSVGElement,
   target: TargetWithRoom,
   drawn: DrawnRows,
-  glideMs: number,
+  { glideMs, movedPx, isClicked }: ScrollOptions,
 ): void {
   const svgOffset = topIn(area, svg)
   const headerPx = headerHeightOf(area)
   const { top, bottom: rowsBottom } = extentOfTarget(svg, target, drawn)
-  // A row that has just been clicked stays under the mouse, for the second click of a double click.
-  const isClicked = target.align === 'nearest' && area.matches(':hover') && matchMedia('(hover: hover)').matches
-  const bottom = isClicked ? rowsBottom : Math.max(rowsBottom, bottomOfRoom(target, drawn))
+  const bottom = Math.max(rowsBottom, bottomOfRoom(target, drawn))
 
   // At the position `min`, the target ends at the view's bottom. At `max`, it begins right under the sticky header.
   const min = bottom - area.clientHeight
   const max = top - headerPx
-  const current = area.scrollTop - svgOffset
-  if (target.align === 'nearest' && current >= min && current <= max) return
+  const current = area.scrollTop - svgOffset + movedPx
+  const isInView = current >= min && current <= max
+  if (isClicked || (target.align === 'nearest' && isInView))
+    return movedPx === 0 ? undefined : glideTo(area, svgOffset + current, glideMs)
   const byAlignment = { bottom: min, middle: (min + max) / 2, nearest: Math.max(min, current) }
   const wanted = Math.min(max, byAlignment[target.align]) // A target that is taller than the view shows its start.
 

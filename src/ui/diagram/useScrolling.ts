@@ -7,10 +7,11 @@
  * stale when there is a new `target` to scroll to.
  */
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react'
+import { SLIDE_MS } from './contents/cardSpace.ts'
 import type { RowLayout } from './rowStack.ts'
 import { estimatedRowPx, type RowWindow } from './useRowWindow.ts'
 import { useListener } from '../widgets/useListener.ts'
-import { headerHeightOf, scrollToTarget, type TargetWithRoom, topIn } from './scrollToTarget.ts'
+import { scrollToTarget, type TargetWithRoom, topIn } from './scrollToTarget.ts'
 
 interface ScrollingOptions {
   readonly area: RefObject<HTMLElement | null>
@@ -23,16 +24,13 @@ interface ScrollingOptions {
   readonly target: TargetWithRoom
   /** Duration of the row that is being animated; 0 if none is. */
   readonly flightMs: number
+  /** Whether rows slide to make way for a card, instead of jumping. */
+  readonly isSliding: boolean
 }
 
 export type DrawnRows = Pick<ScrollingOptions, 'layout' | 'rows'>
 
-/** The empty space at the top of a row, which the header may cover. */
-const ROW_PADDING_PX = 4
-/** The list has made room for a new row when its arrow gets up to speed. */
-const GLIDE_MS = 240
-
-export function useScrolling({ area, svg, layout, rows, target, flightMs }: ScrollingOptions): void {
+export function useScrolling({ area, svg, layout, rows, target, flightMs, isSliding }: ScrollingOptions): void {
   const drawn = { layout, rows }
   // The rows and the target for which the scroll position was last correct. The null key forces a first scroll.
   const lastCorrected = useRef<{ drawn: DrawnRows; targetKey: string | null }>({ drawn, targetKey: null })
@@ -40,20 +38,34 @@ export function useScrolling({ area, svg, layout, rows, target, flightMs }: Scro
   const hasNewTarget = (): boolean => lastCorrected.current.targetKey !== target.key
   const isScrollStale = (): boolean => hasWindowMoved() || hasNewTarget()
 
+  // A row that the mouse has clicked stays under the pointer, until the target moves on to another row.
+  const clickedId = useRef<string | null>(null)
+  useListener(svg, 'pointerdown', ({ target: element, pointerType }) => {
+    const row = pointerType === 'mouse' ? (element as Element).closest('[data-row]') : null
+    clickedId.current = row?.getAttribute('data-row') ?? null
+  })
+
   // The list glides for an animated row, and again if that row turns out to be a result, which needs less room.
   const lastScroll = useRef({ row: -1, flightMs: 0 })
   const scrollToNewTarget = (areaElement: HTMLElement, svgElement: SVGSVGElement): void => {
     const { row, flightMs: lastFlightMs } = lastScroll.current
     const isFirst = row < 0
-    const glideMs = isFirst ? 0 : Math.min(GLIDE_MS, flightMs || (row === target.from ? lastFlightMs : 0))
-    scrollToTarget(areaElement, svgElement, target, drawn, glideMs)
+    const isSelection = target.align === 'nearest'
+    const wantedMs = isSelection && isSliding ? SLIDE_MS : flightMs || (row === target.from ? lastFlightMs : 0)
+    const placed = layout.rows[target.from - rows.first]
+    const before = lastCorrected.current.drawn.layout.rows.find((old) => old.row.id === placed?.row.id)
+    if (placed?.row.id !== clickedId.current) clickedId.current = null
+    scrollToTarget(areaElement, svgElement, target, drawn, {
+      glideMs: isFirst ? 0 : Math.min(SLIDE_MS, wantedMs),
+      movedPx: placed && before && !hasWindowMoved() ? placed.top - before.top : 0,
+      isClicked: isSelection && clickedId.current !== null,
+    })
     lastScroll.current = { row: target.from, flightMs }
   }
 
   const onScroll = (): void => {
     if (!area.current || !svg.current || isScrollStale()) return
     const viewportTop = area.current.scrollTop - topIn(area.current, svg.current)
-    hideCoveredRow(svg.current, layout, viewportTop + headerHeightOf(area.current))
     const lacksRowsAbove = rows.first > 0 && viewportTop < 0
     const lacksRowsBelow = rows.end < rows.count && viewportTop + area.current.clientHeight > layout.height
     if (lacksRowsAbove || lacksRowsBelow) rows.moveTo(rowIndexAt(viewportTop, drawn))
@@ -75,14 +87,6 @@ export function useScrolling({ area, svg, layout, rows, target, flightMs }: Scro
     return undefined
   })
   useListener(area, 'scroll', onScroll)
-}
-
-/** Hides the row that the sticky header would cut in half. */
-function hideCoveredRow(svg: SVGSVGElement, layout: RowLayout, headerBottom: number): void {
-  svg.querySelectorAll('.row').forEach((element, i) => {
-    const { top = 0, height = 0 } = layout.rows[i] ?? {}
-    element.toggleAttribute('data-covered', top + ROW_PADDING_PX < headerBottom && top + height > headerBottom)
-  })
 }
 
 /** Index of the row at a position; estimated outside the window. */

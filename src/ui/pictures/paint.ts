@@ -39,9 +39,6 @@ export function paintInto(element: Element, origin: Origin, target: SVGElement):
     const rx = Math.min(Number.parseFloat(css.borderTopLeftRadius) || 0, box.height / 2)
     target.append(createSvgElement('rect', { ...box, rx, fill: css.backgroundColor, ...border }))
   }
-  // A legend's sample of a line is a CSS border, which becomes a path.
-  if (element.matches('i[data-shape]'))
-    target.append(createSvgElement('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(css) }))
   if (element instanceof HTMLInputElement && element.type === 'text') addValue(element, css, box, target)
   if (element instanceof HTMLCanvasElement)
     target.append(createSvgElement('image', { ...box, href: element.toDataURL() }))

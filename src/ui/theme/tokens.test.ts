@@ -87,7 +87,6 @@ function distance(a: string, b: string, eye: keyof typeof SEEN): number {
   return 100 * Math.hypot(x[0] - y[0], x[1] - y[1], x[2] - y[2])
 }
 
-const KINDS = ['control', 'offer', 'launch', 'decline', 'status', 'fault']
 const OWNERS = [1, 2, 3, 4, 5, 6, 7].map((n) => `owner-${n}`)
 const THEMES = [
   ['light', light],
@@ -96,24 +95,6 @@ const THEMES = [
 
 describe.each(THEMES)('the palette in the %s theme', (_name, theme) => {
   const colour = (name: string): string => theme.get(name) ?? '#missing'
-
-  it('draws every kind of message with a contrast of at least 3:1 before and after the cursor', () => {
-    for (const kind of KINDS) {
-      for (const ground of ['canvas', 'ahead']) {
-        expect(contrast(colour(`kind-${kind}`), colour(ground)), kind).toBeGreaterThanOrEqual(3)
-      }
-    }
-  })
-
-  it('keeps kinds distinguishable with every type of colour vision: 12 in OKLab × 100', () => {
-    for (const eye of Object.keys(SEEN) as (keyof typeof SEEN)[]) {
-      for (const [i, a] of KINDS.entries()) {
-        for (const b of KINDS.slice(i + 1)) {
-          expect(distance(colour(`kind-${a}`), colour(`kind-${b}`), eye), `${a}, ${b}, ${eye}`).toBeGreaterThan(12)
-        }
-      }
-    }
-  })
 
   it('draws the beads of lanes with a contrast of at least 3:1', () => {
     const drawn = ['lane-client', 'lane-master', 'lane-agent', 'lane-executor', 'control-edge']
@@ -128,6 +109,7 @@ describe.each(THEMES)('the palette in the %s theme', (_name, theme) => {
         expect(contrast(colour(text), colour(ground)), `${text} on ${ground}`).toBeGreaterThanOrEqual(4.5)
       }
     }
+    expect(contrast(colour('text-quiet'), colour('canvas'))).toBeGreaterThanOrEqual(4.5)
     expect(contrast(colour('on-ink'), colour('ink'))).toBeGreaterThanOrEqual(7)
   })
 

@@ -19,7 +19,7 @@ export function KeyDialog(): ReactNode {
   const { t } = useWords('timeline')
   return (
     <DialogFrame title={t('timeline.keyShort')}>
-      <DiagramKey className={styles.key} />
+      <DiagramKey />
       <h3>{t('title')}</h3>
       <ul className={styles.key}>
         {ALL_VARIANTS.map((variant) => (

@@ -6,6 +6,7 @@ export default {
   idle: 'nothing to launch',
   backoff: '{subject} is in backoff',
   needs: '{subject} needs {needed}',
+  oldVersionOf: 'the old version of {name}',
   misfit: '{reason} for {subject}',
   UnfulfilledRole: 'wrong role',
   UnfulfilledConstraint: 'unmet constraint',

@@ -34,6 +34,7 @@ export default {
   inAll: '{size} in all',
   rest: { one: '{amount} goes back', other: '{amount} go back' },
   'rest.none': 'nothing goes back',
+  oldVersion: 'old {name}',
   bestOffer: 'best offer',
   needs: '{name} needs',
   short: '{amount} short',

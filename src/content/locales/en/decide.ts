@@ -14,7 +14,7 @@ export default {
   'offer.of': 'free on {agent}',
   free: 'free',
   'left.amount': 'Still free: {amount}.',
-  hatched: 'Hatched: used up.',
+  usedUp: 'Grey: used up.',
   'accept.empty': 'Accept',
   'accept.first': 'Put an app into the offer first.',
   accept: 'Accept: run {apps}',

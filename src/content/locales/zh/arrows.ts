@@ -6,6 +6,7 @@ export default {
   idle: '没有任务要启动',
   backoff: '{subject} 正在退避',
   needs: '{subject} 需要 {needed}',
+  oldVersionOf: '{name} 的旧版本',
   misfit: '{subject} {reason}',
   UnfulfilledRole: '角色不符',
   UnfulfilledConstraint: '约束不满足',

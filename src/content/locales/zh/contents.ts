@@ -30,6 +30,7 @@ export default {
   inAll: '共 {size}',
   rest: '退回 {amount}',
   'rest.none': '没有剩余',
+  oldVersion: '旧版 {name}',
   bestOffer: '最大的邀约',
   needs: '{name} 需要',
   short: '缺 {amount}',

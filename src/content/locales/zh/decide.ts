@@ -13,7 +13,7 @@ export default {
   'offer.of': '{agent}的空闲资源',
   free: '空闲',
   'left.amount': '还剩：{amount}。',
-  hatched: '斜线部分已经用掉了。',
+  usedUp: '灰色部分已经用掉了。',
   'accept.empty': '接受',
   'accept.first': '先把一个应用放进邀约。',
   accept: '接受，跑 {apps}',

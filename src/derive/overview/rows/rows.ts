@@ -102,7 +102,7 @@ function shapeOf({ kind, firstEvent }: RowContext, arrows: readonly OverviewArro
   return firstEvent.update ? 'status' : 'message'
 }
 
-/** The framework and app in whose colour a row is drawn; null for a neutral row. */
+/** The framework and app that a row is about; null if there is no single one. */
 function ownerOfRow({
   chapter: { workload, isLargeRound },
   tasks,
@@ -115,10 +115,10 @@ function ownerOfRow({
     const isOneApp = task.app !== '' && tasks.every(({ app }) => app === task.app)
     return { framework: task.framework, app: isOneApp ? task.app : null }
   }
-  // In a chapter about an app or job (`workload`), offers are neutral, because they go to the whole framework.
+  // In a chapter about an app or job (`workload`), offers have no owner, because they go to the whole framework.
   const isAboutOffer = isKind(kind, 'offer', 'decline', 'offerWait', 'offerTimeout')
   if (workload) return isAboutOffer ? null : ownerOfWorkload(workload)
-  // In other chapters, an offer has its framework's colour if several frameworks compete for it.
+  // In other chapters, an offer belongs to its framework if several frameworks compete for it.
   return round?.allocation.isContested ? { framework: round.framework, app: null } : null
 }
 

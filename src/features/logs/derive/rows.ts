@@ -6,12 +6,15 @@
  * line that shows each step, if there is one. Steps 1 to 8 lead up to the task's start and get one row each. Steps 9
  * to 12 are the path of a status update, and share one row for each update.
  */
+import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { OverviewArrow, LaneId, OverviewRow } from '#derive/overview/chapter.ts'
 import { CAUSES, STEP, type Step } from '#features/logs/model/causes.ts'
 import { FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, type Finding } from '#features/logs/model/report.ts'
 import { failedLaunchStep, type LogCase, printedTime, type SayLogs, describeLogFinding } from './cases.ts'
 
-export interface LogRow extends OverviewRow {
+type RowStyle = Pick<DiagramRow, 'colorOwner' | 'block'>
+
+export interface LogRow extends OverviewRow, RowStyle {
   readonly lines: readonly LogLine[]
 }
 
@@ -48,8 +51,19 @@ export function logRows(say: SayLogs, logCase: LogCase): readonly LogRow[] {
       ? failedStepRow(say, name, step, finding)
       : ordinaryStepRow(say, name, step, steps[step]),
   )
-  const owner = app ? { framework: 'scheduler', app } : null // Chooses the rows' colour.
-  return [...stepRows, ...updateAndCauseRows(say, logCase, failedStep)].map((row) => ({ ...row, owner }))
+  const owner = app ? { framework: 'scheduler', app } : null
+  return [...stepRows, ...updateAndCauseRows(say, logCase, failedStep)].map((row) => ({
+    ...row,
+    owner,
+    ...styleOf(row, name),
+  }))
+}
+
+function styleOf({ shape, hops: [hop] }: LogRow, app: string): RowStyle {
+  if (!hop || shape === 'decline' || hop.step === STEP.subscribe) return {}
+  const isOffer = hop.step === STEP.firstOffer || hop.step === STEP.offer
+  const colorOwner = { framework: 'scheduler', app: isOffer ? null : app }
+  return shape === 'status' ? { colorOwner } : { colorOwner, block: isOffer ? 'offer' : 'task' }
 }
 
 /** The status updates in lifecycle order. The cause goes before the first update that kills or ends the task. */

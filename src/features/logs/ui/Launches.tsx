@@ -24,7 +24,8 @@ import { useApp, useWords } from '#ui/widgets/context.ts'
 import styles from './logs.module.css'
 
 /** All apps of a log get the same colour of the palette. */
-const APP_COLOR = 'var(--owner-7)'
+const APP_COLOR = 'var(--owner-1)'
+const SCHEDULER_COLOR = 'var(--owner-7)'
 const ONE_SCHEDULER = [{ id: 'scheduler', kind: 'marathon' }] as const
 /** Whose log feeds each lane (column) of the diagram. `events` is Marathon's event stream. */
 const PROGRAM_BY_LANE: Readonly<Record<string, Program>> = {
@@ -142,7 +143,7 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
           name={chapter.title}
           {...{ chapters, lanes }}
           open={chapter.id}
-          colorOf={(owner) => (owner ? APP_COLOR : 'var(--owner-none)')}
+          colorOf={(owner) => (owner?.app ? APP_COLOR : owner ? SCHEDULER_COLOR : 'var(--owner-none)')}
           timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 'HH:MM:SS'.length)}
           onOpenChapter={openChapter}
           headers={{ statusOf: ({ id }) => ({ text: logFileOfLane(id) }) }}

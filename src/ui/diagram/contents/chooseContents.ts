@@ -48,8 +48,6 @@ interface Choice extends Omit<ContentsRequest, 'at'> {
   readonly body: DiagramBody
   /** Index of the current or selected row, or of a lesson's last subject; -1 if there is none. */
   readonly strongIndex: number
-  /** Id of the selected row. In the Overview, a note and a message may show the same record. */
-  readonly selectedRow?: string | null | undefined
   readonly contentsCursor?: ContentsCursor | undefined
   readonly flight?: Flight | null | undefined
 }
@@ -80,10 +78,8 @@ function awaitedBefore(choice: Choice, before: Cursor, atMs: number): ShownConte
 export function chooseContents(choice: Choice): ShownContents | null {
   const { trace, ordinal, body, strongIndex, contentsCursor: cursor } = choice
   if (!cursor) return null
-  const [strong] = strongIndex < 0 ? [] : body.slice(strongIndex, strongIndex + 1)
-  const isOtherSelected = strong?.events && choice.selectedRow && choice.selectedRow !== strong.id
-  const row = isOtherSelected ? body.slice(0, body.count).find(({ id }) => id === choice.selectedRow) : strong
-  const isNewest = !isOtherSelected && strongIndex >= body.newest
+  const [row] = strongIndex < 0 ? [] : body.slice(strongIndex, strongIndex + 1)
+  const isNewest = strongIndex >= body.newest
   // An earlier row shows its wait as it stood then.
   const then = row && !isNewest ? Math.min(ordinal, row.completeOrdinal) : ordinal
   const atMs = then < ordinal ? (trace.at[then] as number) : cursor.atMs

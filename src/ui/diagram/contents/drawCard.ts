@@ -19,8 +19,6 @@ export interface CardSetting extends Omit<CardRoom, 'maxWidth'> {
   readonly layout: RowLayout
   /** Of the diagram. */
   readonly width: number
-  /** Whether a lesson points at a row. A card never covers such a one. */
-  readonly isSubject: (placed: PlacedRow, index: number) => boolean
 }
 
 export interface Drawing {
@@ -28,28 +26,24 @@ export interface Drawing {
   readonly scene: CardScene
   /** Of the card at rest, from the top of the rows. */
   readonly bottom: number
-  /** The later rows on which it lies. */
-  readonly covered: readonly PlacedRow[]
   readonly kind: Contents['kind']
   readonly text: string
   /** False for a wait, and for a check that no message reports. These fill up in place. */
   readonly isCarried: boolean
 }
 
-/** Null if the row is not drawn, or if the card would hide a lesson's subject. */
+/** Null if the row is not drawn. */
 export function drawingOf(setting: CardSetting, hanging: RowContents | null, atMs: number): Drawing | null {
-  const { words, layout, width, isSubject } = setting
+  const { words, layout, width } = setting
   const placedRow = hanging && layout.rows.find((placed) => placed.row.id === hanging.rowId)
   if (!placedRow) return null
   const row = { ...placedRow, height: hangingY(layout, placedRow) - placedRow.top }
   const card = cardOf(words, hanging.contents, atMs)
   const scene = layoutCard(card, { ...setting, maxWidth: maxCardWidth(width) })
   const bottom = row.top + row.height + POINTER_PX + scene.height
-  const isCovered = ({ top }: PlacedRow): boolean => top > row.top && top < bottom
-  if (layout.rows.some((placed, index) => isCovered(placed) && isSubject(placed, index))) return null
   const { kind } = hanging.contents
   const isCarried = kind !== 'wait' && (kind !== 'check' || row.hops.length > 0)
-  return { row, scene, bottom, covered: layout.rows.filter(isCovered), kind, text: card.text, isCarried }
+  return { row, scene, bottom, kind, text: card.text, isCarried }
 }
 
 /** The card's origin is at the end of the rows, `rowsPx` below their top. Whole pixels keep its text sharp. */

@@ -15,7 +15,7 @@ export const POINTER_PX = 6
 const EDGE_PX = 6
 /** The pointer stays clear of the card's round corners. */
 const CORNER_PX = 16
-const DROP_PX = 8
+export const DROP_PX = 6
 /** The part of a flight in which the card appears. */
 const APPEAR_PART = 0.04
 
@@ -29,12 +29,15 @@ export interface CardPlace {
   readonly hasDropped: boolean
 }
 
+export const roomPxOf = (room: keyof typeof ROOM_PX, isOneLine: boolean): number =>
+  ROOM_PX[isOneLine && room !== 'none' ? 'oneLine' : room]
+
 export const maxCardWidth = (diagramWidth: number): number => diagramWidth - 2 * EDGE_PX
 
 /** Where a row's card hangs. Below the last row of a repeated exchange that is its frame, whose count stays in view. */
 export function hangingY({ rows, frames }: RowLayout, row: PlacedRow): number {
   const bottom = row.top + row.height
-  const nextTop = rows[rows.indexOf(row) + 1]?.top ?? Infinity
+  const nextTop = rows.find(({ top }) => top > row.top)?.top ?? Infinity
   return (
     frames.find((frame) => frame.top <= row.top && frame.bottom > bottom && frame.bottom <= nextTop)?.bottom ?? bottom
   )

@@ -4,6 +4,7 @@ import { COMMAND_GROUPS } from '#store/commands/command.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chordsOf } from '#store/commands/keys.ts'
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import { DiagramKey } from '../../../diagram/DiagramKey.tsx'
 import { Button, Kbd } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
@@ -101,6 +102,9 @@ function GettingStarted(): ReactNode {
           <li key={step}>{t(`help.start.${step}`)}</li>
         ))}
       </ol>
+      <div className={styles.group}>
+        <DiagramKey headingClass="subheading" />
+      </div>
       <section className={styles.group} aria-label={t('help.mouse')}>
         <h3 className="subheading">{t('help.mouse')}</h3>
         <ul>

@@ -29,6 +29,8 @@ const context = {
   smallWidthOf: widthOf,
   times: 'all',
   timeText: String,
+  phaseText: String,
+  pauseText: String,
 } as const
 
 it('leaves a gap beside the retry of a lost message, so that the shared rows are level', () => {

@@ -25,6 +25,7 @@ export function stackRowsBeside(other: OtherRun, side: SideName): typeof layoutR
     let lastOffsetPx = 0
     for (const { left, right } of pairRows(forBothSides((name) => (name === side ? rows : otherRows)))) {
       const [row, partner] = side === 'left' ? [left, right] : [right, left]
+      if (row.shape === 'pause' && row.phase) continue // It may stand beside the row above it.
       const offsetPx = (otherTops.get(partner) ?? 0) - (tops.get(row) ?? 0)
       gaps.set(row, Math.max(0, offsetPx - lastOffsetPx))
       lastOffsetPx = offsetPx

@@ -14,7 +14,7 @@ import type { Flight } from '#derive/concept/flights.ts'
 import { select, type Selection, sort } from 'd3'
 import { textMeasurer } from '../../../widgets/textWidth.ts'
 import styles from './concept.module.css'
-import { crossAt, headPath, isFilled } from './heads.ts'
+import { crossAt, headPath } from './heads.ts'
 
 export interface Picture {
   readonly layout: ConceptLayout
@@ -22,6 +22,7 @@ export interface Picture {
   /** The `sent` of the selected flight. */
   readonly selected: number | null
   readonly label: (flight: Flight) => string
+  readonly colorOf: (flight: Flight) => string
   /** Accessible name of a message. */
   readonly name: (flight: Flight) => string
   readonly onSelect: (sent: number) => void
@@ -39,7 +40,7 @@ export function drawMessages(group: SVGGElement, chipLayer: HTMLElement, picture
     const route = messagePath(picture.layout, flight.from, flight.to)
     return { flight, route, position: pointAlongPath(route, flight.pathFraction) }
   })
-  drawFlights(select(group), placedFlights, picture.selected)
+  drawFlights(select(group), placedFlights, picture)
   drawChips(chipLayer, placedFlights, picture)
 }
 
@@ -68,7 +69,7 @@ function drawChips(parent: HTMLElement, placedFlights: readonly PlacedFlight[], 
     .data(chips, ({ key }) => key)
     .join((enter) => enter.append('button').attr('type', 'button'))
     .attr('class', styles.chip)
-    .style('--kind', ({ messageType }) => `var(--kind-${messageType.kind})`)
+    .style('--kind', picture.colorOf)
     .attr('data-phase', ({ phase }) => phase)
     .attr('data-age', ({ age }) => age)
     .attr('data-sent', ({ sent }) => sent)
@@ -102,26 +103,22 @@ type Group = Selection<SVGGElement, unknown, null, undefined>
 /** The paths of one message: a highlight if it is selected, its whole route, the travelled part, and the arrowhead. */
 function pathsOf({ flight, route, position }: PlacedFlight, selected: number | null) {
   const isLost = flight.phase === 'lost'
-  const { messageType } = flight
   return [
     { className: styles.band, d: flight.sent === selected ? roundedSvgPath(route) : null },
     { className: styles.rest, d: flight.phase === 'delivered' ? null : roundedSvgPath(route) },
     { className: styles.line, d: roundedSvgPath(position.travelled) },
-    {
-      className: styles.head,
-      d: isLost ? crossAt(position) : headPath(messageType.kind, position),
-      isHollow: isLost || !isFilled(messageType),
-    },
+    { className: styles.head, d: isLost ? crossAt(position) : headPath(position) },
   ]
 }
 
-function drawFlights(group: Group, placedFlights: readonly PlacedFlight[], selected: number | null): void {
+function drawFlights(group: Group, placedFlights: readonly PlacedFlight[], { selected, colorOf }: Picture): void {
   group
     .selectAll<SVGGElement, PlacedFlight>('g')
     .data(placedFlights, ({ flight }) => flight.sent)
     .join('g')
     .attr('class', styles.flight)
-    .style('--kind', ({ flight }) => `var(--kind-${flight.messageType.kind})`)
+    .style('--kind', ({ flight }) => colorOf(flight))
+    .attr('data-shape', ({ flight }) => flight.shape)
     .attr('data-kind', ({ flight }) => flight.messageType.kind)
     .attr('data-age', ({ flight }) => flight.age)
     .attr('data-phase', ({ flight }) => flight.phase)
@@ -130,7 +127,6 @@ function drawFlights(group: Group, placedFlights: readonly PlacedFlight[], selec
     .join('path')
     .attr('class', ({ className }) => className ?? null)
     .attr('d', ({ d }) => d)
-    .attr('data-hollow', ({ isHollow }) => (isHollow ? '' : null))
 }
 
 const CORNER_PX = 9

@@ -4,6 +4,7 @@ import type { ConceptComponents } from '#derive/concept/components.ts'
 import type { ConceptLayout } from '#derive/concept/layout.ts'
 import { type Flight, flightsAtCursor, cursorDuringAnimation } from '#derive/concept/flights.ts'
 import { transcriptOf } from '#derive/panels/transcript.ts'
+import { ownerColorIndex } from '#derive/trace/owners.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { showDetails } from '#store/session/sidePanels.ts'
 import { sessionAsShown } from '#store/playback/selectedRow.ts'
@@ -72,5 +73,9 @@ function pictureOf({ components, layout, naming }: FigureContext, session: Sessi
     const description = naming.words.t('message.name', { message: label(flight), from, to })
     return flight.phase === 'delivered' ? description : `${description}, ${naming.words.t(`phase.${flight.phase}`)}`
   }
-  return { layout, flights, selected: selectedMessage, label, name: ariaLabel }
+  const colorOf = ({ phase, messageType, colorOwner }: Flight): string =>
+    phase === 'lost' || messageType.kind === 'fault'
+      ? 'var(--trouble)'
+      : `var(--owner-${colorOwner ? ownerColorIndex(scenario, colorOwner) : 'none'})`
+  return { layout, flights, colorOf, selected: selectedMessage, label, name: ariaLabel }
 }

@@ -4,7 +4,7 @@
  */
 import { lackingResource, type WaitingApp } from '#derive/decide/offerChoice.ts'
 import type { CpusAndMemory } from '#derive/story/amount.ts'
-import type { MouseEvent, ReactNode, RefObject } from 'react'
+import type { CSSProperties, MouseEvent, ReactNode, RefObject } from 'react'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
 import { amountSizeStyle } from './OfferFigure.tsx'
@@ -12,6 +12,7 @@ import { useDrag } from './useDrag.ts'
 
 interface BlockProps {
   readonly app: WaitingApp
+  readonly color: CSSProperties
   /** The part of the offer that is still free. */
   readonly rest: CpusAndMemory
   /** Whether the app is placed in the offer, whose element is `target`. */
@@ -22,7 +23,7 @@ interface BlockProps {
   readonly onRemove: () => void
 }
 
-export function AppBlock({ app, rest, isPlaced, target, onPlace, onRemove }: BlockProps): ReactNode {
+export function AppBlock({ app, color, rest, isPlaced, target, onPlace, onRemove }: BlockProps): ReactNode {
   const { t, amount } = useDecideWords()
   const lack = isPlaced ? null : lackingResource(app, rest)
   const state = isPlaced ? 'in' : lack === null ? 'fits' : 'lacks'
@@ -36,7 +37,7 @@ export function AppBlock({ app, rest, isPlaced, target, onPlace, onRemove }: Blo
     <button
       type="button"
       className={styles.block}
-      style={amountSizeStyle(app)}
+      style={{ ...amountSizeStyle(app), ...color }}
       data-state={state}
       aria-pressed={isPlaced}
       aria-disabled={lack !== null}

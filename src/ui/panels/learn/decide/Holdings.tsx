@@ -4,6 +4,7 @@ import type { CSSProperties, ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
 import styles from './decide.module.css'
 import { type DecideWords, useDecideWords } from './decideWords.ts'
+import { useOwnerColor } from './useOwnerColor.ts'
 
 const GAUGES = [
   { resource: 'cpus', text: 'holds.cpus', unit: 1 },
@@ -19,11 +20,12 @@ interface HoldingsProps {
 
 export function Holdings({ contenders: { total, frameworks }, first, button }: HoldingsProps): ReactNode {
   const { t, number } = useDecideWords()
+  const colorOf = useOwnerColor()
   const byName = frameworks.toSorted((a, b) => (a.framework < b.framework ? -1 : 1))
   return (
     <ul className={styles.contenders}>
       {byName.map(({ used, framework, resource: dominant }) => (
-        <li key={framework} data-first={framework === first || undefined}>
+        <li key={framework} style={colorOf({ framework, app: null })} data-first={framework === first || undefined}>
           <h3>{t(framework === first ? 'holds.first' : 'holds', { framework: frameworkName(framework) })}</h3>
           <div className={styles.gauges}>
             {GAUGES.map(({ resource, text, unit }) => {

@@ -8,6 +8,7 @@ import { type CSSProperties, type ReactNode, type Ref, useLayoutEffect, useRef }
 import { useApp } from '../../../widgets/context.ts'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
+import { useOwnerColor } from './useOwnerColor.ts'
 
 /** Same duration as `--time-moderate-1` in the theme. */
 const SNAP_MS = 150
@@ -36,6 +37,7 @@ export function offerScaleStyle({ offered, waiting }: OfferChoice): CSSPropertie
 
 interface AppRectProps {
   readonly app: WaitingApp
+  readonly color: CSSProperties
   /** Resources used by the apps placed before it. */
   readonly usedBefore: CpusAndMemory
   /** Position at which the block was dropped; null if it was clicked. */
@@ -43,7 +45,7 @@ interface AppRectProps {
 }
 
 /** An app in the offer. It moves from the drop position into its corner. */
-function AppRect({ app, usedBefore, dropRect }: AppRectProps): ReactNode {
+function AppRect({ app, color, usedBefore, dropRect }: AppRectProps): ReactNode {
   const { amount } = useDecideWords()
   const { reducedMotion } = useApp()
   const block = useRef<HTMLDivElement>(null)
@@ -56,7 +58,7 @@ function AppRect({ app, usedBefore, dropRect }: AppRectProps): ReactNode {
   }, [dropRect, reducedMotion])
   const place = { '--x': usedBefore.cpus, '--y': usedBefore.memMb / MB_PER_GB } as CSSProperties
   return (
-    <div ref={block} className={styles.placed} style={{ ...amountSizeStyle(app), ...place }}>
+    <div ref={block} className={styles.placed} style={{ ...amountSizeStyle(app), ...place, ...color }}>
       <span className={styles.label}>
         <b>{app.id}</b>
         <small>{amount(app)}</small>
@@ -84,10 +86,16 @@ interface OfferFigureProps {
 export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigureProps): ReactNode {
   const words = useDecideWords()
   const { t } = words
-  const { offered, waiting } = choice
+  const { framework, offered, waiting } = choice
+  const colorOf = useOwnerColor()
   const leftover = leftoverResources(choice, launch)
   return (
-    <figure ref={ref} className={styles.offer} style={amountSizeStyle(offered)} aria-label={label}>
+    <figure
+      ref={ref}
+      className={styles.offer}
+      style={{ ...amountSizeStyle(offered), ...colorOf({ framework, app: null }) }}
+      aria-label={label}
+    >
       {leftover.cpus > 0 && leftover.memMb > 0 ? (
         <div className={styles.rest} style={amountSizeStyle(leftover)}>
           <span className={styles.label}>
@@ -99,7 +107,17 @@ export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigurePr
       {launch.map((id, n) => {
         const app = waiting.find((candidate) => candidate.id === id)
         const usedBefore = usedBy(choice, launch.slice(0, n))
-        return app && <AppRect key={`${id} ${n}`} app={app} usedBefore={usedBefore} dropRect={drops?.get(id) ?? null} />
+        return (
+          app && (
+            <AppRect
+              key={`${id} ${n}`}
+              app={app}
+              color={colorOf({ framework, app: id })}
+              usedBefore={usedBefore}
+              dropRect={drops?.get(id) ?? null}
+            />
+          )
+        )
       })}
     </figure>
   )

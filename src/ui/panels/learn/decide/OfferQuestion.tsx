@@ -9,6 +9,7 @@ import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
 import { Intro, LayerLabel } from './pageParts.tsx'
 import { OfferFigure, offerScaleStyle } from './OfferFigure.tsx'
+import { useOwnerColor } from './useOwnerColor.ts'
 
 /** Durations of a decline's filter: Mesos' default, Marathon's, and a long one with a noticeable effect. */
 const REFUSE_TIMES_MS = ['5000', '120000', '3600000'] as const
@@ -60,7 +61,8 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
   // Where each dragged app was dropped, so that the figure can animate it into place.
   const [drops, setDrops] = useState<ReadonlyMap<string, DOMRect>>(new Map())
   const target = useRef<HTMLElement>(null)
-  const { waiting, offered } = choice
+  const { framework, waiting, offered } = choice
+  const colorOf = useOwnerColor()
   const rest = leftoverResources(choice, launch)
   const place = (id: string, dropRect: DOMRect | null): void => {
     setDrops(dropRect ? new Map(drops).set(id, dropRect) : new Map())
@@ -86,6 +88,7 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
           <AppBlock
             key={app.id}
             app={app}
+            color={colorOf({ framework, app: app.id })}
             rest={rest}
             isPlaced={launch.includes(app.id)}
             target={target}
@@ -101,7 +104,7 @@ export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
         <h3>{t('offer', { amount: words.amount(offered) })}</h3>
         <p>{t('offer.of', { agent: choice.agent })}</p>
         <OfferFigure ref={target} choice={choice} launch={launch} drops={drops} label={figureLabel} />
-        <p className={styles.left}>{launch.length === 0 ? null : `${restText}${words.gap}${t('hatched')}`}</p>
+        <p className={styles.left}>{launch.length === 0 ? null : `${restText}${words.gap}${t('usedUp')}`}</p>
       </div>
       <AnswerButtons choice={choice} launch={launch} onAnswer={onAnswer} />
       <output className="unseen">{announcement}</output>

@@ -1,6 +1,6 @@
 /** Says what a message carries, whichever API and whichever hop it is on. */
 import { asObjects, fieldOf } from '#base/json.ts'
-import type { RunIndex } from '../records/runIndex.ts'
+import type { RunIndex } from './runIndex.ts'
 
 const NAMES = {
   offer: ['offerCallback', 'ResourceOffersMessage', 'OFFERS', 'resourceOffers'],
