@@ -57,10 +57,7 @@ test.describe('at rest', () => {
       await expect(mesoscope.caption).not.toContainText('It carries')
     })
 
-  test('a selected row has its contents, which cover no row, and a result has none', async ({
-    mesoscope,
-    page,
-  }) => {
+  test('a selected row has its contents, which cover no row, and a result has none', async ({ mesoscope, page }) => {
     await openBefore(mesoscope, 'ACCEPT')
     const accept = await mesoscope.find({ type: 'sent', name: 'ACCEPT' })
     await mesoscope.goto(accept + 450)
@@ -89,7 +86,10 @@ test.describe('at rest', () => {
     await expect.poll(topOfLower).toBeCloseTo(before, 0)
   })
 
-  test('a finished launch fits a laptop, with its phases and without a highlighted row', async ({ mesoscope, page }) => {
+  test('a finished launch fits a laptop, with its phases and without a highlighted row', async ({
+    mesoscope,
+    page,
+  }) => {
     await page.setViewportSize(LAPTOP)
     await openBefore(mesoscope, 'ACCEPT')
     await mesoscope.goto((await mesoscope.find({ type: 'sent', name: 'ACCEPT' })) + 450)

@@ -131,7 +131,7 @@ describe('a late launch and a lost update', () => {
     const rows = run.rows(view)
     const late = rows.find(({ remark }) => remark === 'delayed by 4 s')
     expect(rows[late.hops[0].sentAfter].records).toContain(run.sent('ACCEPT')[0])
-    expect(run.text(view)).toMatch(/agents?(-1)? × master[^]*releases the queued TASK_RUNNING/)
+    expect(run.text(view)).toMatch(/agents?(-1)? × master[^]*releases the queued (TASK_RUNNING|“running”)/)
     expect(run.text(view)).toMatch(/queued (for 10 s|behind)/)
   })
 

@@ -53,14 +53,18 @@ export function messageLabel(context: LabelContext, sent: number, arrival: numbe
   return { label: withDetails(withGloss(context, sent, name), details), shortLabel: withDetails(name, details) }
 }
 
-/** For the Overview: "acknowledge update: starting". Null if the record has no name in plain words. */
-export function plainMessageLabel({ run, words }: Pick<LabelContext, 'run' | 'words'>, record: number) {
-  if (!run.isMessage(record)) return null
-  const { figure } = run.messageTypeOf(record)
-  const name = words.maybe(`message.${figure}`, {}, /* fallback */ '')
-  if (name === '') return null
-  const state = taskStateIn(run, record)
-  const label = state ? name + words.colon + words.maybe(`task.${state}`, {}, state) : name
+/** For the Overview: "acknowledge update". Null if the record has no name in plain words. */
+export function plainMessageLabel(context: LabelContext, record: number) {
+  const { run, words, cursor } = context
+  const name = run.isMessage(record) && words.maybe(`message.${run.messageTypeOf(record).figure}`, {}, '')
+  if (!name) return null
+  const end = run.arrivalOrLossOf(record)
+  const hasArrived = run.hasEndedBy(record, cursor) && run.trace.typeOf(end) !== 'lost'
+  const details = [taskStateIn(run, record) ?? [], detailsOf(context, record, hasArrived ? end : null)].flat()
+  const plainDetails = words
+    .series(details)
+    .replaceAll(/TASK_\w+/g, (state) => words.t('quoted', { text: words.maybe(`task.${state}`, {}, state) }))
+  const label = details.length > 0 ? name + words.colon + plainDetails : name
   return { label, shortLabel: label }
 }
 

@@ -50,9 +50,10 @@ export function overviewBody(
 
 function rowsToDraw(context: OverviewDiagramContext, view: ViewOptions, chapterRows: readonly OverviewRow[]) {
   const regularRows = chapterRows.map((row) => withRemarkAndTime(context, withMarks(context, row)))
+  const labelContext = { ...context, dialect: view.dialect, followsOneInstance: true }
   const extraRows = extraRecords(context, chapterRows)
     .filter((record) => !regularRows.some((row) => showsRecord(context, row, record)))
-    .map((record) => ({ ...extraRow(context, view, record), ...plainMessageLabel(context, record) }))
+    .map((record) => ({ ...extraRow(context, view, record), ...plainMessageLabel(labelContext, record) }))
     .map((row) => withoutOutOfOrderMarks(row, regularRows))
   const sorted = sortedByArrival(regularRows, extraRows)
   const rowsAndPauses = withPauses(context, withUniqueMarks(context, sorted))

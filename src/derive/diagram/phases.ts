@@ -34,6 +34,7 @@ function styleOf(run: RunIndex, { events, records, shape, hops, owner }: Diagram
   const sent = hops.length > 0 ? records.find((record) => run.isSent(record)) : undefined
   const cargo = sent === undefined ? undefined : cargoOf(run, sent)
   const kind = events?.kind ?? (cargo && KIND_BY_CARGO[cargo])
+  if (kind === undefined && shape === 'note') return { phase: 'other' }
   // A wait belongs to the phase that it interrupts.
   if (kind === undefined || kind === 'longWait' || shape === 'pause') return {}
   const isRequest = kind === 'action' && cargo === 'request' && run.to(sent as number).framework !== null

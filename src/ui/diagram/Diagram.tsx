@@ -104,9 +104,7 @@ export function Diagram(props: DiagramProps): ReactNode {
           ...emphasis,
           ...rowHandlers(props),
           subjects: [...lessonRecords, ...lessonStates],
-          transition,
-          body,
-          flight,
+          ...{ transition, body, flight },
           stackRows: props.stackRows,
           markers: markersInOpenChapter,
           fromMs: openChapter?.fromMs,
@@ -127,7 +125,12 @@ export function Diagram(props: DiagramProps): ReactNode {
 }
 
 /** The open chapter's line says how far it had come at the selected row. */
-function withResultAtSelection(chapters: readonly Chapter[], openId: string | null, model: DiagramModel, props: DiagramProps) {
+function withResultAtSelection(
+  chapters: readonly Chapter[],
+  openId: string | null,
+  model: DiagramModel,
+  props: DiagramProps,
+) {
   const { selection, ordinal, statusOrdinal = ordinal, hidesCauses } = props
   const isEarlier = typeof selection === 'number' && statusOrdinal < ordinal && !hidesCauses
   const earlier = isEarlier && model.chaptersAt(statusOrdinal).find(({ id }) => id === openId)

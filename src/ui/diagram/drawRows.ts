@@ -89,6 +89,7 @@ function attributesOf({ row, hops, left }: PlacedRow, emphasis: Emphasis, scene:
     bold: isBold(emphasis),
     banded: !hops[0],
     brief: row.phase,
+    grey: !row.colorOwner,
     beside: left,
   })
   return {

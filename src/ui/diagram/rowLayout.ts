@@ -112,7 +112,11 @@ function layoutArrowRow({ row, texts, range, marks, hops }: RowInput, ctx: Layou
   const label = placeLabel(range, lateLabelMiddle ?? (left + right) / 2, texts, ctx)
   // A row keeps its height when a newer one takes over its numbers.
   const hasBadge = row.hidesSteps || hops.some(({ step }) => step !== null)
-  const halfHeight = hasBadge ? BADGE_RADIUS : row.block ? BLOCK_PX.height / 2 + GAP_PX.tight : HALF_ARROWHEAD_PX
+  const halfHeight = hasBadge
+    ? BADGE_RADIUS
+    : row.block || row.phase
+      ? BLOCK_PX.height / 2 + GAP_PX.tight
+      : HALF_ARROWHEAD_PX
   return { marks, hops, ...stackLabelAbove(label, marks, halfHeight) }
 }
 

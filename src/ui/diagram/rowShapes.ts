@@ -134,7 +134,7 @@ export function hopShapes(
   const hasRoomForBlock = Math.abs(x - lineStartX) >= BLOCK_PX.width + 2 * HEAD_PX
   return [
     ...(hasGlow
-      ? [svgNode('path', { key: 'glow', class: 'glow', d: `M${tailX - direction * 5},${y}H${x + direction * 2}` })]
+      ? [svgNode('path', { key: 'glow', class: 'glow', d: `M${tailX - direction * 5},${y}H${x + direction}` })]
       : []),
     svgNode('path', { key: 'line', class: 'line', d: `M${tailX},${y}H${lineEndX}` }),
     ...(block && hasRoomForBlock ? [blockShape(block, (lineStartX + x - direction * HEAD_PX) / 2, y)] : []),
@@ -204,6 +204,8 @@ function markShape(placedMark: PlacedMark, y: number, opacity: number, scene: Ro
     ...(isPointedAt ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
   }
   const wholeText = `${mark.of} ${mark.state}`.trim()
+  // The plate leaves the ring free, where the glow of an arrow ends.
+  const plate = { x: side > 0 ? left + MARK_TEXT_PX : left - 2, width: width - MARK_TEXT_PX + 2 }
   const textStart = { x: ringX + side * MARK_TEXT_PX, y: y + BASELINE_PX.belowArrow }
   return svgNode('g', attributes, [
     ...(text === wholeText ? [] : [svgNode('title', { key: 'title' }, wholeText)]),
@@ -215,9 +217,7 @@ function markShape(placedMark: PlacedMark, y: number, opacity: number, scene: Ro
       height,
       rx: 4,
     }),
-    ...(text
-      ? [svgNode('rect', { key: 'plate', x: left, y: y - height / 2, width, height, rx: 4, class: 'named' })]
-      : []),
+    ...(text ? [svgNode('rect', { key: 'plate', ...plate, y: y - height / 2, height, rx: 4, class: 'named' })] : []),
     svgNode('circle', { key: 'ring', cx: ringX, cy: y, r: RING_RADIUS - 0.5 }),
     ...(text ? [svgNode('text', { key: 'text', ...textStart, 'text-anchor': side > 0 ? 'start' : 'end' }, text)] : []),
   ])

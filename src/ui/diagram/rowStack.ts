@@ -7,7 +7,7 @@ import { extent } from 'd3'
 import { BADGE_RADIUS, type LayoutContext } from './markLayout.ts'
 import { bottomOf, EDGE_PX, type Label, layoutRow, LINE_PX, placeLabel, type RowParts } from './rowLayout.ts'
 
-const GAP_PX = { tight: 2, normal: 4, aroundFrame: 8, inFrame: 14, besideArrow: 14 }
+const GAP_PX = { tight: 2, normal: 4, aroundFrame: 8, inFrame: 14, besideArrow: 8 }
 /** With `times: 'gaps'`, a row shows its time only if it comes this long after the row above it. */
 const LONG_GAP_MS = 5000
 const TWO_LINES_PX = 38

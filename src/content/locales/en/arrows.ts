@@ -19,6 +19,7 @@ export default {
   InsufficientPorts: 'no free port',
   DeclinedScarceResources: 'GPU agent spared',
   instances: '{count} instances',
+  quoted: '“{text}”',
   glossed: '{name} ({gloss})',
   openOffers: { one: '1 offer still open', other: '{count} offers still open' },
   filter: 'filtered for {span}',

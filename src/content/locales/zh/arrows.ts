@@ -19,6 +19,7 @@ export default {
   InsufficientPorts: '端口不足',
   DeclinedScarceResources: '不占用 GPU 节点',
   instances: '{count} 个实例',
+  quoted: '“{text}”',
   glossed: '{name}（{gloss}）',
   openOffers: '{count} 个邀约尚未答复',
   filter: '过滤 {span}',
