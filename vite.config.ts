@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import { licenses } from './tools/licenses.mjs'
@@ -6,11 +7,13 @@ import { contentPolicy } from './tools/policy.mjs'
 import { CHUNKS, compileHints, preloadsOf, sharedWorker } from './tools/chunks.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
 
+const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8')) as { version: string }
 const bundled = licenses({ serviceWorker: true })
 
 /** Configuration of the page: build, development server and preview. */
 export default defineConfig({
   base: './',
+  define: { 'import.meta.env.VERSION': JSON.stringify(version) },
   plugins: [react(), sharedWorker(), compileHints(), firstPaint(), contentPolicy(), offline(), bundled.write],
   worker: { format: 'es', plugins: () => [bundled.collect] },
   build: {

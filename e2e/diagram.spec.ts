@@ -1,4 +1,5 @@
 /** The sequence diagram at all depths. */
+import { readFileSync } from 'node:fs'
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { diagramProblems } from './pages/diagram.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
@@ -111,4 +112,12 @@ test('rows are selected and visited by keyboard, and show causes, matches and ma
   await page.getByRole('search').getByRole('searchbox').fill('accept')
   await page.keyboard.press('Enter')
   await expect(mesoscope.diagram.locator('.match.selected')).toBeInViewport()
+})
+
+test('Help shows the legend and the version', async ({ mesoscope, page }) => {
+  const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'))
+  await mesoscope.open()
+  await page.keyboard.press('?')
+  await expect(mesoscope.dialog.locator('li:has(.offerBlock)')).toContainText('offer')
+  await expect(mesoscope.dialog).toContainText(`Mesoscope ${version}`)
 })

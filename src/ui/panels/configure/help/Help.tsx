@@ -113,6 +113,7 @@ function GettingStarted(): ReactNode {
           ))}
         </ul>
         <h3 className="subheading">{t('help.about')}</h3>
+        <p>{t('help.version', { version: String(import.meta.env['VERSION']) })}</p>
         <p className="secondary">{t('help.aboutText')}</p>
         <a href="./third-party-licenses.txt" target="_blank" rel="license noreferrer">
           {t('help.licenses')}
