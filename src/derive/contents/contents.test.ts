@@ -22,7 +22,7 @@ describe('a launch', () => {
     const texts = contentsAtStops(run).flatMap(({ request, text }) => (request.at > 10_000 && text) || [])
     expect(texts).toEqual([
       'The request: add /web × 3; 1 CPU, 512 MB each',
-      'On offer: agent-1: 4 CPUs, 4 GB; agent-2: 4 CPUs, 4 GB; agent-3: 4 CPUs, 4 GB',
+      'Offered: agent-1: 4 CPUs, 4 GB; agent-2: 4 CPUs, 4 GB; agent-3: 4 CPUs, 4 GB',
       'Accepted: /web × 3 on agent-1, and 1 CPU goes back',
       'Declined: agent-2: 4 CPUs, 4 GB; agent-3: 4 CPUs, 4 GB',
       'To launch: /web × 3; on agent-1',
@@ -64,14 +64,14 @@ describe('a launch', () => {
     const { contents, text } = contentsAtStops(scaled).findLast((stop) => stop.contents?.kind === 'request')
     expect(text).toBe('The request: keep /web × 2, remove /web × 10; 1 CPU, 512 MB each')
     const { pieces, note } = cardOf(WORDS, contents, 0).lines[1]
-    expect([pieces.length, pieces.filter(({ isStruck }) => isStruck).length, note]).toEqual([8, 6, '12 in all'])
+    expect([pieces.length, pieces.filter(({ isStruck }) => isStruck).length, note]).toEqual([8, 6, '12 in total'])
     expect(textsOf(scaled, 'kill')).toEqual(['To kill: /web × 10; on 3 agents'])
   })
 
   it('shows three of many agents, and their total', () => {
     const agents = [{ id: 'agent', count: 40, resources: 'cpus:4;mem:4096' }]
     expect(textsOf(playground([submit(WEB)], 12_000, { agents }), 'offer').at(-1)).toMatch(
-      /agent-3: 4 CPUs, 4 GB; 40 agents: 160 CPUs, 160 GB in all$/,
+      /agent-3: 4 CPUs, 4 GB; 40 agents: 160 CPUs, 160 GB in total$/,
     )
   })
 })
@@ -100,13 +100,13 @@ describe('shares', () => {
   it('are divided by their weights, and name open offers', () => {
     const texts = textsOf(runOf('weighted-roles'), 'shares')
     expect(texts[1]).toMatch(
-      /fwB: 0 % ✓ gets agent-2, holds nothing; fwA: 50 %, 50 % of the CPUs \(all in open offers\)/,
+      /fwB: 0% ✓ gets agent-2, nothing allocated; fwA: 50%, 50% of the CPUs \(all in open offers\)/,
     )
-    expect(texts[2]).toMatch(/fwB: 17 % ✓ gets agent-3, 33 % of the CPUs ÷ weight 2; fwA: 33 %, 33 % of the CPUs$/)
+    expect(texts[2]).toMatch(/fwB: 17% ✓ gets agent-3, 33% of the CPUs ÷ weight 2; fwA: 33%, 33% of the CPUs$/)
   })
 
   it.each([
-    [1, 'skipped: it has just left this rest unused', 'what it left unused when it accepted this agent'],
+    [1, 'skipped: it just left these resources unused', 'what it left unused when it accepted this agent'],
     [20, 'skipped: it has declined this agent', 'it declined this agent earlier'],
   ])('say why a rival with tasks of %i CPUs is skipped, as the caption does', (cpus, drawn, told) => {
     const frameworks = [
@@ -203,7 +203,7 @@ describe('a failing health check', () => {
       ],
     ])
     expect(textAt(run, notes[0], notes[0].request.at + 16_000)).toMatch(/4 failures, not counted/)
-    expect(stops.at(-1).text).toBe(`The health check of /web: 1 failure, ${limit} in a row kill it`)
+    expect(stops.at(-1).text).toBe(`The health check of /web: 1 failure, killed after ${limit} in a row`)
   })
 
   it('is no longer shown once it has passed', () => {

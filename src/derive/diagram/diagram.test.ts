@@ -188,9 +188,7 @@ it('folds the declines of a large cluster, and lets most of its agents share a l
 it('shows at every depth that Marathon exits and is started again while no master leads', () => {
   const run = runOf(cluster([submit('/web', 1), { atMs: 20_000, do: 'crashMaster' }], 60_000))
   for (const view of [{ figure: 'overview' }, { depth: 1 }, { depth: 3 }] as const)
-    expect(run.rows(view).map(rowText).join('\n')).toMatch(
-      /\[master down\][^]*its supervisor starts it again \[scheduler/,
-    )
+    expect(run.rows(view).map(rowText).join('\n')).toMatch(/\[master down\][^]*its supervisor restarts it \[scheduler/)
 })
 
 describe('rows of the Overview', () => {
@@ -208,7 +206,7 @@ describe('rows of the Overview', () => {
   it('show the wait before a scheduler asks for offers again, and the one after', () => {
     const rows = lastChapter(cluster([submit('/web', 1), submit('/api', 1, 12_000)], 20_000)).rows({ figure })
     expect(rows.slice(1, 5).map(({ shape }) => shape)).toEqual(['pause', 'message', 'pause', 'message'])
-    expect(rows[1].label).toContain('until Marathon turns offers back on')
+    expect(rows[1].label).toContain('until Marathon revives offers')
     expect(rows[2].label).toBe('Marathon asks for offers again')
     expect(rows.flatMap(({ marks = [] }) => marks.map(({ state }) => state))).not.toContain('offered')
   })
@@ -227,7 +225,7 @@ describe('rows of the Overview', () => {
       .diagram({ figure })
       .chaptersAt(run.end)
       .find(({ fromMs }) => fromMs === 20_000)
-    expect(run.rows({ figure }, run.end, id).map(rowText).join(' ')).toMatch(/supervisor starts it again.*subscribes/)
+    expect(run.rows({ figure }, run.end, id).map(rowText).join(' ')).toMatch(/supervisor restarts it.*subscribes/)
   })
 })
 

@@ -12,7 +12,7 @@ it('a launch is drawn with short labels, and keeps the whole ones', () => {
       'asks for offers again',
       'offers 3 agents',
       'accepts agent-1',
-      'declines 2 agents: not needed',
+      'declines 2 offers: not needed',
       'launch /web × 3',
       'start /web × 3',
       '/web × 3 starting',

@@ -24,7 +24,7 @@ describe('the lines and rows of chapters', () => {
     const [before, after] = of('/web').map((chapter) => body(chapter).rows.find(({ shape }) => shape === 'decline'))
     expect(before.label).toMatch(/4 CPUs, \/web needs 6 CPUs$/)
     expect(after.label).toMatch(/4 CPUs, the old version of \/web needs 6 CPUs$/)
-    expect(after.drawnLabel).toMatch(/too few CPUs for the old version$/)
+    expect(after.drawnLabel).toMatch(/not enough CPUs for the old version$/)
   })
 
   it('give a framework that starts later a chapter, although nothing else has happened', () => {

@@ -87,7 +87,7 @@ describe('the result of a power-off', () => {
         "agent-1 has rejoined the cluster",
         "Marathon learns that 3 instances of /web had ended at 20 s.",
         "Every app has all its instances.",
-        "The master takes the agent’s word for what still runs there.",
+        "The master trusts the agent’s list of running tasks.",
       ]
     `)
   })

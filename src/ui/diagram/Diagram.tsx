@@ -71,9 +71,6 @@ export function Diagram(props: DiagramProps): ReactNode {
   const isOverview = view.figure === 'overview'
   const isSelectionNew = useIsSelectionNew(props.selection ?? null, ordinal)
   const colorOf = (owner: Owner | null): string => `var(--owner-${owner ? ownerColorIndex(scenario, owner) : 'none'})`
-  const markersInOpenChapter = props.markers?.filter(
-    (marker) => marker.ordinal <= ordinal && model.defaultChapterAt(marker.ordinal) === openChapterId,
-  )
   const { records: lessonRecords = [], states: lessonStates = [], lanes: lessonLanes } = subjects ?? {}
   const listed = withChapterBelow(chapters, openChapterId, props.continuedBelow ?? null)
   const openChapter = chapters.find(({ id }) => id === openChapterId)
@@ -104,9 +101,11 @@ export function Diagram(props: DiagramProps): ReactNode {
           ...emphasis,
           ...rowHandlers(props),
           subjects: [...lessonRecords, ...lessonStates],
-          ...{ transition, body, flight },
+          transition,
+          body,
+          flight,
           stackRows: props.stackRows,
-          markers: markersInOpenChapter,
+          markers: markersIn(openChapterId, model, props),
           fromMs: openChapter?.fromMs,
           times: isOverview ? 'gaps' : 'all', // With `gaps`, only a row after a pause shows its time.
         }
@@ -138,6 +137,9 @@ function withResultAtSelection(
   const { result, isResultTrouble } = earlier
   return chapters.map((chapter) => (chapter.id === openId ? { ...chapter, result, isResultTrouble } : chapter))
 }
+
+const markersIn = (chapterId: string | null, model: DiagramModel, { markers, ordinal }: DiagramProps) =>
+  markers?.filter((marker) => marker.ordinal <= ordinal && model.defaultChapterAt(marker.ordinal) === chapterId)
 
 function emphasisAndContents(
   props: DiagramProps,

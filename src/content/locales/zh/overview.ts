@@ -26,7 +26,7 @@ export default {
   'lane.daemons.detail': '每台主机一个',
   'lane.executors': '执行器',
   'lane.executors.detail': '{count} 个任务运行中',
-  'lane.executors.outOfContact': '{count} 个在运行（{some} 个被放弃）',
+  'lane.executors.outOfContact': '{count} 个在运行（{some} 个不可达）',
   legend: '时序图',
   'legend.offer': '邀约，用框架的颜色',
   'legend.launch': '请求、接受或启动，用应用的颜色',

@@ -3,8 +3,8 @@
  * the row's label depends on the number of groups:
  *
  *     one     declines agent-1: it offers 1 CPU, /api needs 2 CPUs
- *     two     declines agent-1 (too few CPUs), agent-2 (not needed)
- *     more    declines 5 agents: too few CPUs, launch delayed, not needed
+ *     two     declines agent-1 (not enough CPUs), agent-2 (not needed)
+ *     more    declines 5 agents: not enough CPUs, launch delayed, not needed
  *
  * The row belongs to a chapter, an episode of the run, whose `workload` is the app or job that waits for offers. Each
  * of the row's events (`plan.events`) has a `round`, which is one offers message and its answers. An ordinal is the
@@ -28,7 +28,7 @@ type Misfit = Extract<DeclineReason, { kind: 'misfit' }>
 /** Declined offers with the same reason. */
 interface DeclineGroup {
   readonly agents: readonly string[]
-  /** `too few CPUs` */
+  /** `not enough CPUs` */
   readonly brief: string
   /** `it offers 1 CPU, /api needs 2 CPUs` */
   readonly full: string
@@ -49,7 +49,7 @@ export function declineRow(context: RowContext): RowTexts {
     ...texts,
     label: groups.length === 2 ? labelByAgents(context, groups) : texts.label,
     drawnLabel: phrases.t('row.decline', {
-      agents: phrases.agentOrCount(agents),
+      agents: new Set(agents).size > 1 ? phrases.t('offers.count', { count: agents.length }) : params.agents,
       reason: phrases.words.series(briefs),
     }),
     shortLabel: phrases.t('phone.decline', { reason: briefs[0] ?? '' }),
