@@ -142,7 +142,7 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
   await cluster.seek(6900)
   await expect(order).toContainText('memory-hungry runs 3 tasks (67%) and cpu-hungry runs 2 tasks (67%)')
   await mesoscope.more('timeline.allTracks')
-  await expect(page.locator('[data-track=shares]')).toContainText('67 %')
+  await expect(page.locator('[data-track=shares]')).toContainText(/67\s?%/)
   expect(await violationsOf(axeOn(page))).toEqual([])
   await order.getByText(cluster.word('set.quotaAndTasks')).click()
   await cluster

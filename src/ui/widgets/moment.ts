@@ -5,10 +5,9 @@
  * and during a series of seeks, as when the user drags the slider (scrubbing) or holds a key.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Owner } from '#derive/trace/owners.ts'
 import { type Cursor, shownMoment } from '#store/session/session.ts'
 import { rewindForAction, selectedCursor } from '#store/playback/selectedRow.ts'
-import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
+import { useEffect, useLayoutEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { useApp, useBranch, useSessionStore, useSession } from './context.ts'
 import { SeekTracker, UpdateThrottle } from './pacing.ts'
@@ -91,19 +90,4 @@ export function useCursorMoment(): TraceMoment {
 /** What a panel shows: the run at the selected row, or else at the throttled cursor. */
 export function useShownMoment(): TraceMoment {
   return useRunAt(useShownCursor())
-}
-
-/** The app or framework of the diagram's open chapter. A panel that lags behind the cursor gets it when it catches up. */
-export function useChapterOwner({ ordinal }: TraceMoment): Owner | null {
-  const { store, playback } = useApp()
-  const subscribe = useCallback(
-    (onChange: () => void) =>
-      playback.status.subscribe(() => {
-        const { cursor, selection } = store.getState()
-        if (cursor.ordinal === ordinal || selection?.kind === 'record') onChange()
-      }),
-    [store, playback, ordinal],
-  )
-  const getOwner = (): Owner | null => playback.status.getState().owner
-  return useSyncExternalStore(subscribe, getOwner, getOwner)
 }

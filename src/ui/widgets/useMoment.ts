@@ -37,6 +37,11 @@ export function useMoment(): Moment {
   return useMomentAt(store.getState().cursor, flight, isHeld)
 }
 
+/** For a panel that changes only when a message has arrived, such as the cluster. It ignores the row in flight. */
+export function useArrivedMoment(): Moment {
+  return useMomentAt(useThrottledCursor(), null)
+}
+
 function useMomentAt(cursor: Cursor, flight: Flight | null, isHeld = false): Moment {
   const { store, playback, highlight } = useApp()
   const [words, hidesCauses] = [useWords(), useHidesCauses()]

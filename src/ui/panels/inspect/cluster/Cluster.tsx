@@ -14,7 +14,7 @@ import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useApp, useOpenPanels } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
-import { useChapterOwner, useShownMoment } from '../../../widgets/moment.ts'
+import { useArrivedMoment } from '../../../widgets/useMoment.ts'
 import { cardsScene } from './cards.ts'
 import { cardPitch, LOWEST_CARD } from './cardShapes.ts'
 import styles from './cluster.module.css'
@@ -24,7 +24,7 @@ import { agentCardNotes } from './notes.ts'
 import type { Target } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
 import { tilesScene } from './tiles.ts'
-import { selectTarget, useSceneContext, useShownDeclines } from './useCluster.ts'
+import { selectTarget, useSceneContext, useShownDeclines, useSubject } from './useCluster.ts'
 
 const AgentField = lazily(async () => (await import('./AgentField.tsx')).AgentField)
 
@@ -77,10 +77,10 @@ export function Cluster({ agentEditor, room = Infinity }: ClusterProps): ReactNo
   const sceneContext = useSceneContext()
   const { words } = sceneContext
   const { t } = words
-  const moment = useShownMoment()
-  const playingOwner = useChapterOwner(moment)
+  const shown = useArrivedMoment()
+  const moment = shown.now
   const [openGroup, setOpenGroup] = useState<string | null>(null)
-  const focusedOwner = sceneContext.highlight.owner ?? playingOwner
+  const focusedOwner = useSubject(shown)
   // The model's `fit` says, for each agent, whether a waiting instance of the focused owner fits there.
   const model = clusterModel(moment, focusedOwner, useHidesCauses())
   const { agents } = model
@@ -91,7 +91,7 @@ export function Cluster({ agentEditor, room = Infinity }: ClusterProps): ReactNo
   const [used, total] = [sum(reachable, (agent) => agent.used.cpus), sum(reachable, (agent) => agent.total.cpus)]
   const linesFit = agents.length <= MAX_AGENTS_IN_LINES || agents.length * cardPitch(LOWEST_CARD) <= room
   const isTiled = agents.length >= MIN_AGENTS_FOR_TILES || !linesFit
-  const declines = useShownDeclines(moment, !isTiled)
+  const declines = useShownDeclines(shown, !isTiled)
   const openAgent = agents.find(({ id }) => id === sceneContext.highlight.agent)
   const openCard = (
     <>

@@ -3,6 +3,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { hasRivals } from '#store/session/scenarioFacts.ts'
 import { type ReactNode, useRef } from 'react'
 import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts'
+import { useBranchNote } from '../../../widgets/BranchNote.tsx'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
@@ -21,6 +22,7 @@ function AddButtons(): ReactNode {
   const app = useApp()
   const words = useWords('drf')
   const agent = addAgentEntry(app, words)
+  const branchNote = useBranchNote()
   const trigger = (
     <Button variant="link">
       <Icon name="plus" small />
@@ -29,7 +31,7 @@ function AddButtons(): ReactNode {
   )
   return (
     <div className={styles.add} data-not-exported>
-      <Button variant="link" onClick={agent.run}>
+      <Button variant="link" data-tip={branchNote} onClick={agent.run}>
         <Icon name="plus" small />
         {agent.label}
       </Button>

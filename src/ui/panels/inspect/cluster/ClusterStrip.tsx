@@ -8,13 +8,13 @@ import { amountText } from '#derive/text/amounts.ts'
 import type { ReactNode } from 'react'
 import { max } from 'd3'
 import { useApp } from '../../../widgets/context.ts'
-import { useShownMoment } from '../../../widgets/moment.ts'
+import { useArrivedMoment } from '../../../widgets/useMoment.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { clusterModel, type ClusterView, MIN_AGENTS_FOR_TILES } from './model.ts'
 import { type Target, type Box, type Label, type Scene, combined, shifted, TEXT_LINE_HEIGHT } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
-import { selectTarget, useSceneContext } from './useCluster.ts'
+import { selectTarget, useSceneContext, useSubject } from './useCluster.ts'
 import {
   type Bar,
   barScale,
@@ -100,7 +100,8 @@ function stripScene(view: ClusterView): Scene {
 export function ClusterStrip(): ReactNode {
   const { highlight, panels } = useApp()
   const context = useSceneContext()
-  const model = clusterModel(useShownMoment(), context.highlight.owner, useHidesCauses())
+  const moment = useArrivedMoment()
+  const model = clusterModel(moment.now, useSubject(moment), useHidesCauses())
   const onSelect = (target: Target): void => {
     highlight.clear()
     selectTarget(highlight, target)

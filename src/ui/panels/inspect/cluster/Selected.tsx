@@ -17,13 +17,15 @@ import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { shortTaskId } from '../../../widgets/names.ts'
-import { useChapterOwner, useShownMoment } from '../../../widgets/moment.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
+import { useArrivedMoment } from '../../../widgets/useMoment.ts'
+import { BranchNote } from '../../../widgets/BranchNote.tsx'
 import { TaskStrips } from '../machine/Strips.tsx'
 import styles from './cluster.module.css'
 import { ownerName } from './clusterText.ts'
 import { phasesScene, phaseTime } from './phases.ts'
 import { SceneView } from './SceneView.tsx'
-import { useSceneContext } from './useCluster.ts'
+import { useSceneContext, useSubject } from './useCluster.ts'
 
 /** Kill and Fail have buttons; the task's menu is shown only if it has more entries than that. */
 const TASK_BUTTON_COUNT = 2
@@ -46,6 +48,7 @@ export function Actions({
         </Button>
       ))}
       {menu ? <MenuButton trigger={<IconButton icon="more" label={words.t('do.more')} />} groups={menu} /> : null}
+      <BranchNote />
     </div>
   )
 }
@@ -117,13 +120,12 @@ function LaunchSection({ moment, launch }: LaunchProps): ReactNode {
 
 /** The newest launch of the selected owner, else of the one in the diagram, else of any. */
 export function Timing(): ReactNode {
-  const moment = useShownMoment()
-  const { highlight, words } = useSceneContext()
-  const ownerInDiagram = useChapterOwner(moment)
-  const owner = highlight.owner ?? ownerInDiagram
-  const launch = newestLaunch(moment, (candidate) => owner === null || isHighlighted(owner, candidate))
+  const moment = useArrivedMoment()
+  const { words } = useSceneContext()
+  const owner = useSubject(moment)
+  const launch = newestLaunch(moment.now, (candidate) => owner === null || isHighlighted(owner, candidate))
   if (!launch || launch.phases.length === 0) return <p className="muted">{words.t('launch.none')}</p>
-  return <LaunchSection moment={moment} launch={launch} />
+  return <LaunchSection moment={moment.now} launch={launch} />
 }
 
 export function Selected(): ReactNode {

@@ -1,11 +1,11 @@
 /** Hooks of the cluster picture: its style, and what a click selects. */
 import { declinesIn } from '#derive/cluster/declines.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
-import { momentOf } from '#store/playback/moment.ts'
+import type { Moment } from '#derive/moment/moment.ts'
+import type { Owner } from '#derive/trace/owners.ts'
 import type { HighlightStore } from '#store/session/highlight.ts'
 import { diagramSubjectsStore } from '#store/session/lessonStores.ts'
 import { useStore } from 'zustand'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useWords } from '../../../widgets/context.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import type { SceneLayoutContext } from './model.ts'
@@ -21,13 +21,15 @@ export function selectTarget(highlight: HighlightStore, target: Target): void {
   else if (target.kind === 'owner') highlight.toggleOwner(target.owner)
 }
 
+/** The app or framework that the user selected, else the one in the result's headline, else that of the open chapter. */
+export function useSubject(moment: Moment): Owner | null {
+  return useHighlight().owner ?? (moment.isResult ? moment.result?.owner : null) ?? moment.chapter?.owner ?? null
+}
+
 /** The declines in the current row, and in the rows that a lesson points at. */
-export function useShownDeclines({ trace, ordinal, at }: TraceMoment, hasCards: boolean): ReadonlyMap<string, string> {
-  const { store } = useApp()
-  const words = useWords()
+export function useShownDeclines(moment: Moment, hasCards: boolean): ReadonlyMap<string, string> {
   const subjects = useStore(diagramSubjectsStore, ({ records }) => records)
   if (!hasCards) return new Map()
-  const moment = momentOf(store.getState(), words, { ordinal, at })
   const current = moment.row?.shape === 'decline' && !moment.isSummary ? moment.row.records : []
-  return declinesIn(trace, [...subjects, ...current])
+  return declinesIn(moment.now.trace, [...subjects, ...current])
 }
