@@ -66,7 +66,6 @@ for (const input of ['mouse', 'keyboard', 'phone'] as const)
       const share = async () => {
         await expect.poll(async () => (await mesoscope.state()).playing, { timeout: 90_000 }).toBe(false)
         await user.press(page.getByRole('banner').getByRole('button', { name: 'Share' }))
-        await user.choose(/^Share: link/)
         const link = mesoscope.dialog.getByRole('textbox').first()
         await expect(link).toHaveValue(/#/)
         shared.set(await link.inputValue(), await scenario())

@@ -109,7 +109,7 @@ test.describe('by keyboard alone', () => {
     const keyboard = await opened(mesoscope)
     const editor = new LessonEditor(mesoscope)
     await keyboard.use(mesoscope.button('top.share'))
-    await keyboard.choose(mesoscope.menuItem(mesoscope.word('command.storyboard')))
+    await keyboard.use(mesoscope.button('command.storyboard'))
     await keyboard.use(editor.add)
     await expect(editor.field('part.text')).toBeFocused()
     await keyboard.tabTo(editor.subject)

@@ -189,3 +189,14 @@ test.describe('with its service worker', () => {
     await expect(mesoscope.dialog).toBeVisible()
   })
 })
+
+test('Share opens a dialog with a preview and the link on one line', async ({ mesoscope }) => {
+  await mesoscope.open('#/s/first-app?v=1')
+  await mesoscope.button('top.share').click()
+  await expect(mesoscope.dialog.locator('input[readonly]')).toHaveValue(/#\/s\/first-app/)
+  await expect(mesoscope.dialog.getByRole('img', { name: mesoscope.word('share.preview') })).toHaveJSProperty(
+    'naturalWidth',
+    1280,
+  )
+  await expect(mesoscope.dialog).toContainText('The recipient needs Mesoscope running at')
+})

@@ -53,10 +53,10 @@ export class LessonEditor {
     return this.region.getByRole('tab', { name: this.word(key), exact: true })
   }
 
-  /** Opens the editor from the Share menu. */
+  /** Opens the editor from the Share dialog. */
   async open(): Promise<void> {
     await this.mesoscope.button('top.share').click()
-    await this.mesoscope.menuItem(this.mesoscope.word('command.storyboard')).click()
+    await this.mesoscope.button('command.storyboard').click()
     await expect(this.region).toBeVisible()
   }
 

@@ -4,14 +4,14 @@ import type { App } from '#store/app.ts'
 import { DOCK_TABS, dockStore } from '#store/session/dock.ts'
 import { isPanelOpen, SIDE_PANELS } from '#store/session/sidePanels.ts'
 import { chooseLevel, levelOf, LEVELS } from '#store/session/level.ts'
+import { openDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
-import { CommandButton, IconButton } from '../widgets/Button.tsx'
+import { Button, CommandButton, IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import { type ScreenSize, useMedia } from '../widgets/media.ts'
 import { Dropdown, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
 import { Segmented } from '../widgets/Segmented.tsx'
-import { ShareMenu } from '../panels/share/dialog/ShareMenu.tsx'
 import { BranchMenu } from './BranchMenu.tsx'
 import { commandEntry } from './commandEntry.ts'
 import { ScenarioMenu } from './ScenarioMenu.tsx'
@@ -85,11 +85,27 @@ function WideControls(): ReactNode {
       <CommandButton id="learn" variant="bare">
         {t('top.learn')}
       </CommandButton>
-      <ShareMenu />
+      <ShareButton />
       <CommandButton id="language" icon="globe" />
       <CommandButton id="theme" icon="theme" />
       <CommandButton id="help" icon="help" />
     </>
+  )
+}
+
+function ShareButton({ isCompact = false }: { readonly isCompact?: boolean }): ReactNode {
+  const { panels } = useApp()
+  const { t } = useWords()
+  return (
+    <Button
+      variant={isCompact ? 'icon' : 'outline'}
+      data-command="share"
+      aria-label={t('top.share')}
+      onClick={() => openDialog(panels, 'share')}
+    >
+      <Icon name="share" />
+      {isCompact ? null : t('top.share')}
+    </Button>
   )
 }
 
@@ -100,7 +116,7 @@ function NarrowControls({ screenSize }: { readonly screenSize: ScreenSize }): Re
   return (
     <>
       {showsDepths ? <DepthSwitch /> : <span className={styles.space} />}
-      <ShareMenu compact={screenSize === 'phone'} />
+      <ShareButton isCompact={screenSize === 'phone'} />
       {screenSize === 'tablet' ? <CommandButton id="theme" icon="theme" /> : null}
       <MenuButton
         groups={() => overflowMenuGroups(app, words, { showsDepths })}

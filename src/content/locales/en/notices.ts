@@ -45,7 +45,8 @@ export default {
   'notice.closed.undo': 'Closed the branch “{name}”. Undo brings it back.',
   'notice.closed.redo': 'Undone: {name}. Redo brings its branch back.',
   'notice.copiedRedacted': 'Copied, without the values that could hold secrets. Share lists them.',
-  'notice.copiedLocal': 'Other people cannot open a link to localhost. Set a public address under Share.',
+  'notice.copiedLocal':
+    'The recipient needs Mesoscope running at the same local address. You can set a public address under Share.',
   'notice.copied': 'Copied.',
   'notice.noRoom': 'This scenario is too large for a link. Save it as a file.',
   'notice.import.unknown': '{name} is neither a scenario, an app document, nor a link of Mesoscope.',

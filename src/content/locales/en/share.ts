@@ -4,18 +4,17 @@ export default {
   copyWindows: 'Copy for Windows Command Prompt',
   'share.title': 'Share this moment',
   'share.link': 'Link',
-  'share.length': { one: '{count} character', other: '{count} characters' },
+  'share.preview': 'Preview of the shared moment',
   'share.holds':
-    'The link contains the scenario with your changes, this moment and your view. Nothing is sent to a server.',
+    'The link opens this scenario at this moment, with your changes and your view. Nothing is sent to a server.',
   'share.holdsLesson':
-    'The link contains the lesson at this part, without speaker notes, and the run with your changes. Nothing is sent to a server.',
+    'The link opens this part of the lesson, with your changes and without speaker notes. Nothing is sent to a server.',
   'share.bare': 'Only the diagram, without panels',
   'share.explain': 'Add a note or a question to this moment',
   'address.label': 'Public address of Mesoscope',
-  'address.local':
-    'Other people cannot open this link: {host} is your own computer. Enter the address at which they reach Mesoscope.',
+  'address.local': 'The recipient needs Mesoscope running at {host}. If you host a public copy, enter its address.',
   'address.public': 'Links point to {host}.',
-  'address.invalid': 'This is not a web address. It should look like https://example.org/mesoscope/.',
+  'address.invalid': 'Enter a web address, such as https://example.org/mesoscope/.',
   'share.copy': 'Copy link',
   'share.qrAndEmbed': 'QR code and embed',
   'share.exports': 'Images, files and commands',

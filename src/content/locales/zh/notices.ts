@@ -40,7 +40,7 @@ export default {
   'notice.closed.undo': '已关闭分支“{name}”。撤销可以恢复它。',
   'notice.closed.redo': '已撤销：{name}。重做可以恢复该分支。',
   'notice.copiedRedacted': '已复制，不含可能带有敏感信息的值。详情见“分享”。',
-  'notice.copiedLocal': '其他人打不开指向 localhost 的链接。请在“分享”中设置公开地址。',
+  'notice.copiedLocal': '接收者需要在相同的本地地址运行 Mesoscope。也可以在“分享”中设置公开地址。',
   'notice.copied': '已复制。',
   'notice.noRoom': '此场景太大，放不进链接。请保存为文件。',
   'notice.import.unknown': '{name} 既不是场景，也不是应用文档或 Mesoscope 链接。',

@@ -5,19 +5,26 @@ import { MAX_QR_LENGTH, Qr } from '../../../widgets/Qr.tsx'
 import { CheckField, TextField } from '../../../widgets/Field.tsx'
 import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { PublicAddress, useAddress } from './PublicAddress.tsx'
+import styles from './share.module.css'
 
-const COPY_FIELD = { readOnly: true, rows: 3, onFocus: ({ target }: FocusEvent<HTMLInputElement>) => target.select() }
+/** Selects backwards, so that the field shows the address and not the end of the encoded scenario. */
+function selectAll({ target }: FocusEvent<HTMLInputElement>): void {
+  target.setSelectionRange(0, target.value.length, 'backward')
+}
+
+const COPY_FIELD = { readOnly: true, onFocus: selectAll }
 
 interface LinkProps {
   readonly label: string
   readonly fragment: string | undefined
   /** What the link contains. */
   readonly note: string
+  readonly preview?: ReactNode
   /** What to know before sending the link. */
   readonly children?: ReactNode
 }
 
-export function Link({ label, fragment, note, children }: LinkProps): ReactNode {
+export function Link({ label, fragment, note, preview, children }: LinkProps): ReactNode {
   const { t } = useWords('share')
   const address = useAddress()
   const [isBare, setBare] = useState(false)
@@ -26,24 +33,20 @@ export function Link({ label, fragment, note, children }: LinkProps): ReactNode 
   const embed = link && `<iframe src="${embedUrl}" width="800" height="600" title="Mesoscope"></iframe>`
   return (
     <>
-      <TextField
-        {...COPY_FIELD}
-        data-first
-        label={
-          <>
-            {label} <small>{link ? t('share.length', { count: link.length }) : t('share.none')}</small>
-          </>
-        }
-        value={link}
-      />
-      <p className="flex-wrap">
+      <div className={styles.summary}>
+        {preview}
+        <div className="stack">
+          <p className="secondary">{note}</p>
+          <CheckField label={t('share.bare')} checked={isBare} onChange={setBare} />
+        </div>
+      </div>
+      <div className={styles.link}>
+        <TextField {...COPY_FIELD} data-first label={label} hidesLabel placeholder={t('share.none')} value={link} />
         <CopyButton text={link} label={t('share.copy')} variant="primary" />
-        <CheckField label={t('share.bare')} checked={isBare} onChange={setBare} />
-      </p>
-      <p className="muted">{note}</p>
+      </div>
       {children}
       <PublicAddress {...address} />
-      <details>
+      <details className={styles.section}>
         <summary>{t('share.qrAndEmbed')}</summary>
         <div className="stack">
           {link && link.length <= MAX_QR_LENGTH ? (
@@ -52,7 +55,7 @@ export function Link({ label, fragment, note, children }: LinkProps): ReactNode 
               <figcaption>{t('share.qr')}</figcaption>
             </figure>
           ) : null}
-          <TextField {...COPY_FIELD} label={t('share.embed')} value={embed} />
+          <TextField {...COPY_FIELD} rows={3} label={t('share.embed')} value={embed} />
           <CopyButton text={embed} label={t('share.copyEmbed')} />
         </div>
       </details>

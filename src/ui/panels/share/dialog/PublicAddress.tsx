@@ -1,4 +1,4 @@
-/** Says that others cannot open a link to localhost, and takes the page's public address. */
+/** Says what the recipient of a link to localhost needs, and takes the page's public address. */
 import {
   isLocalAddress,
   parseAddress,
@@ -29,7 +29,7 @@ export function PublicAddress({ pageUrl, typed, onType }: ReturnType<typeof useA
   const isInvalid = typed.trim() !== '' && parseAddress(typed) === null
   const isLocal = isLocalAddress(pageUrl)
   return (
-    <div className={styles.notice} data-local={isLocal}>
+    <div className={styles.address} data-local={isLocal}>
       <p id={id} aria-live="polite">
         {isInvalid
           ? t('address.invalid')

@@ -1,4 +1,5 @@
 /** Dialog for sharing the current moment: a link, a QR code, an embed, pictures, files, and an app as a command. */
+import { commandById } from '#store/commands/commands.ts'
 import { lessonForSharedLink } from '#store/links/playingLesson.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
@@ -9,7 +10,31 @@ import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { useResolved } from '../../../widgets/useResolved.ts'
 import { Curl, Downloads } from './Exports.tsx'
 import { Link } from './Link.tsx'
+import { Preview } from './Preview.tsx'
 import { Privacy, useSharing } from './Privacy.tsx'
+import styles from './share.module.css'
+
+/** The other ways to show a run to people. */
+function TeachingCommands({ isInLesson }: { readonly isInLesson: boolean }): ReactNode {
+  const app = useApp()
+  const { t } = useWords('share')
+  const isEditing = Boolean(app.panels.getState().editor)
+  const ids = ['present', 'presentMoments', 'handout', 'editLesson', ...(isEditing ? [] : ['storyboard'])]
+  return (
+    <div className={styles.commands}>
+      {ids
+        .filter((id) => commandById(id).when?.(app) ?? true)
+        .map((id) => (
+          <CommandButton key={id} id={id} variant="outline" />
+        ))}
+      {isInLesson || isEditing ? null : (
+        <CommandButton id="addMoment" variant="link">
+          {t('share.explain')}
+        </CommandButton>
+      )}
+    </div>
+  )
+}
 
 export function Share(): ReactNode {
   const { store, panels } = useApp()
@@ -31,22 +56,23 @@ export function Share(): ReactNode {
           {privacy}
         </>
       ) : (
-        <Link label={t('share.link')} fragment={fragment} note={t(lesson ? 'share.holdsLesson' : 'share.holds')}>
+        <Link
+          label={t('share.link')}
+          fragment={fragment}
+          note={t(lesson ? 'share.holdsLesson' : 'share.holds')}
+          preview={<Preview />}
+        >
           {privacy}
         </Link>
       )}
-      <details open={fragment === null}>
+      <details className={styles.section} open={fragment === null}>
         <summary>{t('share.exports')}</summary>
         <div className="stack">
           <Downloads includesSecrets={includesSecrets} />
           <Curl includesSecrets={includesSecrets} />
         </div>
       </details>
-      {lesson || panels.getState().editor ? null : (
-        <CommandButton id="addMoment" variant="outline">
-          {t('share.explain')}
-        </CommandButton>
-      )}
+      <TeachingCommands isInLesson={Boolean(lesson)} />
     </DialogFrame>
   )
 }
