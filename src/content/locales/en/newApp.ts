@@ -40,4 +40,6 @@ export default {
   'spread.zones': 'evenly over the zones',
   'spread.attribute': 'evenly by {name}',
   'spread.note': 'GROUP_BY: if one of them is lost, its instances may have to wait for it.',
+  'spread.noRacks': 'by rack: set it in each agent’s Attributes',
+  'spread.setRacks': 'To balance by rack, click an agent’s name and enter rack:a or rack:b under Attributes.',
 } as const

@@ -44,6 +44,7 @@ function ForecastOrError({ form, id }: { form: NewAppForm; id: string }): ReactN
 function SpreadField({ form }: { form: NewAppForm }): ReactNode {
   const { t } = useWords('newApp')
   const id = useId()
+  const hasNoRacks = !form.spreadFields.some((field) => /rack/i.test(field))
   const nameOf = (field: string): string => {
     if (field === HOSTNAME) return t('spread.agents')
     return field === ZONE ? t('spread.zones') : t('spread.attribute', { name: field })
@@ -58,8 +59,10 @@ function SpreadField({ form }: { form: NewAppForm }): ReactNode {
             {nameOf(field)}
           </option>
         ))}
+        {hasNoRacks ? <option disabled>{t('spread.noRacks')}</option> : null}
       </select>
       {form.fields.spread ? <p className={styles.outlook}>{t('spread.note')}</p> : null}
+      {hasNoRacks && form.fields.spread === HOSTNAME ? <p className={styles.outlook}>{t('spread.setRacks')}</p> : null}
     </>
   )
 }
