@@ -7,14 +7,12 @@ import { homedir, tmpdir } from 'node:os'
 import path from 'node:path'
 import type { Result } from '#base/result.ts'
 import { Cluster, type SavedCluster } from '#live/cluster.ts'
-import { withLegacyDcosFlags } from '#model/import/dcos.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { printScenario } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { CliError } from '../cliError.ts'
 import { type CliContext, readBytes } from '../io.ts'
 import { takeLock } from './lock.ts'
 import { type InitialScenario, loadInitialScenario } from './initialScenario.ts'
+import { isSameScenario } from './sameScenario.ts'
 import { StateFile } from './stateFile.ts'
 import { parseState } from './stateFormat.ts'
 
@@ -85,10 +83,6 @@ export async function sessionInMemory(
     return saved.changes.length > 0 || wasScenarioReplaced ? saveToNewFile(saved) : null
   }
   return { cluster, initial, isResumed: false, save: () => null, close }
-}
-
-function isSameScenario(requested: ScenarioDocument, stored: ScenarioDocument): boolean {
-  return [requested, withLegacyDcosFlags(requested)].some((one) => printScenario(one) === printScenario(stored))
 }
 
 async function resumeSession(name: string, inputs: readonly string[], context: CliContext, speed?: number) {

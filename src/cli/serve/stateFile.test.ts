@@ -121,36 +121,6 @@ describe('a state file', () => {
     expect([readFileSync(file, 'utf8'), readdirSync(place.cwd).length]).toEqual([damaged, 2])
   })
 
-  it('of an app on the DC/OS cluster of 0.6.0 resumes with its stored flags', async () => {
-    const ports = '[1025-2180,2182-3887,3889-5049,5052-8079,8082-8180,8182-32000]'
-    const reserved = 'cpus:4;mem:16384;disk:40000;ports:[1-21,23-5050,5052-32000]'.replaceAll(':', '(slave_public):')
-    const flags = {
-      declineOfferDurationMs: 300_000,
-      maxInstancesPerOffer: 100,
-      taskLaunchTimeoutMs: 86_400_000,
-      acceptedResourceRolesDefaultBehavior: 'unreserved',
-      enableFeatures: ['vips', 'task_killing', 'external_volumes', 'gpu_resources', 'secrets'],
-    }
-    const released = {
-      version: 1,
-      title: 'DC/OS',
-      agents: [
-        { id: 'private', count: 5, resources: `cpus:4;mem:16384;disk:40000;ports:${ports}` },
-        { id: 'public', resources: reserved, attributes: { public_ip: 'true' } },
-      ],
-      frameworks: [{ id: 'marathon', kind: 'marathon', role: 'slave_public', flags }],
-      actions: [{ atMs: 3000, do: 'submitApp', framework: 'marathon', app: app('/web') }],
-    }
-    for (const [name, content] of Object.entries({ released, web: app('/web'), other: app('/other') }))
-      writeFileSync(path.join(place.cwd, `${name}.json`), JSON.stringify(content))
-    const first = await open(['released.json'])
-    first.close()
-    const resumed = await open(['web.json'])
-    expect([resumed.isResumed, resumed.initial.document]).toEqual([true, first.initial.document])
-    resumed.close()
-    await expect(open(['other.json'])).rejects.toThrow('holds a session of another scenario')
-  })
-
   it('is refused with another scenario, in a missing folder, and while another process has it', async () => {
     ;(await open()).close()
     await expect(open(['first-app'])).rejects.toThrow('holds a session of another scenario')

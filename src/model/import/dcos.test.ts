@@ -24,6 +24,25 @@ describe('DC/OS', () => {
     expect([run.of('/web').at(-1).outcome, taskCount(run)]).toEqual(['running', 1])
   })
 
+  it.each([
+    ['20 s on DC/OS', onDcos, {}, false],
+    ['5 s on Mesos', onMesos, {}, true],
+    ['its own grace period', onDcos, { taskKillGracePeriodSeconds: 3 }, true],
+  ])('gives a Docker container that needs 12 s to stop %s', (_, run, policy, isKilled) => {
+    const app = {
+      id: '/web',
+      container: { type: 'DOCKER', docker: { image: 'nginx' } },
+      env: { MESOSCOPE_SHUTDOWN: '12' },
+      ...policy,
+    }
+    const { trace } = run(
+      [submit(2000, app), { atMs: 20_000, do: 'destroyApp', framework: 'marathon', app: '/web' }],
+      60_000,
+    )
+    const names = new Set(Array.from({ length: trace.count }, (_record, i) => trace.nameAt(i)))
+    expect([names.has('SIGTERM'), names.has('SIGKILL')]).toEqual([true, isKilled])
+  })
+
   it('gives its flags to an added agent, and not to BCS', () => {
     expect(nextAgent(scenarioOf(DCOS_CLUSTER)).flags).toEqual(DCOS_FLAGS.agent)
     expect([BCS_CLUSTER.master, BCS_CLUSTER.agents[0].flags]).toEqual([undefined, undefined])

@@ -28,6 +28,7 @@ export const DCOS_FLAGS = {
   agent: {
     executorRegistrationTimeoutMs: 600_000,
     executorReregistrationTimeoutMs: 10_000,
+    dockerStopTimeoutMs: 20_000,
     recoveryTimeoutMs: 86_400_000,
     reconfigurationPolicy: 'additive',
   } satisfies AgentDocument['flags'],
@@ -63,19 +64,3 @@ export function dcosClusterOf(agents: readonly AgentDocument[]): ScenarioDocumen
 }
 
 export const DCOS_CLUSTER = dcosClusterOf([PRIVATE_AGENTS, PUBLIC_AGENT])
-
-/**
- * What releases before 0.7.0 made of the same files, and stored in state files: the cluster with Mesos' own timeouts.
- * A document that does not come from `dcosClusterOf` is returned unchanged.
- */
-export function withLegacyDcosFlags(document: ScenarioDocument): ScenarioDocument {
-  const { master, agents, frameworks, ...rest } = document
-  if (master !== DCOS_FLAGS.master) return document
-  return {
-    ...rest,
-    agents: agents.map(({ flags: _flags, ...agent }) => agent),
-    frameworks: frameworks.map((framework) =>
-      framework.kind === 'marathon' ? { ...framework, flags: DCOS_COMMON_MARATHON_FLAGS } : framework,
-    ),
-  }
-}

@@ -101,6 +101,8 @@ export const ABOUT: Readonly<Record<string, string>> = {
     'Interval of further requests to executors to register again; null: only one request.',
   'agent.flags.executorShutdownGracePeriodMs':
     'Time between the request to shut down and the end of the container. Mesos: 5 s.',
+  'agent.flags.dockerStopTimeoutMs':
+    'Time that a killed Docker container without a kill policy gets to stop, if longer than the shutdown grace period. Mesos: 0.',
   'agent.flags.recoveryTimeoutMs': 'Time for which an executor waits for its agent. Mesos: 15 min.',
   'agent.flags.reconfigurationPolicy':
     'With `additive`, an agent that restarts with more resources keeps its id and its tasks. Mesos: `equal`.',

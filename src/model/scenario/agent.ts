@@ -31,6 +31,7 @@ export const AGENT_FLAGS = object({
   executorReregistrationTimeoutMs: withDefault(integer(1, 15_000), 2000),
   executorReregistrationRetryIntervalMs: withDefault(nullable(ms(1)), null),
   executorShutdownGracePeriodMs: withDefault(ms(), 5000),
+  dockerStopTimeoutMs: withDefault(ms(), 0),
   recoveryTimeoutMs: withDefault(ms(1), 900_000),
   reconfigurationPolicy: withDefault(choice('equal', 'additive'), 'equal'),
   httpCommandExecutor: withDefault(boolean(), false),

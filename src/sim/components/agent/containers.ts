@@ -81,6 +81,7 @@ export function containerPlan(api: AgentApi, executor: ExecutorEntry, pulls: rea
     v1: info.api === 'v1',
     recoveryTimeoutMs: spec.flags.recoveryTimeoutMs,
     shutdownGraceMs: graceMs(api, executor),
+    dockerStopTimeoutMs: spec.flags.dockerStopTimeoutMs,
     containerLaunchMs: spec.containerLaunchMs,
     fetchMs: spec.fetchMs,
     ...(pulls.length > 0 ? { pulls } : {}),

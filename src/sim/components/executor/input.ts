@@ -30,6 +30,7 @@ export interface ExecutorInput {
   /** Maximum wait for a disconnected agent. */
   readonly recoveryTimeoutMs: number
   readonly shutdownGraceMs: number
+  readonly dockerStopTimeoutMs: number
   /** Minimum and maximum time until the agent has launched a nested container. */
   readonly containerLaunchMs: Span
   /** Minimum and maximum time to fetch one URI of a nested container. */

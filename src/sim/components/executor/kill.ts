@@ -54,14 +54,15 @@ export function shortenGrace(api: ExecutorApi, task: SupervisedTask, graceMs: nu
 
 /**
  * Grace period of a kill: that of the KILL, else the task's, else the executor's. For a Docker container the default is
- * the agent's shutdown grace period for the executor, and `docker stop` uses whole seconds. Source:
- * docker/executor.cpp, killTask; docker.cpp, stop.
+ * the longer of the executor's shutdown grace period and `docker_stop_timeout`, in whole seconds. Source:
+ * launcher/docker_executor.cpp, main; docker/executor.cpp, killTask; docker.cpp, stop.
  */
 export function killGraceMs(api: ExecutorApi, task: SupervisedTask, killPolicy?: KillPolicy): number {
   const { traits, input } = api.data
   const policy = killPolicy ?? task.info.killPolicy
   const policyMs = policy && Math.ceil(policy.gracePeriod / NANOS_PER_MS)
-  return traits.docker ? truncateToSeconds(policyMs ?? input.shutdownGraceMs) : (policyMs ?? KILL_GRACE_MS)
+  if (!traits.docker) return policyMs ?? KILL_GRACE_MS
+  return truncateToSeconds(policyMs ?? Math.max(input.shutdownGraceMs, input.dockerStopTimeoutMs))
 }
 
 /**

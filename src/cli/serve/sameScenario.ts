@@ -1,0 +1,35 @@
+/** Decides whether a state file belongs to the scenario or the apps that `serve` is given. */
+import { sameJson } from '#base/json.ts'
+import { DCOS_FLAGS } from '#model/import/dcos.ts'
+import { listDefinitions } from '#model/import/members.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { printScenario } from '#model/scenario/print.ts'
+
+const agentsWithoutFlags = ({ agents }: ScenarioDocument) => agents.map(({ flags: _flags, ...agent }) => agent)
+
+const processesOf = ({ actions = [] }: ScenarioDocument) => actions.flatMap((action) => action['process'] ?? [])
+
+function definitionsOf({ actions = [] }: ScenarioDocument) {
+  const definitions = actions.flatMap((action) => listDefinitions(action['app'] ?? action['group'] ?? action['body']))
+  return definitions.filter(({ kind, document }) => kind !== 'group' && 'id' in document)
+}
+
+/**
+ * Releases differ in the flags of the default cluster, and in whether they submit fragments and earlier versions of an
+ * app. So imported apps match if the stored scenario has the same agents, the same ids, and each requested definition.
+ */
+function hasSameApps(requested: ScenarioDocument, stored: ScenarioDocument): boolean {
+  const [wanted, present] = [definitionsOf(requested), definitionsOf(stored)]
+  const wantedIds = new Set(wanted.map(({ id }) => id))
+  return (
+    sameJson(agentsWithoutFlags(requested), agentsWithoutFlags(stored)) &&
+    sameJson(processesOf(requested), processesOf(stored)) &&
+    present.every(({ id }) => wantedIds.has(id)) &&
+    wanted.every(({ id, document }) => present.some((one) => one.id === id && sameJson(one.document, document)))
+  )
+}
+
+export function isSameScenario(requested: ScenarioDocument, stored: ScenarioDocument): boolean {
+  const isMadeFromApps = requested.master === DCOS_FLAGS.master
+  return printScenario(requested) === printScenario(stored) || (isMadeFromApps && hasSameApps(requested, stored))
+}
