@@ -32,7 +32,7 @@ import {
 import type { Warning } from '#model/warnings/warning.ts'
 import type { Args } from './args.ts'
 import { readNamedFiles, unreadFileError } from './namedFiles.ts'
-import { printImportNotes } from './scenarioFromFiles.ts'
+import { placeholderHint, printImportNotes } from './scenarioFromFiles.ts'
 import { printNote } from './cliError.ts'
 import { print, type CliContext } from './io.ts'
 
@@ -98,7 +98,24 @@ function validateFile(file: ReadFile, cluster: ClusterView) {
   const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []
   const { apps, problems: syntaxErrors } = validateAppsText(text, cluster)
   const problems = [...syntaxErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
-  return { apps, errorLines: new Set([...formatErrors, ...problems.map((problem) => errorLine(file, problem))]) }
+  const lines = problems.map((problem) => errorLine(file, problem))
+  return { apps, errorLines: new Set([...formatErrors, ...lines, ...placeholderErrors(file, apps, problems)]) }
+}
+
+/** A YAML placeholder passes as a string, but is an error unless it is under a key that Marathon ignores. */
+function placeholderErrors(
+  { name, placeholders = [], sourceLineAt }: ReadFile,
+  apps: readonly ValidatedApp[],
+  problems: readonly AppError[],
+): readonly string[] {
+  if (placeholders.length === 0) return []
+  const reportedLines = new Set(
+    problems.filter(({ advice }) => advice?.key === 'placeholder').map(({ offset }) => sourceLineAt?.(offset)),
+  )
+  const stored = JSON.stringify(apps.map(({ app, definition }) => app ?? definition.document))
+  return placeholders
+    .filter(({ text, line }) => !reportedLines.has(line) && stored.includes(JSON.stringify(text).slice(1, -1)))
+    .map((placeholder) => placeholderHint(name, placeholder))
 }
 
 /** The warning `servicePort` has no path, so we search the text for its port, as in `"ports": [8080]`. */

@@ -13,6 +13,7 @@ import type { ReadFile, ReadFilesResult } from '#model/import/files.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import type { RecognisedFile } from '#model/import/recognise.ts'
 import { Notes, notePosts } from '#model/import/note.ts'
+import type { YamlPlaceholder } from '#model/import/yaml.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { unreadFileError } from './namedFiles.ts'
 import { printNote, CliError } from './cliError.ts'
@@ -21,8 +22,13 @@ const { t: say, maybe: sayOrFallback } = wordsFor('en', 'import')
 
 const MAX_HINTS = 20
 
-/** Names the placeholders, comments and stray commas that keep a file from being JSON. */
-export function syntaxHints({ name, text, found, sourceLineAt }: ReadFile): readonly string[] {
+export function placeholderHint(name: string, { text, line }: YamlPlaceholder): string {
+  return say('unread.template', { name, line, placeholder: text })
+}
+
+/** Names the placeholders, comments and stray commas that keep a file from being plain JSON or YAML. */
+export function syntaxHints({ name, text, found, sourceLineAt, placeholders }: ReadFile): readonly string[] {
+  if (placeholders) return placeholders.slice(0, MAX_HINTS).map((one) => placeholderHint(name, one))
   const hints = found.kind === 'notJson' ? adviceForDeviations(found.deviations).slice(0, MAX_HINTS) : []
   return hints.map(({ offset, hint: { key, params } }) => {
     const line = sourceLineAt?.(offset) ?? lineNumberAt(text, offset)
@@ -78,7 +84,8 @@ export function printImportNotes({ files, unneeded }: ReadFilesResult, notes = n
 }
 
 /** A scenario or a link is opened alone; this reports the other given files as ignored. */
-export function printIgnoredFiles(read: ReadFilesResult, opened: RecognisedFile): void {
+export function printIgnoredFiles(read: ReadFilesResult, opened: ReadFile): void {
+  if (opened.placeholders) for (const hint of syntaxHints(opened)) printNote(hint)
   const notes = new Notes()
   for (const file of read.files) if (file !== opened) notes.add('besideScenario', file.name)
   for (const file of read.unreadable) printNote(unreadFileError(file))

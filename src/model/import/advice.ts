@@ -98,7 +98,7 @@ export function adviceFor(path: string, error: string, value: unknown): Advice |
 function adviceForString(value: string, path: string, error: string): Advice | null {
   // A placeholder is a template's variable that was never filled in.
   const [placeholder] = findJsonDeviations(JSON.stringify(value)).placeholders
-  if (placeholder) return advice('placeholder', { name: placeholder.text })
+  if (placeholder) return advice('placeholder', { name: placeholder.text.replaceAll('\\"', '"') })
   const isNumeric = value.trim() !== '' && Number.isFinite(Number(value))
   const expectsOtherType = error.startsWith('error.expected.') && !error.endsWith('jsstring')
   if (expectsOtherType && (isNumeric || value === 'true' || value === 'false')) return advice('unquote', { value })

@@ -19,7 +19,7 @@ import { Notes } from './note.ts'
 import { offeredAgents } from './offeredAgents.ts'
 import { BCS_CLUSTER, processesIn, withProcesses } from './processes.ts'
 import type { RecognisedFile } from './recognise.ts'
-import { type Submit, appsOfSubmit, podsOf, submitOf, submitsOf, withSubmits } from './submits.ts'
+import { type Submit, appsOfSubmit, lastVersions, podsOf, submitOf, submitsOf, withSubmits } from './submits.ts'
 import { responsesOfKind, clusterIn, listsFrameworks, rolesIn, withMarathon } from './masterResponses.ts'
 
 const idOf = (app: JsonDocument): string => canonicalPath(textAt(app, 'id'))
@@ -67,7 +67,7 @@ function submitToNewCluster(files: readonly RecognisedFile[], waiting: SavedApps
   // Saved responses such as `/roles` are of no use without the master's state. Only `/v2/queue` is useful alone.
   for (const { name, found } of files)
     if (found.kind === 'cluster' && found.part !== 'queue') notes.add('noState', name)
-  const submits = [...submitsOf(files, notes)]
+  const submits = [...lastVersions(submitsOf(files, notes), notes)]
   const submittedIds = new Set(submits.flatMap(appsOfSubmit).map(idOf))
   for (const [id, app] of waiting) if (!submittedIds.has(id)) submits.push(submitOf(app))
   if (submits.length === 0) return null

@@ -18,6 +18,8 @@ export type UnreadableReason =
   | { readonly why: 'tooLarge' | 'noRoom' | 'yamlTooLarge' | 'postTooLarge'; readonly limit: number }
   | { readonly why: 'tooDeep'; readonly limit: number }
   | { readonly why: 'yaml'; readonly line: number; readonly error: string }
+  /** YAML that cannot be parsed before its template is rendered. */
+  | { readonly why: 'template'; readonly line: number; readonly placeholder: string }
 
 export class UnreadableFileError extends Error {
   readonly reason: UnreadableReason

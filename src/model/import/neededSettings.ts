@@ -27,7 +27,7 @@ export function settingsToAccept(app: JsonDocument, cluster: ClusterView): Setti
   const wanted = [app['role'], ...asList(roles)].find(
     (role): role is string => typeof role === 'string' && role !== '*',
   )
-  const role = wanted ?? DCOS_ROLE
+  const role = wanted && !isAccepted(app, cluster, DCOS_ROLE, allFeatures) ? wanted : DCOS_ROLE
   if (isAccepted(app, cluster, defaultRole, allFeatures)) return { features: neededFeatures(app, cluster, defaultRole) }
   if (role === defaultRole) return null
   if (isAccepted(app, cluster, role, features)) return { role }

@@ -29,6 +29,7 @@ export type NoteKey =
   | 'besideScenario'
   | 'unneeded'
   | 'posted'
+  | 'fragments'
   | 'noState'
   | 'otherAgents'
   | 'emptyAgent'
@@ -74,7 +75,10 @@ export class Notes {
   }
 }
 
-/** Names the documents that were found inside mails or issues (posts), as `file:line`. */
+/** Names the documents and fragments that were found inside mails or issues (posts), as `file:line`. */
 export function notePosts(files: readonly ReadFile[], notes: Notes): void {
-  for (const { name, post } of files) if (post) notes.add('posted', `${name}:${post.line}`)
+  for (const { name, post, fragmentLines = [] } of files) {
+    if (post) notes.add('posted', `${name}:${post.line}`)
+    for (const line of fragmentLines) notes.add('fragments', `${name}:${line}`)
+  }
 }

@@ -1,9 +1,11 @@
 /** Finds the documents in an imported text, which may be JSON, YAML, a log, or a mail or issue (a "post"). */
 import { looksLikeLog } from '#features/logs/model/looksLikeLog.ts'
+import { withoutFragments } from './fragments.ts'
 import { UnreadableFileError } from './input.ts'
 import { lineNumberAt } from './places.ts'
 import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument } from './post.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
+import type { YamlPlaceholder } from './yaml.ts'
 
 export interface ReadFile {
   readonly name: string
@@ -15,6 +17,10 @@ export interface ReadFile {
   readonly sourceLineAt?: (offset: number) => number
   /** For a document found in a mail or issue (post.ts): its first line, and the whole text if that has a log too. */
   readonly post?: { readonly line: number; readonly log: string | null }
+  /** On the first document of a post: the lines of the snippets that were skipped (fragments.ts). */
+  readonly fragmentLines?: readonly number[]
+  /** For YAML: the placeholders that stand where a value should be. */
+  readonly placeholders?: readonly YamlPlaceholder[]
 }
 
 export const MB = 1024 * 1024
@@ -28,7 +34,8 @@ export async function readText(name: string, text: string): Promise<readonly Rea
   if (found.kind !== 'unknown' && found.kind !== 'notJson') return [{ name, text, found }]
   const posted = documentsInPost(text)
   const isLog = looksLikeLog(text, { mayFollowDocument: posted.length > 0 })
-  if (posted.length > 0) return Promise.all(posted.map((part) => readPosted(name, part, isLog ? text : null)))
+  if (posted.length > 0)
+    return withoutFragments(await Promise.all(posted.map((part) => readPosted(name, part, isLog ? text : null))))
   if (isLog) return [{ name, text, found: { kind: 'foreign', what: 'log' } }]
   // Only a file with a YAML name or a known top-level key is parsed as YAML.
   const mayBeYaml =

@@ -49,6 +49,21 @@ export function submitsOf(files: readonly RecognisedFile[], notes: Notes): reado
   })
 }
 
+function definitionOf(submit: Submit): JsonDocument {
+  if (submit.do === 'request') return submit.body
+  return submit.do === 'submitApp' ? submit.app : submit.group
+}
+
+/** Marathon would refuse a second app, pod or group with the same id, so only the last version is submitted. */
+export function lastVersions(submits: readonly Submit[], notes: Notes): readonly Submit[] {
+  const idOf = (submit: Submit): string => canonicalPath(textAt(definitionOf(submit), 'id'))
+  const keyOf = (submit: Submit): string => `${submit.do} ${idOf(submit)}`
+  const last = new Map(submits.map((submit) => [keyOf(submit), submit]))
+  const isReplaced = (submit: Submit): boolean => idOf(submit) !== '/' && last.get(keyOf(submit)) !== submit
+  for (const id of new Set(submits.filter(isReplaced).map(idOf))) notes.add('appRepeated', id)
+  return submits.filter((submit) => !isReplaced(submit))
+}
+
 /** Requests for a group. The root group always exists and cannot be submitted, so each member gets a request. */
 export function groupSubmits(group: JsonDocument): readonly Submit[] {
   const id = canonicalPath(textAt(group, 'id') || '/')

@@ -1,5 +1,5 @@
 /** Converts YAML to JSON text, so that everything else reads one format. This module is loaded on demand. */
-import { isNode, Lexer, parseAllDocuments, Parser } from 'yaml'
+import { type Document, isNode, Lexer, parseAllDocuments, Parser, visit, type YAMLError } from 'yaml'
 import { MAX_DEPTH } from '../scenario/plain.ts'
 import { UnreadableFileError } from './input.ts'
 import { lineNumberAt, pathAt } from './places.ts'
@@ -7,10 +7,53 @@ import { lineNumberAt, pathAt } from './places.ts'
 /** Allows every app of a large file to use shared defaults, but no aliases of aliases that fill the memory. */
 const MAX_ALIASES = 20_000
 
+export interface YamlPlaceholder {
+  readonly text: string
+  readonly line: number
+}
+
 export interface Converted {
   readonly text: string
   /** The line of the YAML file for an offset in `text`. */
   readonly sourceLineAt: (offset: number) => number
+  /** The placeholders in unquoted values that begin with `{{`. Such a value is a string in `text`. */
+  readonly placeholders: readonly YamlPlaceholder[]
+}
+
+// YAML would read `mem: {{ram}}` as nested mappings. During parsing, two Unicode noncharacters therefore stand in for
+// the braces of placeholders, which keeps all offsets valid.
+const [OPEN, CLOSE] = ['\uFDD0', '\uFDD1']
+const BRACED_PLACEHOLDER = /\{\{\{[^{}\n]*\}\}\}|\{\{[^{}\n]*\}\}|\$\{[^{}\n]*\}/g
+/** A line of a template's logic, such as `{{#if debug}}` or `{% endfor %}`. */
+const TEMPLATE_LINE = /^[ \t]*(\{\{.*\}\}|\{%.*%\})[ \t]*$/
+
+function hideBraces(yaml: string): string {
+  return yaml.replace(BRACED_PLACEHOLDER, (found) => found.replaceAll('{', OPEN).replaceAll('}', CLOSE))
+}
+
+const restoreBraces = (text: string): string => text.replaceAll(OPEN, '{').replaceAll(CLOSE, '}')
+
+function placeholdersIn(document: Document, yaml: string): readonly YamlPlaceholder[] {
+  const found: YamlPlaceholder[] = []
+  visit(document, {
+    Scalar(_key, { type, source, range }) {
+      if (type !== 'PLAIN' || !source?.startsWith(OPEN) || !range) return
+      const line = lineNumberAt(yaml, range[0])
+      for (const [text] of restoreBraces(source).matchAll(BRACED_PLACEHOLDER)) found.push({ text, line })
+    },
+  })
+  return found
+}
+
+/** Blames the template if the parser stopped at a line of its logic, or at a placeholder that contains YAML syntax. */
+function syntaxError(yaml: string, { pos, message }: YAMLError): UnreadableFileError {
+  const line = lineNumberAt(yaml, pos[0])
+  const source = restoreBraces(yaml.split('\n')[line - 1] ?? '')
+  const placeholder =
+    TEMPLATE_LINE.exec(source)?.[1] ?? source.match(BRACED_PLACEHOLDER)?.find((text) => text.includes(': '))
+  return new UnreadableFileError(
+    placeholder ? { why: 'template', line, placeholder } : { why: 'yaml', line, error: restoreBraces(message) },
+  )
 }
 
 /** Web pages keep indentation with no-break spaces, which YAML takes for letters. Those in quotes stay. */
@@ -31,19 +74,18 @@ function isTooDeep(yaml: string): boolean {
 
 /** Several documents in one file become a list. */
 export function yamlAsJson(given: string): Converted {
-  const yaml = withPlainSpaces(given)
+  const yaml = hideBraces(withPlainSpaces(given))
   if (isTooDeep(yaml)) throw new UnreadableFileError({ why: 'tooDeep', limit: MAX_DEPTH })
   // Without `prettyErrors` a message does not quote the file.
   const parsed = parseAllDocuments(yaml, { merge: true, prettyErrors: false, logLevel: 'silent' })
   const [error] = parsed.flatMap(({ errors }) => errors)
-  if (error)
-    throw new UnreadableFileError({ why: 'yaml', line: lineNumberAt(yaml, error.pos[0]), error: error.message })
+  if (error) throw syntaxError(yaml, error)
   const documents = parsed.filter(({ contents }) => contents && contents.range[1] > contents.range[0])
   const isList = documents.length !== 1
   let text: string
   try {
     const values: unknown[] = documents.map((one) => one.toJS({ maxAliasCount: MAX_ALIASES }))
-    text = JSON.stringify(isList ? values : values[0], null, 2)
+    text = restoreBraces(JSON.stringify(isList ? values : values[0], null, 2))
   } catch {
     throw new UnreadableFileError({ why: 'yaml', line: 1, error: 'An alias is unknown, circular or used too often' })
   }
@@ -57,5 +99,6 @@ export function yamlAsJson(given: string): Converted {
     }
     return 1
   }
-  return { text, sourceLineAt }
+  const placeholders = yaml.includes(OPEN) ? documents.flatMap((one) => placeholdersIn(one, yaml)) : []
+  return { text, sourceLineAt, placeholders }
 }

@@ -5,6 +5,7 @@
  */
 import type { Result } from '#base/result.ts'
 import { hashText, makeRng, nextUuid } from '#base/rng.ts'
+import { DCOS_ROLE } from '../import/dcos.ts'
 import {
   catchRejection,
   invalidJson,
@@ -15,7 +16,7 @@ import {
   ValidationErrors,
 } from './errors.ts'
 import type { GroupDependencies } from './dependencies.ts'
-import { canonicalPath, segments } from './ids.ts'
+import { canonicalPath, topLevelGroup } from './ids.ts'
 import { describeJsonError, parseJson } from './jsonText.ts'
 import { migrate } from './migrate.ts'
 import { assignServicePorts, normalise } from './normalise.ts'
@@ -113,7 +114,7 @@ export function readBody<T>(document: unknown, read: Reader<T>): T {
 /** Stages 3 to 6; throws a `Rejection`. A canonical app has no deprecated keys. `old`: the app that is replaced. */
 export function validateAndNormalise(raw: RawApp, old: App | null, cluster: ClusterView): App {
   validate((errors) => checkDeprecated(raw, errors))
-  const canonical = migrate(raw, cluster.defaultRole)
+  const canonical = migrate(raw, defaultRoleOf(raw, old, cluster))
   validate((errors) => checkCanonical(canonical, cluster, validRoles(canonical.id, old, cluster), errors))
   const app = normalise(canonical, cluster)
   validate((errors) => checkNormalised(app, errors))
@@ -124,10 +125,21 @@ export function validateAndNormalise(raw: RawApp, old: App | null, cluster: Clus
 }
 
 /**
+ * The role of an app that names none. DC/OS 1.x uses Marathon's role, and DC/OS 2 that of the top-level group. To take
+ * apps written for either, we use the group's role only if the app asks for its resources. Source: RoleSettings.scala.
+ */
+function defaultRoleOf({ id, acceptedResourceRoles }: RawApp, old: App | null, { defaultRole }: ClusterView): string {
+  const group = defaultRole === DCOS_ROLE ? topLevelGroup(canonicalPath(id)) : null
+  return group !== null && acceptedResourceRoles?.includes(group) && (old === null || old.role === group)
+    ? group
+    : defaultRole
+}
+
+/**
  * Roles that an app may have: the default role, the name of its top-level group (`dev` for `/dev/shop/web`), and the
  * role that the app already has.
  */
 function validRoles(id: string, old: App | null, cluster: ClusterView): readonly string[] {
-  const [group = '', ...rest] = segments(id)
-  return [...new Set([cluster.defaultRole, ...(rest.length > 0 ? [group] : []), ...(old === null ? [] : [old.role])])]
+  const group = topLevelGroup(id)
+  return [...new Set([cluster.defaultRole, ...(group === null ? [] : [group]), ...(old === null ? [] : [old.role])])]
 }

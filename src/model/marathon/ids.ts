@@ -145,3 +145,9 @@ export function podExecutorId(instance: string): string {
 export function mesosTaskName(path: string): string {
   return segments(path).toReversed().join('.')
 }
+
+/** `dev` for `/dev/shop/web`; null for an app in the root group. */
+export function topLevelGroup(id: string): string | null {
+  const [group = null, ...rest] = segments(id)
+  return rest.length > 0 ? group : null
+}

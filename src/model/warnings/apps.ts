@@ -1,7 +1,7 @@
 /**
  * Finds each app, pod and group that a scenario sends to a Marathon, and collects the warnings about it:
  * - `validationWarnings`: Marathon refuses the definition.
- * - `definitionWarnings`: a port or health check does not work as it seems to.
+ * - `definitionWarnings`: a port, health check, image or role does not work as it seems to.
  * - `keyWarnings`: Marathon ignores a misspelt or misplaced key.
  * - `variableWarnings`: a `MESOSCOPE_*` variable, which controls the simulated task, is wrong or has no effect.
  * - `hostWarnings`: a constraint names an agent by its id instead of its host name.
@@ -21,7 +21,14 @@ import { podOfAction } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
 import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
-import { prefixPaths, definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from './definition.ts'
+import {
+  prefixPaths,
+  definitionWarnings,
+  dependencyWarnings,
+  forExistingApp,
+  keyWarnings,
+  knownIds,
+} from './definition.ts'
 import { hostWarnings } from './hosts.ts'
 import { type SkippedSteps, variableWarnings } from './variables.ts'
 import { warning, type Warning } from './warning.ts'
@@ -67,7 +74,7 @@ function* initialWarnings(spec: MarathonSpec, marathon: Marathon): Warnings {
       if (seenIds.has(id)) yield warning('appRepeated', `/${key}/${i}`, { id })
       seenIds.add(id)
       const check = key === 'apps' ? newAppWarnings : podWarnings
-      yield* prefixPaths(`/${key}/${i}`, check(definition, marathon))
+      yield* prefixPaths(`/${key}/${i}`, forExistingApp(check(definition, marathon)))
     }
 }
 
@@ -115,7 +122,8 @@ function* updateWarnings(update: JsonDocument, { settings, hosts, apps }: Marath
   const old = apps.get(idOf(update))
   const updated = old ? mergeAppUpdate(old, update, settings) : parseRunSpec(update, settings)
   if (updated.ok) apps.set(idOf(update), updated.value)
-  yield* definitionWarnings(update, updated.ok ? updated.value : null)
+  const warnings = definitionWarnings(update, updated.ok ? updated.value : null)
+  yield* old ? forExistingApp(warnings) : warnings
   yield* keyWarnings(update, 'app')
   yield* prefixPaths('/env', variableWarnings(update['env']))
   yield* hostWarnings(update, hosts)

@@ -2,14 +2,15 @@
  * Warns of an app, pod or group that Marathon accepts, but that does not do what it seems to say. Used for scenarios,
  * the command `app --check` and the page's app form. Paths are JSON pointers into the given document.
  */
-import { asList, asObjects, asTexts, fieldOf, listOf } from '#base/json.ts'
+import { asList, asObjects, asText, asTexts, fieldOf, listOf } from '#base/json.ts'
 import { withoutStatusFields } from '../import/apps.ts'
+import { DCOS_ROLE } from '../import/dcos.ts'
 import type { LocatedDefinition } from '../import/members.ts'
-import { canonicalPath, groupsAbove } from '../marathon/ids.ts'
-import { isHostMode, lacksPort } from '../marathon/migrate.ts'
+import { canonicalPath, groupsAbove, topLevelGroup } from '../marathon/ids.ts'
+import { isHostMode, isMesosLevel, lacksPort } from '../marathon/migrate.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
 import type { App } from '../marathon/shape.ts'
-import { repeatedHostPort } from '../marathon/task.ts'
+import { hostPorts, repeatedHostPort } from '../marathon/task.ts'
 import { unknownKeysOf } from '../marathon/unknownKeys.ts'
 import { pointer, valueAt } from '../pointer.ts'
 import { closestName } from '../scenario/closest.ts'
@@ -71,10 +72,51 @@ export function requiredPortWarnings(document: JsonDocument): readonly Warning[]
     : []
 }
 
+/** In bridge mode Marathon probes the agent's address, not the container's. Source: NetworkInfo.scala; HealthCheck.scala. */
+function* unmappedCheckWarnings(document: JsonDocument, app: App): Generator<Warning> {
+  if (!('healthChecks' in document) || !app.networks.some(({ mode }) => mode === 'container/bridge')) return
+  for (const [k, check] of app.healthChecks.entries()) {
+    const { port, protocol } = check
+    if (isMesosLevel(check) || port === null || hostPorts(app).includes(port)) continue
+    const index = Math.max(
+      0,
+      app.container?.portMappings?.findIndex(({ containerPort }) => containerPort === port) ?? 0,
+    )
+    yield warning('checkPortUnmapped', pointer('healthChecks', k, 'port'), { port: String(port), index, protocol })
+  }
+}
+
+/** `{{x}}`, `${X}`, `#{x}`, `{x}`, `$(X)`, `$X`, `<X>` and `%X%`. No image name can have these characters. */
+const IMAGE_PLACEHOLDER = /[$#%]?\{{1,3}[^{}]*\}{1,3}|\$\([^()]*\)|\$\w+|<[^<>]*>|%{1,2}[\w.]+%{1,2}/g
+
+function* imageWarnings(document: JsonDocument): Generator<Warning> {
+  const podImages = listOf(document, 'containers').map((_, k) => ['containers', String(k), 'image', 'id'])
+  for (const keys of [['container', 'docker', 'image'], ...podImages])
+    for (const name of asText(valueAt(document, keys))?.match(IMAGE_PLACEHOLDER) ?? [])
+      yield warning('placeholder', pointer(...keys), { name })
+}
+
+/** DC/OS 2 sets `new_group_enforce_role` to `top`. Source: dcos/dcos, gen/calc.py; RoleSettings.scala. */
+function* groupRoleWarnings(document: JsonDocument, { id, role, pod }: App): Generator<Warning> {
+  const group = topLevelGroup(id)
+  if (role !== DCOS_ROLE || group === null || group === role) return
+  const keys = [...(pod ? ['scheduling', 'placement'] : []), 'acceptedResourceRoles']
+  if (asList(valueAt(document, keys)).includes(role)) yield warning('groupRole', pointer(...keys), { group, role })
+  else if (document['role'] === role) yield warning('groupRole', '/role', { group, role })
+}
+
+/** An app or pod that exists already keeps its role. */
+export function forExistingApp(warnings: Iterable<Warning>): readonly Warning[] {
+  return [...warnings].filter(({ code }) => code !== 'groupRole')
+}
+
 /** `app`: the app or pod as Marathon stores it after this document; null if that is unknown. */
 export function definitionWarnings(document: JsonDocument, app: App | null): readonly Warning[] {
   return [
-    ...(app ? portWarnings(document, app) : []),
+    ...(app
+      ? [...portWarnings(document, app), ...unmappedCheckWarnings(document, app), ...groupRoleWarnings(document, app)]
+      : []),
+    ...imageWarnings(document),
     ...requiredPortWarnings(document),
     ...healthCheckWarnings(document),
   ]

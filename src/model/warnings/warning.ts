@@ -26,6 +26,9 @@ export type WarningCode =
   | 'dependencyOnApp' // A group depends on an app, which Marathon ignores.
   | 'killsAtOnce' // In a health check that Mesos runs, a limit of 0 failures does not mean "never kill".
   | 'checkWithoutPort'
+  | 'checkPortUnmapped' // In bridge mode, Marathon's own check goes to a host port that is not mapped.
+  | 'placeholder' // A variable of a template was not filled in.
+  | 'groupRole' // DC/OS 2 gives a new app the role of its top-level group.
   | 'limitNotInherited' // A role's limit does not bind the roles below it.
   | 'unusedRole'
   | `untyped${'Holds' | 'Fails'}` // The `type` of a BCS constraint does not name its operand.

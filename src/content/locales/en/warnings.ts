@@ -27,6 +27,11 @@ export default {
     'Marathon ignores this dependency: "{id}" is an app, and a group can depend only on groups',
   'warning.checkWithoutPort':
     'the check names no port. Here it uses the first one, but on a real Marathon it never passes; add "portIndex": 0',
+  'warning.checkPortUnmapped':
+    'in bridge mode, Marathon connects to port {port} of the agent, which is not mapped to the container. The check passes here, but fails on a real cluster; replace "port" with "portIndex": {index}, or use the protocol MESOS_{protocol}',
+  'warning.placeholder': '{name} is a placeholder of a template: fill it in',
+  'warning.groupRole':
+    'by default, DC/OS 2 refuses this: a new app or pod in /{group} gets the role {group}, and cannot use {role}. It works here and on DC/OS 1.x; move it out of the group, or set the group’s "enforceRole" to false',
   'warning.limitNotInherited':
     'the limit of {parent} does not bind {role}: Mesos charges its resources to {parent}, but does not cut its offers',
   'warning.killsAtOnce':

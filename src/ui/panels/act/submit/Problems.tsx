@@ -7,7 +7,13 @@ import { withMarathonSettings } from '#model/scenario/edit.ts'
 import { listDefinitions } from '#model/import/members.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
-import { definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from '#model/warnings/definition.ts'
+import {
+  definitionWarnings,
+  dependencyWarnings,
+  forExistingApp,
+  keyWarnings,
+  knownIds,
+} from '#model/warnings/definition.ts'
 import { hostWarnings } from '#model/warnings/hosts.ts'
 import { repeatedKeyWarnings } from '#model/warnings/repeatedKeys.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -106,8 +112,11 @@ export function Warnings({
     ...hostWarnings(doc, finalHostnames),
     ...keyWarnings(doc, app.pod ? 'pod' : 'app'),
   ]
+  const isUpdate = response.status === 200
   const texts = [
-    ...warnings.map((warning) => `${warning.path || app.id}: ${warningText(words)(warning)}`),
+    ...(isUpdate ? forExistingApp(warnings) : warnings).map(
+      (warning) => `${warning.path || app.id}: ${warningText(words)(warning)}`,
+    ),
     ...releaseBugs(app).map((bug) => t(`release.${bug}`)),
   ]
   if (texts.length === 0) return null

@@ -3,12 +3,16 @@
  * the result in a notice (a toast) or a dialog. The type `App` is the page's context, not a Marathon app.
  */
 import type { Words } from '#content/locales/words.ts'
-import { withSubmits } from '#model/import/submits.ts'
+import { assumedClusterText } from '#derive/text/whyText.ts'
+import { assumedClusterOf } from '#derive/why/assumedCluster.ts'
+import { appsOfSubmit, type Submit, withSubmits } from '#model/import/submits.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { processIdOf } from '#model/bcs/processIds.ts'
 import { BCS_CLUSTER, processesIn, withProcesses } from '#model/import/processes.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import type { Notes } from '#model/import/note.ts'
+import { parseRunSpec } from '#model/marathon/pod.ts'
+import { hostPorts } from '#model/marathon/task.ts'
 import type { App } from '#store/app.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
 import { importPlanStore, type ImportPlan } from '#store/links/importPlan.ts'
@@ -16,6 +20,7 @@ import { markImported } from '#store/session/branches.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { sessionForAction } from '#store/playback/selectedRow.ts'
+import { emptyMarathonView } from '../../act/submit/predictResponse.ts'
 import { notifyOfWarnings } from './warnings.ts'
 import { mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from './submitting.ts'
 
@@ -38,7 +43,7 @@ export function openApps(page: App, words: Words, files: readonly ReadFile[], no
   const emptyAppLists = files.filter(({ found }) => found.kind === 'apps' && found.apps.length === 0)
   for (const { name } of emptyAppLists) notes.add('noApps', name)
   if (files.some(mayHaveApps))
-    return inNewCluster ? openInDcos(page, words, files) : submitToOpenCluster(page, words, files)
+    return inNewCluster ? openInDcos(page, words, files, notes) : submitToOpenCluster(page, words, files, notes)
   for (const file of files) {
     if (files.length <= MAX_SEPARATE_NOTICES) reportUnknownFile(page, words, file)
     else notes.add('foreign', file.name)
@@ -50,16 +55,16 @@ const dcosButton = (run: () => void) => ({ label: 'notice.import.dcos', run }) a
 
 const needsMarathon = (file: ReadFile): boolean => mayHaveApps(file) && file.found.kind !== 'processes'
 
-function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]): void {
+function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[], notes: Notes): void {
   const { frameworks } = currentBranch(page.store.getState()).scenario
   if (processesIn(files).length > 0 && !frameworks.some(({ kind }) => kind === 'bcs'))
-    return openInDcos(page, words, files)
+    return openInDcos(page, words, files, notes)
   const marathon = frameworks.find(({ kind }) => kind === 'marathon')
   const openInNewCluster = (): void => openInDcos(page, words, files)
   const button = dcosButton(openInNewCluster)
   if (!marathon && files.some(needsMarathon))
     return page.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', button })
-  const submissions = prepareSubmissions(sessionForAction(page), marathon?.id ?? '', files)
+  const submissions = prepareSubmissions(sessionForAction(page), marathon?.id ?? '', files, notes)
   const { at } = sessionForAction(page).cursor
   markImported(page.opener.writer) // Imported apps may be private, and this mark keeps them out of the URL.
   if (!submitAll(page, words, marathon?.id ?? '', submissions)) return
@@ -70,11 +75,11 @@ function submitToOpenCluster(page: App, words: Words, files: readonly ReadFile[]
 const NOTICES_WITH_DCOS_BUTTON: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
 
 /** Opens a standard DC/OS cluster and submits the apps one after the other. */
-function openInDcos(page: App, words: Words, files: readonly ReadFile[]): void {
+function openInDcos(page: App, words: Words, files: readonly ReadFile[], notes?: Notes): void {
   // Apps are validated against the open cluster, so it is opened empty first, and then again with the valid apps.
   const issues = openScenarioInput(page.opener, DCOS_CLUSTER)
   if (issues.length > 0) return
-  const submissions = prepareSubmissions(page.store.getState(), 'marathon', files)
+  const submissions = prepareSubmissions(page.store.getState(), 'marathon', files, notes)
   const submits = submissions.accepted.map(({ request }) => request)
   const hasWork = submits.length + submissions.processes.length > 0
   const cluster = files.some(needsMarathon) ? withSubmits(DCOS_CLUSTER, submits) : BCS_CLUSTER
@@ -84,8 +89,21 @@ function openInDcos(page: App, words: Words, files: readonly ReadFile[]): void {
   // Notices that offer to open a DC/OS cluster are now out of date.
   for (const { n: noticeId, key } of page.store.getState().notices)
     if (NOTICES_WITH_DCOS_BUTTON.has(key)) page.intents.dismiss(noticeId)
+  notifyOfAssumedPorts(page, words, submits)
   notifyOfWarnings(page, words)
   showImportResult(page, submissions, { openInNewCluster: null, changedAtMs: 0 })
+}
+
+/** An app with a fixed host port may run here, and yet wait on the user's own cluster. */
+function notifyOfAssumedPorts(page: App, words: Words, submits: readonly Submit[]): void {
+  const session = page.store.getState()
+  const marathon = emptyMarathonView(session, 'marathon')
+  const fixedPorts = submits.flatMap(appsOfSubmit).flatMap((definition) => {
+    const parsed = parseRunSpec(definition, marathon)
+    return parsed.ok ? hostPorts(parsed.value).flatMap((port) => port || []) : []
+  })
+  const assumed = assumedClusterOf(currentBranch(session).scenario, [...new Set(fixedPorts)])
+  if (assumed && assumed.nonDefaultPorts.length > 0) showNotice(page, assumedClusterText(words, assumed), 'info')
 }
 
 /** `openInNewCluster` is offered to the user as a button. It is null if the apps are in a new cluster already. */

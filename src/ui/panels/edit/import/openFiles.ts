@@ -18,7 +18,7 @@ import { openLink } from '#store/links/openLink.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { openApps, showNotice } from './openApps.ts'
 import { openCluster, openDocument } from './openScenario.ts'
-import { notifyOfRepeatedKeys } from './warnings.ts'
+import { notifyOfFileWarnings } from './warnings.ts'
 
 /** Limit for all files that are read, together. */
 const MAX_MB = 64
@@ -97,10 +97,10 @@ function openFiles(app: App, words: Words, input: ReadFilesResult, newCluster: b
 function reportImport(app: App, words: Words, { files, unreadable, unneeded }: ReadFilesResult, notes: Notes): void {
   for (const name of unneeded) notes.add('unneeded', name)
   notePosts(files, notes)
-  notifyOfRepeatedKeys(app, words, files)
+  notifyOfFileWarnings(app, words, files)
   const { maybe: translateOr, gap } = words.with('import')
   const allNotes = notes.all(MAX_NAMES)
-  const isHarmless = files.length > 0 && allNotes.every(({ key }) => key === 'unneeded' || key === 'posted')
+  const isHarmless = files.length > 0 && allNotes.every(({ key }) => ['unneeded', 'posted', 'fragments'].includes(key))
   const noteTexts = allNotes.map(({ key, params }) => translateOr(`note.${key}`, params, key))
   if (noteTexts.length > 0) showNotice(app, noteTexts.join(gap), isHarmless ? 'info' : 'warning')
   const errors = unreadable.map(({ name, reason }) => translateOr(`unread.${reason.why}`, { name, ...reason }, name))

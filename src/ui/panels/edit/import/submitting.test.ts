@@ -28,3 +28,12 @@ it('reports a refused pod with a relative id once', async () => {
   })
   expect(refused.map(({ id }) => id)).toEqual(['/pod'])
 })
+
+it('submits only the last version of an app in a post, and none of its fragments', async () => {
+  const snippets = [{ apps: [] }, app('/new'), { instances: 4 }, app('/new', 7)]
+  const { files } = await readPasted('post', snippets.map((one) => `And then\n${JSON.stringify(one)}`).join('\n'))
+  expect(prepareSubmissions(session, 'marathon', files)).toMatchObject({
+    accepted: [{ request: { app: { cpus: 7 } } }],
+    refused: [],
+  })
+})

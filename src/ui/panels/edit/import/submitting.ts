@@ -9,12 +9,14 @@ import type { ReadFile } from '#model/import/files.ts'
 import {
   appsOfSubmit,
   groupSubmits,
+  lastVersions,
   podsOf,
   type Submit,
   withCapacityForDeployments,
   groupWithoutStatusFields,
 } from '#model/import/submits.ts'
 import { processNameOf } from '#model/bcs/keyCase.ts'
+import { Notes } from '#model/import/note.ts'
 import { processesIn } from '#model/import/processes.ts'
 import { validateAppsText } from '#model/import/validateApps.ts'
 import { repairJson } from '#model/import/jsonDeviations.ts'
@@ -53,12 +55,24 @@ export interface ValidatedImport {
 }
 
 /** Validates each definition against the apps that Marathon has at the playback cursor. */
-export function prepareSubmissions(session: Session, framework: string, files: readonly ReadFile[]): ValidatedImport {
+export function prepareSubmissions(
+  session: Session,
+  framework: string,
+  files: readonly ReadFile[],
+  notes = new Notes(),
+): ValidatedImport {
   const cluster = marathonViewAtCursor(session, framework)
   const podOutcomes = (file: ReadFile) => podsOf(file.found).map((pod) => podOutcome(file, pod, cluster))
   const outcomes = files.filter(mayHaveApps).flatMap((file) => [...appOutcomes(file, cluster), ...podOutcomes(file)])
+  const valid = outcomes.filter((outcome) => 'request' in outcome)
+  const requests = new Set(
+    lastVersions(
+      valid.map(({ request }) => request),
+      notes,
+    ),
+  )
   return {
-    accepted: outcomes.filter((outcome) => 'request' in outcome),
+    accepted: valid.filter(({ request }) => requests.has(request)),
     refused: outcomes.filter((outcome) => 'problems' in outcome),
     processes: processesIn(files),
     unknownFiles: files.filter((file) => !mayHaveApps(file)).map(unknownFile),

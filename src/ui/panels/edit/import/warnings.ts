@@ -31,10 +31,16 @@ export function notifyOfWarnings(app: App, words: Words): void {
   notify(app, warningsIn(currentBranch(app.store.getState()).document, words))
 }
 
-export function notifyOfRepeatedKeys(app: App, words: Words, files: readonly ReadFile[]): void {
-  const warnings = files.flatMap((file) =>
-    repeatedKeysIn(file).map((one) => ({ ...one, path: `${file.name}: ${one.path}` })),
-  )
+/** Warns of what only the text of a file shows: repeated keys, and the placeholders of a YAML template. */
+export function notifyOfFileWarnings(app: App, words: Words, files: readonly ReadFile[]): void {
+  const warnings = files.flatMap((file) => [
+    ...repeatedKeysIn(file).map((one) => ({ ...one, path: `${file.name}: ${one.path}` })),
+    ...(file.placeholders ?? []).map(({ text, line }): Warning => ({
+      code: 'placeholder',
+      path: `${file.name}:${line}`,
+      params: { name: text },
+    })),
+  ])
   notify(app, describe(warnings, words))
 }
 
